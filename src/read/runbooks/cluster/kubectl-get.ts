@@ -2,7 +2,7 @@
 import { matchesSelectorString } from '../../../kubernetes/selector.js';
 import { giveUp, joinLines, known, type Spend } from '../text/evaluation.js';
 import { asText, OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
-import { renderGoTemplate } from '../text/go-template.js';
+import { renderGoTemplate } from '../text/go-template/kubectl.js';
 import { renderJsonPath, valuesAt } from '../text/jsonpath.js';
 import { type Options, parseOptions } from '../text/options.js';
 import { type Listed, listNamespaces, listNodes, listPods, listWorkloads } from './objects.js';

@@ -1,6 +1,7 @@
 /** Values and functions of templates (go-task/task, website/src/latest/docs/reference/templating.md). */
 import { hasUnknown, unknownValue } from '../../../../source/shell.js';
 import { compare, lookUp, splitWords } from '../../text/evaluation.js';
+import { isUnknown } from '../../text/go-template/evaluate.js';
 import type { Host } from '../host.js';
 import { lastSegment, matches, replaced, replacedMatches, singleQuoted, unknownFrom, withoutPrefix, withoutSuffix } from '../values.js';
 
@@ -21,7 +22,6 @@ export type Mapping = Readonly<Record<string, unknown>>;
 export const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 export const isMapping = (value: unknown): value is Mapping =>
   typeof value === 'object' && value !== null && !isList(value) && !(value instanceof Unset);
-export const isUnknown = (value: unknown): value is string => typeof value === 'string' && hasUnknown(value);
 /** An unknown value counts as not empty. */
 export const isTrue = (value: unknown): boolean =>
   isList(value) || isMapping(value) ? Object.keys(value).length > 0 : !(value instanceof Unset) && Boolean(value);

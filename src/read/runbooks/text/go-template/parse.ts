@@ -1,6 +1,6 @@
 /** Parses Go templates (the documentation of Go's text/template package). */
 import type { Span } from '../../../../source/source.js';
-import { giveUp, Tokens, unescape } from '../../text/evaluation.js';
+import { giveUp, Tokens, unescape } from '../evaluation.js';
 
 /** `root` is `.`, a `$variable`, the name of a function, or a pipeline in parentheses. */
 export type Operand = { readonly literal: unknown } | { readonly root: string | Pipeline; readonly fields: readonly string[] };
