@@ -8,6 +8,7 @@ export const NO_FILES: RepositoryFiles = { read: () => undefined, list: () => []
 /** A context for reading one runbook, and the problems reported to it. */
 export function createContext(
   given: Partial<Pick<RunbookContext, 'inventory' | 'files' | 'variables' | 'args'>> = {},
+  operations: number = LIMITS.operations,
 ): RunbookContext & { readonly problems: readonly RunbookProblem[] } {
   const problems: RunbookProblem[] = [];
   const reported = new Set<string>();
@@ -24,9 +25,9 @@ export function createContext(
       if (!reported.has(key)) problems.push(problem);
       reported.add(key);
     },
-    spend(at, operations = 1) {
-      spent += operations;
-      if (spent > LIMITS.operations) throw new RunbookError(at, `the runbook expands to more than ${LIMITS.operations} operations`);
+    spend(at, cost = 1) {
+      spent += cost;
+      if (spent > operations) throw new RunbookError(at, `the runbook expands to more than ${operations} operations`);
     },
     nested(at, read) {
       if (depth >= LIMITS.nesting) throw new RunbookError(at, `calls and includes are nested more than ${LIMITS.nesting} levels deep`);
@@ -38,4 +39,14 @@ export function createContext(
       }
     },
   };
+}
+
+/** Undefined if the runbook is invalid or exceeds a limit. */
+export function unlessRefused<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof RunbookError) return undefined;
+    throw error;
+  }
 }

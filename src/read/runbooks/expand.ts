@@ -10,9 +10,10 @@ import { parseCommand } from '../commands/parse.js';
 import { offsets, syntaxFinding } from '../explain/problem.js';
 import type { Parsed, Reading } from '../fragment.js';
 import { readPlan } from '../plan/plan.js';
-import { createContext, LIMITS } from './context.js';
+import { createContext, LIMITS, unlessRefused } from './context.js';
 import { documentsOf, listField, withIds } from './documents.js';
 import { leavesOf, onlyWaits } from './groups.js';
+import { withAllVariables } from './missing-variables.js';
 import { planDocument, planName, type Runbook, runbookText } from './open.js';
 import { type FileSpan, RunbookError, type RunbookProblem, type RunbookStep } from './runbook.js';
 import { simplify } from './simplify.js';
@@ -24,6 +25,9 @@ interface Pair {
   readonly plan: Plan;
   readonly inventory: Inventory;
 }
+
+/** The limit for a reading that only looks for more missing variables. */
+const TRIAL_OPERATIONS = LIMITS.operations / 10;
 
 const placeAt = ({ file, start, end }: FileSpan): Place => offsets(file, start, end);
 
@@ -84,7 +88,11 @@ function readSteps(
         message: 'no step of this runbook changes this cluster',
         advice: 'check its arguments (for a playbook also -- --tags), its variables and the nodes that it selects',
       });
-    return { steps: withIds(steps), problems: context.problems };
+    const problems = withAllVariables(context.problems, runbook.variables, inventory, (variables) => {
+      const trial = createContext({ ...runbook, inventory, variables }, TRIAL_OPERATIONS);
+      return unlessRefused(() => reader.read({ file, text }, trial)) && trial.problems;
+    });
+    return { steps: withIds(steps), problems };
   } catch (error) {
     throw error instanceof RangeError ? new RunbookError(at, 'the runbook is too large or too deeply nested') : error;
   }

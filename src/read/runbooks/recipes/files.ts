@@ -1,6 +1,7 @@
 /** Finds and caches the files of a task runner. */
 import { hasUnknown } from '../../../source/shell.js';
 import { LIMITS } from '../context.js';
+import { ancestorsOf } from '../folders.js';
 import type { RunbookContext } from '../runbook.js';
 import type { Host } from './host.js';
 
@@ -8,8 +9,6 @@ export interface File {
   readonly file: string;
   readonly text: string;
 }
-
-const MAX_ANCESTORS = 16;
 
 export const parentOf = (host: Host, path: string): string => host.pathIn(path, '..');
 
@@ -26,10 +25,6 @@ export function firstFile(host: Host, folder: string, paths: readonly string[]):
   return undefined;
 }
 
-const ancestorsOf = (host: Host, folder: string): string[] => [
-  ...new Set(Array.from({ length: MAX_ANCESTORS }, (_, levels) => host.pathIn(folder, '../'.repeat(levels)))),
-];
-
 /**
  * The folder that a path of the call means. A document in `docs/` says `cd talos` to a reader at the top of the repository,
  * and `cd ~/cluster` names the repository itself.
@@ -38,7 +33,7 @@ export function folderFor(host: Host, path: string): string | undefined {
   const own = parentOf(host, host.at.file);
   const exists = (folder: string): boolean => !hasUnknown(folder) && host.context.files.list(folder || '.').length > 0;
   const below = (folder: string, rest: string): string | undefined =>
-    ancestorsOf(host, folder)
+    ancestorsOf(folder)
       .map((ancestor) => host.pathIn(ancestor, rest))
       .find(exists);
   const { directory } = host;
@@ -48,7 +43,7 @@ export function folderFor(host: Host, path: string): string | undefined {
 
 /** The files with one of these names in a folder and above it, nearest first. */
 export function* filesAbove(host: Host, folder: string | undefined, names: readonly string[]): Generator<File, undefined> {
-  for (const ancestor of folder === undefined ? [] : ancestorsOf(host, folder)) {
+  for (const ancestor of folder === undefined ? [] : ancestorsOf(folder)) {
     const found = firstFile(host, ancestor, names);
     if (found) yield found;
   }

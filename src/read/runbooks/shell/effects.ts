@@ -9,7 +9,7 @@ import type { RunbookStep, StepDocument } from '../runbook.js';
 import { HYPERVISOR } from './aliases.js';
 import { decisiveValues, missesAllWorkloads } from './decisive.js';
 import { idiomStep } from './idioms.js';
-import { noteContext } from './kubeconfig-contexts.js';
+import { noteContext, noteKubeconfig } from './kubeconfig-contexts.js';
 import { displayPath } from './script.js';
 import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { variableAdvice } from './unknowns.js';
@@ -126,7 +126,8 @@ function actsElsewhere({ hosts, session }: State, command: SimpleCommand): boole
 export function runProgram(state: State, called: SimpleCommand): Status {
   const command = { ...called, words: called.words.map(displayPath) };
   if (actsElsewhere(state, command)) return scoped(state, { hosts: undefined }, () => runProgram(state, command));
-  noteContext(state, command, () => state.changes.size > 0 || state.steps.some(isDisruptive));
+  const hasActed = (): boolean => state.changes.size > 0 || state.steps.some(isDisruptive);
+  noteContext(state, command, hasActed);
   const { at, session } = state;
   // With hosts, an unknown node name would be taken for the host itself, as in an `each` step.
   const hosts =
@@ -141,6 +142,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
           isTyped: state.isTyped,
           ignoresFailure: ignoresFailure(state) && !session.interactive && !state.fails,
         });
+  if (documents.some((document) => document['action'] === 'cordon' || isDisruptive({ document }))) noteKubeconfig(state, command, hasActed);
   const stopped = idiomStep(state, command);
   state.producer = formatCommand(command);
   print(state, `${UNKNOWN_OUTPUT}\n`);

@@ -1,7 +1,9 @@
-/** Every step is simulated on one cluster, so a script that goes on to another kubeconfig context is reported. */
-import { showUnknown, type SimpleCommand } from '../../../source/shell.js';
+/** Every step is simulated on one cluster, so a script that goes on to another kubeconfig or context is reported. */
+import { type SimpleCommand, unknownValue } from '../../../source/shell.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
+import { displayPath } from './script.js';
 import { report, type State } from './state.js';
+import { scalarOf } from './variables.js';
 
 /** The context that a call makes current, or uses for itself alone. */
 function contextOf({ words: [program, ...args] }: SimpleCommand): { name: string | undefined; isSwitch: boolean } {
@@ -12,6 +14,15 @@ function contextOf({ words: [program, ...args] }: SimpleCommand): { name: string
   return { name: isSwitch ? operands[2] : get('context'), isSwitch };
 }
 
+function reportOtherCluster(state: State, what: string): void {
+  report(
+    state,
+    'warning',
+    `the steps for the ${what} are simulated on the same cluster as those before them`,
+    'if it is another cluster, mark its lines with "premortem: skip" and lint them separately',
+  );
+}
+
 /** `hasActed`: an earlier step has changed the cluster. Until then, the script is still choosing its context. */
 export function noteContext(state: State, command: SimpleCommand, hasActed: () => boolean): void {
   const { name, isSwitch } = contextOf(command);
@@ -19,11 +30,23 @@ export function noteContext(state: State, command: SimpleCommand, hasActed: () =
   if (name === undefined || name === kubeconfig.context) return;
   // The first `--context` may name the one that is current.
   if (!hasActed() || (kubeconfig.context === undefined && !isSwitch)) kubeconfig.context = name;
-  else
-    report(
-      state,
-      'warning',
-      `the steps for the context ${showUnknown(name)} are simulated on the same cluster as those before them`,
-      'if it is another cluster, mark its lines with "premortem: skip" and lint them separately',
-    );
+  else reportOtherCluster(state, `context ${name}`);
+}
+
+const DEFAULT_FILE = '~/.kube/config';
+/** The files in which kubeadm, k3s, RKE2, k0s and MicroK8s keep the credentials for a node's own cluster. */
+const NODE_FILE = /^\/(?:etc\/kubernetes|etc\/rancher|var\/lib\/(?:rancher|k0s)|var\/snap\/microk8s)\//;
+
+/** Call it for commands that change the cluster. Whatever runs on a node, or uses a node's own file, stays in that node's cluster. */
+export function noteKubeconfig(state: State, { words: [program, ...args] }: SimpleCommand, hasActed: () => boolean): void {
+  if ((program !== 'kubectl' && program !== 'oc') || state.hosts) return;
+  const option = kubectlOptions(args).get('kubeconfig');
+  const path = (option ?? scalarOf(state, 'KUBECONFIG') ?? '').replace(unknownValue('HOME'), '~').replace(/^\.\//, '');
+  const file = displayPath(path).replace(/^.*\/\.kube\/config$|^$/, DEFAULT_FILE);
+  const { kubeconfig } = state.session;
+  if (file === kubeconfig.file || NODE_FILE.test(file)) return;
+  // The default file may be a copy of the one that an option names, or KUBECONFIG may come from the environment.
+  const mayBeSame = kubeconfig.file === undefined || (kubeconfig.file === DEFAULT_FILE && option !== undefined);
+  if (mayBeSame || !hasActed()) kubeconfig.file = file;
+  else if (path !== '') reportOtherCluster(state, `kubeconfig ${file}`);
 }

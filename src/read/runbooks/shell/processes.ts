@@ -1,17 +1,32 @@
 /** Subshells and background jobs. */
 import type { Syntax } from '../../../source/shell.js';
+import { showUnknown } from '../../../source/shell.js';
+import { looksDisruptive } from '../../commands/steps.js';
 import { detached } from '../delays.js';
 import { inParallel, onlyWaits } from '../groups.js';
+import { splitLines } from '../text/evaluation.js';
 import { embeddedScript } from './script.js';
-import { fork, type Job, mergeEffects, report, scoped, type Script, type State, type Status } from './state.js';
+import { fork, type Job, mergeEffects, report, scoped, type Script, spender, type State, type Status } from './state.js';
 
 export function runStatements(state: State, statements: readonly Syntax.Statement[]): Status {
   for (const statement of statements) if (!state.jump) state.session.execute(state, statement);
   return statements.length === 0 ? 0 : state.status;
 }
 
-export const runScript = (state: State, script: Script): Status =>
-  state.session.context.nested(state.at, () => scoped(state, { script, at: state.at }, () => runStatements(state, script.statements)));
+/** The status of Bash after a syntax error (bash(1), EXIT STATUS). */
+const SYNTAX_ERROR = 2;
+
+export function runScript(state: State, script: Script): Status {
+  const status = state.session.context.nested(state.at, () =>
+    scoped(state, { script, at: state.at }, () => runStatements(state, script.statements)),
+  );
+  if (!script.syntaxError || state.jump) return status;
+  const { at, message, rest } = script.syntaxError;
+  spender(state)(rest.length / 20);
+  const severity = splitLines(rest).some((line) => looksDisruptive(showUnknown(line))) ? 'error' : 'warning';
+  report(state, severity, `${message}, so the rest of this script is not simulated`, 'correct it', at);
+  return SYNTAX_ERROR;
+}
 
 export const runText = (state: State, text: string): Status => runScript(state, embeddedScript(state, text));
 

@@ -1,7 +1,7 @@
 import { shellComments, unknownValue } from '../../../source/shell.js';
 import { leavesOf } from '../groups.js';
 import { resolveHost } from '../hosts.js';
-import type { RunbookContext, RunbookReader } from '../runbook.js';
+import { type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
 import { lookUp } from '../text/evaluation.js';
 import { isShellFile, shebangOptions } from './calls.js';
 import { isDisruptive } from './effects.js';
@@ -81,6 +81,7 @@ export const shellReader: RunbookReader = {
   comments: ({ text }) => shellComments(text),
   read({ file, text }, context) {
     const script = loadScript(withPlaceholders(text), (span) => ({ file, ...span }));
+    if (script.statements.length === 0) throw new RunbookError(script.locate({ start: 0, end: 0 }), 'the script has no commands');
     const host = context.variables.get('HOSTNAME');
     const variables = new Map([['0', absolutePath(file)]]);
     const run = mostCompleteRun(context, (own, forced, addedArguments) => {

@@ -6,6 +6,7 @@ import { procFile } from '../cluster/host.js';
 import { isDirective } from '../directive.js';
 import { RunbookError } from '../runbook.js';
 import { type Script, type State, hostName, report, viewOf } from './state.js';
+import { syntaxErrorOf, validLength } from './syntax-errors.js';
 
 export const folderOf = (file: string): string => file.slice(0, Math.max(0, file.lastIndexOf('/')));
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
@@ -19,13 +20,17 @@ export const relativeTo = (folder: string, word: string): string =>
 export const pathIn = (folder: string, path: string): string =>
   `${path}/`.startsWith(WORKING_DIRECTORY) ? resolve('', path.slice(WORKING_DIRECTORY.length)) : resolve(folder, path);
 
-export function loadScript(text: string, locate: Script['locate']): Script {
+/** Throws for invalid syntax, unless `isLenient`: then the script ends before the error. */
+export function loadScript(text: string, locate: Script['locate'], isLenient = false): Script {
   const parsed = parseShell(text);
-  const {
-    statements,
-    problems: [problem],
-  } = parsed;
-  if (problem) throw new RunbookError(locate(problem.span), `invalid shell syntax: ${problem.message}`);
+  const { statements } = parsed;
+  const problem = syntaxErrorOf(text, parsed);
+  if (problem && !isLenient) throw new RunbookError(locate(problem.span), problem.message);
+  if (problem) {
+    const length = validLength(text, parsed, problem);
+    const syntaxError = { at: locate(problem.span), message: problem.message, rest: text.slice(length) };
+    return { ...loadScript(text.slice(0, length), locate), syntaxError };
+  }
   const comments = text.includes('premortem:') ? shellComments(text, parsed).filter((comment) => isDirective(comment.text)) : [];
   const assigned = new Set([...text.matchAll(/(?:^|[\s;)])(\w+)\+?=(?!"?\$\{?\1\}?"?$)/gm)].map((match) => match[1]!));
   const script = { text, statements, locate, assigned, directives: new Map() };
@@ -119,7 +124,7 @@ export function readFile(state: State, path: string): string | undefined {
 }
 
 export function scriptFile({ session: { scripts } }: State, file: string, text: string): Script {
-  const script = scripts.get(file) ?? loadScript(text, (span) => ({ file, ...span }));
+  const script = scripts.get(file) ?? loadScript(text, (span) => ({ file, ...span }), true);
   scripts.set(file, script);
   return script;
 }
@@ -130,8 +135,9 @@ export function embeddedScript({ at, script: outer, session }: State, text: stri
   const whole = outer.locate({ start: 0, end: outer.text.length });
   const isLiteral = whole.file === at.file && whole.end - whole.start === outer.text.length && text.includes('\n');
   const nearby = isLiteral ? outer.text.slice(at.start - whole.start, at.end - whole.start + text.length + 80) : '';
-  return loadScript(text, ({ start, end }) => {
+  const locate: Script['locate'] = ({ start, end }) => {
     const found = nearby.indexOf(text.slice(start, end));
     return found < 0 ? at : { file: at.file, start: at.start + found, end: at.start + found + end - start };
-  });
+  };
+  return loadScript(text, locate, session.scripts.size > 0);
 }

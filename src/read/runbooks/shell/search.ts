@@ -3,9 +3,9 @@
  * commands are left unreached, the script is interpreted again with one choice changed at a time.
  */
 import { unknownValue } from '../../../source/shell.js';
-import { createContext } from '../context.js';
+import { createContext, unlessRefused } from '../context.js';
 import { leavesOf } from '../groups.js';
-import { type FileSpan, type RunbookContext, RunbookError, type RunbookProblem } from '../runbook.js';
+import { type FileSpan, type RunbookContext, type RunbookProblem } from '../runbook.js';
 import { isDisruptive, stopsHost } from './effects.js';
 import { runToEnd } from './shell.js';
 import type { Session, State, Status } from './state.js';
@@ -69,15 +69,6 @@ function lacksArguments(run: Run, { args, variables }: RunbookContext): boolean 
   return mayLack && run.unreached.length > 0 && !getsToWork(run) && /\$\{?[#@*1-9]/.test(run.state.script.text);
 }
 
-function unlessRefused(run: () => Run): Run | undefined {
-  try {
-    return run();
-  } catch (error) {
-    if (error instanceof RunbookError) return undefined;
-    throw error;
-  }
-}
-
 type Start = (context: RunbookContext, forced: Session['forced'], addedArguments: number) => State;
 
 /** Nothing is reported to the context. */
@@ -87,7 +78,7 @@ export function mostCompleteRun(outer: RunbookContext, start: Start): Run {
     const context = createContext({ ...outer, variables: inputs.variables });
     const spend: RunbookContext['spend'] = (at, operations = 1) => {
       spent += operations;
-      context.spend(at, operations);
+      outer.spend(at, operations);
     };
     const state = start({ ...context, spend }, forced, inputs.addedArguments);
     const { status } = runToEnd(state);

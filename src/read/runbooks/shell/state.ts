@@ -22,6 +22,8 @@ export interface Script {
   readonly locate: (span: Span) => FileSpan;
   readonly directives: ReadonlyMap<Syntax.Statement, Comment>;
   readonly assigned: ReadonlySet<string>;
+  /** What follows `text`, and cannot be parsed. */
+  readonly syntaxError?: { readonly at: FileSpan; readonly message: string; readonly rest: string };
 }
 
 /** What all copies of a state share. */
@@ -47,8 +49,8 @@ export interface Session {
   readonly machines: Map<string, string>;
   /** The keys of node selectors that no node has. */
   readonly absentLabels: Set<string>;
-  /** The context of the simulated cluster, once the script has named it. */
-  readonly kubeconfig: { context?: string };
+  /** The context and the file of the simulated cluster, once the script has used them. */
+  readonly kubeconfig: { context?: string; file?: string };
   /** The output of filters, by command and input. */
   readonly filtered: Map<string, Output | undefined>;
   /** The names of unknown values that a loop has gone through. */
