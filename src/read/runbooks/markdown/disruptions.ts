@@ -44,8 +44,9 @@ const BY_TALOS_COMMAND: Readonly<Record<string, readonly Kind[]>> = {
 const kindsIn = (table: typeof BY_ACTION, name: unknown): readonly Kind[] =>
   Object.hasOwn(table, String(name)) ? table[String(name)]! : [];
 
-const kindsOfStep = ({ action, component }: StepDocument): readonly Kind[] =>
-  kindsIn(BY_ACTION, component === 'kube-proxy' ? 'restart' : action);
+/** A platform upgrades a node by replacing it. */
+const kindsOfStep = ({ action, component, rollout }: StepDocument): readonly Kind[] =>
+  kindsIn(BY_ACTION, component === 'kube-proxy' ? 'restart' : action === 'upgrade' && rollout !== undefined ? 'replace' : action);
 
 function kindsOfEffect(effect: Effect): readonly Kind[] {
   if (effect.kind === 'talos') return kindsIn(BY_TALOS_COMMAND, effect.words[0]);
@@ -91,6 +92,7 @@ export function disruptionsOf(steps: readonly RunbookStep[], inventory: Inventor
     if (inner) return disruptionsOf(inner, inventory, nodes);
     const { action, command } = document;
     if (action === 'run') return disruptionsOfCommand(String(command), inventory, nodes);
-    return kindsOfStep(document).map((kind) => ({ kind, nodes }));
+    const isReplaced = action === 'upgrade' && nodes.length > 0 && !batch.length && inventory.controlPlane?.managed;
+    return kindsOfStep(isReplaced ? { action: 'replace' } : document).map((kind) => ({ kind, nodes }));
   });
 }

@@ -1,5 +1,6 @@
 /** Reads one sentence: its inline commands, its instructions in words, and what it says about the steps that follow. */
 import { runCommands } from './commands.js';
+import { readUpgradeInWords } from './declared/text.js';
 import { isQuoted, isTyped, placeOf, reportMentioned } from './inline.js';
 import { isAnnouncement, isHeading, isOnlyExplained, isPreview, permittedPart, type Surroundings } from './intent.js';
 import { addInstruction, applyLeadIn, applyPace, frameOf, isSameNodes, type Outline } from './outline.js';
@@ -95,6 +96,7 @@ export function readSentence(outline: Outline, written: Sentence, around: Surrou
     Object.assign(outline.frames.at(-2)!, { scope, host });
   }
   if (!repeats) applyPace(outline, written);
+  readUpgradeInWords(outline, sentence, clauses, around);
   const isStarted =
     !clauses.some((clause) => isStart(clause) && paceOf(clause.text, 2) === 1) && startIfImplied(outline, sentence, clauses);
   if (!repeats && INDIRECT_STEP.test(words))
