@@ -3,6 +3,7 @@ import type { Inventory } from '../../../model/inventory.js';
 import { parseShell } from '../../../source/shell.js';
 import type { RunbookContext } from '../runbook.js';
 import type { Block } from './blocks.js';
+import { declaresVersion } from './declared/text.js';
 import { hasKnownDisruption } from './disruptions.js';
 import { startsUpgrade } from './manifests.js';
 import { commandsIn, covers, hasTitle, siblingSections, titleOf } from './sections.js';
@@ -94,7 +95,10 @@ export function commented({ lines, text, at }: Block): Passage[] {
 }
 
 const canBeSimulated = (line: Excerpt): boolean =>
-  runsProcedure(line) || line.text.includes('upgrade.cattle.io/') || hasKnownDisruption(line.text.replaceAll(/^\s*\$ |[<>]/g, ''));
+  runsProcedure(line) ||
+  declaresVersion(line) ||
+  line.text.includes('upgrade.cattle.io/') ||
+  hasKnownDisruption(line.text.replaceAll(/^\s*\$ |[<>]/g, ''));
 
 /** The alternatives that are not simulated, by each of their blocks or lines. */
 export type Declined = ReadonlyMap<Excerpt, { readonly label: Excerpt; readonly isByChoice: boolean }>;

@@ -1,4 +1,5 @@
 /** The blocks of a Markdown file, in order. */
+import { withoutEscapes } from '../../../source/terminal.js';
 import type { Input } from '../../fragment.js';
 import { RunbookError } from '../runbook.js';
 import type { Row } from '../tables/columns.js';
@@ -101,7 +102,15 @@ function addPart(block: Block, type: string, excerpt: Excerpt): void {
 const SITE_MARKUP = /^[ \t]*(?:\{\{[<%][^{}\n]*\}\}|=== "[^"\n]*"|(?:!!!|:::) ?\w*)[ \t]*$/gm;
 const isIndentedMarkdown = ({ kind, text }: Block): boolean => kind === 'code' && /^\s/.test(text) && text.includes('```');
 
-export function blocksOf({ file, text }: Input): Block[] {
+/** The line keeps its length, so that the offsets of other lines stay the same. */
+function withoutColors(line: string): string {
+  const plain = withoutEscapes(line);
+  const end = plain.endsWith('\\') ? plain.length - 1 : plain.length;
+  return plain.slice(0, end) + ' '.repeat(line.length - plain.length) + plain.slice(end);
+}
+
+export function blocksOf({ file, text: written }: Input): Block[] {
+  const text = written.replaceAll(/[^\r\n]+/g, withoutColors);
   const source = { text, at: { file, start: 0, end: text.length } };
   if (text.split(/\r\n?|\n/).length > MAX_LINES)
     throw new RunbookError(slice(source, 0, 0).at, `a Markdown runbook may have at most ${MAX_LINES} lines`);

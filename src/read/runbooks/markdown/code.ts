@@ -3,6 +3,7 @@ import { memoize } from '../../../model/memoize.js';
 import { commented } from './alternatives.js';
 import type { Block } from './blocks.js';
 import { runCommands } from './commands.js';
+import { readVersionEdits } from './declared/text.js';
 import { kindsNamed } from './disruptions.js';
 import { mentionCommand } from './inline.js';
 import { readSentence } from './instructions.js';
@@ -68,6 +69,7 @@ export function reportReassignment({ context, inventory }: Session, block: Block
 export function readCode(outline: Outline, block: Block, code: string): void {
   const { session } = outline;
   const { language } = block;
+  readVersionEdits(outline, block);
   for (const line of block.lines.filter(isAbbreviated)) mentionCommand(session, line);
   const lines = withoutFailureHandling(session, block).map((line) => (isAbbreviated(line) ? { ...line, text: 'true' } : line));
   const isPrompted = lines.some(hasPrompt);

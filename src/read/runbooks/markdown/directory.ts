@@ -1,6 +1,7 @@
 /** A runbook seldom says from which folder its commands are run. The files that they name show it. */
 import { resolve } from '../../../source/paths.js';
 import { quoteWord } from '../../../source/shell.js';
+import { ancestorsOf } from '../folders.js';
 import { absolutePath, folderOf, pathIn } from '../shell/script.js';
 import type { Excerpt, Session } from './session.js';
 
@@ -9,11 +10,6 @@ const CALLED_FILE =
   /^[^#\n]*?\bansible-playbook(?: +(?:\\\n)?(?:-[a-zA-Z]|--[\w-]+) +[^\s-]\S*| +-\S+| *\\\n)* +([\w.][\w./-]*\.ya?ml)\b|^ *(?:\w+=\S* +|sudo +|(?:ba)?sh +)*([\w.][\w./-]*\.sh)(?!\S)/m;
 /** Our own limit, stated in docs/markdown-and-tables.md. */
 const MAX_DEPTH = 2;
-
-function ancestorsOf(folder: string): string[] {
-  const parents = Array.from({ length: folder.split('/').length + 2 }, (_, levels) => resolve(folder, '../'.repeat(levels) || '.'));
-  return [...new Set(parents)];
-}
 
 /** The nearest folder above the runbook that has the file, or else the only one below those. */
 function folderWith({ context }: Session, path: string, { at }: Excerpt): string | undefined {

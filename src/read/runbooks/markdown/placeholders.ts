@@ -42,7 +42,7 @@ function nodeFor({ inventory }: Session, name: string, line: string, node: strin
   return nodes.length === 1 || /\b(?:health|snapshot|status|members|upgrade-k8s|version)\b/.test(line) ? nodes[0] : undefined;
 }
 
-const givenVersion = ({ context: { variables } }: Session): string | undefined =>
+export const givenVersion = ({ context: { variables } }: Session): string | undefined =>
   ['VERSION', 'TARGET_VERSION', 'NEW_VERSION'].map((name) => variables.get(name)).find(Boolean);
 
 /** Without a matching `--var`, `1.34.x` is the first release of that minor version. */

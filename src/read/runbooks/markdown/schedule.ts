@@ -3,6 +3,8 @@ import { isReadOnlyCommand } from '../../commands/steps.js';
 import { inBatches, inParallel, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/effects.js';
+import { withRequestedUpgrades } from './declared/resolve.js';
+import { isHosted } from './declared/text.js';
 import { isRemoteTool } from './hosts.js';
 import { reportMentions } from './mentions.js';
 import { inOrder } from './order.js';
@@ -11,6 +13,7 @@ import { reportAssumedPace } from './prose/steps.js';
 import { HOST_WORD, namedTarget, nodeNamed, type Target, targetOf } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
 import { remember, type Session } from './session.js';
+import { hasDisruptiveLine } from './transcript.js';
 import { nextUpgradedNode, rememberUpgrade } from './upgraded-node.js';
 
 /** Consecutive instructions with the same scope are completed for one batch before the next begins. */
@@ -143,19 +146,29 @@ function runUnscoped(session: Session, instructions: readonly Instruction[], ins
   return steps;
 }
 
+/** A provider's control plane has no nodes, and is changed by commands that run anywhere. */
+function runWithoutNodes(session: Session, instructions: readonly Instruction[], { at }: Scope): RunbookStep[] {
+  const isHostedCluster = isHosted(session.inventory);
+  if (!isHostedCluster)
+    session.context.report({
+      at,
+      severity: instructions.some(({ text }) => DISRUPTION.test(text) || hasDisruptiveLine(text)) ? 'warning' : 'info',
+      message: 'the cluster has no such nodes, so their steps are not simulated',
+      advice: 'check the inventory',
+    });
+  return runOnce(isHostedCluster ? instructions : [], ({ run, host }) => {
+    session.latest = undefined;
+    return remember(session, run({ host }));
+  });
+}
+
 function runGroup(session: Session, instructions: readonly Instruction[]): readonly RunbookStep[] {
   const { scope } = instructions[0]!;
   // "Upgrade the worker node" means each worker, unless the text is already about one of them.
   const continuesNode = scope !== undefined && scope.nodes.length > 1 && session.latest?.every((node) => scope.nodes.includes(node));
   if (!scope || (scope.kind === 'any' && (continuesNode || nodesIn(session, instructions).length > 0)))
     return runOnce(instructions, (instruction) => runUnscoped(session, instructions, instruction));
-  if (scope.nodes.length === 0)
-    session.context.report({
-      at: scope.at,
-      severity: instructions.some(({ text }) => DISRUPTION.test(text)) ? 'warning' : 'info',
-      message: 'the cluster has no such nodes, so their steps are not simulated',
-      advice: 'check the inventory',
-    });
+  if (scope.nodes.length === 0) return runWithoutNodes(session, instructions, scope);
   if (scope.original || scope.nodes.length < 2) return runLoop(session, instructions, scope);
   const written = nodesIn(session, instructions).filter((node) => scope.nodes.includes(node));
   const prompts = new Set(instructions.flatMap(({ host = '', isPrompted }) => (isPrompted && scope.nodes.includes(host) ? host : [])));
@@ -174,7 +187,8 @@ function runGroup(session: Session, instructions: readonly Instruction[]): reado
 }
 
 export function schedule(session: Session, instructions: readonly Instruction[]): RunbookStep[] {
-  const steps = runsOf(instructions, 'scope').flatMap((group) => runGroup(session, group));
+  const written = runsOf(instructions, 'scope').flatMap((group) => runGroup(session, group));
+  const steps = withRequestedUpgrades(session, written);
   reportMentions(session, steps);
   return steps;
 }

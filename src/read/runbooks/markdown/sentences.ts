@@ -28,7 +28,7 @@ export const withoutComments = (text: string): string => text.replaceAll(COMMENT
 /** A program's name alone, or `kubectl drain` without a node, is a reference and not a command. */
 function isInlineCommand(text: string): boolean {
   if (!/\s/.test(text.trim())) return /^(?:reboot|poweroff|\.\/\S+\.sh)$/.test(text);
-  return (isCommand(text) || isUnknownDisruption(text)) && !/^(?:kubectl \w+|kubeadm \w+(?: apply)?)$/.test(text);
+  return (isCommand(text) || isUnknownDisruption(text)) && !/^(?:kubectl \w+(?: -[fk])?|kubeadm \w+(?: apply)?)$/.test(text);
 }
 
 export function sentenceOf(source: Excerpt): Sentence {

@@ -40,13 +40,15 @@ export const isAbbreviated = ({ text }: Pick<Excerpt, 'text'>): boolean =>
 
 export const hasPrompt = ({ text }: Excerpt): boolean => PROMPT.test(text);
 export const textOf = (lines: readonly Excerpt[]): string => lines.map(({ text }) => text).join('\n');
-export const isDisruptiveLine = ({ text }: Excerpt): boolean => {
+export const isDisruptiveLine = ({ text }: Pick<Excerpt, 'text'>): boolean => {
   const command = text
     .replace(PROMPT, '')
     .replace(/^[#>] /, '')
     .replaceAll(/[<>]/g, '');
   return isCommand(command) && looksDisruptive(command);
 };
+
+export const hasDisruptiveLine = (commands: string): boolean => commands.split('\n').some((text) => isDisruptiveLine({ text }));
 
 /** Whether the shell would ask for another line. */
 function isIncomplete(lines: readonly Excerpt[]): boolean {
