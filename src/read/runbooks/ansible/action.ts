@@ -5,8 +5,9 @@ import { directiveSteps } from '../directive.js';
 import { onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
 import { assume } from './assumptions.js';
-import { noteFailingCheck } from './checks.js';
+import { noteFailingCheck, requireOperands } from './checks.js';
 import { cached } from './documents.js';
+import { isUnchangedDnsSetting } from './galaxy/kubespray-dns.js';
 import { isLocalhost } from './inventory.js';
 import { type Iteration, iterationsOf, keywordOf, loopKeyOf } from './iterations.js';
 import { render } from './jinja/evaluate.js';
@@ -18,7 +19,7 @@ import { isRetried } from './modules/shell.js';
 import { withoutOtherHosts } from './other-hosts.js';
 import { noteTaskRun } from './skipped.js';
 import { type HostState, report, type Scope, type Target } from './state.js';
-import { argumentsOf, type Task } from './task.js';
+import { argumentsOf, COMMAND_MODULES, type Task } from './task.js';
 import { environmentOf, nodeOf, OMIT } from './variables.js';
 
 const SKIPPED = new OpenMapping('skipped', (key) => own({ skipped: true, changed: false, failed: false }, key) ?? new Missing(key));
@@ -99,7 +100,8 @@ function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly T
         report(run, 'warning', task.at, `the handler ${topic} is unknown and is not simulated`, 'set its variables with --var');
       const changed = result.get('changed');
       const hosts = notified.get(topic) ?? new Map<string, boolean>();
-      if (changed !== false) notified.set(topic, hosts.set(target.host, changed === true || hosts.get(target.host) === true));
+      if (changed !== false && !isUnchangedDnsSetting(call, topic))
+        notified.set(topic, hosts.set(target.host, changed === true || hosts.get(target.host) === true));
     }
   }
   const name = textOf(task.fields['register']);
@@ -114,6 +116,7 @@ function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly T
 export function runAction(task: Task, scope: Scope, targets: readonly Target[]): void {
   const { run, tasks } = scope.batch;
   noteFailingCheck(task, scope, targets[0]!);
+  if (COMMAND_MODULES.has(task.module)) requireOperands(` ${textOf(task.args)}`, scope, targets[0]!, task.at);
   if (isPassive(task.module) && !task.directive && !task.fields['register'] && !task.fields['until'] && !scope.keywords['notify']) return;
   const runOnce = render(scope.keywords['run_once'], environmentOf(scope, targets[0]!, task.at));
   const isOnce = isYes(runOnce) || task.module === 'pause' || task.module === 'add_host';

@@ -12,6 +12,8 @@ import { joinPath } from './paths.js';
 const CONVENTIONAL = wordSet(`master masters server servers control_plane controlplane controllers kube_control_plane worker workers agent
   agents cluster kubernetes k8s k8s_cluster k3s_cluster etcd`);
 
+/** A group for the hosts that are to be added, removed or maintained does not stand for the cluster. */
+const FEW_HOSTS = /(?:^|[-_])(?:del|delete|remove|decom\w*|replace|add|new|old)(?:[-_]|$)/i;
 const MAX_NAMES = 200;
 
 type Hosts = Readonly<Record<Exclude<Members, 'nodes'>, readonly string[]>>;
@@ -123,7 +125,7 @@ export function deriveSoleGroup(inventory: HostInventory, cluster: Inventory | u
   const patterns = patternsOf(playbook);
   const [name, other] = wordsOf(patterns).filter((word) => !isLocalhost(word));
   if (name === undefined || other !== undefined || inventory.groups.has(name) || inventory.hosts.has(name)) return undefined;
-  if (/[{*!]/.test(textOf(patterns)) || /add_host|group_by/.test(playbook.source.text)) return undefined;
+  if (FEW_HOSTS.test(name) || /[{*!]/.test(textOf(patterns)) || /add_host|group_by/.test(playbook.source.text)) return undefined;
   fill(inventory, name, hostsByRole(cluster).all);
   inventory.reconcile();
   return name;

@@ -1,6 +1,7 @@
 /** What the cluster data says about a host. Every other fact is unknown. */
-import { findNode, type Inventory, isControlPlane, type Node } from '../../../model/inventory.js';
+import { findNode, type Inventory, type Node } from '../../../model/inventory.js';
 import { unknownValue } from '../../../source/shell.js';
+import { type NodeRole, roleOf, runsUnit } from '../cluster/roles.js';
 import { Missing, OpenMapping, partlyKnown, textOf } from './jinja/values.js';
 
 /** The start of a node's osImage, its distribution, and its family (OS_FAMILY_MAP in ansible-core's facts/system/distribution.py). */
@@ -22,16 +23,9 @@ export function runtimeOf(node: Node | undefined, variable: Variable): string | 
   return /^(?:containerd|docker|cri-?o)/.exec(written)?.[0].replace('-', '');
 }
 
-/** Whether a node runs a unit of k3s or RKE2, as their installers name them; undefined for other units and distributions. */
-export function hasUnit(unit: string, node: Node, version: string): boolean | undefined {
-  const [, distribution, role] = /^(k3s|rke2)(?:-(server|agent))?$/.exec(unit) ?? [];
-  if (!distribution || !version.includes(distribution) || /^(?:k3s-server|rke2)$/.test(unit)) return undefined;
-  return isControlPlane(node) === (role !== 'agent');
-}
-
 /** A node is assumed to run one container runtime. The RKE2 installer gives every node both of its units. */
-function serviceFact(unit: string, node: Node, version: string, variable: Variable): unknown {
-  const runs = hasUnit(unit.replace(/\.service$/, ''), node, version);
+function serviceFact(unit: string, node: Node, role: NodeRole | undefined, variable: Variable): unknown {
+  const runs = runsUnit(role, unit);
   if (runs === false && unit.startsWith('k3s')) return new Missing(unit);
   if (runs !== undefined) return partlyKnown('ansible_services', { state: runs ? 'running' : 'stopped' });
   const [, name] = /^(docker|crio)\.service$/.exec(unit) ?? [];
@@ -52,6 +46,8 @@ export function factOf(name: string, nodeName: string, cluster: Inventory | unde
     case 'ansible_ssh_host':
     case 'ansible_ssh_port':
       return new Missing(name);
+    case 'ansible_playbook_python':
+      return 'python3';
     case 'ansible_default_ipv4':
       return partlyKnown(name, { address: node?.internalIP });
     case 'ansible_distribution':
@@ -65,9 +61,7 @@ export function factOf(name: string, nodeName: string, cluster: Inventory | unde
     case 'ansible_pkg_mgr':
       return family === 'Debian' ? 'apt' : undefined;
     case 'ansible_services':
-      return (
-        node && new OpenMapping(name, (unit) => serviceFact(unit, node, node.kubeletVersion ?? cluster.kubernetesVersion ?? '', variable))
-      );
+      return node && new OpenMapping(name, (unit) => serviceFact(unit, node, roleOf(cluster, nodeName), variable));
     default:
       return undefined;
   }

@@ -4,7 +4,7 @@ import type { FileSpan } from '../runbook.js';
 import { deriveGroups } from './derived-groups.js';
 import { OPTIONAL_GROUPS } from './group-names.js';
 import { matchHosts } from './inventory.js';
-import { containsUnknown, Selection, textOf } from './jinja/values.js';
+import { containsUnknown, namesOf, Selection, textOf } from './jinja/values.js';
 import { adviceFor } from './modules/call.js';
 import { report, type Run } from './state.js';
 
@@ -28,6 +28,8 @@ function withAllCandidates(run: Run, pattern: unknown, at: FileSpan): unknown {
   return pattern.candidates;
 }
 
+const groupSettings = (terms: readonly string[]): string[] => terms.map((term) => `groups.${term.replace(/\[.*/, '')}=HOST,HOST`);
+
 /** The hosts of a pattern within `--limit`. */
 export function selectHosts(run: Run, written: unknown, at: FileSpan): string[] {
   const pattern = withAllCandidates(run, written, at);
@@ -50,9 +52,13 @@ export function selectHosts(run: Run, written: unknown, at: FileSpan): string[] 
       severity,
       at,
       `${unmatched.join(', ')} matches no host of the Ansible inventory`,
-      `check the name, pass the inventory with -- -i FILE, or list the hosts with --var groups.${unmatched[0]}=HOST,HOST`,
+      `check the name, pass the inventory with -- -i FILE, or list the hosts with ${groupSettings(unmatched)
+        .map((setting) => `--var ${setting}`)
+        .join(' ')}`,
     );
   }
+  const empty = hosts.length > 0 ? [] : namesOf(pattern).filter((name) => run.inventory.groups.has(name) && !OPTIONAL_GROUPS.has(name));
+  if (empty.length > 0) run.idlePlays.push({ at, settings: groupSettings(empty) });
   const allowed = new Set(limit ? matchHosts(run.inventory, limit, at).hosts : hosts);
   const selected = hosts.filter((host) => allowed.has(host));
   run.hasMatchedHosts ||= selected.some((host) => run.inventory.hosts.has(host));

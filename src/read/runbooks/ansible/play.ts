@@ -3,6 +3,7 @@ import { unknownValue } from '../../../source/shell.js';
 import { type FileSpan, RunbookError, type RunbookStep } from '../runbook.js';
 import { independentSteps, joinBatches, linearSteps, serialBatches } from './batches.js';
 import { chooseBranches } from './branches.js';
+import { requireOperands } from './checks.js';
 import { child, children, type Located, spanOf } from './documents.js';
 import { selectHosts } from './host-selection.js';
 import { render } from './jinja/evaluate.js';
@@ -100,6 +101,7 @@ export function runPlay(run: Run, play: Located, imports: readonly Mapping[]): R
   const setting = (key: string): unknown => render(fields[key], environmentOf(header, targetOf(''), at));
   if (/\{[{%]/.test(textOf([fields['hosts'], fields['serial']]))) loadRoles(play, header);
 
+  requireOperands(textOf(fields['hosts']), header, targetOf(''), at);
   const hosts = ordered(run, selectHosts(run, setting('hosts'), at), textOf(setting('order') ?? 'inventory'), placeOf('order'));
   const serial = setting('serial');
   if (containsUnknown(serial))

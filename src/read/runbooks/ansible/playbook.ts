@@ -10,6 +10,7 @@ import { type Mapping, mappingOf, textOf } from './jinja/values.js';
 import { folderOf, joinPath } from './paths.js';
 import { newBatch, runPlay } from './play.js';
 import type { Project } from './project.js';
+import { reportSkipped } from './skipped.js';
 import { report, type Run, targetOf } from './state.js';
 import { enter, shortName } from './task.js';
 import { emptyScope, environmentOf } from './variables.js';
@@ -47,18 +48,20 @@ export function runPlaybook(run: Run, playbook: Located, imports: readonly Mappi
 }
 
 function conclude(run: Run, steps: readonly RunbookStep[], at: FileSpan): void {
-  const severity = leavesOf(steps).some(isDisruptive) ? 'info' : 'warning';
-  for (const task of run.disruptiveTasks.values())
-    if (!task.hasRun)
-      report(
-        run,
-        severity,
-        task.at,
-        'this task is skipped on every host',
-        'if it will run, pass its variables with --var or its tags after --',
-      );
+  const isIdle = !leavesOf(steps).some(isDisruptive);
+  const advice = (settings: readonly string[]): string =>
+    `pass ${settings.map((setting) => `--var ${setting}`).join(' ') || 'its variables with --var'}`;
+  reportSkipped(run, isIdle);
   for (const check of run.failingChecks.values())
-    report(run, severity, check, 'this check fails with the given variables, and is assumed to pass', 'pass its variables with --var');
+    report(
+      run,
+      isIdle ? 'warning' : 'info',
+      check.at,
+      'this check fails with the given variables, and is assumed to pass',
+      advice(check.settings),
+    );
+  for (const play of isIdle ? run.idlePlays : [])
+    report(run, 'warning', play.at, 'the rest of this play is skipped', advice(play.settings));
   if (run.hasEmptyPlay && !run.hasMatchedHosts)
     report(run, 'error', at, 'no host of the Ansible inventory is selected', 'check the host patterns, -i and --limit');
   if (run.startAt !== undefined) report(run, 'error', at, `no task is named ${run.startAt}`, 'check --start-at-task');
@@ -109,11 +112,14 @@ export function withRun(
     reset: new Set(),
     unknownGroups: new Map(),
     unrecognized: new Map(),
-    disruptiveTasks: new Map(),
+    skippedTasks: new Map(),
+    required: new Set(),
+    idlePlays: [],
     failingChecks: new Map(),
     startAt: options.last('start-at-task'),
     hasMatchedHosts: false,
     hasEmptyPlay: false,
+    hasAssumedDns: false,
   };
   try {
     const steps = interpret(run);

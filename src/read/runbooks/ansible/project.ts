@@ -3,13 +3,13 @@ import { hasUnknown, showUnknown } from '../../../source/shell.js';
 import { type FileSpan, type RunbookContext, RunbookError } from '../runbook.js';
 import { deriveGroupsOf } from './derived-groups.js';
 import { cached, type Documents, merge, openDocuments, parseDocument } from './documents.js';
+import { typed } from './inputs.js';
 import { findInventory } from './inventory-search.js';
 import { type HostInventory, matchHosts } from './inventory.js';
-import { parseJson } from './jinja/filters.js';
 import { type Mapping, mappingOf, partlyKnown } from './jinja/values.js';
 import { keyValues, unquote } from './key-values.js';
 import type { Options } from './options.js';
-import { joinPath } from './paths.js';
+import { ancestorsOf, folderOf, joinPath } from './paths.js';
 
 export interface Project {
   readonly context: RunbookContext;
@@ -17,6 +17,9 @@ export interface Project {
   readonly documents: Documents;
   readonly inventory: HostInventory;
   readonly extraVariables: Mapping;
+  readonly isInScript: boolean;
+  /** `a.b` for the unknown value `a_b` that stands for an attribute. */
+  readonly attributePaths: Map<string, string>;
   readonly forks: number;
   readonly strategy: string;
   readonly collectionFolders: readonly string[];
@@ -25,6 +28,14 @@ export interface Project {
 
 /** DEFAULT_FORKS in ansible-core's config/base.yml. */
 const DEFAULT_FORKS = 5;
+
+/** `--var TAGS` selects tags. It is no variable of the playbook, which may have its own of that name. */
+export const TAGS = 'TAGS';
+
+const withSettableNames = (advice: string, attributePaths: ReadonlyMap<string, string>): string =>
+  advice.replaceAll(/--var (\w+)=VALUE/g, (_, name: string) =>
+    name === TAGS ? `-- -e ${name}=VALUE` : `--var ${attributePaths.get(name) ?? name}=VALUE`,
+  );
 
 function extraVariables(text: string, folders: readonly string[], documents: Documents, at: FileSpan): Mapping {
   if (text.startsWith('@')) {
@@ -43,9 +54,6 @@ function extraVariables(text: string, folders: readonly string[], documents: Doc
     throw error instanceof RunbookError ? new RunbookError(at, `invalid extra variables: ${error.message}`) : error;
   }
 }
-
-/** Unlike `-e`, `--var reboot=false` is a Boolean. */
-const typed = (text: string): unknown => (/^(?:true$|false$|\d+$|[[{])/.test(text) ? (parseJson(text) ?? text) : text);
 
 /** `--var marker.stat.exists=false` sets one attribute of a result, and leaves the others unknown. */
 function nested(variables: readonly (readonly [string, string])[]): Mapping {
@@ -90,7 +98,13 @@ export interface Invocation {
 }
 
 export function openProject({ options, directory, folders, isInScript }: Invocation, at: FileSpan, outer: RunbookContext): Project {
-  const context = { ...outer, files: { read: cached(outer.files.read), list: cached(outer.files.list) } };
+  const attributePaths = new Map<string, string>();
+  const context: RunbookContext = {
+    ...outer,
+    files: { read: cached(outer.files.read), list: cached(outer.files.list) },
+    variables: new Map([...outer.variables].filter(([name]) => name !== TAGS)),
+    report: (problem) => outer.report({ ...problem, advice: withSettableNames(problem.advice, attributePaths) }),
+  };
   const root = folders.find((folder) => context.files.read(joinPath(folder, 'ansible.cfg')) !== undefined) ?? '.';
   const configuration = context.files.read(joinPath(root, 'ansible.cfg')) ?? '';
   const setting = (name: string): string | undefined => new RegExp(`^${name}[ \\t]*[=:]([^;\\n]*)`, 'm').exec(configuration)?.[1]?.trim();
@@ -110,15 +124,17 @@ export function openProject({ options, directory, folders, isInScript }: Invocat
     options,
     documents,
     forks,
+    isInScript,
+    attributePaths,
     inventory,
     extraVariables: merge([
-      nested([...context.variables]),
+      nested([...context.variables].filter(([name]) => !name.startsWith('groups.'))),
       ...options.all('extra-vars').map((text) => extraVariables(text, [directory, ...folders], documents, at)),
     ]),
     strategy: setting('strategy') ?? 'linear',
     collectionFolders: [...paths('collections_paths?'), ...folders.map((folder) => joinPath(folder, 'collections'))].map((folder) =>
       joinPath(folder, 'ansible_collections'),
     ),
-    roleFolders: [...paths('roles_path'), ...folders.map((folder) => joinPath(folder, 'roles'))],
+    roleFolders: [...paths('roles_path'), ...[...folders, ...ancestorsOf(folderOf(at.file))].map((folder) => joinPath(folder, 'roles'))],
   };
 }

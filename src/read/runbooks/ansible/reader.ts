@@ -7,7 +7,7 @@ import { type Located, parseDocument } from './documents.js';
 import { parseOptions } from './options.js';
 import { folderOf } from './paths.js';
 import { runPlaybook, withRun } from './playbook.js';
-import { openProject, type Project, projectFolders } from './project.js';
+import { openProject, type Project, projectFolders, TAGS } from './project.js';
 
 /** A YAML list whose items have `hosts` or import a playbook. */
 function isPlaybook({ file, text }: Input): boolean {
@@ -40,7 +40,8 @@ export const ansibleReader: RunbookReader = {
   read({ file, text }, context) {
     const at = { file, start: 0, end: 1 };
     const playbook = parseDocument(file, text);
-    const options = parseOptions(context.args, at, context);
+    const tags = context.variables.get(TAGS);
+    const options = parseOptions([...(tags ? ['--tags', tags] : []), ...context.args], at, context);
     if (options.operands.length > 0)
       throw new RunbookError(at, `expected options of ansible-playbook after --, but found ${options.operands[0]}`);
     const project = openProject({ options, directory: '.', folders: projectFolders(folderOf(file)), isInScript: false }, at, context);

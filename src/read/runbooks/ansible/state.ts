@@ -8,6 +8,7 @@ import type { Located } from './documents.js';
 import type { Environment } from './jinja/evaluate.js';
 import type { Mapping } from './jinja/values.js';
 import type { Project } from './project.js';
+import type { SkippedTask } from './skipped.js';
 
 export interface HostState {
   /** From `set_fact` and `register`; already rendered. */
@@ -50,13 +51,19 @@ export interface Run extends Project {
   readonly unknownGroups: Map<string, { readonly hosts: Set<string>; readonly names: string[] }>;
   /** Commands and modules with unknown effects that do not look disruptive, and where each first appears. */
   readonly unrecognized: Map<string, FileSpan>;
-  /** Tasks that reboot or drain, and whether each has run on any host. */
-  readonly disruptiveTasks: Map<string, { readonly at: FileSpan; hasRun: boolean }>;
-  readonly failingChecks: Map<string, FileSpan>;
+  /** Disruptive tasks, and whether each has run on any host. */
+  readonly skippedTasks: Map<string, SkippedTask>;
+  /** With `NAME=VALUE` for the variables that would let each pass. */
+  readonly failingChecks: Map<string, { readonly at: FileSpan; readonly settings: readonly string[] }>;
+  /** Variables that are unknown instead of empty, because the playbook cannot run without them. */
+  readonly required: Set<string>;
+  /** The plays that were skipped or ended early, and the settings that would run them. */
+  readonly idlePlays: { readonly at: FileSpan; readonly settings: readonly string[] }[];
   /** From `--start-at-task`, until that task is reached. */
   startAt: string | undefined;
   hasMatchedHosts: boolean;
   hasEmptyPlay: boolean;
+  hasAssumedDns: boolean;
 }
 
 /** What one task does on the hosts of a batch. */

@@ -10,7 +10,7 @@ import { declareGroup } from './modules/variables.js';
 import { baseName } from './paths.js';
 import { loadRole, type Role } from './roles.js';
 import { findFiles } from './search.js';
-import { noteTask } from './skipped.js';
+import { noteEarlyEnd, noteTask, noteTaskRun } from './skipped.js';
 import { type Batch, report, type Scope, type Target } from './state.js';
 import { argumentsOf, enter, parseTask, type Task } from './task.js';
 import { environmentOf } from './variables.js';
@@ -34,12 +34,13 @@ function runNode(node: Located, outer: Scope, candidates: readonly Target[]): vo
   run.context.spend(task.at);
   if (IMPORTS.has(task.module) && !task.directive)
     return runIncluded(task, argumentsOf(task, scope, environmentOf(scope, targets[0]!, task.at)), scope, targets);
-  noteTask(run, task);
+  noteTask(task, scope, targets[0]!, INCLUDES.has(task.module));
   if (task.module === 'group_by') declareGroup(run, task);
   if (run.startAt === task.fields['name']) run.startAt = undefined;
   if (run.startAt !== undefined || !(matchesTags(scope) || task.module === 'include')) return;
   if (task.directive || !(INCLUDES.has(task.module) || task.module === 'meta')) return runAction(task, scope, targets);
   const iterations = targets.map((target) => [...iterationsOf(task, scope, target)]);
+  if (iterations.some(({ length }) => length > 0)) noteTaskRun(run, task);
   if (task.module === 'meta') runMeta(task, scope.batch, iterations.flat());
   else runInclude(task, task.module === 'include' ? scope : outer, isYes(scope.keywords['run_once']) ? iterations.slice(0, 1) : iterations);
 }
@@ -130,7 +131,8 @@ function runMeta(task: Task, batch: Batch, iterations: readonly Iteration[]): vo
     );
   if (!operation.startsWith('end_')) return;
   const leader = batch.hosts.find((host) => !batch.ended.has(host));
-  for (const { target } of iterations) {
+  for (const { target, scope } of iterations) {
+    if (target.assumptions.length === 0 && target.host === leader) noteEarlyEnd(task, scope, target);
     if (target.assumptions.length > 0 || operation === 'end_role')
       report(
         batch.run,

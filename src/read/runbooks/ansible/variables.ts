@@ -4,9 +4,21 @@ import { resolveHost } from '../hosts.js';
 import type { FileSpan } from '../runbook.js';
 import { merge } from './documents.js';
 import { factOf } from './facts.js';
+import { asInput, attributeOf, withAttributes } from './inputs.js';
 import { isLocalhost, matchHosts } from './inventory.js';
 import { type Environment, isTemplate, render } from './jinja/evaluate.js';
-import { isUnknown, lazyMapping, type Mapping, Missing, namesOf, OpenMapping, partlyKnown, textOf, truthOf } from './jinja/values.js';
+import {
+  isMapping,
+  isUnknown,
+  lazyMapping,
+  type Mapping,
+  Missing,
+  namesOf,
+  OpenMapping,
+  partlyKnown,
+  textOf,
+  truthOf,
+} from './jinja/values.js';
 import { lookup } from './lookups.js';
 import { nodeByAlias } from './node-names.js';
 import { baseName, joinPath } from './paths.js';
@@ -107,6 +119,10 @@ function specialVariable(name: string, { batch, roles }: Scope, host: string): u
       return batch.hosts;
     case 'ansible_check_mode':
       return options.last('check') !== undefined;
+    case 'ansible_run_tags':
+      return options.all('tags').length > 0 ? namesOf(options.all('tags')) : ['all'];
+    case 'ansible_skip_tags':
+      return namesOf(options.all('skip-tags'));
     case 'ansible_limit':
       return options.last('limit') ?? new Missing(name);
     case 'playbook_dir':
@@ -126,7 +142,7 @@ function specialVariable(name: string, { batch, roles }: Scope, host: string): u
 
 /** `--var NAME=TEXT` for a registered result gives its output. Commas separate its lines. */
 const withOutput = (name: string, stdout: string): OpenMapping =>
-  partlyKnown(name, { stdout, stdout_lines: namesOf(stdout), rc: 0, failed: false });
+  partlyKnown(name, { stdout, user_input: stdout, stdout_lines: namesOf(stdout), rc: 0, failed: false });
 
 /** The variables of a host at this moment. Values are cached, so each task needs its own. */
 export function environmentOf(scope: Scope, { host, loopVariables }: Target, at: FileSpan, depth = 0): Environment {
@@ -146,14 +162,19 @@ export function environmentOf(scope: Scope, { host, loopVariables }: Target, at:
     const special = specialVariable(name, scope, host);
     if (special !== undefined) return special;
     const defines = (layer: Mapping): boolean => Object.hasOwn(layer, name);
+    const lower = (): Mapping | undefined => (layers ??= lowerLayers(scope, host)).findLast(defines);
     const override = [...scope.parameters, run.extraVariables].findLast(defines);
+    if (override?.[name] instanceof OpenMapping) {
+      const written = lower()?.[name];
+      if (isMapping(written)) return withAttributes(render(written, environment), override[name]);
+    }
     const { facts } = run.host(host);
     if (!override && facts.has(name)) return facts.get(name);
     const given = run.context.variables.get(name);
     const registered = facts.get(name);
     if (given !== undefined && registered instanceof OpenMapping && registered.name === name)
       return withOutput(name, textOf(render(given, environment)));
-    const layer = override ?? (layers ??= lowerLayers(scope, host)).findLast(defines);
+    const layer = override ?? lower();
     return layer ? render(layer[name], environment) : fact(name, batch, host, environment);
   };
   const environment: Environment = {
@@ -161,9 +182,10 @@ export function environmentOf(scope: Scope, { host, loopVariables }: Target, at:
     spend: (operations) => run.context.spend(at, operations),
     variable(name) {
       // A variable that refers to itself finds the unknown value.
-      if (!values.has(name)) values.set(name, unknownValue(name)).set(name, resolve(name));
+      if (!values.has(name)) values.set(name, unknownValue(name)).set(name, asInput(run, name, resolve(name)));
       return values.get(name);
     },
+    attribute: (path, value) => attributeOf(run, path, value),
     lookup(plugin, terms, options = {}) {
       if (plugin === 'env') return terms.map(textOf).map((name) => run.context.variables.get(name) ?? new Missing(name));
       if (terms.some(isUnknown) && !['list', 'items', 'first_found'].includes(plugin)) return undefined;

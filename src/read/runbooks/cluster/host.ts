@@ -1,9 +1,8 @@
 /** What commands and files on a node say about its role and its last boot. */
-import { distributionOn } from '../../../model/components.js';
-import { findNode, isControlPlane } from '../../../model/inventory.js';
 import type { Output } from '../text/evaluation.js';
 import { parseOptions } from '../text/options.js';
 import { outcome } from './outcome.js';
+import { hasFile, roleOf, runsUnit } from './roles.js';
 import { bootIdOf, bootsOf, type ClusterView, EPOCH } from './view.js';
 
 /** Longer than any uptime for which a script would skip a node. */
@@ -24,33 +23,9 @@ export function procFile(view: ClusterView, host: string, path: string): string 
   return `${seconds}.00 ${seconds}.00\n`;
 }
 
-function roleOf({ inventory }: ClusterView, host: string): { isServer: boolean; distribution: string | undefined } | undefined {
-  const node = inventory && findNode(inventory, host);
-  if (!node) return undefined;
-  return {
-    isServer: isControlPlane(node),
-    distribution: /\+(k3s|rke2)/.exec(node.kubeletVersion ?? inventory.kubernetesVersion ?? '')?.[1],
-  };
-}
-
-/** Whether a unit is the one of k3s or RKE2 that a node runs. Undefined for other units and distributions. */
-function runsUnit(view: ClusterView, host: string, unit: string): boolean | undefined {
-  const { isServer, distribution } = roleOf(view, host) ?? {};
-  const name = unit.replace(/\.service$/, '');
-  if (!distribution || !distributionOn(name)) return undefined;
-  return name === (isServer ? distribution.replace('rke2', 'rke2-server') : `${distribution}-agent`);
-}
-
 /** Whether a file exists, if that follows from the role of the node. */
-export function hostHasFile(view: ClusterView, host: string, path: string): boolean | undefined {
-  const role = roleOf(view, host);
-  if (!role || view.changes.get(host)?.hasStopped) return undefined;
-  if (/^\/etc\/kubernetes\/manifests\/kube-(?:apiserver|scheduler|controller-manager)\.yaml$/.test(path))
-    return role.isServer && role.distribution === undefined;
-  if (/^\/var\/lib\/rancher\/(\w+)\/server(?:\/db)?\/?$/.exec(path)?.[1] === (role.distribution ?? '')) return role.isServer;
-  const unit = /^\/etc\/systemd\/system\/(k3s(?:-agent)?)\.service(?:\.env)?$/.exec(path)?.[1];
-  return unit === undefined ? undefined : runsUnit(view, host, unit);
-}
+export const hostHasFile = (view: ClusterView, host: string, path: string): boolean | undefined =>
+  view.changes.get(host)?.hasStopped ? undefined : hasFile(roleOf(view.inventory, host), path);
 
 function systemctl(args: readonly string[], view: ClusterView, host: string): Output | undefined {
   const { operands, has } = parseOptions(args);
@@ -59,7 +34,7 @@ function systemctl(args: readonly string[], view: ClusterView, host: string): Ou
   // Steps are assumed to succeed, so a check after a restart finds the unit running.
   const isBack =
     upgrades !== undefined && verb !== 'cat' && verb !== 'is-enabled' && /^(?:kubelet|containerd|crio)(?:\.service)?$/.test(unit);
-  const runs = operands.length === 2 && !hasStopped ? isBack || runsUnit(view, host, unit) : undefined;
+  const runs = operands.length === 2 && !hasStopped ? isBack || runsUnit(roleOf(view.inventory, host), unit) : undefined;
   if (runs === undefined) return undefined;
   if (verb === 'is-active') return has('q', 'quiet') ? outcome(runs, '') : outcome(runs, 'active\n', 'inactive\n');
   if (verb === 'is-enabled') return has('q', 'quiet') ? outcome(runs, '') : outcome(runs, 'enabled\n', 'disabled\n');
@@ -71,7 +46,7 @@ export function probeHost(program: string, args: readonly string[], view: Cluste
   if (program === 'systemctl') return systemctl(args, view, host);
   const line = [program, ...args].join(' ');
   if (/^(?:pgrep|pidof) (?:-[fx] )?kube-apiserver$/.test(line)) {
-    const role = roleOf(view, host);
+    const role = roleOf(view.inventory, host);
     if (role?.isServer === false) return outcome(false);
     return role && role.distribution !== 'k3s' && !view.changes.get(host)?.hasStopped ? outcome(true) : undefined;
   }

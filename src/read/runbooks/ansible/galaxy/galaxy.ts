@@ -8,7 +8,7 @@ import type { Role } from '../roles.js';
 import { report, type Run, type Scope, targetOf } from '../state.js';
 import { environmentOf, unknownConditions } from '../variables.js';
 import { K3S_PLAYBOOKS, K3S_ROLES } from './k3s-orchestration.js';
-import { KUBESPRAY_CHECKS, KUBESPRAY_UPGRADE } from './kubespray.js';
+import { KUBESPRAY_CHECKS, KUBESPRAY_REMOVE, KUBESPRAY_UPGRADE } from './kubespray.js';
 import { LABLABS_RKE2 } from './lablabs-rke2.js';
 import type { PlaybookModel, RoleModel } from './model.js';
 import { XANMANNING_K3S } from './xanmanning-k3s.js';
@@ -54,6 +54,7 @@ function playbookModel(path: string): PlaybookModel | undefined {
   const name = path.replace(/\.ya?ml$/, '');
   const [, kubespray] = /(?:^|\/)(?:kubernetes_sigs\.kubespray\.|kubespray[\w.-]*\/(?:playbooks\/)?)([\w-]+)$/.exec(name) ?? [];
   if (/^upgrade[-_]cluster$/.test(kubespray ?? '')) return KUBESPRAY_UPGRADE;
+  if (/^remove[-_]node$/.test(kubespray ?? '')) return KUBESPRAY_REMOVE;
   if (/^(?:boilerplate|ansible_version|(?:internal_)?facts)$/.test(kubespray ?? '')) return KUBESPRAY_CHECKS;
   return own(K3S_PLAYBOOKS, baseName(name.replace(/k3s-ansible\/playbooks?\//, 'k3s.orchestration.')));
 }

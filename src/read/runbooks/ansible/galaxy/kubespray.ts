@@ -4,13 +4,14 @@ import { type PlaybookModel, service } from './model.js';
 
 const NODE = '{{ kube_override_hostname | default(inventory_hostname) }}';
 const VERSION = "{{ kube_version | regex_replace('^v', '') }}";
+const DRAIN = `kubectl drain ${NODE} --force --ignore-daemonsets --delete-emptydir-data --grace-period {{ drain_grace_period | default(300) }} --timeout {{ drain_timeout | default('360s') }}`;
 const IS_FIRST = 'inventory_hostname == ansible_play_hosts_all[0]';
 
 const upgradeNode = (...afterKubelet: readonly Mapping[]): Mapping[] => [
   { pause: { seconds: '{{ upgrade_node_pause_seconds | default(0) }}' } },
   { command: `kubectl cordon ${NODE}` },
   {
-    command: `kubectl drain ${NODE} --force --ignore-daemonsets --delete-emptydir-data --grace-period {{ drain_grace_period | default(300) }} --timeout {{ drain_timeout | default('360s') }}`,
+    command: DRAIN,
     when: 'drain_nodes | default(true)',
   },
   { reboot: {}, when: "system_upgrade | default(false) and system_upgrade_reboot | default('') != 'never'" },
@@ -58,3 +59,19 @@ export const KUBESPRAY_UPGRADE: PlaybookModel = {
 
 /** boilerplate.yml and the playbooks for facts only check and collect. */
 export const KUBESPRAY_CHECKS: PlaybookModel = { origin: KUBESPRAY_UPGRADE.origin, plays: [] };
+
+/** playbooks/remove_node.yml, with the roles remove_node/pre_remove, remove-node and reset. */
+export const KUBESPRAY_REMOVE: PlaybookModel = {
+  origin: KUBESPRAY_UPGRADE.origin,
+  plays: [
+    {
+      hosts: '{{ node }}',
+      tasks: [
+        { command: DRAIN },
+        { command: `etcdctl member remove ${NODE}`, when: "'etcd' in group_names", delegate_to: "{{ groups['etcd'] | first }}" },
+        { ...service('kubelet', 'stopped'), when: 'reset_nodes | default(true) | bool' },
+        { command: `kubectl delete node ${NODE}` },
+      ],
+    },
+  ],
+};

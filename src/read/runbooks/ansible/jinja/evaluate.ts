@@ -14,7 +14,6 @@ import {
   lazyMapping,
   type Mapping,
   memberOf,
-  Missing,
   own,
   textOf,
   truthOf,
@@ -24,6 +23,10 @@ import {
 export interface Environment {
   /** A `Missing` if the variable is undefined. */
   readonly variable: (name: string) => unknown;
+  /** Sees the value of a path such as `a.b.c`, and may replace it. */
+  readonly attribute?: (path: readonly string[], value: unknown) => unknown;
+  /** Decides an unknown condition of `if`. Without it, the text of both branches counts. */
+  readonly decide?: (condition: unknown) => boolean;
   /** Runs a lookup plugin; undefined if its result is unknown. */
   readonly lookup: (plugin: string, terms: readonly unknown[], options?: Mapping) => readonly unknown[] | undefined;
   /** The variables that `set` assigns in the current template or loop iteration. */
@@ -117,6 +120,7 @@ function evaluateNode(node: Expression, environment: Environment): unknown {
   const choose = (test: Expression, yes: Expression[], no: Expression[]): unknown => {
     const condition = valueOf(test);
     if (!isUnknown(condition)) return evaluateBody(truthOf(condition) ? yes : no, environment);
+    if (environment.decide && node.type !== 'Ternary') return evaluateBody(environment.decide(condition) ? yes : no, environment);
     const [a, b] = [yes, no].map((body) => evaluateBody(body, { ...environment, doubt: condition }));
     return isBlank(a) && isBlank(b) ? '' : either(a, b, condition);
   };
@@ -134,7 +138,7 @@ function evaluateNode(node: Expression, environment: Environment): unknown {
       return own(CONSTANTS, node.value) === undefined ? environment.variable(node.value) : CONSTANTS[node.value];
     case 'MemberExpression':
       if (node.property.type === 'SliceExpression') return slice(valueOf(node.object), node.property, environment);
-      return memberOf(valueOf(node.object), node.computed ? valueOf(node.property) : nameOf(node.property));
+      return attribute(node, memberOf(valueOf(node.object), node.computed ? valueOf(node.property) : nameOf(node.property)), environment);
     case 'FilterExpression': {
       const { callee, args } = node.filter.type === 'CallExpression' ? node.filter : { callee: node.filter, args: [] };
       return filter(nameOf(callee), valueOf(node.operand), args, environment);
@@ -162,6 +166,19 @@ function evaluateNode(node: Expression, environment: Environment): unknown {
     case 'KeywordArgumentExpression':
       return undefined;
   }
+}
+
+/** Undefined unless the expression is a variable followed by constant keys. */
+function pathOf(node: Expression): string[] | undefined {
+  if (node.type === 'Identifier') return [node.value];
+  if (node.type !== 'MemberExpression' || (node.computed && !/^(?:String|Integer)Literal$/.test(node.property.type))) return undefined;
+  const parent = pathOf(node.object);
+  return parent && [...parent, nameOf(node.property)];
+}
+
+function attribute(node: Expression, value: unknown, environment: Environment): unknown {
+  const path = pathOf(node);
+  return path && environment.attribute && !environment.locals?.has(path[0]!) ? environment.attribute(path, value) : value;
 }
 
 function binary(node: NodeOf<'BinaryExpression'>, environment: Environment): unknown {
@@ -196,7 +213,7 @@ function filter(name: string, value: unknown, nodes: readonly Expression[], envi
   const [args, options] = argumentsOf(nodes, environment);
   if (isList(value)) environment.spend(value.length * (OPERATIONS_PER_NODE + (args.find(isList)?.length ?? 0) * OPERATIONS_PER_ITEM));
   const result = applyFilter(name, value, args, options);
-  return result === undefined ? unknownFrom([value, ...args].find(isUnknown) ?? new Missing(name)) : result;
+  return result === undefined ? unknownFrom([value, ...args].find(isUnknown)) : result;
 }
 
 function call({ callee, args: nodes }: NodeOf<'CallExpression'>, environment: Environment): unknown {

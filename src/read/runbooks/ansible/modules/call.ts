@@ -2,6 +2,7 @@
 import { hasUnknown, unknownNames, unknownValue } from '../../../../source/shell.js';
 import { onlyWaits } from '../../groups.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
+import { isAnonymous } from '../inputs.js';
 import type { Iteration } from '../iterations.js';
 import { isUnknown, isWhollyUnknown, listOf, type Mapping, type OpenMapping, partlyKnown, textOf } from '../jinja/values.js';
 import { report, type Run } from '../state.js';
@@ -28,7 +29,7 @@ export type Module = (call: Call) => Outcome;
 export const NOTHING: Outcome = { steps: [] };
 
 export function adviceFor(value: unknown): string {
-  const names = [...new Set(unknownNames(textOf(value)))].filter((name) => !/^(?:template|expression|output)$/.test(name));
+  const names = [...new Set(unknownNames(textOf(value)))].filter((name) => !isAnonymous(name));
   return names.length > 0
     ? `pass ${names.map((name) => `--var ${name}=VALUE`).join(' ')}`
     : 'write the value out, or describe the task in a premortem: comment';

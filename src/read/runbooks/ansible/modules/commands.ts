@@ -1,12 +1,14 @@
 /** The command, shell, raw and script modules. */
-import { hasUnknown, simpleCommands } from '../../../../source/shell.js';
+import { hasUnknown, showUnknown, simpleCommands } from '../../../../source/shell.js';
+import { looksDisruptive } from '../../../commands/steps.js';
 import { savedInstaller } from '../../shell/copies.js';
 import { runtimeOf } from '../facts.js';
 import { quote } from '../jinja/filters.js';
-import { isWhollyUnknown, listOf, textOf } from '../jinja/values.js';
+import { isWhollyUnknown, listOf, type Mapping, textOf } from '../jinja/values.js';
 import { nodeSelection } from '../queries.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
+import { argumentsOf } from '../task.js';
 import { movedBinaries } from './binaries.js';
 import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './call.js';
 import { powerCommand } from './machines.js';
@@ -79,12 +81,40 @@ function withoutUnknownOptions(call: Call, text: string): string {
   return known;
 }
 
+function lineOf({ argv, command: expected, cmd = expected, _raw }: Mapping): string {
+  return argv === undefined ? textOf(cmd ?? _raw).trim() : commandLine(listOf(argv));
+}
+
+/** Where the text of a command depends on an unknown `{% if %}`, the branch that disrupts counts, or else the first. */
+function withBranchChosen(call: Call): string {
+  const { task, scope, environment, run, at } = call;
+  const line = lineOf(call.args());
+  if (!hasUnknown(line) || !/\bif\b/.test(textOf(task.args))) return line;
+  const conditions: unknown[] = [];
+  const [first = '', second = ''] = [true, false].map((holds) =>
+    lineOf(argumentsOf(task, scope, { ...environment, decide: (condition) => conditions.push(condition) > 0 && holds })),
+  );
+  if (first === second) return line;
+  const [isFirstRisky, isSecondRisky] = [first, second].map((text) => looksDisruptive(showUnknown(text)));
+  const holds = isFirstRisky || !isSecondRisky;
+  if (isFirstRisky || isSecondRisky)
+    report(
+      run,
+      isFirstRisky && isSecondRisky ? 'warning' : 'info',
+      at,
+      `assuming that the unknown condition in this command is ${holds}`,
+      adviceFor(conditions),
+    );
+  return holds ? first : second;
+}
+
 export function command(call: Call): Outcome {
-  const { argv, command: expected, cmd = expected, _raw, stdin, creates } = call.args();
+  const { stdin, creates } = call.args();
   if (isKnownToExist(call, creates)) return NOTHING;
-  const line = argv === undefined ? textOf(cmd ?? _raw).trim() : commandLine(listOf(argv));
+  const line = withBranchChosen(call);
   const written = withoutUnknownOptions(call, withKnownPrograms(line));
   if (/^\S+ --version$/.test(written) && hasUnknown(written)) return NOTHING;
+  if (written === '') return NOTHING;
   if (isWhollyUnknown(written)) return notSimulated(call, written);
   // The command module has no shell: outside quotes, line breaks are spaces and operators are text.
   const literal = (part: string): string => (/^\\?\n$/.test(part) ? ' ' : part.length === 1 ? `\\${part}` : part);

@@ -1,0 +1,58 @@
+/** Finds the values of variables under which a condition no longer fails, to propose them as `--var`. */
+import { unknownValue } from '../../../source/shell.js';
+import type { FileSpan } from '../runbook.js';
+import { conjunctsOf } from './claims.js';
+import { loopKeyOf } from './iterations.js';
+import { render } from './jinja/evaluate.js';
+import { isUnknown, textOf, truthOf, wordSet } from './jinja/values.js';
+import type { Scope, Target } from './state.js';
+import type { Task } from './task.js';
+import { environmentOf, unknownConditions } from './variables.js';
+
+const MAX_CANDIDATES = 8;
+const SYNTAX = wordSet('and or not in is if else true false True False none None lookup query');
+/** Variables that Ansible or a loop sets. */
+const SPECIAL = /^(?:ansible_|inventory_|group_names$|groups$|hostvars$|item$|play_hosts$|role_)/;
+
+/** The variables in an expression that the operator can set: no filters, tests, attributes, facts or results. */
+export function inputsOf(expression: unknown, { batch }: Scope, { host, loopVariables }: Target): string[] {
+  const tokens = textOf(expression).matchAll(/'[^']*'|"[^"]*"|(?:[|.]|\bis(?: not)?\b) *\w+|([A-Za-z_]\w*)|\w+/g);
+  const names = [...tokens].flatMap(([, name]) => (name && !SYNTAX.has(name) && !SPECIAL.test(name) ? name : []));
+  const isInput = (name: string): boolean => !batch.run.host(host).facts.has(name) && !Object.hasOwn(loopVariables, name);
+  return [...new Set(names)].filter(isInput).slice(0, MAX_CANDIDATES);
+}
+
+const emptyGroupsOf = (expression: unknown, { batch: { run } }: Scope): string[] =>
+  [...textOf(expression).matchAll(/\bgroups(?:\.get\(['"]|\.|\[['"])([\w-]+)/g)]
+    .map(([, name]) => name!)
+    .filter((name) => !run.inventory.groups.has(name) || run.inventory.membersOf(name).length === 0)
+    .map((name) => `groups.${name}=HOST,HOST`);
+
+/** `NAME=VALUE` for one variable that makes a false condition true or unknown. Undefined if there is none. */
+export function settingFor(condition: string, scope: Scope, target: Target, at: FileSpan): string | undefined {
+  const environment = environmentOf(scope, target, at);
+  const literals = [...condition.matchAll(/'([\w.+-]+)'|"([\w.+-]+)"/g)].map(([, single, double]) => single ?? double!);
+  for (const name of inputsOf(condition, scope, target)) {
+    const current = environment.variable(name);
+    const isSwitch = typeof current === 'boolean' || /\bbool\b|\((?:true|false)\)/i.test(condition);
+    for (const value of [...(isSwitch ? [true, false] : []), ...(condition.includes('!=') ? [] : literals), unknownValue(name)]) {
+      const trial = environmentOf(scope, { ...target, loopVariables: { ...target.loopVariables, [name]: value } }, at);
+      if (unknownConditions([condition], trial)) return `${name}=${isUnknown(value) ? 'VALUE' : String(value)}`;
+    }
+  }
+  return emptyGroupsOf(condition, scope)[0];
+}
+
+/** The settings that a task needs in order to run on a host. Empty if it runs, or if no variable can make it run. */
+export function settingsFor(task: Task, scope: Scope, target: Target): string[] {
+  const environment = environmentOf(scope, target, task.at);
+  const failing = scope.conditions
+    .flatMap((condition) => conjunctsOf(textOf(condition)))
+    .filter((condition) => !unknownConditions([condition], environment));
+  const settings = failing.map((condition) => settingFor(condition, scope, target, task.at));
+  if (settings.includes(undefined)) return [];
+  const loop = task.fields[loopKeyOf(task) ?? ''];
+  const isEmpty = typeof loop === 'string' && truthOf(render(loop, environment)) === false;
+  const lists = isEmpty ? [...emptyGroupsOf(loop, scope), ...inputsOf(loop, scope, target).map((name) => `${name}=VALUE`)] : [];
+  return [...new Set([...settings.flatMap((setting) => setting ?? []), ...lists.slice(0, 1)])];
+}

@@ -1,0 +1,150 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { stepsOf } from '../helpers.js';
+import { HOSTS, play, readPlaybook, timeline, timelineOf } from './helpers.js';
+
+const REBOOT = 'reboot: {}';
+const asked = (text, options) => [
+  ...new Set(
+    readPlaybook(text, options)
+      .problems.filter(({ severity }) => severity !== 'info')
+      .flatMap(({ advice }) => [...advice.matchAll(/--var (\S+=\S+?),?(?: |$)/g)].map(([, setting]) => setting)),
+  ),
+];
+
+const TAGGED = play(
+  'worker-1',
+  'include_tasks: { file: drain.yml, apply: { tags: evict } }, tags: [never, evict]',
+  `${REBOOT}, tags: [never, boot]`,
+  'service: name=kubelet state=restarted, tags: [never, rollback]',
+);
+const files = { 'drain.yml': '- include_tasks: inner.yml\n', 'inner.yml': '- command: kubectl drain worker-1\n' };
+
+test('names the tags of tasks that are tagged never, and selects them with --var TAGS', () => {
+  assert.equal(asked(TAGGED, { files }), ['TAGS=evict,boot', 'TAGS=rollback']);
+  const expected = ['drain worker-1', 'reboot worker-1'];
+  assert.equal(timelineOf(TAGGED, { files, variables: { TAGS: 'evict,boot' } }), expected);
+  assert.equal(timelineOf(TAGGED, { files, args: ['--tags', 'evict,boot'] }), expected);
+  assert.equal(asked(TAGGED, { files, variables: { TAGS: 'boot' } }), []);
+});
+
+test('keeps the other tasks in the tags that it proposes', () => {
+  assert.equal(asked(play('worker-1', 'command: kubectl drain worker-1', `${REBOOT}, tags: [never, boot]`)), ['TAGS=all,boot']);
+});
+
+test('--var TAGS leaves a variable of that name alone', () => {
+  const task = 'command: "kubectl drain {{ TAGS }}", tags: a';
+  assert.equal(timelineOf(play('cp-1, vars: { TAGS: worker-2 }', task), { variables: { TAGS: 'a' } }), ['drain worker-2']);
+  assert.match(readPlaybook(play('cp-1', task)).problems[0].advice, '-- -e TAGS=VALUE');
+});
+
+test('a script passes tags on its own command line', () => {
+  const { problems } = stepsOf('run.sh', 'ansible-playbook site.yml', { files: { ...files, 'site.yml': TAGGED, 'hosts.ini': HOSTS } });
+  assert.match(problems[0].advice, '--tags evict,boot to ansible-playbook');
+});
+
+const DRAIN = 'command: "kubectl drain {{ node }}"';
+/** A playbook, what it asks for, the answers, and the steps with these. */
+const CASES = {
+  'a switch': [play('worker-1', `${REBOOT}, when: "go | default(false)"`), ['go=true'], { go: 'true' }, ['reboot worker-1']],
+  'several conditions': [
+    play('worker-1, vars: { dry: true, mode: check }', `${REBOOT}, when: "not dry and mode == 'apply'"`),
+    ['dry=false', 'mode=apply'],
+    { dry: 'false', mode: 'apply' },
+    ['reboot worker-1'],
+  ],
+  'a variable that must be defined': [play('cp-1', `${DRAIN}, when: node is defined`), ['node=VALUE'], { node: 'cp-2' }, ['drain cp-2']],
+  'an empty operand': [play('cp-1, vars: { node: "" }', DRAIN), ['node=VALUE'], { node: 'cp-2' }, ['drain cp-2']],
+  'an empty host pattern': [play('"{{ node }}", vars: { node: "" }', REBOOT), ['node=VALUE'], { node: 'cp-2' }, ['reboot cp-2']],
+  'a variable that a check requires': [
+    play('cp-1, vars: { node: "" }', 'assert: { that: node | length > 0 }', 'command: "kubectl drain {{ node | lower }}"'),
+    ['node=VALUE'],
+    { node: 'cp-2' },
+    ['drain cp-2'],
+  ],
+  'an early end': [
+    play('worker-1, vars: { sure: false }', 'meta: end_play, when: not sure', REBOOT),
+    ['sure=true'],
+    { sure: 'true' },
+    ['reboot worker-1'],
+  ],
+  'a loop over a group that is not there': [
+    play('cp-1', `command: "kubectl drain {{ item }}", loop: "{{ groups['old'] | default([]) }}"`),
+    ['groups.old=HOST,HOST'],
+    { 'groups.old': 'cp-2' },
+    ['drain cp-2'],
+  ],
+  'several groups': [
+    play('"blue:green"', REBOOT),
+    ['groups.blue=HOST,HOST', 'groups.green=HOST,HOST'],
+    { 'groups.blue': 'cp-1', 'groups.green': 'cp-2' },
+    ['reboot cp-1 cp-2'],
+  ],
+  'an attribute of a mapping': [
+    play('cp-1, vars: { job: { verb: drain } }', 'command: "kubectl {{ job.verb }} {{ job.target.name }}"'),
+    ['job.target.name=VALUE'],
+    { 'job.target.name': 'cp-2' },
+    ['drain cp-2'],
+  ],
+  'an attribute of a result': [
+    play('cp-1', 'uri: url=https://example.com, register: reply', 'command: "kubectl drain {{ reply.json.node }}"'),
+    ['reply.json.node=VALUE'],
+    { 'reply.json.node': 'cp-2' },
+    ['drain cp-2'],
+  ],
+  'the answer to a prompt': [
+    play('cp-1', 'pause: prompt=Node, register: answer', 'command: "kubectl drain {{ answer.user_input }}"'),
+    ['answer=VALUE'],
+    { answer: 'cp-2' },
+    ['drain cp-2'],
+  ],
+  'the result of an unsupported filter': [
+    play(`cp-1, vars: { node: "{{ 'a' | custom }}" }`, DRAIN),
+    ['node=VALUE'],
+    { node: 'cp-2' },
+    ['drain cp-2'],
+  ],
+};
+for (const [name, [text, settings, variables, expected]] of Object.entries(CASES))
+  test(`asks for a --var that suffices: ${name}`, () => {
+    assert.equal(asked(text), settings);
+    assert.equal(timelineOf(text, { variables }), expected);
+    assert.equal(asked(text, { variables }), []);
+  });
+
+test('a confirmation that a check requires is assumed to be given', () => {
+  const text = play('worker-1, vars: { sure: false }', 'fail: {}, when: not sure', `${REBOOT}, when: sure`);
+  assert.equal(timelineOf(text), ['reboot worker-1']);
+});
+
+test('an unknown condition in the text of a command takes the disruptive branch', () => {
+  const read = (text) => {
+    const { steps, problems } = readPlaybook(play('cp-1', `shell: "${text}"`));
+    return [...timeline(steps), ...problems.map(({ severity }) => severity)];
+  };
+  assert.equal(read('{% if x %} true {% else %} kubectl drain cp-2 {% endif %}'), ['drain cp-2', 'info']);
+  assert.equal(read('kubectl drain cp-2 {% if x %}--force{% endif %}'), ['drain cp-2', 'warning']);
+});
+
+test('a group of hosts to remove is not taken for the whole cluster', () => {
+  const { steps, problems } = stepsOf('site.yml', play('del-master', REBOOT));
+  assert.equal(steps, []);
+  assert.ok(problems.some(({ advice }) => advice.includes('--var groups.del-master=')));
+});
+
+test("Kubespray's DNS handlers run only if the settings change", () => {
+  const topic = 'Preinstall | propagate resolvconf to k8s components';
+  const handlers = `[{ listen: "${topic}", service: name=kubelet state=restarted }]`;
+  const text = play(`cp-1, handlers: ${handlers}`, `blockinfile: path=/etc/resolv.conf, notify: "${topic}"`, REBOOT);
+  assert.equal([timelineOf(text), asked(text)], [['reboot cp-1'], ['DNS_CHANGED=false']]);
+  assert.equal(asked(text, { variables: { DNS_CHANGED: 'false' } }), []);
+  assert.equal(timelineOf(text, { variables: { DNS_CHANGED: 'true' } }), ['reboot cp-1', 'restart kubelet cp-1']);
+});
+
+test("models Kubespray's remove-node.yml", () => {
+  const text = '- import_playbook: kubernetes_sigs.kubespray.remove_node\n';
+  assert.equal(asked(text), ['node=VALUE']);
+  assert.equal(timelineOf(text, { variables: { node: 'worker-1' } }).slice(0, 2), ['drain worker-1', 'stop kubelet worker-1']);
+});
+
+test.run();
