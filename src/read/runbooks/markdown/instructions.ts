@@ -3,8 +3,10 @@ import { runCommands } from './commands.js';
 import { readUpgradeInWords } from './declared/text.js';
 import { isQuoted, isTyped, placeOf, reportMentioned } from './inline.js';
 import { isAnnouncement, isHeading, isOnlyExplained, isPreview, permittedPart, type Surroundings } from './intent.js';
+import { MENTIONS } from './mentions.js';
 import { addInstruction, applyLeadIn, applyPace, frameOf, isSameNodes, type Outline } from './outline.js';
 import { changesCluster, type Clause, clausesOf } from './prose/clauses.js';
+import { inEnglish, kindsInOtherLanguages } from './prose/languages.js';
 import { paceOf } from './prose/quantities.js';
 import { clauseSteps, definiteTarget } from './prose/steps.js';
 import { DISRUPTION, INDIRECT_STEP, ON_FAILURE } from './prose/vocabulary.js';
@@ -60,9 +62,12 @@ function addClauses(outline: Outline, clauses: readonly Clause[], { at }: Senten
   );
 }
 
-export function readSentence(outline: Outline, written: Sentence, around: Surroundings): void {
+export function readSentence(outline: Outline, original: Sentence, around: Surroundings): void {
   const { session, visited } = outline;
-  spendOnPhrase(session, written);
+  spendOnPhrase(session, original);
+  const written = { ...original, words: inEnglish(original.words) };
+  const kinds = kindsInOtherLanguages(written.words);
+  if (kinds.length > 0) session.mentions.push({ at: written.at, kinds, severity: 'warning', message: MENTIONS, advice: DESCRIBE });
   session.context.spend(written.at, around.details.length / 500);
   const isDisruptive = DISRUPTION.test(written.words) || written.commands.some(isDisruptiveLine);
   if (ON_FAILURE.test(written.words) || /^(?:stop|abort)(?: here)? if\b/i.test(written.words))
