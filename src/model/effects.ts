@@ -97,6 +97,9 @@ export type Effect =
   | { readonly kind: 'stop-containers' }
   /** OpenShift reboots the nodes of these roles, each role as one MachineConfigPool. */
   | { readonly kind: 'reboot-pools'; readonly roles: readonly string[] }
+  /** A tool upgrades the control plane and then every node. */
+  | { readonly kind: 'cluster-upgrade'; readonly by: 'provider'; readonly version: string | undefined }
+  | { readonly kind: 'cluster-upgrade'; readonly by: 'k0sctl'; readonly drains: boolean }
   /** `system`: includes a container runtime or a kernel. */
   | { readonly kind: 'install-packages'; readonly kubelet: string | undefined; readonly system: boolean }
   /** `applies`: `kubeadm upgrade apply` instead of `node`. */

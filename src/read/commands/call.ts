@@ -71,7 +71,7 @@ function isDisruptive({ effect, looksDisruptive }: Reading): boolean | undefined
   if (effect.kind === 'inert') return false;
   if (effect.kind === 'manifests') return effect.operation !== 'start';
   if (effect.kind === 'power') return effect.document['action'] !== 'start';
-  return ['uninstall', 'uninstall-node', 'kill-all', 'reboot-pools'].includes(effect.kind) ? true : undefined;
+  return ['uninstall', 'uninstall-node', 'kill-all', 'reboot-pools', 'cluster-upgrade'].includes(effect.kind) ? true : undefined;
 }
 
 /** Nothing is known about a script or a playbook but its name. */

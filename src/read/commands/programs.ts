@@ -5,13 +5,14 @@ import { az } from './programs/az.js';
 import { ceph } from './programs/ceph.js';
 import { crictl, docker, kill } from './programs/containers.js';
 import { curl, wget } from './programs/curl.js';
+import { doctl } from './programs/doctl.js';
 import { eksctl } from './programs/eksctl.js';
 import { etcdctl } from './programs/etcdctl.js';
 import { changeAccess, copy, editor, move, remove, rsync, sed, tar, tee, touch } from './programs/files.js';
 import { flux } from './programs/flux.js';
 import { gcloud } from './programs/gcloud.js';
 import { helm } from './programs/helm.js';
-import { govc, hcloud, multipass, proxmox, virsh } from './programs/hypervisors.js';
+import { govc, hcloud, incus, multipass, proxmox, vagrant, virsh } from './programs/hypervisors.js';
 import { ipmitool } from './programs/ipmitool.js';
 import { k0s, k0sctl } from './programs/k0s.js';
 import { distribution, killAll, uninstall } from './programs/k3s-rke2.js';
@@ -26,6 +27,7 @@ import { init, power, shutdown } from './programs/shutdown.js';
 import { sleep } from './programs/sleep.js';
 import { service, systemctl } from './programs/systemctl.js';
 import { talosctl } from './programs/talosctl.js';
+import { terraform } from './programs/terraform.js';
 
 /** Keyed by space-separated names. */
 const TABLE: Readonly<Record<string, Program>> = {
@@ -45,6 +47,8 @@ const TABLE: Readonly<Record<string, Program>> = {
   az,
   eksctl,
   gcloud,
+  doctl,
+  'terraform tofu terragrunt': terraform,
   kops,
   talosctl,
   'qm pct': proxmox,
@@ -52,6 +56,8 @@ const TABLE: Readonly<Record<string, Program>> = {
   govc,
   multipass,
   hcloud,
+  vagrant,
+  'incus lxc': incus,
   ipmitool,
   systemctl,
   'service rc-service': service,

@@ -72,7 +72,7 @@ export function isKnownCommand(document: StepDocument, hasNodes: boolean): boole
   const plain = plainCommand(document, hasNodes);
   if (plain['action'] !== 'run' || plain['affects'] !== document['affects'] || (plain !== document && isReadOnly({ effects }))) return true;
   if (
-    ['talos', 'workloads', 'delete-nodes', 'kubeadm-reset', 'uninstall-node', 'kill-all', 'reboot-pools'].includes(
+    ['talos', 'workloads', 'delete-nodes', 'kubeadm-reset', 'uninstall-node', 'kill-all', 'reboot-pools', 'cluster-upgrade'].includes(
       soleEffect(effects)?.kind ?? '',
     )
   )

@@ -2,6 +2,7 @@
 import { type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { parseArguments } from './flags.js';
 import { baseName, declaredFlags } from './program.js';
+import { isNodeContainer } from './programs/containers.js';
 import { KUBECTL_FLAGS } from './programs/kubectl/kubectl.js';
 
 /** Each with the flags that do not change what the command does. */
@@ -56,6 +57,7 @@ export function unwrap(command: SimpleCommand): Wrapped | undefined {
   const args = command.words.slice(1);
   if (program === 'ssh') return overSsh(args);
   if (program === 'kubectl' || program === 'oc') return throughApi(command);
+  if (/^(?:docker|podman|incus|lxc)$/.test(program) && args[0] === 'exec') return inNodeContainer(program, command);
   const words = underOwnName(program, args);
   if (words) return { runs: { ...command, words } };
   if (isShell(program)) {
@@ -90,6 +92,14 @@ function overSsh(args: readonly string[]): Wrapped | undefined {
   const after = parseArguments(rest, SSH_FLAGS, true);
   if (before.unknown.length + after.unknown.length > 0 || after.operands.length === 0) return undefined;
   return { host: destination.slice(destination.lastIndexOf('@') + 1), runs: after.operands.join(' ') };
+}
+
+function inNodeContainer(program: string, command: SimpleCommand): Wrapped | undefined {
+  const { operands, unknown } = parseArguments(command.words.slice(2), 'i|interactive t|tty u|user= privileged', true);
+  const [host = '', ...rest] = operands;
+  const words = rest[0] === '--' ? rest.slice(1) : rest;
+  const isNode = program === 'incus' || program === 'lxc' || isNodeContainer(host);
+  return isNode && unknown.length === 0 && words.length > 0 ? { host, runs: { ...command, words } } : undefined;
 }
 
 /** etcdctl in the static Pod of a member, which is named after its node, or a command in the root file system of a node. */

@@ -4,7 +4,7 @@ import type { Cluster } from './facts.js';
 
 /**
  * Labels that providers put on the nodes of clusters whose control plane they keep (each in its own documentation): EKS node groups and Fargate, GKE node
- * pools, AKS (`kubernetes.azure.com/` is reserved for it), DigitalOcean's node pools.
+ * pools, AKS (`kubernetes.azure.com/` is reserved for it), DigitalOcean's and Linode's node pools.
  */
 const LABELS: readonly string[] = [
   'eks.amazonaws.com/nodegroup',
@@ -13,6 +13,7 @@ const LABELS: readonly string[] = [
   'kubernetes.azure.com/cluster',
   'kubernetes.azure.com/agentpool',
   'doks.digitalocean.com/node-pool-id',
+  'lke.linode.com/pool-id',
 ];
 /** Builds of kubelets that only run there. */
 const BUILD = /-(?:eks-|gke\.)/;

@@ -46,7 +46,7 @@ test('unknown targets do not pass', () => {
     'kubectl delete pod -l app=none',
     'kubectl delete ns $NS',
     'kubectl delete node $(cat a)',
-    'oc adm upgrade --to-latest',
+    'oc adm upgrade rollback',
   ])
     assert.match(readSteps(run(command)).findings.join('\n'), /^error/m, command);
 });

@@ -87,10 +87,10 @@ test('harmless commands raise no finding, and similar ones do', () => {
 });
 
 test('a recognized command that is not simulated is named by what it does', () => {
-  assert.equal(readSteps(...on('w-1', 'apt-get upgrade -y', 'qm stop 120', 'k0sctl apply')).findings, [
+  assert.equal(readSteps(...on('w-1', 'apt-get upgrade -y', 'qm stop 120', 'k0s etcd leave')).findings, [
     'info: step-1 upgrades packages and may restart their services, which is not simulated',
     'error: step-2 controls a machine that is not known to be a node, which looks disruptive and is not simulated',
-    'error: step-3 may upgrade and restart every node in its configuration, which looks disruptive and is not simulated',
+    'error: step-3 removes an etcd member, which looks disruptive and is not simulated',
   ]);
 });
 

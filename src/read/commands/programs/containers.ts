@@ -1,5 +1,7 @@
 /** crictl, docker and compatible programs. */
+import type { StepDocument } from '../../runbooks/runbook.js';
 import { defineProgram, type Program, type Subcommand, tagged, UNKNOWN } from '../program.js';
+import { onMachines, POWER_OFF, POWER_ON, REBOOT, SHUT_DOWN } from './power.js';
 
 const stop: Subcommand = {
   irrelevant: 'f|force',
@@ -14,11 +16,27 @@ export const crictl: Program = defineProgram({
   subcommands: { stop, stopp: stop, rm: stop, rmp: stop },
 });
 
+/** The names that kind, k3d and minikube give to the containers that are their nodes. */
+export const isNodeContainer = (name: string): boolean =>
+  /^[\w.-]+-(?:control-plane|worker)\d*$|^k3d-.+-(?:server|agent)-\d+$|^minikube(?:-m\d+)?$/.test(name);
+
+const onContainers = (document: StepDocument, otherwise = signal): Subcommand => ({
+  irrelevant: 't|time|timeout=',
+  read: (args) =>
+    args.operands.length > 0 && args.operands.every(isNodeContainer) ? onMachines(args.operands, document) : otherwise.read(args),
+});
+
 export const docker: Program = defineProgram({
   irrelevant: 'n|namespace=',
   readOnly: 'ps, images, info, logs, inspect, version, image ls, image inspect, network ls, network inspect, system df',
   inert: 'pull, build, tag, save, login, image prune',
-  subcommands: { stop: signal, restart: signal, kill: signal, rm: signal },
+  subcommands: {
+    stop: onContainers(SHUT_DOWN),
+    restart: onContainers(REBOOT),
+    kill: onContainers(POWER_OFF),
+    start: onContainers(POWER_ON, { read: () => UNKNOWN }),
+    rm: signal,
+  },
 });
 
 export const kill: Program = defineProgram({ subcommands: { '': signal } });

@@ -1,5 +1,5 @@
 /** The power commands of virtual machines. */
-import { always, defineProgram, type Program, READ_ONLY, UNKNOWN } from '../program.js';
+import { always, defineProgram, INERT, type Program, READ_ONLY, type Subcommand, UNKNOWN } from '../program.js';
 import { onMachines, POWER_OFF, POWER_ON, powerCommand, REBOOT, REQUEST_SHUTDOWN, RESET, SHUT_DOWN } from './power.js';
 
 /** qm and pct (proxmox/pve-docs `qm.1-synopsis.adoc`). They take a numeric ID, for which `--var` can supply a node's name. */
@@ -8,6 +8,7 @@ export const proxmox: Program = defineProgram({
   readOnly: 'list, status, config, pending, listsnapshot',
   inert: 'snapshot, resize, disk resize',
   subcommands: {
+    set: { irrelevant: 'onboot= startup= description= tags= protection=', read: () => INERT },
     reboot: powerCommand(REBOOT),
     reset: powerCommand(RESET),
     shutdown: powerCommand(SHUT_DOWN, { irrelevant: 'forceStop= keepActive=' }),
@@ -54,13 +55,15 @@ export const govc: Program = (args, command) =>
     command,
   );
 
+const stop: Subcommand = { modelled: 'f|force', read: ({ operands, has }) => onMachines(operands, has('force') ? POWER_OFF : SHUT_DOWN) };
+
 /** https://canonical.com/multipass/docs/restart-command, stop-command and start-command */
 export const multipass: Program = defineProgram({
   irrelevant: 'v|verbose timeout=',
   readOnly: 'list, ls, info, version',
   subcommands: {
     restart: powerCommand(REBOOT),
-    stop: { modelled: 'force', read: ({ operands, has }) => onMachines(operands, has('force') ? POWER_OFF : SHUT_DOWN) },
+    stop,
     start: powerCommand(POWER_ON),
   },
 });
@@ -76,4 +79,20 @@ export const hcloud: Program = defineProgram({
     'server poweroff': powerCommand(POWER_OFF),
     'server poweron': powerCommand(POWER_ON),
   },
+});
+
+const restart: Subcommand = { modelled: 'f|force', read: ({ operands, has }) => onMachines(operands, has('force') ? RESET : REBOOT) };
+
+/** https://developer.hashicorp.com/vagrant/docs/cli/reload and halt. `up` may also create a machine. */
+export const vagrant: Program = defineProgram({
+  irrelevant: 'no-provision',
+  readOnly: 'status, global-status, ssh-config, version',
+  subcommands: { reload: restart, halt: stop, up: powerCommand(POWER_ON) },
+});
+
+/** incus-restart(1) and incus-stop(1) of Incus 6.0, which took its command line from LXD */
+export const incus: Program = defineProgram({
+  irrelevant: 'timeout= project= q|quiet v|verbose',
+  readOnly: 'list, info',
+  subcommands: { restart, stop, start: powerCommand(POWER_ON) },
 });

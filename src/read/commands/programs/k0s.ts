@@ -22,5 +22,12 @@ export const k0sctl: Program = defineProgram({
   modelled: 'dry-run h|help',
   irrelevant: 'c|config= d|debug',
   readOnly: 'kubeconfig, version, init',
-  subcommands: { apply: always(described('may upgrade and restart every node in its configuration', true)), backup },
+  subcommands: {
+    apply: {
+      modelled: 'no-drain',
+      irrelevant: 'kubeconfig-out= kubeconfig-api-address= kubeconfig-user= kubeconfig-cluster= disable-downgrade-check',
+      read: ({ has }) => ({ effect: { kind: 'cluster-upgrade', by: 'k0sctl', drains: !has('no-drain') } }),
+    },
+    backup,
+  },
 });

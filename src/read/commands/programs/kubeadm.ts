@@ -16,8 +16,10 @@ export const kubeadm: Program = defineProgram({
   subcommands: {
     'upgrade apply': {
       irrelevant: `${UPGRADE_FLAGS} y|yes f|force print-config allow-experimental-upgrades allow-release-candidate-upgrades`,
-      read({ operands }) {
-        const [first] = operands;
+      modelled: 'config=',
+      read({ operands, has }) {
+        // With --config, the version is in that file.
+        const [first = has('config') ? '' : undefined] = operands;
         if (first === undefined || first === 'phase') return UNKNOWN;
         const exact = operands.find((operand) => /^v?\d+\.\d+\.\d+/.test(operand) && !hasUnknown(operand));
         const version = exact ?? (hasUnknown(first) ? undefined : versionIn(first));

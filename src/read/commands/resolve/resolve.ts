@@ -1,6 +1,7 @@
 import type { Inventory } from '../../../model/inventory.js';
 import type { Plan } from '../../../model/plan.js';
 import { withAddonSettings } from './addon-commands.js';
+import { withClusterUpgrades } from './cluster-upgrades.js';
 import { withSelfManagedGroups } from './eksctl.js';
 import { withReleases } from './helm.js';
 import { withDistributions } from './k3s-rke2.js';
@@ -20,6 +21,7 @@ import { withRolloutTargets } from './rollout-targets.js';
 const PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
   withTalos,
   withPowerCommands,
+  withClusterUpgrades,
   withMachineConfigPools,
   withSelfManagedGroups,
   withPoolSizes,

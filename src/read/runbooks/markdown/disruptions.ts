@@ -52,7 +52,8 @@ function kindsOfEffect(effect: Effect): readonly Kind[] {
   if (effect.kind === 'talos') return kindsIn(BY_TALOS_COMMAND, effect.words[0]);
   if ('document' in effect) return kindsOfStep(effect.document);
   if (effect.kind === 'workloads') return kindsIn(BY_ACTION, effect.action);
-  if (effect.kind === 'reboot-pools') return ['drain', 'reboot', 'restart'];
+  if (effect.kind === 'reboot-pools') return ['upgrade', 'drain', 'reboot', 'restart'];
+  if (effect.kind === 'cluster-upgrade') return BY_ACTION['replace']!;
   if (effect.kind === 'kill-all') return ['restart'];
   if (effect.kind === 'install-packages') return ['upgrade'];
   return effect.kind === 'install' || effect.kind === 'kubeadm-upgrade' ? ['upgrade', 'restart'] : [];

@@ -1,5 +1,5 @@
 /** The subcommands of `oc adm` that kubectl lacks (openshift/oc `pkg/cli/admin`). */
-import { always, described, READ_ONLY, type Subcommand, UNKNOWN } from '../../program.js';
+import { always, described, INERT, READ_ONLY, type Subcommand, UNKNOWN } from '../../program.js';
 import { awaitPool } from '../node-pools.js';
 import { objectsOf } from './objects.js';
 
@@ -24,9 +24,16 @@ const waitForReboot: Subcommand = {
 };
 
 export const OPENSHIFT_COMMANDS: Readonly<Record<string, Subcommand>> = {
+  // An update ends with the reboots of both pools (docs.redhat.com, "Cluster update phases"). Its operator updates are not simulated.
   'adm upgrade': {
-    read: ({ operands, unknown }) =>
-      unknown.length === 0 && ['', 'status', 'recommend'].includes(operands.join()) ? READ_ONLY : described('upgrades OpenShift'),
+    modelled: 'to= to-image= to-latest',
+    irrelevant: 'allow-explicit-upgrade allow-not-recommended allow-upgrade-with-warnings force include-not-recommended',
+    read({ operands, unknown, has }) {
+      const target = ['to', 'to-image', 'to-latest'].find((flag) => has(flag));
+      if (target) return { effect: { kind: 'reboot-pools', roles: [...POOL_ROLES.values()] }, unknownFlags: [`--${target}`] };
+      if (operands[0] === 'channel') return INERT;
+      return unknown.length === 0 && ['', 'status', 'recommend'].includes(operands.join()) ? READ_ONLY : described('upgrades OpenShift');
+    },
   },
   'adm reboot-machine-config-pool': rebootPools,
   'adm wait-for-node-reboot': waitForReboot,

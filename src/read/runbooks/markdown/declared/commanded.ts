@@ -17,7 +17,10 @@ export interface CommandedUpgrades {
 
 function clusterSteps({ document }: RunbookStep): StepDocument[] {
   if (document['action'] !== 'run') return [document];
-  return parseCommand(String(document['command'])).calls.flatMap(({ effect }) => (effect.kind === 'cluster-step' ? [effect.document] : []));
+  return parseCommand(String(document['command'])).calls.flatMap(({ effect, program }) => {
+    if (effect.kind === 'cluster-upgrade' && program === 'doctl') return [{ action: 'upgrade', component: 'cluster' }];
+    return effect.kind === 'cluster-step' ? [effect.document] : [];
+  });
 }
 
 export const upgradesControlPlane = (step: RunbookStep): boolean =>

@@ -1,0 +1,86 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { check } from '../../../src/check.js';
+import { actionsOf } from '../../../src/model/plan.js';
+import { parseInput, read } from '../../../src/read/read.js';
+import { readSteps, run } from './helpers.js';
+
+const input = (kind, spec) =>
+  parseInput({
+    file: `${kind}.json`,
+    text: JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'test' }, spec }),
+  });
+
+function on(nodes, command) {
+  const files = [input('ClusterInventory', { kubernetesVersion: 'v1.33.4', nodes }), input('ChangePlan', { steps: [run(command)] })];
+  const { pairs } = read(files);
+  const steps = actionsOf(pairs[0].plan.steps).map(({ action, component, to, nodes }) =>
+    [action, component, to, nodes?.names].filter(Boolean).join(' '),
+  );
+  const { findings } = check(files, []).report;
+  return { steps: steps.join('; '), severities: findings.filter(({ rule }) => rule === 'input/plan').map(({ severity }) => severity) };
+}
+
+const pool = (label) => ['a', 'b'].map((name) => ({ name, labels: { [label]: 'main' } }));
+const EKS = pool('eks.amazonaws.com/nodegroup');
+const upgraded = (version) => `upgrade control-plane ${version}; drain; replace; upgrade kubelet ${version}`;
+
+test('a provider upgrades the control plane, then replaces the nodes', () => {
+  for (const [nodes, command, version] of [
+    [EKS, 'terraform apply -auto-approve -var cluster_version=1.34', 'v1.34'],
+    [EKS, 'tofu -chdir=eks apply -var=kubernetes_version=1.34', 'v1.34'],
+    [pool('lke.linode.com/pool-id'), 'TF_VAR_k8s_version=1.34 terraform apply', 'v1.34'],
+    [pool('doks.digitalocean.com/node-pool-id'), 'doctl k8s cluster upgrade shop --version 1.34.1-do.0', 'v1.34.1'],
+  ])
+    assert.equal(on(nodes, command), { steps: upgraded(version), severities: ['warning'] }, command);
+});
+
+test('any other apply is not simulated', () => {
+  for (const command of [
+    'terraform apply',
+    'terraform apply -var chart_version=1.34',
+    'terraform apply -var cluster_version=1.34 -target=a.b',
+  ])
+    assert.is(on(EKS, command).steps, 'run', command);
+  assert.is(on([{ name: 'a', roles: ['control-plane'] }], 'terraform apply -var cluster_version=1.34').steps, 'run');
+});
+
+test('k0sctl restarts the controllers, then drains and restarts the workers', () => {
+  assert.equal(readSteps(run('k0sctl apply -c k0sctl.yaml')).lines, [
+    'upgrade k0s apiserver-ready',
+    'drain',
+    'upgrade k0s node-ready',
+    'uncordon',
+    'gate',
+  ]);
+  assert.equal(readSteps(run('k0sctl apply --no-drain')).lines, ['upgrade k0s apiserver-ready', 'upgrade k0s node-ready', 'gate']);
+});
+
+test('an OpenShift update reboots both pools, and its version is reported', () => {
+  const { lines, findings } = readSteps(run('oc adm upgrade --to=4.19.3'));
+  assert.equal(lines, readSteps(run('oc adm reboot-machine-config-pool mcp/master mcp/worker')).lines);
+  assert.match(findings.join(), /warning: .*--to is not modelled/);
+});
+
+test('kubeadm takes its version from a configuration file', () => {
+  const { lines, findings } = readSteps(run('kubeadm upgrade apply --config /etc/kubernetes/kubeadm.yaml -y', { node: 'cp-1' }));
+  assert.equal(lines, ['upgrade control-plane cp-1']);
+  assert.match(findings.join(), /warning: .*the target version is unknown/);
+});
+
+test('nodes that are containers or local machines', () => {
+  for (const [command, steps] of [
+    ['docker restart lab-worker2', 'reboot lab-worker2'],
+    ['docker stop -t 5 lab-worker2', 'shutdown lab-worker2'],
+    ['docker start lab-worker2', 'start lab-worker2'],
+    ['docker exec lab-worker2 systemctl restart kubelet', 'restart kubelet lab-worker2'],
+    ['docker restart registry', 'run'],
+    ['lxc exec lab-worker2 -- reboot', 'reboot lab-worker2'],
+    ['incus stop --force lab-worker2', 'shutdown lab-worker2'],
+    ['vagrant reload lab-worker2', 'reboot lab-worker2'],
+    ['vagrant reload', 'run'],
+  ])
+    assert.is(on([{ name: 'lab-worker2' }], command).steps, steps, command);
+});
+
+test.run();
