@@ -24,7 +24,8 @@ export const kubeadm: Program = defineProgram({
         const exact = operands.find((operand) => /^v?\d+\.\d+\.\d+/.test(operand) && !hasUnknown(operand));
         const version = exact ?? (hasUnknown(first) ? undefined : versionIn(first));
         const effect = { kind: 'kubeadm-upgrade', applies: true } as const;
-        return version === undefined ? { effect, unknownVersion: first } : { effect: { ...effect, version } };
+        const unknownFlags = has('config') ? ['--config'] : [];
+        return version === undefined ? { effect, unknownFlags, unknownVersion: first } : { effect: { ...effect, version }, unknownFlags };
       },
     },
     'upgrade node phase kubelet-config': { irrelevant: 'patches=', read: () => INERT },

@@ -65,7 +65,7 @@ function reportStatement({ session, instructions }: Outline, clause: Clause, { a
   const isOutside = around.kind === 'overview' || around.isRemark;
   const mayBeStep =
     (!verb && target?.kind === 'named' && !(isOutside && !isRequest)) ||
-    (!isElsewhere && VERB_WITH_OBJECT.test(text)) ||
+    (!isElsewhere && (VERB_WITH_OBJECT.test(text) || (verb?.action === 'wait' && kinds.includes('reboot')))) ||
     (isRequest && (!isElsewhere || definiteTarget(clause))) ||
     (!verb && around.kind === 'item' && !isElsewhere && !isOutside);
   if (!mayBeStep || kinds.length === 0) return reportSkipped(session, at, 'a description');

@@ -16,15 +16,20 @@ export interface Clause {
 }
 
 const ANY_VERB = VERBS.map(({ words }) => words.source).join('|');
+/** What people do while a machine is off. */
+const MANUAL_WORK = '(?:perform|carry out|do the|swap|change) ';
 const BOUNDARY = new RegExp(
-  String.raw`([,:，：、&+/→]|->| [-–—] |\b(?:and|then|(?:you|we) (?:can|must|should|will)|(?:need|have|forget|remember|sure|proceed) to)\b|并且?|然后|之?后|再)\s{0,3}(?=(?:(?:now|please|safely|gracefully) |逐台|依次|同时)?(?:${ANY_VERB}))|[;；。\n]`,
+  String.raw`([,:，：、&+/→]|->| [-–—] |\b(?:and|then|(?:you|we) (?:can|must|should|will)|(?:need|have|forget|remember|sure|proceed) to)\b|并且?|然后|之?后|再)\s{0,3}(?=(?:(?:now|please|safely|gracefully) |逐台|依次|同时){0,2}(?:${ANY_VERB})|${MANUAL_WORK})|[;；。\n]`,
   'i',
 );
 /** A purpose or a means, which does not change what is done. */
 const EXPLANATION =
-  /\b(?:to (?:apply|load|activate|pick|finish|complete|make|allow|prevent|move|evict|remove|maintain|keep|ensure|let|clear|verify|confirm)|so that|so (?=the|it)|for (?:(?:\w+ )?maintenance|the changes?)|(?:only )?if(?= \S)|(?:as|when) (?:needed|required|necessary)|ignoring|using|via|into the new|(?:from|through|in) (?:the )?(?:\w+ )?(?:console|ui|portal|panel|idrac|ilo|ipmi|bmc|proxmox|vcenter))\b.*|(?:以便|使).*生效/i;
+  /\b(?:to (?:apply|load|activate|pick|finish|complete|make|allow|prevent|move|evict|remove|maintain|keep|ensure|let|clear|verify|confirm)|so that|so (?=the|it)|for (?:(?:\w+ )?maintenance|the changes?)|(?:only )?if(?= \S)|(?:as|when) (?:needed|required|necessary)|ignoring|using|via|into the new|(?:from|through|in) (?:the |your )?(?:\w+ ){0,2}(?:console|g?ui|portal|panel|dashboard|idrac|ilo|ipmi|bmc|hypervisor|proxmox|vcenter|vsphere|esxi|virtualbox))\b.*|(?:以便|使).*生效/i;
 const INTERVAL =
   /\(?\b(\d{1,4} ?[a-z]{1,7}) apart\)?|,? (?:waiting|with) (\d{1,4} ?[a-z]{1,7}) between (?:each|them)(?: node)?|[,，]?(?:每台)?间隔 ?(\d{1,4} ?(?:分钟|秒))/i;
+/** "Perform a full reboot of" stands for "reboot". */
+const AS_NOUN =
+  /(?<=^|, |\b(?:then|and|now) )(?:perform|do|trigger|issue|initiate) an? ((?:full|clean|graceful|system|hard|cold) )?(reboot|restart|shutdown)(?: of\b)?/i;
 const VERSION = /\bv?(1\.\d+\.\d+)\b/;
 /** A remark in parentheses that does not add to the instruction or limit it. */
 const ASIDE = /\((?![^()]*\b(?:not|no|except|only|twice|again|also|and|then|same)\b)[^()]*\)/gi;
@@ -35,7 +40,10 @@ const OTHER_LANGUAGE = /[\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}
 const CONDITION = /^\W*(?:once|when|after)\b|^待/i;
 
 function componentName(word: string): string {
-  const name = word.toLowerCase().replace(/api[- ]server/, 'apiserver');
+  const name = word
+    .toLowerCase()
+    .replace(/api[- ]server/, 'apiserver')
+    .replace('container runtime', 'containerd');
   return /^(?:api|sched|controller)/.test(name) ? `kube-${name}` : name;
 }
 
@@ -88,6 +96,7 @@ function documentsOf(action: string, object: string, text: string, inventory: In
       ? components.map((component) => ({ action: 'restart', component, ...(action !== 'restart' && { operation: action }) }))
       : undefined;
   if (action === 'drain' || action === 'evict') return [{ action: 'drain', flags: { ignoreDaemonsets: true } }];
+  if (action === 'stop' && /\b(?:vm|instance|machine)s?\b/i.test(text)) return [{ action: 'shutdown' }];
   if (action === 'other' || action === 'stop' || /\b(?:service|pod|workload)|服务(?!器)/i.test(object)) return undefined;
   return [{ action: action === 'restart' ? 'reboot' : action, ...(ABRUPT.test(text) && { mode: 'abrupt' }) }];
 }
@@ -132,6 +141,8 @@ function continuesStatement(statement: string, link: string): boolean {
 export function clausesOf(text: string, inventory: Inventory, visited: readonly string[] = []): Clause[] {
   const parts = text
     .replaceAll(/\b(shut|power|turn) ((?:the )?[\w.-]+) (?:back )?(down|off|on)\b/gi, '$1 $3 $2')
+    .replace(AS_NOUN, (_, manner = '', verb: string) => (/hard|cold/i.test(manner) ? 'power-cycle' : verb))
+    .replace(/^(the \S+) can now be (?:safely )?(reboot|restart)ed\b/i, '$2 $1')
     .replace(/\bmove (\S+) off\b/i, 'evict $1 from')
     .replace(/迁移?走/, '驱逐')
     .replace(

@@ -17,7 +17,12 @@ export const VERBS: readonly Verb[] = [
   verb('cordon', 'cordon(?: off)?', '(?:禁止|停止|暂停)调度|(?:设置?|标记)为不可调度|封锁', /\bcordon|drain/),
   verb('drain', 'drain|evacuate', '排空|腾空|排水', /drain/),
   verb('evict', 'evict', '驱逐', /drain|evict|delete/),
-  verb('reboot', 'reboot|power[- ]?cycle|hard[- ]reset', '(?:强制|硬|断电)重启', /reboot|shutdown|poweroff|init 6|power (?:cycle|reset)/),
+  verb(
+    'reboot',
+    'reboot|power[- ]?cycle|hard[- ]reset|cold[- ]boot',
+    '(?:强制|硬|断电)重启',
+    /reboot|shutdown|poweroff|init 6|power (?:cycle|reset)/,
+  ),
   verb('restart', 'restart|bounce', '重启|重新启动', /restart|reboot|shutdown|delete pod|\bmv |kill|crictl/),
   verb(
     'shutdown',
@@ -26,10 +31,10 @@ export const VERBS: readonly Verb[] = [
     /shutdown|power ?off|halt|stop|init 0/,
   ),
   verb('start', 'power[- ]?(?:on|up)|turn on|start(?! by| with)|boot', '开机|上电|启动', /start|power ?on/),
-  verb('stop', 'stop', '停止', /stop|\bmv |kill|scale|shutdown|cordon/),
+  verb('stop', 'stop', '停止', /stop|\bmv |kill|scale|shutdown|cordon|power ?off|halt|deallocate/),
   verb(
     'patch',
-    'patch|(?:apply|install) (?:the |all )?(?:(?:os|security|kernel|package) ){0,2}(?:patches|updates)|(?:update|upgrade) (?:the )?(?:os|kernel|packages)',
+    'patch|(?:apply|install) (?:the |all )?(?:(?:os|security|kernel|package) ){0,2}(?:patches|updates)|(?:update|upgrade) (?:the |all )?(?:(?:os |system )?packages|os|kernel)',
     '(?:打|安装)(?:系统|安全)?补丁|(?:升级|更新)(?:内核|操作系统)|内核(?:升级|更新)',
     /\w/,
   ),
@@ -52,10 +57,10 @@ export const VERBS: readonly Verb[] = [
 ];
 
 export const COMPONENT =
-  /\b(?:kubelet|containerd|docker|cri-o|k3s(?:-agent)?|rke2-(?:server|agent)|haproxy|keepalived|etcd|kube-proxy|(?:kube-)?(?:api[- ]?server|scheduler|controller-manager))\b/gi;
-export const ABRUPT = /power[- ]?cycle|hard[- ]reset|强制|硬重启|断电/i;
+  /\b(?:kubelet|containerd|container runtime|docker|cri-o|k3s(?:-agent)?|rke2-(?:server|agent)|haproxy|keepalived|etcd|kube-proxy|(?:kube-)?(?:api[- ]?server|scheduler|controller-manager))\b/gi;
+export const ABRUPT = /power[- ]?cycle|hard[- ]re(?:set|boot)|cold[- ]boot|强制|硬重启|断电/i;
 export const FILLER =
-  /\b(?:the|an?|this|that|it|them|its|on|of|from|for|to|and|then|now|first|next|finally|please|again|also|safely|graceful(?:ly)?|cleanly|manually|etc|physical|target|affected|selected|all|both|service|version|pods?|workloads?|os|system|(?:node|host|server|machine|vm|worker|master|raspberry pi)s?|control[- ]plane)\b|操作系统|服务器|主机|节点|机器|系统|服务|版本|数据|执行|进行|操作|然后|最后|首先|所有|[在对将把上的和及与至到该先再请]|[^\p{L}\p{N}]/giu;
+  /\b(?:the|an?|this|that|it|them|its|on|of|from|for|to|and|then|now|first|next|finally|please|again|also|safely|graceful(?:ly)?|cleanly|manually|etc|just|simply|fully|completely|physical|virtual|underlying|drained|cordoned|whole|entire|guest|ec2|box|target|affected|selected|all|both|service|version|pods?|workloads?|os|system|(?:node|host|server|machine|vm|instance|droplet|worker|master|(?:raspberry )?pi)s?|control[- ]plane)\b|操作系统|服务器|主机|节点|机器|系统|服务|版本|数据|执行|进行|操作|然后|最后|首先|所有|[在对将把上的和及与至到该先再请]|[^\p{L}\p{N}]/giu;
 export const isFiller = (text: string): boolean => text.replaceAll(FILLER, '') === '';
 
 /** A disruption in any grammatical form. */
@@ -68,7 +73,7 @@ export const INDIRECT_STEP =
 export const MORE_NODES =
   /\b(?:the same (?:way|for|on)|likewise|and so on|continue (?:for|with) (?:each|the (?:other|remaining|next)))\b|同理|以此类推/i;
 export const INFRASTRUCTURE =
-  /\b(?:(?:node|host|server|machine|vm|instance|worker|master|pod|member|balancer|deployment)s?|cluster|control[- ]plane|kubelet|containerd|docker|etcd(?! section)|haproxy|keepalived|(?:it|them) (?:down|off))\b|节点|主机|服务器|集群|负载均衡/i;
+  /\b(?:(?:node|host|server|machine|vm|instance|worker|master|pod|member|balancer|deployment)s?|cluster|control[- ]plane|(?<=reinstall the )os|kubelet|containerd|docker|etcd(?! section)|haproxy|keepalived|(?:it|them) (?:down|off))\b|节点|主机|服务器|集群|负载均衡/i;
 export const PROHIBITION =
   /\b(?:never|(?:do|must|should) not|(?:don|mustn|shouldn)['’]t|(?<!to )avoid|no need to|instead of)\b(?! forget)|禁止(?!调度)|严禁|[切请]勿|不[要得能]|不可(?!调度)|无需|不需要/i;
 export const ON_FAILURE =

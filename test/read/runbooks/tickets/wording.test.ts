@@ -33,4 +33,20 @@ test('any other mention is reported unless a step carries it out', () => {
   assert.is(after('Reinicia el servicio de red.'), 'drain w1');
 });
 
+for (const [sentence, expected] of [
+  ['Perform a full reboot of the node.', 'reboot w1'],
+  ['Do a hard reboot.', 'reboot w1 abrupt'],
+  ['Cold boot the server.', 'reboot w1 abrupt'],
+  ['You can now safely reboot the drained node.', 'reboot w1'],
+  ['The node can now be rebooted.', 'reboot w1'],
+  ['Restart the VM from the hypervisor.', 'reboot w1'],
+  ['Shut the node down and swap the disk.', 'shutdown w1'],
+  ['Stop the instance, change its type, and start it again.', 'shutdown w1; start w1'],
+  ['Restart the container runtime.', 'restart containerd w1'],
+  ['Upgrade the system packages.', 'apt-get upgrade w1'],
+  ['Wait for the node to reboot.', 'warning@6'],
+  ['Reinstall the OS.', 'warning@6'],
+])
+  test(sentence, () => assert.is(after(sentence), `drain w1; ${expected}`));
+
 test.run();
