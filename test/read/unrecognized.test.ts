@@ -47,6 +47,7 @@ ipmitool -H bmc chassis power off
 racadm serveraction powercycle
 curl -X POST https://bmc.example/redfish/v1/Systems/1/Actions/ComputerSystem.Reset
 terraform -chdir=prod apply -auto-approve
+rke up --config cluster.yml
 helm upgrade cilium cilium/cilium
 helm uninstall unknown
 iptables -F

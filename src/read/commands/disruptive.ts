@@ -19,7 +19,7 @@ const STOPS = new RegExp(
     String.raw`\bip\s+link\s+set\s[^;&|\n]*\bdown\b|\bifdown\s|\bifconfig\s+\S+\s+down\b|\bnmcli\s[^;&|\n]*\b(?:down|off)\b|\bnetplan\s+apply\b`,
     String.raw`\bip6?tables\b[^;&|\n]*(?:\s-j\s+(?:DROP|REJECT)\b|\s-F\b)|\bnft\s+flush\b|\bfirewall-cmd\s[^;&|\n]*--panic-on\b|\bufw\s+enable\b`,
     String.raw`\b(?:crictl|docker|nerdctl|podman)\s+(?:stopp|rmp?)\b|\bipvsadm\s+(?:-[CDd]|--clear)\b|\bconntrack\s+-[FD]\b`,
-    String.raw`\b(?:terraform|tofu|terragrunt)\s(?:.*\s)?apply\b|\bpulumi\s(?:.*\s)?up\b|\bhelmfile\s(?:.*\s)?(?:apply|sync)\b`,
+    String.raw`\b(?:terraform|tofu|terragrunt)\s(?:.*\s)?apply\b|\bpulumi\s(?:.*\s)?up\b|\b(?:rke up|kubeone apply|fwupdmgr update)\b|\bhelmfile\s(?:.*\s)?(?:apply|sync)\b`,
     String.raw`\bvm\.power\s|\bstart-instance-refresh\b|\bupdate-(?:nodegroup|cluster)-version\b|desired-capacity\b|:NoExecute(?!-)`,
     String.raw`\bkubectl\s.*\b(?:set\s+image|rollout\s+undo)\b|\b(?:disable\s+server|state\s+maint|user-down|user-disabled)\b`,
   ].join('|'),

@@ -22,6 +22,8 @@ test('commands that are equivalent to steps', () => {
     ['snap refresh microk8s --channel=1.32/stable', 'upgrade microk8s v1.32 w-1'],
     ['snap restart microk8s.daemon-kubelite', 'restart microk8s w-1'],
     ['microk8s.status --wait-ready', 'gate w-1 node-ready'],
+    ['microk8s leave', 'remove w-1'],
+    ['microk8s remove-node w-2 --force', 'remove w-2'],
     ['microk8s.kubectl cordon w-2', 'cordon w-2'],
     ['sh /usr/local/bin/k3s-agent-uninstall.sh', 'remove w-1'],
     ['curl -sfL https://get.k3s.io | INSTALL_K3S_CHANNEL=v1.32 sh -', 'upgrade v1.32 w-1'],

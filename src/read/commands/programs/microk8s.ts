@@ -16,7 +16,7 @@ export const microk8s: Program = defineProgram({
       irrelevant: 't|timeout= format= a|addon=',
       read: ({ has }) => (has('wait-ready') ? hostStep({ action: 'gate', gate: 'node-ready' }) : READ_ONLY),
     },
-    // That the containers stop too is the more disruptive assumption.
+    // It removes the containers too (canonical/microk8s `microk8s-resources/wrappers/microk8s-stop.wrapper`).
     stop: { read: () => ({ effect: { kind: 'kill-all', component: SNAP } }) },
     start: { read: () => onUnits('start', [SNAP]) },
     join: {
@@ -24,7 +24,12 @@ export const microk8s: Program = defineProgram({
       irrelevant: 'skip-verify',
       read: ({ has }) => hostStep({ action: 'add', role: has('worker') ? 'worker' : 'control-plane' }),
     },
-    leave: { read: () => described('removes a node from the cluster', true) },
+    // `scripts/wrappers/leave.py` removes the node from dqlite and resets it; `remove_node.py` deletes its Node.
+    leave: { read: () => ({ effect: { kind: 'kubeadm-reset' } }) },
+    'remove-node': {
+      irrelevant: 'force',
+      read: ({ operands }) => (operands.length === 1 ? { effect: { kind: 'delete-nodes', nodes: { names: operands } } } : UNKNOWN),
+    },
   },
 });
 
