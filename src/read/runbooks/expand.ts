@@ -88,7 +88,7 @@ function readSteps(
         message: 'no step of this runbook changes this cluster',
         advice: 'check its arguments (for a playbook also -- --tags), its variables and the nodes that it selects',
       });
-    const problems = withAllVariables(context.problems, runbook.variables, inventory, (variables) => {
+    const problems = withAllVariables(context.problems, { text, given: runbook.variables, inventory }, (variables) => {
       const trial = createContext({ ...runbook, inventory, variables }, TRIAL_OPERATIONS);
       return unlessRefused(() => reader.read({ file, text }, trial)) && trial.problems;
     });

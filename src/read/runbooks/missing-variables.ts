@@ -7,17 +7,26 @@ import { addressOf, nodesOf } from './hosts.js';
 import type { RunbookContext, RunbookProblem } from './runbook.js';
 
 const MAX_READINGS = 4;
-const OPTION = /--var (?!NAME=)(\w+)=(?:VALUE|NODE)\b/g;
+/** `--var NAME=VALUE` itself names no variable, and the sections of a document are a choice. */
+const OPTION = /--var '?(?!(?:NAME|SECTION|OPTION)=)([\w.]+)=((?:[^\s,']|,(?=\S))*)'?/g;
+
+interface Request {
+  readonly option: string;
+  /** A placeholder such as `NODE`, or the value itself. */
+  readonly value: string;
+}
 
 /** The options that a problem asks for, by variable. */
-const optionsOf = ({ severity, message, advice }: RunbookProblem): [name: string, option: string][] =>
-  severity === 'error' || (severity === 'warning' && message.includes('not simulated'))
-    ? [...advice.matchAll(OPTION)].map(([option, name]) => [name!, option])
+const optionsOf = ({ severity, message, advice }: RunbookProblem): [name: string, request: Request][] =>
+  severity === 'error' || (severity === 'warning' && /not simulated|dry run|no items|not run|skip/.test(message))
+    ? [...advice.matchAll(OPTION)].map(([option, name, value]) => [name!, { option, value: value! }])
     : [];
 
-function sampleValue(name: string, inventory: Inventory): string {
+function sampleValue(name: string, { value }: Request, text: string, inventory: Inventory): string {
+  if (!/^(?:VALUE|VERSION|NODE|NAME|HOST)\b/.test(value)) return value;
   if (/version|release|(?:^|_)(?:ver|tag)$/i.test(name)) return inventory.kubernetesVersion ?? '1';
-  if (/count|timeout|seconds|batch|size|(?:^|_)(?:max|num)/i.test(name)) return '1';
+  const isCounted = new RegExp(`(?:\\bseq [^\\n;)]{0,20}|-[lg][te] "?|[<>]=? ?)\\$\\{?${name}\\b`).test(text);
+  if (isCounted || /count|timeout|seconds|batch|size|(?:^|_)(?:max|num)/i.test(name)) return '1';
   const nodes = nodesOf(inventory);
   const isServer = /master|control|server|(?:^|_)cp/i.test(name);
   const sample = nodes.find(({ node }) => isControlPlane(node) === isServer) ?? nodes[0];
@@ -28,22 +37,21 @@ function sampleValue(name: string, inventory: Inventory): string {
 /** `read` gives the problems with other variables, or undefined if that is too costly or fails. */
 export function withAllVariables(
   problems: readonly RunbookProblem[],
-  given: RunbookContext['variables'],
-  inventory: Inventory,
+  { text, given, inventory }: { readonly text: string; readonly given: RunbookContext['variables']; readonly inventory: Inventory },
   read: (variables: RunbookContext['variables']) => readonly RunbookProblem[] | undefined,
 ): readonly RunbookProblem[] {
   const options = new Map(problems.flatMap(optionsOf).filter(([name]) => !given.has(name)));
   const reported = options.size;
   for (let readings = 0, tried = 0; readings < MAX_READINGS && options.size > tried; readings++) {
     tried = options.size;
-    const samples = [...options.keys()].map((name) => [name, sampleValue(name, inventory)] as const);
+    const samples = [...options].map(([name, request]) => [name, sampleValue(name, request, text, inventory)] as const);
     for (const [name, option] of read(new Map([...given, ...samples]))?.flatMap(optionsOf) ?? [])
       if (!given.has(name)) options.set(name, option);
   }
   if (options.size === reported) return problems;
   const asking = problems.filter((problem) => optionsOf(problem).length > 0);
   const first = asking.find(({ severity }) => severity === 'error') ?? asking[0]!;
-  const [, last] = optionsOf(first).at(-1)!;
-  const advice = first.advice.replace(last, [last, ...[...options.values()].slice(reported)].join(' '));
+  const [, { option: last }] = optionsOf(first).at(-1)!;
+  const advice = first.advice.replace(last, () => [last, ...[...options.values()].slice(reported).map(({ option }) => option)].join(' '));
   return problems.map((problem) => (problem === first ? { ...problem, advice } : problem));
 }

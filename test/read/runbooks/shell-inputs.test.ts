@@ -1,6 +1,8 @@
 /** Scripts that are damaged, lack variables or use several clusters. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { cloudQuery } from '../../../src/read/runbooks/cluster/clouds.js';
+import { inventory } from './helpers.js';
 import { outline, problemsOf } from './shell-outline.js';
 
 const test = suite('runbooks: incomplete shell scripts');
@@ -51,6 +53,96 @@ test('reports a second kubeconfig file, but not another way to the same cluster'
     'if [ -f /x ]; then KUBECONFIG=a kubectl drain cp-1; else KUBECONFIG=b kubectl drain cp-1; fi',
   ])
     assert.not.match(problemsOf(script), /same cluster/, script);
+});
+
+const acts = (text, options = {}) => outline(text, options).replaceAll(/\brun; /g, '');
+
+test('keeps two lists apart that pass through one variable', () => {
+  const loops = 'for ip in $(ask a); do ssh $ip reboot; done\nfor ip in $(ask b); do ssh $ip reboot; done';
+  const calls = 'roll() { local all=$(ask $1); for n in $all; do kubectl drain $n; done; }\nroll a\nroll b';
+  assert.match(problemsOf(loops), /--var ip=VALUE[^]*--var ip_2=VALUE/);
+  assert.match(problemsOf(loops, { variables: { ip: 'cp-1' } }), /^error.*--var ip_2=VALUE/);
+  assert.is(acts(loops, { variables: { ip: 'cp-1', ip_2: 'worker-1' } }), 'reboot& cp-1; reboot& worker-1');
+  assert.match(problemsOf(calls), /--var all=VALUE --var all_3=VALUE/);
+  assert.match(acts(calls, { variables: { all: 'cp-1,cp-2', all_3: 'worker-1' } }), /cp-1,cp-2 by 1 \(drain\); drain worker-1$/);
+  assert.match(problemsOf('get() { local o=$(ask $1); echo $o; }; A=$(get a); B=$(get b); kubectl drain $A $B'), /--var A=VALUE --var B=/);
+  const again = 'for n in $(ask); do kubectl cordon $n; done\nfor n in $(ask); do kubectl drain $n; done';
+  assert.is(acts(again, { variables: { n: 'cp-1' } }), 'cordon cp-1; drain cp-1');
+});
+
+test('takes a list of nodes wherever a script goes through one', () => {
+  for (const script of [
+    'L=$(ask); for n in $L; do ssh $n reboot; done',
+    'for ((i = 0; i < ${#L[@]}; i++)); do ssh ${L[i]} reboot; done',
+    'L=$(ask); mapfile -t a <<< "$L"; for n in "${a[@]}"; do ssh $n reboot; done',
+    'echo "$L" | xargs -I{} ssh {} reboot',
+    'while read L ip role; do ssh $ip reboot; done < /etc/nodes',
+    'L=$(ask); while IFS=: read n ip; do ssh $ip reboot; done <<< "$L"',
+    'IFS=, read a b <<< "$L"; for n in $a $b; do ssh $n reboot; done',
+  ])
+    assert.is(acts(script, { variables: { L: 'cp-1,cp-2' } }), 'each cp-1,cp-2 by 1 (reboot&)', script);
+});
+
+test('asks for a value that differs by node in terms of that node', () => {
+  const script = 'for n in cp-1 cp-2; do a=$(grep $n /etc/hosts); ssh $a reboot; done';
+  assert.match(problemsOf(script), "pass --var 'a=${n}', or");
+  assert.is(outline(script, { variables: { a: '${n}' } }), 'each cp-1,cp-2 by 1 (reboot&)');
+  assert.match(problemsOf('n=cp-1; v=$(ask $n); ssh $n apt-get install kubelet=$v'), '--var v=VALUE');
+  assert.match(problemsOf('for i in $(ask); do ip=$(ask $i); ssh $ip reboot; done'), '--var i=NODE,NODE');
+  assert.match(problemsOf('n=cp-1; master_ip=$(ask $n); ssh $master_ip reboot'), /^error/);
+  assert.match(problemsOf('NODE="<name>"; kubectl drain $NODE'), '--var NODE=VALUE');
+});
+
+test('warns about nodes that a loop without items leaves out', () => {
+  assert.match(problemsOf('kubectl drain cp-1; for n in ${REST:-}; do kubectl drain $n; done'), /^warning.*no items \(pass --var REST=/);
+  assert.match(problemsOf('kubectl drain cp-1; for n in $(kubectl get no | grep agent); do ssh $n reboot; done'), /^warning.*no items/);
+  assert.not.match(problemsOf('kubectl drain cp-1; failed=(); for n in ${failed[@]}; do ssh $n reboot; done'), /warning/);
+  assert.match(problemsOf('ip=; kubectl drain cp-1; ssh $ip "sudo reboot"'), /^error: the host of this command is empty/);
+});
+
+test('follows notes that are pasted into several shells', () => {
+  const restart = 'systemctl restart kubelet';
+  assert.is(outline(`ssh cp-2\nsudo -i\n${restart}\nexit\nexit\nkubectl uncordon cp-2`), 'restart cp-2; uncordon cp-2');
+  assert.is(
+    outline(`kubectl drain cp-1\n${restart}\nkubectl uncordon cp-1\nkubeadm upgrade node\nkubectl drain worker-1\n${restart}`),
+    'drain cp-1; restart cp-1; uncordon cp-1; run worker-1; drain worker-1; restart worker-1',
+  );
+  assert.match(problemsOf('kubectl drain cp-1\nkubectl drain cp-2\nreboot'), /HOSTNAME/);
+  assert.match(problemsOf('for n in cp-1; do kubectl drain $n; ssh $n; done'), /^warning: what the operator does in this session/);
+  assert.match(problemsOf('apt-get install kubelet=<version>-00\nkubectl drain <node>'), /--var VERSION=/);
+});
+
+const IDIOMS = [
+  'main() { ssh worker-1 reboot; }; (return 0 2>/dev/null) || main',
+  'f() { ssh worker-1 reboot; }; [ "$(type -t f)" = function ] && f',
+  'ssh worker-1 "echo reboot | at now"',
+  'ssh worker-1 screen -dm reboot',
+  'ssh worker-1 tmux new -d reboot',
+  'ssh worker-1 runuser -u root -- reboot',
+  'ssh worker-1 "echo $(echo reboot | base64 -w0) | base64 -d | sh"',
+  'minikube ssh -n worker-1 sudo reboot',
+  "n=worker-1; echo 'ssh $n reboot' | envsubst | sh",
+  'ssh $(ssh worker-1 hostname -I) reboot',
+  'ssh $(kubectl get no -l node-role.kubernetes.io/worker=true,kubernetes.io/os=linux -o jsonpath={..metadata.name} | cut -d" " -f1) reboot',
+  'ssh $(kubectl get no -l kubernetes.io/role=node --no-headers | shuf -n 1 | cut -d" " -f1) reboot',
+  'ssh $(kubectl describe nodes | grep ^Name: | grep -o worker-1) reboot',
+  'n=worker-1; p=$(kubectl get no $n -o jsonpath={.spec.providerID}); ssh ${p##*/} reboot',
+  'n=worker-1; ssh $(aws ec2 describe-instances --filters Values=$n --query Reservations[].Instances[].PublicIpAddress --output text) reboot',
+  '[ $(aws eks describe-cluster --name a --query cluster.version --output text) = 1.34 ] && ssh worker-1 reboot || ssh cp-1 reboot',
+];
+for (const script of IDIOMS) test(script, () => assert.is(outline(script), 'reboot& worker-1'));
+
+test('lists the node pools of a managed cluster', () => {
+  const nodes = ['b', 'a', 'b'].map((pool, index) => ({
+    name: `n${index}`,
+    labels: { 'eks.amazonaws.com/nodegroup': pool, agentpool: pool },
+  }));
+  const view = { inventory: { ...inventory, nodes }, changes: new Map() };
+  const query = (line) => cloudQuery(line.split(' ')[0], line.split(' ').slice(1), view as never)?.text;
+  assert.is(query('aws eks list-nodegroups --cluster-name x --query nodegroups[] --output text'), 'a\tb\n');
+  assert.is(query('az aks nodepool list -g x --cluster-name x --query [].name -o tsv'), 'a\nb\n');
+  assert.is(query('az aks nodepool list --query [].mode -o tsv'), undefined);
+  assert.is(query("az aks nodepool list --query [?mode=='User'].name -o tsv"), undefined);
 });
 
 test.run();

@@ -210,7 +210,7 @@ test('no disruptive line is dropped silently', () => {
     ['go() { kubectl drain $1; exit 0; }\ngo cp-1\ngo cp-2', 'info: this command is not reached'],
     ['ssh $HOST reboot', '--var HOST=VALUE'],
     ['ssh cp-1 kubectl drain --force $NODE', '--var NODE=VALUE'],
-    ['ssh cp-1 "echo reboot | at now"', 'error: the input of this command looks disruptive'],
+    ['ssh cp-1 "echo reboot | at midnight"', 'error: the input of this command looks disruptive'],
     ['echo "disable server api/cp-1" | socat stdio /run/haproxy.sock', 'error: the input of this command'],
     ['reboot', '--var HOSTNAME=NODE'],
     ['. ./missing.sh', 'warning: the sourced file is not in the repository'],

@@ -15,9 +15,9 @@ function describe({ name, labels = {}, details }: Listed): string {
   ]);
 }
 
-/** The lines of `kubectl describe node NAME` that give names, roles and addresses. */
+/** The lines of `kubectl describe node` that give names, roles and addresses. */
 export function describeNodes([, kind = '', ...names]: readonly string[], view: ClusterView): string {
-  if (!/^(?:no|nodes?)$/.test(kind) || names.length === 0) giveUp();
+  if (!/^(?:no|nodes?)$/.test(kind)) giveUp();
   return listNodes(view, names)
     .map((node) => describe(node) + OMITTED_LINES)
     .join('');

@@ -18,10 +18,16 @@ export interface Listed {
 const ROLE = 'node-role.kubernetes.io/';
 const UNSCHEDULABLE = { key: 'node.kubernetes.io/unschedulable', value: undefined, effect: 'NoSchedule' };
 
+const HAS_MASTER_ROLE = /^oc |[ =,]node-role\.kubernetes\.io\/master(?:[= ]|$)/;
+/** Labels for roles whose name or value differs between installers. */
+const SERVER_LABEL = /[ =,](node-role\.kubernetes\.io\/(?:etcd|controlplane)|kubernetes\.io\/role(?=={1,2}master))(?:==?(\w*))?(?=[ ,]|$)/g;
+const WORKER_LABEL =
+  /[ =,](node-role\.kubernetes\.io\/(?:worker|node)|kubernetes\.io\/role(?=={1,2}(?:node|worker|agent)))(?:==?(\w*))?(?=[ ,]|$)/g;
+
 /** The labels of a dump are complete; a hand-written inventory implies some. */
 export const hasAllLabels = ({ labels }: Node): boolean => labels?.['kubernetes.io/hostname'] !== undefined;
 
-function nodeLabels(name: string, node: Node, { changes, inventory, hasMasterRole, mentions }: ClusterView): Strings {
+function nodeLabels(name: string, node: Node, { changes, inventory, query = '', mentions }: ClusterView): Strings {
   const labels = new Map([['kubernetes.io/hostname', name]]);
   // k3s and RKE2 set both roles of a server to "true" (k3s-io/k3s `pkg/server/server.go`).
   if (!hasAllLabels(node)) {
@@ -29,7 +35,9 @@ function nodeLabels(name: string, node: Node, { changes, inventory, hasMasterRol
     const isRancher = /\+(?:k3s|rke2)/.test(version);
     for (const role of node.roles ?? [])
       if (role !== 'worker' || !mentions?.('<none>') || mentions(`${ROLE}worker`)) labels.set(ROLE + role, isRancher ? 'true' : '');
-    if (isControlPlane(node) && (hasMasterRole || isRancher)) labels.set(`${ROLE}master`, isRancher ? 'true' : '');
+    if (isControlPlane(node) && (isRancher || HAS_MASTER_ROLE.test(query))) labels.set(`${ROLE}master`, isRancher ? 'true' : '');
+    for (const [, key = '', value = ''] of query.matchAll(isControlPlane(node) ? SERVER_LABEL : WORKER_LABEL)) labels.set(key, value);
+    if (query.includes('kubernetes.io/os=linux')) labels.set('kubernetes.io/os', 'linux');
     if (node.zone !== undefined) labels.set('topology.kubernetes.io/zone', node.zone);
   }
   for (const [key, value] of Object.entries(node.labels ?? {})) labels.set(key, value);

@@ -4,6 +4,7 @@ import { memoize } from '../../../model/memoize.js';
 import { nodesOf, resolveHost } from '../hosts.js';
 import { attempt, type Output } from '../text/evaluation.js';
 import { parseOptions } from '../text/options.js';
+import { cloudQuery } from './clouds.js';
 import { describeNodes } from './describe.js';
 import { probeHost } from './host.js';
 import { kubectlGet, kubectlOptions } from './kubectl-get.js';
@@ -55,12 +56,12 @@ function reachability(args: readonly string[], view: ClusterView): Output | unde
 
 /** Undefined if the command is no probe, or if its result cannot be computed. `host` is where it runs. */
 export function probe(program: string, args: readonly string[], view: ClusterView, host: string | undefined): Output | undefined {
-  const hasMasterRole = program === 'oc' || args.some((arg) => /(?:^|[=,])node-role\.kubernetes\.io\/master(?:=|$)/.test(arg));
-  if (program === 'kubectl' || program === 'oc') return kubectl(args, { ...view, hasMasterRole }, host);
+  if (program === 'kubectl' || program === 'oc') return kubectl(args, { ...view, query: [program, ...args].join(' ') }, host);
   if (/^(?:k3s|k0s|microk8s)$/.test(program) && args[0] === 'kubectl') return probe('kubectl', args.slice(1), view, host);
   if (program === 'curl') return curl(args, view, host);
   if (program === 'ping' || program === 'ssh-keyscan' || (/^(?:nc|ncat)$/.test(program) && parseOptions(args).has('z')))
     return reachability(args, view);
+  if (program === 'aws' || program === 'az') return cloudQuery(program, args, view);
   if (program === 'talosctl') return talosctl(args, view);
   return host === undefined ? undefined : probeHost(program, args, view, host);
 }

@@ -40,8 +40,8 @@ export interface ClusterView {
   readonly mentions?: (text: string) => boolean;
   /** Is told the key of a node selector that no node has. */
   readonly missLabel?: (key: string) => void;
-  /** The query shows that the control plane has the older role `master` too. */
-  readonly hasMasterRole?: boolean;
+  /** The command that asks. Its selector shows which common labels the nodes have, where the inventory is silent. */
+  readonly query?: string;
 }
 
 function changeOf({ action, label, gate, async, operation }: StepDocument, before: NodeChange = {}): NodeChange | undefined {

@@ -1,13 +1,16 @@
-import { hasUnknown, type Syntax } from '../../../source/shell.js';
+import { hasUnknown, type Syntax, unknownValue } from '../../../source/shell.js';
 import { expandText, expandWords } from './expand.js';
 import { matchingFiles } from './globs.js';
-import { lookedUpNode, rememberMachine } from './lookups.js';
+import { identifiesNode, lookedUpNode, rememberMachine } from './lookups.js';
 import { keyOf } from './parameters.js';
-import { print, type State, type Value } from './state.js';
+import { print, type State, type Status, type Value } from './state.js';
 import { namedAfterList } from './unknowns.js';
 import { entriesOf, givenValue, REFERENCE, scalarOf, setVariable, valueOf } from './variables.js';
 
 export const DECLARATIONS: ReadonlySet<string> = new Set(['local', 'declare', 'typeset', 'export', 'readonly']);
+
+/** A value that the reader is meant to replace. */
+const PLACEHOLDER = /^<(?!none>|nil>|unknown>)[a-z][\w -]*>$/i;
 
 function assignedValue(state: State, { name, value, index, append }: Syntax.Assignment): Value {
   if (value.type === 'Word' && !index) return (append ? (scalarOf(state, name) ?? '') : '') + expandText(state, value);
@@ -27,11 +30,12 @@ function assignedValue(state: State, { name, value, index, append }: Syntax.Assi
 
 export function assign(state: State, assignment: Syntax.Assignment): void {
   const { name, text } = assignment;
-  const computed = assignedValue(state, assignment);
+  const written = assignedValue(state, assignment);
+  const computed = typeof written === 'string' && PLACEHOLDER.test(written) && text.includes(written) ? unknownValue(name) : written;
   if (typeof computed === 'string') rememberMachine(state, name, computed, text);
   const value =
     typeof computed === 'string' && hasUnknown(computed)
-      ? (lookedUpNode(state, name, computed, text) ?? namedAfterList(state, name, computed, text))
+      ? (lookedUpNode(state, name, computed, text) ?? namedAfterList(state, name, computed, text, identifiesNode(name)))
       : computed;
   // `--var` replaces the initial value of a global variable, unless that is derived from the variable itself.
   const isInitial = !state.variables.has(name) && !state.shadowed.has(name) && !text.includes(`$${name}`) && !text.includes(`\${${name}`);
@@ -56,13 +60,15 @@ function refer(state: State, name: string): void {
 }
 
 /** `local`, `declare`, `export` and `readonly`. */
-export function declare(state: State, builtin: string, args: readonly Syntax.CommandArgument[]): 0 {
+export function declare(state: State, builtin: string, args: readonly Syntax.CommandArgument[]): Status {
   const flags = args.map(({ text }) => (text.startsWith('-') ? text : '')).join('');
   const isLocal = state.caller !== undefined && builtin !== 'export' && builtin !== 'readonly' && !flags.includes('g');
   const introduce = (name: string): void => {
     if (flags.includes('A')) state.associative = new Set(state.associative).add(name);
     if (isLocal && !state.shadowed.has(name)) state.shadowed = new Map(state.shadowed).set(name, state.variables.get(name));
   };
+  if (/^-[fF]$/.test(flags) && state.isTested && expandWords(state, args).some((word) => word !== flags && !state.functions.has(word)))
+    return undefined;
   // Functions are known to every shell that the script starts, so their definitions need not be passed on.
   if (/[fFp]/.test(flags)) return flags === '-f' && builtin !== 'export' ? print(state, ':\n') : 0;
   for (const arg of args.filter(({ text }) => !text.startsWith('-'))) {

@@ -29,7 +29,7 @@ type Branch = (state: State) => Status;
 /** A value that turns the commands in which it is used into no-ops. */
 const DRY_RUN = /^echo\b|--dry-run/;
 /** A variable in which a script collects what went wrong. */
-const FAILURES = /(?:^|_)(?:fail|err|missing|problems|skipped|unreachable)/i;
+export const FAILURES = /(?:^|_)(?:fail|err|missing|problems|skipped|unreachable)/i;
 const FLAG = /^(?:true|false|yes|no|y|n|on|off|0|1)$/i;
 
 export const runTested = (state: State, node: Executable): Status =>

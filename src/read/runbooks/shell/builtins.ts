@@ -1,4 +1,5 @@
 /** Shell builtins, and small utilities whose result can be computed. */
+import { findNode } from '../../../model/inventory.js';
 import { hasUnknown, showUnknown } from '../../../source/shell.js';
 import { looksDisruptive } from '../../commands/steps.js';
 import { attempt, joinLines, splitLines, unescape } from '../text/evaluation.js';
@@ -9,6 +10,7 @@ import { sequence } from './expand.js';
 import { getopt, getopts } from './getopts.js';
 import { mapfile, read } from './input.js';
 import { keyOf } from './parameters.js';
+import { logOut } from './pasted-lines.js';
 import { runText } from './processes.js';
 import { absolutePath, baseName, folderOf, pathIn, readFile } from './script.js';
 import { type Builtin, hostName, print, report, spender, type State, statusOf, succeeded, UNKNOWN_OUTPUT } from './state.js';
@@ -42,7 +44,16 @@ const unset: Builtin = (state, args) => {
 const jump =
   (kind: NonNullable<State['jump']>['kind']): Builtin =>
   (state, [operand]) => {
-    state.jump = { kind, levels: Number(operand) || 1, at: state.at, ...(kind === 'exit' && { inputs: emptyInputs(state, state.guard) }) };
+    if (kind === 'exit' && logOut(state)) return 0;
+    // Scripts use this error to find out whether they are sourced.
+    if (kind === 'return' && !state.caller && !state.session.interactive && state.variables.get('0') === absolutePath(state.at.file))
+      return 2;
+    state.jump = {
+      kind,
+      levels: Number(operand) || 1,
+      at: state.at,
+      ...(kind === 'exit' && { guard: state.guard, inputs: emptyInputs(state, state.guard) }),
+    };
     if (kind === 'break' || kind === 'continue') return 0;
     return operand === undefined ? state.status : calculateText(state, operand);
   };
@@ -84,6 +95,13 @@ const realpath = printing(([path = ''], { directory }) => absolutePath(pathIn(di
 /** Programs that a script checks for are assumed to be installed. */
 const which = printing(([program]) => program);
 
+const hostname: Builtin = (state, args) => {
+  const { inventory } = state.session.context;
+  const name = hostName(state);
+  const address = /^-[iI]$/.test(args.join()) && inventory ? findNode(inventory, name)?.internalIP : undefined;
+  return print(state, `${address ?? (/^(?:-[sf]|--fqdn|--short)?$/.test(args.join()) ? name : UNKNOWN_OUTPUT)}\n`);
+};
+
 const cd: Builtin = (state, args) => {
   state.directory = pathIn(state.directory, parseOptions(args).operands[0] ?? '.');
   return 0;
@@ -107,7 +125,8 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   readarray: mapfile,
   pushd: cd,
   readlink: realpath,
-  type: which,
+  type: (state, args) =>
+    args[0] === '-t' ? print(state, state.functions.has(args[1] ?? '') ? 'function\n' : `${UNKNOWN_OUTPUT}\n`) : which(state, args),
   hash: which,
   false: () => 1,
   break: jump('break'),
@@ -124,7 +143,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   ),
   expr: printing((operands, state) => calculateText(state, operands.join(' '))?.toString()),
   mktemp: printing((_, { written, variables }) => `/tmp/tmp.${written.size}.${variables.size}`),
-  hostname: (state, args) => print(state, `${/^(?:-[sf]|--fqdn|--short)?$/.test(args.join()) ? hostName(state) : UNKNOWN_OUTPUT}\n`),
+  hostname,
   uname: (state, args) =>
     print(state, `${args.join() === '-n' ? hostName(state) : state.hosts && /^(?:-s)?$/.test(args.join()) ? 'Linux' : UNKNOWN_OUTPUT}\n`),
   printf(state, args) {

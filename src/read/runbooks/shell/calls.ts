@@ -1,6 +1,7 @@
 /** Calls of functions, other scripts and shells. */
 import { hasUnknown } from '../../../source/shell.js';
 import { parseOptions } from '../text/options.js';
+import { isTopLevel, logIn } from './pasted-lines.js';
 import { inSubshell, runScript } from './processes.js';
 import { absolutePath, embeddedScript, findFile, scriptFile } from './script.js';
 import { type Executable, report, scoped, type Script, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
@@ -20,14 +21,22 @@ function restoreVariables({ shadowed, variables }: State): void {
   }
 }
 
+const SHORT_FUNCTION = 300;
+
 export function callFunction(state: State, { body, script }: { body: Executable; script: Script }, args: readonly string[]): Status {
   const { context, execute } = state.session;
   return scoped(
     state,
     { script, args, at: state.at, caller: state.at, shadowed: new Map(), mayHaveReturned: false, isTyped: false, leavesLoop: false },
     () => {
-      const { stdout } = state;
+      const { stdout, guard } = state;
       const status = context.nested(state.at, () => execute(state, body));
+      // The caller names the output, because another call of the function may print something else.
+      const [local] = args.length > 0 ? (/^\uFDD0(\w+)\uFDD1\n?$/.exec(state.stdout.slice(stdout.length))?.slice(1) ?? []) : [];
+      if (local !== undefined && state.shadowed.has(local.replace(/_\d+$/, ''))) state.stdout = `${stdout}${UNKNOWN_OUTPUT}\n`;
+      // A function such as `die` is no help in finding the cause.
+      if (state.jump?.kind === 'exit' && state.jump.guard === guard && body.end - body.pos < SHORT_FUNCTION)
+        state.jump = { ...state.jump, at: state.caller! };
       restoreVariables(state);
       if (state.jump?.kind === 'return') state.jump = undefined;
       // The function may have succeeded on a path that was not taken, so its failure is not certain.
@@ -96,6 +105,7 @@ export function shellInvocation(state: State, args: readonly string[]): (() => S
     const script = findScript(state, first);
     return script && (() => callScript(state, script, rest));
   }
+  if (state.stdin === undefined && isTopLevel(state)) return () => (logIn(state, undefined), 0);
   const { stdin = '' } = state;
   if (hasUnknown(stdin.slice(0, 1))) return undefined;
   return () => scoped(state, { stdin: undefined }, () => callScript(state, embeddedScript(state, stdin), operands));

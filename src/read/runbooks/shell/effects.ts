@@ -13,6 +13,7 @@ import { noteContext, noteKubeconfig } from './kubeconfig-contexts.js';
 import { displayPath } from './script.js';
 import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { variableAdvice } from './unknowns.js';
+import { scalarOf } from './variables.js';
 
 const DISRUPTIVE: ReadonlySet<unknown> = actionsWith('stopsHost', 'restartsProcess', 'evictsPods', 'targetsWorkload', 'irreversible');
 
@@ -27,6 +28,7 @@ export function addSteps(state: State, steps: readonly RunbookStep[]): void {
   for (const step of steps) {
     state.steps.push(step);
     state.changes = afterStep({ changes: state.changes, inventory: state.session.context.inventory }, step.document);
+    if (step.document['action'] === 'cordon' || isDisruptive(step)) state.actions++;
     if (!onlyWaits(step) && !state.fails) state.observations = [];
   }
 }
@@ -48,7 +50,8 @@ const SUCCEEDS = /^(?:apt|apt-get|apt-mark|yum|dnf|zypper|kubeadm|uptime|uname|w
 const NODE_SOFTWARE = /kubelet|kubeadm|containerd|k3s|rke2|\/etc\/kubernetes/;
 const REBOOTS_HOST = /(?<![\w/-])(?:reboot|shutdown|poweroff)(?![\w-])/;
 /** Logging functions from a library that is not available. */
-const LOGS = /^(?:(?:log|print|echo)[_:]*)?(?:log|info|warn|warning|err|error|debug|success|ok|msg|note|step|header|confirm)$/;
+const LOGS =
+  /^(?:(?:log|print|echo)[_:]*)?(?:log|info|warn|warning|err|error|debug|success|ok|msg|note|step|header|confirm)$|^(?:log|print|echo)_\w+$/;
 
 /** Such a function may also run its arguments, as in `step "Reboot" ssh cp-1 reboot`. */
 export const isLogging = ([program = '', ...args]: readonly string[]): boolean =>
@@ -69,6 +72,8 @@ function isSameStep(a: readonly StepDocument[], b: readonly StepDocument[]): boo
   return a.map(isUnrecognized).join() === b.map(isUnrecognized).join();
 }
 
+const NAMES_NODE = /\b(?:drain|(?:un)?cordon|delete nodes?|talosctl|instances?|vm|qm|virsh)\b/;
+
 /** Why the steps of a command cannot be simulated, and what to do about it. */
 function missingInput(state: State, command: SimpleCommand, documents: readonly StepDocument[]): readonly [string, string] | undefined {
   const inputs = [...(state.hosts ?? []), ...command.words].join(' ');
@@ -81,7 +86,10 @@ function missingInput(state: State, command: SimpleCommand, documents: readonly 
   const isRecognized = documents.length === 1 && documents[0]!['action'] === 'run' && !isUnrecognized(documents[0]!);
   const needed = isRecognized && hasUnknown(inputs) ? [...(state.hosts ?? []), decisiveValues(command)].join(' ') : inputs;
   if (hasUnknown(command.words[0]!) || (hasUnknown(needed) && documents.some(isAffected)))
-    return ['this command depends on an unknown value', variableAdvice(state, needed)];
+    return [
+      'this command depends on an unknown value',
+      variableAdvice(state, needed, hasUnknown(state.hosts?.join() ?? '') || NAMES_NODE.test(inputs)),
+    ];
   if (/^(?:kubectl|oc)$/.test(command.words[0]!) && REBOOTS_HOST.test(command.input ?? ''))
     return ['this manifest seems to stop a host', variableAdvice(state, '')];
   if (executesDisruptiveInput(command) && documents.some(isUnrecognized))
@@ -123,8 +131,20 @@ function actsElsewhere({ hosts, session }: State, command: SimpleCommand): boole
   );
 }
 
+/** Terraform reads its variables from the environment. */
+function terraformInputs(state: State, { words: [program = ''] }: SimpleCommand): Record<string, string> {
+  const names = /^(?:terraform|tofu|terragrunt)$/.test(program)
+    ? [...state.variables.keys(), ...state.session.context.variables.keys()]
+    : [];
+  return Object.fromEntries(names.filter((name) => /^TF_VAR_\w*version$/.test(name)).map((name) => [name, scalarOf(state, name) ?? '']));
+}
+
 export function runProgram(state: State, called: SimpleCommand): Status {
-  const command = { ...called, words: called.words.map(displayPath) };
+  const command = {
+    ...called,
+    words: called.words.map(displayPath),
+    environment: { ...terraformInputs(state, called), ...called.environment },
+  };
   if (actsElsewhere(state, command)) return scoped(state, { hosts: undefined }, () => runProgram(state, command));
   const hasActed = (): boolean => state.changes.size > 0 || state.steps.some(isDisruptive);
   noteContext(state, command, hasActed);
@@ -161,6 +181,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
     return 0;
   }
   if (missing) {
+    state.actions++;
     const isSevere =
       executesDisruptiveInput(command) ||
       REBOOTS_HOST.test(command.input ?? '') ||

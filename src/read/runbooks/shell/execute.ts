@@ -8,6 +8,7 @@ import { redirected, runCommand } from './command.js';
 import { addSteps } from './effects.js';
 import { expandText } from './expand.js';
 import { runLoop } from './loops.js';
+import { enterPart } from './pasted-lines.js';
 import { capture, inSubshell, runStatements, startJob } from './processes.js';
 import { type Executable, report, scoped, spanOf, type State, type Status, statusOf, succeeded, textOf, UNKNOWN_OUTPUT } from './state.js';
 import { not, testExpression } from './tests.js';
@@ -93,6 +94,8 @@ function run(state: State, node: Executable): Status {
 function runStatement(state: State, node: Syntax.Statement): Status {
   const directive = state.script.directives.get(node);
   const perform = (inner: State): Status => (directive ? runDirective(inner, directive, node) : execute(inner, node.command));
+  const host = state.script.parts?.get(node);
+  if (host !== undefined) enterPart(state, node, host);
   state.at = spanOf(state, node);
   return node.background ? startJob(state, perform) : perform(state);
 }

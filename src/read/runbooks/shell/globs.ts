@@ -3,6 +3,7 @@ import { hasUnknown, type Syntax } from '../../../source/shell.js';
 import { attempt } from '../text/evaluation.js';
 import { matchesShellGlob } from '../text/patterns.js';
 import { expandWords } from './expand.js';
+import { givenNodeList } from './input-names.js';
 import { pathIn } from './script.js';
 import { spender, type State } from './state.js';
 
@@ -22,7 +23,7 @@ function matches(state: State, pattern: string): string[] {
 
 /** Expands a word and the patterns in it. A pattern without matches stays as it is written. */
 export function matchingFiles(state: State, word: Syntax.Word): string[] {
-  const words = expandWords(state, [word]);
+  const words = expandWords(state, [word]).flatMap((item) => (item.includes(',') && givenNodeList(state, item)) || item);
   if (state.hosts || !/[*?]/.test(word.text.replaceAll(/"[^"]*"|'[^']*'/g, ''))) return words;
   return words.flatMap((pattern) => {
     const found = /[*?]/.test(pattern) && !hasUnknown(pattern) ? attempt(() => matches(state, pattern)) : undefined;

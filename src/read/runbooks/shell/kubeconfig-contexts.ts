@@ -11,6 +11,8 @@ function contextOf({ words: [program, ...args] }: SimpleCommand): { name: string
   if (program !== 'kubectl' && program !== 'oc') return { name: undefined, isSwitch: false };
   const { operands, get } = kubectlOptions(args);
   const isSwitch = operands[0] === 'config' && /^use(?:-context)?$/.test(operands[1] ?? '');
+  // Installers write the kubeconfig files of components in this way.
+  if (operands[0] === 'config' && get('kubeconfig') !== undefined) return { name: undefined, isSwitch: false };
   return { name: isSwitch ? operands[2] : get('context'), isSwitch };
 }
 

@@ -2,13 +2,13 @@
 import { hasUnknown, type Syntax, unknownValue } from '../../../source/shell.js';
 import type { FileSpan } from '../runbook.js';
 import { calculate } from './arithmetic.js';
-import { runTested } from './branches.js';
+import { FAILURES, runTested } from './branches.js';
 import { expandText } from './expand.js';
 import { matchingFiles } from './globs.js';
 import { spanOf, type State, succeeded, textOf } from './state.js';
 import { not } from './tests.js';
-import { setItem } from './unknowns.js';
-import { entriesOf, givenValue } from './variables.js';
+import { emptyInputs, setItem } from './unknowns.js';
+import { entriesOf, givenValue, inputFor } from './variables.js';
 
 export type LoopNode = Syntax.For | Syntax.Select | Syntax.ArithmeticFor | Syntax.While;
 
@@ -20,6 +20,11 @@ export interface Loop {
   readonly mayPoll: boolean;
   /** It counts attempts, and can be left early. */
   readonly mayRetry: boolean;
+}
+
+function noteEmptyLoop(state: State, node: LoopNode, list: string): void {
+  if (!state.fails && !FAILURES.test(list.replace(/^\W*in\W*/, '')))
+    state.session.emptyLoops.push({ at: spanOf(state, node), inputs: /\$\(|`/.test(list) ? [] : emptyInputs(state, list) });
 }
 
 export function loopOf(state: State, node: LoopNode): Loop {
@@ -57,8 +62,9 @@ export function loopOf(state: State, node: LoopNode): Loop {
       : node.wordlist
         ? node.wordlist.flatMap((word) => matchingFiles(state, word))
         : state.args;
-  const given = listed.some(hasUnknown) && givenValue(state, name, new Map());
+  const given = listed.some(hasUnknown) && givenValue(state, inputFor(state, name, listed), new Map());
   const items = given ? [...entriesOf(given).values()] : listed;
+  if (items.length === 0) noteEmptyLoop(state, node, text.split(/[;\n]/, 1)[0]!.slice(node.name.end - node.pos));
   const enter = (inner: State, index: number): boolean => {
     if (index < items.length) setItem(inner, name, items[index]!);
     return index < items.length;

@@ -42,6 +42,11 @@ const vagrant: NodeShell = (own, command) => {
   return operands[0] === 'ssh' ? withText(operands[1], get('c', 'command') ?? command.join(' ')) : undefined;
 };
 
+const minikube: NodeShell = (own, command) => {
+  const { operands, get } = parseOptions(own.slice(1), 'n node p profile', true);
+  return own[0] === 'ssh' ? withText(get('n', 'node', 'p', 'profile') ?? 'minikube', [...operands, ...command].join(' ')) : undefined;
+};
+
 const az: NodeShell = (own) => {
   const { operands, get } = parseOptions(own, 'n name g resource-group command-id scripts');
   return operands.join() === 'vm,run-command,invoke' ? withText(get('n', 'name'), get('scripts')) : undefined;
@@ -84,6 +89,7 @@ const NODE_SHELLS: Readonly<Record<string, NodeShell>> = {
   tailscale: likeSsh,
   tsh: likeSsh,
   vagrant,
+  minikube,
   salt,
 };
 

@@ -5,7 +5,7 @@ import { fromGlob, regexFor } from '../text/patterns.js';
 import { calculateText } from './arithmetic.js';
 import { addressInTable } from './lookups.js';
 import { spender, type State, UNKNOWN_OUTPUT } from './state.js';
-import { entriesOf, scalarOf, setVariable, unsetValue, valueOf } from './variables.js';
+import { entriesOf, givenValue, scalarOf, setVariable, unsetValue, valueOf } from './variables.js';
 
 export interface Expander {
   readonly text: (word: Syntax.Word) => string;
@@ -31,7 +31,8 @@ export function expandParameter(state: State, part: Parameter, expand: Expander)
   const selector = index?.text ?? parameter;
   const isList = selector === '@' || selector === '*';
   const name = prefix === '!' && !isList ? (scalarOf(state, parameter) ?? parameter) : parameter;
-  const value = valueOf(state, name);
+  if (hasUnknown(name)) return unknownValue(unknownNames(name)[0]!);
+  const value = (index && !state.variables.has(name) && givenValue(state, name, new Map())) || valueOf(state, name);
   if (value === undefined && name !== parameter) state.session.lookedUp.add(name);
   const entries = entriesOf(value);
   const key = index && !isList ? keyOf(state, name, expand.text(index)) : '0';

@@ -16,7 +16,7 @@ function run(state: State, program: string, args: readonly string[], input: stri
   if (input === undefined) return undefined;
   spender(state)(input.length / 200);
   const { filtered } = state.session;
-  const key = input.length > MAX_CACHED_INPUT || program.endsWith('q') ? undefined : JSON.stringify([program, args, input]);
+  const key = input.length > MAX_CACHED_INPUT || /q$|^envsubst$/.test(program) ? undefined : JSON.stringify([program, args, input]);
   if (key !== undefined && filtered.has(key)) return filtered.get(key);
   const isOpaque = program !== 'cat' && hasUnknown(input.replaceAll(UNKNOWN_FIELD, ''));
   const environment = (name: string): string => scalarOf(state, name) ?? unknownValue(name);
@@ -29,7 +29,7 @@ function run(state: State, program: string, args: readonly string[], input: stri
 /** Whether a pattern finds only lines that are present in partial output of `kubectl describe` or `-o yaml`. */
 const searchesKnownLines = (pattern: string, input = ''): boolean =>
   /^(?:[\w.\\/-]*(?:control-plane|master)(?:\\?\||$))+$/.test(pattern.slice(0, 200)) ||
-  (input.startsWith('Name:') && /InternalIP|Hostname:|Roles|Unschedulable:/i.test(pattern));
+  (input.startsWith('Name:') && /InternalIP|\^Name:|Hostname:|Roles|Unschedulable:/i.test(pattern));
 
 function filter(state: State, program: string, args: readonly string[]): Output | undefined {
   if (args.some(hasUnknown)) return undefined;

@@ -5,11 +5,13 @@ import { type RunbookContext, RunbookError, type RunbookReader } from '../runboo
 import { lookUp } from '../text/evaluation.js';
 import { isShellFile, shebangOptions } from './calls.js';
 import { isDisruptive } from './effects.js';
+import { partsByNode } from './pasted-lines.js';
 import { absolutePath, loadScript } from './script.js';
 import { mostCompleteRun, type Run } from './search.js';
 import { initialState } from './shell.js';
 import type { State } from './state.js';
 import { varOptions } from './unknowns.js';
+import { emptyLoopAround, leavesNodesOut } from './unreached.js';
 
 /** The arguments after `--`, or else `--var 1=...`, `--var 2=...`. Those that are left out or added are unknown. */
 function argumentsOf({ args, variables }: RunbookContext, added: number): readonly string[] {
@@ -31,8 +33,9 @@ function reportAddedArguments({ inputs, state: { script } }: Run, context: Runbo
 }
 
 /** The default of a switch that makes a script print its commands instead of running them. */
-const DRY_DEFAULT = /\b(?:(\w*DRY_?RUN)=(?:"?\$\{\w+:-)?"?(true|yes|1)|(APPLY|EXECUTE)=(?:"?\$\{\w+:-)?"?(false|no|0))\b/i;
-const OPPOSITES = { true: 'false', yes: 'no', 1: '0', false: 'true', no: 'yes', 0: '1' };
+const DRY_DEFAULT =
+  /\b(?:(\w*DRY_?RUN)=(?:"?\$\{\w+:-)?"?(true|yes|1)|(DEBUG|ECHO|RUN|DRY_?RUN)=["']?(echo)|(APPLY|EXECUTE)=(?:"?\$\{\w+:-)?"?(false|no|0))\b/i;
+const OPPOSITES = { echo: '', true: 'false', yes: 'no', 1: '0', false: 'true', no: 'yes', 0: '1' };
 
 function reportDryRun({ script, variables }: State, context: RunbookContext): void {
   const match = DRY_DEFAULT.exec(script.text);
@@ -63,7 +66,15 @@ function reportEnd({ state, status, unreached }: Run, context: RunbookContext): 
   const labels = [...session.absentLabels].join(', ');
   const message = 'this command is not reached with these arguments and this cluster, if every step succeeds';
   const advice = labels ? `no node has the label ${labels}: check the inventory` : 'not simulated';
-  for (const at of unreached) context.report({ at, severity: disrupts && !labels ? 'info' : 'warning', message, advice });
+  const isPartial = session.emptyLoops.length > 0 && leavesNodesOut(state);
+  for (const at of unreached) {
+    const loop = isPartial && !labels ? emptyLoopAround(state, at) : undefined;
+    if (!loop) context.report({ at, severity: disrupts && !labels ? 'info' : 'warning', message, advice });
+    else {
+      const advice = loop.inputs.length > 0 ? `pass ${varOptions(loop.inputs)}` : 'check that the inventory has the nodes that it selects';
+      context.report({ at, severity: 'warning', message: 'this command is not reached, because its loop has no items', advice });
+    }
+  }
 }
 
 /**
@@ -71,8 +82,13 @@ function reportEnd({ state, status, unreached }: Run, context: RunbookContext): 
  * with the same length, so that positions stay valid.
  */
 const withPlaceholders = (text: string): string =>
-  text.replaceAll(/^[ \t]*(?:sudo )?(?:kubectl|kubeadm|talosctl|ssh) [^\n"'#]*$/gm, (line) =>
-    line.replaceAll(/(?<=[ =@])<([a-z][\w-]*)>(?= |\r|$)/gi, (_, name: string) => `$${name.toUpperCase().replaceAll('-', '_')} `),
+  text.replaceAll(
+    /^[ \t]*(?:sudo )?(?:kubectl|oc|kubeadm|talosctl|ssh|scp|apt(?:-get)?|yum|dnf|aws|az|gcloud|eksctl|kops) [^\n"'#]*$/gm,
+    (line) =>
+      line.replaceAll(
+        /(?<=[ =@/-]|[ =]v)<([a-z][\w-]*)>(?=( |\r|$)|[-.:@])/gi,
+        (_, name: string, end: string | undefined) => `$${name.toUpperCase().replaceAll('-', '_')}${end === undefined ? '\\' : ' '}`,
+      ),
   );
 
 export const shellReader: RunbookReader = {
@@ -80,7 +96,8 @@ export const shellReader: RunbookReader = {
   accepts: ({ file, text }) => isShellFile(file, text),
   comments: ({ text }) => shellComments(text),
   read({ file, text }, context) {
-    const script = loadScript(withPlaceholders(text), (span) => ({ file, ...span }));
+    const loaded = loadScript(withPlaceholders(text), (span) => ({ file, ...span }));
+    const script = { ...loaded, parts: partsByNode(loaded.text, loaded.statements) };
     if (script.statements.length === 0) throw new RunbookError(script.locate({ start: 0, end: 0 }), 'the script has no commands');
     const host = context.variables.get('HOSTNAME');
     const variables = new Map([['0', absolutePath(file)]]);

@@ -7,6 +7,8 @@ import { nodeBehind, suggestAlias } from './aliases.js';
 import { filesAfterLeaving, filesOn } from './host-files.js';
 import { isDisruptive } from './effects.js';
 import { sequence } from './expand.js';
+import { givenNodeList } from './input-names.js';
+import { logIn } from './pasted-lines.js';
 import { awaitJobs, inSubshell, runText, spawn, startJob } from './processes.js';
 import { readFile } from './script.js';
 import { observe, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
@@ -51,6 +53,16 @@ export const ssh: Runner = (state, args) => {
   const [destination = '', ...rest] = before.operands;
   const after = parseOptions(rest, SSH_VALUED, true);
   if (before.has('N', 'O', 'V', 'G') || after.has('N')) return 0;
+  if (rest.length === 0 && /\s|^(?:reboot|poweroff)$/.test(destination)) {
+    report(state, 'error', 'the host of this command is empty, so it is not simulated', 'set it with --var NAME=VALUE');
+    return SSH_FAILURE;
+  }
+  if (
+    after.operands.length === 0 &&
+    state.stdin === undefined &&
+    logIn(state, nodeBehind(state, destination) ?? destination.split('@').at(-1))
+  )
+    return 0;
   const command = after.operands.join(' ') || (state.stdin ?? '');
   const run = (inner: State): Status =>
     onHost(inner, destination, (remote) =>
@@ -87,7 +99,7 @@ const xargs: Runner = (state, args, call) => {
   const options = parseOptions(args, 'I n P L d a s E max-args max-procs', true);
   const input = (options.has('a') ? readFile(state, options.get('a')!) : state.stdin) ?? UNKNOWN_OUTPUT;
   const delimiter = options.get('d');
-  const lines = splitLines((delimiter ? input.replaceAll(delimiter, '\n') : input).replaceAll(/["']/g, ''))
+  const lines = (givenNodeList(state, input) ?? splitLines((delimiter ? input.replaceAll(delimiter, '\n') : input).replaceAll(/["']/g, '')))
     .map((line) => line.trim())
     .filter(Boolean);
   const command = options.operands.length > 0 ? options.operands : ['echo'];

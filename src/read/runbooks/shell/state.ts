@@ -22,6 +22,8 @@ export interface Script {
   readonly locate: (span: Span) => FileSpan;
   readonly directives: ReadonlyMap<Syntax.Statement, Comment>;
   readonly assigned: ReadonlySet<string>;
+  /** The statements from which on the lines are for another node. */
+  readonly parts?: ReadonlyMap<Syntax.Statement, string>;
   /** What follows `text`, and cannot be parsed. */
   readonly syntaxError?: { readonly at: FileSpan; readonly message: string; readonly rest: string };
 }
@@ -55,6 +57,10 @@ export interface Session {
   readonly filtered: Map<string, Output | undefined>;
   /** The names of unknown values that a loop has gone through. */
   readonly unknownLists: Set<string>;
+  /** What `--var` should be given for a variable, if not any value: `${node}` for a value that differs by node. */
+  readonly sampleValues: Map<string, string>;
+  /** The loops that had no items, and the variables that they found empty. */
+  readonly emptyLoops: { readonly at: FileSpan; readonly inputs: readonly string[] }[];
   /** For each polling loop, the seconds after which it gives up. */
   readonly timeouts: Map<Executable, number>;
   /** The effect of each costly polling loop that names no node. */
@@ -110,9 +116,17 @@ export interface State {
 
         /** Of an exit: the variables that its condition found empty. */
         readonly inputs?: readonly string[];
+        /** Of an exit: its condition. */
+        readonly guard?: string;
         readonly endsLoop?: true;
       }
     | undefined;
+  /** How many disruptive commands were reached so far, even without their targets. */
+  actions: number;
+  /** By variable: the command that first gave it an unknown value, and the actions until then. */
+  origins: ReadonlyMap<string, { readonly command: string; readonly actions: number }>;
+  /** The hosts to which `exit` returns, in lines that are meant to be pasted. */
+  logins: readonly State['hosts'][];
   /** How many conditions were unknown so far. */
   guesses: number;
   /** A discarded branch would have left the function. */
@@ -198,8 +212,8 @@ export function fork(state: State, overrides: Partial<State> = {}): State {
 }
 
 /** Takes over what a child process did to the outside world, except for its steps and output. */
-export function mergeEffects(state: State, { written, seconds, changes, guesses, problems, observations }: State): void {
-  Object.assign(state, { written, seconds, changes, guesses });
+export function mergeEffects(state: State, { written, seconds, changes, guesses, actions, origins, problems, observations }: State): void {
+  Object.assign(state, { written, seconds, changes, guesses, actions, origins });
   for (const problem of problems) state.problems.push(problem);
   for (const observation of observations) state.observations.push(observation);
 }

@@ -39,8 +39,26 @@ function systemdRun(args: readonly string[]): Runner | undefined {
   return (state, _, call) => (has('wait', 'scope') ? call(state, operands) : later(state, delay, (child) => call(child, operands)));
 }
 
+/** at(1) reads its commands from the input. */
+function at(args: readonly string[]): Runner | undefined {
+  const [time, span = '0'] = /^now(?: ?\+ ?(.+))?$/.exec(args.join(' ')) ?? [];
+  const delay = time === undefined ? undefined : parseSeconds(span);
+  return delay === undefined ? undefined : (state, _, call) => later(state, delay, (child) => call(child, ['sh', '-s']));
+}
+
+/** A detached session of screen(1) or tmux(1). */
+function detachedSession(program: string, args: readonly string[]): Runner | undefined {
+  const isTmux = program === 'tmux';
+  const { operands, has } = parseOptions(args.slice(Number(isTmux)), 'S s n', true);
+  if (!has('d') || operands.length === 0 || (isTmux ? !/^new(?:-session)?$/.test(args[0]!) : !has('m'))) return undefined;
+  return (state, _, call) =>
+    later(state, 0, (child) => call(child, isTmux && operands.length === 1 ? ['sh', '-c', ...operands] : operands));
+}
+
 /** Undefined for other programs, and if the time is not relative to now. */
 export function timerFor(program: string, args: readonly string[]): Runner | undefined {
   if (program === 'shutdown') return shutdown(args);
+  if (program === 'at') return at(args);
+  if (program === 'screen' || program === 'tmux') return detachedSession(program, args);
   return program === 'systemd-run' ? systemdRun(args) : undefined;
 }

@@ -1,25 +1,33 @@
 /** Says which `--var` supplies an unknown value, and fills in those that have no variable. */
 import { hasUnknown, replaceUnknown, unknownNames, unknownValue } from '../../../source/shell.js';
+import { lineOf } from './input-names.js';
 import type { State } from './state.js';
-import { entriesOf, isAnonymous, scalarOf, setVariable, valueOf } from './variables.js';
+import { entriesOf, givenValue, isAnonymous, scalarOf, setVariable, valueOf } from './variables.js';
 
 /** The name under which `--var` supplies the output that the current line uses without assigning it. */
-export function outputName({ at, session }: State): string | undefined {
-  const text = session.scripts.get(at.file)?.text;
-  return text === undefined ? undefined : `OUTPUT_${text.slice(0, at.start).split('\n').length}`;
+export function outputName(state: State): string | undefined {
+  const line = lineOf(state, state.at);
+  return line === undefined ? undefined : `OUTPUT_${line}`;
 }
 
 export function givenOutput(state: State, text: string): string | undefined {
   const { variables } = state.session.context;
   if (!hasUnknown(text) || ![...variables.keys()].some((name) => name.startsWith('OUTPUT_'))) return undefined;
-  const given = variables.get(outputName(state) ?? '');
-  return given === undefined ? undefined : replaceUnknown(text, (name) => (isAnonymous(name) ? given : unknownValue(name)));
+  const given = givenValue(state, outputName(state) ?? '', '');
+  return typeof given !== 'string' ? undefined : replaceUnknown(text, (name) => (isAnonymous(name) ? given : unknownValue(name)));
 }
 
-export const varOptions = (names: readonly string[]): string => [...new Set(names)].map((name) => `--var ${name}=VALUE`).join(' ');
+const varOption = (name: string, value = 'VALUE'): string => (value.includes('$') ? `--var '${name}=${value}'` : `--var ${name}=${value}`);
 
-export function variableAdvice(state: State, text: string): string {
-  const options = varOptions(unknownNames(text).flatMap((name) => (isAnonymous(name) ? (outputName(state) ?? []) : name)));
+export const varOptions = (names: readonly string[], values?: ReadonlyMap<string, string>): string =>
+  [...new Set(names)].map((name) => varOption(name, values?.get(name))).join(' ');
+
+/** `isNode`: the text is the node that a command acts on. */
+export function variableAdvice(state: State, text: string, isNode = false): string {
+  const options = varOptions(
+    unknownNames(text).flatMap((name) => (isAnonymous(name) ? (outputName(state) ?? []) : name)),
+    isNode ? state.session.sampleValues : undefined,
+  );
   return `${options && `pass ${options}, or `}describe the line in a premortem: comment`;
 }
 
@@ -51,10 +59,11 @@ export function setItem(state: State, name: string, item: string): void {
 }
 
 /** What is computed from an item of an unknown list is named after the list, because one `--var` cannot serve every item. */
-export function namedAfterList(state: State, name: string, value: string, text: string): string {
+export function namedAfterList(state: State, name: string, value: string, text: string, isNode: boolean): string {
   const { unknownLists, context } = state.session;
   if (context.variables.has(name)) return value;
-  const isLocalName = !state.hosts && /(?:\$\(|`)(?:hostname|uname -n)(?: -s)? *\|/.test(text);
+  const isLocalName = !state.hosts && /(?:\$\(|`)(?:hostname|uname -n)(?: -[sf])? *\|/.test(text);
   const list = isLocalName ? 'HOSTNAME' : unknownInputs(state, text).find((input) => unknownLists.has(input));
+  if (list !== undefined && isNode && !isLocalName) state.session.sampleValues.set(list, 'NODE,NODE');
   return list === undefined ? value : replaceUnknown(value, (source) => unknownValue(isAnonymous(source) ? list : source));
 }

@@ -1,9 +1,10 @@
 import { type Syntax, visitShell } from '../../../source/shell.js';
 import { lazy } from '../../../model/memoize.js';
 import { looksDisruptive } from '../../commands/steps.js';
+import { nodesOf } from '../hosts.js';
 import type { FileSpan } from '../runbook.js';
 import { isLogging } from './effects.js';
-import type { State } from './state.js';
+import type { Session, State } from './state.js';
 
 const HAS_SUBSTITUTION = /[(`]|<</;
 
@@ -41,4 +42,16 @@ export function unreachedCommands(state: State): FileSpan[] {
       });
     }
   return spans;
+}
+
+/** Whether the inventory has a node that no step has touched. */
+export function leavesNodesOut({ changes, session: { context } }: State): boolean {
+  return context.inventory !== undefined && nodesOf(context.inventory).some(({ name }) => !changes.has(name));
+}
+
+/** The loop without items that has kept a command from its nodes. A list of pods is often empty for good reason. */
+export function emptyLoopAround({ session }: State, { file, start, end }: FileSpan): Session['emptyLoops'][number] | undefined {
+  const command = session.scripts.get(file)?.text.slice(start, end) ?? '';
+  if (/\b(?:delete(?! no)|scale|rollout)\b/.test(command)) return undefined;
+  return session.emptyLoops.find(({ at }) => at.file === file && at.start <= start && end <= at.end);
 }

@@ -1,4 +1,5 @@
 import { hasUnknown, replaceUnknown, unknownValue } from '../../../source/shell.js';
+import { inputName, listItems } from './input-names.js';
 import { absolutePath } from './script.js';
 import { hostName, report, spender, type State, UNKNOWN_OUTPUT, type Value } from './state.js';
 import { UNKNOWN_FIELD } from '../text/fields.js';
@@ -37,7 +38,7 @@ export function scalarOf(state: State, name: string): string | undefined {
   return typeof value === 'object' ? value.get('0') : value;
 }
 
-const PROGRAM = /^(KUBECTL|OC|TALOSCTL|SSH)(?:_BIN|_CMD)?$/;
+const PROGRAM = /^(KUBECTL|OC|TALOSCTL|SSH)(?:_BIN|_CMD|_COMMAND)?$/;
 const OPTIONAL = /(?:^|_)(?:OPTS?|OPTIONS|ARGS|FLAGS|SUDO|DRY_?RUN|DEBUG|VERBOSE|TRACE)$/i;
 
 /** A variable that is not set is empty if it is the script's own, and unknown if it comes from the environment. */
@@ -61,20 +62,23 @@ function isOpaque(text: string): boolean {
   return hasUnknown(rest) || (rest !== text && !/[\s{]/.test(rest.trim()));
 }
 
+/** The name under which `--var` replaces these items of a variable. */
+export const inputFor = (state: State, name: string, items: readonly string[]): string =>
+  items.some((item) => item.includes(UNKNOWN_OUTPUT)) && !state.session.sampleValues.get(name)?.startsWith('$')
+    ? inputName(state, name)
+    : name;
+
 /** Sets a variable. An unknown value is taken from `--var`, or else named after the variable so that messages can ask for it. */
 export function setVariable(state: State, name: string, value: Value): void {
   if (typeof value !== 'string') spender(state)(value.size / 10);
   if (![...entriesOf(value).values()].some(isOpaque)) return void state.variables.set(name, value);
-  const given = givenValue(state, name, value);
+  const input = inputFor(state, name, [...entriesOf(value).values()]);
+  const given = givenValue(state, input, value);
   const rename = (item: string): string =>
-    replaceUnknown(item, (source) => unknownValue(isAnonymous(source) || /^\d+$/.test(source) ? name : source));
+    replaceUnknown(item, (source) => unknownValue(isAnonymous(source) || /^\d+$/.test(source) ? input : source));
   const renamed = typeof value === 'string' ? rename(value) : new Map([...value].map(([key, item]) => [key, rename(item)]));
   state.variables.set(name, given ?? renamed);
 }
-
-/** The items of a list from `--var`. They may contain spaces if commas or lines separate them. */
-export const listItems = (given: string): string[] =>
-  given.split(given.includes('\n') ? '\n' : given.includes(',') ? ',' : /\s/).flatMap((item) => item.trim() || []);
 
 /** The value from `--var`, as an array if it replaces one. It may refer to other variables as `${name}`. */
 export function givenValue(state: State, name: string, replaced: Value): Value | undefined {

@@ -24,6 +24,8 @@ const WRAPPERS: Readonly<Record<string, string>> = {
   chronic: '',
   caffeinate: '',
   proxychains: 'f',
+  runuser: 'u g user group',
+  busybox: '',
 };
 /** These take one operand before the command. */
 const WITH_OPERAND: ReadonlySet<string> = new Set(['timeout', 'flock', 'chroot']);

@@ -1,7 +1,7 @@
 /** Text filters, evaluated on known input. Any option that is not listed makes the output unknown. */
 import { awk } from './awk/program.js';
 import { type Filter, giveUp, joinLines, known, lookUp, splitLines, splitWords, unescape } from './evaluation.js';
-import { decodeBase64 } from './base64.js';
+import { decodeBase64, encodeBase64 } from './base64.js';
 import { grep } from './grep.js';
 import { jq, yq } from './jq/programs.js';
 import { type Options, parseOptions } from './options.js';
@@ -102,10 +102,16 @@ export const FILTERS: Readonly<Record<string, Filter>> = {
   tee: (_, input) => input,
   tac: onLines((lines) => lines.reverse()),
   // The given order is one of the possible ones.
-  shuf: onLines((lines) => lines),
+  shuf: (args, input) => joinLines(splitLines(input).slice(0, Number(withoutOperands(args, 'n', '').get('n') ?? Infinity))),
+  envsubst: (args, input, _, environment) =>
+    input.replaceAll(/\$(?:\w+|\{\w+\})/g, (reference) => {
+      const name = reference.replaceAll(/\W/g, '');
+      return args.length === 0 || args[0]!.split(/\W+/).includes(name) ? environment(name) : reference;
+    }),
   uniq,
   column: (args, input) => (args.join() === '-t' ? input : giveUp()),
-  base64: (args, input) => (/^(?:-d|--decode)$/.test(args.join()) ? decodeBase64(input) : giveUp()),
+  base64: (args, input) =>
+    /^(?:-d|--decode)$/.test(args.join()) ? decodeBase64(input) : /^-w,?0$/.test(args.join()) ? encodeBase64(input) : giveUp(),
   rev: onLines((lines) => lines.map((line) => known(line).split('').reverse().join(''))),
   head: (args, input) => joinLines(splitLines(input).slice(0, Number(lineCount(args)))),
   tail(args, input) {

@@ -20,7 +20,13 @@ function select(value: unknown, segment: string): unknown[] {
 }
 
 export function valuesAt(root: unknown, path: string): unknown[] {
-  const tokens = new Tokens(path.replace(/^[$@]/, '').replace(/^(?=\w)/, '.'), SEGMENT);
+  const tokens = new Tokens(
+    path
+      .replace(/^\.\.(?=metadata\.name$)/, 'items' in Object(root) ? '.items[*].' : '.')
+      .replace(/^[$@]/, '')
+      .replace(/^(?=\w)/, '.'),
+    SEGMENT,
+  );
   let values = [root];
   while (tokens.peek() !== '') {
     const segment = tokens.next();

@@ -1,0 +1,50 @@
+/**
+ * Queries of managed clusters, as far as the inventory can answer them: the version, and the names of the node pools.
+ * The fields are those in the examples of the AWS CLI (`eks list-nodegroups`), the EKS user guide and MicrosoftDocs/azure-aks-docs.
+ */
+import { type Inventory, isControlPlane } from '../../../model/inventory.js';
+import { poolLabelsOf } from '../../pools/platforms.js';
+import { attempt, giveUp, joinLines, known, lookUp, type Output } from '../text/evaluation.js';
+import { asText } from '../text/fields.js';
+import { valuesAt } from '../text/jsonpath.js';
+import { parseOptions } from '../text/options.js';
+import { outcome } from './outcome.js';
+import type { ClusterView } from './view.js';
+
+function poolsOf({ nodes }: Inventory, labels: readonly string[]): string[] {
+  const workers = nodes.filter((node) => !isControlPlane(node));
+  const names = workers.map((node) => labels.map((label) => node.labels?.[label]).find(Boolean) ?? giveUp());
+  return names.length === 0 ? giveUp() : [...new Set(names)].sort();
+}
+
+const versionOf = ({ kubernetesVersion = '' }: Inventory, pattern: RegExp): string => pattern.exec(kubernetesVersion)?.[0] ?? giveUp();
+
+const QUERIES: Readonly<Record<string, (inventory: Inventory) => unknown>> = {
+  'aws eks list-nodegroups': (inventory) => ({ nodegroups: poolsOf(inventory, poolLabelsOf('eks').slice(0, 1)) }),
+  'aws eks describe-cluster': (inventory) => ({ cluster: { version: versionOf(inventory, /\d+\.\d+/) } }),
+  'az aks nodepool list': (inventory) => poolsOf(inventory, poolLabelsOf('aks')).map((name) => ({ name })),
+  'az aks show': (inventory) => ({ kubernetesVersion: versionOf(inventory, /\d+\.\d+\.\d+/) }),
+};
+
+/** Only JMESPath expressions that consist of fields, indexes and projections. */
+function select(root: unknown, query: string): unknown {
+  const path = /^[\w.[\]*]+$/.test(query) ? query.replaceAll('[]', '[*]') : giveUp();
+  const values = valuesAt(root, path).map(known);
+  return path.includes('*') ? values : (values[0] ?? giveUp());
+}
+
+export function cloudQuery(program: string, args: readonly string[], { inventory, changes }: ClusterView): Output | undefined {
+  const { operands, get } = parseOptions(args, 'name n cluster-name region profile g resource-group subscription query o output');
+  const answer = lookUp(QUERIES, [program, ...operands].join(' '));
+  // A step may have upgraded the cluster. The pools are listed as they were at the start.
+  const isOutdated = changes.size > 0 && !/list/.test(operands.join());
+  if (!answer || !inventory || isOutdated) return undefined;
+  return attempt(() => {
+    const query = get('query');
+    const value = query === undefined ? answer(inventory) : select(answer(inventory), query);
+    const format = get('o', 'output') ?? 'json';
+    if (format === 'json') return outcome(true, `${JSON.stringify(value, undefined, 4)}\n`);
+    const items = [value].flat().map((item) => (typeof item === 'object' ? giveUp() : asText(item)));
+    return outcome(true, format === 'tsv' ? joinLines(items) : format === 'text' ? `${items.join('\t')}\n` : giveUp());
+  });
+}
