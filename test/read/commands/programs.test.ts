@@ -39,6 +39,8 @@ test('commands that are equivalent to steps', () => {
     ['qm shutdown $NODE --timeout 60', 'shutdown w-1'],
     ['govc vm.power -off=true /dc/vm/w-2', 'shutdown w-2'],
     ['gcloud compute instances reset w-1 w-2 --zone a', 'reboot w-1 w-2'],
+    ['az vmss restart -g a -n pool --instance-ids w-1 w-2', 'reboot w-1 w-2'],
+    ['az vmss delete-instances -g a -n pool --instance-ids w-2', 'remove w-2'],
     ['az vm deallocate -g a -n w-2', 'shutdown w-2'],
     ['aws ec2 terminate-instances --instance-ids w-1 w-2', 'remove w-1 w-2'],
     ['aws autoscaling terminate-instance-in-auto-scaling-group --instance-id w-2 --no-should-decrement-desired-capacity', 'replace w-2'],

@@ -142,6 +142,12 @@ const onVirtualMachine = (blocking: StepDocument, immediate = blocking): Subcomm
   read: ({ flags, has }) => onMachines(flags.get('name') ?? flags.get('ids')?.[0]?.split(' ') ?? [], has('no-wait') ? immediate : blocking),
 });
 
+/** Without instance IDs, these commands act on the whole scale set (learn.microsoft.com/rest/api/compute/virtual-machine-scale-sets/restart). */
+const onScaleSet = (document: StepDocument): Subcommand => ({
+  modelled: 'instance-ids=',
+  read: ({ value }) => onMachines(value('instance-ids')?.split(' ') ?? [], document),
+});
+
 /** Azure/azure-cli, the help of the `vm` command module */
 const virtualMachines = defineProgram({
   modelled: 'n|name= ids= no-wait',
@@ -150,11 +156,15 @@ const virtualMachines = defineProgram({
     'vm restart': onVirtualMachine(REBOOT),
     ...aliases('vm stop, vm deallocate', onVirtualMachine(SHUT_DOWN, REQUEST_SHUTDOWN)),
     'vm start': onVirtualMachine(POWER_ON),
+    'vmss restart': onScaleSet(REBOOT),
+    ...aliases('vmss stop, vmss deallocate', onScaleSet(REQUEST_SHUTDOWN)),
+    'vmss start': onScaleSet(POWER_ON),
+    'vmss delete-instances': onScaleSet({ action: 'remove', mode: 'abrupt' }),
   },
 });
 
 export const az: Program = withWaitGates(
-  withListFlags(/^(?:-z|--(?:zones|labels|tags|machine-names|ids))$/, (args, command) =>
-    (args[0] === 'vm' ? virtualMachines : args[1] === 'scale' ? scaleCluster : read)(args, command),
+  withListFlags(/^(?:-z|--(?:zones|labels|tags|machine-names|ids|instance-ids))$/, (args, command) =>
+    (args[0] === 'vm' || args[0] === 'vmss' ? virtualMachines : args[1] === 'scale' ? scaleCluster : read)(args, command),
   ),
 );

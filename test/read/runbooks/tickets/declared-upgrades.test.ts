@@ -59,6 +59,7 @@ for (const [text, expected, variables] of [
   ['1. Change the Kubernetes version to 1.33.9.', `${both('1.33.9')}; warning@1`],
   [fence('cluster_version = "1.28"', 'hcl'), `${both('1.34')}; warning@3`],
   [`${EDIT}${fence('cluster_version = "1.35"', 'hcl')}`, `${both('1.34')}; warning@7; warning@3`],
+  ['1. Upgrade the node pools to 1.34.', `${both('1.34')}; warning@1`],
   ['1. Upgrade the control plane in the console.', 'control-plane v1.34; warning@1'],
   [
     '1. Upgrade the control plane in the console.\n2. Cordon a1.\n3. Upgrade the node groups.',

@@ -57,6 +57,12 @@ function upgradeNodes({ controlPlane }: Inventory, nodes: readonly string[], to:
   return forEachNode(nodes, 1, steps, at);
 }
 
+/** Nodes cannot get such a version before the control plane has it. */
+function isNewerMinor(version: string, { kubernetesVersion = '' }: Inventory): boolean {
+  const [target, running] = [parseVersion(version), parseVersion(kubernetesVersion)];
+  return target !== undefined && running !== undefined && compareMinors(target, running) > 0;
+}
+
 /** An edit says better than a heading or an instruction where an upgrade starts. */
 const firstOf = (requests: readonly UpgradeRequest[]): UpgradeRequest | undefined => requests.find(({ isEdit }) => isEdit) ?? requests[0];
 
@@ -67,18 +73,18 @@ export function providerUpgrade(session: Session, requests: readonly UpgradeRequ
   const later = requests.slice(start ? requests.indexOf(start) : 0);
   const ofNodes = firstOf(later.filter(({ scope }) => scope === 'nodes')) ?? firstOf(later.filter(({ scope }) => scope === 'cluster'));
   const nodes = commanded.pools || !ofNodes ? [] : pooledNodes(inventory).filter((name) => !commanded.drained.has(name));
-  const ofControlPlane = commanded.controlPlane ? undefined : start;
-  const first = ofControlPlane ?? (nodes.length > 0 ? ofNodes : undefined);
+  const first = (commanded.controlPlane ? undefined : start) ?? (nodes.length > 0 ? ofNodes : undefined);
   if (!first) return [];
   const version = commanded.version ?? targetVersion(session, requests, first.at, start !== undefined || commanded.controlPlane);
   if (version === undefined) return [];
   const to = `v${version.replace(/^v/, '')}`;
-  const controlPlane = ofControlPlane && {
-    request: ofControlPlane,
-    steps: [{ at: ofControlPlane.at, document: { action: 'upgrade', component: 'control-plane', to } }],
-  };
+  const controlPlane = !commanded.controlPlane &&
+    (first === start || isNewerMinor(to, inventory)) && {
+      request: first,
+      steps: [{ at: first.at, document: { action: 'upgrade', component: 'control-plane', to } }],
+    };
   return [
-    controlPlane ?? [],
+    controlPlane || [],
     nodes.length > 0 ? { request: ofNodes!, steps: [upgradeNodes(inventory, nodes, to, ofNodes!.at)] } : [],
   ].flat();
 }
