@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { cloudQuery } from '../../../src/read/runbooks/cluster/clouds.js';
-import { inventory } from './helpers.js';
+import { inventory, stepsOf } from './helpers.js';
 import { outline, problemsOf } from './shell-outline.js';
 
 const test = suite('runbooks: incomplete shell scripts');
@@ -113,6 +113,13 @@ test('follows notes that are pasted into several shells', () => {
 });
 
 const IDIOMS = [
+  'echo reboot > u.sh; scp u.sh worker-1:/tmp/; ssh worker-1 bash /tmp/u.sh',
+  'ssh worker-1 "[ -d /var/lib/etcd ] && poweroff || reboot"',
+  'v=$(uname -r); e="worker-1|$v"; ssh ${e%%|*} reboot',
+  'v=$(uname -r); ssh $(echo "worker-1 $v" | sort | cut -d" " -f1) reboot',
+  'for l in $(kubectl get no worker-1 -o jsonpath="{.spec.podCIDR},{.metadata.name}"); do ssh ${l##*,} reboot; done',
+  'echo worker-1 > $HOME/n; ssh $(cat $HOME/n) reboot',
+  'echo reboot > /tmp/u.sh; scp /tmp/u.sh worker-1:~; ssh worker-1 ./u.sh',
   'main() { ssh worker-1 reboot; }; (return 0 2>/dev/null) || main',
   'f() { ssh worker-1 reboot; }; [ "$(type -t f)" = function ] && f',
   'ssh worker-1 "echo reboot | at now"',
@@ -141,8 +148,19 @@ test('lists the node pools of a managed cluster', () => {
   const query = (line) => cloudQuery(line.split(' ')[0], line.split(' ').slice(1), view as never)?.text;
   assert.is(query('aws eks list-nodegroups --cluster-name x --query nodegroups[] --output text'), 'a\tb\n');
   assert.is(query('az aks nodepool list -g x --cluster-name x --query [].name -o tsv'), 'a\nb\n');
+  assert.match(query('eksctl get nodegroup --cluster x -o json'), '"Name": "a"');
   assert.is(query('az aks nodepool list --query [].mode -o tsv'), undefined);
   assert.is(query("az aks nodepool list --query [?mode=='User'].name -o tsv"), undefined);
+});
+
+test('takes a progress loop for a wait', () => {
+  for (const probe of ['kill -0 $p', 'ps -p $p', '[ -d /proc/$p ]'])
+    assert.is(outline(`kubectl drain cp-1 & p=$!; while ${probe}; do sleep 1; done; ssh cp-1 reboot`), 'drain cp-1; reboot& cp-1');
+});
+
+test('sees the effect of a step that selects its nodes by label', () => {
+  const { steps } = stepsOf('run.sh', 'kubectl label no -l pool=a todo=1; kubectl cordon $(kubectl get no -l todo=1 -o name)');
+  assert.equal(steps[1].nodes, ['worker-1', 'worker-2']);
 });
 
 test.run();

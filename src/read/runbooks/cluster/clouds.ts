@@ -22,6 +22,8 @@ const versionOf = ({ kubernetesVersion = '' }: Inventory, pattern: RegExp): stri
 const QUERIES: Readonly<Record<string, (inventory: Inventory) => unknown>> = {
   'aws eks list-nodegroups': (inventory) => ({ nodegroups: poolsOf(inventory, poolLabelsOf('eks').slice(0, 1)) }),
   'aws eks describe-cluster': (inventory) => ({ cluster: { version: versionOf(inventory, /\d+\.\d+/) } }),
+  'eksctl get nodegroup': (inventory) => poolsOf(inventory, poolLabelsOf('eks')).map((Name) => ({ Name })),
+  'gcloud container node-pools list': (inventory) => poolsOf(inventory, poolLabelsOf('gke')).map((name) => ({ name })),
   'az aks nodepool list': (inventory) => poolsOf(inventory, poolLabelsOf('aks')).map((name) => ({ name })),
   'az aks show': (inventory) => ({ kubernetesVersion: versionOf(inventory, /\d+\.\d+\.\d+/) }),
 };
@@ -34,15 +36,21 @@ function select(root: unknown, query: string): unknown {
 }
 
 export function cloudQuery(program: string, args: readonly string[], { inventory, changes }: ClusterView): Output | undefined {
-  const { operands, get } = parseOptions(args, 'name n cluster-name region profile g resource-group subscription query o output');
+  const { operands, get, has } = parseOptions(
+    args,
+    'name n cluster cluster-name project zone location format region profile g resource-group subscription query o output',
+  );
   const answer = lookUp(QUERIES, [program, ...operands].join(' '));
   // A step may have upgraded the cluster. The pools are listed as they were at the start.
-  const isOutdated = changes.size > 0 && !/list/.test(operands.join());
-  if (!answer || !inventory || isOutdated) return undefined;
+  const isOutdated = changes.size > 0 && /describe|show/.test(operands.join());
+  const isFiltered = has('filter') || (program === 'eksctl' && has('name', 'n'));
+  if (!answer || !inventory || isOutdated || isFiltered) return undefined;
   return attempt(() => {
-    const query = get('query');
+    const field = /^value\((\w+)\)$/.exec(get('format') ?? '')?.[1];
+    const query = field === undefined ? get('query') : `[].${field}`;
     const value = query === undefined ? answer(inventory) : select(answer(inventory), query);
-    const format = get('o', 'output') ?? 'json';
+    const format =
+      field === undefined ? (get('o', 'output', 'format') ?? (program === 'aws' || program === 'az' ? 'json' : 'table')) : 'tsv';
     if (format === 'json') return outcome(true, `${JSON.stringify(value, undefined, 4)}\n`);
     const items = [value].flat().map((item) => (typeof item === 'object' ? giveUp() : asText(item)));
     return outcome(true, format === 'tsv' ? joinLines(items) : format === 'text' ? `${items.join('\t')}\n` : giveUp());

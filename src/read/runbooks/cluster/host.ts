@@ -1,5 +1,6 @@
 /** What commands and files on a node say about its role and its last boot. */
 import type { Output } from '../text/evaluation.js';
+import { OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
 import { parseOptions } from '../text/options.js';
 import { outcome } from './outcome.js';
 import { hasFile, roleOf, runsUnit } from './roles.js';
@@ -27,9 +28,21 @@ export function procFile(view: ClusterView, host: string, path: string): string 
 export const hostHasFile = (view: ClusterView, host: string, path: string): boolean | undefined =>
   view.changes.get(host)?.hasStopped ? undefined : hasFile(roleOf(view.inventory, host), path);
 
+export const UNIT_HEADING = 'UNIT\n';
+
+/** Of a list of units, only the lines for k3s and RKE2 are known. The packages of RKE2 contain both of its unit files. */
+function listUnits(verb: string, view: ClusterView, host: string): Output | undefined {
+  const role = roleOf(view.inventory, host);
+  if (!role?.distribution || view.changes.get(host)?.hasStopped || (verb === 'list-unit-files' && role.distribution !== 'k3s'))
+    return undefined;
+  const units = ['k3s', 'k3s-agent', 'rke2-server', 'rke2-agent'].filter((unit) => runsUnit(role, unit));
+  return outcome(true, UNIT_HEADING + units.map((unit) => `${unit}.service ${UNKNOWN_FIELD}\n`).join('') + OMITTED_LINES);
+}
+
 function systemctl(args: readonly string[], view: ClusterView, host: string): Output | undefined {
   const { operands, has } = parseOptions(args);
   const [verb = '', unit = ''] = operands;
+  if (/^list-unit(?:s|-files)$/.test(verb)) return unit === '' ? listUnits(verb, view, host) : undefined;
   const { hasStopped, upgrades } = view.changes.get(host) ?? {};
   // Steps are assumed to succeed, so a check after a restart finds the unit running.
   const isBack =

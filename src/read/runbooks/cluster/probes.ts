@@ -61,7 +61,7 @@ export function probe(program: string, args: readonly string[], view: ClusterVie
   if (program === 'curl') return curl(args, view, host);
   if (program === 'ping' || program === 'ssh-keyscan' || (/^(?:nc|ncat)$/.test(program) && parseOptions(args).has('z')))
     return reachability(args, view);
-  if (program === 'aws' || program === 'az') return cloudQuery(program, args, view);
+  if (/^(?:aws|az|eksctl|gcloud)$/.test(program)) return cloudQuery(program, args, view);
   if (program === 'talosctl') return talosctl(args, view);
   return host === undefined ? undefined : probeHost(program, args, view, host);
 }

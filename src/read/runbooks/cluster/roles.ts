@@ -40,6 +40,7 @@ export function hasFile(role: NodeRole | undefined, path: string): boolean | und
   const { isServer, distribution } = role;
   if (/^\/etc\/kubernetes\/manifests\/kube-(?:apiserver|scheduler|controller-manager)\.yaml$/.test(path))
     return isServer && distribution === undefined;
+  if (!isServer && /^\/(?:var\/lib\/etcd(?:\/member)?\/?|etc\/kubernetes\/manifests\/etcd\.yaml)$/.test(path)) return false;
   if (distribution === undefined) return JOINED_FILES.includes(path) || (path === '/etc/kubernetes/admin.conf' ? isServer : undefined);
   if (/^\/var\/lib\/rancher\/(\w+)\/server(?:\/(?:db|token|node-token))?\/?$/.exec(path)?.[1] === distribution) return isServer;
   if (path === '/usr/local/bin/k3s' && distribution === 'k3s') return true;

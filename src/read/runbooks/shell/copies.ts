@@ -4,7 +4,7 @@ import { parseOptions } from '../text/options.js';
 import { baseName, pathIn, readFile } from './script.js';
 import { type State, UNKNOWN_OUTPUT } from './state.js';
 
-const withoutHost = (path: string): string => path.replace(/^[^/:]*:(?:~\/)?/, '');
+const withoutHost = (path: string): string => path.replace(/^[^/:]*:(?:~(?:\/|$))?/, '');
 
 /** An installer of k3s or RKE2 that is saved first does the same as one that is piped into a shell. Undefined for any other URL. */
 export const savedInstaller = (url: string): string | undefined =>
@@ -45,7 +45,7 @@ export function rememberCopies(state: State, program: string, { words, input }: 
     for (const source of operands.slice(0, -1)) {
       const text = readFile(state, source);
       // The target is either a file or a folder.
-      if (text !== undefined) written.set(target, text).set(pathIn(target, baseName(source)), text);
+      if (text !== undefined) written.set(target, text).set(pathIn(target.replace(/(?<=.)\/$/, ''), baseName(source)), text);
     }
   }
   state.written = written;

@@ -3,15 +3,17 @@ import { actionsWith } from '../../../model/actions.js';
 import { findNode } from '../../../model/inventory.js';
 import { formatCommand, hasUnknown, showUnknown, type SimpleCommand } from '../../../source/shell.js';
 import { commandSteps, isKnownCommand, looksDisruptive } from '../../commands/steps.js';
+import { kubectlGet, kubectlOptions } from '../cluster/kubectl-get.js';
 import { afterStep } from '../cluster/view.js';
 import { gatesOf, hasTarget, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep, StepDocument } from '../runbook.js';
+import { attempt, splitLines } from '../text/evaluation.js';
 import { HYPERVISOR } from './aliases.js';
 import { decisiveValues, missesAllWorkloads } from './decisive.js';
 import { idiomStep } from './idioms.js';
 import { noteContext, noteKubeconfig } from './kubeconfig-contexts.js';
-import { displayPath } from './script.js';
-import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { baseName, displayPath } from './script.js';
+import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT, viewOf } from './state.js';
 import { variableAdvice } from './unknowns.js';
 import { scalarOf } from './variables.js';
 
@@ -24,10 +26,21 @@ const STOPS_HOST: ReadonlySet<unknown> = actionsWith('stopsHost');
 
 export const stopsHost = ({ document }: RunbookStep): boolean => STOPS_HOST.has(document['action']);
 
+/** A step with the nodes that its labels select. */
+function withNodeNames(state: State, document: StepDocument): StepDocument {
+  const { nodes = {} } = document;
+  const { labels } = (String(nodes) === '*' ? { labels: {} } : nodes) as { labels?: Readonly<Record<string, string>> };
+  if (!labels) return document;
+  const selector = Object.entries(labels).map(([key, value]) => (value === '' ? key : `${key}=${value}`));
+  const view = { ...viewOf(state), observe: () => true, missLabel: () => undefined };
+  const names = attempt(() => kubectlGet(kubectlOptions(['get', 'nodes', '-o', 'name', '-l', selector.join()]), view));
+  return { ...document, nodes: splitLines(names ?? '').map(baseName) };
+}
+
 export function addSteps(state: State, steps: readonly RunbookStep[]): void {
   for (const step of steps) {
     state.steps.push(step);
-    state.changes = afterStep({ changes: state.changes, inventory: state.session.context.inventory }, step.document);
+    state.changes = afterStep({ changes: state.changes, inventory: state.session.context.inventory }, withNodeNames(state, step.document));
     if (step.document['action'] === 'cordon' || isDisruptive(step)) state.actions++;
     if (!onlyWaits(step) && !state.fails) state.observations = [];
   }

@@ -8,6 +8,7 @@ import { forgetOutcome, opaqueGate } from './polling.js';
 import { runAsGate } from './polling-loops.js';
 import { fork, report, type State, type Status, textOf } from './state.js';
 import { unknownInputs, varOptions } from './unknowns.js';
+import { watchesJob } from './waiting.js';
 
 function leave(state: State): Status {
   const { jump } = state;
@@ -97,6 +98,7 @@ function isSamePoll(state: State, starts: readonly number[], observed: number): 
 
 export function runLoop(state: State, node: LoopNode): Status {
   const loop = loopOf(state, node);
+  if (node.type === 'While' && watchesJob(state, node)) return 0;
   if (loop.mayPoll && runAsGate(state, loop)) return leave(state);
   const hadJobs = state.jobs.length > 0;
   const lastJob = state.variables.get('!');

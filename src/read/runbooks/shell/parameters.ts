@@ -4,6 +4,7 @@ import { attempt, giveUp, known, lookUp } from '../text/evaluation.js';
 import { fromGlob, regexFor } from '../text/patterns.js';
 import { calculateText } from './arithmetic.js';
 import { addressInTable } from './lookups.js';
+import { isRecord } from './records.js';
 import { spender, type State, UNKNOWN_OUTPUT } from './state.js';
 import { entriesOf, givenValue, scalarOf, setVariable, unsetValue, valueOf } from './variables.js';
 
@@ -54,11 +55,18 @@ export function expandParameter(state: State, part: Parameter, expand: Expander)
     items = attempt(() =>
       operation.type === 'Slice' && isList
         ? slice(state, index ? before : ['', ...before], operation, expand)
-        : before.map((item) => transform(state, known(item), operation, expand)),
+        : before.map((item) => transform(state, cutsRecord(state, item, operation) ? item : known(item), operation, expand)),
     ) ?? [unknownValue(unknownNames(before.join())[0] ?? 'output')];
   }
   return selector === '@' ? items : items.join(isList ? (scalarOf(state, 'IFS') ?? ' ').slice(0, 1) : '');
 }
+
+/** As in `${entry%%|*}`. */
+const cutsRecord = (state: State, value: string, operation: Syntax.ParameterOperation): boolean =>
+  operation.type === 'Remove' &&
+  hasUnknown(value) &&
+  /^\*\\?[ ,|;:=]$|^\\?[ ,|;:=]\*$/.test(operation.operand.text) &&
+  isRecord(state, value);
 
 function slice(state: State, items: readonly string[], { offset, length }: Syntax.ParameterSliceOperation, expand: Expander): string[] {
   const number = (word: Syntax.Word): number => calculateText(state, expand.text(word)) ?? giveUp();

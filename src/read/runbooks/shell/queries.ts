@@ -1,19 +1,22 @@
 /** Programs that only compute output. Loops repeat them with the same input, so their results are cached. */
 import { hasUnknown, unknownValue } from '../../../source/shell.js';
+import { UNIT_HEADING } from '../cluster/host.js';
 import { hasAllLabels } from '../cluster/objects.js';
 import { probe } from '../cluster/probes.js';
 import { resolveHost } from '../hosts.js';
 import { attempt, lookUp, type Output } from '../text/evaluation.js';
 import { OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
 import { FILTERS } from '../text/filters.js';
+import { withUnknownFields } from './records.js';
 import { readFile } from './script.js';
 import { bounded, spender, type State, UNKNOWN_OUTPUT, viewOf } from './state.js';
 import { scalarOf } from './variables.js';
 
 const MAX_CACHED_INPUT = 10_000;
 
-function run(state: State, program: string, args: readonly string[], input: string | undefined): Output | undefined {
-  if (input === undefined) return undefined;
+function run(state: State, program: string, args: readonly string[], text: string | undefined): Output | undefined {
+  if (text === undefined) return undefined;
+  const input = hasUnknown(text) && /^(?:cut|awk|sort|head|tail|tac)$/.test(program) ? withUnknownFields(state, text) : text;
   spender(state)(input.length / 200);
   const { filtered } = state.session;
   const key = input.length > MAX_CACHED_INPUT || /q$|^envsubst$/.test(program) ? undefined : JSON.stringify([program, args, input]);
@@ -29,10 +32,11 @@ function run(state: State, program: string, args: readonly string[], input: stri
 /** Whether a pattern finds only lines that are present in partial output of `kubectl describe` or `-o yaml`. */
 const searchesKnownLines = (pattern: string, input = ''): boolean =>
   /^(?:[\w.\\/-]*(?:control-plane|master)(?:\\?\||$))+$/.test(pattern.slice(0, 200)) ||
+  (input.startsWith(UNIT_HEADING) && /^[\^ ]*(?:k3s|rke2)[\w\\.-]*$/.test(pattern)) ||
   (input.startsWith('Name:') && /InternalIP|\^Name:|Hostname:|Roles|Unschedulable:/i.test(pattern));
 
 function filter(state: State, program: string, args: readonly string[]): Output | undefined {
-  if (args.some(hasUnknown)) return undefined;
+  if (args.some((arg) => hasUnknown(arg) && !state.written.has(arg))) return undefined;
   if (program === 'cat' && args.length > 1 && args.every((arg) => !arg.startsWith('-')))
     return run(state, program, [], bounded(state, args.map((path) => readFile(state, path) ?? `${UNKNOWN_OUTPUT}\n`).join('')));
   const needsOnlyKnownLines =

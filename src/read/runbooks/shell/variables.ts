@@ -1,5 +1,6 @@
 import { hasUnknown, replaceUnknown, unknownValue } from '../../../source/shell.js';
 import { inputName, listItems } from './input-names.js';
+import { isRecord } from './records.js';
 import { absolutePath } from './script.js';
 import { hostName, report, spender, type State, UNKNOWN_OUTPUT, type Value } from './state.js';
 import { UNKNOWN_FIELD } from '../text/fields.js';
@@ -57,9 +58,10 @@ export function unsetValue(state: State, name: string): string {
 export const isAnonymous = (name: string): boolean => name === 'output' || name === 'lines' || name === '_';
 
 /** Output that lacks only some fields can still be filtered. */
-function isOpaque(text: string): boolean {
+function isOpaque(state: State, text: string): boolean {
+  if (!hasUnknown(text)) return false;
   const rest = text.replaceAll(UNKNOWN_FIELD, '');
-  return hasUnknown(rest) || (rest !== text && !/[\s{]/.test(rest.trim()));
+  return hasUnknown(rest) || !(/[\s{]/.test(rest.trim()) || isRecord(state, rest.trim()));
 }
 
 /** The name under which `--var` replaces these items of a variable. */
@@ -71,7 +73,7 @@ export const inputFor = (state: State, name: string, items: readonly string[]): 
 /** Sets a variable. An unknown value is taken from `--var`, or else named after the variable so that messages can ask for it. */
 export function setVariable(state: State, name: string, value: Value): void {
   if (typeof value !== 'string') spender(state)(value.size / 10);
-  if (![...entriesOf(value).values()].some(isOpaque)) return void state.variables.set(name, value);
+  if (![...entriesOf(value).values()].some((item) => isOpaque(state, item))) return void state.variables.set(name, value);
   const input = inputFor(state, name, [...entriesOf(value).values()]);
   const given = givenValue(state, input, value);
   const rename = (item: string): string =>

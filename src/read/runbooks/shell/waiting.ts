@@ -1,10 +1,13 @@
 /** Builtins for time and background jobs. */
+import { type Syntax } from '../../../source/shell.js';
+import { looksDisruptive } from '../../commands/steps.js';
 import { EPOCH } from '../cluster/view.js';
 import { joinLines } from '../text/evaluation.js';
 import { parseOptions } from '../text/options.js';
 import { awaitBatch, awaitJobs, FIRST_JOB, ORPHAN } from './processes.js';
-import { type Builtin, observe, print, report, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { type Builtin, observe, print, report, type State, type Status, textOf, UNKNOWN_OUTPUT } from './state.js';
 import { variableAdvice } from './unknowns.js';
+import { scalarOf } from './variables.js';
 
 const UNIT_SECONDS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };
 
@@ -62,4 +65,16 @@ export function killsOwnJobs(state: State, args: readonly string[]): { status: S
   const last = Number(state.variables.get('!') ?? 0);
   const isOwn = (id: string): boolean => id === '0' || id.startsWith('%') || (Number(id) > FIRST_JOB && Number(id) <= last);
   return parseOptions(args, 's').operands.every(isOwn) && { status: 0 };
+}
+
+const PROCESS_PROBE = /^(?:kill -0 |ps -p |\[+ -[de] "?\/proc\/)"?\$\{?(\w+|!)/;
+
+/** A loop that only shows progress until a job ends does the same as `wait`. False for any other loop. */
+export function watchesJob(state: State, node: Syntax.While): boolean {
+  const name = node.kind === 'while' && state.jobs.length > 0 ? PROCESS_PROBE.exec(textOf(state, node.clause))?.[1] : undefined;
+  const id = name === undefined ? undefined : scalarOf(state, name);
+  const body = textOf(state, node.body);
+  if (!state.jobs.some((job) => `${job.id}` === id) || /\b(?:break|kill|return|exit)\b/.test(body) || looksDisruptive(body)) return false;
+  awaitJobs(state, (job) => `${job.id}` === id);
+  return true;
 }
