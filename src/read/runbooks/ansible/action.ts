@@ -2,7 +2,7 @@
 
 import { detached } from '../delays.js';
 import { directiveSteps } from '../directive.js';
-import { onlyWaits } from '../groups.js';
+import { leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
 import { assume } from './assumptions.js';
 import { noteFailingCheck, requireOperands } from './checks.js';
@@ -16,6 +16,7 @@ import { type Call, type Outcome, resultOf, waitSteps } from './modules/call.js'
 import { isPassive, runModule } from './modules/modules.js';
 import { identifiesHost } from './modules/own-node.js';
 import { isRetried } from './modules/shell.js';
+import { namesRepository, noteRepository } from './modules/versions.js';
 import { withoutOtherHosts } from './other-hosts.js';
 import { noteTaskRun } from './skipped.js';
 import { type HostState, report, type Scope, type Target } from './state.js';
@@ -56,12 +57,15 @@ function withRetryLimit(call: Call, steps: readonly RunbookStep[]): readonly Run
 function perform(call: Call): Outcome {
   const { task, run, node, at } = call;
   noteTaskRun(run, task);
+  noteRepository(call);
   const declared = task.directive && directiveSteps(task.directive, at, node === undefined ? undefined : [node]);
   const outcome = declared ? { steps: declared } : runModule(call);
   if (isYes(keywordOf(call, 'check_mode') ?? run.options.last('check') !== undefined)) return { ...outcome, steps: [] };
   const poll = keywordOf(call, 'poll');
   const isDetached = (textOf(poll) === '0' || isUnknown(poll)) && textOf(keywordOf(call, 'async') ?? 0) !== '0';
   const steps = withRetryLimit(call, withoutOtherHosts(call, outcome.steps));
+  for (const { document } of leavesOf(steps))
+    if (document['action'] === 'shutdown') for (const name of namedNodes(document)) run.stopped.add(name);
   if (!isDetached) return { ...outcome, steps: assume(call, steps) };
   const host = run.host(call.target.host);
   if (host.jobs?.at !== at) host.jobs = { at, branches: [] };
@@ -117,7 +121,15 @@ export function runAction(task: Task, scope: Scope, targets: readonly Target[]):
   const { run, tasks } = scope.batch;
   noteFailingCheck(task, scope, targets[0]!);
   if (COMMAND_MODULES.has(task.module)) requireOperands(` ${textOf(task.args)}`, scope, targets[0]!, task.at);
-  if (isPassive(task.module) && !task.directive && !task.fields['register'] && !task.fields['until'] && !scope.keywords['notify']) return;
+  if (
+    isPassive(task.module) &&
+    !namesRepository(task) &&
+    !task.directive &&
+    !task.fields['register'] &&
+    !task.fields['until'] &&
+    !scope.keywords['notify']
+  )
+    return;
   const runOnce = render(scope.keywords['run_once'], environmentOf(scope, targets[0]!, task.at));
   const isOnce = isYes(runOnce) || task.module === 'pause' || task.module === 'add_host';
   const byHost = new Map<string, readonly RunbookStep[]>();

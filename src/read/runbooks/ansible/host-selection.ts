@@ -39,6 +39,7 @@ export function selectHosts(run: Run, written: unknown, at: FileSpan): string[] 
     run.hasMatchedHosts = true;
     return [];
   }
+  if (run.unfilledGroups.has(textOf(pattern))) return [];
   run.context.spend(at, (textOf(pattern).length * run.inventory.hosts.size) / 100);
   if (run.inventory.isDerived) deriveGroups(run.inventory, run.context.inventory, [pattern, limit]);
   fillUnknownGroups(run, pattern, at);

@@ -4,7 +4,18 @@ import { LIMITS } from '../context.js';
 import { RunbookError } from '../runbook.js';
 import { type Environment, render } from './jinja/evaluate.js';
 import { candidatesOf } from './jinja/selections.js';
-import { isList, isUnknown, listOf, mappingOf, namesOf, Selection, textOf, unknownFrom } from './jinja/values.js';
+import {
+  isList,
+  isUnknown,
+  listOf,
+  mappingOf,
+  namesOf,
+  type OpenMapping,
+  partlyKnown,
+  Selection,
+  textOf,
+  unknownFrom,
+} from './jinja/values.js';
 import type { Scope, Target } from './state.js';
 import { shortName, type Task } from './task.js';
 import { environmentOf, unknownConditions } from './variables.js';
@@ -30,6 +41,9 @@ export function matchesTags({ batch, tags: written }: Scope): boolean {
 export const loopKeyOf = ({ fields }: Task): string | undefined =>
   Object.keys(fields).find((key) => key === 'loop' || key.startsWith('with_'));
 
+const positionOf = ({ length }: readonly unknown[], index: number): OpenMapping =>
+  partlyKnown('ansible_loop', { index: index + 1, index0: index, first: index === 0, last: index === length - 1, length });
+
 /** A loop over an unknown list has one iteration, with an unknown item. One over a selection has an iteration for each candidate. */
 function loopTargetsOf(task: Task, scope: Scope, target: Target): Target[] {
   const key = loopKeyOf(task);
@@ -42,14 +56,19 @@ function loopTargetsOf(task: Task, scope: Scope, target: Target): Target[] {
   const known = isUnknown(terms) ? undefined : environment.lookup(key === 'loop' ? 'list' : shortName(key.slice(5)), listOf(terms));
   const items = known ?? [unknownFrom(terms)];
   if (items.length > LIMITS.iterations) throw new RunbookError(task.at, `the loop has more than ${LIMITS.iterations} iterations`);
-  const { loop_var: itemName = 'item', index_var: indexName = '' } = mappingOf(task.fields['loop_control']);
+  const { loop_var: itemName = 'item', index_var: indexName = '', extended } = mappingOf(task.fields['loop_control']);
   const assumptions = selection
     ? [...target.assumptions, `the item is in ${textOf(task.fields[key]).replaceAll(/^\W+|\s*\|.*|\W+$/gs, '')}`]
     : target.assumptions;
   return items.map((item, index) => ({
     ...target,
     assumptions,
-    loopVariables: { ...target.loopVariables, [textOf(itemName)]: item, [textOf(indexName)]: index },
+    loopVariables: {
+      ...target.loopVariables,
+      [textOf(itemName)]: item,
+      [textOf(indexName)]: index,
+      ...(extended !== undefined && { ansible_loop: positionOf(items, index) }),
+    },
   }));
 }
 

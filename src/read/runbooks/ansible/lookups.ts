@@ -1,6 +1,5 @@
 /** The lookup plugins behind `with_*` loops that need nothing but their terms. */
-import { applyFilter } from './jinja/filters.js';
-import { checkSize, isMapping, listOf, textOf } from './jinja/values.js';
+import { checkSize, isMapping, listOf, mappingOf, textOf } from './jinja/values.js';
 import { keyValues } from './key-values.js';
 
 /** Separates the candidates of `first_found` in a file name. Includes choose among them. */
@@ -34,10 +33,18 @@ export function lookup(plugin: string, terms: readonly unknown[]): readonly unkn
       return terms;
     case 'items':
       return terms.flat();
+    case 'flattened':
+      return terms.flat(Infinity);
+    case 'subelements':
+      return listOf(terms[0]).flatMap((item) => product([[item]], mappingOf(item)[textOf(terms[1])]));
+    case 'index_of':
+      return terms[1] === 'eq' && terms.length === 3
+        ? listOf(terms[0]).flatMap((item, index) => (item === terms[2] ? index : []))
+        : undefined;
     case 'indexed_items':
       return [...terms.flat().entries()];
     case 'dict':
-      return terms.flatMap((term) => applyFilter('dict2items', term, [], {}));
+      return terms.flatMap((term) => Object.entries(mappingOf(term)).map(([key, value]) => ({ key, value })));
     case 'nested':
     case 'cartesian':
       return terms.reduce<unknown[][]>(product, [[]]);

@@ -7,6 +7,7 @@ import { cached, children, type Located, spanOf } from './documents.js';
 import { modelledDefaults, modelledPlaybook } from './galaxy/galaxy.js';
 import { render } from './jinja/evaluate.js';
 import { type Mapping, mappingOf, textOf } from './jinja/values.js';
+import { machinesById } from './modules/machines.js';
 import { folderOf, joinPath } from './paths.js';
 import { newBatch, runPlay } from './play.js';
 import type { Project } from './project.js';
@@ -85,10 +86,14 @@ export function withRun(
 ): RunbookStep[] {
   const { documents, options } = project;
   const shellProblems: RunbookProblem[] = [];
+  const machines = machinesById(project, folderOf(at.file));
+  // The shell interpreter takes them as aliases.
+  const variables = new Map([...machines, ...project.context.variables]);
   const run: Run = {
     ...project,
     shellProblems,
-    shell: openShell({ ...project.context, report: (problem) => void shellProblems.push(problem) }),
+    machines,
+    shell: openShell({ ...project.context, variables, report: (problem) => void shellProblems.push(problem) }),
     templates: new Map(),
     host: cached(() => ({
       facts: new Map(),
@@ -98,6 +103,8 @@ export function withRun(
       assumed: new Map(),
       tentative: new Set(),
       scripts: new Map(),
+      manifests: new Map(),
+      repository: undefined,
       origins: new Map(),
       binary: undefined,
       kubeadm: undefined,
@@ -111,6 +118,7 @@ export function withRun(
     stopped: new Set(),
     reset: new Set(),
     unknownGroups: new Map(),
+    unfilledGroups: new Set(),
     unrecognized: new Map(),
     skippedTasks: new Map(),
     required: new Set(),

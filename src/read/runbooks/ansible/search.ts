@@ -2,6 +2,8 @@
 import { matchesGlob } from '../../../source/paths.js';
 import { hasUnknown, replaceUnknown } from '../../../source/shell.js';
 import type { FileSpan } from '../runbook.js';
+import { type Environment, render } from './jinja/evaluate.js';
+import { textOf } from './jinja/values.js';
 import { ALTERNATIVE } from './lookups.js';
 import { baseName, folderOf, joinPath } from './paths.js';
 import type { Scope } from './state.js';
@@ -72,4 +74,11 @@ export function findRole(name: string, { batch, roles }: Scope): string | undefi
   return [...inFolders(name), ...inCollection, ...(role ? inFolders(role) : [])].find((path) =>
     batch.run.context.files.list(path).some((entry) => /^(?:tasks|meta|defaults|vars|handlers)\/$/.test(entry)),
   );
+}
+
+/** Undefined unless every template is in the repository. */
+export function templateLookup(terms: readonly string[], scope: Scope, at: FileSpan, environment: Environment): string[] | undefined {
+  const { context } = scope.batch.run;
+  const texts = terms.flatMap((term) => findFiles(term, 'templates', scope, at).map((file) => context.files.read(file)!));
+  return texts.length === terms.length ? texts.map((text) => context.nested(at, () => textOf(render(text, environment)))) : undefined;
 }

@@ -25,6 +25,10 @@ export interface HostState {
   readonly tentative: Set<string>;
   /** The shell scripts that `copy` and `template` have put on the host, by path. */
   readonly scripts: Map<string, string>;
+  /** Likewise, the manifests that make a controller disrupt nodes. */
+  readonly manifests: Map<string, string>;
+  /** The version in the package repository of Kubernetes that a task has configured, such as `1.34.x`. */
+  repository: string | undefined;
   /** Where the files that tasks have downloaded or copied came from, by path. */
   readonly origins: Map<string, string>;
   /** The name and version of the binary of Kubernetes that was installed last. */
@@ -45,10 +49,14 @@ export interface Run extends Project {
   readonly roleVariables: (folder: string) => { readonly defaults: Mapping; readonly variables: Mapping };
   /** Stopped units, as `node/unit`, and nodes that are powered off. */
   readonly stopped: Set<string>;
+  /** The nodes by the IDs of their machines. */
+  readonly machines: ReadonlyMap<string, string>;
   /** Nodes where `kubeadm reset` has run. */
   readonly reset: Set<string>;
   /** Globs for the groups that `group_by` creates from unknown values, with the hosts that may join and the names that plays have used. */
   readonly unknownGroups: Map<string, { readonly hosts: Set<string>; readonly names: string[] }>;
+  /** Groups that `add_host` could not fill, which has been reported. */
+  readonly unfilledGroups: Set<string>;
   /** Commands and modules with unknown effects that do not look disruptive, and where each first appears. */
   readonly unrecognized: Map<string, FileSpan>;
   /** Disruptive tasks, and whether each has run on any host. */

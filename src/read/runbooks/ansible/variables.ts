@@ -24,7 +24,7 @@ import { nodeByAlias } from './node-names.js';
 import { baseName, joinPath } from './paths.js';
 import type { Project } from './project.js';
 import { clusterLookup } from './queries.js';
-import { fileLookup } from './search.js';
+import { fileLookup, templateLookup } from './search.js';
 import { type Batch, type Scope, type Target, targetOf } from './state.js';
 
 /** The value of `omit`: an argument that has it is left out. */
@@ -81,14 +81,17 @@ function hostLayers(batch: Batch, host: string): readonly Mapping[] {
 }
 
 /** Those of the host in the inventory and in host_vars, without those of its groups. */
-export const ownVariables = (batch: Batch, host: string): Mapping =>
-  merge(hostLayers(batch, host).slice(-2 - batch.run.inventory.folders.length));
+export const hostVariables = ({ inventory, documents }: Project, folder: string, host: string): Mapping =>
+  merge([
+    inventory.hosts.get(host) ?? {},
+    ...[...inventory.folders, folder].map((parent) => documents.variables(joinPath(parent, `host_vars/${host}`))),
+  ]);
 
 /** The cluster's name for an Ansible host; the host's own name if it is no node. */
 export function nodeOf(batch: Batch, host: string): string {
   const { context } = batch.run;
   if (isLocalhost(host) && context.variables.has('HOSTNAME')) return context.variables.get('HOSTNAME')!;
-  return resolveHost(context.inventory, host) ?? nodeByAlias(context.inventory, host, ownVariables(batch, host)) ?? host;
+  return resolveHost(context.inventory, host) ?? nodeByAlias(context.inventory, host, hostVariables(batch.run, batch.folder, host)) ?? host;
 }
 
 function fact(name: string, batch: Batch, host: string, { variable }: Environment): unknown {
@@ -150,13 +153,13 @@ export function environmentOf(scope: Scope, { host, loopVariables }: Target, at:
   const { run } = batch;
   const values = new Map(Object.entries(loopVariables));
   let layers: Mapping[] | undefined;
-  const hostVariables = (other: string): unknown => {
+  const variablesOf = (other: string): unknown => {
     if (depth >= MAX_HOSTVARS_DEPTH) return unknownValue('hostvars');
     const outsidePlay = emptyScope({ ...batch, variables: [], variableFiles: new Map(), publicRoles: new Set() });
     return new OpenMapping('hostvars', environmentOf(outsidePlay, targetOf(other), at, depth + 1).variable);
   };
   const resolve = (name: string): unknown => {
-    if (name === 'hostvars') return lazyMapping([...run.inventory.hosts.keys(), 'localhost'], hostVariables);
+    if (name === 'hostvars') return lazyMapping([...run.inventory.hosts.keys(), 'localhost'], variablesOf);
     if (name === 'vars') return new OpenMapping(name, environment.variable);
     if (name === 'ansible_facts') return new OpenMapping(name, (key) => environment.variable(`ansible_${key}`));
     const special = specialVariable(name, scope, host);
@@ -186,10 +189,15 @@ export function environmentOf(scope: Scope, { host, loopVariables }: Target, at:
       return values.get(name);
     },
     attribute: (path, value) => attributeOf(run, path, value),
-    lookup(plugin, terms, options = {}) {
+    lookup(plugin, written, options = {}) {
+      // Ansible renders the terms of a lookup once more.
+      const terms = written.map((term) =>
+        typeof term === 'string' && plugin !== 'list' && plugin !== 'items' ? render(term, environment) : term,
+      );
       if (plugin === 'env') return terms.map(textOf).map((name) => run.context.variables.get(name) ?? new Missing(name));
       if (terms.some(isUnknown) && !['list', 'items', 'first_found'].includes(plugin)) return undefined;
       if (plugin === 'file' || plugin === 'fileglob') return fileLookup(plugin, terms.map(textOf), scope, at);
+      if (plugin === 'template') return templateLookup(terms.map(textOf), scope, at, environment);
       if (['pipe', 'lines', 'k8s'].includes(plugin)) return clusterLookup(run, plugin, terms, options, at);
       if (plugin === 'vars') return terms.map(textOf).map(environment.variable);
       return plugin === 'inventory_hostnames' ? matchHosts(run.inventory, terms, at).hosts : lookup(plugin, terms);

@@ -58,7 +58,7 @@ const CASES = {
   'a group that add_host fails to fill stays empty': [
     play('localhost', 'add_host: "name={{ answer }} groups=chosen"') + plays('chosen'),
     [],
-    [/^warning: no/, /^error: this add_host/, /^error: chosen matches no host/, /^error: no host/],
+    [/^warning: no/, /^error: this add_host/],
   ],
   'a playbook that runs on the node itself': [
     plays('localhost'),

@@ -12,7 +12,9 @@ import {
   isUnknown,
   itemsOf,
   lazyMapping,
+  listOf,
   type Mapping,
+  mappingOf,
   memberOf,
   own,
   textOf,
@@ -197,7 +199,8 @@ function slice(value: unknown, bounds: NodeOf<'SliceExpression'>, environment: E
     (bound) => bound && evaluate(bound, environment),
   );
   if (isList(value) && step === -1 && !bounds.start && !bounds.stop) return value.toReversed();
-  if (isUnknown(value) || typeof start !== 'number' || typeof stop !== 'number' || step !== 1) return unknownFrom(value);
+  if (isUnknown(value) || typeof start !== 'number' || typeof stop !== 'number' || !(Number(step) >= 1)) return unknownFrom(value);
+  if (step !== 1) return isList(value) ? value.slice(start, stop).filter((_, index) => index % Number(step) === 0) : undefined;
   return (typeof value === 'string' ? value : itemsOf(value)).slice(start, stop);
 }
 
@@ -227,6 +230,13 @@ function call({ callee, args: nodes }: NodeOf<'CallExpression'>, environment: En
   const name = nameOf(callee);
   const [args, options] = argumentsOf(nodes, environment);
   if (name === 'namespace' && args.length === 0) return mutable({ ...options });
+  if (name === 'dict' && !isUnknown(args[0]))
+    return {
+      ...Object.fromEntries(
+        listOf(args[0]).flatMap((pair) => (isList(pair) ? [[textOf(pair[0]), pair[1]]] : Object.entries(mappingOf(pair)))),
+      ),
+      ...options,
+    };
   if (name === 'range' && args.every(Number.isInteger)) {
     const [start = 0, stop = 0, step = 1] = (args.length === 1 ? [0, ...args] : args).map(Number);
     const length = Math.ceil((stop - start) / step);

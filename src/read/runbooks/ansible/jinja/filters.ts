@@ -1,16 +1,17 @@
 /** Common Jinja and Ansible filters, and Python methods. Undefined stands for an unknown result. */
 import { parseYaml } from '../../../../source/yaml/parse.js';
-import { baseName, folderOf } from '../paths.js';
+import { lookup } from '../lookups.js';
 import { jsonQuery } from './json-query.js';
-import { applyTest, compare, keyOf, negate } from './operators.js';
-import { boundedRegex } from './regex.js';
+import { applyTest, compare, compareVersions, keyOf, negate } from './operators.js';
 import { candidatesOf, either, someOf } from './selections.js';
+import { type Filters, join, ON_TEXT } from './text-filters.js';
 import {
   checkSize,
   containsUnknown,
   isList,
   isMapping,
   isUnknown,
+  isWhollyUnknown,
   isYes,
   itemsOf,
   lazyMapping,
@@ -27,16 +28,9 @@ import {
   wordSet,
 } from './values.js';
 
-type Filters<Value, Argument = unknown> = Readonly<Record<string, (value: Value, args: readonly Argument[], options: Mapping) => unknown>>;
-
 const attributeOf = (value: unknown, path: unknown): unknown =>
   path === undefined ? value : textOf(path).split('.').reduce(memberOf, value);
 const unique = (items: readonly unknown[]): unknown[] => [...new Map(items.map((item) => [keyOf(item), item])).values()];
-
-function join(items: readonly unknown[], separator: string): string {
-  checkSize(items.length * separator.length + textOf(items).length);
-  return items.map(textOf).join(separator);
-}
 
 function select(items: readonly unknown[], wanted: boolean, [path, test = 'truthy', ...args]: readonly unknown[]): unknown {
   const results = items.map((item) => applyTest(textOf(test), attributeOf(item, path), args, {}));
@@ -70,66 +64,17 @@ export function fromYaml(text: string): unknown {
   return problems.length === 0 && documents.length === 1 ? documents[0] : undefined;
 }
 
-const stripStart = (text: string, characters = ' \t\r\n'): string =>
-  text.slice([...text.split(''), '\0'].findIndex((character) => !characters.includes(character)));
-const stripEnd = (text: string, characters = ' \t\r\n'): string =>
-  text.slice(0, text.split('').findLastIndex((character) => !characters.includes(character)) + 1);
-
-const ON_TEXT: Filters<string, string> = {
-  lower: (text) => text.toLowerCase(),
-  upper: (text) => text.toUpperCase(),
-  trim: (text, [characters]) => stripEnd(stripStart(text, characters), characters),
-  lstrip: (text, [characters]) => stripStart(text, characters),
-  rstrip: (text, [characters]) => stripEnd(text, characters),
-  occurrences: (text, [part]) => (part ? text.split(part).length - 1 : undefined),
-  format(text, args) {
-    const remaining = [...args];
-    checkSize(text.length + textOf(args).length);
-    const result = text.replaceAll(/%[sd]|\{\}/g, () => remaining.shift() ?? '%');
-    return remaining.length > 0 || /[%{]/.test(result) ? undefined : result;
-  },
-  replace: (text, [from = '', to = '', count]) => (count === undefined ? join(text.split(from), to) : undefined),
-  split(text, [separator, count]) {
-    if (!separator) return count === undefined ? (text.match(/\S+/g) ?? []) : undefined;
-    const parts = text.split(separator);
-    const limit = Number(count ?? -1);
-    return limit >= 0 && limit < parts.length - 1 ? [...parts.slice(0, limit), parts.slice(limit).join(separator)] : parts;
-  },
-  splitlines: (text) => (text ? text.replace(/\n$/, '').split('\n') : []),
-  startswith: (text, [start = '']) => text.startsWith(start),
-  endswith: (text, [end = '']) => text.endsWith(end),
-  find: (text, [part = '']) => text.indexOf(part),
-  from_yaml: fromYaml,
-  basename: baseName,
-  dirname: folderOf,
-
-  ipwrap: (text) => (text.includes(':') ? `[${text}]` : text),
-  regex_search(text, [pattern = '', ...groups], { ignorecase, multiline }) {
-    const regex = boundedRegex(pattern, text, `${ignorecase ? 'i' : ''}${multiline ? 'm' : ''}`);
-    const numbers = groups.map((group) => Number(/^\\+(\d)$/.exec(group)?.[1]));
-    if (!regex || numbers.some(Number.isNaN)) return undefined;
-    const match = regex.exec(text);
-    return match && (groups.length > 0 ? numbers.map((number) => match[number] ?? null) : match[0]);
-  },
-  regex_findall(text, [pattern = ''], { ignorecase, multiline }) {
-    const regex = boundedRegex(pattern, text, `g${ignorecase ? 'i' : ''}${multiline ? 'm' : ''}`);
-    return regex && [...text.matchAll(regex)].map(([whole, ...groups]) => (groups.length > 1 ? groups : (groups[0] ?? whole)));
-  },
-  regex_escape: (text) => text.replaceAll(/\W/g, '\\$&'),
-  urlencode: (text) => (/^[\w./+~-]*$/.test(text) ? text.replaceAll('+', '%2B') : undefined),
-  regex_replace(text, [pattern = '', replacement = ''], { ignorecase }) {
-    checkSize(text.length * replacement.length);
-    const regex = boundedRegex(pattern, text, ignorecase ? 'gi' : 'g');
-    return regex && text.replace(regex, replacement.replaceAll('$', '$$$$').replaceAll(/\\{1,2}(\d)/g, '$$$1'));
-  },
-};
-
 /** These need every item to be known. */
 const ON_KNOWN_ITEMS: Filters<readonly unknown[]> = {
   unique,
   union: (items, [others]) => unique(items.concat(itemsOf(others))),
   intersect: (items, [others]) => filterByMembership(items, others, true),
   difference: (items, [others]) => filterByMembership(items, others, false),
+  symmetric_difference: (items, [others]) => [
+    ...filterByMembership(items, others, false),
+    ...filterByMembership(itemsOf(others), items, false),
+  ],
+  version_sort: (items) => items.toSorted(compareVersions),
   min: (items) => items.toSorted(compare)[0],
   max: (items) => items.toSorted(compare).at(-1),
   index: (items, [item]) => items.indexOf(item),
@@ -147,6 +92,8 @@ const ON_ITEMS: Filters<readonly unknown[]> = {
     items
       .slice(0, Math.min(...others.map((other) => itemsOf(other).length)))
       .map((item, index) => [item, ...others.map((other) => memberOf(other, index))]),
+  product: (items, others) => lookup('nested', [items, ...others]),
+  subelements: (items, [key]) => lookup('subelements', [items, key]),
   shuffle: (items) => someOf(items, undefined),
   reverse: (items) => items.toReversed(),
   join: (items, [separator]) => join(items, textOf(separator)),
@@ -170,13 +117,13 @@ const ON_ITEMS: Filters<readonly unknown[]> = {
 
 const ON_KNOWN: Filters<unknown> = {
   bool: isYes,
-  json_query: (value, [query]) => jsonQuery(value, query),
   int: (value) => (value === true ? 1 : Math.trunc(numberOf(value)) || 0),
   float: (value) => numberOf(value) || 0,
   abs: (value) => Math.abs(numberOf(value)),
   round: (value, [digits, method]) =>
     digits ? undefined : Math[method === 'ceil' || method === 'floor' ? method : 'round'](numberOf(value)),
   items: (value) => Object.entries(mappingOf(value)),
+  dictsort: (value, args) => (args.length > 0 ? undefined : Object.entries(mappingOf(value)).sort(([a], [b]) => compare(a, b))),
   values: (value) => Object.values(mappingOf(value)),
   dict2items: (mapping, _, { key_name: keyName = 'key', value_name: valueName = 'value' }) =>
     Object.entries(mappingOf(mapping)).map(([key, value]) => ({ [textOf(keyName)]: key, [textOf(valueName)]: value })),
@@ -185,6 +132,8 @@ const ON_KNOWN: Filters<unknown> = {
 const ON_ANY: Filters<unknown> = {
   default: (value, [fallback = '', orFalse], { boolean }) =>
     value instanceof Missing || ((orFalse || boolean) && truthOf(value) === false) ? fallback : value,
+  json_query: (value, [query]) => (isUnknown(query) ? undefined : jsonQuery(value, query)),
+  from_yaml: (value) => (isWhollyUnknown(value) ? undefined : fromYaml(textOf(value))),
   from_json: (value) => parseJson(textOf(value)),
   mandatory: (value) => value,
   string: textOf,

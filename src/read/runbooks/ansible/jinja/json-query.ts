@@ -1,5 +1,5 @@
 /** The `json_query` filter, for the JMESPath that playbooks use on Kubernetes objects: paths, indexes, projections, filters and pipes. */
-import { containsUnknown, isList, isMapping, own, textOf } from './values.js';
+import { containsUnknown, isList, isMapping, OpenMapping, own, textOf } from './values.js';
 
 const TOKEN = /\.?(?:([A-Za-z_]\w*)|"([^"]*)")|\[(-?\d+|\*|)\]|\[\?([^\]]*)\]/y;
 
@@ -29,6 +29,7 @@ function matches(item: unknown, filter: string): boolean | undefined {
 function follow(value: unknown, [token, ...rest]: readonly RegExpExecArray[]): unknown {
   if (!token) return value;
   const [, name, quoted, index, filter] = token;
+  if (value instanceof OpenMapping && name) return follow(value.get(name), rest);
   if (!isList(value) && !isMapping(value)) return containsUnknown(value) ? undefined : null;
   const key = name ?? quoted;
   if (key !== undefined) return isMapping(value) ? follow(own(value, key) ?? null, rest) : null;

@@ -1,6 +1,7 @@
 /** Jinja's binary operators and tests. Undefined stands for an unknown result. */
 import { boundedRegex } from './regex.js';
 import { candidatesOf, someOf } from './selections.js';
+import { ON_TEXT } from './text-filters.js';
 import {
   containsUnknown,
   isList,
@@ -8,6 +9,7 @@ import {
   isUnknown,
   isWhollyUnknown,
   itemsOf,
+  listOf,
   type Mapping,
   memberOf,
   Missing,
@@ -73,12 +75,13 @@ export function applyOperator(operator: string, left: unknown, right: unknown): 
   if (operator === '+' && isList(left) && isList(right)) return left.concat(right);
   const [first, second] = [candidatesOf(left), candidatesOf(right)];
   if (operator === '+' && first && second) return someOf(first.concat(second), isList(left) ? right : left);
+  if (operator === '%' && typeof left === 'string' && !isUnknown(left)) return ON_TEXT['format']!(left, listOf(right).map(textOf), {});
   const calculate = own(ARITHMETIC, operator);
   if (!calculate) return holds(operator, left, right);
   return typeof left === 'number' && typeof right === 'number' ? calculate(left, right) : undefined;
 }
 
-function compareVersions(left: unknown, right: unknown): number {
+export function compareVersions(left: unknown, right: unknown): number {
   const partsOf = (version: unknown): unknown[] =>
     (textOf(version).match(/\d+|[a-z]+/gi) ?? []).map((part) => (/\d/.test(part) ? Number(part) : part));
   const [ours, theirs] = [partsOf(left), partsOf(right)];
@@ -113,6 +116,15 @@ export function applyTest(name: string, value: unknown, [first, second]: readonl
     case 'even':
     case 'odd':
       return Math.abs(numberOf(value) % 2) === Number(name === 'odd');
+    case 'divisibleby':
+      return numberOf(value) % numberOf(first) === 0;
+    case 'any':
+    case 'all':
+      return containsUnknown(value) ? undefined : itemsOf(value)[name === 'any' ? 'some' : 'every'](truthOf);
+    case 'subset':
+      return containsUnknown([value, first]) ? undefined : itemsOf(value).every((item) => contains(first, item));
+    case 'superset':
+      return applyTest('subset', first, [value], options);
     case 'contains':
       return contains(value, first);
     case 'match':

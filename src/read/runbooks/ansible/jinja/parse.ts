@@ -59,11 +59,15 @@ function adapt(tokens: readonly Token[]): Token[] {
       continue;
     }
     const isNegated = isWord(index + 1, 'not');
+    if (type !== 'Pipe' && isWord(index + (isNegated ? 2 : 1), 'in') && tokens[index + (isNegated ? 3 : 2)]?.type !== 'OpenParen') continue;
     index += isNegated ? 2 : 1;
     // Skips the collection in `ansible.builtin.default`.
     while (tokens[index + 1]?.type === 'Dot') index += 2;
     const prefix = type === 'Pipe' ? '' : isNegated ? 'is not ' : 'is ';
     adapted.push({ type: 'Pipe', value: '|' }, { type: 'Identifier', value: prefix + tokens[index]?.value });
+    // A test may have one argument without parentheses.
+    if (type !== 'Pipe' && /^(?:String|Numeric)Literal$/.test(tokens[index + 1]?.type ?? ''))
+      adapted.push({ type: 'OpenParen', value: '(' }, ...adapt([tokens[++index]!]), { type: 'CloseParen', value: ')' });
   }
   return adapted;
 }

@@ -11,7 +11,7 @@ import { report } from '../state.js';
 import { argumentsOf } from '../task.js';
 import { movedBinaries } from './binaries.js';
 import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './call.js';
-import { powerCommand } from './machines.js';
+import { applyWrittenManifest } from './manifests.js';
 import { impliedGates } from './polls.js';
 import { isKnownToExist, kubeletProbe, memberOf, pythonProbe } from './probes.js';
 import { commandLine, noteUnrecognized, runShell, variablesOf } from './shell.js';
@@ -43,7 +43,7 @@ const pipelineOf = (text: string): string[] =>
 
 /** The kubelet restarts a static Pod whose containers are removed, as in `crictl pods --name kube-apiserver -q | xargs crictl rmp`. */
 function staticPodRestart(call: Call, text: string): Outcome | undefined {
-  const [listing, removal, other] = pipelineOf(text);
+  const [listing, removal, other] = pipelineOf(text.replace(/^([^$\n]+) \$\(([^()]+)\)$/, '$2 | xargs $1'));
   const [, program, component] =
     /^\S*(crictl|docker) (?:ps|pods) .*name[ =]\w*(etcd|kube-(?:apiserver|scheduler|controller-manager))\b/.exec(listing ?? '') ?? [];
   const node = memberOf(call);
@@ -123,7 +123,7 @@ export function command(call: Call): Outcome {
     pythonProbe(call, text) ??
     kubeletProbe(call, text) ??
     versionProbe(call, text) ??
-    powerCommand(call, text) ??
+    applyWrittenManifest(call, text) ??
     staticPodRestart(call, text) ??
     configMapEdit(call, text);
   if (recognized) return recognized;

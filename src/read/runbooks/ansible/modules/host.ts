@@ -1,15 +1,16 @@
-/** Modules that change a host: reboots, services, packages and files. */
+/** Modules that change a host: reboots, services and files. */
 import { hasUnknown, parseShell, unknownValue } from '../../../../source/shell.js';
 import { inParallel } from '../../groups.js';
 import { isShellFile } from '../../shell/calls.js';
 import { savedInstaller } from '../../shell/copies.js';
 import { render } from '../jinja/evaluate.js';
-import { containsUnknown, isUnknown, isYes, namesOf, own, textOf } from '../jinja/values.js';
+import { isUnknown, own, textOf } from '../jinja/values.js';
 import { baseName } from '../paths.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
 import { placeFile } from './binaries.js';
 import { adviceFor, type Call, NOTHING, notSimulated, type Outcome, waitSteps } from './call.js';
+import { writeManifest } from './manifests.js';
 import { asksOwnApiServer, distributionUnit, isUnitOfOtherRole, ownApiServerGates } from './probes.js';
 import { commandLine, noteUnrecognized, runEquivalent, runShell } from './shell.js';
 
@@ -17,7 +18,7 @@ import { commandLine, noteUnrecognized, runEquivalent, runShell } from './shell.
 const LONGEST_IGNORED_DELAY = 60;
 const VERBS = { restarted: 'restart', stopped: 'stop', started: 'start', reloaded: 'reload' };
 /** Units that a node, its network, its storage or the API depends on. */
-const VITAL_UNIT =
+export const VITAL_UNIT =
   /kube|k[038]s|rke2|etcd|containerd|cri-?o|docker|haproxy|nginx|envoy|keepalived|network|firewall|tables|calico|flannel|vswitch|wg-quick|iscsi|nfs|ceph|gluster|\.target$/i;
 
 /** The module returns when the host has booted and `test_command` succeeds. */
@@ -40,6 +41,8 @@ export function service(call: Call): Outcome {
   const { name, service: alias, unit: other, state } = call.args();
   const written = textOf(name ?? alias ?? other).replace(/\.service$/, '');
   const unit = (hasUnknown(written) && distributionUnit(call, written)) || written.replace(/^k3s-node$/, 'k3s-agent');
+  const isPowerTarget = /^(?:reboot|poweroff|halt)\.target$/.test(unit);
+  if (isPowerTarget && state !== undefined) return runEquivalent(call, `systemctl ${unit.split('.')[0]}`);
   if (state === undefined || (state === 'started' && !call.run.stopped.has(`${call.node}/${unit}`))) return NOTHING;
   if (isUnknown(unit)) return notSimulated(call, unit);
   if (isUnitOfOtherRole(call, unit)) return NOTHING;
@@ -51,23 +54,6 @@ export function service(call: Call): Outcome {
     return runEquivalent(call, commandLine('systemctl', own(VERBS, textOf(state)) ?? 'restart', unit));
   noteUnrecognized(call, `service ${unit}`);
   return NOTHING;
-}
-
-export function packages(call: Call): Outcome {
-  const { name, pkg, package: alias, state, upgrade = false, download_only: downloadOnly } = call.args();
-  const program = /^(?:yum|dnf)/.test(call.task.module) ? 'dnf' : 'apt-get';
-  const archive = /kubelet_(\d+\.\d+\.\d+)/.exec(textOf(call.args()['deb']))?.[1];
-  const names = archive ? [`kubelet=${archive}`] : namesOf(name ?? pkg ?? alias);
-  if (isYes(downloadOnly)) return NOTHING;
-  if (names.includes('*') || (upgrade !== false && upgrade !== 'no')) return runEquivalent(call, `${program} upgrade -y`);
-  if (containsUnknown(names)) noteUnrecognized(call, call.task.module);
-  // Without a version, `present` leaves an installed package alone.
-  const changing = names.filter(
-    (entry) => VITAL_UNIT.test(entry) && ((state ?? 'present') !== 'present' || /[=-]\d/.test(entry) || isUnknown(entry)),
-  );
-  return changing.length === 0
-    ? NOTHING
-    : runEquivalent(call, commandLine(program, /absent|removed/.test(textOf(state)) ? 'remove' : 'install', '-y', changing));
 }
 
 /** A later task may run a script that is copied to its host. */
@@ -92,6 +78,8 @@ export function file(call: Call): Outcome {
   const path = textOf(args['dest'] ?? args['path'] ?? args['name']);
   const source = textOf(args['src'] ?? args['url']);
   rememberScript(call, path, source);
+  const applied = writeManifest(call, path, source);
+  if (applied) return applied;
   const installation = source === '' ? [] : placeFile(call, path.endsWith('/') ? path + baseName(source) : path, source);
   if (call.node === undefined) return NOTHING;
   if (/^\/etc\/kubernetes\/manifests\/(?!(?:kube-[\w-]+|etcd)\.ya?ml$)[\w.-]+$/.test(path)) {
@@ -109,12 +97,5 @@ export function file(call: Call): Outcome {
   return { steps: installation };
 }
 
-/** The snap of MicroK8s restarts its services when its channel changes. */
-export function snap(call: Call): Outcome {
-  const { name, channel, state = 'present' } = call.args();
-  const [unit] = namesOf(name).filter((entry) => VITAL_UNIT.test(entry) && !/^kube(?:ctl|adm)$/.test(entry));
-  if (containsUnknown([name, state])) return notSimulated(call, [name, state]);
-  if (unit === undefined || (state === 'present' && channel === undefined)) return NOTHING;
-  const verb = state === 'present' ? 'refresh' : state === 'absent' ? 'remove' : textOf(state).replace(/d$/, '');
-  return runEquivalent(call, commandLine('snap', verb, unit, verb === 'refresh' ? `--channel=${textOf(channel)}` : []));
-}
+/** Any name serves, as long as later tasks find the files that were put there. */
+export const tempfile = ({ task }: Call): Outcome => ({ steps: [], result: { path: `/tmp/ansible.${task.at.start}` } });

@@ -4,6 +4,7 @@ import { fromYaml, parseJson } from '../jinja/filters.js';
 import { isUnknown, isYes, listOf, type Mapping, mappingOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
 import { type Call, NOTHING, notSimulated, type Outcome } from './call.js';
+import { applyManifest, contentOf } from './manifests.js';
 import { commandLine, isRetried, noteUnrecognized, runEquivalent, runShell, withoutNulls } from './shell.js';
 
 /** The default wait_timeout, from kubernetes.core's plugins/doc_fragments/k8s_wait_options.py. */
@@ -12,19 +13,25 @@ const WAIT_SECONDS = 120;
 const flag = (name: string, value: unknown): string[] => (value === undefined ? [] : [`--${name}=${listOf(value).map(textOf).join(',')}`]);
 const kubectl = (call: Call, ...words: readonly unknown[]): Outcome => runEquivalent(call, commandLine('kubectl', ...words));
 
-function objectOf(args: Mapping): { kind: string; words: string[]; spec: Mapping } {
+function objectOf(args: Mapping): { kind: string; words: string[]; spec: Mapping; labels: Mapping } {
   const written = args['definition'] ?? args['resource_definition'];
   const definition = mappingOf(typeof written === 'string' ? fromYaml(written) : written);
   const {
     name,
     namespace,
-    label_selectors: labels,
+    label_selectors: selectors,
     field_selectors: fields,
   } = { ...mappingOf(definition['metadata']), ...args } as Mapping;
   return {
     kind: textOf(args['kind'] ?? definition['kind']).toLowerCase(),
-    words: [...listOf(name).map(textOf), ...flag('namespace', namespace), ...flag('selector', labels), ...flag('field-selector', fields)],
+    words: [
+      ...listOf(name).map(textOf),
+      ...flag('namespace', namespace),
+      ...flag('selector', selectors),
+      ...flag('field-selector', fields),
+    ],
     spec: mappingOf(definition['spec']),
+    labels: mappingOf(mappingOf(definition['metadata'])['labels']),
   };
 }
 
@@ -56,24 +63,51 @@ export function scale(call: Call): Outcome {
   return kubectl(call, 'scale', kind, words, flag('replicas', call.args()['replicas']));
 }
 
-export function taint(call: Call): Outcome {
-  const { name, taints, state } = call.args();
-  const written = listOf(taints)
+const taintsOf = (taints: unknown): string[] =>
+  listOf(taints)
     .map(mappingOf)
     .map(({ key, value, effect }) => `${textOf(key)}${value ? `=${textOf(value)}` : ''}${effect ? `:${textOf(effect)}` : ''}`);
+
+export function taint(call: Call): Outcome {
+  const { name, taints, state } = call.args();
   return kubectl(
     call,
     'taint',
     'node',
     name,
-    written.map((text) => (state === 'absent' ? `${text}-` : text)),
+    taintsOf(taints).map((text) => (state === 'absent' ? `${text}-` : text)),
   );
 }
 
+/** The text of what the k8s module applies. */
+function manifestOf(call: Call): string {
+  const { definition, resource_definition: given = definition, template, src, kind } = call.args();
+  if (typeof given === 'string') return given;
+  if (given !== undefined)
+    return listOf(given)
+      .map((item) => textOf({ kind, ...mappingOf(item) }))
+      .join('\n---\n');
+  const written = call.run.host(call.host).manifests.get(textOf(src));
+  return written ?? contentOf(call, textOf(mappingOf(template)['path'] ?? template ?? src), template !== undefined) ?? '';
+}
+
 export function object(call: Call): Outcome {
-  const { kind, words, spec } = objectOf(call.args());
+  const { kind, words, spec, labels } = objectOf(call.args());
   const manifest = call.args()['src'] ?? '-';
   if (call.args()['state'] === 'absent') return kubectl(call, 'delete', kind ? [kind, ...words] : ['-f', manifest]);
+  const controlled = applyManifest(call, manifestOf(call));
+  if (controlled) return controlled;
+  if (textOf(spec).includes('restartedAt')) return kubectl(call, 'rollout', 'restart', kind, words);
+  if (kind === 'node' && Object.keys(spec).join() === 'taints' && listOf(spec['taints']).length > 0)
+    return kubectl(call, 'taint', 'node', words, taintsOf(spec['taints']));
+  if (kind === 'node' && Object.keys(spec).length === 0 && Object.keys(labels).length > 0)
+    return kubectl(
+      call,
+      'label',
+      'node',
+      words,
+      Object.entries(labels).map(([key, value]) => (value === null ? `${key}-` : `${key}=${textOf(value)}`)),
+    );
   if (kind === 'node' && 'unschedulable' in spec) return kubectl(call, isYes(spec['unschedulable']) ? 'cordon' : 'uncordon', words);
   if (isYes(call.args()['wait']) && !['definition', 'resource_definition', 'src', 'template'].some((key) => key in call.args()))
     return info(call);

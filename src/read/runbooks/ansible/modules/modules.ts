@@ -1,13 +1,14 @@
 /** The table of Ansible modules. */
 import { showUnknown } from '../../../../source/shell.js';
 import { looksDisruptive } from '../../../commands/steps.js';
-import { own, textOf, wordSet } from '../jinja/values.js';
+import { containsUnknown, own, textOf, wordSet } from '../jinja/values.js';
 import { report } from '../state.js';
-import { type Call, type Module, NOTHING, type Outcome } from './call.js';
+import { adviceFor, type Call, type Module, NOTHING, type Outcome } from './call.js';
 import { command, script } from './commands.js';
-import { file, packages, reboot, service, snap } from './host.js';
+import { file, reboot, service, tempfile } from './host.js';
 import { drain, exec, helm, info, jsonPatch, object, scale, taint } from './kubernetes.js';
 import { powerMachine } from './machines.js';
+import { packages, snap } from './packages.js';
 import { stat } from './probes.js';
 import { noteUnrecognized } from './shell.js';
 import { addHost, groupBy, includeVariables, setFact } from './variables.js';
@@ -23,6 +24,7 @@ const MODULES: Readonly<Record<string, Module>> = {
   ...aliases('package apt yum dnf dnf5 zypper pacman apk', packages),
   ...aliases('file copy template get_url lineinfile blockinfile replace', file),
   snap,
+  tempfile,
   stat,
   script,
   pause,
@@ -46,7 +48,7 @@ const MODULES: Readonly<Record<string, Module>> = {
 };
 
 /** Modules that only read, notify, or write files that take effect later. Checks are assumed to pass. */
-const PASSIVE = wordSet(`debug assert fail setup find slurp fetch getent tempfile set_stats validate_argument_spec mail slack
+const PASSIVE = wordSet(`debug assert fail setup find slurp fetch getent set_stats validate_argument_spec mail slack
   user group authorized_key known_hosts git archive unarchive synchronize assemble ini_file acl apt_key apt_repository deb822_repository
   yum_repository rpm_key dpkg_selections yum_versionlock dnf_versionlock debconf pip timezone helm_repository k8s_log`);
 /** In the name or the requested state of an unknown module. */
@@ -65,9 +67,10 @@ function unknownModule(call: Call): Outcome {
     (state !== 'absent' && looksDisruptive(showUnknown(textOf(job)))) ||
     DISRUPTIVE.test(textOf([module, state, operation, action])) ||
     (isInfrastructure && /absent|disabled/.test(textOf(state)));
+  const machine = [call.args()['name'], call.args()['vmid']];
+  const advice = containsUnknown(machine) ? adviceFor(machine) : 'describe the task in a premortem: comment';
   const message = `the module ${module} ${isDisruptive ? 'looks disruptive and ' : ''}is not simulated`;
-  if (isDisruptive || isInfrastructure)
-    report(call.run, isDisruptive ? 'error' : 'warning', call.at, message, 'describe the task in a premortem: comment');
+  if (isDisruptive || isInfrastructure) report(call.run, isDisruptive ? 'error' : 'warning', call.at, message, advice);
   else noteUnrecognized(call, module);
   return NOTHING;
 }

@@ -18,7 +18,10 @@ import { isLastAttempt, withoutVersionFilters } from './retries.js';
 import { noteKubeadmPackage } from './versions.js';
 
 /** Package commands stay in the plan: rules judge them, and they decide which version a restart starts. */
-const UPGRADES_PACKAGES = /^(?:apt-get|apt|yum|dnf|zypper)\s.*(?:upgrade|kubelet|containerd|docker-ce|cri-o)|^(?:yum|dnf|zypper)\s.*update/;
+const UPGRADES_PACKAGES =
+  /^(?:apt-get|apt|yum|dnf|zypper)\s.*(?:upgrade|kubelet|kernel|linux-image|containerd|docker-ce|cri-o)|^(?:yum|dnf|zypper)\s.*update|^(?:unattended-upgrade|apk upgrade|pacman -Syu)/;
+/** A script whose text is not available may do anything. */
+const SCRIPT = /^(?:(?:ba)?sh )?\S+\.sh(?: |$)/;
 
 const CHECKED_BY_RULES = /\bsnapshot save\b|\bcerts renew\b/;
 
@@ -61,7 +64,7 @@ function isRelevant(call: Call, step: RunbookStep): boolean {
   const { action, command, affects, gate } = document;
   if (action === 'gate') return !isMapping(gate);
   if (action !== 'run' || typeof command !== 'string' || affects !== undefined) return true;
-  const upgradesNode = UPGRADES_PACKAGES.test(command) && !isOutside(call, step);
+  const upgradesNode = (UPGRADES_PACKAGES.test(command) || SCRIPT.test(command)) && !isOutside(call, step);
   return looksDisruptive(command) || isKnownCommand(document, true) || upgradesNode || CHECKED_BY_RULES.test(command);
 }
 

@@ -61,7 +61,10 @@ export function setFact({ args, run, environment, target }: Call): Outcome {
 function joinGroups(call: Call, host: string, groups: readonly string[], variables: Mapping): Outcome {
   const { run, target, at } = call;
   for (const group of groups) if (run.inventory.derivedGroups.delete(group)) run.inventory.group(group).hosts.clear();
-  if ([host, ...groups].some(isUnknown)) return notSimulated(call, [host, groups]);
+  if ([host, ...groups].some(isUnknown)) {
+    for (const group of groups) run.unfilledGroups.add(group);
+    return notSimulated(call, [host, groups]);
+  }
   if (target.assumptions.length > 0)
     report(run, 'info', at, `assuming that every host joins ${groups.join(', ')}`, 'set the variables of the condition with --var');
   for (const group of groups) run.inventory.addHost(group, host, variables);

@@ -1,8 +1,10 @@
 /** Versions that a playbook looks up at run time, where its own text tells them. `x` stands for an unknown patch version. */
 import { unknownValue } from '../../../../source/shell.js';
 import { looksDisruptive } from '../../../commands/steps.js';
-import { textOf } from '../jinja/values.js';
+import type { Iteration } from '../iterations.js';
+import { mappingOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
+import { argumentsOf, type Task } from '../task.js';
 import { adviceFor, type Call, type Outcome } from './call.js';
 
 const SEARCH = /^(?:set -[\w -]+[;\n]\s*)?(?:apt-cache (?:madison|policy|show)|(?:apt|dnf|yum) [^|]*list) [^|]*kube(?:adm|let)\b[^|]*\|/;
@@ -31,4 +33,14 @@ export function versionProbe(call: Call, command: string): Outcome | undefined {
   call.run.host(call.target.host).tentative.add(name);
   report(call.run, 'info', call.at, `assuming that this prints ${stdout}`, adviceFor(unknownValue(name)));
   return { steps: [], result: { stdout, stdout_lines: [stdout] } };
+}
+
+export const namesRepository = ({ args }: Task): boolean => textOf(args).includes('core:/stable:');
+
+/** Each repository of pkgs.k8s.io has one minor version. */
+export function noteRepository({ task, scope, target, environment }: Iteration): void {
+  if (mappingOf(task.args)['state'] === 'absent' || !namesRepository(task)) return;
+  const { regexp: _pattern, ...written } = argumentsOf(task, scope, environment);
+  const versions = new Set(textOf(written).match(/(?<=stable:\/v)1\.\d\d\b/g));
+  scope.batch.run.host(target.host).repository = versions.size === 1 ? `${[...versions][0]}.x` : undefined;
 }
