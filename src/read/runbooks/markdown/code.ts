@@ -3,6 +3,7 @@ import { memoize } from '../../../model/memoize.js';
 import { commented } from './alternatives.js';
 import type { Block } from './blocks.js';
 import { runCommands } from './commands.js';
+import { splitByCues } from './cues.js';
 import { readVersionEdits } from './declared/text.js';
 import { kindsNamed } from './disruptions.js';
 import { mentionCommand } from './inline.js';
@@ -113,14 +114,17 @@ export function readCode(outline: Outline, block: Block, code: string): void {
     }
     if (startsWithWait(excerpt.text)) doNotAwait(outline, true);
     const prompted = group.host && (nodeNamed(session.inventory, group.host) ?? (unknownHost(group.host) && group.host));
-    addInstruction(
-      outline,
-      excerpt,
-      (binding) => {
-        if (prompted) session.login = undefined;
-        return runCommands(session, group.lines, binding);
-      },
-      { host: prompted ?? frameOf(outline).host, isPrompted: Boolean(prompted) },
-    );
+    for (const { lines: own, cue } of splitByCues(session, group.lines, code, outline.visited)) {
+      const commented = cue?.isByName && cue.nodes.length === 1 ? cue.nodes[0] : undefined;
+      addInstruction(
+        outline,
+        { text: textOf(own), at: own[0]!.at },
+        (binding) => {
+          if (prompted) session.login = undefined;
+          return runCommands(session, own, binding);
+        },
+        { host: prompted ?? commented ?? frameOf(outline).host, isPrompted: Boolean(prompted), cue: prompted || commented ? undefined : cue },
+      );
+    }
   }
 }

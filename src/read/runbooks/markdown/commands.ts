@@ -4,7 +4,9 @@ import type { Span } from '../../../source/source.js';
 import type { RunbookStep } from '../runbook.js';
 import { enterFolderOf } from './directory.js';
 import { withHost } from './hosts.js';
-import { type Binding, fill } from './placeholders.js';
+import { withoutRepetitions } from './iterations.js';
+import { type Binding, fill, hasOpenPool } from './placeholders.js';
+import { poolsOf, poolUpgradesIn } from './pools.js';
 import { nodeNamed } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
 import { asPasted, startBefore } from './reboots.js';
@@ -21,8 +23,21 @@ function locator(lines: readonly Excerpt[]): (span: Span) => Span {
 }
 
 export function runCommands(session: Session, written: readonly Excerpt[], binding: Binding, polled = false): readonly RunbookStep[] {
-  const { context, shell, inventory } = session;
   for (const [, variable, loopVariable] of textOf(written).matchAll(ASSIGNMENT)) session.assigned.add(variable ?? loopVariable!);
+  const pools = poolUpgradesIn(textOf(written)).some((command) => hasOpenPool(session, command)) ? poolsOf(session.inventory) : [];
+  if (pools.length === 0) return runFilled(session, written, binding, polled);
+  session.context.report({
+    at: written[0]!.at,
+    severity: 'info',
+    message: `these commands are simulated for each node pool: ${pools.join(', ')}`,
+    advice: 'set the placeholder with --var to simulate one',
+  });
+  const { iterations, after } = withoutRepetitions(pools.map((pool) => runFilled(session, written, { ...binding, pool }, polled)));
+  return [...iterations.flat(), ...after];
+}
+
+function runFilled(session: Session, written: readonly Excerpt[], binding: Binding, polled: boolean): readonly RunbookStep[] {
+  const { context, shell, inventory } = session;
   const lines = written.map((line) => ({ ...line, text: fill(session, line, binding) }));
   const text = textOf(lines);
   const at = { ...lines[0]!.at, end: lines.at(-1)!.at.end };
@@ -30,7 +45,7 @@ export function runCommands(session: Session, written: readonly Excerpt[], bindi
   const [problem] = parseShell(text).problems;
   if (problem) {
     const separate = splitCommands(written);
-    if (separate.length > 1) return separate.flatMap((one) => runCommands(session, one, binding, polled));
+    if (separate.length > 1) return separate.flatMap((one) => runFilled(session, one, binding, polled));
     const severity = DISRUPTION.test(text) || lines.some(isDisruptiveLine) ? 'error' : 'warning';
     context.report({
       at: { ...at, ...locate(problem.span) },

@@ -1,4 +1,5 @@
 /** What the title of a section says about its content. docs/markdown-and-tables.md lists these words. */
+import { inEnglish } from './languages.js';
 import { isImperative } from './prose/grammar.js';
 import { isRollback, withoutNumber } from './prose/vocabulary.js';
 
@@ -32,4 +33,4 @@ export function roleOf(title: string): Role | undefined {
 }
 
 export const isReference = (title: string): boolean => REFERENCE.test(withoutNumber(title));
-export const isFailureHandling = (title: string): boolean => isRollback(title) || SYMPTOM.test(withoutNumber(title));
+export const isFailureHandling = (title: string): boolean => isRollback(inEnglish(title)) || SYMPTOM.test(withoutNumber(title));

@@ -1,11 +1,13 @@
 /** Tracks which nodes the current section, list item or lead-in is about. */
+import type { Inventory } from '../../../model/inventory.js';
 import type { RunbookContext } from '../runbook.js';
 import type { Block, ListItem } from './blocks.js';
 import type { Role } from './headings.js';
+import { inEnglish } from './languages.js';
 import { paceOf, withoutPace } from './prose/quantities.js';
 import { hasServers, nodeNamed, type Target, targetOf, unknownHost } from './prose/targets.js';
 import { isFiller } from './prose/vocabulary.js';
-import type { Instruction, Scope } from './schedule.js';
+import { type Instruction, isGiven, type Scope } from './schedule.js';
 import type { Sentence } from './sentences.js';
 import { type Excerpt, openSession, type Session } from './session.js';
 
@@ -68,9 +70,9 @@ export function enter(outline: Outline, { kind, level, items, text }: Block): vo
 }
 
 export function addInstruction(outline: Outline, { text, at }: Excerpt, run: Instruction['run'], own: Partial<Instruction> = {}): void {
-  const { scope, host, number } = frameOf(outline);
+  const { scope, host, number, start: section } = frameOf(outline);
   const listed = outline.frames.find(({ item }) => item?.number !== undefined)?.item?.number;
-  outline.instructions.push({ text, at, scope, host, numbers: [listed, number], run, together: outline.together, ...own });
+  outline.instructions.push({ text, at, scope, host, section, numbers: [listed, number], run, together: outline.together, ...own });
 }
 
 export const isSameNodes = (a: Pick<Target, 'nodes'> | undefined, b: Pick<Target, 'nodes'> | undefined): boolean =>
@@ -89,13 +91,24 @@ function firstNode(phrase: string, { scope }: Frame, { inventory }: Session): Ta
 }
 
 const ONE_SERVER = /(?<=^|\b(?:upgrade|update|k3s|rke2|first) (?:the )?)(?:server|agent)\b(?! node)/i;
+/** With k3s and RKE2, a title such as "Upgrade the server" is about a node. */
+export const withServerNodes = (title: string, inventory: Inventory): string =>
+  hasServers(inventory) ? title.replace(ONE_SERVER, '$& node') : title;
+
+/** Those nodes of `--var NODE` that have a role, if there are any. */
+export function givenPart(given: Scope | undefined, { nodes: role }: Pick<Target, 'nodes'>): Scope | undefined {
+  const nodes = given?.nodes.filter((node) => role.includes(node)) ?? [];
+  return nodes.length > 0 ? { ...given!, nodes } : undefined;
+}
+
 const NODE_BY_NODE = /\bnodes?,? (?:one )?at a time|\bnode[- ]by[- ]node\b|^per[- ]node\b|\(per node\)/i;
 
 /** Applies the nodes and the pace of a heading, or of a sentence that introduces steps. */
 export function applyLeadIn(outline: Outline, sentence: Sentence, kind: 'heading' | 'action' | 'place'): void {
   const { session, visited } = outline;
   const { at } = sentence;
-  const words = kind === 'heading' && hasServers(session.inventory) ? sentence.words.replace(ONE_SERVER, '$& node') : sentence.words;
+  const english = inEnglish(sentence.words).replace(/\bdata[- ]plane\b/i, 'worker');
+  const words = kind === 'heading' ? withServerNodes(english, session.inventory) : english;
   const frame = frameOf(outline);
   const find = (phrase: string): Target | undefined =>
     targetOf(withoutPace(phrase).replaceAll(ASIDE, ''), session.inventory, visited) ?? firstNode(phrase, frame, session);
@@ -124,12 +137,20 @@ export function applyLeadIn(outline: Outline, sentence: Sentence, kind: 'heading
   const isInside = enclosing?.nodes.every((node) => target.nodes.includes(node)) ?? false;
   const batch = paceOf(words, target.nodes.length);
   // --var NODE narrows a section about a role.
-  if (isInside && enclosing === outline.frames[0]!.scope && target.kind === 'plural' && batch === undefined) return;
+  const given = outline.frames[0]!.scope;
+  const isAboutRole = batch === undefined && (target.kind === 'plural' || (target.kind === 'any' && kind === 'heading' && !isInside));
+  if (isAboutRole && isInside && enclosing && isGiven(enclosing)) return;
   frame.host = undefined;
+  const part = isAboutRole && enclosing === given ? givenPart(given, target) : undefined;
+  if (part) {
+    frame.scope = part;
+    if (kind === 'heading') frame.inherited = part;
+    return;
+  }
   if (target.kind === 'any' && batch === undefined) {
     if (isInside) return;
     const isDefinite = target.nodes.length === 1 || /control|master|控制/i.test(find(place) ? place : words);
-    const first = isDefinite ? { ...target, nodes: target.nodes.slice(0, 1), at } : undefined;
+    const first = isDefinite ? { ...target, nodes: target.nodes.slice(0, 1), peers: target.nodes, at } : undefined;
     if ((frame.inherited?.nodes.length ?? 0) > 0 && (kind !== 'heading' || find(place))) frame.host = find(place) && first?.nodes[0];
     else if (kind === 'heading' && !first && (/upgrad|升级/i.test(words) || isFiller(target.rest))) frame.scope = { ...target, at };
     else if (kind === 'heading' || find(place)) frame.scope = first;

@@ -1,45 +1,75 @@
 /** Fills in the placeholders of commands: `<node-name>`, `{{ node }}`, `NODE_NAME`, an unset `$NODE`, and versions such as `1.34.x`. */
 import { unknownValue } from '../../../source/shell.js';
-import { nodeNamed, targetOf } from './prose/targets.js';
+import { isNodeName, mayBeCurrentNode, type NodeRole, numberedNode, roleOfName, variableName } from './node-names.js';
+import { isPoolName } from './pools.js';
+import { targetOf } from './prose/targets.js';
 import type { Excerpt, Session } from './session.js';
+import { isNodeOperand, withPlaceholders, withPlainPunctuation } from './spellings.js';
 
 export interface Binding {
   /** What a node placeholder stands for. */
   readonly node?: string | undefined;
   /** Where the commands are typed. */
   readonly host?: string | undefined;
+  /** What a placeholder for a node pool stands for. */
+  readonly pool?: string | undefined;
   /** Replaces the node of the original steps when they are repeated for another. */
   readonly rename?: ((text: string) => string) | undefined;
 }
 
 const PLACEHOLDER =
   /(?<!<)<(\p{L}(?:[\p{L}\d_ ./+-]{0,60}[\p{L}\d])?)>|\{\{ ?((?!end|else)[a-zA-Z][\w-]*) ?\}\}|\$\{(\w+)\}|\$(\w+)|(?<=[ /@=])[[{]?((?:NODE|WORKER)(?:[_-]?(?:NAME|IP))?|node[_-](?:name|ip))[\]}]?(?=\s|$)/gu;
-/** An invented name or address, as in `kubectl drain worker-node` and `ssh root@10.0.0.X`. */
-const INVENTED =
-  /(?<=[ @])(?:(?:\w{1,20}-){0,2}(?:worker|master|node|cp|agent|control-?plane)(?:-node|(?:-node)?[-_](?:name|ip|hostname)|[-_]?0?[xn]{1,2})|(?:your|my|the|target)[-_](?:worker|node)|(?:\d{1,3}\.){3}\d?\d?x+|[xn])(?=[\s"';]|$)/gi;
-const EXPECTS_NODE = /\b(?:(?:un)?cordon|drain|ssh|talosctl\b.* (?:-n|--nodes)|(?:delete|describe|get) nodes?) $|\bssh .*@$/;
-const expectsNode = (text: string, offset: number): boolean => EXPECTS_NODE.test(text.slice(Math.max(0, offset - 200), offset));
-const PARTIAL_VERSION = /(installer[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+)\.(?:x+|y+|z+)\b/gi;
-const CONTROL_PLANE = /MASTER|CONTROL_?PLANE|(?:^|_)CP(?:_|$)/i;
+const PARTIAL_VERSION = /(installer[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+)\.(?:x+|y+|z+|(?<=[xy]\.)\d+)\b/gi;
 
-const variableName = (placeholder: string): string => placeholder.toUpperCase().replaceAll(/[ ./+-]/g, '_');
-const isNodeName = (name: string): boolean =>
-  (/NODE|HOST|WORKER|AGENT|节点|主机|^(?:(?:TARGET|SERVER|VM)_)?IP$/i.test(name) || CONTROL_PLANE.test(name)) &&
-  !/S$|POOL|GROUP|PORT|VERSION|LABEL|LIST|COUNT|NEW|OTHER|POD|TOKEN|CONFIG|FILE|REPLICA|(?:^|_)NOT_|\d/i.test(
-    name.replace(/ADDRESS$/i, ''),
-  );
-const isVersionName = (name: string): boolean => /^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?VERSION)$/.test(name);
+const isVersionName = (name: string): boolean =>
+  /^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:(?:K8S|KUBERNETES|K3S|RKE2)_)?VERSION)$/.test(name);
 
-export const hasNodePlaceholder = (text: string): boolean =>
-  [...text.matchAll(INVENTED)].some(({ index }) => expectsNode(text, index)) ||
-  [...text.matchAll(PLACEHOLDER)].some((match) => isNodeName(variableName(match.slice(1).join(''))));
+interface Placeholder {
+  readonly whole: string;
+  readonly written: string;
+  readonly name: string;
+  readonly isNode: boolean;
+}
 
-/** `<control-plane-ip>` among the steps of a worker, or of no node, is the first control plane node. */
+function placeholderOf([whole, ...groups]: readonly (string | undefined)[], text: string, offset: number): Placeholder {
+  const written = groups.slice(0, 5).join('');
+  const name = variableName(written);
+  // A variable of a loop or a function is no placeholder, and its name is usually in lower case.
+  const isOperand = !/^\$\{?[a-z]/.test(whole!) && mayBeCurrentNode(name) && isNodeOperand(text, offset);
+  return { whole: whole!, written, name, isNode: isNodeName(name) || isOperand };
+}
+
+function placeholdersIn(written: string): Placeholder[] {
+  const text = withPlaceholders(written);
+  return [...text.matchAll(PLACEHOLDER)].map((match) => placeholderOf(match, text, match.index));
+}
+
+export const hasNodePlaceholder = (text: string): boolean => placeholdersIn(text).some(({ isNode }) => isNode);
+
+const isAssigned = ({ assigned }: Session, { whole, written }: Placeholder): boolean => assigned.has(written) && /^[$NW]/.test(whole);
+const givenValue = ({ context: { variables } }: Session, { written, name }: Placeholder): string | undefined =>
+  variables.get(written) ?? variables.get(name);
+const isOpen = (session: Session, placeholder: Placeholder): boolean =>
+  !isAssigned(session, placeholder) && givenValue(session, placeholder) === undefined;
+
+export const hasOpenPool = (session: Session, text: string): boolean =>
+  placeholdersIn(text).some((placeholder) => isPoolName(placeholder.name) && isOpen(session, placeholder));
+
+/** The role that the placeholders of a line name, as in `kubectl drain <worker>`. A server to connect to does not count. */
+export function roleOfPlaceholders(session: Session, line: string, code: string): NodeRole | undefined {
+  const targets = placeholdersIn(line.replaceAll(/https:\S+|(?:-e|--endpoints)[ =]\S+/g, '')).filter(({ isNode }) => isNode);
+  const last = targets.at(-1);
+  const isSet = last?.whole.startsWith('$') && new RegExp(`\\b${last.written}(?:=(?!["']?<)| in )`).test(code);
+  return last && !isSet && isOpen(session, last) && !numberedNode(last.name, session.inventory) ? roleOfName(last.name) : undefined;
+}
+
+/** `<control-plane-ip>` among the steps of a worker, or of no node, is the first control plane node. So is the node of `upgrade-k8s`. */
 function nodeFor({ inventory }: Session, name: string, line: string, node: string | undefined): string | undefined {
-  if (!CONTROL_PLANE.test(name) || /WORKER/.test(name)) return node;
   const { nodes } = targetOf('control plane', inventory)!;
+  if (/\bupgrade-k8s\b/.test(line)) return nodes[0];
+  if (roleOfName(name) !== 'control plane') return node;
   if (node !== undefined) return nodes.includes(node) ? node : nodes[0];
-  return nodes.length === 1 || /\b(?:health|snapshot|status|members|upgrade-k8s|version)\b/.test(line) ? nodes[0] : undefined;
+  return nodes.length === 1 || /\b(?:health|snapshot|status|members|version)\b/.test(line) ? nodes[0] : undefined;
 }
 
 export const givenVersion = ({ context: { variables } }: Session): string | undefined =>
@@ -60,32 +90,39 @@ function completeVersion(session: Session, { at }: Excerpt, installer: string | 
   return `1.${minor}.0`;
 }
 
-export function fill(session: Session, line: Excerpt, { node, rename }: Binding): string {
-  const { context, assigned } = session;
-  const text = (rename?.(line.text) ?? line.text).replace(/(?<=\S) (?:\.\.\.|…)\s*$/, '');
-  return text
-    .replaceAll(INVENTED, (name, offset: number) =>
-      !expectsNode(text, offset) || nodeNamed(session.inventory, name)
-        ? name
-        : CONTROL_PLANE.test(variableName(name))
-          ? '<master>'
-          : '<node>',
-    )
+function valueOf(session: Session, placeholder: Placeholder, line: Excerpt, { node, pool }: Binding): string {
+  const { whole, name, isNode } = placeholder;
+  if (isAssigned(session, placeholder)) return whole;
+  const given = givenValue(session, placeholder);
+  const numbered = given === undefined ? numberedNode(name, session.inventory) : undefined;
+  if (numbered !== undefined) {
+    session.context.report({
+      at: line.at,
+      severity: 'info',
+      message: `${whole} is assumed to be ${numbered}`,
+      advice: `pass --var ${name}=NODE if it is not`,
+    });
+    return numbered;
+  }
+  const isCurrent = isNode && (given === undefined || (isNodeName(name) && roleOfName(name) !== 'control plane'));
+  const current = isCurrent ? nodeFor(session, name, line.text, node) : given === undefined && isPoolName(name) ? pool : undefined;
+  if (current !== undefined) return current;
+  if (whole.startsWith('$')) return whole;
+  return given ?? (isVersionName(name) ? givenVersion(session) : undefined) ?? unknownValue(isNode ? 'NODE' : name);
+}
+
+export function fill(session: Session, line: Excerpt, binding: Binding): string {
+  const { context, inventory } = session;
+  const written = withPlainPunctuation(binding.rename?.(line.text) ?? line.text).replace(/(?<=\S) (?:\.\.\.|…)\s*$/, '');
+  const text = withPlaceholders(written, inventory)
     .replaceAll(/<[\w -]{1,40}>(?=:(?:6443|9345)\b)/g, (name) =>
       context.variables.has(variableName(name.slice(1, -1))) ? name : '<master>',
     )
-    .replace(/^(\s*)k (?=get|drain|(?:un)?cordon|delete|taint|label|rollout|scale|describe|apply|-n)/, '$1kubectl ')
-    .replaceAll(PLACEHOLDER, (whole, ...groups: string[]) => {
-      const written = groups.slice(0, 5).join('');
-      const name = variableName(written);
-      if (assigned.has(written) && /^[$NW]/.test(whole)) return whole;
-      const given = context.variables.get(written) ?? context.variables.get(name);
-      const current =
-        isNodeName(name) && (given === undefined || !CONTROL_PLANE.test(name)) ? nodeFor(session, name, text, node) : undefined;
-      if (current !== undefined) return current;
-      if (whole.startsWith('$')) return whole;
-      return given ?? (isVersionName(name) ? givenVersion(session) : undefined) ?? unknownValue(isNodeName(name) ? 'NODE' : name);
-    })
+    .replace(/^(\s*)k (?=get|drain|(?:un)?cordon|delete|taint|label|rollout|scale|describe|apply|-n)/, '$1kubectl ');
+  return text
+    .replaceAll(PLACEHOLDER, (...match: string[]) =>
+      valueOf(session, placeholderOf(match, text, Number(match[6])), { ...line, text }, binding),
+    )
     .replaceAll(/\bvv(?=1\.\d)/g, 'v')
     .replaceAll(
       PARTIAL_VERSION,

@@ -4,6 +4,7 @@ import type { RunbookReader } from '../runbook.js';
 import { decodeLegacy } from '../tables/encodings.js';
 import { blocksOf } from './blocks.js';
 import { readBlocks } from './document.js';
+import { withImpliedScopes } from './implied-scopes.js';
 import { statedOrder } from './order.js';
 import { openOutline } from './outline.js';
 import { schedule } from './schedule.js';
@@ -31,6 +32,6 @@ export const markdownReader: RunbookReader = {
     const blocks = section === undefined ? blocksOf(input) : selectSections(blocksOf(input), section, input.file);
     outline.session.order = statedOrder(blocks, outline.session.inventory);
     readBlocks(outline, blocks);
-    return schedule(outline.session, outline.instructions);
+    return schedule(outline.session, withImpliedScopes(outline.session, outline.instructions));
   },
 };

@@ -1,17 +1,23 @@
 /** "Repeat steps 1-6 for cp-2, then cp-3." */
+import { inEnglish } from './languages.js';
 import { frameOf, type Outline } from './outline.js';
 import { paceOf, withoutPace } from './prose/quantities.js';
 import { targetOf, unknownHost } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
 import { type Instruction, nodesIn, type Scope } from './schedule.js';
-import type { Sentence } from './sentences.js';
+import { COMMAND, type Sentence } from './sentences.js';
 
 const RANGE =
   /(?:steps?|rows?|步骤|第|(?<=repeat|重复)(?= ?\d+ ?[-–~～至到])) ?(\d+)(?: ?(?:[-–~～至到]|to|through|and) ?(?:step |步骤)?(\d+))?/i;
 
+const REPEAT = /(?:^|, |\b(?:then|now|and) )(?:repeat|do the same|do (?:this|that|these(?: steps)?) (?:for|on)|same (?:steps )?(?:for|on))\b|重复/i;
+const NEXT_NODE = /^(?:then |only then )?(?:move on|proceed|continue|go) (?:on )?(?:to|with) the (?:next|other|remaining) (?:node|worker|master|control[- ]plane)\w*(?: nodes?)?\W*$/i;
+/** Refers to the steps of an earlier section, for the nodes of its own. */
+const SAME_STEPS = /^(?:(?:follow|use|perform|run|apply|do) )?(?:exactly )?(?:the )?same (?:steps|process|procedure|commands)(?: as\b|\W*$| (?:for|on)\b)/i;
+
 export const isRepeat = (words: string): boolean =>
-  /(?:^|, |\b(?:then|now|and) )(?:repeat|do the same|same (?:steps )?(?:for|on))\b|重复/i.test(words) &&
-  !/following|below|以下|如下|\buntil\b|repeat (?:the |these |this )?(?:\S+ )?(?:checks?|gates?|verification|tests?|pre-?flight)\b/i.test(
+  (REPEAT.test(inEnglish(words)) || NEXT_NODE.test(words) || (SAME_STEPS.test(words) && !words.includes(COMMAND))) &&
+  !/following|below(?! doc| link)|以下|如下|\buntil\b|repeat (?:the |these |this )?(?:\S+ )?(?:checks?|gates?|verification|tests?|pre-?flight)\b/i.test(
     words,
   );
 
@@ -31,7 +37,8 @@ function repeated({ instructions, frames }: Outline, words: string): Instruction
   return [];
 }
 
-export function applyRepeat(outline: Outline, { words, at }: Pick<Sentence, 'words' | 'at'>): void {
+export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sentence, 'words' | 'at'>): void {
+  const words = inEnglish(written);
   const { session, instructions, visited } = outline;
   session.context.spend(at, instructions.length);
   const body = repeated(outline, words);
@@ -39,13 +46,16 @@ export function applyRepeat(outline: Outline, { words, at }: Pick<Sentence, 'wor
   const [only, ...others] = new Set(body.flatMap(({ scope }) => (scope?.kind === 'named' ? scope.nodes : [])));
   // The steps of one node may refer to another, such as the server that an agent joins.
   const named = only !== undefined && others.length === 0 && all.includes(only) ? [only] : all;
-  const scoped = [...new Set(body.flatMap(({ scope }) => (scope?.kind === 'any' && scope.nodes.length === 1 ? [] : (scope?.nodes ?? []))))];
+  // Steps for "the control plane node" are a template, unless they are repeated for nodes of another role.
+  const isFinished = ({ nodes }: Scope): boolean => (targetOf(words, session.inventory) ?? frameOf(outline).scope)?.nodes.includes(nodes[0]!) === false && !/other|remaining|rest/i.test(words);
+  const scoped = [...new Set(body.flatMap(({ scope }) => (scope?.kind === 'any' && scope.nodes.length === 1 && !isFinished(scope) ? [] : (scope?.nodes ?? []))))];
   const done = named.length > 0 ? named : scoped;
   const phrase = withoutPace(words.replace(RANGE, '')).replace(/\bnext\b/i, 'remaining');
   const stated = targetOf(phrase, session.inventory, [...visited, ...done]);
   const enclosing = frameOf(outline).scope;
   const isAnyNode = stated?.kind !== 'named' && !/worker|master|control|工作|控制/i.test(phrase);
-  const target = isAnyNode && enclosing && enclosing.nodes.length > 1 ? enclosing : stated;
+  const isNewSection = enclosing !== undefined && body.every(({ scope }) => scope?.nodes.join() !== enclosing.nodes.join());
+  const target = isAnyNode && enclosing && (enclosing.nodes.length > 1 || (isNewSection && !stated)) ? enclosing : stated;
   if (!target || body.length === 0 || named.length > 1 || unknownHost(stated?.rest ?? ''))
     return session.context.report({
       at,

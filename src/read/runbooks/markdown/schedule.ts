@@ -1,20 +1,20 @@
 /** Runs instructions for the nodes of their heading or lead-in. */
-import { isReadOnlyCommand } from '../../commands/steps.js';
 import { inBatches, inParallel, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/effects.js';
+import type { Cue } from './cues.js';
 import { withRequestedUpgrades } from './declared/resolve.js';
 import { isHosted } from './declared/text.js';
-import { isRemoteTool } from './hosts.js';
+import { withoutRepetitions } from './iterations.js';
 import { reportMentions } from './mentions.js';
 import { inOrder } from './order.js';
 import { type Binding, hasNodePlaceholder } from './placeholders.js';
 import { reportAssumedPace } from './prose/steps.js';
 import { HOST_WORD, namedTarget, nodeNamed, type Target, targetOf } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
-import { remember, type Session } from './session.js';
+import { DESCRIBE, remember, type Session } from './session.js';
 import { hasDisruptiveLine } from './transcript.js';
-import { nextUpgradedNode, rememberUpgrade } from './upgraded-node.js';
+import { asFurtherUpgrade, nextUpgradedNode, rememberUpgrade } from './upgraded-node.js';
 
 /** Consecutive instructions with the same scope are completed for one batch before the next begins. */
 export interface Scope extends Pick<Target, 'nodes' | 'kind'> {
@@ -22,7 +22,12 @@ export interface Scope extends Pick<Target, 'nodes' | 'kind'> {
   batch?: number | undefined;
   /** The node for which the instructions are written, if they are repeated for others. */
   readonly original?: string | undefined;
+  /** All control plane nodes, if the text does not say which one it means. */
+  readonly peers?: readonly string[] | undefined;
 }
+
+/** Whether its nodes are from `--var NODE`. */
+export const isGiven = ({ at }: Scope): boolean => at.end === 0;
 
 export interface Instruction {
   readonly text: string;
@@ -31,6 +36,11 @@ export interface Instruction {
   /** Where it is typed, if a prompt or lead-in says so. */
   readonly host: string | undefined;
   readonly isPrompted?: boolean;
+  readonly cue?: Cue | undefined;
+  /** It is left out for other nodes. */
+  readonly only?: readonly string[] | undefined;
+  /** The same for all instructions below one heading. */
+  readonly section: number;
   /** Consecutive instructions with the same value act on their nodes at the same time. */
   readonly together?: FileSpan | undefined;
   /** Its numbers in a list and in a heading, for "repeat steps 1-3". */
@@ -46,32 +56,31 @@ function hasPeers({ inventory }: Session, node: string): boolean {
   return nodes.length > 1 && nodes.includes(node);
 }
 
-const selectsOwnNodes = (step: RunbookStep): boolean =>
-  step.steps !== undefined ||
-  (isRemoteTool(step.document) && !isReadOnlyCommand(String(step.document['command']))) ||
-  (namedNodes(step.document).length > 0 && !onlyWaits(step));
+function isLeftOut(session: Session, { text, at, only }: Instruction, node: string | undefined): boolean {
+  if (!only || node === undefined || only.includes(node)) return false;
+  if (hasDisruptiveLine(text)) session.context.report({ at, severity: 'info', message: `this is simulated only for ${only.join(', ')}`, advice: DESCRIBE });
+  return true;
+}
 
 function runFor(session: Session, instructions: readonly Instruction[], { nodes, original }: Scope, node: string): RunbookStep[] {
   const rename = (text: string): string =>
-    original ? text.replaceAll(HOST_WORD, (word) => (nodeNamed(session.inventory, word) === original ? node : word)) : text;
+    original
+      ? asFurtherUpgrade(text).replaceAll(HOST_WORD, (word) => (nodeNamed(session.inventory, word) === original ? node : word))
+      : text;
   session.login = undefined;
   session.latest = [node];
-  return instructions.flatMap(({ text, at, run, host = node }) => {
+  return instructions.flatMap((instruction) => {
+    const { text, at, run, host = node } = instruction;
     session.context.spend(at, 5);
+    if (isLeftOut(session, instruction, node)) return [];
     const isForAnother = rename(host) !== node && nodes.includes(host) && !hasNodePlaceholder(text) && rename(text) === text;
     return isForAnother ? [] : remember(session, run({ node, host: rename(host), rename }));
   });
 }
 
 function runLoop(session: Session, instructions: readonly Instruction[], scope: Scope): RunbookStep[] {
-  // Commands that select their own nodes give the same steps in every iteration, and count once.
-  const earlier = new Set<string>();
-  const iterations = (scope.kind === 'named' || scope.at.end === 0 ? scope.nodes : inOrder(scope.nodes, session.order)).map((node) => {
-    const all = runFor(session, instructions, scope, node);
-    const steps = all.filter((step) => !earlier.has(JSON.stringify(step)));
-    for (const step of steps) if (selectsOwnNodes(step)) earlier.add(JSON.stringify(step));
-    return steps.length < all.length && steps.every(onlyWaits) ? [] : steps;
-  });
+  const nodes = scope.kind === 'named' || isGiven(scope) ? scope.nodes : inOrder(scope.nodes, session.order);
+  const { iterations, after } = withoutRepetitions(nodes.map((node) => runFor(session, instructions, scope, node)));
   const batch = scope.batch ?? (scope.kind === 'all' ? scope.nodes.length : 1);
   if (scope.batch === undefined && scope.kind !== 'each' && leavesOf(iterations[1] ?? []).some(isDisruptive))
     reportAssumedPace(session, scope.at, batch);
@@ -88,7 +97,7 @@ function runLoop(session: Session, instructions: readonly Instruction[], scope: 
   if (instructions.some(({ text }) => text.includes('kubeadm upgrade'))) for (const node of scope.nodes) session.upgraded.add(node);
   if (scope.nodes.length > 1) session.latest = undefined;
   session.login = undefined;
-  return inBatches(iterations, batch, scope.at);
+  return [...inBatches(iterations, batch, scope.at), ...after];
 }
 
 /** One branch for each node. A wait without nodes follows all steps before it. */
@@ -107,7 +116,7 @@ function byNode(steps: readonly RunbookStep[], at: FileSpan): RunbookStep[] {
   return [...result, ...inParallel([...branches.values()], at)];
 }
 
-function runsOf(instructions: readonly Instruction[], field: 'scope' | 'together'): Instruction[][] {
+export function runsOf(instructions: readonly Instruction[], field: 'scope' | 'together'): Instruction[][] {
   const runs: Instruction[][] = [];
   for (const instruction of instructions) {
     if (runs.length === 0 || runs.at(-1)![0]![field] !== instruction[field]) runs.push([]);
@@ -134,6 +143,7 @@ function runAsWritten(session: Session, instructions: readonly Instruction[], sc
 }
 
 function runUnscoped(session: Session, instructions: readonly Instruction[], instruction: Instruction): readonly RunbookStep[] {
+  if (isLeftOut(session, instruction, session.latest?.[0])) return [];
   const next = nextUpgradedNode(session, instructions, instructions.indexOf(instruction));
   if (next !== undefined) session.latest = [next];
   // A placeholder after a kubeadm upgrade stands for the node that is being upgraded.

@@ -3,6 +3,7 @@ import { parseShell } from '../../../source/shell.js';
 import { PROGRAMS } from '../../commands/programs.js';
 import { looksDisruptive } from '../../commands/steps.js';
 import { type Excerpt, slice } from './session.js';
+import { withPlainPunctuation } from './spellings.js';
 
 /** Consecutive commands that are typed in one place. */
 export interface Typed {
@@ -12,7 +13,7 @@ export interface Typed {
 }
 
 const PROMPT =
-  /^\s*(?:\([\w.:|/-]{1,60}\) )?(?:PS [^>]{0,200}>|➜ {2}\S+(?: git:\S+(?: ✗)?)? |\[[\w.-]+@([\w.-]+)[^\]]{0,200}\] ?[$#]|[\w.-]+@([\w.-]+)(?:[: ][^\s$#]{0,200})? ?[$#%]|([a-z][\w.-]*)(?::~ ?| (?=\$))?[$#] |[$%❯➜] ) */;
+  /^\s*(?:\([\w.:|/-]{1,60}\) )?(?:PS [^>]{0,200}>|➜ {2}\S+(?: git:\S+(?: ✗)?)? |\[[\w.-]+@([\w.-]+)[^\]]{0,200}\] ?[$#]|[\w.-]+@(?:([\w.-]+)|<[\w -]{1,40}>)(?:[: ][^\s$#]{0,200})? ?[$#%]|([a-z][\w.-]*)(?::~ ?| (?=\$))?[$#] |[$%❯➜] ) */;
 const SHELL_WORD =
   /^(?:sudo|ssh|for|while|until|if|do|done|then|else|fi|wait|exit|logout|source|bash|sh|env|timeout|watch|xargs|pdsh|ansible(?:-playbook)?|helm|terraform|tofu|direnv|poetry|uv|salt|microk8s|ipmitool|virsh|k|[.~]{0,2}\/[\w./-]+|\S+\.sh|\w+=.*|\w+\(\))$/;
 export const LOGIN = /^\s*ssh(?: +-[ipJlo] +\S+| +-[AtT]+)* +(?:[^\s@]+@)?(<[^>]+>|[^\s;&|-][^\s;&|]*)\s*(?:#.*)?$/;
@@ -53,7 +54,7 @@ export const hasDisruptiveLine = (commands: string): boolean => commands.split('
 /** Whether the shell would ask for another line. */
 function isIncomplete(lines: readonly Excerpt[]): boolean {
   if (lines.length === 0 || lines.length > 200) return false;
-  const text = textOf(lines).replace(ENDS_IN_REMARK, '');
+  const text = withPlainPunctuation(textOf(lines)).replace(ENDS_IN_REMARK, '');
   const delimiter = /(?<!<)<<-? ?['"]?(\w+)/.exec(text)?.[1];
   if (delimiter) return !lines.some((line) => line.text.trim() === delimiter);
   return text.endsWith('\\') || parseShell(text.replaceAll(/[<>]/g, '')).problems.length > 0;

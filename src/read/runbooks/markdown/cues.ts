@@ -1,0 +1,71 @@
+/** What a code block says about the nodes of its commands: in a comment, in a placeholder, or by the service that it names. */
+import { inEnglish } from './languages.js';
+import type { NodeRole } from './node-names.js';
+import { withServerNodes } from './outline.js';
+import { roleOfPlaceholders } from './placeholders.js';
+import { paceOf, withoutPace } from './prose/quantities.js';
+import { namedTarget, targetOf } from './prose/targets.js';
+import { isFiller, withoutNumber } from './prose/vocabulary.js';
+import type { Scope } from './schedule.js';
+import type { Excerpt, Session } from './session.js';
+import { hasDisruptiveLine, isDisruptiveLine, LOGIN, splitCommands, textOf } from './transcript.js';
+
+export interface Cue extends Scope {
+  readonly source: 'comment' | 'placeholder' | 'service';
+  /** The comment names these nodes, and not their role. */
+  readonly isByName?: boolean;
+}
+
+export interface CuedLines {
+  readonly lines: Excerpt[];
+  readonly cue: Cue | undefined;
+}
+
+/** The words of a comment that is about nothing but its nodes, as in "Upgrade the agents (one at a time)". */
+const BESIDE_NODES =
+  /\b(?:upgrad(?:e|ing)|updat(?:e|ing)|patch|reboot|restart|drain|run|do|only|last|each|k3s|rke2|talos|kubernetes|k8s|kubelet|components)\b|\bv?\d+\.[\dx.]+|\([^()]*\)|升级/gi;
+
+const SERVICES: readonly (readonly [NodeRole, RegExp])[] = [
+  ['workers', /\b(?:k3s|rke2)-agent\b|\bK3S_URL=(?!.* server\b)|\bINSTALL_RKE2_TYPE=["']?agent|\bget\.k3s\.io\b.* agent\b/],
+  ['control plane', /\bsystemctl \w+ (?:k3s|rke2-server)(?:\.service)?(?!\S)|\bget\.k3s\.io\b|\bINSTALL_RKE2_TYPE=["']?server/],
+];
+
+function cueOfComment({ inventory }: Session, comment: string, { at }: Excerpt, visited: readonly string[]): Cue | undefined {
+  if (comment.length > 200) return undefined;
+  const words = withServerNodes(inEnglish(withoutNumber(comment)), inventory);
+  const target = targetOf(withoutPace(words), inventory, visited);
+  if (!target || !isFiller(target.rest.replaceAll(BESIDE_NODES, ''))) return undefined;
+  const batch = paceOf(words, target.nodes.length);
+  return { ...target, at, batch, source: 'comment', isByName: namedTarget(words, inventory) !== undefined };
+}
+
+function cueOfCommand(session: Session, command: readonly Excerpt[], code: string): Cue | undefined {
+  const text = textOf(command).replaceAll(/\\\n|(?:^|\s)#.*/g, ' ');
+  const acts = command.some(isDisruptiveLine) || /\b(?:un)?cordon /.test(text);
+  const named = acts || LOGIN.test(text) ? roleOfPlaceholders(session, text, code) : undefined;
+  // A login on a control plane node may only serve to run kubectl.
+  const role = acts ? (named ?? SERVICES.find(([, service]) => service.test(text))?.[0]) : named === 'workers' ? named : undefined;
+  return role && { nodes: targetOf(role, session.inventory)!.nodes, kind: 'any', at: command[0]!.at, source: named ? 'placeholder' : 'service' };
+}
+
+export const isSameRole = (a: Cue | undefined, b: Cue | undefined): boolean => a?.nodes.join() === b?.nodes.join();
+
+/** A comment on a line of its own applies until the next such comment, and one at the end of a line to its command. */
+export function splitByCues(session: Session, lines: readonly Excerpt[], code: string, earlier: readonly string[]): CuedLines[] {
+  if (!hasDisruptiveLine(textOf(lines)) && !/cordon |\bssh /.test(textOf(lines))) return [{ lines: [...lines], cue: undefined }];
+  const parts: CuedLines[] = [];
+  const visited = [...earlier];
+  let open: Cue | undefined;
+  for (const command of splitCommands(lines)) {
+    const [, typed = '', comment = ''] = /^(.*?)(?:(?:^|\s)#(.*))?$/.exec(command.at(-1)!.text) ?? [];
+    const commented = cueOfComment(session, comment, command[0]!, visited);
+    if (commented?.kind === 'named') visited.push(...commented.nodes);
+    const own = commented ?? cueOfCommand(session, command, code);
+    const isAtLineEnd = commented !== undefined && typed.trim() !== '';
+    if (!isAtLineEnd && (commented || (own && open?.source !== 'comment' && !isSameRole(own, open)))) open = own;
+    const cue = isAtLineEnd ? commented : open;
+    if (parts.length === 0 || parts.at(-1)!.cue !== cue) parts.push({ lines: [], cue });
+    parts.at(-1)!.lines.push(...command);
+  }
+  return parts;
+}

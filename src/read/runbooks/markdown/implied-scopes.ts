@@ -1,0 +1,96 @@
+/** Completes the scopes of instructions with what the commands and the rest of the document imply. */
+import { type Cue, isSameRole } from './cues.js';
+import { givenPart } from './outline.js';
+import { hasNodePlaceholder } from './placeholders.js';
+import { targetOf } from './prose/targets.js';
+import { type Instruction, isGiven, nodesIn, runsOf, type Scope } from './schedule.js';
+import type { Session } from './session.js';
+import { textOf } from './transcript.js';
+
+const UPGRADE = /\bupgrade\b|\bget\.(?:k3s|rke2)\.io\b/;
+const REMOVAL = /\b(?:delete|reset|shut ?down|power ?off|terminate|uninstall)\b/i;
+
+/** Whether steps leave their node in service, so that doing them to each node in turn is no outage by itself. */
+function restoresNode(instructions: readonly Instruction[]): boolean {
+  const text = textOf(instructions).replaceAll(/--delete-\S+|#.*/g, '');
+  return !REMOVAL.test(text) && (!/\b(?:drain|cordon) /.test(text) || /\buncordon\b/i.test(text));
+}
+
+/** Whether the steps before a cue have begun to work on one node. The cue then says to which nodes its commands apply. */
+function continuesNode(session: Session, earlier: readonly Instruction[], { source }: Cue): boolean {
+  if (source === 'service')
+    return earlier.some(({ text, host }) => host !== undefined || hasNodePlaceholder(text)) || nodesIn(session, earlier).length > 0;
+  return /\b(?:drain|cordon) /i.test(textOf(earlier).split(/\buncordon\b/i).at(-1)!);
+}
+
+/** The first instruction, and those after it for the same nodes: up to the last one with its cue, and the rest of that section. */
+function passageOf(session: Session, instructions: readonly Instruction[]): readonly Instruction[] {
+  const { cue } = instructions[0]!;
+  const isOther = (one: Instruction): boolean =>
+    one.cue ? !isSameRole(one.cue, cue) : one.host !== undefined || nodesIn(session, [one]).length > 0;
+  const end = instructions.findIndex(isOther);
+  const own = instructions.slice(0, end < 0 ? undefined : end);
+  const last = own.findLastIndex((one) => one.cue);
+  return own.filter(({ section }, index) => index <= last || section === own[last]!.section);
+}
+
+function scopeOf(session: Session, cue: Cue, passage: readonly Instruction[], given: Scope | undefined): Scope | undefined {
+  const { inventory } = session;
+  if (nodesIn(session, passage).some((node) => cue.nodes.includes(node))) return undefined;
+  const part = givenPart(given, cue);
+  if (part || cue.kind !== 'any' || cue.batch !== undefined || cue.nodes.length < 2) return part ?? cue;
+  if (!restoresNode(passage)) return undefined;
+  const isControlPlane = cue.nodes[0] === targetOf('control plane', inventory)!.nodes[0];
+  if (isControlPlane) return { ...cue, nodes: cue.nodes.slice(0, 1), peers: cue.nodes };
+  return cue.source === 'service' && !UPGRADE.test(textOf(passage)) ? undefined : cue;
+}
+
+/** How many instructions around a cue are searched. */
+const REACH = 50;
+
+function withCuesApplied(session: Session, group: readonly Instruction[]): Instruction[] {
+  const { scope: enclosing } = group[0]!;
+  const isOpen = !enclosing || isGiven(enclosing);
+  const result: Instruction[] = [];
+  while (result.length < group.length) {
+    const index = result.length;
+    const instruction = group[index]!;
+    const { cue } = instruction;
+    const earlier = result.slice(-REACH).filter((one) => one.scope === enclosing);
+    const passage = cue && isOpen && !continuesNode(session, earlier, cue) ? passageOf(session, group.slice(index, index + REACH)) : [];
+    const scope = passage.length > 0 ? scopeOf(session, cue!, passage, enclosing) : undefined;
+    if (scope) result.push(...passage.map((one) => ({ ...one, scope })));
+    else result.push(cue && passage.length === 0 && isRestriction(group, index) ? { ...instruction, only: cue.nodes } : instruction);
+  }
+  return result;
+}
+
+/** Whether a cue among the steps of a node says that its commands are only for some nodes. */
+function isRestriction(group: readonly Instruction[], index: number): boolean {
+  const { cue, scope } = group[index]!;
+  const neighbors = group.slice(Math.max(0, index - 1), index + 2);
+  if (neighbors.some((other) => other.cue?.source === cue!.source && !isSameRole(other.cue, cue) && cue!.source !== 'placeholder')) return true;
+  return cue!.source !== 'service' && scope !== undefined && scope.nodes.some((node) => cue!.nodes.includes(node));
+}
+
+/** An upgrade of "the control plane" is one of all its nodes, unless the document has other steps for them. */
+function withPeers(session: Session, instructions: readonly Instruction[]): Instruction[] {
+  const scopes = [...new Set(instructions.flatMap(({ scope }) => scope ?? []))];
+  const widened = new Map<Scope | undefined, Scope>();
+  for (const group of runsOf(instructions, 'scope')) {
+    const { scope } = group[0]!;
+    const [first, second] = scope?.peers ?? [];
+    if (second === undefined || !UPGRADE.test(textOf(group).replaceAll(/kubeadm upgrade \w+|upgrade-k8s|#.*/g, ''))) continue;
+    session.context.spend(scope!.at, instructions.length);
+    const hasOwnSteps = scopes.some(({ nodes }) => nodes.includes(second) && !nodes.includes(first!));
+    if (!hasOwnSteps && nodesIn(session, group).length === 0 && !nodesIn(session, instructions).includes(second))
+      widened.set(scope, { ...scope!, nodes: scope!.peers!, kind: 'plural' });
+  }
+  return instructions.map((one) => ({ ...one, scope: widened.get(one.scope) ?? one.scope }));
+}
+
+export const withImpliedScopes = (session: Session, instructions: readonly Instruction[]): Instruction[] =>
+  withPeers(
+    session,
+    runsOf(instructions, 'scope').flatMap((group) => withCuesApplied(session, group)),
+  );

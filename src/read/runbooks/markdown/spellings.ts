@@ -1,0 +1,49 @@
+/** Brings the many ways to write a placeholder into the form `<name>`, and undoes the typography of word processors. */
+import type { Inventory } from '../../../model/inventory.js';
+import { nodeNamed } from './prose/targets.js';
+
+/** The text before an operand that can only be a node. */
+const NODE_OPERAND =
+  /(?:\b(?:(?:un)?cordon|drain|(?:delete|describe|get) nodes?)(?: --[\w-]+=\S+| --(?:force|ignore-daemonsets|delete-\w+-data))* +(?:nodes?\/)?|\btalosctl\b.* (?:-n|--nodes)[ =])["']?$/;
+/** The text before a machine that is usually a node. */
+const HOST_OPERAND = /(?:\bssh |\bssh .*@|\b(?:task|just|make) .*\b(?:IP|NODE|HOST(?:NAME)?)=)["']?$/i;
+
+const before = (text: string, offset: number): string => text.slice(Math.max(0, offset - 200), offset);
+export const isNodeOperand = (text: string, offset: number): boolean => NODE_OPERAND.test(before(text, offset));
+const expectsMachine = (text: string, offset: number): boolean => isNodeOperand(text, offset) || HOST_OPERAND.test(before(text, offset));
+
+const OPERAND = /(?<=[ @=/"'])[^\s"';&|@=/]{1,80}(?=[\s"';]|$)/g;
+/** Invented names and addresses. */
+const INVENTED = [
+  /^(?:\w{1,20}-){0,2}(?:worker|master|node|cp|agent|control-?plane)(?:-node|(?:-node)?[-_]?(?:name|ip|hostname)|[-_]?0?(?:[xn]{1,3}|<\w{1,6}>))$/i,
+  /^(?:your|my|the|target)[-_]?(?:worker|node)$/i,
+  /^(?:(?:\d{1,3}|x+)\.){3}\d?\d?(?:x+|<\w{1,6}>)$|^a\.b\.c\.d$/i,
+  /^(?:ip|aks|gke)-.*(?:[-.]|vmss0*)x+(?![a-z])/i,
+  /^[xn?]$/i,
+];
+/** `[node]`, `{node}` and `< node >`. */
+const BRACKETED = /(?<=[ @=/"'])(?:\[(\p{L}[\p{L}\d_ -]{1,40})\]|\{(\p{L}[\p{L}\d_-]{1,40})\}|< (\p{L}[\p{L}\d_ -]{1,40}) >)/gu;
+
+function roleIn(name: string): string {
+  if (/master|control|(?:^|[-_])cp/i.test(name)) return '<master>';
+  return /worker|agent/i.test(name) ? '<worker>' : '<node>';
+}
+
+export function withPlaceholders(line: string, inventory?: Inventory): string {
+  const text = line.replaceAll(BRACKETED, (whole, square?: string, curly?: string, spaced?: string, offset = 0) =>
+    expectsMachine(line, offset) || /version/i.test(whole) ? `<${square ?? curly ?? spaced}>` : whole,
+  );
+  return text.replaceAll(OPERAND, (word, offset: number) =>
+    INVENTED.some((form) => form.test(word)) && expectsMachine(text, offset) && !(inventory && nodeNamed(inventory, word))
+      ? roleIn(word)
+      : word,
+  );
+}
+
+/** Apostrophes stay as they are, and so do curved quotes on a line with a pair of straight ones. */
+export const withPlainPunctuation = (line: string): string =>
+  line
+    .replaceAll('\u00A0', ' ')
+    .replaceAll(/[“”]/g, (quote) => (line.split('"').length > 2 ? quote : '"'))
+    .replaceAll(/(?<!\p{L})[‘’]|[‘’](?!\p{L})/gu, "'")
+    .replaceAll(/(?<= )[–—]-?(?=[a-z]{2})/g, '--');
