@@ -58,7 +58,7 @@ export function runbook(file, text, { files = {}, variables = {}, args = [], rea
 /** The step documents of a runbook, without their ids. Throws a RunbookError if it is invalid. */
 export function stepsOf(file, text, options = {}) {
   const parsed = runbook(file, text, options);
-  const { steps, problems } = runbookSteps(parsed, parsed.runbook, inventory);
+  const { steps, problems } = runbookSteps(parsed, parsed.runbook, options.inventory ?? inventory);
   return { steps: JSON.parse(JSON.stringify(documentsOf(steps), (key, value) => (key === 'id' ? undefined : value))), problems };
 }
 

@@ -102,6 +102,19 @@ function addPart(block: Block, type: string, excerpt: Excerpt): void {
 const SITE_MARKUP = /^[ \t]*(?:\{\{[<%][^{}\n]*\}\}|=== "[^"\n]*"|(?:!!!|:::) ?\w*)[ \t]*$/gm;
 const isIndentedMarkdown = ({ kind, text }: Block): boolean => kind === 'code' && /^\s/.test(text) && text.includes('```');
 
+/** Blocks between the items 2 and 3 of a list belong to item 2, even if they are not indented. */
+function withinItems(blocks: readonly Block[]): Block[] {
+  const result = [...blocks];
+  let last = -1;
+  for (const [index, { kind, items }] of blocks.entries()) {
+    const previous = blocks[last]?.items[0];
+    if (previous?.number !== undefined && items[0]?.number === previous.number + 1)
+      for (let between = last + 1; between < index; between++) result[between] = { ...blocks[between]!, items: [previous] };
+    if (kind === 'heading' || items.length > 0) last = index;
+  }
+  return result;
+}
+
 /** The line keeps its length, so that the offsets of other lines stay the same. */
 function withoutColors(line: string): string {
   const plain = withoutEscapes(line);
@@ -119,5 +132,6 @@ export function blocksOf({ file, text: written }: Input): Block[] {
   const [frontMatter] = /^\uFEFF?(?:---\r?\n[\w-]+:[^]*?\n---(?=\s|$))?/.exec(text)!;
   const body = slice({ ...source, text: text.replaceAll(SITE_MARKUP, blank) }, frontMatter.length);
   const blocks = parseBlocks(body, [], true);
-  return withUnfencedCommands(blocks.flatMap((block) => (isIndentedMarkdown(block) ? parseBlocks(block, block.items, false) : block)));
+  const parsed = blocks.flatMap((block) => (isIndentedMarkdown(block) ? parseBlocks(block, block.items, false) : block));
+  return withUnfencedCommands(withinItems(parsed));
 }

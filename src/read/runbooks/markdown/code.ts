@@ -1,6 +1,5 @@
 /** Reads a code block. */
 import { memoize } from '../../../model/memoize.js';
-import { commented } from './alternatives.js';
 import type { Block } from './blocks.js';
 import { runCommands } from './commands.js';
 import { splitByCues } from './cues.js';
@@ -11,22 +10,37 @@ import { readSentence } from './instructions.js';
 import { permittedPart } from './intent.js';
 import { readManifest } from './manifests.js';
 import { addInstruction, frameOf, type Outline } from './outline.js';
+import { commented } from './passages.js';
 import { changesCluster, clausesOf } from './prose/clauses.js';
 import { namedTarget, nodeNamed, unknownHost } from './prose/targets.js';
 import { DISRUPTION, MORE_NODES, ON_FAILURE } from './prose/vocabulary.js';
 import { doNotAwait, startsWithWait } from './reboots.js';
 import { sentenceOf } from './sentences.js';
 import { DESCRIBE, type Excerpt, reportSkipped, type Session } from './session.js';
-import { hasPrompt, isAbbreviated, isDisruptiveLine, isLeadInComment, isUnknownDisruption, splitTranscript, textOf } from './transcript.js';
+import {
+  hasPrompt,
+  isAbbreviated,
+  isCommand,
+  isDisruptiveLine,
+  isLeadInComment,
+  isUnknownDisruption,
+  splitTranscript,
+  textOf,
+} from './transcript.js';
 
-const SCRIPT = /^(?:(?:ba|z|k)?sh|shell(?:-?script)?)$/;
+const SCRIPT = /^(?:(?:ba|z|k)?sh|shell(?:-?script)?|azurecli(?:-interactive)?)$/;
 const TRANSCRIPT = /^(?:|console|terminal|(?:shell|sh|bash)-?session|text|txt|plain(?:text)?|none|cmd|cli|powershell)$/;
 
+const LAST_RESORT = /^\s*#.*\b(?:last resort|emergency only)\b/i;
+/** How PowerShell and cmd continue a line. */
+const OTHER_CONTINUATION = /(?<= )[`^]$/;
 const DISRUPTIVE_TASK = /^[\s-]{1,40}(?:\w+\.\w+\.)?(?:reboot|k8s_drain):/;
 
 /** Leaves out the commands below a comment such as "# If the drain hangs:". One that goes on to say more may describe its command. */
 function withoutFailureHandling(session: Session, block: Block): Excerpt[] {
-  const handlers = commented(block).filter(({ label }) => /^\s*#(?:[^,]*|.*:\s*)$/.test(label.text) && ON_FAILURE.test(label.text));
+  const handlers = commented(block).filter(
+    ({ label }) => (/^\s*#(?:[^,]*|.*:\s*)$/.test(label.text) && ON_FAILURE.test(label.text)) || LAST_RESORT.test(label.text),
+  );
   const skipped = new Set(handlers.flatMap(({ commands }) => commands));
   for (const line of skipped) if (isDisruptiveLine(line)) reportSkipped(session, line.at, 'failure handling');
   return block.lines.filter((line) => !skipped.has(line));
@@ -51,6 +65,12 @@ function mentionComment(session: Session, { text, at }: Excerpt, block: Block): 
     });
 }
 
+/** Commands in a block whose language is given as YAML, for example. */
+function isMislabelled({ lines }: Block): boolean {
+  const first = lines.find(({ text }) => !/^\s*#/.test(text))?.text ?? '';
+  return /^\s*[a-z][\w-]* [^=]/.test(first) && isCommand(first) && !/^\s*(?:for|while|if) /.test(first);
+}
+
 const commandsOf = memoize(({ lines }: Block): string => textOf(lines).replaceAll(/^\s*#.*/gm, ''));
 
 /** A section that only sets the variables of an earlier one to another node implies that its commands are run again. */
@@ -72,9 +92,12 @@ export function readCode(outline: Outline, block: Block, code: string): void {
   const { language } = block;
   readVersionEdits(outline, block);
   for (const line of block.lines.filter(isAbbreviated)) mentionCommand(session, line);
-  const lines = withoutFailureHandling(session, block).map((line) => (isAbbreviated(line) ? { ...line, text: 'true' } : line));
+  const lines = withoutFailureHandling(session, block).map((line) => ({
+    ...line,
+    text: isAbbreviated(line) ? 'true' : line.text.replace(OTHER_CONTINUATION, '\\'),
+  }));
   const isPrompted = lines.some(hasPrompt);
-  const isShell = SCRIPT.test(language) || TRANSCRIPT.test(language) || isPrompted;
+  const isShell = SCRIPT.test(language) || TRANSCRIPT.test(language) || isPrompted || isMislabelled(block);
   const { typed, output } = isShell ? splitTranscript(lines, SCRIPT.test(language)) : { typed: [], output: lines };
   const mayBeStep = (text: string): boolean =>
     isShell && !isPrompted && DISRUPTION.test(text.replaceAll(/\w+(?:ed|ing)\b|RESTARTS|^\[.*|^error.*/g, ''));
@@ -115,7 +138,7 @@ export function readCode(outline: Outline, block: Block, code: string): void {
     if (startsWithWait(excerpt.text)) doNotAwait(outline, true);
     const prompted = group.host && (nodeNamed(session.inventory, group.host) ?? (unknownHost(group.host) && group.host));
     for (const { lines: own, cue } of splitByCues(session, group.lines, code, outline.visited)) {
-      const commented = cue?.isByName && cue.nodes.length === 1 ? cue.nodes[0] : undefined;
+      const named = cue?.isByName && cue.nodes.length === 1 ? cue.nodes[0] : undefined;
       addInstruction(
         outline,
         { text: textOf(own), at: own[0]!.at },
@@ -123,7 +146,7 @@ export function readCode(outline: Outline, block: Block, code: string): void {
           if (prompted) session.login = undefined;
           return runCommands(session, own, binding);
         },
-        { host: prompted ?? commented ?? frameOf(outline).host, isPrompted: Boolean(prompted), cue: prompted || commented ? undefined : cue },
+        { host: prompted ?? named ?? frameOf(outline).host, isPrompted: Boolean(prompted), cue: prompted || named ? undefined : cue },
       );
     }
   }

@@ -45,7 +45,9 @@ function cueOfCommand(session: Session, command: readonly Excerpt[], code: strin
   const named = acts || LOGIN.test(text) ? roleOfPlaceholders(session, text, code) : undefined;
   // A login on a control plane node may only serve to run kubectl.
   const role = acts ? (named ?? SERVICES.find(([, service]) => service.test(text))?.[0]) : named === 'workers' ? named : undefined;
-  return role && { nodes: targetOf(role, session.inventory)!.nodes, kind: 'any', at: command[0]!.at, source: named ? 'placeholder' : 'service' };
+  return (
+    role && { nodes: targetOf(role, session.inventory)!.nodes, kind: 'any', at: command[0]!.at, source: named ? 'placeholder' : 'service' }
+  );
 }
 
 export const isSameRole = (a: Cue | undefined, b: Cue | undefined): boolean => a?.nodes.join() === b?.nodes.join();

@@ -6,10 +6,12 @@ import type { Block } from './blocks.js';
 import { readCode, reportReassignment } from './code.js';
 import { isFailureHandling, roleOf } from './headings.js';
 import { readSentence } from './instructions.js';
+import { mentionForeignDisruption } from './languages.js';
 import { addInstruction, enter, frameOf, type Outline } from './outline.js';
 import { CONCURRENT, paceOf } from './prose/quantities.js';
 import { DISRUPTION, isRollback, ON_FAILURE, PROHIBITION } from './prose/vocabulary.js';
-import { repeatedSections, reportProcedures } from './sections.js';
+import { isSameButNode } from './repeat.js';
+import { contingencySections, repeatedSections, reportProcedures } from './sections.js';
 import { directiveIn, sentencesOf } from './sentences.js';
 import { type Excerpt, reportSkipped } from './session.js';
 import { introducedBy, LOOKAHEAD, runsProcedure, surroundingsOf, surveyOf, withCommands } from './surroundings.js';
@@ -74,9 +76,10 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
   const excluded = new Map<Block | undefined, string>();
   const concurrent = new Map<Block, FileSpan>();
   const { context } = outline.session;
-  const declined = declinedAlternatives(blocks, context);
+  const declined = declinedAlternatives(blocks, outline.session);
   const simulated: Block[] = [];
   for (const heading of repeatedSections(blocks)) excluded.set(heading, 'a summary of other steps');
+  for (const heading of contingencySections(blocks)) excluded.set(heading, 'a rollback or failure handling');
   for (const [index, block] of blocks.entries()) {
     enter(outline, block);
     const frame = frameOf(outline);
@@ -112,6 +115,7 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
     }
     if (next?.kind === 'code' && SAMPLE.test(lastWords) && !/\brun\b|执行(?!结果)|\.$/i.test(lastWords))
       excluded.set(next, 'sample output');
+    if (next && isSameButNode(lastWords, next)) excluded.set(next, 'a part of the repeated steps');
     if (block.kind === 'heading' && index > 0) frame.role = roleOf(title) ?? frame.role;
     if (
       block.kind === 'paragraph' &&
@@ -125,7 +129,7 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
       for (const other of introducedBy(blocks, index)) concurrent.set(other, block.at);
     outline.together = concurrent.get(block);
     const background = frame.role === 'background' && block.kind !== 'code' ? 'background information' : undefined;
-    const skipped = frame.skipped ?? excluded.get(block) ?? background ?? (isDeclined(context, declined, block) ? '' : undefined);
+    const skipped = frame.skipped ?? excluded.get(block) ?? background ?? (isDeclined(outline.session, declined, block) ? '' : undefined);
     if (skipped === undefined) simulated.push(block);
     if (skipped === undefined && block.kind === 'code' && endsSection(blocks, index))
       reportReassignment(outline.session, block, survey.lines);
@@ -133,13 +137,15 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
       const disruptive = block.kind === 'code' ? block.lines.find(isDisruptiveLine) : DISRUPTION.test(block.text) && block;
       if (skipped && disruptive) reportSkipped(outline.session, disruptive.at, skipped);
     } else if (block.kind === 'code')
-      readCode(outline, { ...block, lines: block.lines.filter((line) => !isDeclined(context, declined, line)) }, code);
+      readCode(outline, { ...block, lines: block.lines.filter((line) => !isDeclined(outline.session, declined, line)) }, code);
     else if (block.kind === 'table') readTableBlock(outline, block, hasCommands);
     else if (block.kind === 'paragraph' && /^\s*\|.*\n\s*\|/m.test(block.text)) reportBrokenTable(outline, block);
     else if (isProse) {
       const around = surroundingsOf(blocks, index, survey, frame, (other) => !excluded.get(other));
-      for (const [position, sentence] of sentences.entries())
+      for (const [position, sentence] of sentences.entries()) {
         readSentence(outline, sentence, withCommands(around, sentences[position + 1]));
+        mentionForeignDisruption(outline.session, sentence);
+      }
     }
     for (const entry of outline.deferred.splice(0))
       if (entry.after <= block.at.end) entry.add();

@@ -34,3 +34,9 @@ export function roleOf(title: string): Role | undefined {
 
 export const isReference = (title: string): boolean => REFERENCE.test(withoutNumber(title));
 export const isFailureHandling = (title: string): boolean => isRollback(inEnglish(title)) || SYMPTOM.test(withoutNumber(title));
+
+const CONTINGENCY =
+  /^(?:emergency|problem:|issue:|(?:alternative: )?downgrad|(?:etcd|snapshot|backup) restor|restor\w+ (?:from |the |an? )*(?:etcd|snapshot|backup))|\b(?:issues|problems|\(emergency(?: only)?\)|\(last resort\))$/i;
+
+/** Such a section is failure handling if it follows other steps. It may also be the subject of a runbook. */
+export const isContingency = (title: string): boolean => CONTINGENCY.test(withoutNumber(title));

@@ -1,13 +1,13 @@
 /** Completes the scopes of instructions with what the commands and the rest of the document imply. */
 import { type Cue, isSameRole } from './cues.js';
-import { givenPart } from './outline.js';
+import { givenPart, isGiven } from './outline.js';
 import { hasNodePlaceholder } from './placeholders.js';
 import { targetOf } from './prose/targets.js';
-import { type Instruction, isGiven, nodesIn, runsOf, type Scope } from './schedule.js';
+import { type Instruction, nodesIn, runsOf, type Scope } from './schedule.js';
 import type { Session } from './session.js';
 import { textOf } from './transcript.js';
 
-const UPGRADE = /\bupgrade\b|\bget\.(?:k3s|rke2)\.io\b/;
+const UPGRADE = /(?<![\w-])upgrade(?![\w-])|upgrade-node\b|\bget\.(?:k3s|rke2)\.io\b/;
 const REMOVAL = /\b(?:delete|reset|shut ?down|power ?off|terminate|uninstall)\b/i;
 
 /** Whether steps leave their node in service, so that doing them to each node in turn is no outage by itself. */
@@ -20,7 +20,11 @@ function restoresNode(instructions: readonly Instruction[]): boolean {
 function continuesNode(session: Session, earlier: readonly Instruction[], { source }: Cue): boolean {
   if (source === 'service')
     return earlier.some(({ text, host }) => host !== undefined || hasNodePlaceholder(text)) || nodesIn(session, earlier).length > 0;
-  return /\b(?:drain|cordon) /i.test(textOf(earlier).split(/\buncordon\b/i).at(-1)!);
+  return /\b(?:drain|cordon) /i.test(
+    textOf(earlier)
+      .split(/\buncordon\b/i)
+      .at(-1)!,
+  );
 }
 
 /** The first instruction, and those after it for the same nodes: up to the last one with its cue, and the rest of that section. */
@@ -34,21 +38,38 @@ function passageOf(session: Session, instructions: readonly Instruction[]): read
   return own.filter(({ section }, index) => index <= last || section === own[last]!.section);
 }
 
-function scopeOf(session: Session, cue: Cue, passage: readonly Instruction[], given: Scope | undefined): Scope | undefined {
-  const { inventory } = session;
+/** `hasBothRoles`: the document has commands for servers and for agents, so that neither is meant for every node. */
+function assumedScope({ inventory }: Session, cue: Cue, passage: readonly Instruction[], hasBothRoles: boolean): Scope | undefined {
+  const upgrades = UPGRADE.test(textOf(passage));
+  if (cue.source === 'service' && !(upgrades ? hasBothRoles : cue.nodes.length === 1)) return undefined;
+  if (cue.nodes.length < 2) return cue;
+  if (!restoresNode(passage)) return undefined;
+  if (cue.nodes[0] !== targetOf('control plane', inventory)!.nodes[0]) return cue;
+  return upgrades || cue.source === 'comment' ? { ...cue, nodes: cue.nodes.slice(0, 1), peers: cue.nodes } : undefined;
+}
+
+function scopeOf(session: Session, passage: readonly Instruction[], hasBothRoles: boolean): Scope | undefined {
+  const { scope: given } = passage[0]!;
+  const cue = passage[0]!.cue!;
   if (nodesIn(session, passage).some((node) => cue.nodes.includes(node))) return undefined;
   const part = givenPart(given, cue);
-  if (part || cue.kind !== 'any' || cue.batch !== undefined || cue.nodes.length < 2) return part ?? cue;
-  if (!restoresNode(passage)) return undefined;
-  const isControlPlane = cue.nodes[0] === targetOf('control plane', inventory)!.nodes[0];
-  if (isControlPlane) return { ...cue, nodes: cue.nodes.slice(0, 1), peers: cue.nodes };
-  return cue.source === 'service' && !UPGRADE.test(textOf(passage)) ? undefined : cue;
+  if (part || cue.kind !== 'any' || cue.batch !== undefined) return part ?? cue;
+  // A service says less about the node than --var NODE does.
+  const scope = given && cue.source === 'service' && !hasBothRoles ? undefined : assumedScope(session, cue, passage, hasBothRoles);
+  if (scope && cue.source !== 'comment')
+    session.context.report({
+      at: cue.at,
+      severity: 'info',
+      message: `no node is named, so the ${cue.source} decides where these steps are simulated`,
+      advice: 'name the node, or pass --var NODE=NAME',
+    });
+  return scope;
 }
 
 /** How many instructions around a cue are searched. */
 const REACH = 50;
 
-function withCuesApplied(session: Session, group: readonly Instruction[]): Instruction[] {
+function withCuesApplied(session: Session, group: readonly Instruction[], hasBothRoles: boolean): Instruction[] {
   const { scope: enclosing } = group[0]!;
   const isOpen = !enclosing || isGiven(enclosing);
   const result: Instruction[] = [];
@@ -58,7 +79,7 @@ function withCuesApplied(session: Session, group: readonly Instruction[]): Instr
     const { cue } = instruction;
     const earlier = result.slice(-REACH).filter((one) => one.scope === enclosing);
     const passage = cue && isOpen && !continuesNode(session, earlier, cue) ? passageOf(session, group.slice(index, index + REACH)) : [];
-    const scope = passage.length > 0 ? scopeOf(session, cue!, passage, enclosing) : undefined;
+    const scope = passage.length > 0 ? scopeOf(session, passage, hasBothRoles) : undefined;
     if (scope) result.push(...passage.map((one) => ({ ...one, scope })));
     else result.push(cue && passage.length === 0 && isRestriction(group, index) ? { ...instruction, only: cue.nodes } : instruction);
   }
@@ -69,7 +90,8 @@ function withCuesApplied(session: Session, group: readonly Instruction[]): Instr
 function isRestriction(group: readonly Instruction[], index: number): boolean {
   const { cue, scope } = group[index]!;
   const neighbors = group.slice(Math.max(0, index - 1), index + 2);
-  if (neighbors.some((other) => other.cue?.source === cue!.source && !isSameRole(other.cue, cue) && cue!.source !== 'placeholder')) return true;
+  if (neighbors.some((other) => other.cue?.source === cue!.source && !isSameRole(other.cue, cue) && cue!.source !== 'placeholder'))
+    return true;
   return cue!.source !== 'service' && scope !== undefined && scope.nodes.some((node) => cue!.nodes.includes(node));
 }
 
@@ -80,7 +102,7 @@ function withPeers(session: Session, instructions: readonly Instruction[]): Inst
   for (const group of runsOf(instructions, 'scope')) {
     const { scope } = group[0]!;
     const [first, second] = scope?.peers ?? [];
-    if (second === undefined || !UPGRADE.test(textOf(group).replaceAll(/kubeadm upgrade \w+|upgrade-k8s|#.*/g, ''))) continue;
+    if (second === undefined || !UPGRADE.test(textOf(group).replaceAll(/kubeadm upgrade \w+|#.*/g, ''))) continue;
     session.context.spend(scope!.at, instructions.length);
     const hasOwnSteps = scopes.some(({ nodes }) => nodes.includes(second) && !nodes.includes(first!));
     if (!hasOwnSteps && nodesIn(session, group).length === 0 && !nodesIn(session, instructions).includes(second))
@@ -89,8 +111,15 @@ function withPeers(session: Session, instructions: readonly Instruction[]): Inst
   return instructions.map((one) => ({ ...one, scope: widened.get(one.scope) ?? one.scope }));
 }
 
-export const withImpliedScopes = (session: Session, instructions: readonly Instruction[]): Instruction[] =>
-  withPeers(
-    session,
-    runsOf(instructions, 'scope').flatMap((group) => withCuesApplied(session, group)),
-  );
+function leadsTo(session: Session, [first]: readonly Instruction[], next: readonly Instruction[] = []): boolean {
+  const { scope } = first!;
+  return scope?.isTransition === true && [...(next[0]?.scope?.nodes ?? []), ...nodesIn(session, next)].includes(scope.nodes[0]!);
+}
+
+export function withImpliedScopes(session: Session, instructions: readonly Instruction[]): Instruction[] {
+  const hasBothRoles = new Set(instructions.flatMap(({ cue }) => cue?.nodes[0] ?? [])).size > 1;
+  const scoped = runsOf(instructions, 'scope')
+    .filter((group, index, groups) => !leadsTo(session, group, groups[index + 1]))
+    .flatMap((group) => withCuesApplied(session, group, hasBothRoles));
+  return withPeers(session, scoped);
+}

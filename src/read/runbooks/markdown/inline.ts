@@ -1,6 +1,7 @@
 /** Tells the inline commands that are to be run from those that a sentence talks about. */
 import { disruptionsOfCommand, hasKnownDisruption, type Kind, kindsNamed } from './disruptions.js';
 import type { Surroundings } from './intent.js';
+import { hasNodePlaceholder } from './placeholders.js';
 import type { Clause } from './prose/clauses.js';
 import { isImperative, isStatement, mainClause, startsWithVerb } from './prose/grammar.js';
 import { withoutPace } from './prose/quantities.js';
@@ -13,10 +14,12 @@ import { isAbbreviated, isDisruptiveLine, isUnknownDisruption } from './transcri
 const NOTE = /^\W*(?:note|nb|warning|caution|tip|example|e\.g\.)\b/i;
 /** The command is the object of a relative clause, or follows an article. */
 const IS_NOUN = /\b(?:(?:which|that) \w+s|(?:the|an?|each|every|any)(?: next| last| first| raw| plain)?) *$/i;
+/** What follows a command that stands at the start of its sentence. */
+const REMARK = /^\s*(?:[:：#—–]|- |\p{Script=Han})/u;
 const CONTINUES_STATEMENT = /^\s*(?:commands?\b|flags?\b|\/|['’]s\b|,? which\b|re-?[a-z]+s\b)/i;
 
 /** Whether the sentence tells the reader to run its commands. */
-export function isTyped({ words }: Sentence, clauses: readonly Clause[], { kind }: Surroundings): boolean {
+export function isTyped({ words, commands }: Sentence, clauses: readonly Clause[], { kind }: Surroundings): boolean {
   const [before = '', after = ''] = words.split(COMMAND);
   const lead = mainClause(before);
   const isRun =
@@ -25,6 +28,7 @@ export function isTyped({ words }: Sentence, clauses: readonly Clause[], { kind 
   if (!isImperative(lead) && (CONTINUES_STATEMENT.test(after) || (startsWithVerb(after) && !/^\s*is (?:healthy|success)/.test(after))))
     return false;
   if (/[:：]\s*$/.test(before)) return !NOTE.test(before) && !/\([^)]*$/.test(before);
+  if (before.trim() === '' && REMARK.test(after) && !hasNodePlaceholder(commands[0]?.text ?? '')) return true;
   if (IS_NOUN.test(before) || isStatement(lead) || isStatement(before.replace(/\([^)]*$/, ''))) return false;
   return (
     kind === 'item' ||
@@ -36,7 +40,7 @@ export function isTyped({ words }: Sentence, clauses: readonly Clause[], { kind 
 }
 
 /** The program and its subcommand. */
-const headOf = ({ text }: Excerpt): string[] =>
+export const headOf = ({ text }: Excerpt): string[] =>
   text
     .replace(/^sudo /, '')
     .split(/\s+/)

@@ -1,5 +1,8 @@
 /** The words for nodes, their pace and a rollback in languages other than English and Chinese. docs/markdown-and-tables.md lists the languages. */
 import type { Kind } from './disruptions.js';
+import { MENTIONS } from './mentions.js';
+import type { Sentence } from './sentences.js';
+import { DESCRIBE, type Session } from './session.js';
 
 /** Whole words, and words of scripts that need no spaces around them. */
 const words = (spaced: string, unspaced = ''): RegExp =>
@@ -13,18 +16,33 @@ const TRANSLATIONS: readonly (readonly [RegExp, string])[] = [
     ),
     'one at a time',
   ],
-  [words(String.raw`plano de controle?|plan de contrôle|control[- ]?plane-knoten|управляющ\p{L}+`, 'コントロールプレーン|컨트롤 ?플레인'), 'control plane'],
+  [
+    words(String.raw`plano de controle?|plan de contrôle|control[- ]?plane-knoten|управляющ\p{L}+`, 'コントロールプレーン|컨트롤 ?플레인'),
+    'control plane',
+  ],
   [words('maestros|mestres|maîtres|мастера|мастеров|мастерах'), 'masters'],
   [words(String.raw`maestro|mestre|maître|master-knoten|мастер(?:е|-нод\p{L}*)?`, 'マスター|마스터'), 'master'],
   [words('trabajadores|trabalhadores|worker-knoten|воркеры|воркеров|воркерах|рабочи[ех]'), 'workers'],
-  [words(String.raw`trabajador|trabalhador|(?<=(?:nodos?|nós?) )de traba(?:jo|lho)|воркер(?:е|а|-нод\p{L}*)?|рабоч\p{L}+`, 'ワーカー|워커'), 'worker'],
+  [
+    words(
+      String.raw`trabajador|trabalhador|(?<=(?:nodos?|nós?) )de traba(?:jo|lho)|воркер(?:е|а|-нод\p{L}*)?|рабоч\p{L}+`,
+      'ワーカー|워커',
+    ),
+    'worker',
+  ],
   [words('nodos|nodi|nós|n(?:oe|œ)uds|узл(?:ы|ов|ах)|нод(?:ы|ах)?'), 'nodes'],
   [words('nodo|nó|n(?:oe|œ)ud|knoten|узел|узл[еа]|нод[аеу]', 'ノード|노드'), 'node'],
   [words(String.raw`cada|chaque|jede[mnr]?|ogni|кажд\p{L}+|각`), 'each'],
   [words('tod[oa]s (?:l?[oa]s)|tous les|tutti i|allen?|вс(?:е|ех)', 'すべての|全ての|모든'), 'all'],
   [words('dem[aá]i?s|otros|outros|autres|weiteren|anderen|altri|остальны[ех]', '残りの|나머지'), 'other'],
   [words('primer|primeiro|premier|ersten?|primo|перв(?:ый|ом|ой|ую)', '最初の|첫 ?번째'), 'first'],
-  [words(String.raw`act?uali[zs]\p{L}+|atualiz\p{L}+|mise à (?:jour|niveau)|aktualisier\p{L}+|aggiorn\p{L}+|обнов\p{L}+`, 'アップグレード|업그레이드'), 'upgrade'],
+  [
+    words(
+      String.raw`act?uali[zs]\p{L}+|atualiz\p{L}+|mise à (?:jour|niveau)|aktualisier\p{L}+|aggiorn\p{L}+|обнов\p{L}+`,
+      'アップグレード|업그레이드',
+    ),
+    'upgrade',
+  ],
   [words('repet(?:ir|e)|repit[ae]|répét(?:er|ez)|wiederhol(?:en|e)|ripet(?:ere|i)|повтор(?:ить|ите|яем)'), 'repeat'],
   [
     words(
@@ -43,16 +61,32 @@ const PREPOSITION = words(
 
 /** Replaces the words that say which nodes are meant. All others stay. */
 export function inEnglish(text: string): string {
-  const translated = TRANSLATIONS.reduce((rest, [pattern, english]) => rest.replaceAll(pattern, ` ${english} `), text).replaceAll(/ +/g, ' ');
+  const translated = TRANSLATIONS.reduce((rest, [pattern, english]) => rest.replaceAll(pattern, ` ${english} `), text).replaceAll(
+    / +/g,
+    ' ',
+  );
   const placed = translated.replaceAll(PREPOSITION, 'on');
   if (translated === text) return placed;
-  return placed.replaceAll(NODE_OF_ROLE, '$2 node$1').replaceAll(/\b(masters|workers) nodes?/g, '$1').trim();
+  return placed
+    .replaceAll(NODE_OF_ROLE, '$2 node$1')
+    .replaceAll(/\b(masters|workers) nodes?/g, '$1')
+    .trim();
 }
 
 const DISRUPTIONS: readonly (readonly [Kind, RegExp])[] = [
-  ['restart', words(String.raw`reinici\p{L}+|redémarr\p{L}+|neu ?start\p{L}*|neu gestartet|riavvi\p{L}+|пере(?:загру|запус)\p{L}+`, '再起動|재부팅|재시작')],
+  [
+    'restart',
+    words(
+      String.raw`reinici\p{L}+|redémarr\p{L}+|neu ?start\p{L}*|neu gestartet|riavvi\p{L}+|пере(?:загру|запус)\p{L}+`,
+      '再起動|재부팅|재시작',
+    ),
+  ],
   ['shutdown', words(String.raw`apag(?:ar|a|ue)|deslig\p{L}+|étei(?:ndre|gnez)|herunterfahren|spegn\p{L}+|выключ\p{L}+`, 'シャットダウン')],
   ['drain', words(String.raw`dren(?:ar|a|e)|drainer|drainez`, 'ドレイン|드레인')],
 ];
 
-export const foreignDisruptions = (text: string): Kind[] => DISRUPTIONS.filter(([, pattern]) => text.search(pattern) >= 0).map(([kind]) => kind);
+/** Instructions in these languages are not simulated, so a disruption that no command carries out is reported. */
+export function mentionForeignDisruption({ mentions }: Session, { words: text, at }: Sentence): void {
+  for (const [kind, pattern] of DISRUPTIONS)
+    if (text.search(pattern) >= 0) mentions.push({ at, kinds: [kind], severity: 'warning', message: MENTIONS, advice: DESCRIBE });
+}

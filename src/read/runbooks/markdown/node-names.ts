@@ -6,7 +6,8 @@ export type NodeRole = 'control plane' | 'workers';
 
 const CONTROL_PLANE = /MASTER|CONTROL_?PLANE|(?:^|_)CP(?:_|\d|$)|(?:^|_)SERVER_NODE/;
 const WORKER = /WORKER|AGENT/;
-const NODE = /NODE|HOST|^(?:(?:TARGET|SERVER|VM)_)?IP(?:_ADDR\w*)?$|NODO|NOEUD|NŒUD|KNOTEN|(?:^|_)NÓ$|УЗ[ЕЛ]|НОД|节点|節點|主机|ノード|노드/;
+const NODE =
+  /NODE|HOST|^(?:(?:TARGET|SERVER|VM)_)?IP(?:_ADDR\w*)?$|NODO|NOEUD|NŒUD|KNOTEN|(?:^|_)NÓ$|УЗ[ЕЛ]|НОД|节点|節點|主机|ノード|노드/;
 const NO_NODE =
   /S$|POOL|GROUP|PORT|VERSION|LABEL|LIST|COUNT|NEW|OTHER|POD|TOKEN|CONFIG|FILE|REPLICA|IMAGE|TYPE|ROLE|USER|(?:^|_)(?:NOT|ID|VIP)(?:_|$)|PROXMOX|PVE|HYPERVISOR|BASTION|JUMP|\d/;
 

@@ -7,7 +7,7 @@ import { inEnglish } from './languages.js';
 import { paceOf, withoutPace } from './prose/quantities.js';
 import { hasServers, nodeNamed, type Target, targetOf, unknownHost } from './prose/targets.js';
 import { isFiller } from './prose/vocabulary.js';
-import { type Instruction, isGiven, type Scope } from './schedule.js';
+import type { Instruction, Scope } from './schedule.js';
 import type { Sentence } from './sentences.js';
 import { type Excerpt, openSession, type Session } from './session.js';
 
@@ -95,6 +95,9 @@ const ONE_SERVER = /(?<=^|\b(?:upgrade|update|k3s|rke2|first) (?:the )?)(?:serve
 export const withServerNodes = (title: string, inventory: Inventory): string =>
   hasServers(inventory) ? title.replace(ONE_SERVER, '$& node') : title;
 
+/** Whether its nodes are from `--var NODE`. */
+export const isGiven = ({ at }: Scope): boolean => at.end === 0;
+
 /** Those nodes of `--var NODE` that have a role, if there are any. */
 export function givenPart(given: Scope | undefined, { nodes: role }: Pick<Target, 'nodes'>): Scope | undefined {
   const nodes = given?.nodes.filter((node) => role.includes(node)) ?? [];
@@ -150,7 +153,8 @@ export function applyLeadIn(outline: Outline, sentence: Sentence, kind: 'heading
   if (target.kind === 'any' && batch === undefined) {
     if (isInside) return;
     const isDefinite = target.nodes.length === 1 || /control|master|控制/i.test(find(place) ? place : words);
-    const first = isDefinite ? { ...target, nodes: target.nodes.slice(0, 1), peers: target.nodes, at } : undefined;
+    const peers = /\b(?:one|any|an?) /i.test(withoutPace(words)) ? undefined : target.nodes;
+    const first = isDefinite ? { ...target, nodes: target.nodes.slice(0, 1), peers, at } : undefined;
     if ((frame.inherited?.nodes.length ?? 0) > 0 && (kind !== 'heading' || find(place))) frame.host = find(place) && first?.nodes[0];
     else if (kind === 'heading' && !first && (/upgrad|升级/i.test(words) || isFiller(target.rest))) frame.scope = { ...target, at };
     else if (kind === 'heading' || find(place)) frame.scope = first;

@@ -7,7 +7,8 @@ import type { PlatformName } from '../../../model/rollout.js';
 export const isPoolName = (name: string): boolean =>
   /^(?:(?:YOUR|MY|MANAGED|WORKER|TARGET)_)?(?:(?:NODE_?|AGENT_?)?POOL|NODE_?GROUP|NG)(?:_?NAME)?$/.test(name);
 
-const UPGRADES_POOL = /\b(?:update-nodegroup-version|eksctl upgrade nodegroup|aks nodepool upgrade|container (?:clusters|node-pools) upgrade)\b.*/g;
+const UPGRADES_POOL =
+  /\b(?:update-nodegroup-version|eksctl upgrade nodegroup|aks nodepool upgrade|container (?:clusters|node-pools) upgrade)\b.*/g;
 
 /** The commands that upgrade a pool, each on one line. */
 export const poolUpgradesIn = (commands: string): string[] => commands.replaceAll(/\\\s*\n/g, ' ').match(UPGRADES_POOL) ?? [];

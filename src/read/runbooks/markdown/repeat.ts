@@ -1,4 +1,5 @@
 /** "Repeat steps 1-6 for cp-2, then cp-3." */
+import type { Block } from './blocks.js';
 import { inEnglish } from './languages.js';
 import { frameOf, type Outline } from './outline.js';
 import { paceOf, withoutPace } from './prose/quantities.js';
@@ -6,17 +7,30 @@ import { targetOf, unknownHost } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
 import { type Instruction, nodesIn, type Scope } from './schedule.js';
 import { COMMAND, type Sentence } from './sentences.js';
+import { textOf } from './transcript.js';
 
 const RANGE =
   /(?:steps?|rows?|步骤|第|(?<=repeat|重复)(?= ?\d+ ?[-–~～至到])) ?(\d+)(?: ?(?:[-–~～至到]|to|through|and) ?(?:step |步骤)?(\d+))?/i;
 
-const REPEAT = /(?:^|, |\b(?:then|now|and) )(?:repeat|do the same|do (?:this|that|these(?: steps)?) (?:for|on)|same (?:steps )?(?:for|on))\b|重复/i;
-const NEXT_NODE = /^(?:then |only then )?(?:move on|proceed|continue|go) (?:on )?(?:to|with) the (?:next|other|remaining) (?:node|worker|master|control[- ]plane)\w*(?: nodes?)?\W*$/i;
+const REPEAT =
+  /(?:^|, |\b(?:then|now|and) )(?:repeat|do the same|do (?:this|that|these(?: steps)?) (?:for|on)|same (?:steps )?(?:for|on))\b|重复/i;
+const NEXT_NODE =
+  /^(?:then |only then )?(?:move on|proceed|continue|go) (?:on )?(?:to|with) the (?:next|other|remaining) (?:node|worker|master|control[- ]plane)\w*(?: nodes?)?\W*$/i;
 /** Refers to the steps of an earlier section, for the nodes of its own. */
-const SAME_STEPS = /^(?:(?:follow|use|perform|run|apply|do) )?(?:exactly )?(?:the )?same (?:steps|process|procedure|commands)(?: as\b|\W*$| (?:for|on)\b)/i;
+const SAME_STEPS =
+  /^(?:(?:follow|use|perform|run|apply|do) )?(?:exactly )?(?:the )?same (?:steps|process|procedure|commands)(?: as\b|\W*$| (?:for|on)\b)/i;
+
+const SAME_AS_FIRST = /^same as (?:for )?the first (?:control[- ]plane|master)(?: node)?,? but\b/i;
+
+/** Whether a block has only the command by which the steps of further nodes differ, and which their repetition includes. */
+export const isSameButNode = (leadIn: string, { lines }: Block): boolean =>
+  SAME_AS_FIRST.test(leadIn) && /^\W*(?:sudo )?kubeadm upgrade node\s*$/.test(textOf(lines));
 
 export const isRepeat = (words: string): boolean =>
-  (REPEAT.test(inEnglish(words)) || NEXT_NODE.test(words) || (SAME_STEPS.test(words) && !words.includes(COMMAND))) &&
+  (REPEAT.test(inEnglish(words)) ||
+    NEXT_NODE.test(words) ||
+    SAME_AS_FIRST.test(words) ||
+    (SAME_STEPS.test(words) && !words.includes(COMMAND))) &&
   !/following|below(?! doc| link)|以下|如下|\buntil\b|repeat (?:the |these |this )?(?:\S+ )?(?:checks?|gates?|verification|tests?|pre-?flight)\b/i.test(
     words,
   );
@@ -38,7 +52,7 @@ function repeated({ instructions, frames }: Outline, words: string): Instruction
 }
 
 export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sentence, 'words' | 'at'>): void {
-  const words = inEnglish(written);
+  const words = inEnglish(written).replace(/\bas (?:for |on )?(?:the )?(?:first|control|master)\b[^,]*/i, '');
   const { session, instructions, visited } = outline;
   session.context.spend(at, instructions.length);
   const body = repeated(outline, words);
@@ -47,9 +61,17 @@ export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sente
   // The steps of one node may refer to another, such as the server that an agent joins.
   const named = only !== undefined && others.length === 0 && all.includes(only) ? [only] : all;
   // Steps for "the control plane node" are a template, unless they are repeated for nodes of another role.
-  const isFinished = ({ nodes }: Scope): boolean => (targetOf(words, session.inventory) ?? frameOf(outline).scope)?.nodes.includes(nodes[0]!) === false && !/other|remaining|rest/i.test(words);
-  const scoped = [...new Set(body.flatMap(({ scope }) => (scope?.kind === 'any' && scope.nodes.length === 1 && !isFinished(scope) ? [] : (scope?.nodes ?? []))))];
-  const done = named.length > 0 ? named : scoped;
+  const isFinished = ({ nodes }: Scope): boolean =>
+    (targetOf(words, session.inventory) ?? frameOf(outline).scope)?.nodes.includes(nodes[0]!) === false &&
+    !/other|remaining|rest/i.test(words);
+  const scoped = [
+    ...new Set(
+      body.flatMap(({ scope }) => (scope?.kind === 'any' && scope.nodes.length === 1 && !isFinished(scope) ? [] : (scope?.nodes ?? []))),
+    ),
+  ];
+  const applies = body.some(({ text }) => text.includes('kubeadm upgrade apply'));
+  const implied = scoped.length === 0 && applies ? targetOf('first master', session.inventory)!.nodes : scoped;
+  const done = named.length > 0 ? named : implied;
   const phrase = withoutPace(words.replace(RANGE, '')).replace(/\bnext\b/i, 'remaining');
   const stated = targetOf(phrase, session.inventory, [...visited, ...done]);
   const enclosing = frameOf(outline).scope;
@@ -75,10 +97,18 @@ export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sente
   const original = done.length === 1 ? done[0] : undefined;
   const own: Scope = { nodes: done, kind: 'named', at };
   for (const one of body) {
-    if (original && one.scope && one.scope.nodes.length > 1) instructions[instructions.indexOf(one)] = { ...one, scope: own };
+    if (original && (one.scope ? one.scope.nodes.length > 1 : implied !== scoped))
+      instructions[instructions.indexOf(one)] = { ...one, scope: own };
     else if (one.scope) one.scope.batch ??= batch;
   }
-  const scope: Scope = { nodes: target.nodes.filter((node) => !done.includes(node)), kind, batch, at, original };
+  const scope: Scope = {
+    nodes: target.nodes.filter((node) => !done.includes(node)),
+    kind,
+    batch,
+    at,
+    original,
+    isTransition: NEXT_NODE.test(words),
+  };
   if (scope.nodes.length > 0) instructions.push(...body.map((one) => ({ ...one, scope, numbers: [] })));
   visited.push(...done, ...scope.nodes);
 }

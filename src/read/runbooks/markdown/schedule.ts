@@ -8,6 +8,7 @@ import { isHosted } from './declared/text.js';
 import { withoutRepetitions } from './iterations.js';
 import { reportMentions } from './mentions.js';
 import { inOrder } from './order.js';
+import { isGiven } from './outline.js';
 import { type Binding, hasNodePlaceholder } from './placeholders.js';
 import { reportAssumedPace } from './prose/steps.js';
 import { HOST_WORD, namedTarget, nodeNamed, type Target, targetOf } from './prose/targets.js';
@@ -22,12 +23,11 @@ export interface Scope extends Pick<Target, 'nodes' | 'kind'> {
   batch?: number | undefined;
   /** The node for which the instructions are written, if they are repeated for others. */
   readonly original?: string | undefined;
+  /** From "Proceed with the other nodes", which may also just lead to their steps. */
+  readonly isTransition?: boolean;
   /** All control plane nodes, if the text does not say which one it means. */
   readonly peers?: readonly string[] | undefined;
 }
-
-/** Whether its nodes are from `--var NODE`. */
-export const isGiven = ({ at }: Scope): boolean => at.end === 0;
 
 export interface Instruction {
   readonly text: string;
@@ -58,13 +58,14 @@ function hasPeers({ inventory }: Session, node: string): boolean {
 
 function isLeftOut(session: Session, { text, at, only }: Instruction, node: string | undefined): boolean {
   if (!only || node === undefined || only.includes(node)) return false;
-  if (hasDisruptiveLine(text)) session.context.report({ at, severity: 'info', message: `this is simulated only for ${only.join(', ')}`, advice: DESCRIBE });
+  if (hasDisruptiveLine(text))
+    session.context.report({ at, severity: 'info', message: `this is simulated only for ${only.join(', ')}`, advice: DESCRIBE });
   return true;
 }
 
 function runFor(session: Session, instructions: readonly Instruction[], { nodes, original }: Scope, node: string): RunbookStep[] {
   const rename = (text: string): string =>
-    original
+    original && original !== node
       ? asFurtherUpgrade(text).replaceAll(HOST_WORD, (word) => (nodeNamed(session.inventory, word) === original ? node : word))
       : text;
   session.login = undefined;

@@ -1,7 +1,7 @@
 /** The sections of a Markdown file, and the choice of one procedure among several. */
 import { type RunbookContext, RunbookError } from '../runbook.js';
 import type { Block } from './blocks.js';
-import { isExplanation, isFailureHandling, isReference } from './headings.js';
+import { isContingency, isExplanation, isFailureHandling, isReference } from './headings.js';
 import { hasNodePlaceholder } from './placeholders.js';
 import { targetOf } from './prose/targets.js';
 import { sentencesOf } from './sentences.js';
@@ -116,20 +116,39 @@ export function repeatedSections(blocks: readonly Block[]): ReadonlySet<Block> {
   return new Set(references.filter(isRepeated).map(({ heading }) => heading));
 }
 
+/** The headings of sections such as "Emergency replacement" that follow the planned procedure. */
+export function contingencySections(blocks: readonly Block[]): Block[] {
+  const first = blocks.findIndex((block) => block.kind === 'code' && block.lines.some(isDisruptiveLine));
+  const titles = blocks
+    .slice(1, first)
+    .filter(({ kind }) => kind === 'heading')
+    .map(titleOf);
+  if (first < 0 || titles.some(isContingency)) return [];
+  return blocks.slice(first).filter((block) => block.kind === 'heading' && isContingency(titleOf(block)));
+}
+
 const PROCEDURE =
   /^[\W\d]*(?:(?:procedure|scenario|runbook|case)(?: \w\b|:)|(?:patch|minor|major)[ -](?:version |release )?upgrade)|^场景/i;
+/** A title that is no stage of an upgrade or a reboot. */
+const OPERATION =
+  /^(?:(?:add|remov|replac|decommission|reset)\w* (?:an? (?:\S+ ){0,2}node|(?:\S+ )?nodes)|node (?:reset|removal|replacement|management))$/i;
 const STAGE = /^\W*(?:step|phase|stage|part|步骤)/i;
 
 /** Reports sections that each stand alone: by their titles, or because each drains a node of the reader's choice. */
 export function reportProcedures(context: RunbookContext, blocks: readonly Block[]): void {
   const drainsAnyNode = ({ heading, blocks: own }: Section): boolean =>
     !STAGE.test(titleOf(heading)) &&
+    !/dry.run/i.test(heading.text) &&
     !own.some((block) => block.kind === 'heading' && targetOf(titleOf(block), context.inventory!)) &&
     own.flatMap(commandsIn).some((line) => /\bdrain\s/.test(line.text) && hasNodePlaceholder(line.text) && isDisruptiveLine(line));
   const isTitled = ({ heading, blocks: own }: Section): boolean =>
     PROCEDURE.test(titleOf(heading)) && own.flatMap(commandsIn).some(isDisruptiveLine);
+  const operations = (sections: readonly Section[]): Section[] => {
+    const disruptive = sections.filter(({ blocks: own }) => own.flatMap(commandsIn).some(isDisruptiveLine));
+    return disruptive.some(({ heading }) => OPERATION.test(titleOf(heading))) ? disruptive : [];
+  };
   const procedures = siblingSections(blocks)
-    .flatMap((sections) => [sections.filter(isTitled), sections.filter(drainsAnyNode)])
+    .flatMap((sections) => [sections.filter(isTitled), sections.filter(drainsAnyNode), operations(sections)])
     .find(({ length }) => length > 1);
   if (procedures)
     context.report({

@@ -20,7 +20,7 @@ export const LOGIN = /^\s*ssh(?: +-[ipJlo] +\S+| +-[AtT]+)* +(?:[^\s@]+@)?(<[^>]
 export const LOGOUT = /^\s*(?:exit|logout)\s*(?:#.*)?$/;
 /** What kubectl and kubeadm print, which is often pasted below a command. */
 const OUTPUT =
-  /^(?:NAME(?:SPACE)? {2}|\[[a-z][\w/-]+\] |(?:node|pod|\w+\.apps)(?:\/| ")\S+ \w+|evicting pod|(?:WARNING|Warning|error):|\S+ +(?:Not)?Ready\b|\.\.\.|\+--|\| .*\|$|[A-Z][\w /]*: )/;
+  /^(?:NAME(?:SPACE)? {2}|\[[a-z][\w/-]+\] |(?:node|pod|\w+\.apps)(?:\/| ")\S+ \w+|evicting pod|(?:WARNING|Warning|error):|\S+ +(?:Not)?Ready\b|(?:\S+ +){1,2}\d+\/\d+ {2}|\.\.\.|\+--|\| .*\|$|[A-Z][\w /]*: )/;
 
 const ENDS_IN_REMARK = / \([\w ,.'-]+\)\s*$/;
 
@@ -48,6 +48,16 @@ export const isDisruptiveLine = ({ text }: Pick<Excerpt, 'text'>): boolean => {
     .replaceAll(/[<>]/g, '');
   return isCommand(command) && looksDisruptive(command);
 };
+
+/** Lines that end in a backslash are joined with the next. */
+export function joinContinued(lines: readonly Excerpt[]): Excerpt[] {
+  const joined: Excerpt[] = [];
+  for (const line of lines) {
+    const open = joined.at(-1)?.text.endsWith('\\') ? joined.pop() : undefined;
+    joined.push(open ? { at: open.at, text: open.text.slice(0, -1) + line.text } : line);
+  }
+  return joined;
+}
 
 export const hasDisruptiveLine = (commands: string): boolean => commands.split('\n').some((text) => isDisruptiveLine({ text }));
 

@@ -1,3 +1,4 @@
+import { parseInput, read } from '../../../../src/read/read.js';
 import { stepsOf } from '../helpers.js';
 
 export const fence = (code, language = 'sh') => `\n\`\`\`${language}\n${code}\n\`\`\`\n`;
@@ -30,10 +31,20 @@ function describe({
 }
 
 /** The steps on one line, followed by the severity and line of every error and warning. */
-export function summary(file, text, variables = {}, files = {}) {
-  const { steps, problems } = stepsOf(file, text, { variables, files });
+export function summary(file, text, variables = {}, files = {}, inventory = null) {
+  const { steps, problems } = stepsOf(file, text, { variables, files, inventory });
   const reported = problems
     .filter(({ severity, message }) => severity !== 'info' && !message.startsWith('no step'))
     .map(({ severity, at }) => `${severity}@${text.slice(0, at.start).split('\n').length}`);
   return [...steps.map(describe), ...reported].join('; ').replaceAll('worker-', 'w');
 }
+
+/** A cluster of nodes that are given as YAML mappings without their braces. */
+export function inventoryOf(version, ...nodes) {
+  const spec = `{ kubernetesVersion: ${version}, nodes: [${nodes.map((node) => `{ ${node} }`).join(', ')}] }`;
+  const text = `{ apiVersion: premortem.dev/v1alpha1, kind: ClusterInventory, metadata: { name: shop }, spec: ${spec} }`;
+  return read([parseInput({ file: 'cluster.yaml', text })]).inventories[0];
+}
+
+export const poolsOf = (label) =>
+  inventoryOf('v1.33.4', ...['a1', 'a2', 'b1'].map((name) => `name: ${name}, roles: [worker], labels: { ${label}: ${name[0]} }`));

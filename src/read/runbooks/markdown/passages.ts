@@ -1,0 +1,44 @@
+/** The pieces of a document that have a label: sections, paragraphs with their code, and the lines below a comment. */
+import { memoize } from '../../../model/memoize.js';
+import { parseShell } from '../../../source/shell.js';
+import type { Block } from './blocks.js';
+import { commandsIn } from './sections.js';
+import type { Excerpt } from './session.js';
+import { textOf } from './transcript.js';
+
+export interface Passage {
+  readonly label: Excerpt;
+  readonly parts: readonly Excerpt[];
+  readonly commands: readonly Excerpt[];
+}
+
+function splitBefore<T>(items: readonly T[], starts: (item: T, previous: T) => boolean): T[][] {
+  const runs: T[][] = [];
+  for (const [index, item] of items.entries())
+    if (index === 0 || starts(item, items[index - 1]!)) runs.push([item]);
+    else runs.at(-1)!.push(item);
+  return runs;
+}
+
+export const passageOf = (blocks: readonly Block[]): Passage => ({
+  label: blocks[0]!,
+  parts: blocks,
+  commands: blocks.flatMap(commandsIn),
+});
+
+/** The paragraphs below one heading, each with the code that it introduces. */
+export const leadIns = (blocks: readonly Block[]): Passage[][] =>
+  splitBefore(blocks, ({ kind }) => kind === 'heading').map((section) =>
+    splitBefore(section, ({ kind }) => kind !== 'code').map(passageOf),
+  );
+
+/** A passage of code ends at a comment or an empty line. One that is a part of a loop or condition cannot be left out. */
+export const commented = memoize(({ lines, text, at }: Block): Passage[] => {
+  const isComment = (line: Excerpt): boolean => /^\s*#/.test(line.text);
+  const followsGap = (line: Excerpt, previous: Excerpt): boolean =>
+    /\n[^]*\n/.test(text.slice(previous.at.end - at.start, line.at.start - at.start));
+  return splitBefore(lines, (line, previous) => (isComment(line) && !isComment(previous)) || followsGap(line, previous)).map((parts) => {
+    const commands = parts.filter((line) => !isComment(line));
+    return { label: parts[0]!, parts, commands: parseShell(textOf(commands).replaceAll(/[<>]/g, '')).problems.length > 0 ? [] : commands };
+  });
+});

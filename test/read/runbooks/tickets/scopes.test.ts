@@ -1,0 +1,114 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { fence, inventoryOf, poolsOf, summary } from './helpers.js';
+
+const WORKERS = 'w1,w2,w3,w4';
+const MASTERS = 'cp-1,cp-2,cp-3';
+const REBOOT = fence('sudo reboot');
+const CYCLE = fence('kubectl drain <node>\nssh <node> reboot\nkubectl uncordon <node>');
+const APPLY = 'kubeadm upgrade apply v1.34.3';
+const FIRST = `# Plan\n## First control plane node${fence(`${APPLY}\nsystemctl restart kubelet`)}`;
+const FIRST_STEPS = `${APPLY} cp-1; restart kubelet cp-1`;
+const FURTHER = 'by 1 (kubeadm upgrade node; restart kubelet)';
+const talos = (...nodes) => nodes.map((node) => `talosctl upgrade -n ${node}`).join('; ');
+const ONE = { NODE: 'worker-1' };
+const K3S = inventoryOf('v1.33.4+k3s1', 'name: s, roles: [control-plane]', 'name: a, roles: [worker]', 'name: b, roles: [worker]');
+const EKS = poolsOf('eks.amazonaws.com/nodegroup');
+const INSTALL = 'curl -sfL https://get.k3s.io |';
+
+const CASES = {
+  spellings: [
+    ...['[the-node]', '{node}', '< node >', '<name>', '<NOME_NODO>', '$TARGET', 'node/<name>', 'worker-<N>', 'ip-10-0-x-x.internal'].map(
+      (operand) => [fence(`kubectl drain ${operand}`), 'drain w1', ONE],
+    ),
+    [fence('kubectl drain --force <name>'), 'drain w1', ONE],
+    [fence('kubectl drain <name>'), 'drain w2', { ...ONE, NAME: 'worker-2' }],
+    [fence('talosctl reboot -n A.B.C.D'), 'talosctl reboot -n w1', ONE],
+    [fence('ssh <proxmox-host> reboot'), 'error@3', ONE],
+    [fence('kubectl drain <worker-node-2>\nssh $CP3_IP reboot'), 'drain w2; reboot cp-3'],
+    [fence('kubectl drain <worker-9>'), 'error@3'],
+    [fence('ssh cp-1 “systemctl restart kubelet”\nkubectl drain ‘worker-1’ –force'), 'restart kubelet cp-1; drain w1'],
+    [fence('kubectl drain `\n  worker-1', 'powershell'), 'drain w1'],
+    [fence('kubectl drain worker-1', 'yaml'), 'drain w1'],
+    [`\x1b[1m## On cp-2\x1b[0m${fence('\x1b[32msudo\x1b[0m \\\n  reboot')}`, 'reboot cp-2'],
+    ['`kubectl drain worker-1` : this moves the pods.', 'drain w1'],
+  ],
+  comments: [
+    [fence('# Masters, two at a time\nreboot\n# 2. Reboot the workers\nreboot'), `${MASTERS} by 2 (reboot); ${WORKERS} by 1 (reboot)`],
+    [fence(`${APPLY} # first master\nkubeadm upgrade node # other masters`), `${APPLY} cp-1; cp-2,cp-3 by 1 (kubeadm upgrade node)`],
+    [fence('# cp-2\nreboot\n# worker-1\nsystemctl restart kubelet'), 'reboot cp-2; restart kubelet w1'],
+    [
+      fence('kubectl drain worker-2\nsystemctl restart etcd # masters\nsystemctl restart kubelet # workers'),
+      'drain w2; restart kubelet w2',
+    ],
+    [`On cp-1 and worker-1, in turn:${fence('systemctl restart etcd # on masters\nreboot')}`, 'restart etcd cp-1; reboot cp-1; reboot w1'],
+    [fence('kubectl drain cp-2\n# This does not affect the workers\nreboot'), 'drain cp-2; reboot cp-2'],
+  ],
+  'roles of placeholders and services': [
+    [fence('talosctl upgrade -n <cp-ip>\ntalosctl upgrade -n <worker-ip>'), talos('cp-1', 'cp-2', 'cp-3', 'w1', 'w2', 'w3', 'w4')],
+    [fence('talosctl upgrade -n <cp-ip>\ntalosctl upgrade -n <worker-ip>'), talos('cp-2', 'w1'), { NODE: 'worker-1,cp-2' }],
+    [`${fence('kubectl drain <worker>')}${REBOOT}${fence('kubectl uncordon <worker>')}`, `${WORKERS} by 1 (drain; reboot; uncordon)`],
+    [fence('kubectl drain <worker>'), 'error@3'],
+    [fence('kubectl delete node <worker>'), 'error@3'],
+    [fence('systemctl restart k3s'), 'restart k3s s', {}, K3S],
+    [fence('systemctl restart k3s-agent'), 'error@3', {}, K3S],
+    [fence(`${INSTALL} sh -`), 'error@3', {}, K3S],
+    [fence(`${INSTALL} sh -\n${INSTALL} K3S_URL=u sh -`), `${INSTALL} sh - s; a,b by 1 (${INSTALL} K3S_URL=u sh -)`, {}, K3S],
+  ],
+  'the control plane': [
+    [`# Plan\n## Control plane${fence('talosctl upgrade -n <ip>')}`, talos('cp-1', 'cp-2', 'cp-3')],
+    [`# Plan\n## Control plane${REBOOT}## Workers${REBOOT}`, 'cp-2,cp-3 by 1 (reboot); reboot w1', { NODE: 'cp-2,worker-1,cp-3' }],
+    [
+      fence('talosctl upgrade -n <ip>\ntalosctl upgrade-k8s -n <ip>'),
+      `${talos('cp-2', 'w1')}; talosctl upgrade-k8s -n cp-1`,
+      { NODE: 'cp-2,worker-1' },
+    ],
+    [
+      `# Plan\n## Control plane${fence('eksctl upgrade cluster --version 1.34 --approve')}`,
+      'eksctl upgrade cluster --version 1.34 --approve',
+      {},
+      EKS,
+    ],
+    [`# Plan${fence('kubectl drain a1')}## Control plane${REBOOT}`, 'drain a1; error@7', {}, EKS],
+    [`# Plan\n## Other masters${fence('kubeadm upgrade node')}`, 'warning@2', {}, K3S],
+  ],
+  pools: [
+    [fence('eksctl upgrade nodegroup --name <pool>'), 'eksctl upgrade nodegroup --name a; eksctl upgrade nodegroup --name b', {}, EKS],
+    [fence('eksctl upgrade nodegroup --name $NODEGROUP'), 'eksctl upgrade nodegroup --name b', { NODEGROUP: 'b' }, EKS],
+    [fence('eksctl delete nodegroup --name <pool>'), 'error@3', {}, EKS],
+  ],
+  repetitions: [
+    [`${FIRST}Repeat for the other masters.`, `${FIRST_STEPS}; cp-2,cp-3 ${FURTHER}`],
+    [`${FIRST}## Workers\nFollow the same steps as above.`, `${FIRST_STEPS}; ${WORKERS} ${FURTHER}`],
+    [
+      `${FIRST}## Other masters\nSame as the first control plane node but use:${fence('kubeadm upgrade node')}`,
+      `${FIRST_STEPS}; cp-2,cp-3 ${FURTHER}`,
+    ],
+    [`${FIRST}Proceed with the other masters.\n## Other masters${REBOOT}`, `${FIRST_STEPS}; cp-2,cp-3 by 1 (reboot)`],
+    [`${CYCLE}Do this for all workers, one at a time.`, `${WORKERS} by 1 (drain; reboot; uncordon)`],
+    [`${CYCLE}Move on to the next node.`, `${MASTERS},${WORKERS} by 1 (drain; reboot; uncordon)`],
+  ],
+  lists: [
+    [`1. Drain cp-2.\n2. Reboot the node.\n\nThere are many ways.${REBOOT}3. Uncordon it.`, 'drain cp-2; reboot cp-2; uncordon cp-2'],
+  ],
+  languages: [
+    ...[
+      'En cada nodo trabajador',
+      'Sur chaque worker',
+      'Auf jedem Worker-Knoten',
+      'На каждой рабочей ноде',
+      '각 워커 노드',
+      '各ワーカーノード',
+    ].map((title) => [`# Plan\n## ${title}${REBOOT}`, `${WORKERS} by 1 (reboot)`]),
+    [`# Plan\n## Nos demais nós master${REBOOT}`, 'cp-2,cp-3 by 1 (reboot)'],
+    [`# Plan\n## Retour arrière${fence('ssh cp-1 reboot')}`, ''],
+    [`${fence('kubectl drain cp-1')}Ora puoi spegnere la macchina.`, 'drain cp-1; warning@5'],
+    [`Reinicia la máquina:${fence('ssh cp-1 reboot')}`, 'reboot cp-1'],
+  ],
+};
+
+for (const [group, cases] of Object.entries(CASES))
+  for (const [text, expected, variables, inventory] of cases)
+    test(`${group}: ${JSON.stringify(text)}`, () => assert.is(summary('runbook.md', text, variables, {}, inventory), expected));
+
+test.run();
