@@ -163,4 +163,40 @@ test('sees the effect of a step that selects its nodes by label', () => {
   assert.equal(steps[1].nodes, ['worker-1', 'worker-2']);
 });
 
+test('finds its way through options and searches whose input is unknown', () => {
+  const options = 'case $1 in go) shift; while [ $# -gt 0 ]; do case $1 in -a) shift 2;; esac; done; kubectl drain cp-1;; *) exit 2;; esac';
+  assert.is(outline(options), 'drain cp-1');
+  assert.is(outline('VER=${VER:-}; if [ -z "$VER" ]; then [ $# -gt 5 ] || exit 1; fi; kubectl drain cp-1'), 'drain cp-1');
+  const search = 'via=""; for h in $(ask); do if [ $h != a ]; then if try $h; then via=$h; break; fi; fi; done';
+  assert.match(outline(`${search}; [ -n "$via" ] || exit 1; ssh $via kubectl drain cp-1`), /drain cp-1$/);
+  assert.match(problemsOf('case $M in a) ssh cp-1 reboot;; b|c) kubectl drain cp-1;; esac'), 'pass --var M=b to choose this branch');
+});
+
+test('reports the steps of a copied script at its own lines', () => {
+  const { problems } = stepsOf('run.sh', 'scp a.sh cp-1:/tmp/; ssh cp-1 sh /tmp/a.sh', { files: { 'a.sh': 'kubectl drain $N' } });
+  assert.is(problems[0].at.file, 'a.sh');
+});
+
+test('reports an exit where a function such as die is called', () => {
+  const text = 'die() { echo "$1"; exit 1; }\n[ a = b ] || die no\nkubectl drain cp-1';
+  assert.is(stepsOf('run.sh', text).problems[0].at.start, text.indexOf('die no'));
+});
+
+test('asks only for the values that select nodes of a managed cluster', () => {
+  assert.match(problemsOf('az aks nodepool delete -g $G --cluster-name $C --name $POOL'), '(pass --var POOL=VALUE, or');
+  assert.is(problemsOf('gcloud container clusters upgrade $C --master --cluster-version 1.35'), '');
+  assert.match(problemsOf('kubectl drain <node name>'), '--var NODE_NAME=');
+});
+
+test('goes on after a check of something that the view of the cluster does not show', () => {
+  const gone = 'kubectl get nodes | grep -q $1 && return 1';
+  const script = `set -e; retire() { kubectl delete node $1; ${gone}; ssh $1 poweroff; }; for n in worker-1 worker-2; do retire $n || exit 1; done`;
+  assert.is(outline(script), 'run; shutdown& worker-1; run; shutdown& worker-2');
+  assert.match(problemsOf(script), /^warning: this check fails on what the inventory shows/m);
+  assert.is(outline('[ $(kubectl get po -A | wc -l) -gt 9 ] || exit 1; kubectl drain cp-1'), 'drain cp-1');
+  assert.match(problemsOf('[ $(kubectl get no | wc -l) -gt 9 ] || exit 1; kubectl drain cp-1'), /^error: the script exits/);
+  for (const check of ['kubectl get no cp-1 | grep -q v1.35.0', 'kubectl get no cp-1 -o wide | grep -qi ubuntu'])
+    assert.not.match(problemsOf(`ssh cp-1 systemctl restart kubelet; ${check} || exit 1; kubectl drain cp-2`), /error|warning/);
+});
+
 test.run();

@@ -4,6 +4,7 @@ import { leavesOf, onlyWaits } from '../groups.js';
 import { resolveHost } from '../hosts.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { splitWords } from '../text/evaluation.js';
+import { checkedStatus, placeOf } from './checks.js';
 import { isDisruptive, stopsHost } from './effects.js';
 import { expandText } from './expand.js';
 import {
@@ -24,7 +25,8 @@ import { anyOf, matchesPattern } from './tests.js';
 import { unknownInputs, varOptions } from './unknowns.js';
 import { entriesOf, setVariable } from './variables.js';
 
-type Branch = (state: State) => Status;
+/** `value` is one for which `case` takes the branch. */
+type Branch = ((state: State) => Status) & { readonly value?: string | undefined };
 
 /** A value that turns the commands in which it is used into no-ops. */
 const DRY_RUN = /^echo\b|--dry-run/;
@@ -81,7 +83,10 @@ function forgetDifferences(taken: State, other: State): void {
     const values = [taken.variables.get(name), other.variables.get(name)];
     // A `case` in a loop over unknown lines may set several variables, one in each iteration.
     const mayBeSet = values[0] === undefined && typeof values[1] === 'string' && hasUnknown(values[1]) && !other.shadowed.has(name);
-    if (mayBeSet || (values[0] !== values[1] && values.some((value) => isFlag(taken, name, value))))
+    // A loop that looks for a suitable item of an unknown list may have found one.
+    const mayBeFound = values[0] === '' && other.jump?.kind === 'break' && hasUnknown(contentOf(values[1]));
+    if (mayBeFound) taken.variables.set(name, values[1]!);
+    else if (mayBeSet || (values[0] !== values[1] && values.some((value) => isFlag(taken, name, value))))
       setVariable(taken, name, unknownValue(name));
   }
 }
@@ -95,16 +100,28 @@ function selectsOtherNodes({ variables, session }: State, other: State): boolean
   );
 }
 
-function reportChoice(state: State, taken: State, others: readonly State[], at: FileSpan, isChain: boolean): void {
+function reportChoice(
+  state: State,
+  taken: State,
+  others: readonly State[],
+  at: FileSpan,
+  isChain: boolean,
+  values: readonly (string | undefined)[],
+): void {
   const keyOf = ({ document }: RunbookStep): string =>
     JSON.stringify([document['action'], document['nodes'], document['command'], document['component'], document['workload']]);
   const simulated = new Set(allSteps(taken).map(keyOf));
-  const options = varOptions(unknownInputs(state, state.guard));
+  const inputs = unknownInputs(state, state.guard);
+  const options = varOptions(inputs);
   const advice = options ? `pass ${options} to choose a branch` : 'mark the branch that does not apply with "# premortem: skip"';
   for (const other of others) state.problems.push(...other.problems.filter(({ severity }) => severity === 'error'));
-  for (const step of others.flatMap(allSteps))
-    if (isDisruptive(step) && !simulated.has(keyOf(step)))
-      report(state, 'warning', 'this command may run, but another branch of its condition is simulated', advice, step.at);
+  for (const [index, other] of others.entries()) {
+    const own =
+      values[index] !== undefined && inputs.length === 1 ? `pass --var ${inputs[0]}=${values[index]} to choose this branch` : advice;
+    for (const step of allSteps(other))
+      if (isDisruptive(step) && !simulated.has(keyOf(step)))
+        report(state, 'warning', 'this command may run, but another branch of its condition is simulated', own, step.at);
+  }
   // In `./prepare.sh && reboot`, the unrecognized command is reported, and its success goes without saying.
   const last = state.steps.at(-1);
   if (isChain && last?.document['action'] === 'run' && last.at.start >= at.start && last.at.end <= at.end) return;
@@ -124,7 +141,7 @@ function explore(state: State, branches: readonly Branch[], at: FileSpan, isChai
   const shared = state.jobs[0]?.position ?? state.steps.length;
   const shift = (jobs: State['jobs'], by: number): State['jobs'] => jobs.map((job) => ({ ...job, position: job.position + by }));
   state.session.context.spend(at, (state.jobs.length + state.steps.length - shared) / 5);
-  const place = `${at.file}:${at.start}`;
+  const place = placeOf(at);
   const forced = state.fails ? undefined : state.session.forced.get(place);
   const outcomes = branches.map((branch, index) => {
     const outcome = fork(state, { steps: state.steps.slice(shared), jobs: shift(state.jobs, -shared) });
@@ -138,7 +155,14 @@ function explore(state: State, branches: readonly Branch[], at: FileSpan, isChai
     if (!state.fails && !hasFailed(outcome) && changesWhatFollows(taken, outcome))
       state.session.alternatives.set(place, new Set(state.session.alternatives.get(place)).add(index));
   if (!(state.leavesLoop && leavesWithSuccess(taken))) for (const other of others) forgetDifferences(taken, other);
-  reportChoice(state, taken, others, at, isChain);
+  reportChoice(
+    state,
+    taken,
+    others,
+    at,
+    isChain,
+    outcomes.slice(1).map(({ index }) => branches[index]!.value),
+  );
   mergeEffects(state, taken);
   const { steps, stdout, problems, observations } = state;
   steps.splice(shared, Infinity, ...taken.steps);
@@ -148,10 +172,14 @@ function explore(state: State, branches: readonly Branch[], at: FileSpan, isChai
 }
 
 function guardedBy(state: State, condition: { readonly pos: number; readonly end: number }, run: () => Status): Status {
-  const { guard } = state;
+  const { guard, guardAt, outerGuard } = state;
+  state.guardAt = spanOf(state, condition);
+  state.outerGuard = guard;
   state.guard = textOf(state, condition);
   const status = run();
   state.guard = guard;
+  state.guardAt = guardAt;
+  state.outerGuard = outerGuard;
   return status;
 }
 
@@ -159,7 +187,7 @@ export function runIf(state: State, node: Syntax.If, index = 0): Status {
   const { execute } = state.session;
   const arm = index === 0 ? node : node.elif[index - 1];
   if (!arm) return node.else ? execute(state, node.else) : 0;
-  const holds = succeeded(runTested(state, arm.clause));
+  const holds = succeeded(checkedStatus(state, runTested(state, arm.clause), () => spanOf(state, arm.clause)));
   if (state.jump) return state.status;
   const consequent: Branch = (inner) => execute(inner, arm.then);
   const alternative: Branch = (inner) => runIf(inner, node, index + 1);
@@ -176,6 +204,7 @@ export function runAndOr(state: State, node: Syntax.AndOr, index = 0): Status {
   const isTolerated = operators[index] === '||' && /^(?:true|:|echo\b[^]*)$/.test(textOf(state, commands[index + 1]!));
   state.status = scoped(state, { isTolerated }, () => runTested(state, command));
   if (state.jump) return state.status;
+  state.status = checkedStatus(state, state.status, () => spanOf(state, command));
   const after =
     (status: number): Branch =>
     (inner) => {
@@ -200,7 +229,8 @@ export function runCase(state: State, node: Syntax.Case, from = 0, subject = exp
   const branches: Branch[] = [];
   for (let index = from; ; index++) {
     const matches = anyOf(node.items[index]?.pattern.map((pattern) => matchesPattern(state, subject, pattern)) ?? [true]);
-    if (matches !== false) branches.push((inner) => runItem(inner, index));
+    const value = node.items[index]?.pattern.find(({ text }) => /^[\w-]+$/.test(text))?.text;
+    if (matches !== false) branches.push(Object.assign((inner: State) => runItem(inner, index), { value }));
     if (matches)
       return guardedBy(state, node.word, () =>
         branches.length === 1 ? branches[0]!(state) : explore(state, branches, spanOf(state, node.word)),

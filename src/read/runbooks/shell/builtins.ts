@@ -6,6 +6,7 @@ import { attempt, joinLines, splitLines, unescape } from '../text/evaluation.js'
 import { parseOptions } from '../text/options.js';
 import { printf } from '../text/printf.js';
 import { calculateText } from './arithmetic.js';
+import { noteFailedCheck } from './checks.js';
 import { sequence } from './expand.js';
 import { getopt, getopts } from './getopts.js';
 import { mapfile, read } from './input.js';
@@ -41,6 +42,12 @@ const unset: Builtin = (state, args) => {
   return 0;
 };
 
+/** What the condition of an exit has found empty, or else the condition around that. */
+function missingInputs(state: State): string[] {
+  const direct = emptyInputs(state, state.guard);
+  return direct.length > 0 ? direct : emptyInputs(state, state.outerGuard);
+}
+
 const jump =
   (kind: NonNullable<State['jump']>['kind']): Builtin =>
   (state, [operand]) => {
@@ -52,10 +59,12 @@ const jump =
       kind,
       levels: Number(operand) || 1,
       at: state.at,
-      ...(kind === 'exit' && { guard: state.guard, inputs: emptyInputs(state, state.guard) }),
+      ...(kind === 'exit' && { guard: state.guard, inputs: missingInputs(state) }),
     };
     if (kind === 'break' || kind === 'continue') return 0;
-    return operand === undefined ? state.status : calculateText(state, operand);
+    const status = operand === undefined ? state.status : calculateText(state, operand);
+    if (status) noteFailedCheck(state, state.guardAt);
+    return status;
   };
 
 const echo: Builtin = (state, args) => {
@@ -154,7 +163,8 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
     return print(state, name === undefined ? text : '');
   },
   shift(state, [count = '1']) {
-    if (Number(count) > state.args.length) return state.isTested ? 1 : 0;
+    // An unknown argument stands for an option and its value.
+    if (Number(count) > state.args.length && !state.args.some(hasUnknown)) return state.isTested ? 1 : 0;
     state.args = state.args.slice(Number(count));
     return 0;
   },

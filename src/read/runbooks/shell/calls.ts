@@ -52,6 +52,8 @@ export function callFunction(state: State, { body, script }: { body: Executable;
 /** A script in the repository, or one that the runbook itself has written. */
 export function findScript(state: State, path: string, isShell: typeof isShellFile = () => true): Script | undefined {
   const written = state.written.get(path) ?? state.written.get(path.replace(/^[.~]\//, ''));
+  const original = written === undefined ? undefined : state.session.copied.get(written);
+  if (original !== undefined && isShell(original, written!)) return scriptFile(state, original, written!);
   if (written !== undefined) return hasUnknown(written.slice(0, 1)) || !isShell(path, written) ? undefined : embeddedScript(state, written);
   const found = findFile(state, path);
   return found && isShell(found.file, found.text) ? scriptFile(state, found.file, found.text) : undefined;

@@ -1,7 +1,7 @@
 /** Follows files that a script copies or writes, so that a script which it then runs on a node can be read. */
 import type { SimpleCommand } from '../../../source/shell.js';
 import { parseOptions } from '../text/options.js';
-import { baseName, pathIn, readFile } from './script.js';
+import { baseName, findFile, pathIn, readFile } from './script.js';
 import { type State, UNKNOWN_OUTPUT } from './state.js';
 
 const withoutHost = (path: string): string => path.replace(/^[^/:]*:(?:~(?:\/|$))?/, '');
@@ -44,6 +44,8 @@ export function rememberCopies(state: State, program: string, { words, input }: 
     const target = withoutHost(operands.at(-1) ?? '');
     for (const source of operands.slice(0, -1)) {
       const text = readFile(state, source);
+      const original = state.written.has(source) ? undefined : findFile(state, source);
+      if (original) state.session.copied.set(original.text, original.file);
       // The target is either a file or a folder.
       if (text !== undefined) written.set(target, text).set(pathIn(target.replace(/(?<=.)\/$/, ''), baseName(source)), text);
     }

@@ -17,8 +17,10 @@ export function decisiveValues(command: SimpleCommand): string {
     (key, value: unknown) => (IRRELEVANT.test(key) ? undefined : value),
   );
   const isValue = (word: string, index: number): boolean => /^-[\w-]+=/.test(word) || /^-[\w-]+$/.test(words[index - 1] ?? '');
+  const isClusterName = (index: number): boolean =>
+    /^clusters? (?:upgrade|resize)$/.test(words.slice(Math.max(0, index - 2), index).join(' '));
   // Any other word may turn out to be an option or a target.
-  const text = [...words.filter((word, index) => !isValue(word, index)), effects].join(' ');
+  const text = [...words.filter((word, index) => !isValue(word, index) && !isClusterName(index)), effects].join(' ');
   return replaceUnknown(text, (name) => (versions.includes(name) ? '' : unknownValue(name)));
 }
 
@@ -32,3 +34,9 @@ export function missesAllWorkloads({ words }: SimpleCommand, inventory: Inventor
     return inventory.workloads.length === 0 && !inventory.dns;
   return namespace !== 'kube-system' && inventory.workloads.every((workload) => (workload.namespace ?? 'default') !== namespace);
 }
+
+/** Options of cloud programs that say where the cluster is, and not what happens to it. */
+const ACCOUNT = /(?<= )(?:-g|--(?:resource-group|cluster(?:-name)?|region|zone|location|project|profile|subscription))[ =]\S+/g;
+
+export const withoutAccount = (line: string): string =>
+  /^(?:aws|az|eksctl|gcloud) /.test(line) && hasUnknown(line.replaceAll(ACCOUNT, '')) ? line.replaceAll(ACCOUNT, '') : line;

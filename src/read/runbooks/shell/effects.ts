@@ -9,7 +9,7 @@ import { gatesOf, hasTarget, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep, StepDocument } from '../runbook.js';
 import { attempt, splitLines } from '../text/evaluation.js';
 import { HYPERVISOR } from './aliases.js';
-import { decisiveValues, missesAllWorkloads } from './decisive.js';
+import { decisiveValues, missesAllWorkloads, withoutAccount } from './decisive.js';
 import { idiomStep } from './idioms.js';
 import { noteContext, noteKubeconfig } from './kubeconfig-contexts.js';
 import { baseName, displayPath } from './script.js';
@@ -37,11 +37,19 @@ function withNodeNames(state: State, document: StepDocument): StepDocument {
   return { ...document, nodes: splitLines(names ?? '').map(baseName) };
 }
 
+const ADDS_NODES = /^(?:aws|az|eksctl|gcloud) .*(?:create[ -]nodegroup|nodepool add|node-pools create|update-nodegroup-config)\b/;
+
+const changesCluster = (step: RunbookStep): boolean =>
+  step.document['action'] === 'run' ? isDisruptive(step) || ADDS_NODES.test(String(step.document['command'])) : !onlyWaits(step);
+
 export function addSteps(state: State, steps: readonly RunbookStep[]): void {
   for (const step of steps) {
     state.steps.push(step);
     state.changes = afterStep({ changes: state.changes, inventory: state.session.context.inventory }, withNodeNames(state, step.document));
-    if (step.document['action'] === 'cordon' || isDisruptive(step)) state.actions++;
+    if (changesCluster(step)) {
+      state.actions++;
+      state.session.failedChecks.length = 0;
+    }
     if (!onlyWaits(step) && !state.fails) state.observations = [];
   }
 }
@@ -97,7 +105,7 @@ function missingInput(state: State, command: SimpleCommand, documents: readonly 
         /\b(?:un)?cordon\b|^(?:\S+ )*systemctl (?:restart|stop) \W/.test(inputs)
       : showUnknown(JSON.stringify(document)).includes('${');
   const isRecognized = documents.length === 1 && documents[0]!['action'] === 'run' && !isUnrecognized(documents[0]!);
-  const needed = isRecognized && hasUnknown(inputs) ? [...(state.hosts ?? []), decisiveValues(command)].join(' ') : inputs;
+  const needed = isRecognized && hasUnknown(inputs) ? [...(state.hosts ?? []), decisiveValues(command)].join(' ') : withoutAccount(inputs);
   if (hasUnknown(command.words[0]!) || (hasUnknown(needed) && documents.some(isAffected)))
     return [
       'this command depends on an unknown value',

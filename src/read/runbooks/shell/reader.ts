@@ -86,8 +86,8 @@ const withPlaceholders = (text: string): string =>
     /^[ \t]*(?:sudo )?(?:kubectl|oc|kubeadm|talosctl|ssh|scp|apt(?:-get)?|yum|dnf|aws|az|gcloud|eksctl|kops) [^\n"'#]*$/gm,
     (line) =>
       line.replaceAll(
-        /(?<=[ =@/-]|[ =]v)<([a-z][\w-]*)>(?=( |\r|$)|[-.:@])/gi,
-        (_, name: string, end: string | undefined) => `$${name.toUpperCase().replaceAll('-', '_')}${end === undefined ? '\\' : ' '}`,
+        /(?<=[ =@/-]|[ =]v)<([a-z][\w-]*(?: [a-z]+){0,3})>(?=( |\r|$)|[-.:@])/gi,
+        (_, name: string, end: string | undefined) => `$${name.toUpperCase().replaceAll(/[ -]/g, '_')}${end === undefined ? '\\' : ' '}`,
       ),
   );
 

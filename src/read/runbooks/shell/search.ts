@@ -6,13 +6,14 @@ import { unknownValue } from '../../../source/shell.js';
 import { createContext, unlessRefused } from '../context.js';
 import { leavesOf } from '../groups.js';
 import { type FileSpan, type RunbookContext, type RunbookProblem } from '../runbook.js';
+import { DOUBTED, placeOf } from './checks.js';
 import { isDisruptive, stopsHost } from './effects.js';
 import { runToEnd } from './shell.js';
 import type { Session, State, Status } from './state.js';
 import { unreachedCommands } from './unreached.js';
 
 /** No further attempt starts beyond these. */
-const MOST = { attempts: 24, operations: 50_000, addedArguments: 4 };
+const MOST = { attempts: 24, operations: 50_000, addedArguments: 4, checks: 3 };
 
 interface Inputs {
   readonly variables: RunbookContext['variables'];
@@ -94,10 +95,25 @@ export function mostCompleteRun(outer: RunbookContext, start: Start): Run {
     tried.add([addedArguments, ...names].join());
     return supplied({ variables: new Map([...variables, ...names.map((name) => [name, unknownValue(name)] as const)]), addedArguments });
   };
+  // The innermost check comes first, so that the function around it runs to its end.
+  const withPassingCheck = ({ inputs, state }: Run): Run | undefined => {
+    for (const place of state.session.failedChecks.slice(-MOST.checks).map(placeOf)) {
+      if (tried.has(place) || !mayGoOn()) continue;
+      tried.add(place);
+      const other = unlessRefused(() => run(inputs, new Map(state.session.forced).set(place, DOUBTED)));
+      if (other && (!hasFailed(other) || other.state.actions > state.actions)) return other;
+    }
+    return undefined;
+  };
   let best = supplied({ variables: outer.variables, addedArguments: 0 });
   for (let addedArguments = 1; addedArguments <= MOST.addedArguments && mayGoOn() && lacksArguments(best, outer); addedArguments++) {
     const other = unlessRefused(() => supplied({ variables: outer.variables, addedArguments }));
     if (other && !hasFailed(other) && getsToWork(other)) best = other;
+  }
+  while (hasFailed(best) && (best.unreached.length > 0 || best.state.jump!.endsLoop)) {
+    const passing = withPassingCheck(best);
+    if (!passing) break;
+    best = passing;
   }
   while (best.unreached.length > 0 && mayGoOn()) {
     const { alternatives, forced } = best.state.session;

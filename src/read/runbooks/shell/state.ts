@@ -38,11 +38,15 @@ export interface Session {
   readonly execute: (state: State, node: Executable) => Status;
   /** Scripts that are files, by path. */
   readonly scripts: Map<string, Script>;
+  /** The files of the repository that have been copied, by content. */
+  readonly copied: Map<string, string>;
   readonly visited: Set<Executable>;
   /** By the place of an unknown condition: the branch that is taken whatever it does. */
   readonly forced: ReadonlyMap<string, number>;
   /** By the place of an unknown condition: the discarded branches that would have changed what follows. */
   readonly alternatives: Map<string, Set<number>>;
+  /** The conditions that have led to a failing `exit` or `return` since the last action. */
+  readonly failedChecks: FileSpan[];
   /** The variables that `${!name}` has found unset, as in a check of the environment. */
   readonly lookedUp: Set<string>;
   /** The variables that a condition has found unset, as in `[ -z "${name:-}" ]`. */
@@ -121,7 +125,7 @@ export interface State {
         readonly endsLoop?: true;
       }
     | undefined;
-  /** How many disruptive commands were reached so far, even without their targets. */
+  /** How many commands have changed nodes or workloads so far, or would have with known targets. */
   actions: number;
   /** By variable: the command that first gave it an unknown value, and the actions until then. */
   origins: ReadonlyMap<string, { readonly command: string; readonly actions: number }>;
@@ -136,6 +140,9 @@ export interface State {
   leavesLoop: boolean;
   /** The text of the innermost condition that has led to the current command. */
   guard: string;
+  guardAt: FileSpan | undefined;
+  /** The condition around that one. */
+  outerGuard: string;
 
   stdin: string | undefined;
   stdout: string;

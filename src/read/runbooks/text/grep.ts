@@ -3,6 +3,10 @@ import { UNKNOWN_FIELD } from './fields.js';
 import { expressionsOf, parseOptions } from './options.js';
 import { escapeRegex, fromBasic, regexFor } from './patterns.js';
 
+/** What a table of nodes may show in a cell that is unknown. */
+const VERSION = /v\d+\\?\.\d|(?<![\d.])1\\?\.\d\d(?!\d)/;
+const NODE_INFO = /ubuntu|debian|talos|flatcar|coreos|linux|containerd|docker|cri-o/i;
+
 /** The matching lines and those around them. `--` separates groups. */
 function withContext(lines: readonly string[], hits: readonly number[], before: number, after: number): string[] {
   const shown: string[] = [];
@@ -30,10 +34,12 @@ export const grep: Filter = (args, input, spend) => {
     [...line.matchAll(regexFor(pattern, line, spend, options.has('i') ? 'gi' : 'g'))].map((match) => match[skipped === undefined ? 0 : 1]!);
   const all = splitLines(input);
   const looksForAge = /[\d\]+*][dhm](?![\w-])/.test(any) && input.includes(UNKNOWN_FIELD);
-  if (looksForAge || all.includes(UNKNOWN_FIELD)) giveUp();
+  const lacksVersion = VERSION.test(any) && all.some((line) => line.includes(UNKNOWN_FIELD) && !VERSION.test(line));
+  if (looksForAge || lacksVersion || all.includes(UNKNOWN_FIELD)) giveUp();
   const hits = [...all.keys()]
     .filter((index) => matchesIn(all[index]!).length > 0 !== options.has('v'))
     .slice(0, Number(options.get('m') ?? Infinity));
+  if (hits.length === (options.has('v') ? all.length : 0) && NODE_INFO.test(any) && /\uFDD1\s+\uFDD0/.test(input)) giveUp();
   const lines = options.has('A', 'B')
     ? withContext(all, hits, Number(options.get('B') ?? 0), Number(options.get('A') ?? 0))
     : hits.map((index) => all[index]!);
