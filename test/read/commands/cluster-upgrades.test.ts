@@ -62,6 +62,15 @@ test('an OpenShift update reboots both pools, and its version is reported', () =
   assert.match(findings.join(), /warning: .*--to is not modelled/);
 });
 
+test('Cluster API replaces the machines whose version is patched', () => {
+  const nodes = [{ name: 'cp', roles: ['control-plane'] }, { name: 'w' }];
+  const patch = (kind, spec) => on(nodes, `kubectl patch ${kind} main --type merge -p '${JSON.stringify({ spec })}'`);
+  const version = 'v1.34.1';
+  assert.is(patch('kubeadmcontrolplane', { version }).steps, 'drain; replace; upgrade kubernetes v1.34.1');
+  assert.is(patch('md', { template: { spec: { version } } }).steps, 'drain; replace; upgrade kubelet v1.34.1');
+  assert.match(readSteps(run(`kubectl patch cluster main -p '{"spec":{"topology":{"version":"v1.34.1"}}}'`)).findings.join(), /^error/);
+});
+
 test('kubeadm takes its version from a configuration file', () => {
   const { lines, findings } = readSteps(run('kubeadm upgrade apply --config /etc/kubernetes/kubeadm.yaml -y', { node: 'cp-1' }));
   assert.equal(lines, ['upgrade control-plane cp-1']);

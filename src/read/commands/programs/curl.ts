@@ -1,5 +1,5 @@
 import { parseArguments } from '../flags.js';
-import { baseName, type Program, READ_ONLY, type Reading, UNKNOWN } from '../program.js';
+import { baseName, INERT, type Program, READ_ONLY, type Reading, UNKNOWN } from '../program.js';
 import { changesFiles } from './files.js';
 import { distributionDownload } from './k3s-rke2.js';
 
@@ -22,6 +22,8 @@ export const curl: Program = (words) => {
   const hasEffect = words.some((word, index) => SENDS_OR_WRITES.test(word) && !discardsOutput(index));
   // The Image Factory only returns the ID of the schematic that it is sent.
   if (words.includes('https://factory.talos.dev/schematics')) return READ_ONLY;
+  // A push to the Prometheus Pushgateway.
+  if (words.some((word) => word.includes('/metrics/job/'))) return INERT;
   const reading = hasEffect ? download(words, 'o|output= O|remote-name s|silent S|show-error f|fail L|location k retry=') : READ_ONLY;
   return distributionDownload(words) ?? { ...reading, waits };
 };

@@ -26,14 +26,18 @@ const NEGATED = /\b(?:no|not|without(?: an?)?|doesn['’]t|won['’]t)(?: need(?
 const RECORDS = /\b(?:snapshots?|backups?|inventory|silences?|known_hosts|documentation)\b|\S\.(?:ya?ml|ini|md|json)\b/i;
 const changesSomething = (text: string): boolean => isCommand(text) && looksDisruptive(text.replaceAll(/[<>]/g, ''));
 
-function reportInstruction({ session }: Outline, clause: Clause, { at }: Sentence, around: Surroundings): void {
+const withoutDryRuns = (code: string): string => (code.includes('--dry-run') ? code.replaceAll(/^.*--dry-run.*/gm, '') : code);
+/** An entry of a glossary, as in "`NoExecute`: evict the pods". */
+const DEFINITION = /^`[\w-]+`: /;
+
+function reportInstruction({ session }: Outline, clause: Clause, { at, text: source }: Sentence, around: Surroundings): void {
   const { text, target, verb } = clause;
   const kinds = kindsNamed(text);
   const isAboutCluster = target !== undefined || INFRASTRUCTURE.test(text);
   const isNoun = isHeading(around)
     ? !isAboutCluster && !VERB_WITH_OBJECT.test(text)
     : /^\S+ (?:\w+ )?(?:is|are|will|can|may|does|takes|waits|fails)\b|^[a-z-]+ (?:upgrade|reboot|restart|drain): ~?\d/i.test(text);
-  if (kinds.length > 0 && isNoun) return reportSkipped(session, at, 'a description');
+  if (kinds.length > 0 && (isNoun || (!target && DEFINITION.test(source)))) return reportSkipped(session, at, 'a description');
   if (kinds.length === 0 && (isNoun || !isAboutCluster || (verb!.action === 'other' && RECORDS.test(text)))) return;
   const named = target?.kind === 'named' ? target.nodes : undefined;
   const pools = /\bnode ?(?:group|pool)/i.test(text) ? targetOf('workers', session.inventory) : undefined;
@@ -47,7 +51,8 @@ function reportInstruction({ session }: Outline, clause: Clause, { at }: Sentenc
   const isOutside = around.kind === 'title' || around.kind === 'overview' || around.isRemark;
   const isUpgrade = verb!.action === 'upgrade' && kinds.length === 0;
   const isIntroduction = !kinds.includes('reboot') && !kinds.includes('shutdown') && around.details.split('\n').some(changesSomething);
-  if (isIntroduction && !named) reportSkipped(session, at, 'a description of the commands below');
+  if (isIntroduction && (named ?? []).every((node) => around.details.includes(node)))
+    reportSkipped(session, at, 'a description of the commands below');
   else if (paceOf(text, 2) === 2 || !(isUpgrade || isOutside)) session.context.report(problem);
   else if (verb!.action === 'other' && kinds.length === 0 && !named) reportSkipped(session, at, 'a description');
   else session.mentions.push({ ...problem, kinds: isUpgrade ? ['upgrade'] : kinds, nodes: named, anyOf: (target ?? pools)?.nodes });
@@ -60,7 +65,7 @@ function reportStatement({ session, instructions }: Outline, clause: Clause, { a
   if (around.details.toLowerCase().includes(mention) || around.kind === 'title') return;
   const isRequest = REQUEST.test(text) && !isHeading(around);
   const isElsewhere =
-    around.code.includes(mention === 'evict' ? 'drain' : mention) ||
+    withoutDryRuns(around.code).includes(mention === 'evict' ? 'drain' : mention) ||
     (/^after (?:the )?\w+,/i.test(text) && instructions.slice(-5).some((earlier) => earlier.text.toLowerCase().includes(mention)));
   const isOutside = around.kind === 'overview' || around.isRemark;
   const mayBeStep =

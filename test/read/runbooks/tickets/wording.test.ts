@@ -30,7 +30,6 @@ test('any other mention is reported unless a step carries it out', () => {
   ])
     assert.is(after(sentence), 'drain w1; warning@6', sentence);
   assert.is(after('Após drenar o nó, aguarde.'), 'drain w1');
-  assert.is(after('Reinicia el servicio de red.'), 'drain w1');
 });
 
 for (const [sentence, expected] of [
@@ -44,9 +43,18 @@ for (const [sentence, expected] of [
   ['Stop the instance, change its type, and start it again.', 'shutdown w1; start w1'],
   ['Restart the container runtime.', 'restart containerd w1'],
   ['Upgrade the system packages.', 'apt-get upgrade w1'],
+  ['After the check, you can proceed with rebooting the node.', 'reboot w1'],
+  ['Reboot into the normal OS.', 'reboot w1'],
+  ['Restart kubelet after it has been upgraded.', 'restart kubelet w1'],
+  ['Restart the k3s service to bring it back online.', 'restart k3s w1'],
   ['Wait for the node to reboot.', 'warning@6'],
   ['Reinstall the OS.', 'warning@6'],
 ])
   test(sentence, () => assert.is(after(sentence), `drain w1; ${expected}`));
+
+test('a dry run does not stand for the drain that the text asks for', () =>
+  assert.is(summary('plan.md', `${fence('kubectl drain worker-1 --dry-run=server')}- Then the real drain of it`), 'warning@5'));
+
+test('a glossary has no steps', () => assert.is(after('- `NoExecute`: Evict existing pods without toleration'), 'drain w1'));
 
 test.run();

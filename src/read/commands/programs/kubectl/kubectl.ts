@@ -15,6 +15,7 @@ import {
 } from '../../program.js';
 import { withWaitGates } from '../node-pools.js';
 import { CNPG_COMMANDS, patchedSetting } from './addon-settings.js';
+import { patchedMachines } from './cluster-api.js';
 import { deleteObjects } from './delete.js';
 import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
 import { OPENSHIFT_COMMANDS } from './openshift.js';
@@ -64,7 +65,7 @@ const patch: Subcommand = {
   read(args) {
     const { operands, value } = args;
     const body = (value('patch') ?? '').replaceAll(/["\s]/g, '');
-    const equivalent = patchAsCommand(body, args) ?? patchedSetting(body, args);
+    const equivalent = patchAsCommand(body, args) ?? patchedSetting(body, args) ?? patchedMachines(body, args);
     if (equivalent) return equivalent;
     const sets = (field: RegExp): boolean => field.test(body) && !body.includes('op:remove');
     const [kind = '', name = ''] = operands.flatMap((operand) => operand.split('/'));

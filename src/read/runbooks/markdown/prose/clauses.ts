@@ -24,7 +24,7 @@ const BOUNDARY = new RegExp(
 );
 /** A purpose or a means, which does not change what is done. */
 const EXPLANATION =
-  /\b(?:to (?:apply|load|activate|pick|finish|complete|make|allow|prevent|move|evict|remove|maintain|keep|ensure|let|clear|verify|confirm)|so that|so (?=the|it)|for (?:(?:\w+ )?maintenance|the changes?)|(?:only )?if(?= \S)|(?:as|when) (?:needed|required|necessary)|ignoring|using|via|into the new|(?:from|through|in) (?:the |your )?(?:\w+ ){0,2}(?:console|g?ui|portal|panel|dashboard|idrac|ilo|ipmi|bmc|hypervisor|proxmox|vcenter|vsphere|esxi|virtualbox))\b.*|(?:以便|使).*生效/i;
+  /\b(?:to (?:apply|bring|get|use|take|load|activate|pick|finish|complete|make|allow|prevent|move|evict|remove|maintain|keep|ensure|let|clear|verify|confirm)|so that|so (?=the|it)|for (?:(?:\w+ )?maintenance|the changes?)|(?:only )?if(?= \S)|(?:as|when) (?:needed|required|necessary)|ignoring|using|via|after (?:it|they) (?:has|have|is|are)|into (?=the|a |rescue)|(?:from|through|in) (?:the |your )?(?:\w+ ){0,2}(?:console|g?ui|portal|panel|dashboard|idrac|ilo|ipmi|bmc|hypervisor|proxmox|vcenter|vsphere|esxi|virtualbox))\b.*|(?:以便|使).*生效/i;
 const INTERVAL =
   /\(?\b(\d{1,4} ?[a-z]{1,7}) apart\)?|,? (?:waiting|with) (\d{1,4} ?[a-z]{1,7}) between (?:each|them)(?: node)?|[,，]?(?:每台)?间隔 ?(\d{1,4} ?(?:分钟|秒))/i;
 /** "Perform a full reboot of" stands for "reboot". */
@@ -142,6 +142,7 @@ export function clausesOf(text: string, inventory: Inventory, visited: readonly 
   const parts = text
     .replaceAll(/\b(shut|power|turn) ((?:the )?[\w.-]+) (?:back )?(down|off|on)\b/gi, '$1 $3 $2')
     .replace(AS_NOUN, (_, manner = '', verb: string) => (/hard|cold/i.test(manner) ? 'power-cycle' : verb))
+    .replace(/\b(?:you can )?(?:proceed|continue) (?:with|by) (?:actually )?(drain|reboot|restart)ing\b/i, 'then $1')
     .replace(/^(the \S+) can now be (?:safely )?(reboot|restart)ed\b/i, '$2 $1')
     .replace(/\bmove (\S+) off\b/i, 'evict $1 from')
     .replace(/迁移?走/, '驱逐')

@@ -23,7 +23,7 @@ export const VERBS: readonly Verb[] = [
     '(?:强制|硬|断电)重启',
     /reboot|shutdown|poweroff|init 6|power (?:cycle|reset)/,
   ),
-  verb('restart', 'restart|bounce', '重启|重新启动', /restart|reboot|shutdown|delete pod|\bmv |kill|crictl/),
+  verb('restart', 'restart|bounce', '重启|重新启动', /restart|systemctl start|reboot|shutdown|delete pod|\bmv |kill|crictl/),
   verb(
     'shutdown',
     'shut ?down|(?:power|turn|switch)[- ]?off|power down|halt',
