@@ -5,7 +5,7 @@ import { directiveSteps } from '../directive.js';
 import { leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
 import { assume } from './assumptions.js';
-import { noteFailingCheck, requireOperands } from './checks.js';
+import { noteFailingCheck, requireTaskOperands } from './checks.js';
 import { cached } from './documents.js';
 import { isUnchangedDnsSetting } from './galaxy/kubespray-dns.js';
 import { isLocalhost } from './inventory.js';
@@ -20,7 +20,7 @@ import { namesRepository, noteRepository } from './modules/versions.js';
 import { withoutOtherHosts } from './other-hosts.js';
 import { noteTaskRun } from './skipped.js';
 import { type HostState, report, type Scope, type Target } from './state.js';
-import { argumentsOf, COMMAND_MODULES, type Task } from './task.js';
+import { argumentsOf, type Task } from './task.js';
 import { environmentOf, nodeOf, OMIT } from './variables.js';
 
 const SKIPPED = new OpenMapping('skipped', (key) => own({ skipped: true, changed: false, failed: false }, key) ?? new Missing(key));
@@ -120,7 +120,7 @@ function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly T
 export function runAction(task: Task, scope: Scope, targets: readonly Target[]): void {
   const { run, tasks } = scope.batch;
   noteFailingCheck(task, scope, targets[0]!);
-  if (COMMAND_MODULES.has(task.module)) requireOperands(` ${textOf(task.args)}`, scope, targets[0]!, task.at);
+  requireTaskOperands(task, scope, targets[0]!);
   if (
     isPassive(task.module) &&
     !namesRepository(task) &&

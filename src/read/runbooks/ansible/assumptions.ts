@@ -1,9 +1,11 @@
 /** Decides what a task does whose condition is known only at run time. */
-import { onlyWaits } from '../groups.js';
+import { leavesOf, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
+import { isDisruptive } from '../shell/effects.js';
 import { type Claim, claimsOf, implies, keyOf } from './claims.js';
 import { isMapping } from './jinja/values.js';
 import type { Call } from './modules/call.js';
+import { choicesIn } from './settings.js';
 import { type HostState, report } from './state.js';
 
 /** A variable that is registered or set again is another subject. */
@@ -40,7 +42,8 @@ export function assume(call: Call, steps: readonly RunbookStep[]): readonly Runb
   }
   assumeConditions(host, fresh);
   const claims = conditions.flatMap((condition) => currentClaims(host, condition));
-  scope.batch.assumed.push({ host: target.host, at, steps, claims, fresh });
+  const choices = leavesOf(steps).some(isDisruptive) ? choicesIn(conditions, scope, target, at) : [];
+  scope.batch.assumed.push({ host: target.host, at, steps, claims, fresh, choices });
   return steps;
 }
 

@@ -1,10 +1,12 @@
 /** Chooses among tasks whose unknown conditions exclude each other, as for Debian and Red Hat. */
+import { unknownValue } from '../../../source/shell.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/effects.js';
 import { DECIDE } from './assumptions.js';
 import { type Claim, contradict, keyOf } from './claims.js';
 import { textOf } from './jinja/values.js';
+import { adviceFor } from './modules/call.js';
 import { type AssumedTask, type Batch, report, type TaskSteps } from './state.js';
 
 const MAX_ALTERNATIVES = 20;
@@ -90,13 +92,9 @@ export function chooseBranches({ run, tasks, assumed }: Batch): readonly TaskSte
   const skipped = new Set([...byHost.values()].flatMap((ofHost) => [...lesserBranches(ofHost)]));
   for (const task of assumed.filter(({ fresh }) => fresh.length > 0)) {
     const outcome = skipped.has(task) ? 'is skipped in favor of another branch' : 'runs';
-    report(
-      run,
-      'info',
-      task.at,
-      `assuming that this task ${outcome}, because its condition is unknown: ${task.fresh.join(' and ')}`,
-      DECIDE,
-    );
+    const message = `assuming that this task ${outcome}, because its condition is unknown: ${task.fresh.join(' and ')}`;
+    if (task.choices.length > 0) report(run, 'warning', task.at, message, adviceFor(task.choices.map(unknownValue)));
+    else report(run, 'info', task.at, message, DECIDE);
   }
   if (skipped.size === 0) return tasks;
   const omitted = new Set([...skipped].flatMap(({ steps }) => steps));

@@ -1,14 +1,15 @@
 /** Finds the variables that the operator must set, from the `assert` and `fail` tasks that they trip. */
 import type { FileSpan } from '../runbook.js';
+import { isUnset } from './inputs.js';
 import { type Iteration, iterationsOf } from './iterations.js';
-import { listOf, mappingOf, Missing, textOf, truthOf } from './jinja/values.js';
+import { listOf, mappingOf, textOf } from './jinja/values.js';
 import { inputsOf, settingFor } from './settings.js';
-import type { Scope, Target } from './state.js';
-import type { Task } from './task.js';
+import { report, type Scope, type Target } from './state.js';
+import { COMMAND_MODULES, type Task } from './task.js';
 import { environmentOf, unknownConditions } from './variables.js';
 
-const isEmpty = (value: unknown): boolean =>
-  value instanceof Missing || (typeof value !== 'boolean' && value !== 0 && truthOf(value) === false);
+const ABOUT_LIMIT =
+  /\bansible_limit\b|\b(?:ansible_)?play_(?:hosts(?:_all)?|batch) *\| *(?:length|count)\)? *(?:[=!]= *1|<=? *[12]|> *1)\b/;
 
 /** The conditions that make a check fail for certain; undefined if it may pass. */
 function causesOf({ task, scope, target, environment }: Iteration): readonly unknown[] | undefined {
@@ -30,10 +31,20 @@ export function noteFailingCheck(task: Task, scope: Scope, first: Target): void 
   for (const iteration of iterationsOf(task, scope, first)) {
     const causes = causesOf(iteration)?.filter((condition) => !usesFacts(condition));
     if (!causes || (causes.length === 0 && task.module === 'assert')) continue;
-    const isUnset = (value: unknown): boolean => isEmpty(value) || (isInPlay && value === false);
+    if (isInPlay && causes.some((condition) => ABOUT_LIMIT.test(textOf(condition))) && run.options.last('limit') === undefined) {
+      report(
+        run,
+        'warning',
+        task.at,
+        'this check asks for --limit; without it, the play is simulated on all of its hosts',
+        'pass --var ansible_limit=HOST',
+      );
+      continue;
+    }
+    const isRejected = (value: unknown): boolean => isUnset(value) || (isInPlay && value === false);
     const names = causes
       .flatMap((condition) => inputsOf(condition, scope, iteration.target))
-      .filter((name) => isUnset(iteration.environment.variable(name)));
+      .filter((name) => isRejected(iteration.environment.variable(name)));
     const passing = (condition: unknown): string => (task.module === 'fail' ? `not (${textOf(condition)})` : textOf(condition));
     const settings = causes.flatMap((condition) => settingFor(passing(condition), scope, iteration.target, task.at) ?? []);
     if (isInPlay) run.failingChecks.set(`${task.at.file}:${task.at.start}`, { at: task.at, settings: [...new Set(settings)] });
@@ -41,12 +52,21 @@ export function noteFailingCheck(task: Task, scope: Scope, first: Target): void 
   }
 }
 
-/** A variable that stands for the node or version of a disruptive command, or for the hosts of a play, cannot be empty. */
+const VARIABLE = String.raw`\{\{ *(\w+) *(?:\| *default\((?:''|"")\) *)?\}\}`;
+const OPERAND = new RegExp(String.raw`(?:^|\b(?:drain|cordon|delete node|upgrade apply) +['"]?v?|\bkube(?:let|adm)[=-])${VARIABLE}`, 'g');
+
+/** A variable that stands for a node, a version or the hosts of a play cannot be empty. `template` starts with it, or is a command. */
 export function requireOperands(template: string, scope: Scope, target: Target, at: FileSpan): void {
-  const operands = template.matchAll(
-    /(?:^|\b(?:drain|cordon|delete node|upgrade apply) +['"]?v?)\{\{ *(\w+) *(?:\| *default\((?:''|"")\) *)?\}\}/g,
-  );
-  for (const [, name = ''] of operands)
-    if (isEmpty(environmentOf(scope, target, at).variable(name)) && inputsOf(name, scope, target).length > 0)
+  for (const [, name = ''] of template.includes('{{') ? template.matchAll(OPERAND) : [])
+    if (isUnset(environmentOf(scope, target, at).variable(name)) && inputsOf(name, scope, target).length > 0)
       scope.batch.run.required.add(name);
+}
+
+export function requireTaskOperands({ module, args, at }: Task, scope: Scope, target: Target): void {
+  const templates = [
+    ...(COMMAND_MODULES.has(module) || /^(?:apt|yum|dnf|package)$/.test(module) ? [` ${textOf(args)}`] : []),
+    module === 'k8s_drain' && mappingOf(args)['name'],
+    (module === 'reboot' || module === 'shutdown') && scope.keywords['delegate_to'],
+  ];
+  for (const template of templates) requireOperands(textOf(template), scope, target, at);
 }

@@ -6,7 +6,7 @@ import type { Located } from './documents.js';
 import { type Members, membersByName } from './group-names.js';
 import { HostInventory, isLocalhost } from './inventory.js';
 import { listOf, mappingOf, textOf, wordSet } from './jinja/values.js';
-import { joinPath } from './paths.js';
+import { baseName, joinPath } from './paths.js';
 
 /** Defined even if no file names them, because scripts, options and well-known roles may. */
 const CONVENTIONAL = wordSet(`master masters server servers control_plane controlplane controllers kube_control_plane worker workers agent
@@ -120,13 +120,20 @@ export function deriveGroups(
   inventory.reconcile();
 }
 
-/** A playbook that is linted for a cluster and addresses a single group, whatever its name, is taken to address that cluster. */
-export function deriveSoleGroup(inventory: HostInventory, cluster: Inventory | undefined, playbook: Located): string | undefined {
+/** A playbook that is linted for a cluster and addresses a single group, whatever its name, is taken to address that cluster, or the role in its file name. */
+export function deriveSoleGroup(
+  inventory: HostInventory,
+  cluster: Inventory | undefined,
+  playbook: Located,
+): { name: string; members: string } | undefined {
   const patterns = patternsOf(playbook);
   const [name, other] = wordsOf(patterns).filter((word) => !isLocalhost(word));
   if (name === undefined || other !== undefined || inventory.groups.has(name) || inventory.hosts.has(name)) return undefined;
   if (FEW_HOSTS.test(name) || /[{*!]/.test(textOf(patterns)) || /add_host|group_by/.test(playbook.source.text)) return undefined;
-  fill(inventory, name, hostsByRole(cluster).all);
+  const file = baseName(playbook.source.file);
+  const [isForServers, isForWorkers] = [/master|control[-_]?plane/i.test(file), /worker|agent/i.test(file)];
+  const role = isForServers === isForWorkers ? 'all' : isForServers ? 'control-plane' : 'workers';
+  fill(inventory, name, hostsByRole(cluster)[role]);
   inventory.reconcile();
-  return name;
+  return { name, members: { all: 'all nodes', 'control-plane': 'the control plane nodes', workers: 'the workers' }[role] };
 }

@@ -43,9 +43,10 @@ export function factOf(name: string, nodeName: string, cluster: Inventory | unde
       return nodeName;
     case 'ansible_connection':
     case 'ansible_port':
-    case 'ansible_ssh_host':
     case 'ansible_ssh_port':
       return new Missing(name);
+    case 'ansible_ssh_host':
+      return variable('ansible_host');
     case 'ansible_playbook_python':
       return 'python3';
     case 'ansible_default_ipv4':

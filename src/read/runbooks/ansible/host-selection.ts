@@ -6,6 +6,7 @@ import { OPTIONAL_GROUPS } from './group-names.js';
 import { matchHosts } from './inventory.js';
 import { containsUnknown, namesOf, Selection, textOf } from './jinja/values.js';
 import { adviceFor } from './modules/call.js';
+import { hostsForNodes } from './node-names.js';
 import { report, type Run } from './state.js';
 
 /** Every host that `group_by` may have put into a group of the pattern is assumed to be in it, unless the pattern excludes that group. */
@@ -28,12 +29,17 @@ function withAllCandidates(run: Run, pattern: unknown, at: FileSpan): unknown {
   return pattern.candidates;
 }
 
+const withHostNames = <T>({ inventory, context }: Run, pattern: T): T | string =>
+  typeof pattern === 'string' && [...context.variables.values()].includes(pattern)
+    ? hostsForNodes(inventory, context.inventory, pattern)
+    : pattern;
+
 const groupSettings = (terms: readonly string[]): string[] => terms.map((term) => `groups.${term.replace(/\[.*/, '')}=HOST,HOST`);
 
 /** The hosts of a pattern within `--limit`. */
 export function selectHosts(run: Run, written: unknown, at: FileSpan): string[] {
-  const pattern = withAllCandidates(run, written, at);
-  const limit = run.options.last('limit');
+  const pattern = withAllCandidates(run, withHostNames(run, written), at);
+  const limit = withHostNames(run, run.options.last('limit'));
   if (containsUnknown([pattern, limit]) || limit?.startsWith('@')) {
     report(run, 'error', at, 'the hosts are unknown, so their tasks are not simulated', adviceFor([pattern, limit]));
     run.hasMatchedHosts = true;

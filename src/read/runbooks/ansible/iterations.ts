@@ -2,6 +2,7 @@
 import { unknownValue } from '../../../source/shell.js';
 import { LIMITS } from '../context.js';
 import { RunbookError } from '../runbook.js';
+import { asList } from './inputs.js';
 import { type Environment, render } from './jinja/evaluate.js';
 import { candidatesOf } from './jinja/selections.js';
 import {
@@ -49,7 +50,7 @@ function loopTargetsOf(task: Task, scope: Scope, target: Target): Target[] {
   const key = loopKeyOf(task);
   if (key === undefined) return [target];
   const environment = environmentOf(scope, target, task.at);
-  const written = render(task.fields[key], environment);
+  const written = asList(scope.batch.run, render(task.fields[key], environment));
   const selection = listOf(written).find((term) => term instanceof Selection);
   const terms =
     written instanceof Selection ? written.candidates : isList(written) ? written.map((term) => candidatesOf(term) ?? term) : written;

@@ -1,6 +1,7 @@
 /** Matches Ansible hosts to the nodes of the cluster. */
 import type { Inventory } from '../../../model/inventory.js';
 import { resolveHost } from '../hosts.js';
+import type { HostInventory } from './inventory.js';
 import { type Mapping, textOf } from './jinja/values.js';
 
 const ALIASES = ['kube_override_hostname', 'ansible_host', 'ansible_ssh_host', 'ip'];
@@ -15,4 +16,13 @@ export function nodeByAlias(cluster: Inventory | undefined, host: string, own: M
     if (node !== undefined) return node;
   }
   return undefined;
+}
+
+/** A `--var` may name a node of the cluster where the playbook needs its Ansible host. */
+export function hostsForNodes(inventory: HostInventory, cluster: Inventory | undefined, pattern: string): string {
+  const hostOf = (name: string): string =>
+    inventory.hosts.has(name) || inventory.groups.has(name)
+      ? name
+      : ([...inventory.hosts].find(([host, own]) => nodeByAlias(cluster, host, own) === name)?.[0] ?? name);
+  return pattern.split(',').map(hostOf).join(',');
 }

@@ -102,7 +102,13 @@ export function runPlay(run: Run, play: Located, imports: readonly Mapping[]): R
   if (/\{[{%]/.test(textOf([fields['hosts'], fields['serial']]))) loadRoles(play, header);
 
   requireOperands(textOf(fields['hosts']), header, targetOf(''), at);
-  const hosts = ordered(run, selectHosts(run, setting('hosts'), at), textOf(setting('order') ?? 'inventory'), placeOf('order'));
+  const pattern = setting('hosts');
+  const hosts = ordered(
+    run,
+    selectHosts(run, pattern === OMIT ? unknownValue(/\w+/.exec(textOf(fields['hosts']))![0]) : pattern, at),
+    textOf(setting('order') ?? 'inventory'),
+    placeOf('order'),
+  );
   const serial = setting('serial');
   if (containsUnknown(serial))
     report(run, 'warning', placeOf('serial'), 'serial is unknown, so all hosts are assumed to form one batch', adviceFor(serial));

@@ -8,6 +8,7 @@ import { findInventory } from './inventory-search.js';
 import { type HostInventory, matchHosts } from './inventory.js';
 import { type Mapping, mappingOf, partlyKnown } from './jinja/values.js';
 import { keyValues, unquote } from './key-values.js';
+import { hostsForNodes } from './node-names.js';
 import type { Options } from './options.js';
 import { ancestorsOf, folderOf, joinPath } from './paths.js';
 
@@ -73,7 +74,7 @@ function defineGroups(inventory: HostInventory, at: FileSpan, context: RunbookCo
   for (const [variable, pattern] of context.variables) {
     if (!variable.startsWith('groups.')) continue;
     const name = variable.slice('groups.'.length);
-    const { hosts, unmatched } = matchHosts(inventory, pattern, at);
+    const { hosts, unmatched } = matchHosts(inventory, hostsForNodes(inventory, context.inventory, pattern), at);
     inventory.group(name).hosts.clear();
     inventory.group(name).children.clear();
     inventory.derivedGroups.delete(name);

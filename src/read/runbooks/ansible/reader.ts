@@ -1,6 +1,6 @@
 import { parseYaml } from '../../../source/yaml/parse.js';
 import type { Input } from '../../fragment.js';
-import { type FileSpan, RunbookError, type RunbookReader } from '../runbook.js';
+import { type FileSpan, type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
 import { openShell } from '../shell/shell.js';
 import { deriveGroupsOf, deriveSoleGroup } from './derived-groups.js';
 import { type Located, parseDocument } from './documents.js';
@@ -22,15 +22,20 @@ function isPlaybook({ file, text }: Input): boolean {
 
 function completeGroups({ inventory, context }: Project, playbook: Located, at: FileSpan): void {
   deriveGroupsOf(inventory, context.inventory, playbook);
-  const name = deriveSoleGroup(inventory, context.inventory, playbook);
-  if (name !== undefined)
+  const group = deriveSoleGroup(inventory, context.inventory, playbook);
+  if (group)
     context.report({
       at,
       severity: 'warning',
-      message: `assuming that the group ${name} has all nodes of the cluster`,
-      advice: `list its hosts with --var groups.${name}=HOST,HOST`,
+      message: `assuming that the group ${group.name} has ${group.members} of the cluster`,
+      advice: `list its hosts with --var groups.${group.name}=HOST,HOST`,
     });
 }
+
+const optionsFromVariables = ({ variables }: RunbookContext): string[] =>
+  Object.entries({ '--tags': variables.get(TAGS), '--limit': variables.get('ansible_limit') }).flatMap(([option, value]) =>
+    value ? [option, value] : [],
+  );
 
 /** Reads an Ansible playbook. The arguments after `--` are options of ansible-playbook. */
 export const ansibleReader: RunbookReader = {
@@ -40,8 +45,7 @@ export const ansibleReader: RunbookReader = {
   read({ file, text }, context) {
     const at = { file, start: 0, end: 1 };
     const playbook = parseDocument(file, text);
-    const tags = context.variables.get(TAGS);
-    const options = parseOptions([...(tags ? ['--tags', tags] : []), ...context.args], at, context);
+    const options = parseOptions([...optionsFromVariables(context), ...context.args], at, context);
     if (options.operands.length > 0)
       throw new RunbookError(at, `expected options of ansible-playbook after --, but found ${options.operands[0]}`);
     const project = openProject({ options, directory: '.', folders: projectFolders(folderOf(file)), isInScript: false }, at, context);

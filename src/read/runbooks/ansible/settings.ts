@@ -4,7 +4,7 @@ import type { FileSpan } from '../runbook.js';
 import { conjunctsOf } from './claims.js';
 import { loopKeyOf } from './iterations.js';
 import { render } from './jinja/evaluate.js';
-import { isUnknown, textOf, truthOf, wordSet } from './jinja/values.js';
+import { isUnknown, Missing, textOf, truthOf, wordSet } from './jinja/values.js';
 import type { Scope, Target } from './state.js';
 import type { Task } from './task.js';
 import { environmentOf, unknownConditions } from './variables.js';
@@ -55,4 +55,21 @@ export function settingsFor(task: Task, scope: Scope, target: Target): string[] 
   const isEmpty = typeof loop === 'string' && truthOf(render(loop, environment)) === false;
   const lists = isEmpty ? [...emptyGroupsOf(loop, scope), ...inputsOf(loop, scope, target).map((name) => `${name}=VALUE`)] : [];
   return [...new Set([...settings.flatMap((setting) => setting ?? []), ...lists.slice(0, 1)])];
+}
+
+/** The undefined variables that conditions compare with a host or a word. Ansible would fail without them, so the operator sets them. */
+export function choicesIn(conditions: readonly string[], scope: Scope, target: Target, at: FileSpan): string[] {
+  const environment = environmentOf(scope, target, at);
+  const isChoice = (name: string, condition: string): boolean => {
+    const value = environment.variable(name);
+    const isAboutHost = /\b(?:inventory|ansible)_hostname\b/.test(condition);
+    return isAboutHost ? textOf(value) === unknownValue(name) : value instanceof Missing && /== *['"]|\bin +\[/.test(condition);
+  };
+  return [
+    ...new Set(
+      conditions
+        .flatMap(conjunctsOf)
+        .flatMap((condition) => inputsOf(condition, scope, target).filter((name) => isChoice(name, condition))),
+    ),
+  ];
 }

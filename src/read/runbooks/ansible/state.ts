@@ -90,6 +90,8 @@ export interface AssumedTask {
   readonly claims: readonly Claim[];
   /** The conditions that no earlier task has assumed. */
   readonly fresh: readonly string[];
+  /** The variables in these that the operator sets to choose hosts or actions. */
+  readonly choices: readonly string[];
 }
 
 /** One play on one batch of its hosts. */

@@ -8,6 +8,7 @@ import { asInput, attributeOf, withAttributes } from './inputs.js';
 import { isLocalhost, matchHosts } from './inventory.js';
 import { type Environment, isTemplate, render } from './jinja/evaluate.js';
 import {
+  isList,
   isMapping,
   isUnknown,
   lazyMapping,
@@ -177,6 +178,7 @@ export function environmentOf(scope: Scope, { host, loopVariables }: Target, at:
     const registered = facts.get(name);
     if (given !== undefined && registered instanceof OpenMapping && registered.name === name)
       return withOutput(name, textOf(render(given, environment)));
+    if (given !== undefined && override?.[name] === given && isList(lower()?.[name])) return namesOf(given);
     const layer = override ?? lower();
     return layer ? render(layer[name], environment) : fact(name, batch, host, environment);
   };

@@ -62,6 +62,56 @@ const CASES = {
     { node: 'cp-2' },
     ['drain cp-2'],
   ],
+  'a placeholder': [play('cp-1, vars: { node: CHANGE_ME }', DRAIN), ['node=VALUE'], { node: 'cp-2' }, ['drain cp-2']],
+  'an empty delegate': [
+    play('localhost, vars: { n: null }', `${REBOOT}, delegate_to: "{{ n }}"`),
+    ['n=VALUE'],
+    { n: 'cp-2' },
+    ['reboot cp-2'],
+  ],
+  'an empty package version': [
+    play('cp-1, vars: { v: "" }', 'apt: "name=kubelet={{ v }}"'),
+    ['v=VALUE'],
+    { v: '1.34.3' },
+    ['run apt-get install -y kubelet=1.34.3 cp-1'],
+  ],
+  'a list': [
+    play('cp-1', 'command: "kubectl drain {{ item }}", loop: "{{ nodes }}"'),
+    ['nodes=VALUE'],
+    { nodes: 'cp-2,cp-3' },
+    ['drain cp-2', 'drain cp-3'],
+  ],
+  'a list that is empty by default': [
+    play('cp-1, vars: { nodes: [] }', 'command: "kubectl drain {{ item }}", loop: "{{ nodes | sort }}"'),
+    ['nodes=VALUE'],
+    { nodes: 'cp-3,cp-2' },
+    ['drain cp-2', 'drain cp-3'],
+  ],
+  'a host in a condition': [play('masters', `${REBOOT}, when: inventory_hostname == n`), ['n=VALUE'], { n: 'cp-2' }, ['reboot cp-2']],
+  'a host in an early end': [
+    play('masters', 'meta: end_host, when: inventory_hostname != n', REBOOT),
+    ['n=VALUE'],
+    { n: 'cp-2' },
+    ['reboot cp-2'],
+  ],
+  'a choice of actions': [
+    play('cp-1', `${REBOOT}, when: "verb == 'reboot'"`, `shutdown: {}, when: "verb == 'off'"`),
+    ['verb=VALUE'],
+    { verb: 'reboot' },
+    ['reboot cp-1'],
+  ],
+  'a check for --limit': [
+    play('masters', 'assert: { that: "ansible_play_hosts_all | length == 1" }', REBOOT),
+    ['ansible_limit=HOST'],
+    { ansible_limit: 'cp-2' },
+    ['reboot cp-2'],
+  ],
+  'the limit as a host pattern': [
+    play('"{{ ansible_limit | default(omit) }}"', REBOOT),
+    ['ansible_limit=VALUE'],
+    { ansible_limit: 'cp-2' },
+    ['reboot cp-2'],
+  ],
   'an early end': [
     play('worker-1, vars: { sure: false }', 'meta: end_play, when: not sure', REBOOT),
     ['sure=true'],
@@ -111,6 +161,15 @@ for (const [name, [text, settings, variables, expected]] of Object.entries(CASES
     assert.equal(timelineOf(text, { variables }), expected);
     assert.equal(asked(text, { variables }), []);
   });
+
+test('a --var may name a node instead of its Ansible host', () => {
+  const options = { files: { 'hosts.ini': 'box ansible_host=192.0.2.12\n' }, variables: { n: 'cp-2' } };
+  assert.equal(timelineOf(play('"{{ n }}"', REBOOT), options), ['reboot cp-2']);
+});
+
+test('a single group has the role that the name of the playbook suggests', () => {
+  assert.equal(timeline(stepsOf('reboot-control-plane.yml', play('selection', REBOOT)).steps), ['reboot cp-1 cp-2 cp-3']);
+});
 
 test('a confirmation that a check requires is assumed to be given', () => {
   const text = play('worker-1, vars: { sure: false }', 'fail: {}, when: not sure', `${REBOOT}, when: sure`);

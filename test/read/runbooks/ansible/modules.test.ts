@@ -15,6 +15,8 @@ const files = { 'templates/plan.j2': PLAN, 'host_vars/worker-1.yml': 'vmid: 201\
 const options = { files, variables: { release: 'v1.34.3+k3s1' } };
 const UPGRADES = ['upgrade k3s-agent worker-1', 'upgrade k3s-agent worker-2'];
 const REPOSITORY = 'apt_repository: { repo: "deb https://pkgs.k8s.io/core:/stable:/v1.35/deb/ /" }';
+const RELEASE = 'environment: { INSTALL_K3S_VERSION: v1.34.3+k3s1 }';
+const INSTALLATION = 'run curl -sfL https://get.k3s.io | INSTALL_K3S_VERSION=v1.34.3+k3s1 sh -s - agent worker-1';
 
 const TIMELINES = {
   'a Plan from the template of k8s': [['k8s: { template: plan.j2 }'], UPGRADES],
@@ -62,6 +64,23 @@ const TIMELINES = {
     ],
     ['drain worker-3', 'drain worker-4'],
   ],
+  'an installer with arguments, in a folder': [
+    ['get_url: url=https://get.k3s.io dest=/tmp/i.sh', `command: ./i.sh agent chdir=/tmp, ${RELEASE}`],
+    [INSTALLATION],
+  ],
+  'an installer as input': [
+    ['uri: url=https://get.k3s.io, register: i', `shell: { cmd: sh -s - agent, stdin: "{{ i.content }}" }, ${RELEASE}`],
+    [INSTALLATION],
+  ],
+  'a program that is looked up': [
+    ['command: which kubectl, register: k', 'command: "{{ k.stdout }} delete pod -n shop web-a"'],
+    ['delete'],
+  ],
+  'several static Pods': [
+    [`shell: "crictl ps | grep -E 'kube-apiserver|etcd' | awk '{print $1}' | xargs crictl stop", delegate_to: cp-1`],
+    ['restart kube-apiserver cp-1 | restart etcd cp-1'],
+  ],
+  'a static Pod in a substitution': [['shell: "crictl stop $(crictl ps --name etcd -q)", delegate_to: cp-1'], ['restart etcd cp-1']],
   'extended loop variables': [
     ['command: "kubectl drain {{ item }}", loop: [cp-2, cp-3], loop_control: { extended: true }, when: ansible_loop.last'],
     ['drain cp-3'],
@@ -74,6 +93,16 @@ test('a manifest that disrupts nodes and cannot be simulated is an error', () =>
   const problemOf = (task) => readPlaybook(play('cp-1', task), { files }).problems[0];
   assert.match(problemOf('k8s: { template: plan.j2 }').advice, '--var release=');
   assert.is(problemOf('k8s: { kind: MachineDeployment, name: a, definition: { spec: { paused: false } } }').severity, 'error');
+});
+
+test('kubeadm applies the version that was installed', () => {
+  const lastOf = (...tasks) => timelineOf(play('cp-1', 'apt: name=kubeadm=1.35.0-1.1', ...tasks)).at(-1);
+  const json = [
+    'command: kubeadm version -o json, register: v',
+    'command: "kubeadm upgrade apply {{ (v.stdout | from_json).clientVersion.gitVersion }}"',
+  ];
+  for (const tasks of [json, ['shell: kubeadm upgrade apply $(kubeadm version -o short)']])
+    assert.is(lastOf(...tasks), 'run kubeadm upgrade apply v1.35.0 cp-1');
 });
 
 test('a script that a role calls and the repository lacks stays a step', () => {

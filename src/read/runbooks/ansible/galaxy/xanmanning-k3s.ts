@@ -1,4 +1,4 @@
-/** The role xanmanning.k3s, from https://github.com/PyratLabs/ansible-role-k3s at 9fb0cd4 (tasks/state_installed.yml). */
+/** The role xanmanning.k3s, from https://github.com/PyratLabs/ansible-role-k3s at 9fb0cd4 (tasks/state_*.yml). */
 import { installK3s, type RoleModel, service } from './model.js';
 
 const CONTROL_NODES =
@@ -9,8 +9,10 @@ const restart = service('k3s', 'restarted');
 export const XANMANNING_K3S: RoleModel = {
   origin: 'PyratLabs/ansible-role-k3s of May 2026',
   defaults: { k3s_state: 'installed', k3s_release_version: false },
-  unless: "k3s_state not in ['installed', 'started']",
+  unless: "k3s_state not in ['installed', 'started', 'stopped', 'restarted']",
   tasks: [
+    { ...service('k3s', 'stopped'), when: "k3s_state in ['stopped', 'restarted']" },
+    { ...service('k3s', 'started'), when: "k3s_state in ['started', 'restarted']" },
     {
       when: "k3s_state == 'installed'",
       block: [

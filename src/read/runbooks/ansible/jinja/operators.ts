@@ -14,6 +14,7 @@ import {
   memberOf,
   Missing,
   numberOf,
+  OpenMapping,
   own,
   Selection,
   textOf,
@@ -55,6 +56,7 @@ export const keyOf = (value: unknown): string => textOf([typeof value === 'boole
 
 function contains(container: unknown, item: unknown): boolean | undefined {
   if (container instanceof Selection) return contains(container.candidates, item) === false ? false : undefined;
+  if (container instanceof OpenMapping && !containsUnknown(item)) return applyTest('defined', container.get(textOf(item)), [], {});
   if (isUnknown(container) || containsUnknown(item)) return undefined;
   if (typeof container === 'string') return container.includes(textOf(item));
   const items = itemsOf(container);

@@ -1,10 +1,12 @@
 /** The command, shell, raw and script modules. */
 import { hasUnknown, showUnknown, simpleCommands } from '../../../../source/shell.js';
 import { looksDisruptive } from '../../../commands/steps.js';
+import { inParallel } from '../../groups.js';
 import { savedInstaller } from '../../shell/copies.js';
 import { runtimeOf } from '../facts.js';
 import { quote } from '../jinja/filters.js';
 import { isWhollyUnknown, listOf, type Mapping, textOf } from '../jinja/values.js';
+import { joinPath } from '../paths.js';
 import { nodeSelection } from '../queries.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
@@ -13,9 +15,9 @@ import { movedBinaries } from './binaries.js';
 import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './call.js';
 import { applyWrittenManifest } from './manifests.js';
 import { impliedGates } from './polls.js';
-import { isKnownToExist, kubeletProbe, memberOf, pythonProbe } from './probes.js';
+import { isKnownToExist, kubeletProbe, memberOf, programProbe, pythonProbe } from './probes.js';
 import { commandLine, noteUnrecognized, runShell, variablesOf } from './shell.js';
-import { versionProbe } from './versions.js';
+import { versionProbe, withKubeadmVersion } from './versions.js';
 
 const INSTALLER = /^(?:(?:ba)?sh )?\S*(?:install|k3s|rke2)[\w-]*\.sh\b|\bget\.(?:k3s|rke2)\.io\b[^=]*$/;
 
@@ -36,20 +38,30 @@ function installer(call: Call, text: string): string | undefined {
   );
 }
 
+/** An installer that `uri` has fetched, as the input of a shell. */
+const pipedInstaller = (text: string, stdin: unknown): string | undefined =>
+  /^https:\/\/get\.(?:k3s|rke2)\.io\/?$/.test(textOf(stdin)) ? `curl -sfL ${textOf(stdin)} | ${text}` : undefined;
+
 const pipelineOf = (text: string): string[] =>
   simpleCommands(text)
     .filter(({ words }) => words[0] !== 'set')
     .map(({ words }) => words.join(' '));
 
+const STATIC_POD = /(?<![a-z])(?:etcd|kube-(?:apiserver|scheduler|controller-manager))\b/g;
+
 /** The kubelet restarts a static Pod whose containers are removed, as in `crictl pods --name kube-apiserver -q | xargs crictl rmp`. */
 function staticPodRestart(call: Call, text: string): Outcome | undefined {
-  const [listing, removal, other] = pipelineOf(text.replace(/^([^$\n]+) \$\(([^()]+)\)$/, '$2 | xargs $1'));
-  const [, program, component] =
-    /^\S*(crictl|docker) (?:ps|pods) .*name[ =]\w*(etcd|kube-(?:apiserver|scheduler|controller-manager))\b/.exec(listing ?? '') ?? [];
+  const [listing = '', ...filters] = pipelineOf(text.replace(/^([^$\n]+) \$\(([^()]+)\)$/, '$2 | xargs $1'));
+  const removal = filters.pop() ?? '';
+  const [, program] = /^\S*(crictl|docker) (?:ps|pods)\b/.exec(listing) ?? [];
+  const components = [...new Set([listing, ...filters].join(' ').match(STATIC_POD))];
   const node = memberOf(call);
-  if (!node || !component || other || !/^xargs .*(?:crictl|docker) (?:stopp?|rmp?|kill)\b/.test(removal ?? '')) return undefined;
+  if (!node || !program || components.length === 0 || filters.some((filter) => !/^(?:e?grep(?!.* -\w*v)|awk|cut) /.test(filter)))
+    return undefined;
+  if (!/^\S*xargs .*(?:crictl|docker) (?:stopp?|rmp?|kill|restart)\b/.test(removal)) return undefined;
   if (program === 'docker' && (runtimeOf(node, call.environment.variable) ?? program) !== program) return NOTHING;
-  return { steps: [{ at: call.at, document: { action: 'restart', component, nodes: [call.node] } }] };
+  const restarts = components.map((component) => [{ at: call.at, document: { action: 'restart', component, nodes: [call.node] } }]);
+  return { steps: inParallel(restarts, call.at) };
 }
 
 /** `kubectl get configmap | sed | kubectl replace` restarts no pods. */
@@ -61,7 +73,7 @@ function configMapEdit(call: Call, text: string): Outcome | undefined {
   return NOTHING;
 }
 
-const PROGRAM_VARIABLE = /^(?:\w*_)?(kubectl|kubeadm|talosctl|etcdctl|helm|k3s|rke2|oc)(?:_(?:bin|binary|path|cmd|command|exe))*$/i;
+const PROGRAM_VARIABLE = /^(?:\w*_)?(kubectl|kubeadm|talosctl|etcdctl|helm|k3s|rke2|oc|crictl)(?:_(?:bin|binary|path|cmd|command|exe))*$/i;
 const UNKNOWN_PROGRAM = /^([ \t]*(?:sudo )?)['"]?(?:\uFDD0\w+\uFDD1[\w/.-]*\/([a-z\d]+)|\uFDD0(\w+)\uFDD1)['"]?(?= +(\S+))/gm;
 
 /** A program is the same wherever it is installed, as in `{{ bin_dir }}/kubectl` or `{{ kubectl_bin }}`. Only kubectl drains nodes. */
@@ -108,11 +120,18 @@ function withBranchChosen(call: Call): string {
   return holds ? first : second;
 }
 
+/** Scripts that tasks have put on a host are known by their absolute path. */
+function inFolder({ run, host }: Call, line: string, folder: unknown): string {
+  const [call = '', before, name = ''] = /^((?:\w+=\S* +)*(?:(?:ba)?sh )?)(?:\.\/)?([\w.-]+)(?=\s|$)/.exec(line) ?? [];
+  const path = joinPath(textOf(folder), name);
+  return folder !== undefined && run.host(host).scripts.has(path) ? before + path + line.slice(call.length) : line;
+}
+
 export function command(call: Call): Outcome {
-  const { stdin, creates } = call.args();
+  const { stdin, creates, chdir } = call.args();
   if (isKnownToExist(call, creates)) return NOTHING;
   const line = withBranchChosen(call);
-  const written = withoutUnknownOptions(call, withKnownPrograms(line));
+  const written = withoutUnknownOptions(call, withKnownPrograms(withKubeadmVersion(call, inFolder(call, line, chdir))));
   if (/^\S+ --version$/.test(written) && hasUnknown(written)) return NOTHING;
   if (written === '') return NOTHING;
   if (isWhollyUnknown(written)) return notSimulated(call, written);
@@ -122,13 +141,17 @@ export function command(call: Call): Outcome {
   const recognized =
     pythonProbe(call, text) ??
     kubeletProbe(call, text) ??
+    programProbe(call, text) ??
     versionProbe(call, text) ??
     applyWrittenManifest(call, text) ??
     staticPodRestart(call, text) ??
     configMapEdit(call, text);
   if (recognized) return recognized;
   const installation = movedBinaries(call, text);
-  const outcome = runShell(call, installer(call, text) ?? (stdin === undefined ? text : `{ ${text}\n} <<< ${quote(textOf(stdin))}`));
+  const outcome = runShell(
+    call,
+    installer(call, text) ?? pipedInstaller(text, stdin) ?? (stdin === undefined ? text : `{ ${text}\n} <<< ${quote(textOf(stdin))}`),
+  );
   const lines = outcome.result?.['stdout_lines'] ?? nodeSelection(call.run, text, textOf(call.task.fields['register']));
   return {
     result: { ...outcome.result, stdout_lines: lines },

@@ -1,6 +1,6 @@
 /** Installers check whether a host is already set up. For a node of the cluster, the answer is known. */
 import { findNode, type Node } from '../../../../model/inventory.js';
-import { unknownNames } from '../../../../source/shell.js';
+import { simpleCommands, unknownNames } from '../../../../source/shell.js';
 import type { RunbookStep } from '../../runbook.js';
 import { distributionUnitOf, hasFile, type NodeRole, roleOf, runsUnit } from '../../cluster/roles.js';
 import { isYes, partlyKnown, textOf } from '../jinja/values.js';
@@ -29,12 +29,14 @@ export const ownApiServerGates = (call: Call, node: string): RunbookStep[] => [
   ...(call.run.context.inventory?.etcd?.topology === 'stacked' ? gateSteps(call, 'etcd-healthy') : []),
 ];
 
-/** For a unit whose name is computed at run time from a variable or an expression that names the node's distribution. */
+/** For a unit whose name is computed at run time from a variable, an expression or a query that names the node's distribution. */
 export function distributionUnit(call: Call, written: string): string | undefined {
   const role = roleAt(call);
   const unit = role && distributionUnitOf(role);
   const distribution = role?.distribution ?? '';
-  if (!unit || !textOf([call.task.args, unknownNames(written)]).includes(distribution)) return undefined;
+  const lines = call.run.context.files.read(call.at.file)?.split('\n') ?? [];
+  const source = textOf([call.task.args, unknownNames(written), lines.filter((line) => /systemctl (?:list-unit|is-)/.test(line))]);
+  if (!unit || !source.includes(distribution)) return undefined;
   report(call.run, 'info', call.at, `assuming that this is the service of ${distribution}`, adviceFor(written));
   return unit;
 }
@@ -71,4 +73,14 @@ export function kubeletProbe(call: Call, command: string): Outcome | undefined {
   const asks = /^(?:sudo )?systemctl is-active kubelet(?:\.service)?$/.test(command) && !('until' in call.task.fields);
   if (!asks || !isKnownToExist(call, '/etc/kubernetes/kubelet.conf') || call.run.stopped.has(`${call.node}/kubelet`)) return undefined;
   return { steps: [], result: { rc: 0, failed: false, stdout: 'active', stdout_lines: ['active'] } };
+}
+
+/** A task that looks up where a program is installed prints a path that ends in its name. Conditions do not rely on that. */
+export function programProbe({ run, task, target }: Call, command: string): Outcome | undefined {
+  const [, program] =
+    /^(?:if )?(?:which|command -v) (kubectl|kubeadm|crictl|docker|etcdctl|talosctl|helm|k3s)(?![\w-])/.exec(command) ?? [];
+  if (!program || !simpleCommands(command).every(({ words }) => /^(?:which|command|echo|exit|true|test|:|\[+)$/.test(words[0] ?? '')))
+    return undefined;
+  run.host(target.host).tentative.add(textOf(task.fields['register']));
+  return { steps: [], result: { stdout: program, stdout_lines: [program] } };
 }

@@ -124,7 +124,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
     isolated: true,
     files: run.host(call.host).scripts,
     hosts: node === undefined ? undefined : [node],
-    variables: text.includes('$') ? variablesOf(call) : undefined,
+    variables: /\$|k3s|rke2|\.sh\b/.test(text) || run.host(call.host).scripts.size > 0 ? variablesOf(call) : undefined,
     polled,
     ...(('until' in task.fields || 'failed_when' in task.fields) && {
       until: (attempt) => isLastAttempt(call, toResult({ ...attempt, stdout: withoutUnknownColumns(attempt.stdout) })),

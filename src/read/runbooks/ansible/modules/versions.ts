@@ -9,6 +9,9 @@ import { adviceFor, type Call, type Outcome } from './call.js';
 
 const SEARCH = /^(?:set -[\w -]+[;\n]\s*)?(?:apt-cache (?:madison|policy|show)|(?:apt|dnf|yum) [^|]*list) [^|]*kube(?:adm|let)\b[^|]*\|/;
 
+/** The version is cut out of the command that kubeadm proposes. */
+const PLANNED = /^(?:sudo )?kubeadm upgrade plan[^|]*\|[^;&]*upgrade apply[^;&]*(?:print \$(?:4|NF)|grep -o)/;
+
 function versionIn(text: string): string | undefined {
   const [, minor, patch = 'x'] = /\b1\\?\.(\d\d)(?:\\?\.(\d+))?/.exec(text) ?? [];
   return minor && `1.${minor}.${patch}`;
@@ -22,6 +25,9 @@ export function noteKubeadmPackage({ run, host }: Call, command: string): void {
 function printedVersion({ run, host }: Call, command: string): string | undefined {
   const { kubeadm } = run.host(host);
   if (/^\S*kubeadm version (?:-o|--output)[ =]?short$/.test(command)) return kubeadm && `v${kubeadm}`;
+  if (/^\S*kubeadm version (?:-o|--output)[ =]?json$/.test(command))
+    return kubeadm && JSON.stringify({ clientVersion: { gitVersion: `v${kubeadm}` } });
+  if (PLANNED.test(command)) return kubeadm && `v${kubeadm}`;
   return SEARCH.test(command) && /\b(?:awk|cut)\b/.test(command) && !looksDisruptive(command) ? versionIn(command) : undefined;
 }
 
@@ -43,4 +49,10 @@ export function noteRepository({ task, scope, target, environment }: Iteration):
   const { regexp: _pattern, ...written } = argumentsOf(task, scope, environment);
   const versions = new Set(textOf(written).match(/(?<=stable:\/v)1\.\d\d\b/g));
   scope.batch.run.host(target.host).repository = versions.size === 1 ? `${[...versions][0]}.x` : undefined;
+}
+
+/** Replaces `$(kubeadm version -o short)` by the version that was installed. */
+export function withKubeadmVersion({ run, host }: Call, command: string): string {
+  const { kubeadm } = run.host(host);
+  return kubeadm ? command.replaceAll(/\$\(kubeadm version (?:-o|--output)[ =]?short\)/g, `v${kubeadm}`) : command;
 }

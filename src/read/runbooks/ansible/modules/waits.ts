@@ -2,6 +2,7 @@
 import { showUnknown } from '../../../../source/shell.js';
 import { inParallel } from '../../groups.js';
 import { resolveHost } from '../../hosts.js';
+import { savedInstaller } from '../../shell/copies.js';
 import { isLocalhost } from '../inventory.js';
 import { listOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
@@ -66,6 +67,8 @@ export function uri(call: Call): Outcome {
   const { url, method = 'GET', status_code: accepted = 200 } = call.args();
   if (NOTIFICATION_SERVICE.test(textOf(url))) return NOTHING;
   if (!/^(?:GET|HEAD)$/i.test(textOf(method))) return runEquivalent(call, commandLine('curl', '-X', method, url));
+  // The address stands for the text of an installer.
+  if (savedInstaller(textOf(url))) return { steps: [], result: { content: url } };
   if (!isRetried(call)) return NOTHING;
   if (/:23(?:79|81)\/health$/.test(textOf(url))) return { steps: gateSteps(call, 'etcd-healthy') };
   const healthy = Number(textOf(listOf(accepted)[0]));
