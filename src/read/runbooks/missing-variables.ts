@@ -8,7 +8,7 @@ import type { RunbookContext, RunbookProblem } from './runbook.js';
 
 const MAX_READINGS = 4;
 /** `--var NAME=VALUE` itself names no variable, and the sections of a document are a choice. */
-const OPTION = /--var '?(?!(?:NAME|SECTION|OPTION)=)([\w.]+)=((?:[^\s,']|,(?=\S))*)'?/g;
+const OPTION = /--var '?(?!(?:NAME|SECTION|OPTION)=)([\w.-]+)=((?:[^\s,']|,(?=\S))*)'?/g;
 
 interface Request {
   readonly option: string;
@@ -28,7 +28,7 @@ function sampleValue(name: string, { value }: Request, text: string, inventory: 
   const isCounted = new RegExp(`(?:\\bseq [^\\n;)]{0,20}|-[lg][te] "?|[<>]=? ?)\\$\\{?${name}\\b`).test(text);
   if (isCounted || /count|timeout|seconds|batch|size|(?:^|_)(?:max|num)/i.test(name)) return '1';
   const nodes = nodesOf(inventory);
-  const isServer = /master|control|server|(?:^|_)cp/i.test(name);
+  const isServer = /master|control|server|(?:^|[_.-])cp/i.test(name);
   const sample = nodes.find(({ node }) => isControlPlane(node) === isServer) ?? nodes[0];
   if (!sample) return name;
   return /(?:^|_)(?:ips?|addr\w*)(?:_|$)/i.test(name) ? addressOf(sample.name, sample.node) : sample.name;

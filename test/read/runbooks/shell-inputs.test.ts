@@ -1,8 +1,11 @@
 /** Scripts that are damaged, lack variables or use several clusters. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { parseInput, read } from '../../../src/read/read.js';
 import { cloudQuery } from '../../../src/read/runbooks/cluster/clouds.js';
-import { inventory, stepsOf } from './helpers.js';
+import { runbookSteps } from '../../../src/read/runbooks/expand.js';
+import { leavesOf } from '../../../src/read/runbooks/groups.js';
+import { CLUSTER, inventory, runbook, stepsOf } from './helpers.js';
 import { outline, problemsOf } from './shell-outline.js';
 
 const test = suite('runbooks: incomplete shell scripts');
@@ -175,6 +178,39 @@ test('finds its way through options and searches whose input is unknown', () => 
 test('reports the steps of a copied script at its own lines', () => {
   const { problems } = stepsOf('run.sh', 'scp a.sh cp-1:/tmp/; ssh cp-1 sh /tmp/a.sh', { files: { 'a.sh': 'kubectl drain $N' } });
   assert.is(problems[0].at.file, 'a.sh');
+});
+
+test('finds a file by the place of the checkout', () => {
+  const files = { 'conf/nodes.env': 'N=cp-1' };
+  for (const path of ['ops/conf/nodes.env', '~/ops/conf/nodes.env'])
+    assert.is(outline(`. ${path}; kubectl drain $N`, { files }), 'drain cp-1');
+  assert.match(problemsOf('. /etc/conf/nodes.env; kubectl drain $N', { files }), '--var N=');
+});
+
+test('takes the branch for the distribution and role of a node', () => {
+  const [k3s] = read([parseInput({ file: 'k3s.yaml', text: CLUSTER.replace('v1.34.2', 'v1.34.2+k3s1') })]).inventories;
+  const restarted = (command) => {
+    const parsed = runbook('run.sh', `for n in cp-1 worker-1; do ssh $n '${command}'; done`);
+    return leavesOf(runbookSteps(parsed, parsed.runbook, k3s).steps).map(({ document }) => document.component);
+  };
+  for (const command of [
+    'systemctl restart k3s || systemctl restart k3s-agent',
+    'if [ -f /etc/rancher/k3s/k3s.yaml ]; then systemctl restart k3s; else systemctl restart k3s-agent; fi',
+    'if systemctl list-unit-files | grep -q k3s-agent; then systemctl restart k3s-agent; else systemctl restart k3s; fi',
+  ])
+    assert.equal(restarted(command), ['k3s', 'k3s-agent'], command);
+  assert.is(outline('ssh cp-1 "if command -v k3s; then poweroff; elif command -v kubeadm; then reboot; fi"'), 'reboot& cp-1');
+});
+
+test('does not take text for a disruption', () => {
+  assert.is(problemsOf('kubectl drain cp-1; echo "@reboot swapoff -a" | crontab -'), '');
+  assert.is(problemsOf('kubectl drain cp-1; python3 <<E\nimport json, sys\nprint("needs a reboot")\nE'), '');
+  assert.match(problemsOf('kubectl drain cp-1; python3 <<E\nimport json, subprocess\nsubprocess.run("reboot")\nE'), /^error/);
+});
+
+test('reports the failure that follows the check for arguments', () => {
+  const text = '[ $# -eq 1 ] || exit 2\n[ a = b ] || exit 3\nkubectl drain $1';
+  assert.match(problemsOf(text), 'exits here with status 3');
 });
 
 test('reports an exit where a function such as die is called', () => {

@@ -43,6 +43,9 @@ export function hasFile(role: NodeRole | undefined, path: string): boolean | und
   if (!isServer && /^\/(?:var\/lib\/etcd(?:\/member)?\/?|etc\/kubernetes\/manifests\/etcd\.yaml)$/.test(path)) return false;
   if (distribution === undefined) return JOINED_FILES.includes(path) || (path === '/etc/kubernetes/admin.conf' ? isServer : undefined);
   if (/^\/var\/lib\/rancher\/(\w+)\/server(?:\/(?:db|token|node-token))?\/?$/.exec(path)?.[1] === distribution) return isServer;
+  // Only servers write a kubeconfig.
+  if (distribution !== 'k0s' && path === `/etc/rancher/${distribution}/${distribution}.yaml`) return isServer;
+  if (distribution === 'k3s' && /^\/usr\/local\/bin\/k3s(?:-agent)?-uninstall\.sh$/.test(path)) return isServer !== path.includes('agent');
   if (path === '/usr/local/bin/k3s' && distribution === 'k3s') return true;
   const [, unit] = /^\/(?:etc|usr\/(?:local\/)?lib)\/systemd\/system\/(k3s(?:-agent)?)\.service(?:\.env)?$/.exec(path) ?? [];
   return unit === undefined ? undefined : runsUnit(role, unit);

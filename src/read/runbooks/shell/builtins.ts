@@ -7,6 +7,7 @@ import { parseOptions } from '../text/options.js';
 import { printf } from '../text/printf.js';
 import { calculateText } from './arithmetic.js';
 import { noteFailedCheck } from './checks.js';
+import { lacksDistribution } from './distributions.js';
 import { sequence } from './expand.js';
 import { getopt, getopts } from './getopts.js';
 import { mapfile, read } from './input.js';
@@ -102,7 +103,7 @@ const printing =
 
 const realpath = printing(([path = ''], { directory }) => absolutePath(pathIn(directory, path)));
 /** Programs that a script checks for are assumed to be installed. */
-const which = printing(([program]) => program);
+const which: Builtin = (state, args) => (lacksDistribution(state, args.at(-1) ?? '') ? 1 : printing(([program]) => program)(state, args));
 
 const hostname: Builtin = (state, args) => {
   const { inventory } = state.session.context;

@@ -10,6 +10,7 @@ import type { RunbookStep, StepDocument } from '../runbook.js';
 import { attempt, splitLines } from '../text/evaluation.js';
 import { HYPERVISOR } from './aliases.js';
 import { decisiveValues, missesAllWorkloads, withoutAccount } from './decisive.js';
+import { triesOtherUnit } from './distributions.js';
 import { idiomStep } from './idioms.js';
 import { noteContext, noteKubeconfig } from './kubeconfig-contexts.js';
 import { baseName, displayPath } from './script.js';
@@ -69,7 +70,7 @@ const SUCCEEDS = /^(?:apt|apt-get|apt-mark|yum|dnf|zypper|kubeadm|uptime|uname|w
 
 /** A host on which a command mentions these is probably a node under another name. */
 const NODE_SOFTWARE = /kubelet|kubeadm|containerd|k3s|rke2|\/etc\/kubernetes/;
-const REBOOTS_HOST = /(?<![\w/-])(?:reboot|shutdown|poweroff)(?![\w-])/;
+const REBOOTS_HOST = /(?<![\w/@-])(?:reboot|shutdown|poweroff)(?![\w-])/;
 /** Logging functions from a library that is not available. */
 const LOGS =
   /^(?:(?:log|print|echo)[_:]*)?(?:log|info|warn|warning|err|error|debug|success|ok|msg|note|step|header|confirm)$|^(?:log|print|echo)_\w+$/;
@@ -80,13 +81,18 @@ export const isLogging = ([program = '', ...args]: readonly string[]): boolean =
 
 const isUnrecognized = (document: StepDocument): boolean => document['action'] === 'run' && !isKnownCommand(document, hasTarget(document));
 
+/** An import of anything but the modules with which scripts process text, or a function that starts a program. */
+const PYTHON_ACTS =
+  /\bimport\s(?!(?:(?:json|sys|re|os|yaml|datetime|time|math|collections)\b[, ]*)+(?:$|;))|\bos\.(?:system|popen|exec|spawn|kill)|__import__/m;
+
 function executesDisruptiveInput({ words: [program = ''], input }: SimpleCommand): boolean {
   if (
     input === undefined ||
     !/(?:^|\/)(?:at|batch|crontab|socat|nc|tmsh|expect|python[\d.]*|perl|ruby|node|docker|lxc|vagrant)$/.test(program)
   )
     return false;
-  return REBOOTS_HOST.test(input) || looksDisruptive(input.slice(0, 10_000));
+  if (/python/.test(program) && !PYTHON_ACTS.test(input)) return false;
+  return REBOOTS_HOST.test(input) || looksDisruptive(input.slice(0, 10_000).replaceAll('@reboot', ''));
 }
 
 function isSameStep(a: readonly StepDocument[], b: readonly StepDocument[]): boolean {
@@ -166,6 +172,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
     words: called.words.map(displayPath),
     environment: { ...terraformInputs(state, called), ...called.environment },
   };
+  if (triesOtherUnit(state, command)) return 1;
   if (actsElsewhere(state, command)) return scoped(state, { hosts: undefined }, () => runProgram(state, command));
   const hasActed = (): boolean => state.changes.size > 0 || state.steps.some(isDisruptive);
   noteContext(state, command, hasActed);

@@ -66,10 +66,7 @@ export function findFile(state: State, path: string): { file: string; text: stri
   if (path === '') return undefined;
   const own = folderOf(state.at.file);
   const found = hasUnknown(path) ? undefined : firstFile(state, [state.directory, own, ''], path);
-  return (
-    found ??
-    (/^[/~\uFDD0].*\/[^/]+\.(?:ba)?sh$/.test(path) && !path.startsWith(WORKING_DIRECTORY) ? installedScript(state, path) : undefined)
-  );
+  return found ?? (path.startsWith(WORKING_DIRECTORY) ? undefined : installedFile(state, path));
 }
 
 function firstFile({ session }: State, folders: readonly string[], path: string): ReturnType<typeof findFile> {
@@ -81,11 +78,16 @@ function firstFile({ session }: State, folders: readonly string[], path: string)
   return undefined;
 }
 
-/** A script is often called at the place where the repository is checked out or installed. The end of its path then identifies it. */
-function installedScript(state: State, path: string): ReturnType<typeof findFile> {
+/**
+ * A file is often named by the place where the repository is checked out or installed. The end of its path then identifies it:
+ * the name alone for a script at an absolute path, and otherwise the name and a folder.
+ */
+function installedFile(state: State, path: string): ReturnType<typeof findFile> {
+  const isScript = /^[/~\uFDD0].*\/[^/]+\.(?:ba)?sh$/.test(path);
+  if (!isScript && !/^(?!\/etc\/|\.\.?\/)\S*\/[\w-]+\/[\w.-]*\.(?:sh|bash|env|conf)$/.test(path.slice(-200))) return undefined;
   const parts = path.split('/').slice(1).slice(-8);
   const folders = [folderOf(state.at.file), pathIn('', repositoryRoot(state))];
-  for (const start of parts.keys()) {
+  for (const start of parts.slice(0, isScript ? undefined : -1).keys()) {
     const found = firstFile(state, folders, parts.slice(start).join('/'));
     if (!found || found.file === state.at.file) continue;
     report(state, 'info', `${path} is assumed to be ${found.file}`, 'otherwise describe the line in a premortem: comment');

@@ -64,6 +64,13 @@ function getsToWork(run: Run): boolean {
   return errorsOf(run) > 0 || leavesOf(run.state.steps).some(isDisruptive);
 }
 
+const getsFurther = (run: Run, best: Run): boolean =>
+  hasFailed(best) &&
+  !getsToWork(run) &&
+  run.state.jump!.at.start !== best.state.jump!.at.start &&
+  run.state.jump!.guard?.includes('$#') === false &&
+  best.state.jump!.guard?.includes('$#') === true;
+
 /** A script that stops at its usage message, or has no arguments to loop over. The arguments after `--` are complete. */
 function lacksArguments(run: Run, { args, variables }: RunbookContext): boolean {
   const mayLack = args.length === 0 && (hasFailed(run) || !variables.has('1'));
@@ -108,7 +115,8 @@ export function mostCompleteRun(outer: RunbookContext, start: Start): Run {
   let best = supplied({ variables: outer.variables, addedArguments: 0 });
   for (let addedArguments = 1; addedArguments <= MOST.addedArguments && mayGoOn() && lacksArguments(best, outer); addedArguments++) {
     const other = unlessRefused(() => supplied({ variables: outer.variables, addedArguments }));
-    if (other && !hasFailed(other) && getsToWork(other)) best = other;
+    // A run that gets past the usage message shows the real reason for a failure.
+    if (other && (hasFailed(other) ? getsFurther(other, best) : getsToWork(other))) best = other;
   }
   while (hasFailed(best) && (best.unreached.length > 0 || best.state.jump!.endsLoop)) {
     const passing = withPassingCheck(best);
