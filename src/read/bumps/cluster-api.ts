@@ -63,10 +63,7 @@ function settingsOf(spec: unknown): Json {
 
 function controlPlaneSteps(spec: unknown, to: string, inventory: Inventory): Json[] {
   const nodes = controlPlaneOf(inventory);
-  if (nodes.length === 0) return [upgradeControlPlane(to)];
-  // The controller continues only when every machine is healthy (kubernetes-sigs/cluster-api, preflightChecks of KubeadmControlPlane).
-  const gate = ['etcd-healthy', 'apiserver-ready'];
-  return upgradePool('control-plane', nodes, to, settingsOf(spec)).map((step) => ({ ...step, gate }));
+  return nodes.length === 0 ? [upgradeControlPlane(to)] : upgradePool('control-plane', nodes, to, settingsOf(spec));
 }
 
 function controlPlane(document: SourceDocument): Details {

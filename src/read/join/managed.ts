@@ -2,10 +2,7 @@ import { type ControlPlane, isControlPlane, type Node } from '../../model/invent
 import { type Origin, type Place, placeOf } from '../../model/place.js';
 import type { Cluster } from './facts.js';
 
-/**
- * Labels that providers put on the nodes of clusters whose control plane they keep (each in its own documentation): EKS node groups and Fargate, GKE node
- * pools, AKS (`kubernetes.azure.com/` is reserved for it), DigitalOcean's and Linode's node pools.
- */
+/** Node labels of managed services: EKS node groups and Fargate, GKE, AKS (which reserves `kubernetes.azure.com/`), DigitalOcean and Linode. */
 const LABELS: readonly string[] = [
   'eks.amazonaws.com/nodegroup',
   'eks.amazonaws.com/compute-type',
@@ -15,10 +12,10 @@ const LABELS: readonly string[] = [
   'doks.digitalocean.com/node-pool-id',
   'lke.linode.com/pool-id',
 ];
-/** Builds of kubelets that only run there. */
+/** The version suffixes of their kubelets. */
 const BUILD = /-(?:eks-|gke\.)/;
 
-/** The control plane with `managed` where nobody says it, no node is of it, and what nodes carry tells that a provider keeps it: a belief. */
+/** Infers `managed` if the input does not state it, has no control plane node, and has a node of a managed service. */
 export function withManaged(
   given: ControlPlane | undefined,
   nodes: readonly Node[],

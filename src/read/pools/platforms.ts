@@ -21,6 +21,7 @@ export interface Platform {
   readonly oneZoneAtATime?: true;
   /** What must hold before the next batch. */
   readonly gates?: readonly Gate[];
+  readonly controlPlaneGates?: readonly Gate[];
   readonly update: RolloutOptions;
   readonly deletion?: RolloutOptions;
   /** How scaling down differs from deletion. */
@@ -86,6 +87,8 @@ export const PLATFORMS: Readonly<Record<PlatformName, Platform>> = {
   'cluster-api': {
     title: 'Cluster API',
     surgesControlPlane: true,
+    // The controller continues only when every machine is healthy (preflightChecks of KubeadmControlPlane).
+    controlPlaneGates: ['etcd-healthy', 'apiserver-ready'],
     update: { maxSurge: 1, onDrainTimeout: 'continue' },
     deletion: { onDrainTimeout: 'continue' },
   },

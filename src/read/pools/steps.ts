@@ -1,5 +1,6 @@
 /** The steps that a platform performs to update or delete nodes. */
 import { milliseconds, range } from '../../model/duration.js';
+import { isControlPlane } from '../../model/inventory.js';
 import type { Action, ActionStep, Step } from '../../model/plan.js';
 import type { PoolRollout, RolloutOptions } from '../../model/rollout.js';
 import { INSTANT } from '../commands/resolve/rewrite.js';
@@ -61,7 +62,8 @@ export function updateSteps(step: ActionStep, platform: Platform, group: NodeGro
   const stop: ActionStep = { ...action, gates: [], unwritten: true, pool, ...(!waitsForNodes && { async: true }) };
   const inPlace = step.action === 'reboot' || (platform.inPlace && step.action === 'upgrade');
   const steps = [...drain, ...(inPlace ? inPlaceSteps(stop, drain.length > 0) : replacementSteps(stop))];
-  const allGates = [...new Set([...((waitsForNodes && platform.gates) || []), ...gates])];
+  const own = (group.nodes.some(isControlPlane) && platform.controlPlaneGates) || platform.gates;
+  const allGates = [...new Set([...((waitsForNodes && own) || []), ...gates])];
   return steps.with(-1, { ...steps.at(-1)!, gates: allGates, ...(wait ? { wait } : pause(options.interval)) });
 }
 

@@ -68,6 +68,8 @@ test('Cluster API replaces the machines whose version is patched', () => {
   const version = 'v1.34.1';
   assert.is(patch('kubeadmcontrolplane', { version }).steps, 'drain; replace; upgrade kubernetes v1.34.1');
   assert.is(patch('md', { template: { spec: { version } } }).steps, 'drain; replace; upgrade kubelet v1.34.1');
+  const { lines } = readSteps(run(`kubectl patch kcp main -p '{"spec":{"version":"v1.32.1"}}'`));
+  assert.is(lines.at(-1), 'upgrade kubernetes v1.32.1 etcd-healthy apiserver-ready');
   assert.match(readSteps(run(`kubectl patch cluster main -p '{"spec":{"topology":{"version":"v1.34.1"}}}'`)).findings.join(), /^error/);
 });
 
