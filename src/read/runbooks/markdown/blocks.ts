@@ -53,9 +53,22 @@ const blockOf = (kind: Block['kind'], excerpt: Excerpt, items: readonly ListItem
   rows: [],
 });
 
+function preformatted(html: Excerpt, items: readonly ListItem[]): Block {
+  const lines = [...html.text.matchAll(/[^\r\n]+/g)].map(({ index, 0: line }) => ({
+    at: slice(html, index, index + line.length).at,
+    text: line
+      .replaceAll(/<\/?(?:pre|code|b|strong|span)\b[^<>]*>/gi, '')
+      .replaceAll('&lt;', '<')
+      .replaceAll('&gt;', '>')
+      .replaceAll('&amp;', '&'),
+  }));
+  return { ...blockOf('code', html, items), lines: lines.filter(({ text }) => text.trim() !== '') };
+}
+
 /** HTML other than a comment, such as `<details>`, is read as the Markdown inside it. */
 function htmlBlocks(html: Excerpt, items: readonly ListItem[]): Block[] {
   const start = html.text.search(/\S/);
+  if (/^<pre\b/i.test(html.text.slice(start))) return [preformatted(html, items)];
   if (!html.text.startsWith('<!--', start)) return parseBlocks(html, items, false);
   const end = html.text.indexOf('-->');
   if (end < 0) throw new RunbookError(slice(html, start, start + 4).at, 'this comment is not closed');

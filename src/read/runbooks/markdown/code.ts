@@ -15,6 +15,7 @@ import { changesCluster, clausesOf } from './prose/clauses.js';
 import { namedTarget, nodeNamed, unknownHost } from './prose/targets.js';
 import { DISRUPTION, MORE_NODES, ON_FAILURE } from './prose/vocabulary.js';
 import { doNotAwait, startsWithWait } from './reboots.js';
+import { applyListedValues } from './repeat.js';
 import { sentenceOf } from './sentences.js';
 import { DESCRIBE, type Excerpt, reportSkipped, type Session } from './session.js';
 import {
@@ -124,6 +125,7 @@ export function readCode(outline: Outline, block: Block, code: string): void {
           advice: 'write "# Repeat for NODE, then NODE", or a loop',
         });
   for (const group of typed) for (const line of group.lines) mentionComment(session, line, block);
+  for (const line of typed.flatMap((group) => group.lines)) applyListedValues(outline, line);
   if (!isShell) readManifest(outline, block);
   for (const [index, group] of typed.entries()) {
     const excerpt = { text: textOf(group.lines), at: group.lines[0]!.at };

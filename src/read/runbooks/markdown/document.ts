@@ -4,7 +4,7 @@ import type { FileSpan } from '../runbook.js';
 import { declinedAlternatives, isDeclined } from './alternatives.js';
 import type { Block } from './blocks.js';
 import { readCode, reportReassignment } from './code.js';
-import { isFailureHandling, roleOf } from './headings.js';
+import { isFailureHandling, roleOf, withoutTiming } from './headings.js';
 import { readSentence } from './instructions.js';
 import { mentionForeignDisruption } from './languages.js';
 import { addInstruction, enter, frameOf, type Outline } from './outline.js';
@@ -85,7 +85,7 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
     const frame = frameOf(outline);
     const next = blocks[index + 1];
     const isProse = block.kind === 'heading' || block.kind === 'paragraph';
-    const sentences = isProse ? sentencesOf(block) : [];
+    const sentences = isProse ? sentencesOf(block).map((sentence) => (block.kind === 'heading' ? withoutTiming(sentence) : sentence)) : [];
     const lastWords = sentences.at(-1)?.words ?? '';
     const title = sentences[0]?.words ?? '';
     const directive = (isProse || block.kind === 'comment') && directiveIn(block);

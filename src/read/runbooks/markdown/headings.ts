@@ -2,6 +2,7 @@
 import { inEnglish } from './languages.js';
 import { isImperative } from './prose/grammar.js';
 import { isRollback, withoutNumber } from './prose/vocabulary.js';
+import type { Sentence } from './sentences.js';
 
 export const OVERVIEW =
   /overview|summary|introduction|contents|workflow|high.level|best practices|purpose|background|strategy|概述|背景|目的/i;
@@ -40,3 +41,7 @@ const CONTINGENCY =
 
 /** Such a section is failure handling if it follows other steps. It may also be the subject of a runbook. */
 export const isContingency = (title: string): boolean => CONTINGENCY.test(withoutNumber(title));
+
+/** "Workers (once the control plane is healthy)" is about the workers. */
+export const withoutTiming = (title: Sentence): Sentence =>
+  title.commands.length > 0 ? title : { ...title, words: title.words.replace(/ \((?:only )?(?:after|once|before|when)\b[^()]*\)/i, '') };

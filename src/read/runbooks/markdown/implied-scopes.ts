@@ -1,30 +1,19 @@
 /** Completes the scopes of instructions with what the commands and the rest of the document imply. */
 import { type Cue, isSameRole } from './cues.js';
+import { leavesDrained, REACH, restoresNode, withWholeCycles } from './cycles.js';
 import { givenPart, isGiven } from './outline.js';
 import { hasNodePlaceholder } from './placeholders.js';
 import { targetOf } from './prose/targets.js';
 import { type Instruction, nodesIn, runsOf, type Scope } from './schedule.js';
 import type { Session } from './session.js';
 import { textOf } from './transcript.js';
-
-const UPGRADE = /(?<![\w-])upgrade(?![\w-])|upgrade-node\b|\bget\.(?:k3s|rke2)\.io\b/;
-const REMOVAL = /\b(?:delete|reset|shut ?down|power ?off|terminate|uninstall)\b/i;
-
-/** Whether steps leave their node in service, so that doing them to each node in turn is no outage by itself. */
-function restoresNode(instructions: readonly Instruction[]): boolean {
-  const text = textOf(instructions).replaceAll(/--delete-\S+|#.*/g, '');
-  return !REMOVAL.test(text) && (!/\b(?:drain|cordon) /.test(text) || /\buncordon\b/i.test(text));
-}
+import { UPGRADE, withListedNodes, withPeers } from './widening.js';
 
 /** Whether the steps before a cue have begun to work on one node. The cue then says to which nodes its commands apply. */
 function continuesNode(session: Session, earlier: readonly Instruction[], { source }: Cue): boolean {
   if (source === 'service')
     return earlier.some(({ text, host }) => host !== undefined || hasNodePlaceholder(text)) || nodesIn(session, earlier).length > 0;
-  return /\b(?:drain|cordon) /i.test(
-    textOf(earlier)
-      .split(/\buncordon\b/i)
-      .at(-1)!,
-  );
+  return leavesDrained(earlier);
 }
 
 /** The first instruction, and those after it for the same nodes: up to the last one with its cue, and the rest of that section. */
@@ -66,9 +55,6 @@ function scopeOf(session: Session, passage: readonly Instruction[], hasBothRoles
   return scope;
 }
 
-/** How many instructions around a cue are searched. */
-const REACH = 50;
-
 function withCuesApplied(session: Session, group: readonly Instruction[], hasBothRoles: boolean): Instruction[] {
   const { scope: enclosing } = group[0]!;
   const isOpen = !enclosing || isGiven(enclosing);
@@ -95,31 +81,24 @@ function isRestriction(group: readonly Instruction[], index: number): boolean {
   return cue!.source !== 'service' && scope !== undefined && scope.nodes.some((node) => cue!.nodes.includes(node));
 }
 
-/** An upgrade of "the control plane" is one of all its nodes, unless the document has other steps for them. */
-function withPeers(session: Session, instructions: readonly Instruction[]): Instruction[] {
-  const scopes = [...new Set(instructions.flatMap(({ scope }) => scope ?? []))];
-  const widened = new Map<Scope | undefined, Scope>();
-  for (const group of runsOf(instructions, 'scope')) {
-    const { scope } = group[0]!;
-    const [first, second] = scope?.peers ?? [];
-    if (second === undefined || !UPGRADE.test(textOf(group).replaceAll(/kubeadm upgrade \w+|#.*/g, ''))) continue;
-    session.context.spend(scope!.at, instructions.length);
-    const hasOwnSteps = scopes.some(({ nodes }) => nodes.includes(second) && !nodes.includes(first!));
-    if (!hasOwnSteps && nodesIn(session, group).length === 0 && !nodesIn(session, instructions).includes(second))
-      widened.set(scope, { ...scope!, nodes: scope!.peers!, kind: 'plural' });
-  }
-  return instructions.map((one) => ({ ...one, scope: widened.get(one.scope) ?? one.scope }));
-}
-
 function leadsTo(session: Session, [first]: readonly Instruction[], next: readonly Instruction[] = []): boolean {
   const { scope } = first!;
   return scope?.isTransition === true && [...(next[0]?.scope?.nodes ?? []), ...nodesIn(session, next)].includes(scope.nodes[0]!);
 }
 
-export function withImpliedScopes(session: Session, instructions: readonly Instruction[]): Instruction[] {
-  const hasBothRoles = new Set(instructions.flatMap(({ cue }) => cue?.nodes[0] ?? [])).size > 1;
-  const scoped = runsOf(instructions, 'scope')
+/** `kubectl drain <worker>` under a heading such as "On the master" is not about the master. */
+const withoutWrongScope = (instruction: Instruction): Instruction => {
+  const { cue, scope } = instruction;
+  const isWrong = cue?.source === 'placeholder' && scope?.peers?.every((node) => !cue.nodes.includes(node));
+  return isWrong ? { ...instruction, scope: undefined } : instruction;
+};
+
+/** `listed`: the nodes that the document lists in order. */
+export function withImpliedScopes(session: Session, written: readonly Instruction[], listed: readonly string[]): Instruction[] {
+  const hasBothRoles = new Set(written.flatMap(({ cue }) => cue?.nodes[0] ?? [])).size > 1;
+  const instructions = runsOf(written, 'scope')
     .filter((group, index, groups) => !leadsTo(session, group, groups[index + 1]))
-    .flatMap((group) => withCuesApplied(session, group, hasBothRoles));
-  return withPeers(session, scoped);
+    .flatMap((group) => group.map(withoutWrongScope));
+  const cued = runsOf(withWholeCycles(session, instructions), 'scope').flatMap((group) => withCuesApplied(session, group, hasBothRoles));
+  return withPeers(session, withListedNodes(session, cued, listed));
 }

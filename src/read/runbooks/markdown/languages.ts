@@ -52,6 +52,13 @@ const TRANSLATIONS: readonly (readonly [RegExp, string])[] = [
     'rollback',
   ],
 ];
+/** Other English words for the roles. */
+const SYNONYMS: readonly (readonly [RegExp, string])[] = [
+  [/\b(?:non[- ](?:control[- ]plane|master)|data[- ]plane|compute(?= nodes?\b))\b/gi, 'worker'],
+  [/(?<![\w-])(?:CP(?![\w-]| ?#?\d)|[cC]ontroller(?= [nN]odes?\b))/g, 'control plane'],
+  [/\bCPs\b/g, 'control plane nodes'],
+  [/\b(?:secondary|subsequent)(?= (?:control|master|server))/gi, 'other'],
+];
 const ROLE = '(?:master|worker|control plane)';
 const NODE_OF_ROLE = new RegExp(`node(s?) (?:del? |du )?(${ROLE})s?`, 'gi');
 /** "On the", where a role or a node follows. */
@@ -65,7 +72,7 @@ export function inEnglish(text: string): string {
     / +/g,
     ' ',
   );
-  const placed = translated.replaceAll(PREPOSITION, 'on');
+  const placed = SYNONYMS.reduce((rest, [pattern, role]) => rest.replaceAll(pattern, role), translated.replaceAll(PREPOSITION, 'on'));
   if (translated === text) return placed;
   return placed
     .replaceAll(NODE_OF_ROLE, '$2 node$1')

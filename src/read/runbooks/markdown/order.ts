@@ -8,9 +8,11 @@ const ORDER = /(?<!in )\border\b(?! to)|\bin (?:this |the following )?order\b(?!
 const WORKERS_FIRST =
   /\b(?:workers?|agents?)(?: nodes?)? (?:go |are \w+ )?(?:first|before (?:the )?(?:control|master|server))|\b(?:start|begin)\w* with (?:the |a )?(?:worker|agent)|\b(?:control[- ]planes?|masters?)(?: nodes?)? (?:go(?:es)? )?last\b/i;
 
-/** Nodes that it does not list keep their position after the others. */
-export function statedOrder(blocks: readonly Block[], inventory: Inventory): readonly string[] {
-  const prose = outsideRollback(blocks).filter(({ kind }) => kind !== 'code' && kind !== 'comment');
+const proseOf = (blocks: readonly Block[]): Block[] => outsideRollback(blocks).filter(({ kind }) => kind !== 'code' && kind !== 'comment');
+
+/** The nodes in the first list of names after the word "order". */
+export function listedNodes(blocks: readonly Block[], inventory: Inventory): readonly string[] {
+  const prose = proseOf(blocks);
   for (const [index, { text, items }] of prose.entries()) {
     const start = text.search(ORDER);
     if (start < 0) continue;
@@ -20,9 +22,14 @@ export function statedOrder(blocks: readonly Block[], inventory: Inventory): rea
     const nodes = namedTarget(listed.join('\n'), inventory)?.nodes ?? [];
     if (nodes.length > 1) return nodes;
   }
-  return prose.some(({ text }) => WORKERS_FIRST.test(text.replaceAll('*', ''))) ? targetOf('workers', inventory)!.nodes : [];
+  return [];
 }
 
+/** The nodes of the role that goes first, if that is not the control plane. */
+export const firstRole = (blocks: readonly Block[], inventory: Inventory): readonly string[] =>
+  proseOf(blocks).some(({ text }) => WORKERS_FIRST.test(text.replaceAll('*', ''))) ? targetOf('workers', inventory)!.nodes : [];
+
+/** Nodes that the order does not list keep their position after the others. */
 export function inOrder(nodes: readonly string[], order: readonly string[]): readonly string[] {
   if (order.length === 0) return nodes;
   const own = new Set(nodes);

@@ -79,7 +79,7 @@ export const isSameNodes = (a: Pick<Target, 'nodes'> | undefined, b: Pick<Target
   a?.nodes.join() === b?.nodes.join();
 
 const PLACE =
-  /(?:\b(?:on|onto|from|for(?= each| every| all| the (?:other|remaining|first))|(?:ssh|log ?in|log|connect) (?:in)?to)\b|在|登录到?|对)(.*)/i;
+  /(?:\b(?:on|onto|from|(?<=\b(?:following|steps|this|below) )for|for(?= each| every| all| the (?:other|remaining|first))|(?:ssh|log ?in|log|connect) (?:in)?to)\b|在|登录到?|对)(.*)/i;
 
 /** Nodes that are said to be absent, and statements in parentheses. */
 const ASIDE = /\b(?:no|without) (?:\w+ )?(?:worker|master|agent)\w*(?: nodes?)?|\((?:we|this|it|there)\b[^()]*\)/gi;
@@ -110,7 +110,7 @@ const NODE_BY_NODE = /\bnodes?,? (?:one )?at a time|\bnode[- ]by[- ]node\b|^per[
 export function applyLeadIn(outline: Outline, sentence: Sentence, kind: 'heading' | 'action' | 'place'): void {
   const { session, visited } = outline;
   const { at } = sentence;
-  const english = inEnglish(sentence.words).replace(/\bdata[- ]plane\b/i, 'worker');
+  const english = inEnglish(sentence.words);
   const words = kind === 'heading' ? withServerNodes(english, session.inventory) : english;
   const frame = frameOf(outline);
   const find = (phrase: string): Target | undefined =>

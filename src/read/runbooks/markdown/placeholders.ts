@@ -19,10 +19,10 @@ export interface Binding {
 
 const PLACEHOLDER =
   /(?<!<)<(\p{L}(?:[\p{L}\d_ ./+-]{0,60}[\p{L}\d])?)>|\{\{ ?((?!end|else)[a-zA-Z][\w-]*) ?\}\}|\$\{(\w+)\}|\$(\w+)|(?<=[ /@=])[[{]?((?:NODE|WORKER)(?:[_-]?(?:NAME|IP))?|node[_-](?:name|ip))[\]}]?(?=\s|$)/gu;
-const PARTIAL_VERSION = /(installer[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+)\.(?:x+|y+|z+|(?<=[xy]\.)\d+)\b/gi;
+const PARTIAL_VERSION = /(installer[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b/gi;
 
 const isVersionName = (name: string): boolean =>
-  /^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:(?:K8S|KUBERNETES|K3S|RKE2)_)?VERSION)$/.test(name);
+  /^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:(?:K8S|KUBE|KUBERNETES|K3S|RKE2)_)?VERSION)$/.test(name);
 
 interface Placeholder {
   readonly whole: string;
@@ -104,11 +104,12 @@ function valueOf(session: Session, placeholder: Placeholder, line: Excerpt, { no
     });
     return numbered;
   }
-  const isCurrent = isNode && (given === undefined || (isNodeName(name) && roleOfName(name) !== 'control plane'));
+  const isCurrent =
+    (isNode || /^NODE_?0?1$/.test(name)) && (given === undefined || (isNodeName(name) && roleOfName(name) !== 'control plane'));
   const current = isCurrent ? nodeFor(session, name, line.text, node) : given === undefined && isPoolName(name) ? pool : undefined;
   if (current !== undefined) return current;
-  if (whole.startsWith('$')) return whole;
-  return given ?? (isVersionName(name) ? givenVersion(session) : undefined) ?? unknownValue(isNode ? 'NODE' : name);
+  const version = given === undefined && isVersionName(name) ? givenVersion(session) : undefined;
+  return version ?? (whole.startsWith('$') ? whole : (given ?? unknownValue(isNode ? 'NODE' : name)));
 }
 
 export function fill(session: Session, line: Excerpt, binding: Binding): string {
@@ -124,6 +125,7 @@ export function fill(session: Session, line: Excerpt, binding: Binding): string 
       valueOf(session, placeholderOf(match, text, Number(match[6])), { ...line, text }, binding),
     )
     .replaceAll(/\bvv(?=1\.\d)/g, 'v')
+    .replaceAll(/(?<=\bkube(?:adm|let|ctl)[=-]['"]?)v(?=1\.\d)/g, '')
     .replaceAll(
       PARTIAL_VERSION,
       (_, installer: string | undefined, minor: string) => (installer ?? '') + completeVersion(session, line, installer, minor),

@@ -5,7 +5,7 @@ import { decodeLegacy } from '../tables/encodings.js';
 import { blocksOf } from './blocks.js';
 import { readBlocks } from './document.js';
 import { withImpliedScopes } from './implied-scopes.js';
-import { statedOrder } from './order.js';
+import { firstRole, listedNodes } from './order.js';
 import { openOutline } from './outline.js';
 import { schedule } from './schedule.js';
 import { selectSections } from './sections.js';
@@ -30,8 +30,10 @@ export const markdownReader: RunbookReader = {
     const outline = openOutline(context, input.file);
     const section = context.variables.get('SECTION');
     const blocks = section === undefined ? blocksOf(input) : selectSections(blocksOf(input), section, input.file);
-    outline.session.order = statedOrder(blocks, outline.session.inventory);
+    const { session } = outline;
+    const listed = listedNodes(blocks, session.inventory);
+    session.order = listed.length > 0 ? listed : firstRole(blocks, session.inventory);
     readBlocks(outline, blocks);
-    return schedule(outline.session, withImpliedScopes(outline.session, outline.instructions));
+    return schedule(session, withImpliedScopes(session, outline.instructions, listed));
   },
 };

@@ -1,25 +1,28 @@
 /** "Repeat steps 1-6 for cp-2, then cp-3." */
 import type { Block } from './blocks.js';
+import { fromDrain } from './cycles.js';
 import { inEnglish } from './languages.js';
 import { frameOf, type Outline } from './outline.js';
 import { paceOf, withoutPace } from './prose/quantities.js';
-import { targetOf, unknownHost } from './prose/targets.js';
+import { namedTarget, targetOf, unknownHost } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
 import { type Instruction, nodesIn, type Scope } from './schedule.js';
 import { COMMAND, type Sentence } from './sentences.js';
+import type { Excerpt } from './session.js';
 import { textOf } from './transcript.js';
 
 const RANGE =
   /(?:steps?|rows?|步骤|第|(?<=repeat|重复)(?= ?\d+ ?[-–~～至到])) ?(\d+)(?: ?(?:[-–~～至到]|to|through|and) ?(?:step |步骤)?(\d+))?/i;
 
 const REPEAT =
-  /(?:^|, |\b(?:then|now|and) )(?:repeat|do the same|do (?:this|that|these(?: steps)?) (?:for|on)|same (?:steps )?(?:for|on))\b|重复/i;
+  /(?:^|, |\b(?:then|now|and|finally|afterwards),? )(?:repeat|do the same|do (?:this|that|these(?: steps)?) (?:for|on)|(?:the )?same (?:steps |thing )?(?:for|on))\b|重复/i;
 const NEXT_NODE =
   /^(?:then |only then )?(?:move on|proceed|continue|go) (?:on )?(?:to|with) the (?:next|other|remaining) (?:node|worker|master|control[- ]plane)\w*(?: nodes?)?\W*$/i;
 /** Refers to the steps of an earlier section, for the nodes of its own. */
 const SAME_STEPS =
   /^(?:(?:follow|use|perform|run|apply|do) )?(?:exactly )?(?:the )?same (?:steps|process|procedure|commands)(?: as\b|\W*$| (?:for|on)\b)/i;
 
+const GO_BACK = /\b(?:go back|return|loop back) to step \d+(?= (?:for|with|and repeat))/i;
 const SAME_AS_FIRST = /^same as (?:for )?the first (?:control[- ]plane|master)(?: node)?,? but\b/i;
 
 /** Whether a block has only the command by which the steps of further nodes differ, and which their repetition includes. */
@@ -29,6 +32,7 @@ export const isSameButNode = (leadIn: string, { lines }: Block): boolean =>
 export const isRepeat = (words: string): boolean =>
   (REPEAT.test(inEnglish(words)) ||
     NEXT_NODE.test(words) ||
+    GO_BACK.test(words) ||
     SAME_AS_FIRST.test(words) ||
     (SAME_STEPS.test(words) && !words.includes(COMMAND))) &&
   !/following|below(?! doc| link)|以下|如下|\buntil\b|repeat (?:the |these |this )?(?:\S+ )?(?:checks?|gates?|verification|tests?|pre-?flight)\b/i.test(
@@ -37,7 +41,7 @@ export const isRepeat = (words: string): boolean =>
 
 const isDisruptiveText = (text: string): boolean => DISRUPTION.test(text) || /upgrade|install/i.test(text);
 
-function repeated({ instructions, frames }: Outline, words: string): Instruction[] {
+function repeated({ instructions, frames }: Outline, words: string): readonly Instruction[] {
   const [, first, last = first] = RANGE.exec(words) ?? [];
   for (const { start } of frames.toReversed())
     for (const numbering of [0, 1]) {
@@ -46,16 +50,30 @@ function repeated({ instructions, frames }: Outline, words: string): Instruction
       const found = instructions.slice(start).filter((one) => one.numbers.length > 0 && (!first || isInRange(one)));
       if (found.length === 0) continue;
       const { scope: latest } = found.findLast(({ text }) => text.split('\n').some(isDisruptiveText)) ?? found.at(-1)!;
-      return first ? found : found.filter(({ scope }) => !scope || !latest || scope.nodes.join() === latest.nodes.join());
+      const own = found.filter(({ scope }) => !scope || !latest || scope.nodes.join() === latest.nodes.join());
+      return first ? found : fromDrain(instructions, own);
     }
   return [];
 }
 
+/** Names the steps to repeat, and not the nodes to repeat them for. */
+const AS_EARLIER = /\bas (?:for |on )?(?:the )?(?:first|control|master)\b[^,]*/i;
+const MAX_STEP = 999;
+
+/** "Repeat for .12" after steps for 192.0.2.11. */
+function withWholeAddresses(words: string, body: readonly Instruction[]): string {
+  const network = /\b(?:\d{1,3}\.){2}\d{1,3}(?=\.\d)/.exec(textOf(body))?.[0];
+  return network === undefined ? words : words.replaceAll(/(?<=^|[\s,(/])\.\d{1,3}\b/g, `${network}$&`);
+}
+
 export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sentence, 'words' | 'at'>): void {
-  const words = inEnglish(written).replace(/\bas (?:for |on )?(?:the )?(?:first|control|master)\b[^,]*/i, '');
   const { session, instructions, visited } = outline;
   session.context.spend(at, instructions.length);
-  const body = repeated(outline, words);
+  const request = inEnglish(written)
+    .replace(AS_EARLIER, '')
+    .replace(GO_BACK, (step) => `${step}-${MAX_STEP}`);
+  const body = repeated(outline, request);
+  const words = withWholeAddresses(request, body);
   const all = nodesIn(session, body);
   const [only, ...others] = new Set(body.flatMap(({ scope }) => (scope?.kind === 'named' ? scope.nodes : [])));
   // The steps of one node may refer to another, such as the server that an agent joins.
@@ -111,4 +129,11 @@ export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sente
   };
   if (scope.nodes.length > 0) instructions.push(...body.map((one) => ({ ...one, scope, numbers: [] })));
   visited.push(...done, ...scope.nodes);
+}
+
+/** `NODE=worker-1 # then worker-2, worker-3` repeats the rest of its section for those nodes. */
+export function applyListedValues(outline: Outline, { text, at }: Excerpt): void {
+  const [, value = '', comment = ''] = /^\s*(?:export +)?\w+=(\S+) +#(.*\b(?:then|repeat|next)\b.*)/i.exec(text.slice(0, 500)) ?? [];
+  const [own, others] = [value, comment].map((part) => namedTarget(part, outline.session.inventory)?.nodes);
+  if (own?.length === 1 && others) frameOf(outline).scope = { nodes: [...new Set([...own, ...others])], kind: 'named', batch: 1, at };
 }

@@ -147,8 +147,10 @@ function runUnscoped(session: Session, instructions: readonly Instruction[], ins
   if (isLeftOut(session, instruction, session.latest?.[0])) return [];
   const next = nextUpgradedNode(session, instructions, instructions.indexOf(instruction));
   if (next !== undefined) session.latest = [next];
-  // A placeholder after a kubeadm upgrade stands for the node that is being upgraded.
-  const node = next ?? (session.latest?.length === 1 ? session.latest.find((one) => session.upgraded.has(one)) : undefined);
+  // A placeholder stands for the node that is being upgraded with kubeadm, or that has just been drained.
+  const continuesDrain = hasNodePlaceholder(instruction.text) && !/\b(?:drain|cordon) /.test(instruction.text);
+  const isInHand = (one: string): boolean => session.upgraded.has(one) || (continuesDrain && session.cordoned.has(one));
+  const node = next ?? (session.latest?.length === 1 ? session.latest.find(isInHand) : undefined);
   const steps = remember(
     session,
     instruction.run({ host: instruction.host, node: /<worker|worker\w*>/i.test(instruction.text) ? undefined : node }),

@@ -22,6 +22,8 @@ export interface Session {
   latest?: readonly string[] | undefined;
   /** Nodes that a step has shut down and none has started since. */
   readonly poweredOff: Set<string>;
+  /** Nodes that a step has cordoned or drained and none has uncordoned since. */
+  readonly cordoned: Set<string>;
   /** The order in which the text says to handle nodes. */
   order: readonly string[];
   /** Nodes whose Node object a step has deleted. */
@@ -44,6 +46,7 @@ export const openSession = (context: RunbookContext): Session => ({
   shell: openShell(context, { interactive: true }),
   assigned: new Set(),
   poweredOff: new Set(),
+  cordoned: new Set(),
   order: [],
   deleted: new Set(),
   upgraded: new Set(),
@@ -67,6 +70,9 @@ export function remember(session: Session, steps: readonly RunbookStep[]): reado
       if (kind === 'shutdown') for (const node of nodes) session.poweredOff.add(node);
     for (const node of deletedBy(document)) session.deleted.add(node);
     if (document['action'] === 'start') for (const node of namedNodes(document)) session.poweredOff.delete(node);
+    for (const node of namedNodes(document))
+      if (document['action'] === 'uncordon') session.cordoned.delete(node);
+      else if (document['action'] === 'drain' || document['action'] === 'cordon') session.cordoned.add(node);
     if (inner) session.latest = undefined;
     else if (!['gate', 'run', 'backup'].includes(String(document['action'])) && namedNodes(document).length > 0)
       session.latest = namedNodes(document);

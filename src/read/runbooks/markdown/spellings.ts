@@ -1,6 +1,6 @@
 /** Brings the many ways to write a placeholder into the form `<name>`, and undoes the typography of word processors. */
 import type { Inventory } from '../../../model/inventory.js';
-import { nodeNamed } from './prose/targets.js';
+import { namedTarget, nodeNamed, targetOf } from './prose/targets.js';
 
 /** The text before an operand that can only be a node. */
 const NODE_OPERAND =
@@ -29,15 +29,30 @@ function roleIn(name: string): string {
   return /worker|agent/i.test(name) ? '<worker>' : '<node>';
 }
 
+/** `1.34.<patch>` is `1.34.x`, and `1.XX` after an option is `<version>`. */
+const withPartialVersions = (line: string): string =>
+  line
+    .replaceAll(/(?<=(?<![\d.])1\.)(?:<minor>|(\d+))\.<(?:patch|x)\w*>/gi, (_, minor = 'x') => `${minor}.x`)
+    .replaceAll(/(?<=(?:version| -k)[ =]["']?)v?1\.(?:x+|y+|n+|<minor>)(?![\w.])/gi, '<version>');
+
+/** `for node in worker-1 worker-2 ...` continues with the other nodes of that role. */
+const withWholeList = (line: string, inventory: Inventory): string =>
+  line.replace(/(?<=^\s*for \w+ in )([^;]{1,500}?) (?:\.\.\.|…)(?=\s*(?:;|$))/, (whole, list: string) => {
+    const nodes = namedTarget(list, inventory)?.nodes ?? [];
+    const role = ['control plane', 'workers'].map((name) => targetOf(name, inventory)!.nodes).find((all) => all.includes(nodes.at(-1)!));
+    return role ? [list, ...role.filter((node) => !nodes.includes(node))].join(' ') : whole;
+  });
+
 export function withPlaceholders(line: string, inventory?: Inventory): string {
   const text = line.replaceAll(BRACKETED, (whole, square?: string, curly?: string, spaced?: string, offset = 0) =>
     expectsMachine(line, offset) || /version/i.test(whole) ? `<${square ?? curly ?? spaced}>` : whole,
   );
-  return text.replaceAll(OPERAND, (word, offset: number) =>
+  const named = text.replaceAll(OPERAND, (word, offset: number) =>
     INVENTED.some((form) => form.test(word)) && expectsMachine(text, offset) && !(inventory && nodeNamed(inventory, word))
       ? roleIn(word)
       : word,
   );
+  return withPartialVersions(inventory ? withWholeList(named, inventory) : named);
 }
 
 /** Apostrophes stay as they are, and so do curved quotes on a line with a pair of straight ones. */

@@ -16,7 +16,9 @@ const PROMPT =
   /^\s*(?:\([\w.:|/-]{1,60}\) )?(?:PS [^>]{0,200}>|➜ {2}\S+(?: git:\S+(?: ✗)?)? |\[[\w.-]+@([\w.-]+)[^\]]{0,200}\] ?[$#]|[\w.-]+@(?:([\w.-]+)|<[\w -]{1,40}>)(?:[: ][^\s$#]{0,200})? ?[$#%]|([a-z][\w.-]*)(?::~ ?| (?=\$))?[$#] |[$%❯➜] ) */;
 const SHELL_WORD =
   /^(?:sudo|ssh|for|while|until|if|do|done|then|else|fi|wait|exit|logout|source|bash|sh|env|timeout|watch|xargs|pdsh|ansible(?:-playbook)?|helm|terraform|tofu|direnv|poetry|uv|salt|microk8s|ipmitool|virsh|k|[.~]{0,2}\/[\w./-]+|\S+\.sh|\w+=.*|\w+\(\))$/;
-export const LOGIN = /^\s*ssh(?: +-[ipJlo] +\S+| +-[AtT]+)* +(?:[^\s@]+@)?(<[^>]+>|[^\s;&|-][^\s;&|]*)\s*(?:#.*)?$/;
+/** Opens a shell on a host, whose name it captures. */
+export const LOGIN =
+  /^\s*(?:ssh(?: +-[ipJlo] +\S+| +-[AtT]+)* +(?:[^\s@]+@)?|(?:oc|kubectl) debug +(?:-it +)?nodes?\/|kubectl node-shell +)(<[^>]+>|[^\s;&|-][^\s;&|]*)(?: +(?:-it|--image[= ]\S+|--profile=\S+))*\s*(?:#.*)?$/;
 export const LOGOUT = /^\s*(?:exit|logout)\s*(?:#.*)?$/;
 /** What kubectl and kubeadm print, which is often pasted below a command. */
 const OUTPUT =

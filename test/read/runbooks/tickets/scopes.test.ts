@@ -31,6 +31,13 @@ const CASES = {
     [fence('kubectl drain `\n  worker-1', 'powershell'), 'drain w1'],
     [fence('kubectl drain worker-1', 'yaml'), 'drain w1'],
     [`\x1b[1m## On cp-2\x1b[0m${fence('\x1b[32msudo\x1b[0m \\\n  reboot')}`, 'reboot cp-2'],
+    ['On cp-2:\n<pre><code>systemctl restart kubelet &amp;&amp;\nreboot</code></pre>', 'restart kubelet cp-2; reboot cp-2'],
+    [fence('oc adm drain <node1>\noc debug node/<node1>\nsystemctl reboot'), 'drain w1; reboot w1', ONE],
+    ...['v1.<minor>.<patch>', 'v1.34.<patch>', 'v1.NN.N', '$K8S_VERSION'].map((version) => [
+      `On cp-1:${fence(`kubeadm upgrade apply ${version}`)}`,
+      `${APPLY} cp-1`,
+      { VERSION: 'v1.34.3' },
+    ]),
     ['`kubectl drain worker-1` : this moves the pods.', 'drain w1'],
   ],
   comments: [
@@ -90,6 +97,40 @@ const CASES = {
   ],
   lists: [
     [`1. Drain cp-2.\n2. Reboot the node.\n\nThere are many ways.${REBOOT}3. Uncordon it.`, 'drain cp-2; reboot cp-2; uncordon cp-2'],
+  ],
+  'steps from a drain to an uncordon': [
+    [
+      `# Plan\n## Drain each worker${fence('kubectl drain <node>')}## Reboot${REBOOT}## Finish${fence('kubectl uncordon <node>')}`,
+      `${WORKERS} by 1 (drain; reboot; uncordon)`,
+    ],
+    [
+      `# Plan\n## On the master${fence('kubectl drain <node>')}## On the worker${REBOOT}## On the master${fence('kubectl uncordon <node>')}`,
+      `${WORKERS} by 1 (drain; reboot; uncordon)`,
+    ],
+    [`# Plan\n## On the master${fence('kubectl drain <worker>')}`, 'error@4'],
+    [
+      `# Plan\n## A${fence('kubectl drain worker-1')}## B${REBOOT}## C${fence('kubectl uncordon worker-1')}Repeat for worker-2.`,
+      'drain w1; reboot w1; uncordon w1; drain w2; reboot w2; uncordon w2',
+    ],
+    [`${fence('kubectl drain worker-3')}${fence('ssh <ip> reboot')}`, 'drain w3; reboot w3'],
+  ],
+  'nodes beyond the written one': [
+    [`Order: worker-2, cp-1.\n## Steps${CYCLE}`, 'w2,cp-1 by 1 (drain; reboot; uncordon)'],
+    [fence('NODE=cp-1 # then cp-3\nssh $NODE reboot'), 'cp-1,cp-3 by 1 (reboot)'],
+    [`Repeat the following for cp-1 and cp-3:${fence('ssh cp-1 reboot')}`, 'cp-1,cp-3 by 1 (reboot)'],
+    [`# Plan\n## Workers${fence('talosctl upgrade -n worker-1')}`, talos('w1', 'w2', 'w3', 'w4')],
+    [`# Plan\n## Workers${fence('talosctl upgrade -n worker-1')}## Later${fence('talosctl upgrade -n worker-3')}`, talos('w1', 'w3')],
+    [fence('ssh 192.0.2.11 reboot\n# Repeat for .13'), 'reboot cp-1; reboot cp-3'],
+    ['Reboot cp-1. Finally the same for cp-2.', 'reboot cp-1; reboot cp-2'],
+    ['1. Drain the node.\n2. Uncordon it.\n3. Go back to step 1 for the next worker.', `${WORKERS} by 1 (drain; uncordon)`],
+    [fence('for n in cp-1 cp-2 ...; do kubectl cordon $n; done'), `${MASTERS} by 1 (cordon)`],
+  ],
+  titles: [
+    ...['Non-control-plane nodes', 'Compute nodes', 'Workers (once the masters are healthy)'].map((title) => [
+      `# Plan\n## ${title}${REBOOT}`,
+      `${WORKERS} by 1 (reboot)`,
+    ]),
+    [`# Plan\n## Secondary CPs${REBOOT}`, 'cp-2,cp-3 by 1 (reboot)'],
   ],
   languages: [
     ...[

@@ -1,0 +1,66 @@
+/** The steps from the drain of a node to its uncordon belong together, even if each has a heading of its own. */
+import { isGiven, isSameNodes } from './outline.js';
+import { hasNodePlaceholder } from './placeholders.js';
+import { type Instruction, nodesIn, type Scope } from './schedule.js';
+import type { Session } from './session.js';
+import { textOf } from './transcript.js';
+
+/** How many instructions around another are searched. */
+export const REACH = 50;
+const REMOVAL = /\b(?:delete|reset|shut ?down|power ?off|terminate|uninstall)\b/i;
+
+const commandsOf = (instructions: readonly Instruction[]): string => textOf(instructions).replaceAll(/--delete-\S+|#.*/g, '');
+const takesOut = (commands: string): boolean => /\b(?:drain|cordon) /i.test(commands);
+const putsBack = (commands: string): boolean => /\buncordon\b/i.test(commands);
+
+/** Whether the last node that the instructions drain is still drained after them. */
+export const leavesDrained = (instructions: readonly Instruction[]): boolean =>
+  takesOut(
+    commandsOf(instructions)
+      .split(/\buncordon\b/i)
+      .at(-1)!,
+  );
+
+/** Whether steps leave their node in service, so that doing them to each node in turn is no outage by itself. */
+export const restoresNode = (instructions: readonly Instruction[]): boolean =>
+  !REMOVAL.test(commandsOf(instructions)) && !leavesDrained(instructions);
+
+/** Extends instructions that uncordon a node back to its drain. */
+export function fromDrain(all: readonly Instruction[], end: readonly Instruction[]): readonly Instruction[] {
+  if (!putsBack(commandsOf(end)) || takesOut(commandsOf(end))) return end;
+  const last = all.indexOf(end.at(-1)!);
+  const earlier = all.slice(Math.max(0, last - REACH), last + 1);
+  const drain = earlier.findLast((one) => takesOut(commandsOf([one])));
+  return drain ? earlier.slice(earlier.findIndex(({ section }) => section === drain.section)) : end;
+}
+
+/** Whether the scope only says where kubectl is typed, as in "Drain the worker (on the master)". */
+const isPlaceOfKubectl = (instruction: Instruction): boolean =>
+  instruction.scope?.nodes.length === 1 &&
+  commandsOf([instruction])
+    .split('\n')
+    .every((line) => /^\s*(?:(?:sudo )?kubectl |-|$)/.test(line));
+
+function scopeOfCycle(session: Session, cycle: readonly Instruction[]): Scope | undefined {
+  const drain = cycle[0]!;
+  const scopes = cycle.flatMap(({ scope }) => scope ?? []);
+  if (scopes.some(isGiven) || nodesIn(session, cycle).length > 1) return undefined;
+  if (!hasNodePlaceholder(drain.text)) return drain.scope?.kind === 'each' ? drain.scope : undefined;
+  if (drain.scope && !isPlaceOfKubectl(drain)) return drain.scope;
+  return scopes.find(({ nodes, kind }) => nodes.length > 1 && kind !== 'all') ?? drain.scope;
+}
+
+export function withWholeCycles(session: Session, written: readonly Instruction[]): Instruction[] {
+  const instructions = [...written];
+  for (const [start, drain] of written.entries()) {
+    if (!leavesDrained([drain])) continue;
+    const following = instructions.slice(start, start + REACH);
+    const cycle = following.slice(0, following.findIndex((one) => putsBack(commandsOf([one]))) + 1);
+    session.context.spend(drain.at, following.length);
+    const scope = cycle.length > 0 ? scopeOfCycle(session, cycle) : undefined;
+    const joins = (one: Instruction): boolean =>
+      !one.scope || one.scope === scope || isPlaceOfKubectl(one) || (one.scope.kind === 'any' && isSameNodes(one.scope, scope));
+    if (scope && cycle.every(joins)) instructions.splice(start, cycle.length, ...cycle.map((one) => ({ ...one, scope })));
+  }
+  return instructions;
+}
