@@ -116,6 +116,8 @@ test('follows notes that are pasted into several shells', () => {
 });
 
 const IDIOMS = [
+  'ssh $KEY -p 22 root@worker-1 reboot',
+  'gcloud beta compute ssh worker-1 --ssh-flag -t --command reboot',
   'echo reboot > u.sh; scp u.sh worker-1:/tmp/; ssh worker-1 bash /tmp/u.sh',
   'ssh worker-1 "[ -d /var/lib/etcd ] && poweroff || reboot"',
   'v=$(uname -r); e="worker-1|$v"; ssh ${e%%|*} reboot',
@@ -211,6 +213,18 @@ test('does not take text for a disruption', () => {
 test('reports the failure that follows the check for arguments', () => {
   const text = '[ $# -eq 1 ] || exit 2\n[ a = b ] || exit 3\nkubectl drain $1';
   assert.match(problemsOf(text), 'exits here with status 3');
+});
+
+test('knows kubectl by other names', () => {
+  for (const name of ['$HOME/bin/kubectl', 'k', '$KUBE', '$ kubectl', 'docker exec tools kubectl'])
+    assert.is(outline(`${name} drain cp-1`), 'drain cp-1', name);
+  assert.is(outline('az aks command invoke -g a -n b --command "kubectl drain cp-1"'), 'drain cp-1');
+  assert.match(problemsOf('kubectl --kubeconfig $HOME/a drain $N'), '(pass --var N=VALUE, or');
+});
+
+test('takes the nodes of talosctl from its context', () => {
+  assert.is(stepsOf('run.sh', 'talosctl config node cp-1 cp-2; talosctl reboot').steps.at(-1).command, 'talosctl reboot --nodes cp-1,cp-2');
+  assert.match(problemsOf('talosctl reboot'), '--var TALOS_NODES=');
 });
 
 test('reports an exit where a function such as die is called', () => {

@@ -35,8 +35,11 @@ export function missesAllWorkloads({ words }: SimpleCommand, inventory: Inventor
   return namespace !== 'kube-system' && inventory.workloads.every((workload) => (workload.namespace ?? 'default') !== namespace);
 }
 
-/** Options of cloud programs that say where the cluster is, and not what happens to it. */
-const ACCOUNT = /(?<= )(?:-g|--(?:resource-group|cluster(?:-name)?|region|zone|location|project|profile|subscription))[ =]\S+/g;
+/** Options that say where the cluster is, and not what happens to it. */
+const ACCOUNT =
+  /(?<= )(?:-g|--(?:resource-group|cluster(?:-name)?|region|zone|location|project|profile|subscription|kubeconfig|context|talosconfig))[ =]\S+/g;
 
 export const withoutAccount = (line: string): string =>
-  /^(?:aws|az|eksctl|gcloud) /.test(line) && hasUnknown(line.replaceAll(ACCOUNT, '')) ? line.replaceAll(ACCOUNT, '') : line;
+  /^(?:aws|az|eksctl|gcloud|kubectl|oc|talosctl) /.test(line) && hasUnknown(line.replaceAll(ACCOUNT, ''))
+    ? line.replaceAll(ACCOUNT, '')
+    : line;

@@ -18,7 +18,9 @@ import { runText } from './processes.js';
 import { query } from './queries.js';
 import { RUNNERS } from './runners.js';
 import { folderInRepository, pathIn, relativeTo, repositoryRoot } from './script.js';
+import { withUsualName } from './spellings.js';
 import { print, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { withContextNodes } from './talos-context.js';
 import { timerFor } from './timers.js';
 import { TOOLS } from './tools.js';
 import { givenOutput } from './unknowns.js';
@@ -113,6 +115,8 @@ export function dispatch(state: State, called: SimpleCommand, findsFunctions = t
   if (state.isTested && args.length === 0 && hasUnknown(name) && !/[/.]/.test(name) && !state.hosts) return undefined;
   const defined = findsFunctions ? state.functions.get(name) : undefined;
   if (defined) return callFunction(state, defined, args);
+  const respelled = withUsualName(state, command);
+  if (respelled) return call(state, { ...command, words: respelled });
   const program = programOf(name);
 
   const unwrapped = unwrap(program, command);
@@ -144,5 +148,5 @@ export function dispatch(state: State, called: SimpleCommand, findsFunctions = t
   if (command.writes.length > 0) return runProgram(state, command);
   if (program === 'git' && args.slice(-2).join(' ') === 'rev-parse --show-toplevel') return print(state, `${repositoryRoot(state)}\n`);
   const builtin = program === 'date' && !parseOptions(args, 'I d').has('s', 'set') ? date : lookUp(BUILTINS, program);
-  return builtin ? builtin(state, args) : runExternal(state, program, withoutAliases(state, program, command));
+  return builtin ? builtin(state, args) : runExternal(state, program, withoutAliases(state, program, withContextNodes(state, command)));
 }

@@ -24,7 +24,10 @@ const kubectl: NodeShell = (own, command, { stdin }) => {
 };
 
 const gcloud: NodeShell = (own, command) => {
-  const { operands, get } = parseOptions(own, 'command zone project');
+  const { operands, get } = parseOptions(
+    own.filter((word) => word !== 'beta'),
+    'command zone project ssh-flag ssh-key-file',
+  );
   return operands.slice(0, 2).join() === 'compute,ssh' ? withText(operands[2], get('command') ?? command.join(' ')) : undefined;
 };
 
@@ -34,7 +37,9 @@ const likeSsh: NodeShell = ([verb]) => (verb === 'ssh' ? (state, args, call) => 
 const guest: NodeShell = ([verb, ...rest], command, state) => {
   if (verb !== 'exec') return undefined;
   const [name = '', ...words] = parseOptions(rest, 'u user e env w workdir project', true).operands;
-  return withWords(resolveHost(state.session.context.inventory, name), command.length > 0 ? command : words);
+  const inner = command.length > 0 ? command : words;
+  // Any container may serve as the place where kubectl is installed.
+  return withWords(resolveHost(state.session.context.inventory, name) ?? (inner[0] === 'kubectl' ? name : undefined), inner);
 };
 
 const vagrant: NodeShell = (own, command) => {
@@ -48,7 +53,9 @@ const minikube: NodeShell = (own, command) => {
 };
 
 const az: NodeShell = (own) => {
-  const { operands, get } = parseOptions(own, 'n name g resource-group command-id scripts');
+  const { operands, get } = parseOptions(own, 'n name g resource-group command-id scripts c command');
+  const text = operands.join() === 'aks,command,invoke' ? get('c', 'command') : undefined;
+  if (text !== undefined) return (state) => inSubshell(state, (inner) => runText(inner, text));
   return operands.join() === 'vm,run-command,invoke' ? withText(get('n', 'name'), get('scripts')) : undefined;
 };
 

@@ -48,8 +48,17 @@ export function onHost(state: State, destination: string, run: (remote: State) =
   return status;
 }
 
+/** An unknown word in front of a node stands for options. */
+function leadingOptions(state: State, args: readonly string[]): ReturnType<typeof parseOptions> {
+  const options = parseOptions(args, SSH_VALUED, true);
+  const [first = '', ...rest] = options.operands;
+  if (!hasUnknown(first) || replaceUnknown(first, () => '') !== '') return options;
+  const following = parseOptions(rest, SSH_VALUED, true);
+  return nodeBehind(state, following.operands[0] ?? '') === undefined ? options : following;
+}
+
 export const ssh: Runner = (state, args) => {
-  const before = parseOptions(args, SSH_VALUED, true);
+  const before = leadingOptions(state, args);
   const [destination = '', ...rest] = before.operands;
   const after = parseOptions(rest, SSH_VALUED, true);
   if (before.has('N', 'O', 'V', 'G') || after.has('N')) return 0;

@@ -39,7 +39,7 @@ export function scalarOf(state: State, name: string): string | undefined {
   return typeof value === 'object' ? value.get('0') : value;
 }
 
-const PROGRAM = /^(KUBECTL|OC|TALOSCTL|SSH)(?:_BIN|_CMD|_COMMAND)?$/;
+const PROGRAM = /^(KUBECTL|OC|TALOSCTL|SSH)(?:_BIN|_BINARY|_CMD|_COMMAND|_PATH)?$/;
 const OPTIONAL = /(?:^|_)(?:OPTS?|OPTIONS|ARGS|FLAGS|SUDO|DRY_?RUN|DEBUG|VERBOSE|TRACE)$/i;
 
 /** A variable that is not set is empty if it is the script's own, and unknown if it comes from the environment. */
