@@ -13,7 +13,7 @@ import { readPlan } from '../plan/plan.js';
 import { createContext, LIMITS, unlessRefused } from './context.js';
 import { documentsOf, listField, withIds } from './documents.js';
 import { leavesOf, onlyWaits } from './groups.js';
-import { withAllVariables } from './missing-variables.js';
+import { caveatsOf, withAllVariables } from './missing-variables.js';
 import { planDocument, planName, type Runbook, runbookText } from './open.js';
 import { type FileSpan, RunbookError, type RunbookProblem, type RunbookStep } from './runbook.js';
 import { simplify } from './simplify.js';
@@ -90,7 +90,8 @@ function readSteps(
       });
     const problems = withAllVariables(context.problems, { text, given: runbook.variables, inventory }, (variables) => {
       const trial = createContext({ ...runbook, inventory, variables }, TRIAL_OPERATIONS);
-      return unlessRefused(() => reader.read({ file, text }, trial)) && trial.problems;
+      const found = unlessRefused(() => reader.read({ file, text }, trial));
+      return found && [...trial.problems, ...caveatsOf(found)];
     });
     return { steps: withIds(steps), problems };
   } catch (error) {

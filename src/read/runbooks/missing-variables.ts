@@ -3,8 +3,11 @@
  * The runbook is read again with sample values, so that one finding names them all. Nothing else of these readings is kept.
  */
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
+import { commandCaveats } from '../commands/caveats.js';
+import { parseCommand } from '../commands/parse.js';
+import { leavesOf } from './groups.js';
 import { addressOf, nodesOf } from './hosts.js';
-import type { RunbookContext, RunbookProblem } from './runbook.js';
+import type { RunbookContext, RunbookProblem, RunbookStep } from './runbook.js';
 
 const MAX_READINGS = 4;
 /** `--var NAME=VALUE` itself names no variable, and the sections of a document are a choice. */
@@ -22,9 +25,18 @@ const optionsOf = ({ severity, message, advice }: RunbookProblem): [name: string
     ? [...advice.matchAll(OPTION)].map(([option, name, value]) => [name!, { option, value: value! }])
     : [];
 
+/** What the plan reader will report about the commands of some steps, such as an unknown version. */
+export const caveatsOf = (steps: readonly RunbookStep[]): RunbookProblem[] =>
+  leavesOf(steps).flatMap(({ at, document: { command } }) =>
+    typeof command === 'string' ? commandCaveats(parseCommand(command)).map((caveat) => ({ ...caveat, at })) : [],
+  );
+
+/** A runbook may skip an upgrade to the current version. */
+const nextPatch = (version: string): string => version.replace(/(?<=\d\.\d+\.)\d+/, (patch) => `${Number(patch) + 1}`);
+
 function sampleValue(name: string, { value }: Request, text: string, inventory: Inventory): string {
   if (!/^(?:VALUE|VERSION|NODE|NAME|HOST)\b/.test(value)) return value;
-  if (/version|release|(?:^|_)(?:ver|tag)$/i.test(name)) return inventory.kubernetesVersion ?? '1';
+  if (/version|release|(?:^|_)(?:ver|tag)$/i.test(name)) return nextPatch(inventory.kubernetesVersion ?? '1');
   const isCounted = new RegExp(`(?:\\bseq [^\\n;)]{0,20}|-[lg][te] "?|[<>]=? ?)\\$\\{?${name}\\b`).test(text);
   if (isCounted || /count|timeout|seconds|batch|size|(?:^|_)(?:max|num)/i.test(name)) return '1';
   const nodes = nodesOf(inventory);

@@ -37,6 +37,7 @@ test('names every missing variable in one run', () => {
   const lists = 'roll() { kubectl drain $1; }; A=$(ask a); B=$(ask b); for n in $A; do roll $n; done; for n in $B; do roll $n; done';
   assert.match(problemsOf(lists), /pass --var A=VALUE --var B=VALUE, or/);
   assert.is(outline(lists, { variables: { A: 'cp-1', B: 'cp-2' } }), 'run; run; drain cp-1; drain cp-2');
+  assert.match(problemsOf('for n in $N; do ssh $n kubeadm upgrade apply $V; done'), /pass --var N=VALUE --var V=VALUE, or/);
   assert.match(problemsOf(lists, { variables: { A: 'cp-1' } }), /pass --var B=VALUE, or/);
 });
 
