@@ -14,7 +14,7 @@ import { isDisruptiveLine, isUnknownDisruption, joinContinued } from './transcri
 const NUMBERED = /^[^\p{L}]*(?:(?:option|method|approach|alternative|variant) (?:[a-z]|\d+)\b|方[法案式][一二三四\d])/iu;
 const FIRST = /^[^\p{L}]*(?:\w+ [a1]\b|方.[一1])/iu;
 const OTHERWISE =
-  /^[^\p{L}]*(?:or\b|alternative(?:ly)?\b|(?:\S+ )?variant\b|或者)|\bthe equivalent\b.*:$|^\W*(?:note|tip)\b.*\bto \w.*, (?:use|run)\b.*:$/iu;
+  /^[^\p{L}]*(?:or\b|alternative(?:ly)?\b|(?:\S+ )?variant\b|或者)|\(alternative\b|\bthe equivalent\b.*:$|^\W*(?:note|tip)\b.*\bto \w.*, (?:use|run)\b.*:$/iu;
 /** Titles that differ only in the tool, as in "Using eksctl" and "Manual upgrade". */
 const BY_MEANS = /^[^\p{L}]*(?:via|using|with|manual(?:ly)?|automat(?:ed|ic)|scripted)\b|\((?:recommended|preferred|manual|automated)\)/iu;
 

@@ -49,6 +49,8 @@ function withoutFailureHandling(session: Session, block: Block): Excerpt[] {
 
 /** A comment such as "# do the host work, then reboot the host" may stand for a step that has no command. */
 function mentionComment(session: Session, { text, at }: Excerpt, block: Block): void {
+  const [, command = ''] = /^\s*# ((?:sudo|kubectl|kubeadm|talosctl|systemctl|ssh) .*)/.exec(text) ?? [];
+  if (isDisruptiveLine({ text: command })) return mentionCommand(session, { text: command, at });
   if (!/^\s*#(?! ?premortem)/.test(text) || isLeadInComment(text) || !DISRUPTION.test(text) || text.length > 500) return;
   const { words } = permittedPart(sentenceOf({ text, at }));
   if (ON_FAILURE.test(words)) return;

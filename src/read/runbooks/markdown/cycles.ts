@@ -55,7 +55,9 @@ export function withWholeCycles(session: Session, written: readonly Instruction[
   for (const [start, drain] of written.entries()) {
     if (!leavesDrained([drain])) continue;
     const following = instructions.slice(start, start + REACH);
-    const cycle = following.slice(0, following.findIndex((one) => putsBack(commandsOf([one]))) + 1);
+    const end = following.findIndex((one) => putsBack(commandsOf([one])));
+    // Nodes that are retired are cordoned and drained.
+    const cycle = following.slice(0, end < 0 ? following.findIndex((one) => /\bdrain /.test(commandsOf([one]))) + 1 : end + 1);
     session.context.spend(drain.at, following.length);
     const scope = cycle.length > 0 ? scopeOfCycle(session, cycle) : undefined;
     const joins = (one: Instruction): boolean =>

@@ -10,7 +10,7 @@ import { mentionForeignDisruption } from './languages.js';
 import { addInstruction, enter, frameOf, type Outline } from './outline.js';
 import { CONCURRENT, paceOf } from './prose/quantities.js';
 import { DISRUPTION, isRollback, ON_FAILURE, PROHIBITION } from './prose/vocabulary.js';
-import { isSameButNode } from './repeat.js';
+import { applyIntroduction, isSameButNode } from './repeat.js';
 import { contingencySections, repeatedSections, reportProcedures } from './sections.js';
 import { directiveIn, sentencesOf } from './sentences.js';
 import { type Excerpt, reportSkipped } from './session.js';
@@ -143,6 +143,7 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
     else if (isProse) {
       const around = surroundingsOf(blocks, index, survey, frame, (other) => !excluded.get(other));
       for (const [position, sentence] of sentences.entries()) {
+        applyIntroduction(outline, sentence);
         readSentence(outline, sentence, withCommands(around, sentences[position + 1]));
         mentionForeignDisruption(outline.session, sentence);
       }

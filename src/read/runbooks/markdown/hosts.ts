@@ -66,10 +66,11 @@ export function withHost(session: Session, step: RunbookStep): readonly RunbookS
     reportMissingNode(session, at);
     return [];
   }
+  const isUpgradedTwice = command.words.join(' ').startsWith('kubeadm upgrade node') && hosts.every((host) => session.upgraded.has(host));
   if (isDisruptive(step) && all.length > 1)
     context.report({
       at,
-      severity: 'info',
+      severity: isUpgradedTwice ? 'warning' : 'info',
       message: 'this command is assumed to run on the node of the step before it',
       advice: 'name the node in the heading or lead-in',
     });

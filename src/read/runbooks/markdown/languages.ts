@@ -56,6 +56,7 @@ const TRANSLATIONS: readonly (readonly [RegExp, string])[] = [
 const SYNONYMS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:non[- ](?:control[- ]plane|master)|data[- ]plane|compute(?= nodes?\b))\b/gi, 'worker'],
   [/(?<![\w-])(?:CP(?![\w-]| ?#?\d)|[cC]ontroller(?= [nN]odes?\b))/g, 'control plane'],
+  [/(?<=\b(?:on|for) )the (?:rest|others)(?=\W*$)/gi, 'the other nodes'],
   [/\bCPs\b/g, 'control plane nodes'],
   [/\b(?:secondary|subsequent)(?= (?:control|master|server))/gi, 'other'],
 ];

@@ -21,8 +21,10 @@ export function roleOfName(name: string): NodeRole | undefined {
 export const isNodeName = (name: string): boolean =>
   [NODE, WORKER, CONTROL_PLANE].some((words) => words.test(name)) && !NO_NODE.test(name.replace(/ADDRESS$/, ''));
 
+export const isNodeList = (name: string): boolean => /(?<!S)S$/.test(name) && isNodeName(name.slice(0, -1));
+
 /** Whether a name that stands where a node is expected may be the current node. */
-export const mayBeCurrentNode = (name: string): boolean => !/(?<!S)S$|NEW|OTHER|LIST|\d/.test(name);
+export const mayBeCurrentNode = (name: string): boolean => !/(?<!S)S$|NEW|OTHER|LIST|COUNT|NUM|SIZE|DESIRED|\d/.test(name);
 
 /** `WORKER_2_IP` and `SECOND_MASTER`: the node of that name, or else at that position among those of the role. */
 export function numberedNode(name: string, inventory: Inventory): string | undefined {

@@ -107,7 +107,7 @@ export function givenPart(given: Scope | undefined, { nodes: role }: Pick<Target
 const NODE_BY_NODE = /\bnodes?,? (?:one )?at a time|\bnode[- ]by[- ]node\b|^per[- ]node\b|\(per node\)/i;
 
 /** Applies the nodes and the pace of a heading, or of a sentence that introduces steps. */
-export function applyLeadIn(outline: Outline, sentence: Sentence, kind: 'heading' | 'action' | 'place'): void {
+export function applyLeadIn(outline: Outline, sentence: Pick<Sentence, 'words' | 'at'>, kind: 'heading' | 'action' | 'place'): void {
   const { session, visited } = outline;
   const { at } = sentence;
   const english = inEnglish(sentence.words);

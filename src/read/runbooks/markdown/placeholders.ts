@@ -1,8 +1,9 @@
 /** Fills in the placeholders of commands: `<node-name>`, `{{ node }}`, `NODE_NAME`, an unset `$NODE`, and versions such as `1.34.x`. */
 import { unknownValue } from '../../../source/shell.js';
-import { isNodeName, mayBeCurrentNode, type NodeRole, numberedNode, roleOfName, variableName } from './node-names.js';
+import type { FileSpan } from '../runbook.js';
+import { isNodeList, isNodeName, mayBeCurrentNode, type NodeRole, numberedNode, roleOfName, variableName } from './node-names.js';
 import { isPoolName } from './pools.js';
-import { targetOf } from './prose/targets.js';
+import { nodeNamed, targetOf } from './prose/targets.js';
 import type { Excerpt, Session } from './session.js';
 import { isNodeOperand, withPlaceholders, withPlainPunctuation } from './spellings.js';
 
@@ -90,9 +91,36 @@ function completeVersion(session: Session, { at }: Excerpt, installer: string | 
   return `1.${minor}.0`;
 }
 
+/** `<worker-ips>` and the like are all nodes of their role, separated as the command needs. */
+function listOf(session: Session, placeholder: Placeholder, { text, at }: Excerpt): string | undefined {
+  const { whole, name } = placeholder;
+  const separator = /^\s*for \w+ in /.test(text) ? ' ' : /\btalosctl |--nodes/.test(text) ? ',' : undefined;
+  const role = isNodeList(name) ? roleOfName(name) : undefined;
+  const given = givenValue(session, placeholder);
+  if (separator === undefined || (given !== undefined && whole.startsWith('$'))) return undefined;
+  if (given !== undefined) return separator === ' ' ? given.replaceAll(',', ' ') : undefined;
+  if (!role) return undefined;
+  session.context.report({
+    at,
+    severity: 'info',
+    message: `${whole} is assumed to be all nodes of that role`,
+    advice: `pass --var ${name}=NODE,NODE if it is not`,
+  });
+  return targetOf(role, session.inventory)!.nodes.join(separator);
+}
+
+/** A variable that was set to one of these nodes above a loop over them is an example, and a placeholder from there on. */
+export function releaseVariables({ assigned, shell, inventory }: Session, nodes: readonly string[], at: FileSpan): void {
+  const names = [...assigned].filter((name) => isNodeName(variableName(name)) && !roleOfName(variableName(name)));
+  for (const name of names)
+    if (nodes.includes(nodeNamed(inventory, shell.run({ text: `echo "$${name}"`, at }).stdout.trim()) ?? '')) assigned.delete(name);
+}
+
 function valueOf(session: Session, placeholder: Placeholder, line: Excerpt, { node, pool }: Binding): string {
   const { whole, name, isNode } = placeholder;
   if (isAssigned(session, placeholder)) return whole;
+  const list = listOf(session, placeholder, line);
+  if (list !== undefined) return list;
   const given = givenValue(session, placeholder);
   const numbered = given === undefined ? numberedNode(name, session.inventory) : undefined;
   if (numbered !== undefined) {

@@ -2,7 +2,7 @@
 import type { Block } from './blocks.js';
 import { fromDrain } from './cycles.js';
 import { inEnglish } from './languages.js';
-import { frameOf, type Outline } from './outline.js';
+import { applyLeadIn, frameOf, type Outline } from './outline.js';
 import { paceOf, withoutPace } from './prose/quantities.js';
 import { namedTarget, targetOf, unknownHost } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
@@ -57,13 +57,22 @@ function repeated({ instructions, frames }: Outline, words: string): readonly In
 }
 
 /** Names the steps to repeat, and not the nodes to repeat them for. */
-const AS_EARLIER = /\bas (?:for |on )?(?:the )?(?:first|control|master)\b[^,]*/i;
+const AS_EARLIER = /\bas (?:(?:(?:you|we) did |done )?(?:for|on|with) |the (?=first|control|master))[^,]*/i;
 const MAX_STEP = 999;
 
 /** "Repeat for .12" after steps for 192.0.2.11. */
 function withWholeAddresses(words: string, body: readonly Instruction[]): string {
   const network = /\b(?:\d{1,3}\.){2}\d{1,3}(?=\.\d)/.exec(textOf(body))?.[0];
   return network === undefined ? words : words.replaceAll(/(?<=^|[\s,(/])\.\d{1,3}\b/g, `${network}$&`);
+}
+
+const FOR_EACH = /\b(?:on|for) (?:each|every|all)\b/i;
+const ABOUT_STEPS = /^(?:(?:perform|run|do|follow|execute|apply|complete) )?(?:all )?(?:these steps|this (?:procedure|process|runbook))\b/i;
+
+/** "Perform these steps on each worker", above the steps of its section. */
+export function applyIntroduction(outline: Outline, sentence: Sentence): void {
+  const isAboveSteps = !outline.instructions.slice(frameOf(outline).start).some(({ text }) => isDisruptiveText(text));
+  if (ABOUT_STEPS.test(sentence.words) && FOR_EACH.test(sentence.words) && isAboveSteps) applyLeadIn(outline, sentence, 'place');
 }
 
 export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sentence, 'words' | 'at'>): void {
@@ -73,6 +82,9 @@ export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sente
     .replace(AS_EARLIER, '')
     .replace(GO_BACK, (step) => `${step}-${MAX_STEP}`);
   const body = repeated(outline, request);
+  // Without steps to repeat, the sentence is about those below it.
+  if (!body.some(({ text }) => isDisruptiveText(text) || /cordon/i.test(text)) && FOR_EACH.test(request))
+    return applyLeadIn(outline, { words: request, at }, 'place');
   const words = withWholeAddresses(request, body);
   const all = nodesIn(session, body);
   const [only, ...others] = new Set(body.flatMap(({ scope }) => (scope?.kind === 'named' ? scope.nodes : [])));
@@ -99,7 +111,7 @@ export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sente
   if (!target || body.length === 0 || named.length > 1 || unknownHost(stated?.rest ?? ''))
     return session.context.report({
       at,
-      severity: 'error',
+      severity: REPEAT.test(request) ? 'error' : 'warning',
       message: 'this repetition is not understood and is not simulated',
       advice: 'write steps for one node, then "Repeat steps 1-3 for NODE, then NODE"',
     });

@@ -9,7 +9,7 @@ import { withoutRepetitions } from './iterations.js';
 import { reportMentions } from './mentions.js';
 import { inOrder } from './order.js';
 import { isGiven } from './outline.js';
-import { type Binding, hasNodePlaceholder } from './placeholders.js';
+import { type Binding, hasNodePlaceholder, releaseVariables } from './placeholders.js';
 import { reportAssumedPace } from './prose/steps.js';
 import { HOST_WORD, namedTarget, nodeNamed, type Target, targetOf } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
@@ -149,6 +149,8 @@ function runUnscoped(session: Session, instructions: readonly Instruction[], ins
   if (next !== undefined) session.latest = [next];
   // A placeholder stands for the node that is being upgraded with kubeadm, or that has just been drained.
   const continuesDrain = hasNodePlaceholder(instruction.text) && !/\b(?:drain|cordon) /.test(instruction.text);
+  if (!continuesDrain && hasNodePlaceholder(instruction.text) && !session.latest?.some((one) => session.upgraded.has(one)))
+    session.latest = next === undefined ? undefined : [next];
   const isInHand = (one: string): boolean => session.upgraded.has(one) || (continuesDrain && session.cordoned.has(one));
   const node = next ?? (session.latest?.length === 1 ? session.latest.find(isInHand) : undefined);
   const steps = remember(
@@ -186,6 +188,7 @@ function runGroup(session: Session, instructions: readonly Instruction[]): reado
   const written = nodesIn(session, instructions).filter((node) => scope.nodes.includes(node));
   const prompts = new Set(instructions.flatMap(({ host = '', isPrompted }) => (isPrompted && scope.nodes.includes(host) ? host : [])));
   const isForAll = scope.kind === 'each' || scope.kind === 'all' || scope.batch !== undefined;
+  if (isForAll && !isGiven(scope)) releaseVariables(session, scope.nodes, scope.at);
   const named = written.length === 0 && prompts.size === 1 && isForAll ? [...prompts] : written;
   if (named.length === 0 || instructions.some(({ text }) => hasNodePlaceholder(text) && named.length > 1 && !/\bfor \w+ in\b/.test(text)))
     return runLoop(session, instructions, scope);

@@ -59,11 +59,15 @@ export function outsideRollback(blocks: readonly Block[]): Block[] {
 /** Assigns a value that needs no command, so that it can be kept without the rest of its section. */
 const ASSIGNMENT = /^\s*(?:export +)?\w+=(?:"[^"`(]*"|'[^']*'|[^\s"'`(;&|]*)\s*(?:#.*)?$/;
 
-/** `--var SECTION=TEXT` selects the sections whose heading contains the text, and the variables that are set above them. */
+/** `--var SECTION=TEXT` selects the sections whose heading is the text, or else contains it, and the variables that are set above them. */
 export function selectSections(blocks: readonly Block[], wanted: string, file: string): Block[] {
+  const matching = blocks.filter((block) => block.kind === 'heading' && hasTitle(block, wanted));
+  const exact = matching.filter((block) => titleOf(block).toLowerCase() === wanted.toLowerCase());
+  // The title of the document would select all of it.
+  const headings = exact.length > 0 ? exact : matching.filter((block) => block !== blocks[0] || matching.length === 1);
   let selectedLevel = Infinity;
   const selected = blocks.filter((block) => {
-    if (block.kind === 'heading' && block.level <= selectedLevel) selectedLevel = hasTitle(block, wanted) ? block.level : Infinity;
+    if (block.kind === 'heading' && block.level <= selectedLevel) selectedLevel = headings.includes(block) ? block.level : Infinity;
     return selectedLevel < Infinity;
   });
   const [heading] = selected;
@@ -131,7 +135,7 @@ const PROCEDURE =
   /^[\W\d]*(?:(?:procedure|scenario|runbook|case)(?: \w\b|:)|(?:patch|minor|major)[ -](?:version |release )?upgrade)|^场景/i;
 /** A title that is no stage of an upgrade or a reboot. */
 const OPERATION =
-  /^(?:(?:add|remov|replac|decommission|reset)\w* (?:an? (?:\S+ ){0,2}node|(?:\S+ )?nodes)|node (?:reset|removal|replacement|management))$/i;
+  /^(?:(?:add|remov|replac|decommission|reset)\w* (?:(?:an? (?:\S+ ){0,2}|worker |master |control[- ]plane )node|(?:\S+ )?nodes)|node (?:reset|removal|replacement|management))$/i;
 const STAGE = /^\W*(?:step|phase|stage|part|步骤)/i;
 
 /** Reports sections that each stand alone: by their titles, or because each drains a node of the reader's choice. */

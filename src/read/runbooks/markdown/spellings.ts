@@ -4,12 +4,16 @@ import { namedTarget, nodeNamed, targetOf } from './prose/targets.js';
 
 /** The text before an operand that can only be a node. */
 const NODE_OPERAND =
-  /(?:\b(?:(?:un)?cordon|drain|(?:delete|describe|get) nodes?)(?: --[\w-]+=\S+| --(?:force|ignore-daemonsets|delete-\w+-data))* +(?:nodes?\/)?|\btalosctl\b.* (?:-n|--nodes)[ =])["']?$/;
+  /(?:\b(?:(?:un)?cordon|drain|(?:delete|describe|get) nodes?)(?: --[\w-]+=\S+| --(?:force|ignore-daemonsets|delete-\w+-data))* +(?:nodes?\/)?|(?:\btalosctl\b.* -n|(?:\btalosctl\b.* |^\s*)--nodes)[ =])["']?$/;
+/** The text before the machine of a node at a hypervisor or a cloud provider. */
+const MACHINE_OPERAND =
+  /\b(?:(?:qm|virsh|hcloud server|gcloud compute instances) (?:shutdown|stop|start|reboot|reset|poweroff|poweron|delete)|aws (?:ec2|autoscaling) (?:terminate|reboot|stop|start)-.* --instance-ids?) ["']?$/;
 /** The text before a machine that is usually a node. */
 const HOST_OPERAND = /(?:\bssh |\bssh .*@|\b(?:task|just|make) .*\b(?:IP|NODE|HOST(?:NAME)?)=)["']?$/i;
 
 const before = (text: string, offset: number): string => text.slice(Math.max(0, offset - 200), offset);
-export const isNodeOperand = (text: string, offset: number): boolean => NODE_OPERAND.test(before(text, offset));
+export const isNodeOperand = (text: string, offset: number): boolean =>
+  [NODE_OPERAND, MACHINE_OPERAND].some((form) => form.test(before(text, offset)));
 const expectsMachine = (text: string, offset: number): boolean => isNodeOperand(text, offset) || HOST_OPERAND.test(before(text, offset));
 
 const OPERAND = /(?<=[ @=/"'])[^\s"';&|@=/]{1,80}(?=[\s"';]|$)/g;
@@ -20,6 +24,7 @@ const INVENTED = [
   /^(?:(?:\d{1,3}|x+)\.){3}\d?\d?(?:x+|<\w{1,6}>)$|^a\.b\.c\.d$/i,
   /^(?:ip|aks|gke)-.*(?:[-.]|vmss0*)x+(?![a-z])/i,
   /^[xn?]$/i,
+  /^[a-z][a-z\d-]*[\d-](?:[NX]{1,2}|<[NXnx]>)$/,
 ];
 /** `[node]`, `{node}` and `< node >`. */
 const BRACKETED = /(?<=[ @=/"'])(?:\[(\p{L}[\p{L}\d_ -]{1,40})\]|\{(\p{L}[\p{L}\d_-]{1,40})\}|< (\p{L}[\p{L}\d_ -]{1,40}) >)/gu;

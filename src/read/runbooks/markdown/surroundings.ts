@@ -90,7 +90,8 @@ export function surveyOf(blocks: readonly Block[]): Survey {
   };
 }
 
-const ACTIONS = [/\bdrain/i, /\breboot/i, /\brestart/i, /\buncordon/i, /\bshut ?down|power ?off/i];
+const DRAIN = /\bdrain/i;
+const ACTIONS = [DRAIN, /\breboot/i, /\brestart/i, /\buncordon/i, /\bshut ?down|power ?off/i];
 
 /** Whether a list has no commands, and its actions are those of the code after it: in its section, or else in the whole procedure. */
 function isOutline(blocks: readonly Block[], index: number, { lines, procedure }: Survey, { scope }: Frame): boolean {
@@ -105,7 +106,8 @@ function isOutline(blocks: readonly Block[], index: number, { lines, procedure }
   const heading = after.findIndex(({ kind }) => kind === 'heading');
   const isAboveProcedure = index < procedure && !scope?.at.end;
   const code = textOf(isAboveProcedure ? lines : after.slice(0, heading < 0 ? undefined : heading).flatMap((block) => block.lines));
-  return ACTIONS.filter((action) => action.test(code) && list.some(({ text }) => action.test(text))).length > 1;
+  const shared = ACTIONS.filter((action) => action.test(code) && list.some(({ text }) => action.test(text)));
+  return shared.length > 1 || (isAboveProcedure && shared.includes(DRAIN));
 }
 
 /** `isStep`: false for a block that is left out, such as sample output. */

@@ -13,7 +13,7 @@ export interface Typed {
 }
 
 const PROMPT =
-  /^\s*(?:\([\w.:|/-]{1,60}\) )?(?:PS [^>]{0,200}>|➜ {2}\S+(?: git:\S+(?: ✗)?)? |\[[\w.-]+@([\w.-]+)[^\]]{0,200}\] ?[$#]|[\w.-]+@(?:([\w.-]+)|<[\w -]{1,40}>)(?:[: ][^\s$#]{0,200})? ?[$#%]|([a-z][\w.-]*)(?::~ ?| (?=\$))?[$#] |[$%❯➜] ) */;
+  /^\s*(?:\([\w.:|/-]{1,60}\) )?(?:PS(?: [^>]{0,200})?>|➜ {2}\S+(?: git:\S+(?: ✗)?)? |\[[\w.-]+@([\w.-]+)[^\]]{0,200}\] ?[$#]|[\w.-]+@(?:([\w.-]+)|<[\w -]{1,40}>)(?:[: ][^\s$#]{0,200})? ?[$#%]|([a-z][\w.-]*)(?::~ ?| (?=\$))?[$#] |[$%❯➜] ) */;
 const SHELL_WORD =
   /^(?:sudo|ssh|for|while|until|if|do|done|then|else|fi|wait|exit|logout|source|bash|sh|env|timeout|watch|xargs|pdsh|ansible(?:-playbook)?|helm|terraform|tofu|direnv|poetry|uv|salt|microk8s|ipmitool|virsh|k|[.~]{0,2}\/[\w./-]+|\S+\.sh|\w+=.*|\w+\(\))$/;
 /** Opens a shell on a host, whose name it captures. */

@@ -18,9 +18,14 @@ const isCommandLine = (text: string): boolean =>
       .trimEnd(),
   );
 
+/** Words in square brackets after a command. */
+const REMARK = / \[+ ?[A-Za-z]+ [a-z]+ [a-z].*/;
+
+/** Without what stands before a command: a checkbox, a number in brackets or the prompt of root. */
 function linesOf(block: Block): Excerpt[] {
-  return [...block.text.matchAll(/^([ \t>]*(?:\[[ xX]\] )?)(.*?)\r?$/gm)].map(({ index, 1: indent, 2: text }) =>
-    slice(block, index + indent!.length, index + indent!.length + text!.length),
+  return [...block.text.matchAll(/^([ \t>]*(?:\[[\w .]{1,5}\] +)?(?:(?:-- ?)?# +(?=[a-z]))?)(.*?)\r?$/gm)].map(
+    ({ index, 1: indent, 2: text }) =>
+      slice(block, index + indent!.length, index + indent!.length + (COMMAND_START.test(text!) ? text!.replace(REMARK, '') : text!).length),
   );
 }
 
@@ -51,8 +56,12 @@ function split(block: Block): Block[] {
 const isFenceRemnant = ({ kind, text }: Block): boolean =>
   kind === 'paragraph' && /^(?:(?:(?:ba)?sh|shell|Copy(?: code)?|Edit)\s*)+$/.test(text);
 
+/** `# sudo reboot` is parsed as a heading. The title of a document is no command. */
+const mayBePrompt = ({ kind, level, text, at }: Block): boolean =>
+  kind === 'heading' && level === 1 && at.start > 0 && /^# [a-z]/.test(text);
+
 /** Such commands become code blocks. A paragraph with inline code may wrap inside it, and stays whole. */
 export const withUnfencedCommands = (blocks: readonly Block[]): Block[] =>
   blocks
-    .flatMap((block) => (block.kind === 'paragraph' && !/`|<!--/.test(block.text) ? split(block) : block))
+    .flatMap((block) => ((block.kind === 'paragraph' || mayBePrompt(block)) && !/`|<!--/.test(block.text) ? split(block) : block))
     .filter((block) => !isFenceRemnant(block));

@@ -23,6 +23,7 @@ const CASES = {
     ],
   ],
   tools: [
+    [`# Plan\n## Steps${reboot('cp-1')}## With a script (alternative)${reboot('cp-1')}`, 'reboot cp-1; warning@6'],
     [`**Via ssh:**${reboot('cp-1')}**Via talosctl:**${fence('talosctl reboot -n cp-1')}`, 'reboot cp-1; warning@5'],
     [`# Plan\n## Reboot (automated)${reboot('cp-1')}## Status\n## Manual reboot${reboot('cp-1')}`, 'reboot cp-1; warning@7'],
     [`${fence(INSTALL)}This takes a minute.\n\nFor a specific version:${fence(INSTALL)}`, `${INSTALL} s; warning@7`, {}, K3S],
@@ -41,6 +42,7 @@ const CASES = {
     [`# Plan\n## Emergency shutdown${reboot('cp-2')}`, 'reboot cp-2'],
     [fence('kubectl drain cp-1\n\n# As a last resort\nkubectl drain cp-1 --force'), 'drain cp-1'],
   ],
+  outlines: [[`# Plan\nProcedure:\n1. Drain the node\n2. Swap the disk\n## Phase 1${DRAIN}`, 'drain cp-1']],
   procedures: [[`# Plan\n## Removing a node${DRAIN}## Reboot${reboot('cp-2')}`, 'drain cp-1; reboot cp-2; warning@6']],
 };
 

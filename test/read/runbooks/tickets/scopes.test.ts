@@ -21,6 +21,8 @@ const CASES = {
     ...['[the-node]', '{node}', '< node >', '<name>', '<NOME_NODO>', '$TARGET', 'node/<name>', 'worker-<N>', 'ip-10-0-x-x.internal'].map(
       (operand) => [fence(`kubectl drain ${operand}`), 'drain w1', ONE],
     ),
+    [fence('kubectl drain k3s-0N\nqm shutdown <VMID>'), 'drain w1; shutdown w1', ONE],
+    ['Steps\n\n# ssh cp-1\n[2.a] # sudo reboot [this takes a while]', 'reboot cp-1'],
     [fence('kubectl drain --force <name>'), 'drain w1', ONE],
     [fence('kubectl drain <name>'), 'drain w2', { ...ONE, NAME: 'worker-2' }],
     [fence('talosctl reboot -n A.B.C.D'), 'talosctl reboot -n w1', ONE],
@@ -85,6 +87,7 @@ const CASES = {
     [fence('eksctl delete nodegroup --name <pool>'), 'error@3', {}, EKS],
   ],
   repetitions: [
+    [`# Plan\n## cp-1${REBOOT}## worker-1\nFollow the same steps as you did on cp-1.`, 'reboot cp-1; reboot w1'],
     [`${FIRST}Repeat for the other masters.`, `${FIRST_STEPS}; cp-2,cp-3 ${FURTHER}`],
     [`${FIRST}## Workers\nFollow the same steps as above.`, `${FIRST_STEPS}; ${WORKERS} ${FURTHER}`],
     [
@@ -107,10 +110,15 @@ const CASES = {
       `# Plan\n## On the master${fence('kubectl drain <node>')}## On the worker${REBOOT}## On the master${fence('kubectl uncordon <node>')}`,
       `${WORKERS} by 1 (drain; reboot; uncordon)`,
     ],
+    [`${fence('kubectl cordon <node>')}Drain each worker:${fence('kubectl drain <node>')}`, `${WORKERS} by 1 (cordon; drain)`],
     [`# Plan\n## On the master${fence('kubectl drain <worker>')}`, 'error@4'],
     [
       `# Plan\n## A${fence('kubectl drain worker-1')}## B${REBOOT}## C${fence('kubectl uncordon worker-1')}Repeat for worker-2.`,
       'drain w1; reboot w1; uncordon w1; drain w2; reboot w2; uncordon w2',
+    ],
+    [
+      [...['drain cp-1', 'drain <node>'].map((step) => fence(`kubectl ${step}`)), fence('ssh <node> reboot')].join(''),
+      'drain cp-1; error@7; error@11',
     ],
     [`${fence('kubectl drain worker-3')}${fence('ssh <ip> reboot')}`, 'drain w3; reboot w3'],
   ],
@@ -124,6 +132,24 @@ const CASES = {
     ['Reboot cp-1. Finally the same for cp-2.', 'reboot cp-1; reboot cp-2'],
     ['1. Drain the node.\n2. Uncordon it.\n3. Go back to step 1 for the next worker.', `${WORKERS} by 1 (drain; uncordon)`],
     [fence('for n in cp-1 cp-2 ...; do kubectl cordon $n; done'), `${MASTERS} by 1 (cordon)`],
+  ],
+  'lists and variables': [
+    [fence('for n in $WORKER_NODES; do kubectl cordon $n; done'), `${WORKERS} by 1 (cordon)`],
+    [fence('for n in <nodes>; do kubectl cordon $n; done'), 'cp-1,cp-2 by 1 (cordon)', { NODES: 'cp-1,cp-2' }],
+    [fence('talosctl reboot -n <control-plane-ips>'), `talosctl reboot -n ${MASTERS}`],
+    [`# Plan${fence('NODE=worker-1')}## On each worker${fence('ssh $NODE reboot')}`, `${WORKERS} by 1 (reboot)`],
+    [`# Plan${fence('NODE=cp-1')}## On each worker${fence('ssh $NODE reboot')}`, 'reboot cp-1'],
+  ],
+  introductions: [
+    [`# Plan\nPerform these steps on each worker.\n## Steps${REBOOT}`, `${WORKERS} by 1 (reboot)`],
+    [`# Plan${fence('kubectl get nodes')}## Steps\nRepeat steps 1-2 for each worker.\n### 1. Go${REBOOT}`, `${WORKERS} by 1 (reboot)`],
+    [
+      `On cp-1:${fence(APPLY)}Then on the rest:${fence('kubeadm upgrade node')}`,
+      `${APPLY} cp-1; cp-2,cp-3,${WORKERS} by 1 (kubeadm upgrade node)`,
+    ],
+    [`${fence(APPLY)}${fence('kubeadm upgrade node')}`, `${APPLY} cp-1; kubeadm upgrade node cp-1; warning@7`],
+    [`On cp-1:${fence('# systemctl restart kubelet\nkubectl get nodes')}`, 'warning@3'],
+    [`# Reboot and more\n## Reboot${fence('ssh cp-1 reboot')}## More${fence('ssh cp-2 reboot')}`, 'reboot cp-1', { SECTION: 'reboo' }],
   ],
   titles: [
     ...['Non-control-plane nodes', 'Compute nodes', 'Workers (once the masters are healthy)'].map((title) => [
