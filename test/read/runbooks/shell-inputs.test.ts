@@ -100,6 +100,10 @@ test('asks for a value that differs by node in terms of that node', () => {
 test('warns about nodes that a loop without items leaves out', () => {
   assert.match(problemsOf('kubectl drain cp-1; for n in ${REST:-}; do kubectl drain $n; done'), /^warning.*no items \(pass --var REST=/);
   assert.match(problemsOf('kubectl drain cp-1; for n in $(kubectl get no | grep agent); do ssh $n reboot; done'), /^warning.*no items/);
+  assert.match(
+    problemsOf('kubectl drain cp-1; kubectl get no | grep agent | while read n _; do ssh $n reboot; done'),
+    /^warning.*no items/,
+  );
   assert.not.match(problemsOf('kubectl drain cp-1; failed=(); for n in ${failed[@]}; do ssh $n reboot; done'), /warning/);
   assert.match(problemsOf('ip=; kubectl drain cp-1; ssh $ip "sudo reboot"'), /^error: the host of this command is empty/);
 });
@@ -248,6 +252,11 @@ test('goes on after a check of something that the view of the cluster does not s
   assert.match(problemsOf('[ $(kubectl get no | wc -l) -gt 9 ] || exit 1; kubectl drain cp-1'), /^error: the script exits/);
   for (const check of ['kubectl get no cp-1 | grep -q v1.35.0', 'kubectl get no cp-1 -o wide | grep -qi ubuntu'])
     assert.not.match(problemsOf(`ssh cp-1 systemctl restart kubelet; ${check} || exit 1; kubectl drain cp-2`), /error|warning/);
+});
+
+test('does not ask for values that would not make a command known', () => {
+  assert.not.match(problemsOf('power-tool reboot $VM --password $P'), '--var');
+  assert.is(stepsOf('run.sh', 'power-tool reboot $VM').steps[0].command, 'power-tool reboot ${VM}');
 });
 
 test.run();

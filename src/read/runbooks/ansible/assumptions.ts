@@ -1,7 +1,7 @@
 /** Decides what a task does whose condition is known only at run time. */
 import { leavesOf, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
-import { isDisruptive } from '../shell/effects.js';
+import { isDisruptive } from '../shell/steps.js';
 import { type Claim, claimsOf, implies, keyOf } from './claims.js';
 import { isMapping } from './jinja/values.js';
 import type { Call } from './modules/call.js';

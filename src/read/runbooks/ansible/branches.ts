@@ -2,7 +2,7 @@
 import { unknownValue } from '../../../source/shell.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
-import { isDisruptive } from '../shell/effects.js';
+import { isDisruptive } from '../shell/steps.js';
 import { DECIDE } from './assumptions.js';
 import { type Claim, contradict, keyOf } from './claims.js';
 import { textOf } from './jinja/values.js';

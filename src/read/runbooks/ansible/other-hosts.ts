@@ -3,7 +3,7 @@ import { machinesOf } from '../../../model/machines.js';
 import { namedNodes } from '../groups.js';
 import { resolveHost } from '../hosts.js';
 import type { RunbookStep } from '../runbook.js';
-import { isDisruptive } from '../shell/effects.js';
+import { isDisruptive } from '../shell/steps.js';
 import { membersByName } from './group-names.js';
 import { textOf } from './jinja/values.js';
 import type { Call } from './modules/call.js';

@@ -1,8 +1,8 @@
 /** Runs playbooks, and sets up and concludes an Ansible run. */
 import { leavesOf } from '../groups.js';
 import { type FileSpan, type RunbookContext, RunbookError, type RunbookProblem, type RunbookStep } from '../runbook.js';
-import { isDisruptive } from '../shell/effects.js';
 import type { Shell } from '../shell/shell.js';
+import { isDisruptive } from '../shell/steps.js';
 import { cached, children, type Located, spanOf } from './documents.js';
 import { modelledDefaults, modelledPlaybook } from './galaxy/galaxy.js';
 import { render } from './jinja/evaluate.js';

@@ -6,7 +6,7 @@ import { commandSteps } from '../../commands/steps.js';
 import { hasTarget, namedNodes } from '../groups.js';
 import { nodesOf, resolveHost } from '../hosts.js';
 import type { RunbookStep, StepDocument } from '../runbook.js';
-import { isDisruptive } from '../shell/effects.js';
+import { isDisruptive } from '../shell/steps.js';
 import { targetOf } from './prose/targets.js';
 import { reportMissingNode, reportSkipped, type Session } from './session.js';
 

@@ -2,7 +2,7 @@
 import { isReadOnlyCommand } from '../../commands/steps.js';
 import { namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
-import { isDisruptive } from '../shell/effects.js';
+import { isDisruptive } from '../shell/steps.js';
 import { isRemoteTool } from './hosts.js';
 
 export interface Iterations {

@@ -1,7 +1,7 @@
 /** Runs instructions for the nodes of their heading or lead-in. */
 import { inBatches, inParallel, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
-import { isDisruptive } from '../shell/effects.js';
+import { isDisruptive } from '../shell/steps.js';
 import type { Cue } from './cues.js';
 import { withRequestedUpgrades } from './declared/resolve.js';
 import { isHosted } from './declared/text.js';

@@ -5,7 +5,6 @@ import { resolveHost } from '../hosts.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { splitWords } from '../text/evaluation.js';
 import { checkedStatus, placeOf } from './checks.js';
-import { isDisruptive, stopsHost } from './effects.js';
 import { expandText } from './expand.js';
 import {
   type Executable,
@@ -21,6 +20,7 @@ import {
   UNKNOWN_OUTPUT,
   type Value,
 } from './state.js';
+import { isDisruptive, stopsHost } from './steps.js';
 import { anyOf, matchesPattern } from './tests.js';
 import { unknownInputs, varOptions } from './unknowns.js';
 import { entriesOf, setVariable } from './variables.js';

@@ -1,62 +1,20 @@
 /** Adds the steps of a program call to the plan. */
-import { actionsWith } from '../../../model/actions.js';
 import { findNode } from '../../../model/inventory.js';
-import { formatCommand, hasUnknown, showUnknown, type SimpleCommand } from '../../../source/shell.js';
-import { commandSteps, isKnownCommand, looksDisruptive } from '../../commands/steps.js';
-import { kubectlGet, kubectlOptions } from '../cluster/kubectl-get.js';
-import { afterStep } from '../cluster/view.js';
-import { gatesOf, hasTarget, namedNodes, onlyWaits } from '../groups.js';
-import type { RunbookStep, StepDocument } from '../runbook.js';
-import { attempt, splitLines } from '../text/evaluation.js';
+import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/shell.js';
+import { commandSteps } from '../../commands/steps.js';
+import { gatesOf, hasTarget, namedNodes } from '../groups.js';
+import type { StepDocument } from '../runbook.js';
 import { HYPERVISOR } from './aliases.js';
-import { decisiveValues, missesAllWorkloads, withoutAccount } from './decisive.js';
+import { missesAllWorkloads } from './decisive.js';
 import { triesOtherUnit } from './distributions.js';
 import { idiomStep } from './idioms.js';
 import { noteContext, noteKubeconfig } from './kubeconfig-contexts.js';
-import { baseName, displayPath } from './script.js';
-import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT, viewOf } from './state.js';
-import { variableAdvice } from './unknowns.js';
+import { isSevere, missingInput } from './missing-inputs.js';
+import { displayPath } from './script.js';
+import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { addSteps, isDisruptive, isUnrecognized } from './steps.js';
 import { scalarOf } from './variables.js';
 
-const DISRUPTIVE: ReadonlySet<unknown> = actionsWith('stopsHost', 'restartsProcess', 'evictsPods', 'targetsWorkload', 'irreversible');
-
-export const isDisruptive = ({ document: { action, command } }: Pick<RunbookStep, 'document'>): boolean =>
-  DISRUPTIVE.has(action) || (typeof command === 'string' && looksDisruptive(command));
-
-const STOPS_HOST: ReadonlySet<unknown> = actionsWith('stopsHost');
-
-export const stopsHost = ({ document }: RunbookStep): boolean => STOPS_HOST.has(document['action']);
-
-/** A step with the nodes that its labels select. */
-function withNodeNames(state: State, document: StepDocument): StepDocument {
-  const { nodes = {} } = document;
-  const { labels } = (String(nodes) === '*' ? { labels: {} } : nodes) as { labels?: Readonly<Record<string, string>> };
-  if (!labels) return document;
-  const selector = Object.entries(labels).map(([key, value]) => (value === '' ? key : `${key}=${value}`));
-  const view = { ...viewOf(state), observe: () => true, missLabel: () => undefined };
-  const names = attempt(() => kubectlGet(kubectlOptions(['get', 'nodes', '-o', 'name', '-l', selector.join()]), view));
-  return { ...document, nodes: splitLines(names ?? '').map(baseName) };
-}
-
-const ADDS_NODES = /^(?:aws|az|eksctl|gcloud) .*(?:create[ -]nodegroup|nodepool add|node-pools create|update-nodegroup-config)\b/;
-
-const changesCluster = (step: RunbookStep): boolean =>
-  step.document['action'] === 'run' ? isDisruptive(step) || ADDS_NODES.test(String(step.document['command'])) : !onlyWaits(step);
-
-export function addSteps(state: State, steps: readonly RunbookStep[]): void {
-  for (const step of steps) {
-    state.steps.push(step);
-    state.changes = afterStep({ changes: state.changes, inventory: state.session.context.inventory }, withNodeNames(state, step.document));
-    if (changesCluster(step)) {
-      state.actions++;
-      state.session.failedChecks.length = 0;
-    }
-    if (!onlyWaits(step) && !state.fails) state.observations = [];
-  }
-}
-
-/** Stands for the unknown host of a command, to find out whether the command acts on its host. */
-const SOME_HOST = ['some-host'];
 /** Utilities that change nothing in the cluster when they run on the operator's machine. */
 const LOCAL_UTILITY =
   /^(?:mkdir|rmdir|touch|rm|cp|mv|ln|chmod|chown|tar|gzip|sed|vim?|nano|sops|yq|scp|rsync|wget|git|mail|ssh-(?:add|agent|keygen|keyscan)|kubectx)$/;
@@ -70,7 +28,6 @@ const SUCCEEDS = /^(?:apt|apt-get|apt-mark|yum|dnf|zypper|kubeadm|uptime|uname|w
 
 /** A host on which a command mentions these is probably a node under another name. */
 const NODE_SOFTWARE = /kubelet|kubeadm|containerd|k3s|rke2|\/etc\/kubernetes/;
-const REBOOTS_HOST = /(?<![\w/@-])(?:reboot|shutdown|poweroff)(?![\w-])/;
 /** Logging functions from a library that is not available. */
 const LOGS =
   /^(?:(?:log|print|echo)[_:]*)?(?:log|info|warn|warning|err|error|debug|success|ok|msg|note|step|header|confirm)$|^(?:log|print|echo)_\w+$/;
@@ -78,57 +35,6 @@ const LOGS =
 /** Such a function may also run its arguments, as in `step "Reboot" ssh cp-1 reboot`. */
 export const isLogging = ([program = '', ...args]: readonly string[]): boolean =>
   (LOGS.test(program) || program === 'gum') && !args.some((word) => /^(?:ssh|sudo|kubectl|oc|systemctl|ansible(?:-playbook)?)$/.test(word));
-
-const isUnrecognized = (document: StepDocument): boolean => document['action'] === 'run' && !isKnownCommand(document, hasTarget(document));
-
-/** An import of anything but the modules with which scripts process text, or a function that starts a program. */
-const PYTHON_ACTS =
-  /\bimport\s(?!(?:(?:json|sys|re|os|yaml|datetime|time|math|collections)\b[, ]*)+(?:$|;))|\bos\.(?:system|popen|exec|spawn|kill)|__import__/m;
-
-function executesDisruptiveInput({ words: [program = ''], input }: SimpleCommand): boolean {
-  if (
-    input === undefined ||
-    !/(?:^|\/)(?:at|batch|crontab|socat|nc|tmsh|expect|python[\d.]*|perl|ruby|node|docker|lxc|vagrant)$/.test(program)
-  )
-    return false;
-  if (/python/.test(program) && !PYTHON_ACTS.test(input)) return false;
-  return REBOOTS_HOST.test(input) || looksDisruptive(input.slice(0, 10_000).replaceAll('@reboot', ''));
-}
-
-function isSameStep(a: readonly StepDocument[], b: readonly StepDocument[]): boolean {
-  return a.map(isUnrecognized).join() === b.map(isUnrecognized).join();
-}
-
-const NAMES_NODE = /\b(?:drain|(?:un)?cordon|delete nodes?|talosctl|instances?|vm|qm|virsh)\b/;
-
-/** Why the steps of a command cannot be simulated, and what to do about it. */
-function missingInput(state: State, command: SimpleCommand, documents: readonly StepDocument[]): readonly [string, string] | undefined {
-  const inputs = [...(state.hosts ?? []), ...command.words].join(' ');
-  const isAffected = (document: StepDocument): boolean =>
-    document['action'] === 'run'
-      ? isDisruptive({ document }) ||
-        /\bkubelet[=-]v?\uFDD0/.test(inputs) ||
-        /\b(?:un)?cordon\b|^(?:\S+ )*systemctl (?:restart|stop) \W/.test(inputs)
-      : showUnknown(JSON.stringify(document)).includes('${');
-  const isRecognized = documents.length === 1 && documents[0]!['action'] === 'run' && !isUnrecognized(documents[0]!);
-  const needed = isRecognized && hasUnknown(inputs) ? [...(state.hosts ?? []), decisiveValues(command)].join(' ') : withoutAccount(inputs);
-  if (hasUnknown(command.words[0]!) || (hasUnknown(needed) && documents.some(isAffected)))
-    return [
-      'this command depends on an unknown value',
-      variableAdvice(state, needed, hasUnknown(state.hosts?.join() ?? '') || NAMES_NODE.test(inputs)),
-    ];
-  if (/^(?:kubectl|oc)$/.test(command.words[0]!) && REBOOTS_HOST.test(command.input ?? ''))
-    return ['this manifest seems to stop a host', variableAdvice(state, '')];
-  if (executesDisruptiveInput(command) && documents.some(isUnrecognized))
-    return ['the input of this command looks disruptive', variableAdvice(state, '')];
-  if (state.hosts || state.session.interactive || !documents.some(({ action }) => action === 'run')) return undefined;
-  const needsHost =
-    inputs.startsWith('kubeadm upgrade node') ||
-    !isSameStep(documents, commandSteps(command, { hosts: SOME_HOST, inventory: state.session.context.inventory }));
-  if (needsHost && hasUnknown(inputs) && /^(?:kubectl|oc)$/.test(command.words[0]!))
-    return ['this command depends on an unknown value', variableAdvice(state, inputs)];
-  return needsHost ? ['this command acts on the host that runs the script', 'name that node with --var HOSTNAME=NODE'] : undefined;
-}
 
 /** Adds what follows from a command being in a script instead of being typed. */
 function scripted(state: State, document: StepDocument, [program = '', ...args]: readonly string[]): StepDocument[] {
@@ -210,11 +116,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
   }
   if (missing) {
     state.actions++;
-    const isSevere =
-      executesDisruptiveInput(command) ||
-      REBOOTS_HOST.test(command.input ?? '') ||
-      documents.some((document) => isDisruptive({ document }));
-    report(state, isSevere ? 'error' : 'warning', `${missing[0]} and is not simulated`, missing[1]);
+    report(state, isSevere(command, documents) ? 'error' : 'warning', `${missing[0]} and is not simulated`, missing[1]);
     return 0;
   }
   if (documents.some((document) => gatesOf(document).includes('etcd-healthy'))) {

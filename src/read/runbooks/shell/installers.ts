@@ -1,7 +1,7 @@
 /** A shell whose script is not available: an installer that is downloaded, or a file outside the repository. */
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/shell.js';
-import { addSteps } from './effects.js';
 import { report, type State, type Status } from './state.js';
+import { addSteps } from './steps.js';
 import { variableAdvice } from './unknowns.js';
 import { scalarOf } from './variables.js';
 

@@ -13,9 +13,10 @@ import { stepOf } from '../documents.js';
 import { nodesOf } from '../hosts.js';
 import { attempt, splitLines } from '../text/evaluation.js';
 import { parseOptions } from '../text/options.js';
-import { addSteps, ignoresFailure } from './effects.js';
+import { ignoresFailure } from './effects.js';
 import { baseName, readFile } from './script.js';
 import { report, spender, type State, type Status, viewOf } from './state.js';
+import { addSteps } from './steps.js';
 
 const isKubectl = (program: string): boolean => program === 'kubectl' || program === 'oc';
 

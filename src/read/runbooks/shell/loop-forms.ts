@@ -36,6 +36,7 @@ export function loopOf(state: State, node: LoopNode): Loop {
   state.at = at;
   if (node.type === 'While') {
     const clause = textOf(state, node.clause);
+    if (state.stdin?.trim() === '' && /\bread\s/.test(clause)) noteEmptyLoop(state, node, '');
     const enter = (inner: State): boolean | undefined => {
       const holds = succeeded(runTested(inner, node.clause));
       return node.kind === 'while' ? holds : not(holds);

@@ -2,11 +2,11 @@
 import { LIMITS } from '../context.js';
 import { inBatches, leavesOf, onlyWaits } from '../groups.js';
 import { RunbookError } from '../runbook.js';
-import { isDisruptive } from './effects.js';
 import { type Loop, type LoopNode, loopOf, runBody } from './loop-forms.js';
 import { forgetOutcome, opaqueGate } from './polling.js';
 import { runAsGate } from './polling-loops.js';
 import { fork, report, type State, type Status, textOf } from './state.js';
+import { isDisruptive } from './steps.js';
 import { unknownInputs, varOptions } from './unknowns.js';
 import { watchesJob } from './waiting.js';
 

@@ -7,9 +7,9 @@ import type { Condition } from '../cluster/view.js';
 import { leavesOf, onlyWaits } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { leavesWithSuccess } from './branches.js';
-import { isDisruptive } from './effects.js';
 import { awaitBatch } from './processes.js';
 import { fork, type Observation, report, type State } from './state.js';
+import { isDisruptive } from './steps.js';
 import { setVariable } from './variables.js';
 import { looksDisruptive } from '../../commands/steps.js';
 

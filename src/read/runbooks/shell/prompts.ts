@@ -1,7 +1,7 @@
 /** What the operator does while a script waits for input. */
 import { namedNodes } from '../groups.js';
-import { addSteps } from './effects.js';
 import { report, type State } from './state.js';
+import { addSteps } from './steps.js';
 
 const PAUSES = /\b(?:press|hit)\b/i;
 const AWAITS_RETURN = /\b(?:when|once|after|until)\b.{0,60}\b(?:back|online|ready|up|(?:re)?booted|restarted)\b/i;

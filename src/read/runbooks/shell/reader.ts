@@ -4,12 +4,12 @@ import { resolveHost } from '../hosts.js';
 import { type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
 import { lookUp } from '../text/evaluation.js';
 import { isShellFile, shebangOptions } from './calls.js';
-import { isDisruptive } from './effects.js';
 import { partsByNode } from './pasted-lines.js';
 import { absolutePath, loadScript } from './script.js';
 import { mostCompleteRun, type Run } from './search.js';
 import { initialState } from './shell.js';
 import type { State } from './state.js';
+import { isDisruptive } from './steps.js';
 import { varOptions } from './unknowns.js';
 import { emptyLoopAround, leavesNodesOut } from './unreached.js';
 

@@ -5,13 +5,13 @@ import { splitLines, splitWords } from '../text/evaluation.js';
 import { parseOptions } from '../text/options.js';
 import { nodeBehind, suggestAlias } from './aliases.js';
 import { filesAfterLeaving, filesOn } from './host-files.js';
-import { isDisruptive } from './effects.js';
 import { sequence } from './expand.js';
 import { givenNodeList } from './input-names.js';
 import { logIn } from './pasted-lines.js';
 import { awaitJobs, inSubshell, runText, spawn, startJob } from './processes.js';
 import { readFile } from './script.js';
 import { observe, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { isDisruptive } from './steps.js';
 import { outputName } from './unknowns.js';
 import { isAnonymous } from './variables.js';
 

@@ -7,9 +7,9 @@ import { createContext, unlessRefused } from '../context.js';
 import { leavesOf } from '../groups.js';
 import { type FileSpan, type RunbookContext, type RunbookProblem } from '../runbook.js';
 import { DOUBTED, placeOf } from './checks.js';
-import { isDisruptive, stopsHost } from './effects.js';
 import { runToEnd } from './shell.js';
 import type { Session, State, Status } from './state.js';
+import { isDisruptive, stopsHost } from './steps.js';
 import { unreachedCommands } from './unreached.js';
 
 /** No further attempt starts beyond these. */

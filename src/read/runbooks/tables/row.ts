@@ -12,7 +12,7 @@ import { COMMAND, sentenceOf } from '../markdown/sentences.js';
 import { remember, type Session } from '../markdown/session.js';
 import { splitTranscript, textOf } from '../markdown/transcript.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
-import { isDisruptive } from '../shell/effects.js';
+import { isDisruptive } from '../shell/steps.js';
 import type { Column } from './columns.js';
 
 /** The cells of a row. `unit` is that of the duration column, and `notes` holds the cells that are not simulated. */

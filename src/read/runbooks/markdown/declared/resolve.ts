@@ -2,7 +2,7 @@
 import { parseCommand } from '../../../commands/parse.js';
 import { leavesOf } from '../../groups.js';
 import type { RunbookStep } from '../../runbook.js';
-import { isDisruptive } from '../../shell/effects.js';
+import { isDisruptive } from '../../shell/steps.js';
 import { disruptionsOf } from '../disruptions.js';
 import type { Session } from '../session.js';
 import { commandedUpgrades, upgradesControlPlane } from './commanded.js';

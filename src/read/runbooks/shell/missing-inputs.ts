@@ -1,0 +1,76 @@
+/** Finds out why a command cannot be simulated as it stands. */
+import { hasUnknown, showUnknown, type SimpleCommand } from '../../../source/shell.js';
+import { PROGRAMS } from '../../commands/programs.js';
+import { commandSteps, looksDisruptive } from '../../commands/steps.js';
+import type { StepDocument } from '../runbook.js';
+import { decisiveValues, withoutAccount } from './decisive.js';
+import { baseName } from './script.js';
+import type { State } from './state.js';
+import { isDisruptive, isUnrecognized } from './steps.js';
+import { variableAdvice } from './unknowns.js';
+
+/** Stands for the unknown host of a command, to find out whether the command acts on its host. */
+const SOME_HOST = ['some-host'];
+const REBOOTS_HOST = /(?<![\w/@-])(?:reboot|shutdown|poweroff)(?![\w-])/;
+
+/** An import of anything but the modules with which scripts process text, or a function that starts a program. */
+const PYTHON_ACTS =
+  /\bimport\s(?!(?:(?:json|sys|re|os|yaml|datetime|time|math|collections)\b[, ]*)+(?:$|;))|\bos\.(?:system|popen|exec|spawn|kill)|__import__/m;
+
+function executesDisruptiveInput({ words: [program = ''], input }: SimpleCommand): boolean {
+  if (
+    input === undefined ||
+    !/(?:^|\/)(?:at|batch|crontab|socat|nc|tmsh|expect|python[\d.]*|perl|ruby|node|docker|lxc|vagrant)$/.test(program)
+  )
+    return false;
+  if (/python/.test(program) && !PYTHON_ACTS.test(input)) return false;
+  return REBOOTS_HOST.test(input) || looksDisruptive(input.slice(0, 10_000).replaceAll('@reboot', ''));
+}
+
+function isSameStep(a: readonly StepDocument[], b: readonly StepDocument[]): boolean {
+  return a.map(isUnrecognized).join() === b.map(isUnrecognized).join();
+}
+
+const isForeign = ({ words: [program = '', verb] }: SimpleCommand): boolean =>
+  !PROGRAMS.has(baseName(program)) || (program === 'helm' && verb === 'upgrade');
+
+const NAMES_NODE = /\b(?:drain|(?:un)?cordon|delete nodes?|talosctl|instances?|vm|qm|virsh)\b/;
+
+/** Why the steps of a command cannot be simulated, and what to do about it. */
+export function missingInput(
+  state: State,
+  command: SimpleCommand,
+  documents: readonly StepDocument[],
+): readonly [string, string] | undefined {
+  const inputs = [...(state.hosts ?? []), ...command.words].join(' ');
+  const isAffected = (document: StepDocument): boolean =>
+    document['action'] === 'run'
+      ? isDisruptive({ document }) ||
+        /\bkubelet[=-]v?\uFDD0/.test(inputs) ||
+        /\b(?:un)?cordon\b|^(?:\S+ )*systemctl (?:restart|stop) \W/.test(inputs)
+      : showUnknown(JSON.stringify(document)).includes('${');
+  const isRecognized = documents.length === 1 && documents[0]!['action'] === 'run' && !isUnrecognized(documents[0]!);
+  const needed = isRecognized && hasUnknown(inputs) ? [...(state.hosts ?? []), decisiveValues(command)].join(' ') : withoutAccount(inputs);
+  // No value makes an unrecognized program known.
+  const isFutile = documents.every(isUnrecognized) && !hasUnknown(state.hosts?.join() ?? '') && isForeign(command);
+  if (hasUnknown(command.words[0]!) || (hasUnknown(needed) && !isFutile && documents.some(isAffected)))
+    return [
+      'this command depends on an unknown value',
+      variableAdvice(state, needed, hasUnknown(state.hosts?.join() ?? '') || NAMES_NODE.test(inputs)),
+    ];
+  if (/^(?:kubectl|oc)$/.test(command.words[0]!) && REBOOTS_HOST.test(command.input ?? ''))
+    return ['this manifest seems to stop a host', variableAdvice(state, '')];
+  if (executesDisruptiveInput(command) && documents.some(isUnrecognized))
+    return ['the input of this command looks disruptive', variableAdvice(state, '')];
+  if (state.hosts || state.session.interactive || !documents.some(({ action }) => action === 'run')) return undefined;
+  const needsHost =
+    inputs.startsWith('kubeadm upgrade node') ||
+    !isSameStep(documents, commandSteps(command, { hosts: SOME_HOST, inventory: state.session.context.inventory }));
+  if (needsHost && hasUnknown(inputs) && /^(?:kubectl|oc)$/.test(command.words[0]!))
+    return ['this command depends on an unknown value', variableAdvice(state, inputs)];
+  return needsHost ? ['this command acts on the host that runs the script', 'name that node with --var HOSTNAME=NODE'] : undefined;
+}
+
+/** Whether leaving a command out could hide an outage. */
+export const isSevere = (command: SimpleCommand, documents: readonly StepDocument[]): boolean =>
+  executesDisruptiveInput(command) || REBOOTS_HOST.test(command.input ?? '') || documents.some((document) => isDisruptive({ document }));
