@@ -115,6 +115,9 @@ test('follows notes that are pasted into several shells', () => {
     outline(`kubectl drain cp-1\n${restart}\nkubectl uncordon cp-1\nkubeadm upgrade node\nkubectl drain worker-1\n${restart}`),
     'drain cp-1; restart cp-1; uncordon cp-1; run worker-1; drain worker-1; restart worker-1',
   );
+  assert.match(problemsOf('ssh cp-1\nreboot\nlogout\nreboot'), /HOSTNAME/);
+  assert.match(problemsOf('ssh -T git@example.com\nreboot'), /HOSTNAME/);
+  assert.is(outline('sudo -i\nkubectl drain cp-1\nexit 0\nkubectl drain cp-2'), 'drain cp-1');
   assert.match(problemsOf('kubectl drain cp-1\nkubectl drain cp-2\nreboot'), /HOSTNAME/);
   assert.match(problemsOf('for n in cp-1; do kubectl drain $n; ssh $n; done'), /^warning: what the operator does in this session/);
   assert.match(problemsOf('apt-get install kubelet=<version>-00\nkubectl drain <node>'), /--var VERSION=/);
@@ -250,6 +253,7 @@ test('goes on after a check of something that the view of the cluster does not s
   assert.match(problemsOf(script), /^warning: this check fails on what the inventory shows/m);
   assert.is(outline('[ $(kubectl get po -A | wc -l) -gt 9 ] || exit 1; kubectl drain cp-1'), 'drain cp-1');
   assert.match(problemsOf('[ $(kubectl get no | wc -l) -gt 9 ] || exit 1; kubectl drain cp-1'), /^error: the script exits/);
+  assert.match(problemsOf('kubectl drain cp-1; ssh cp-1 true; [ a = b ] || exit 1; ssh cp-1 reboot'), /^error: the script exits/);
   for (const check of ['kubectl get no cp-1 | grep -q v1.35.0', 'kubectl get no cp-1 -o wide | grep -qi ubuntu'])
     assert.not.match(problemsOf(`ssh cp-1 systemctl restart kubelet; ${check} || exit 1; kubectl drain cp-2`), /error|warning/);
 });

@@ -52,7 +52,7 @@ function missingInputs(state: State): string[] {
 const jump =
   (kind: NonNullable<State['jump']>['kind']): Builtin =>
   (state, [operand]) => {
-    if (kind === 'exit' && logOut(state)) return 0;
+    if (kind === 'exit' && operand === undefined && logOut(state)) return 0;
     // Scripts use this error to find out whether they are sourced.
     if (kind === 'return' && !state.caller && !state.session.interactive && state.variables.get('0') === absolutePath(state.at.file))
       return 2;
@@ -143,6 +143,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   continue: jump('continue'),
   return: jump('return'),
   exit: jump('exit'),
+  logout: (state) => Number(!logOut(state)),
   test: (state, args) => statusOf(testWords(state, args)),
   '[': (state, args) => statusOf(testWords(state, args.slice(0, -1))),
   let: (state, args) => statusOf(not(succeeded(args.map((arg) => calculateText(state, arg)).at(-1)))),

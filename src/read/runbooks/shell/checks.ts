@@ -13,7 +13,7 @@ export const DOUBTED = -1;
 
 /** Remembers a condition that has led to a failure, if it may have looked at something that the view lacks. */
 export function noteFailedCheck({ session, observations, actions, fails }: State, at: FileSpan | undefined): void {
-  if (!at || fails || observations.length === 0) return;
+  if (!at || fails || observations.every(({ condition }) => condition === 'host-up')) return;
   const lacksPods = observations.at(-1)!.condition === 'pods-ready' && !session.context.inventory?.nodes.some(hasAllLabels);
   if (actions > 0 || lacksPods) session.failedChecks.push(at);
 }

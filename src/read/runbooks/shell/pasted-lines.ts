@@ -1,5 +1,6 @@
 /** Many files that end in `.sh` are notes, whose lines a person pastes into shells on several hosts. */
-import type { Syntax } from '../../../source/shell.js';
+import { hasUnknown, type Syntax } from '../../../source/shell.js';
+import { resolveHost } from '../hosts.js';
 import { report, spanOf, type State } from './state.js';
 
 /** Whether the current command is a line of its own in the runbook itself. */
@@ -12,6 +13,8 @@ export function isTopLevel(state: State): boolean {
 
 /** A shell without a script: on a host, or as another user. False unless the following lines are taken to be typed into it. */
 export function logIn(state: State, host: string | undefined): boolean {
+  // As in `ssh -T git@github.com`.
+  if (host?.includes('.') && !hasUnknown(host) && !resolveHost(state.session.context.inventory, host)) return false;
   if (!isTopLevel(state)) {
     if (state.session.scripts.size > 0 && !state.isTested)
       report(state, 'warning', 'what the operator does in this session is not simulated', 'describe it in a premortem: comment');
