@@ -19,7 +19,7 @@ function causesOf({ task, scope, target, environment }: Iteration): readonly unk
   return failing.length > 0 ? failing : undefined;
 }
 
-/** A check is assumed to pass, so the variables that it finds empty are unknown from here on. In a play, so are those that it finds false. */
+/** A check is assumed to pass, so the variables that it finds empty are unknown from here on. In a play, so is a switch that it finds off. */
 export function noteFailingCheck(task: Task, scope: Scope, first: Target): void {
   if (task.module !== 'assert' && task.module !== 'fail') return;
   const { run } = scope.batch;
@@ -41,10 +41,12 @@ export function noteFailingCheck(task: Task, scope: Scope, first: Target): void 
       );
       continue;
     }
-    const isRejected = (value: unknown): boolean => isUnset(value) || (isInPlay && value === false);
-    const names = causes
-      .flatMap((condition) => inputsOf(condition, scope, iteration.target))
-      .filter((name) => isRejected(iteration.environment.variable(name)));
+    const names = causes.flatMap((condition) => {
+      const inputs = inputsOf(condition, scope, iteration.target);
+      // Of several switches, it is not known which one the operator turns on.
+      const isRejected = (value: unknown): boolean => isUnset(value) || (isInPlay && value === false && inputs.length === 1);
+      return inputs.filter((name) => isRejected(iteration.environment.variable(name)));
+    });
     const passing = (condition: unknown): string => (task.module === 'fail' ? `not (${textOf(condition)})` : textOf(condition));
     const settings = causes.flatMap((condition) => settingFor(passing(condition), scope, iteration.target, task.at) ?? []);
     if (isInPlay) run.failingChecks.set(`${task.at.file}:${task.at.start}`, { at: task.at, settings: [...new Set(settings)] });

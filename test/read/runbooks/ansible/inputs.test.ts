@@ -174,6 +174,13 @@ test('a single group has the role that the name of the playbook suggests', () =>
 test('a confirmation that a check requires is assumed to be given', () => {
   const text = play('worker-1, vars: { sure: false }', 'fail: {}, when: not sure', `${REBOOT}, when: sure`);
   assert.equal(timelineOf(text), ['reboot worker-1']);
+  const either = play(
+    'worker-1, vars: { a: false, b: false }',
+    'assert: { that: a or b }',
+    'command: kubectl drain worker-1, when: a',
+    REBOOT,
+  );
+  assert.equal(timelineOf(either), ['reboot worker-1']);
 });
 
 test('an unknown condition in the text of a command takes the disruptive branch', () => {
@@ -181,7 +188,11 @@ test('an unknown condition in the text of a command takes the disruptive branch'
     const { steps, problems } = readPlaybook(play('cp-1', `shell: "${text}"`));
     return [...timeline(steps), ...problems.map(({ severity }) => severity)];
   };
-  assert.equal(read('{% if x %} true {% else %} kubectl drain cp-2 {% endif %}'), ['drain cp-2', 'info']);
+  assert.equal(read('{% if x %} true {% else %} kubectl drain cp-2 {% endif %}'), ['drain cp-2', 'warning']);
+  assert.equal(read('{% if x %} true {% elif y %} kubectl drain cp-2 {% endif %}'), ['drain cp-2', 'warning']);
+  assert.equal(read('{% if x %} true {% else %} apt-get upgrade -y {% endif %}'), ['run apt-get upgrade -y cp-1', 'warning']);
+  assert.is(read('{% if x %} /opt/tool {% endif %}')[0], 'run /opt/tool cp-1');
+  assert.equal(read('{% if x %} kubectl wait --for=condition=Ready node/cp-2 {% endif %}'), ['error']);
   assert.equal(read('kubectl drain cp-2 {% if x %}--force{% endif %}'), ['drain cp-2', 'warning']);
 });
 

@@ -1,22 +1,21 @@
 /** The command, shell, raw and script modules. */
-import { hasUnknown, showUnknown, simpleCommands } from '../../../../source/shell.js';
-import { looksDisruptive } from '../../../commands/steps.js';
+import { hasUnknown, simpleCommands } from '../../../../source/shell.js';
 import { inParallel } from '../../groups.js';
 import { savedInstaller } from '../../shell/copies.js';
 import { runtimeOf } from '../facts.js';
 import { quote } from '../jinja/filters.js';
-import { isWhollyUnknown, listOf, type Mapping, textOf } from '../jinja/values.js';
+import { isWhollyUnknown, textOf } from '../jinja/values.js';
 import { joinPath } from '../paths.js';
 import { nodeSelection } from '../queries.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
-import { argumentsOf } from '../task.js';
 import { movedBinaries } from './binaries.js';
 import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './call.js';
+import { commandTextOf } from './command-text.js';
 import { applyWrittenManifest } from './manifests.js';
 import { impliedGates } from './polls.js';
 import { isKnownToExist, kubeletProbe, memberOf, programProbe, pythonProbe } from './probes.js';
-import { commandLine, noteUnrecognized, runShell, variablesOf } from './shell.js';
+import { noteUnrecognized, runShell, variablesOf } from './shell.js';
 import { versionProbe, withKubeadmVersion } from './versions.js';
 
 const INSTALLER = /^(?:(?:ba)?sh )?\S*(?:install|k3s|rke2)[\w-]*\.sh\b|\bget\.(?:k3s|rke2)\.io\b[^=]*$/;
@@ -93,33 +92,6 @@ function withoutUnknownOptions(call: Call, text: string): string {
   return known;
 }
 
-function lineOf({ argv, command: expected, cmd = expected, _raw }: Mapping): string {
-  return argv === undefined ? textOf(cmd ?? _raw).trim() : commandLine(listOf(argv));
-}
-
-/** Where the text of a command depends on an unknown `{% if %}`, the branch that disrupts counts, or else the first. */
-function withBranchChosen(call: Call): string {
-  const { task, scope, environment, run, at } = call;
-  const line = lineOf(call.args());
-  if (!hasUnknown(line) || !/\bif\b/.test(textOf(task.args))) return line;
-  const conditions: unknown[] = [];
-  const [first = '', second = ''] = [true, false].map((holds) =>
-    lineOf(argumentsOf(task, scope, { ...environment, decide: (condition) => conditions.push(condition) > 0 && holds })),
-  );
-  if (first === second) return line;
-  const [isFirstRisky, isSecondRisky] = [first, second].map((text) => looksDisruptive(showUnknown(text)));
-  const holds = isFirstRisky || !isSecondRisky;
-  if (isFirstRisky || isSecondRisky)
-    report(
-      run,
-      isFirstRisky && isSecondRisky ? 'warning' : 'info',
-      at,
-      `assuming that the unknown condition in this command is ${holds}`,
-      adviceFor(conditions),
-    );
-  return holds ? first : second;
-}
-
 /** Scripts that tasks have put on a host are known by their absolute path. */
 function inFolder({ run, host }: Call, line: string, folder: unknown): string {
   const [call = '', before, name = ''] = /^((?:\w+=\S* +)*(?:(?:ba)?sh )?)(?:\.\/)?([\w.-]+)(?=\s|$)/.exec(line) ?? [];
@@ -130,7 +102,7 @@ function inFolder({ run, host }: Call, line: string, folder: unknown): string {
 export function command(call: Call): Outcome {
   const { stdin, creates, chdir } = call.args();
   if (isKnownToExist(call, creates)) return NOTHING;
-  const line = withBranchChosen(call);
+  const line = commandTextOf(call);
   const written = withoutUnknownOptions(call, withKnownPrograms(withKubeadmVersion(call, inFolder(call, line, chdir))));
   if (/^\S+ --version$/.test(written) && hasUnknown(written)) return NOTHING;
   if (written === '') return NOTHING;

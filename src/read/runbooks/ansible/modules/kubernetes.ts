@@ -81,11 +81,11 @@ export function taint(call: Call): Outcome {
 
 /** The text of what the k8s module applies. */
 function manifestOf(call: Call): string {
-  const { definition, resource_definition: given = definition, template, src, kind } = call.args();
+  const { definition, resource_definition: given = definition, template, src, kind, api_version: apiVersion } = call.args();
   if (typeof given === 'string') return given;
   if (given !== undefined)
     return listOf(given)
-      .map((item) => textOf({ kind, ...mappingOf(item) }))
+      .map((item) => textOf({ apiVersion, kind, ...mappingOf(item) }))
       .join('\n---\n');
   const written = call.run.host(call.host).manifests.get(textOf(src));
   return written ?? contentOf(call, textOf(mappingOf(template)['path'] ?? template ?? src), template !== undefined) ?? '';

@@ -3,34 +3,40 @@ import { hasUnknown, showUnknown, simpleCommands } from '../../../../source/shel
 import { upgradePlanSteps } from '../../../commands/upgrade-plan-steps.js';
 import { stepOf } from '../../documents.js';
 import { render } from '../jinja/evaluate.js';
-import { textOf } from '../jinja/values.js';
+import { textOf, wordSet } from '../jinja/values.js';
 import { baseName } from '../paths.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
 import { adviceFor, type Call, type Outcome } from './call.js';
 
 const UPGRADE_PLAN = /upgrade\.cattle\.io\//;
-const CONTROLLED =
-  /\bkind["']?: *["']?(Plan|TalosUpgrade|KubernetesUpgrade|NodeMaintenance|ClusterVersion|MachineConfig|MachineDeployment|KubeadmControlPlane|Machine)\b(?!\w)/;
+const KIND = /\bkind["']?: *["']?(\w+)/g;
+const CONTROLLED = wordSet(
+  `TalosUpgrade KubernetesUpgrade NodeMaintenance ClusterVersion MachineConfig MachineDeployment KubeadmControlPlane Machine`,
+);
 /** k3s and RKE2 apply the files in this folder (https://docs.k3s.io/installation/packaged-components). */
 const AUTO_DEPLOYED = /^\/var\/lib\/rancher\/(?:k3s|rke2)\/server\/manifests\//;
 
-/** The definition of such an object's kind does not count. */
-export const disruptsNodes = (text: string): boolean => CONTROLLED.test(text) && !text.includes('CustomResourceDefinition');
+/** The first kind in a manifest whose controller disrupts nodes. Other projects have a Plan too, and a definition of a kind does nothing. */
+function controlledKind(text: string): string | undefined {
+  const kinds = [...text.matchAll(KIND)].map(([, kind]) => kind!);
+  if (kinds.includes('CustomResourceDefinition')) return undefined;
+  return kinds.find((kind) => CONTROLLED.has(kind) || (kind === 'Plan' && /upgrade\.cattle\.io|k0sproject\.io/.test(text)));
+}
 
 /** The text of a file of the repository, as `copy` or `template` would write it. */
 export function contentOf({ run, scope, at, environment }: Call, source: string, isTemplate: boolean): string | undefined {
   const [found] = source === '' || hasUnknown(source) ? [] : findFiles(source, isTemplate ? 'templates' : 'files', scope, at);
   const text = found && run.context.files.read(found);
-  if (!text || !disruptsNodes(text)) return undefined;
+  if (!text || !controlledKind(text)) return undefined;
   return isTemplate ? textOf(render(text, environment)) : text;
 }
 
 /** Undefined for any other manifest. */
 export function applyManifest(call: Call, text: string): Outcome | undefined {
   const { run, at } = call;
-  const [, kind] = CONTROLLED.exec(text) ?? [];
-  if (!disruptsNodes(text)) return undefined;
+  const kind = controlledKind(text);
+  if (!kind) return undefined;
   run.context.spend(at, text.length / 20);
   const isVersionUnknown = /version["']?: *["']?v?\uFDD0/.test(text);
   const { inventory } = run.context;
@@ -48,7 +54,7 @@ export function writeManifest(call: Call, path: string, source: string): Outcome
   const destination = path.endsWith('/') ? path + baseName(source) : path;
   if (!/\.ya?ml$/.test(destination)) return undefined;
   const text = contentOf(call, source, module === 'template') ?? textOf(call.args()['content']);
-  if (!disruptsNodes(text)) return undefined;
+  if (!controlledKind(text)) return undefined;
   call.run.host(call.host).manifests.set(destination, text);
   return AUTO_DEPLOYED.test(destination) ? applyManifest(call, text) : undefined;
 }

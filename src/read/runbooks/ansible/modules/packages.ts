@@ -1,6 +1,7 @@
 /** Modules that install, upgrade and remove packages. */
 import { containsUnknown, isUnknown, isWhollyUnknown, isYes, namesOf, textOf } from '../jinja/values.js';
-import { type Call, NOTHING, notSimulated, type Outcome } from './call.js';
+import { report } from '../state.js';
+import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './call.js';
 import { VITAL_UNIT } from './host.js';
 import { commandLine, noteUnrecognized, runEquivalent } from './shell.js';
 
@@ -22,7 +23,10 @@ export function packages(call: Call): Outcome {
   const names = written.flatMap((entry) => (entry === 'kube*' ? ['kubeadm', 'kubelet'] : entry));
   if (isYes(downloadOnly)) return NOTHING;
   // A list that is computed at run time and brought up to date is usually that of the pending updates.
-  const upgradesAll = state === 'latest' && (names.some(isWhollyUnknown) || isYes(args['security']));
+  const isComputed = state === 'latest' && names.some(isWhollyUnknown);
+  if (isComputed)
+    report(call.run, 'info', call.at, 'assuming that this upgrades all packages, because their names are unknown', adviceFor(names));
+  const upgradesAll = isComputed || (state === 'latest' && isYes(args['security']));
   if (names.includes('*') || upgradesAll || (upgrade !== false && upgrade !== 'no')) return runEquivalent(call, `${program} upgrade -y`);
   if (containsUnknown(names)) noteUnrecognized(call, call.task.module);
   const isRemoved = /absent|removed/.test(textOf(state));

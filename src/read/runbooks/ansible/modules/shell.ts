@@ -23,6 +23,7 @@ const UPGRADES_PACKAGES =
 /** A script whose text is not available may do anything. */
 const SCRIPT = /^(?:(?:ba)?sh )?\S+\.sh(?: |$)/;
 
+export const upgradesPackages = (command: string): boolean => UPGRADES_PACKAGES.test(command);
 const CHECKED_BY_RULES = /\bsnapshot save\b|\bcerts renew\b/;
 
 export const commandLine = (...words: readonly unknown[]): string => words.flat().map(textOf).map(quote).join(' ');
@@ -64,7 +65,7 @@ function isRelevant(call: Call, step: RunbookStep): boolean {
   const { action, command, affects, gate } = document;
   if (action === 'gate') return !isMapping(gate);
   if (action !== 'run' || typeof command !== 'string' || affects !== undefined) return true;
-  const upgradesNode = (UPGRADES_PACKAGES.test(command) || SCRIPT.test(command)) && !isOutside(call, step);
+  const upgradesNode = (upgradesPackages(command) || SCRIPT.test(command)) && !isOutside(call, step);
   return looksDisruptive(command) || isKnownCommand(document, true) || upgradesNode || CHECKED_BY_RULES.test(command);
 }
 
