@@ -65,7 +65,7 @@ export function selectHosts(run: Run, written: unknown, at: FileSpan): string[] 
     );
   }
   const empty = hosts.length > 0 ? [] : namesOf(pattern).filter((name) => run.inventory.groups.has(name) && !OPTIONAL_GROUPS.has(name));
-  if (empty.length > 0) run.idlePlays.push({ at, settings: groupSettings(empty) });
+  if (empty.length > 0) run.omissions.push({ at, what: 'this play', settings: groupSettings(empty) });
   const allowed = new Set(limit ? matchHosts(run.inventory, limit, at).hosts : hosts);
   const selected = hosts.filter((host) => allowed.has(host));
   run.hasMatchedHosts ||= selected.some((host) => run.inventory.hosts.has(host));

@@ -61,8 +61,8 @@ function conclude(run: Run, steps: readonly RunbookStep[], at: FileSpan): void {
       'this check fails with the given variables, and is assumed to pass',
       advice(check.settings),
     );
-  for (const play of isIdle ? run.idlePlays : [])
-    report(run, 'warning', play.at, 'the rest of this play is skipped', advice(play.settings));
+  for (const omitted of isIdle ? run.omissions : [])
+    report(run, 'warning', omitted.at, `${omitted.what} is skipped`, advice(omitted.settings));
   if (run.hasEmptyPlay && !run.hasMatchedHosts)
     report(run, 'error', at, 'no host of the Ansible inventory is selected', 'check the host patterns, -i and --limit');
   if (run.startAt !== undefined) report(run, 'error', at, `no task is named ${run.startAt}`, 'check --start-at-task');
@@ -122,7 +122,7 @@ export function withRun(
     unrecognized: new Map(),
     skippedTasks: new Map(),
     required: new Set(),
-    idlePlays: [],
+    omissions: [],
     failingChecks: new Map(),
     startAt: options.last('start-at-task'),
     hasMatchedHosts: false,

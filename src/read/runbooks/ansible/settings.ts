@@ -22,7 +22,8 @@ export function inputsOf(expression: unknown, { batch }: Scope, { host, loopVari
   return [...new Set(names)].filter(isInput).slice(0, MAX_CANDIDATES);
 }
 
-const emptyGroupsOf = (expression: unknown, { batch: { run } }: Scope): string[] =>
+/** The settings that fill the empty or undefined groups of an expression. */
+export const emptyGroupsOf = (expression: unknown, { batch: { run } }: Scope): string[] =>
   [...textOf(expression).matchAll(/\bgroups(?:\.get\(['"]|\.|\[['"])([\w-]+)/g)]
     .map(([, name]) => name!)
     .filter((name) => !run.inventory.groups.has(name) || run.inventory.membersOf(name).length === 0)

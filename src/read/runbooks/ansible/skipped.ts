@@ -1,10 +1,10 @@
 /** Tracks the disruptive tasks that tags or variables skip on every host, and says which `--var` would run them. */
 import type { FileSpan } from '../runbook.js';
-import { matchesTags } from './iterations.js';
+import { loopKeyOf, matchesTags } from './iterations.js';
 import { listOf, namesOf, textOf } from './jinja/values.js';
 import { folderOf, joinPath } from './paths.js';
 import { findFiles, findRole } from './search.js';
-import { settingFor, settingsFor } from './settings.js';
+import { emptyGroupsOf, settingFor, settingsFor } from './settings.js';
 import { report, type Run, type Scope, type Target } from './state.js';
 import { argumentsOf, COMMAND_MODULES, type Task } from './task.js';
 import { environmentOf } from './variables.js';
@@ -63,12 +63,19 @@ function includesDisruption(task: Task, scope: Scope, target: Target): boolean {
   return false;
 }
 
+/** Later tasks may loop over its results. */
+function noteEmptyLoop(task: Task, scope: Scope): void {
+  const settings = task.fields['register'] ? emptyGroupsOf(task.fields[loopKeyOf(task) ?? ''], scope) : [];
+  if (settings.length > 0) scope.batch.run.omissions.push({ at: task.at, what: 'this loop', settings });
+}
+
 /** Call before a task is run or skipped. `isInclude`: it includes tasks at run time. */
 export function noteTask(task: Task, scope: Scope, target: Target, isInclude: boolean): void {
   const { skippedTasks, options } = scope.batch.run;
   const known = skippedTasks.get(keyOf(task));
   if (task.directive || known?.hasRun || known?.settings.length) return;
-  if (!known && !(isInclude ? includesDisruption(task, scope, target) : stopsWorkloads(task) || changesNode(task))) return;
+  if (!known && !(isInclude ? includesDisruption(task, scope, target) : stopsWorkloads(task) || changesNode(task)))
+    return noteEmptyLoop(task, scope);
   const tags = namesOf(scope.tags);
   const isOptional = tags.includes('never') && !matchesTags(scope) && options.all('tags').length + options.all('skip-tags').length === 0;
   skippedTasks.set(keyOf(task), {
@@ -108,5 +115,5 @@ export function noteEarlyEnd({ at, fields }: Task, scope: Scope, target: Target)
   const settings = listOf(fields['when'] ?? scope.conditions).flatMap(
     (condition) => settingFor(`not (${textOf(condition)})`, scope, target, at) ?? [],
   );
-  if (settings.length > 0) scope.batch.run.idlePlays.push({ at, settings: settings.slice(0, 1) });
+  if (settings.length > 0) scope.batch.run.omissions.push({ at, what: 'the rest of this play', settings: settings.slice(0, 1) });
 }

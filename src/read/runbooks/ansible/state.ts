@@ -65,8 +65,8 @@ export interface Run extends Project {
   readonly failingChecks: Map<string, { readonly at: FileSpan; readonly settings: readonly string[] }>;
   /** Variables that are unknown instead of empty, because the playbook cannot run without them. */
   readonly required: Set<string>;
-  /** The plays that were skipped or ended early, and the settings that would run them. */
-  readonly idlePlays: { readonly at: FileSpan; readonly settings: readonly string[] }[];
+  /** The plays and loops that were skipped, and the settings that would run them. */
+  readonly omissions: { readonly at: FileSpan; readonly what: string; readonly settings: readonly string[] }[];
   /** From `--start-at-task`, until that task is reached. */
   startAt: string | undefined;
   hasMatchedHosts: boolean;

@@ -16,7 +16,7 @@ import {
   Missing,
   namesOf,
   OpenMapping,
-  partlyKnown,
+  own,
   textOf,
   truthOf,
 } from './jinja/values.js';
@@ -145,8 +145,12 @@ function specialVariable(name: string, { batch, roles }: Scope, host: string): u
 }
 
 /** `--var NAME=TEXT` for a registered result gives its output. Commas separate its lines. */
-const withOutput = (name: string, stdout: string): OpenMapping =>
-  partlyKnown(name, { stdout, user_input: stdout, stdout_lines: namesOf(stdout), rc: 0, failed: false });
+function withOutput(result: OpenMapping, stdout: string): OpenMapping {
+  const output = { stdout, user_input: stdout, stdout_lines: namesOf(stdout), rc: 0, failed: false };
+  const results = result.get('results');
+  const ofLoop = isList(results) && { results: results.map((inner) => (inner instanceof OpenMapping ? withOutput(inner, stdout) : inner)) };
+  return new OpenMapping(result.name, (key) => own({ ...output, ...ofLoop }, key) ?? result.get(key));
+}
 
 /** The variables of a host at this moment. Values are cached, so each task needs its own. */
 export function environmentOf(scope: Scope, { host, loopVariables }: Target, at: FileSpan, depth = 0): Environment {
@@ -177,7 +181,7 @@ export function environmentOf(scope: Scope, { host, loopVariables }: Target, at:
     const given = run.context.variables.get(name);
     const registered = facts.get(name);
     if (given !== undefined && registered instanceof OpenMapping && registered.name === name)
-      return withOutput(name, textOf(render(given, environment)));
+      return withOutput(registered, textOf(render(given, environment)));
     if (given !== undefined && override?.[name] === given && isList(lower()?.[name])) return namesOf(given);
     const layer = override ?? lower();
     return layer ? render(layer[name], environment) : fact(name, batch, host, environment);

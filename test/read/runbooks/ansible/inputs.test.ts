@@ -124,6 +124,28 @@ const CASES = {
     { 'groups.old': 'cp-2' },
     ['drain cp-2'],
   ],
+  'a loop over the results for such a group': [
+    play(
+      'cp-1',
+      `command: "echo {{ item }}", loop: "{{ groups.old | default([]) }}", register: r`,
+      'command: "kubectl drain {{ item.stdout }}", loop: "{{ r.results }}"',
+    ),
+    ['groups.old=HOST,HOST'],
+    { 'groups.old': 'cp-2' },
+    ['drain cp-2'],
+  ],
+  'an expression without a variable': [
+    play('cp-1', `command: "kubectl drain {{ 'a' | custom }}"`),
+    ['EXPRESSION_2=VALUE'],
+    { EXPRESSION_2: 'cp-2' },
+    ['drain cp-2'],
+  ],
+  'the output in a loop': [
+    play('cp-1', 'command: cat /etc/peer, loop: [1], register: r', 'command: "kubectl drain {{ item.stdout }}", loop: "{{ r.results }}"'),
+    ['r=VALUE'],
+    { r: 'cp-2' },
+    ['drain cp-2'],
+  ],
   'several groups': [
     play('"blue:green"', REBOOT),
     ['groups.blue=HOST,HOST', 'groups.green=HOST,HOST'],

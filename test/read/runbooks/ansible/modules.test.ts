@@ -42,6 +42,10 @@ const TIMELINES = {
     ],
     ['rollout'],
   ],
+  'the Node of Longhorn is no node': [
+    ['k8s: { api_version: longhorn.io/v1beta2, kind: Node, name: cp-2, state: absent }'],
+    ['run kubectl delete node.longhorn.io cp-2 worker-1'],
+  ],
   'reboot.target': [['systemd: name=reboot.target state=started'], ['async reboot worker-1']],
   'security updates': [['dnf: security=true state=latest'], ['run dnf upgrade -y worker-1']],
   'a computed list of packages': [['apt: "name={{ pending }} state=latest"'], ['run apt-get upgrade -y worker-1']],

@@ -1,5 +1,5 @@
 /** What a module is given and what it returns. */
-import { hasUnknown, unknownNames, unknownValue } from '../../../../source/shell.js';
+import { hasUnknown, replaceUnknown, unknownNames, unknownValue } from '../../../../source/shell.js';
 import { onlyWaits } from '../../groups.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
 import { isAnonymous } from '../inputs.js';
@@ -80,4 +80,13 @@ export function resultOf(call: Call, { steps, result = {} }: Outcome): OpenMappi
   const changed = 'changed_when' in task.fields ? holdsFor(call, 'changed_when', known) : acts || undefined;
   const fields = { ...known, changed: changed && !isCertain ? undefined : changed };
   return partlyKnown(name, fields);
+}
+
+/** An expression that cannot be evaluated and has no variable is named after the line of its task, so that `--var` can supply it. */
+export function withNamedExpressions({ run: { context }, at, environment }: Call, text: string): string {
+  const isUnnamed = (name: string): boolean => name === 'expression' || name === 'template';
+  if (!unknownNames(text).some(isUnnamed)) return text;
+  const name = `EXPRESSION_${(context.files.read(at.file) ?? '').slice(0, at.start).split('\n').length}`;
+  const value = context.variables.has(name) ? textOf(environment.variable(name)) : unknownValue(name);
+  return replaceUnknown(text, (other) => (isUnnamed(other) ? value : unknownValue(other)));
 }

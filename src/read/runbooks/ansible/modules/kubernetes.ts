@@ -22,8 +22,10 @@ function objectOf(args: Mapping): { kind: string; words: string[]; spec: Mapping
     label_selectors: selectors,
     field_selectors: fields,
   } = { ...mappingOf(definition['metadata']), ...args } as Mapping;
+  // A custom resource may have the name of a built-in kind, as the Node of Longhorn does.
+  const [, group] = /^([\w.-]+\.[\w-]+)\//.exec(textOf(args['api_version'] ?? definition['apiVersion'])) ?? [];
   return {
-    kind: textOf(args['kind'] ?? definition['kind']).toLowerCase(),
+    kind: [textOf(args['kind'] ?? definition['kind']).toLowerCase(), ...(group ? [group] : [])].join('.'),
     words: [
       ...listOf(name).map(textOf),
       ...flag('namespace', namespace),

@@ -11,7 +11,7 @@ import { parseJson, quote } from '../jinja/filters.js';
 import { isMapping, isWhollyUnknown, type Mapping, mappingOf, textOf } from '../jinja/values.js';
 import { baseName } from '../paths.js';
 import { report } from '../state.js';
-import { adviceFor, type Call, NOTHING, type Outcome } from './call.js';
+import { adviceFor, type Call, NOTHING, type Outcome, withNamedExpressions } from './call.js';
 import { reliableOutput } from './outputs.js';
 import { withOwnNode } from './own-node.js';
 import { isLastAttempt, withoutVersionFilters } from './retries.js';
@@ -105,7 +105,7 @@ export function variablesOf({ scope, environment }: Call): Map<string, string> {
 /** `toResult` gives the module's result for an attempt, which `until` is evaluated on. */
 export function runShell(call: Call, written: string, toResult = outputOf): Outcome {
   const polled = isRetried(call) && isCheck(showUnknown(written));
-  const text = withOwnNode(call, polled ? withoutVersionFilters(written) : written);
+  const text = withOwnNode(call, withNamedExpressions(call, polled ? withoutVersionFilters(written) : written));
   const { run, node, at, task } = call;
   const [problem] = parseShell(text).problems;
   if (problem) {
