@@ -35,6 +35,7 @@ const KINDS: Readonly<Record<string, Block['kind']>> = {
 };
 /** Our own limits, stated in docs/markdown-and-tables.md. */
 const MAX_LINES = 10_000;
+const MAX_CHARACTERS = 300_000;
 const TOO_DEEP = /^(?:[ \t]*(?:>|[-+*][ \t]|\d+[.)][ \t])){41}|^[ \t]{200,}[-+*\d]|^(?:[^|\n]*\|){202}/m;
 
 export const blank = (text: string): string => text.replaceAll(/[^\r\n]/g, ' ');
@@ -138,8 +139,11 @@ function withoutColors(line: string): string {
 export function blocksOf({ file, text: written }: Input): Block[] {
   const text = written.replaceAll(/[^\r\n]+/g, withoutColors);
   const source = { text, at: { file, start: 0, end: text.length } };
-  if (text.split(/\r\n?|\n/).length > MAX_LINES)
-    throw new RunbookError(slice(source, 0, 0).at, `a Markdown runbook may have at most ${MAX_LINES} lines`);
+  if (text.length > MAX_CHARACTERS || text.split(/\r\n?|\n/).length > MAX_LINES)
+    throw new RunbookError(
+      slice(source, 0, 0).at,
+      `a Markdown runbook may have at most ${MAX_LINES} lines and ${MAX_CHARACTERS} characters`,
+    );
   const deep = text.search(TOO_DEEP);
   if (deep >= 0) throw new RunbookError(slice(source, deep, deep + 1).at, 'this line is nested too deeply or has more than 200 columns');
   const [frontMatter] = /^\uFEFF?(?:---\r?\n[\w-]+:[^]*?\n---(?=\s|$))?/.exec(text)!;

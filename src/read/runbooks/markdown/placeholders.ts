@@ -22,6 +22,9 @@ const PLACEHOLDER =
   /(?<!<)<(\p{L}(?:[\p{L}\d_ ./+-]{0,60}[\p{L}\d])?)>|\{\{ ?((?!end|else)[a-zA-Z][\w-]*) ?\}\}|\$\{(\w+)\}|\$(\w+)|(?<=[ /@=])[[{]?((?:NODE|WORKER)(?:[_-]?(?:NAME|IP))?|node[_-](?:name|ip))[\]}]?(?=\s|$)/gu;
 const PARTIAL_VERSION = /(installer[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b/gi;
 
+/** A longer line is data. Our own limit, stated in docs/markdown-and-tables.md. */
+const MAX_LINE = 2_000;
+
 const isVersionName = (name: string): boolean =>
   /^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:(?:K8S|KUBE|KUBERNETES|K3S|RKE2)_)?VERSION)$/.test(name);
 
@@ -40,9 +43,11 @@ function placeholderOf([whole, ...groups]: readonly (string | undefined)[], text
   return { whole: whole!, written, name, isNode: isNodeName(name) || isOperand };
 }
 
-function placeholdersIn(written: string): Placeholder[] {
-  const text = withPlaceholders(written);
-  return [...text.matchAll(PLACEHOLDER)].map((match) => placeholderOf(match, text, match.index));
+function placeholdersIn(commands: string): Placeholder[] {
+  const lines = commands.split('\n').filter(({ length }) => length <= MAX_LINE);
+  return lines
+    .map((line) => withPlaceholders(line))
+    .flatMap((text) => [...text.matchAll(PLACEHOLDER)].map((match) => placeholderOf(match, text, match.index)));
 }
 
 export const hasNodePlaceholder = (text: string): boolean => placeholdersIn(text).some(({ isNode }) => isNode);
@@ -94,9 +99,10 @@ function completeVersion(session: Session, { at }: Excerpt, installer: string | 
 /** `<worker-ips>` and the like are all nodes of their role, separated as the command needs. */
 function listOf(session: Session, placeholder: Placeholder, { text, at }: Excerpt): string | undefined {
   const { whole, name } = placeholder;
+  const given = givenValue(session, placeholder);
+  if (given === undefined && !isNodeList(name)) return undefined;
   const separator = /^\s*for \w+ in /.test(text) ? ' ' : /\btalosctl |--nodes/.test(text) ? ',' : undefined;
   const role = isNodeList(name) ? roleOfName(name) : undefined;
-  const given = givenValue(session, placeholder);
   if (separator === undefined || (given !== undefined && whole.startsWith('$'))) return undefined;
   if (given !== undefined) return separator === ' ' ? given.replaceAll(',', ' ') : undefined;
   if (!role) return undefined;
@@ -142,6 +148,8 @@ function valueOf(session: Session, placeholder: Placeholder, line: Excerpt, { no
 
 export function fill(session: Session, line: Excerpt, binding: Binding): string {
   const { context, inventory } = session;
+  context.spend(line.at, line.text.length / 20);
+  if (line.text.length > MAX_LINE) return binding.rename?.(line.text) ?? line.text;
   const written = withPlainPunctuation(binding.rename?.(line.text) ?? line.text).replace(/(?<=\S) (?:\.\.\.|…)\s*$/, '');
   const text = withPlaceholders(written, inventory)
     .replaceAll(/<[\w -]{1,40}>(?=:(?:6443|9345)\b)/g, (name) =>

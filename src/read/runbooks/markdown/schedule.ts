@@ -177,12 +177,12 @@ function runWithoutNodes(session: Session, instructions: readonly Instruction[],
   });
 }
 
-function runGroup(session: Session, instructions: readonly Instruction[]): readonly RunbookStep[] {
+function runGroup(session: Session, instructions: readonly Instruction[], all: readonly Instruction[]): readonly RunbookStep[] {
   const { scope } = instructions[0]!;
   // "Upgrade the worker node" means each worker, unless the text is already about one of them.
   const continuesNode = scope !== undefined && scope.nodes.length > 1 && session.latest?.every((node) => scope.nodes.includes(node));
   if (!scope || (scope.kind === 'any' && (continuesNode || nodesIn(session, instructions).length > 0)))
-    return runOnce(instructions, (instruction) => runUnscoped(session, instructions, instruction));
+    return runOnce(instructions, (instruction) => runUnscoped(session, all, instruction));
   if (scope.nodes.length === 0) return runWithoutNodes(session, instructions, scope);
   if (scope.original || scope.nodes.length < 2) return runLoop(session, instructions, scope);
   const written = nodesIn(session, instructions).filter((node) => scope.nodes.includes(node));
@@ -203,7 +203,7 @@ function runGroup(session: Session, instructions: readonly Instruction[]): reado
 }
 
 export function schedule(session: Session, instructions: readonly Instruction[]): RunbookStep[] {
-  const written = runsOf(instructions, 'scope').flatMap((group) => runGroup(session, group));
+  const written = runsOf(instructions, 'scope').flatMap((group) => runGroup(session, group, instructions));
   const steps = withRequestedUpgrades(session, written);
   reportMentions(session, steps);
   return steps;

@@ -64,6 +64,6 @@ export function withPlaceholders(line: string, inventory?: Inventory): string {
 export const withPlainPunctuation = (line: string): string =>
   line
     .replaceAll('\u00A0', ' ')
-    .replaceAll(/[“”]/g, (quote) => (line.split('"').length > 2 ? quote : '"'))
+    .replaceAll(/[“”]/g, /"[^"]*"/.test(line) ? '$&' : '"')
     .replaceAll(/(?<!\p{L})[‘’]|[‘’](?!\p{L})/gu, "'")
     .replaceAll(/(?<= )[–—]-?(?=[a-z]{2})/g, '--');

@@ -60,6 +60,7 @@ test('an instruction to stop a node is a step, a warning or an error', () => {
 
 test('refuses what exceeds a limit', () => {
   assert.throws(() => summary('a.md', '\n'.repeat(10_001)), /10000 lines/);
+  assert.throws(() => summary('a.md', 'a'.repeat(300_001)), /300000 characters/);
   assert.throws(() => summary('a.md', '> '.repeat(41)), /nested too deeply/);
   assert.throws(() => summary('a.md', 'a '.repeat(3_000)), /5000 characters/);
   assert.throws(() => summary('a.csv', `Action\n${'a'.repeat(5_001)}`), /5000 characters/);
