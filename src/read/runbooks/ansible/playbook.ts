@@ -109,6 +109,7 @@ export function withRun(
       binary: undefined,
       kubeadm: undefined,
       jobs: undefined,
+      hasReadEtcdVersion: false,
       tasksRun: 0,
     })),
     roleVariables: cached((folder) => ({

@@ -37,6 +37,7 @@ export interface HostState {
   kubeadm: string | undefined;
   /** What the latest task with `poll: 0` has started, one list for each iteration. */
   jobs: { readonly at: FileSpan; readonly branches: (readonly RunbookStep[])[] } | undefined;
+  hasReadEtcdVersion: boolean;
   tasksRun: number;
 }
 

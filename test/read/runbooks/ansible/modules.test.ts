@@ -1,5 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { parseInput, read } from '../../../../src/read/read.js';
+import { runbookSteps } from '../../../../src/read/runbooks/expand.js';
+import { CLUSTER, runbook } from '../helpers.js';
 import { play, readPlaybook, timelineOf } from './helpers.js';
 
 const PLAN = `apiVersion: upgrade.cattle.io/v1
@@ -99,6 +102,16 @@ test('a manifest that disrupts nodes and cannot be simulated is an error', () =>
   assert.is(problemOf('k8s: { kind: MachineDeployment, name: a, definition: { spec: { paused: false } } }').severity, 'error');
 });
 
+test('etcd prints the version in the cluster data', () => {
+  const text = play('cp-1', 'command: etcd --version, register: v', `reboot: {}, when: "'3.5.' in v.stdout"`);
+  const rebootsAt = (version) => {
+    const cluster = parseInput({ file: 'c.yaml', text: CLUSTER.replace('topology: stacked', `topology: stacked, version: ${version}`) });
+    const parsed = runbook('site.yml', text);
+    return runbookSteps(parsed, parsed.runbook, read([cluster]).inventories[0]).steps.length;
+  };
+  assert.equal(['3.5.26', '3.6.5'].map(rebootsAt), [1, 0]);
+});
+
 test('kubeadm applies the version that was installed', () => {
   const lastOf = (...tasks) => timelineOf(play('cp-1', 'apt: name=kubeadm=1.35.0-1.1', ...tasks)).at(-1);
   const json = [
@@ -112,6 +125,8 @@ test('kubeadm applies the version that was installed', () => {
 test('a script that a role calls and the repository lacks stays a step', () => {
   const role = { 'roles/r/tasks/main.yml': '- command: /opt/patch.sh\n' };
   assert.equal(timelineOf('- { hosts: cp-1, roles: [r] }\n', { files: role }), ['run /opt/patch.sh cp-1']);
+  const wrapper = { 'roles/r/tasks/main.yml': '- command: calicoctl.sh version\n' };
+  assert.equal(timelineOf('- { hosts: cp-1, roles: [r] }\n', { files: wrapper }), []);
 });
 
 const EXPRESSIONS = [

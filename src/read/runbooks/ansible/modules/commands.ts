@@ -16,7 +16,7 @@ import { applyWrittenManifest } from './manifests.js';
 import { impliedGates } from './polls.js';
 import { isKnownToExist, kubeletProbe, memberOf, programProbe, pythonProbe } from './probes.js';
 import { noteUnrecognized, runShell, variablesOf } from './shell.js';
-import { versionProbe, withKubeadmVersion } from './versions.js';
+import { etcdVersionProbe, versionProbe, withKubeadmVersion } from './versions.js';
 
 const INSTALLER = /^(?:(?:ba)?sh )?\S*(?:install|k3s|rke2)[\w-]*\.sh\b|\bget\.(?:k3s|rke2)\.io\b[^=]*$/;
 
@@ -115,6 +115,7 @@ export function command(call: Call): Outcome {
     kubeletProbe(call, text) ??
     programProbe(call, text) ??
     versionProbe(call, text) ??
+    etcdVersionProbe(call, text) ??
     applyWrittenManifest(call, text) ??
     staticPodRestart(call, text) ??
     configMapEdit(call, text);

@@ -20,8 +20,8 @@ import { noteKubeadmPackage } from './versions.js';
 /** Package commands stay in the plan: rules judge them, and they decide which version a restart starts. */
 const UPGRADES_PACKAGES =
   /^(?:apt-get|apt|yum|dnf|zypper)\s.*(?:upgrade|kubelet|kernel|linux-image|containerd|docker-ce|cri-o)|^(?:yum|dnf|zypper)\s.*update|^(?:unattended-upgrade|apk upgrade|pacman -Syu)/;
-/** A script whose text is not available may do anything. */
-const SCRIPT = /^(?:(?:ba)?sh )?\S+\.sh(?: |$)/;
+/** A script whose text is not available may do anything, unless it wraps a client, as calicoctl.sh does. */
+const SCRIPT = /^(?:(?:ba)?sh )?\S+(?<!ctl)\.sh(?: |$)/;
 
 export const upgradesPackages = (command: string): boolean => UPGRADES_PACKAGES.test(command);
 const CHECKED_BY_RULES = /\bsnapshot save\b|\bcerts renew\b/;
@@ -65,7 +65,7 @@ function isRelevant(call: Call, step: RunbookStep): boolean {
   const { action, command, affects, gate } = document;
   if (action === 'gate') return !isMapping(gate);
   if (action !== 'run' || typeof command !== 'string' || affects !== undefined) return true;
-  const upgradesNode = (upgradesPackages(command) || SCRIPT.test(command)) && !isOutside(call, step);
+  const upgradesNode = upgradesPackages(command) && !isOutside(call, step);
   return looksDisruptive(command) || isKnownCommand(document, true) || upgradesNode || CHECKED_BY_RULES.test(command);
 }
 
@@ -74,7 +74,7 @@ function isRelevant(call: Call, step: RunbookStep): boolean {
  * Elsewhere they are short, so as not to pass for a wait.
  */
 function housekeeping(call: Call, step: RunbookStep): RunbookStep[] {
-  if (call.scope.roles.length === 0 && !isOutside(call, step))
+  if ((call.scope.roles.length === 0 || SCRIPT.test(textOf(step.document['command']))) && !isOutside(call, step))
     return [onlyWaits(step) ? step : { ...step, document: { duration: '1s', ...step.document } }];
   const command = textOf(step.document['command'] ?? mappingOf(step.document['gate'])['command']);
   noteUnrecognized(call, baseName(simpleCommands(command).find(({ words }) => words[0] !== 'set')?.words[0] ?? command));

@@ -56,3 +56,12 @@ export function withKubeadmVersion({ run, host }: Call, command: string): string
   const { kubeadm } = run.host(host);
   return kubeadm ? command.replaceAll(/\$\(kubeadm version (?:-o|--output)[ =]?short\)/g, `v${kubeadm}`) : command;
 }
+
+/** Only the first `etcd --version` on a host is answered, because later tasks may replace the binary. */
+export function etcdVersionProbe({ run, host }: Call, command: string): Outcome | undefined {
+  const version = run.context.inventory?.etcd?.version;
+  if (!version || !/^\S*etcd --version$/.test(command) || run.host(host).hasReadEtcdVersion) return undefined;
+  run.host(host).hasReadEtcdVersion = true;
+  const stdout = `etcd Version: ${version.replace(/^v/, '')}`;
+  return { steps: [], result: { stdout, stdout_lines: [stdout], rc: 0, failed: false } };
+}
