@@ -9,7 +9,7 @@ import { mentionCommand } from './inline.js';
 import { readSentence } from './instructions.js';
 import { permittedPart } from './intent.js';
 import { readManifest } from './manifests.js';
-import { addInstruction, frameOf, type Outline } from './outline.js';
+import { addInstruction, type Frame, frameOf, type Outline } from './outline.js';
 import { commented } from './passages.js';
 import { changesCluster, clausesOf } from './prose/clauses.js';
 import { namedTarget, nodeNamed, unknownHost } from './prose/targets.js';
@@ -27,6 +27,7 @@ import {
   isUnknownDisruption,
   splitTranscript,
   textOf,
+  type Typed,
 } from './transcript.js';
 
 const SCRIPT = /^(?:(?:ba|z|k)?sh|shell(?:-?script)?|azurecli(?:-interactive)?)$/;
@@ -74,6 +75,7 @@ function isMislabelled({ lines }: Block): boolean {
   return /^\s*[a-z][\w-]* [^=]/.test(first) && isCommand(first) && !/^\s*(?:for|while|if) /.test(first);
 }
 
+const isComment = ({ text }: Excerpt): boolean => /^\s*#/.test(text);
 const commandsOf = memoize(({ lines }: Block): string => textOf(lines).replaceAll(/^\s*#.*/gm, ''));
 
 /** A section that only sets the variables of an earlier one to another node implies that its commands are run again. */
@@ -88,6 +90,21 @@ export function reportReassignment({ context, inventory }: Session, block: Block
       message: 'no command in this section uses these variables, so nothing is simulated for this node',
       advice: 'write "Repeat steps 1-3 for NODE", or a loop',
     });
+}
+
+/** The commands from a lead-in comment up to the next one. */
+function commandsAfter(typed: readonly Typed[], index: number): Excerpt[] {
+  const lines = typed.slice(index + 1, index + 4).flatMap((next) => next.lines);
+  const first = lines.findIndex((line) => !isComment(line));
+  const end = lines.findIndex(({ text }, position) => position > first && isLeadInComment(text));
+  return lines.slice(0, end < 0 ? undefined : end).filter((line) => !isComment(line));
+}
+
+/** After a drain that is typed on another host, the steps of a loop go on with the drained node. */
+function leaveHostOfDrain(frame: Frame, lines: readonly Excerpt[]): void {
+  const disruptive = lines.filter((line) => !isComment(line) && isDisruptiveLine(line));
+  const isElsewhere = frame.host !== undefined && frame.scope?.nodes.includes(frame.host) === false;
+  if (isElsewhere && disruptive.length > 0 && disruptive.every(({ text }) => /\bkubectl drain /.test(text))) frame.host = undefined;
 }
 
 export function readCode(outline: Outline, block: Block, code: string): void {
@@ -132,10 +149,7 @@ export function readCode(outline: Outline, block: Block, code: string): void {
   for (const [index, group] of typed.entries()) {
     const excerpt = { text: textOf(group.lines), at: group.lines[0]!.at };
     if (isLeadInComment(excerpt.text)) {
-      const following = typed
-        .slice(index + 1, index + 4)
-        .flatMap((next) => next.lines)
-        .filter(({ text }) => !/^\s*#/.test(text));
+      const following = commandsAfter(typed, index);
       readSentence(outline, sentenceOf(excerpt), { kind: 'paragraph', details: textOf(following), code });
       continue;
     }
@@ -154,4 +168,5 @@ export function readCode(outline: Outline, block: Block, code: string): void {
       );
     }
   }
+  leaveHostOfDrain(frameOf(outline), lines);
 }

@@ -1,7 +1,7 @@
 /** Hands commands to the shell interpreter, with their placeholders filled in. */
 import { parseShell, simpleCommands } from '../../../source/shell.js';
 import type { Span } from '../../../source/source.js';
-import type { RunbookStep } from '../runbook.js';
+import { type FileSpan, RunbookError, type RunbookStep } from '../runbook.js';
 import { enterFolderOf } from './directory.js';
 import { withHost } from './hosts.js';
 import { withoutRepetitions } from './iterations.js';
@@ -36,8 +36,25 @@ export function runCommands(session: Session, written: readonly Excerpt[], bindi
   return [...iterations.flat(), ...after];
 }
 
+function reportInvalid({ context }: Session, at: FileSpan, severity: 'error' | 'warning', reason: string): RunbookStep[] {
+  context.report({ at, severity, message: `these commands are not valid shell and are not simulated: ${reason}`, advice: DESCRIBE });
+  return [];
+}
+
+const INVALID = 'invalid shell syntax: ';
+
+/** A syntax error within a command, as in `sh -c`, does not make the rest of the document invalid. */
+function unlessInvalid(session: Session, at: FileSpan, run: () => readonly RunbookStep[]): readonly RunbookStep[] {
+  try {
+    return run();
+  } catch (error) {
+    if (!(error instanceof RunbookError) || !error.message.startsWith(INVALID)) throw error;
+    return reportInvalid(session, at, 'error', error.message.slice(INVALID.length));
+  }
+}
+
 function runFilled(session: Session, written: readonly Excerpt[], binding: Binding, polled: boolean): readonly RunbookStep[] {
-  const { context, shell, inventory } = session;
+  const { shell, inventory } = session;
   const lines = written.map((line) => ({ ...line, text: fill(session, line, binding) }));
   const text = textOf(lines);
   const at = { ...lines[0]!.at, end: lines.at(-1)!.at.end };
@@ -47,13 +64,7 @@ function runFilled(session: Session, written: readonly Excerpt[], binding: Bindi
     const separate = splitCommands(written);
     if (separate.length > 1) return separate.flatMap((one) => runFilled(session, one, binding, polled));
     const severity = DISRUPTION.test(text) || lines.some(isDisruptiveLine) ? 'error' : 'warning';
-    context.report({
-      at: { ...at, ...locate(problem.span) },
-      severity,
-      message: `these commands are not valid shell and are not simulated: ${problem.message}`,
-      advice: DESCRIBE,
-    });
-    return [];
+    return reportInvalid(session, { ...at, ...locate(problem.span) }, severity, problem.message);
   }
   const destination = LOGIN.exec(text)?.[1];
   if (destination || LOGOUT.test(text)) {
@@ -65,7 +76,7 @@ function runFilled(session: Session, written: readonly Excerpt[], binding: Bindi
   const isAnywhere = !/hostname/i.test(text) && simpleCommands(text).every(({ words }) => words.slice(0, 2).includes('kubectl'));
   const host = isAnywhere ? undefined : (session.login ?? binding.host);
   if (!host) enterFolderOf(session, { text, at });
-  const { steps } = shell.run({ text, at, locate, polled, hosts: host ? [host] : undefined });
+  const steps = unlessInvalid(session, at, () => shell.run({ text, at, locate, polled, hosts: host ? [host] : undefined }).steps);
   if (steps.some(({ document }) => document['action'] === 'reboot' || document['action'] === 'shutdown')) session.login = undefined;
   return asPasted(
     steps.flatMap((step) => remember(session, [...startBefore(session, step, text), ...withHost(session, step)])),

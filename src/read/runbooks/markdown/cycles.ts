@@ -1,12 +1,10 @@
 /** The steps from the drain of a node to its uncordon belong together, even if each has a heading of its own. */
 import { isGiven, isSameNodes } from './outline.js';
 import { hasNodePlaceholder } from './placeholders.js';
-import { type Instruction, nodesIn, type Scope } from './schedule.js';
+import { type Instruction, nodesIn, REACH, type Scope } from './schedule.js';
 import type { Session } from './session.js';
 import { textOf } from './transcript.js';
 
-/** How many instructions around another are searched. */
-export const REACH = 50;
 const REMOVAL = /\b(?:delete|reset|shut ?down|power ?off|terminate|uninstall)\b/i;
 
 const commandsOf = (instructions: readonly Instruction[]): string => textOf(instructions).replaceAll(/--delete-\S+|#.*/g, '');

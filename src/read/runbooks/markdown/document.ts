@@ -7,6 +7,7 @@ import { readCode, reportReassignment } from './code.js';
 import { isFailureHandling, roleOf, withoutTiming } from './headings.js';
 import { readSentence } from './instructions.js';
 import { mentionForeignDisruption } from './languages.js';
+import { nodesListedAbove } from './order.js';
 import { addInstruction, enter, frameOf, type Outline } from './outline.js';
 import { CONCURRENT, paceOf } from './prose/quantities.js';
 import { DISRUPTION, isRollback, ON_FAILURE, PROHIBITION } from './prose/vocabulary.js';
@@ -128,6 +129,8 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
     if ((index > 0 || block.kind !== 'heading') && CONCURRENT.test(lastWords) && paceOf(lastWords, 2) === 2)
       for (const other of introducedBy(blocks, index)) concurrent.set(other, block.at);
     outline.together = concurrent.get(block);
+    const listed = block.kind === 'code' ? nodesListedAbove(blocks, index, outline.session.inventory) : [];
+    if (listed.length > 1) Object.assign(frame, { scope: { nodes: listed, kind: 'named', at: blocks[index - 1]!.at }, host: undefined });
     const background = frame.role === 'background' && block.kind !== 'code' ? 'background information' : undefined;
     const skipped = frame.skipped ?? excluded.get(block) ?? background ?? (isDeclined(outline.session, declined, block) ? '' : undefined);
     if (skipped === undefined) simulated.push(block);

@@ -1,10 +1,10 @@
 /** Completes the scopes of instructions with what the commands and the rest of the document imply. */
 import { type Cue, isSameRole } from './cues.js';
-import { leavesDrained, REACH, restoresNode, withWholeCycles } from './cycles.js';
+import { leavesDrained, restoresNode, withWholeCycles } from './cycles.js';
 import { givenPart, isGiven } from './outline.js';
 import { hasNodePlaceholder } from './placeholders.js';
 import { targetOf } from './prose/targets.js';
-import { type Instruction, nodesIn, runsOf, type Scope } from './schedule.js';
+import { type Instruction, nodesIn, REACH, runsOf, type Scope } from './schedule.js';
 import type { Session } from './session.js';
 import { textOf } from './transcript.js';
 import { UPGRADE, withListedNodes, withPeers } from './widening.js';

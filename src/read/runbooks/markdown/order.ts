@@ -2,6 +2,7 @@
 import type { Inventory } from '../../../model/inventory.js';
 import type { Block } from './blocks.js';
 import { namedTarget, targetOf } from './prose/targets.js';
+import { isFiller } from './prose/vocabulary.js';
 import { outsideRollback } from './sections.js';
 
 const ORDER = /(?<!in )\border\b(?! to)|\bin (?:this |the following )?order\b(?! to)|顺序/i;
@@ -34,4 +35,15 @@ export function inOrder(nodes: readonly string[], order: readonly string[]): rea
   if (order.length === 0) return nodes;
   const own = new Set(nodes);
   return [...new Set([...order.filter((node) => own.has(node)), ...nodes])];
+}
+
+/** The nodes of a list of nothing but names that ends right above a block. */
+export function nodesListedAbove(blocks: readonly Block[], index: number, inventory: Inventory): readonly string[] {
+  const nodes: string[] = [];
+  for (let above = index - 1; blocks[above]?.kind === 'paragraph' && blocks[above]!.items.length > blocks[index]!.items.length; above--) {
+    const target = namedTarget(blocks[above]!.text.replaceAll(/\([^()]*\)/g, ''), inventory);
+    if (!target || !isFiller(target.rest)) return [];
+    nodes.unshift(...target.nodes);
+  }
+  return [...new Set(nodes)];
 }

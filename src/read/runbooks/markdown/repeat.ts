@@ -9,7 +9,7 @@ import { DISRUPTION } from './prose/vocabulary.js';
 import { type Instruction, nodesIn, type Scope } from './schedule.js';
 import { COMMAND, type Sentence } from './sentences.js';
 import type { Excerpt } from './session.js';
-import { textOf } from './transcript.js';
+import { isDisruptiveLine, LOGIN, textOf } from './transcript.js';
 
 const RANGE =
   /(?:steps?|rows?|步骤|第|(?<=repeat|重复)(?= ?\d+ ?[-–~～至到])) ?(\d+)(?: ?(?:[-–~～至到]|to|through|and) ?(?:step |步骤)?(\d+))?/i;
@@ -22,6 +22,7 @@ const NEXT_NODE =
 const SAME_STEPS =
   /^(?:(?:follow|use|perform|run|apply|do) )?(?:exactly )?(?:the )?same (?:steps|process|procedure|commands)(?: as\b|\W*$| (?:for|on)\b)/i;
 
+const SAME_AS = /^same as (?:step \d+|above)\b(?!.*(?:\b(?:but|except|with)\b|:$))/i;
 const GO_BACK = /\b(?:go back|return|loop back) to step \d+(?= (?:for|with|and repeat))/i;
 const SAME_AS_FIRST = /^same as (?:for )?the first (?:control[- ]plane|master)(?: node)?,? but\b/i;
 
@@ -33,6 +34,7 @@ export const isRepeat = (words: string): boolean =>
   (REPEAT.test(inEnglish(words)) ||
     NEXT_NODE.test(words) ||
     GO_BACK.test(words) ||
+    SAME_AS.test(words) ||
     SAME_AS_FIRST.test(words) ||
     (SAME_STEPS.test(words) && !words.includes(COMMAND))) &&
   !/following|below(?! doc| link)|以下|如下|\buntil\b|repeat (?:the |these |this )?(?:\S+ )?(?:checks?|gates?|verification|tests?|pre-?flight)\b/i.test(
@@ -66,6 +68,22 @@ function withWholeAddresses(words: string, body: readonly Instruction[]): string
   return network === undefined ? words : words.replaceAll(/(?<=^|[\s,(/])\.\d{1,3}\b/g, `${network}$&`);
 }
 
+/** The hosts that a command connects to. */
+const CONNECTION = /(?:-e|--endpoints)[ =]\S+|https:\S+|\bssh \S+(?= ["']?(?:sudo )?(?:k3s )?kubectl)/g;
+
+/** Without the nodes that its commands only look at or connect to. */
+function withOnlyTargets(instruction: Instruction): Instruction {
+  const lines = instruction.text.replaceAll('\\\n', ' ').split('\n');
+  const acting = lines.filter(
+    (text) =>
+      isDisruptiveLine({ text }) ||
+      DISRUPTION.test(text.replace(/#.*/, '')) ||
+      LOGIN.test(text) ||
+      /^\s*(?:export )?\w+=\S+\s*$/.test(text),
+  );
+  return { ...instruction, text: acting.join('\n').replaceAll(CONNECTION, '') };
+}
+
 const FOR_EACH = /\b(?:on|for) (?:each|every|all)\b/i;
 const ABOUT_STEPS = /^(?:(?:perform|run|do|follow|execute|apply|complete) )?(?:all )?(?:these steps|this (?:procedure|process|runbook))\b/i;
 
@@ -86,7 +104,9 @@ export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sente
   if (!body.some(({ text }) => isDisruptiveText(text) || /cordon/i.test(text)) && FOR_EACH.test(request))
     return applyLeadIn(outline, { words: request, at }, 'place');
   const words = withWholeAddresses(request, body);
-  const all = nodesIn(session, body);
+  const mentioned = nodesIn(session, body);
+  const changed = nodesIn(session, body.map(withOnlyTargets));
+  const all = changed.length === 1 ? changed : mentioned;
   const [only, ...others] = new Set(body.flatMap(({ scope }) => (scope?.kind === 'named' ? scope.nodes : [])));
   // The steps of one node may refer to another, such as the server that an agent joins.
   const named = only !== undefined && others.length === 0 && all.includes(only) ? [only] : all;

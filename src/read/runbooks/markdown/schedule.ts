@@ -14,7 +14,7 @@ import { reportAssumedPace } from './prose/steps.js';
 import { HOST_WORD, namedTarget, nodeNamed, type Target, targetOf } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
 import { DESCRIBE, remember, type Session } from './session.js';
-import { hasDisruptiveLine } from './transcript.js';
+import { hasDisruptiveLine, textOf } from './transcript.js';
 import { asFurtherUpgrade, nextUpgradedNode, rememberUpgrade } from './upgraded-node.js';
 
 /** Consecutive instructions with the same scope are completed for one batch before the next begins. */
@@ -47,6 +47,9 @@ export interface Instruction {
   readonly numbers: readonly (number | undefined)[];
   readonly run: (binding: Binding) => readonly RunbookStep[];
 }
+
+/** How many instructions around another are searched. */
+export const REACH = 50;
 
 export const nodesIn = ({ inventory }: Session, instructions: readonly Instruction[]): readonly string[] =>
   namedTarget(instructions.map(({ text }) => text.replaceAll(/(?:^|\s)#(?! ?premortem).*/g, '')).join('\n'), inventory)?.nodes ?? [];
@@ -143,7 +146,18 @@ function runAsWritten(session: Session, instructions: readonly Instruction[], sc
   });
 }
 
+/** Whether a new section drains another node than that of the open login, which runbooks seldom close. */
+function movesToAnotherNode(session: Session, instructions: readonly Instruction[], instruction: Instruction): boolean {
+  const { login } = session;
+  const index = instructions.indexOf(instruction);
+  if (login === undefined || instructions[index - 1]?.section === instruction.section) return false;
+  const own = instructions.slice(index, index + REACH).filter(({ section }) => section === instruction.section);
+  const drained = namedTarget(/^[^#\n]*\bdrain .*/m.exec(textOf(own))?.[0] ?? '', session.inventory)?.nodes ?? [];
+  return drained.length > 0 && !drained.includes(login);
+}
+
 function runUnscoped(session: Session, instructions: readonly Instruction[], instruction: Instruction): readonly RunbookStep[] {
+  if (movesToAnotherNode(session, instructions, instruction)) session.login = undefined;
   if (isLeftOut(session, instruction, session.latest?.[0])) return [];
   const next = nextUpgradedNode(session, instructions, instructions.indexOf(instruction));
   if (next !== undefined) session.latest = [next];

@@ -58,6 +58,12 @@ export function sentenceOf(source: Excerpt): Sentence {
   };
 }
 
+/** A longer passage without a full stop is pasted output, and is read line by line. */
+const MAX_WRAPPED = 2_000;
+
+const linesOf = (source: Excerpt): Excerpt[] =>
+  [...source.text.matchAll(/\S.*/g)].map(({ index, 0: line }) => slice(source, index, index + line.length));
+
 export function sentencesOf({ text, at }: Excerpt): Sentence[] {
   const source = { at, text: withoutComments(text).replaceAll(/~~[^~]+~~|^[ \t]*>[ >]*/gm, blank) };
   const sentences: Sentence[] = [];
@@ -65,7 +71,8 @@ export function sentencesOf({ text, at }: Excerpt): Sentence[] {
   for (const match of source.text.replaceAll(CODE, (code) => 'x'.repeat(code.length)).matchAll(END)) {
     const end = match.index + match[0].length;
     const indent = source.text.slice(start, end).search(/\S/);
-    if (indent >= 0) sentences.push(sentenceOf(slice(source, start + indent, end)));
+    const passage = slice(source, start + indent, end);
+    if (indent >= 0) sentences.push(...(passage.text.length > MAX_WRAPPED ? linesOf(passage) : [passage]).map(sentenceOf));
     start = end;
   }
   return sentences;

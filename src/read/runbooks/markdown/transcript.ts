@@ -128,6 +128,6 @@ const ROLE_COMMENT = /^\s*# *(?:for )?(?:(?:control[- ]plane|master|server|worke
 /** A comment that says where the next lines run, or that stands for a manual step. */
 export const isLeadInComment = (text: string): boolean =>
   ROLE_COMMENT.test(text) ||
-  /^\s*#[\s\d.()]*(?:step \d+\W+)?(?:(?:(?:run|execute)(?: this)? |back |then |now )?(?:on|from|for each|repeat|reboot|shut ?down|power|wait)\b|在|重启)/i.test(
+  /^\s*#[\s\d.()]*(?:step \d+\W+)?(?:(?:(?:run|execute)(?: this)? |back |then |now )?(?:on|from|for each|(?:ssh|log ?in|log) (?:in)?to|repeat|reboot|shut ?down|power|wait)\b|在|重启)/i.test(
     text,
   );

@@ -58,6 +58,8 @@ test('an instruction to stop a node is a step, a warning or an error', () => {
   );
 });
 
+test('reads pasted output of any length', () => assert.is(summary('a.md', `${'some output\n'.repeat(600)}\nReboot cp-1.`), 'reboot cp-1'));
+
 test('refuses what exceeds a limit', () => {
   assert.throws(() => summary('a.md', '\n'.repeat(10_001)), /10000 lines/);
   assert.throws(() => summary('a.md', 'a'.repeat(300_001)), /300000 characters/);

@@ -151,6 +151,16 @@ const CASES = {
     [`On cp-1:${fence('# systemctl restart kubelet\nkubectl get nodes')}`, 'warning@3'],
     [`# Reboot and more\n## Reboot${fence('ssh cp-1 reboot')}## More${fence('ssh cp-2 reboot')}`, 'reboot cp-1', { SECTION: 'reboo' }],
   ],
+  hosts: [
+    [`In turn:\n- worker-2\n- worker-1 (large)\n${fence('ssh <node> reboot')}`, 'w2,w1 by 1 (reboot)'],
+    [`# Plan${fence('ssh cp-1')}## Next${fence('kubectl drain worker-1')}${REBOOT}`, 'drain w1; reboot w1'],
+    [fence('ssh cp-1\nkubectl drain worker-1\nreboot'), 'drain w1; reboot cp-1'],
+    [`## Each worker${fence('# On the master\nkubectl drain <node>\n# SSH to the worker\nreboot')}`, `${WORKERS} by 1 (drain; reboot)`],
+    [`## Each worker\nOn the master:${fence('uptime\nkubectl drain <node>')}Then:${REBOOT}`, `${WORKERS} by 1 (drain; reboot)`],
+    [`${fence('ssh cp-1 kubectl drain worker-1')}Repeat for worker-2.`, 'drain w1; drain w2'],
+    [`# Plan\n## 1. cp-1${REBOOT}## 2. Next\nSame as step 1, on cp-2.`, 'reboot cp-1; reboot cp-2'],
+    [`${fence('sh -c "if"')}${fence('ssh cp-1 reboot')}`, 'reboot cp-1; error@3'],
+  ],
   titles: [
     ...['Non-control-plane nodes', 'Compute nodes', 'Workers (once the masters are healthy)'].map((title) => [
       `# Plan\n## ${title}${REBOOT}`,
