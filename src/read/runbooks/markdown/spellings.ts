@@ -29,9 +29,11 @@ const INVENTED = [
 /** `[node]`, `{node}` and `< node >`. */
 const BRACKETED = /(?<=[ @=/"'])(?:\[(\p{L}[\p{L}\d_ -]{1,40})\]|\{(\p{L}[\p{L}\d_-]{1,40})\}|< (\p{L}[\p{L}\d_ -]{1,40}) >)/gu;
 
+/** Only the last word tells the role, because those before it may be the name of the cluster. */
 function roleIn(name: string): string {
-  if (/master|control|(?:^|[-_])cp/i.test(name)) return '<master>';
-  return /worker|agent/i.test(name) ? '<worker>' : '<node>';
+  const stem = name.replace(/(?:[-_]?(?:node|name|ip|hostname|0?(?:[xn]{1,3}|<\w+>)))+$/i, '');
+  if (/(?:master|control-?plane|(?:^|[-_])cp)$/i.test(stem)) return '<master>';
+  return /(?:worker|agent)$/i.test(stem) ? '<worker>' : '<node>';
 }
 
 /** `1.34.<patch>` is `1.34.x`, and `1.XX` after an option is `<version>`. */

@@ -23,6 +23,7 @@ const CASES = {
     ),
     [fence('kubectl drain k3s-0N\nqm shutdown <VMID>'), 'drain w1; shutdown w1', ONE],
     ['Steps\n\n# ssh cp-1\n[2.a] # sudo reboot [this takes a while]', 'reboot cp-1'],
+    [fence('kubectl drain controlplane-wk-N\nssh lab-cp-N uptime'), 'drain w1', ONE],
     [fence('kubectl drain --force <name>'), 'drain w1', ONE],
     [fence('kubectl drain <name>'), 'drain w2', { ...ONE, NAME: 'worker-2' }],
     [fence('talosctl reboot -n A.B.C.D'), 'talosctl reboot -n w1', ONE],
