@@ -6,7 +6,6 @@ import type { Block } from './blocks.js';
 import { readCode, reportReassignment } from './code.js';
 import { isFailureHandling, roleOf, withoutTiming } from './headings.js';
 import { readSentence } from './instructions.js';
-import { mentionForeignDisruption } from './languages.js';
 import { nodesListedAbove } from './order.js';
 import { addInstruction, enter, frameOf, type Outline } from './outline.js';
 import { CONCURRENT, paceOf } from './prose/quantities.js';
@@ -148,7 +147,6 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
       for (const [position, sentence] of sentences.entries()) {
         applyIntroduction(outline, sentence);
         readSentence(outline, sentence, withCommands(around, sentences[position + 1]));
-        mentionForeignDisruption(outline.session, sentence);
       }
     }
     for (const entry of outline.deferred.splice(0))

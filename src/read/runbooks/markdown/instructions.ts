@@ -6,9 +6,9 @@ import { isAnnouncement, isHeading, isOnlyExplained, isPreview, permittedPart, t
 import { MENTIONS } from './mentions.js';
 import { addInstruction, applyLeadIn, applyPace, frameOf, isSameNodes, type Outline } from './outline.js';
 import { changesCluster, type Clause, clausesOf } from './prose/clauses.js';
-import { inEnglish, kindsInOtherLanguages } from './prose/languages.js';
 import { paceOf } from './prose/quantities.js';
 import { clauseSteps, definiteTarget } from './prose/steps.js';
+import { kindsInOtherLanguages, translateAction } from './prose/translated-actions.js';
 import { DISRUPTION, INDIRECT_STEP, ON_FAILURE } from './prose/vocabulary.js';
 import { doNotAwait, NO_WAIT, startIfImplied, startsWithWait } from './reboots.js';
 import { applyRepeat, isRepeat } from './repeat.js';
@@ -65,7 +65,7 @@ function addClauses(outline: Outline, clauses: readonly Clause[], { at }: Senten
 export function readSentence(outline: Outline, original: Sentence, around: Surroundings): void {
   const { session, visited } = outline;
   spendOnPhrase(session, original);
-  const written = { ...original, words: inEnglish(original.words) };
+  const written = { ...original, words: translateAction(original.words) };
   const kinds = kindsInOtherLanguages(written.words);
   if (kinds.length > 0) session.mentions.push({ at: written.at, kinds, severity: 'warning', message: MENTIONS, advice: DESCRIBE });
   session.context.spend(written.at, around.details.length / 500);

@@ -1,8 +1,4 @@
 /** The words for nodes, their pace and a rollback in languages other than English and Chinese. docs/markdown-and-tables.md lists the languages. */
-import type { Kind } from './disruptions.js';
-import { MENTIONS } from './mentions.js';
-import type { Sentence } from './sentences.js';
-import { DESCRIBE, type Session } from './session.js';
 
 /** Whole words, and words of scripts that need no spaces around them. */
 const words = (spaced: string, unspaced = ''): RegExp =>
@@ -79,22 +75,4 @@ export function inEnglish(text: string): string {
     .replaceAll(NODE_OF_ROLE, '$2 node$1')
     .replaceAll(/\b(masters|workers) nodes?/g, '$1')
     .trim();
-}
-
-const DISRUPTIONS: readonly (readonly [Kind, RegExp])[] = [
-  [
-    'restart',
-    words(
-      String.raw`reinici\p{L}+|redémarr\p{L}+|neu ?start\p{L}*|neu gestartet|riavvi\p{L}+|пере(?:загру|запус)\p{L}+`,
-      '再起動|재부팅|재시작',
-    ),
-  ],
-  ['shutdown', words(String.raw`apag(?:ar|a|ue)|deslig\p{L}+|étei(?:ndre|gnez)|herunterfahren|spegn\p{L}+|выключ\p{L}+`, 'シャットダウン')],
-  ['drain', words(String.raw`dren(?:ar|a|e)|drainer|drainez`, 'ドレイン|드레인')],
-];
-
-/** Instructions in these languages are not simulated, so a disruption that no command carries out is reported. */
-export function mentionForeignDisruption({ mentions }: Session, { words: text, at }: Sentence): void {
-  for (const [kind, pattern] of DISRUPTIONS)
-    if (text.search(pattern) >= 0) mentions.push({ at, kinds: [kind], severity: 'warning', message: MENTIONS, advice: DESCRIBE });
 }

@@ -1,5 +1,5 @@
 /** An upgrade of `<node-pool>` is carried out for each pool of the cluster. */
-import { type Inventory, labelOf } from '../../../model/inventory.js';
+import { type Inventory, labelOf, type Node } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
 import { PLATFORMS, poolLabelsOf } from '../../pools/platforms.js';
 import type { PlatformName } from '../../../model/rollout.js';
@@ -13,7 +13,8 @@ const UPGRADES_POOL =
 /** The commands that upgrade a pool, each on one line. */
 export const poolUpgradesIn = (commands: string): string[] => commands.replaceAll(/\\\s*\n/g, ' ').match(UPGRADES_POOL) ?? [];
 
-export const poolsOf = memoize(({ nodes }: Inventory): readonly string[] => {
-  const labels = (Object.keys(PLATFORMS) as PlatformName[]).flatMap(poolLabelsOf);
-  return [...new Set(nodes.flatMap((node) => labels.map((label) => labelOf(node, label)).find(Boolean) ?? []))];
-});
+const POOL_LABELS = (Object.keys(PLATFORMS) as PlatformName[]).flatMap(poolLabelsOf);
+
+export const poolNameOf = (node: Node): string | undefined => POOL_LABELS.map((label) => labelOf(node, label)).find(Boolean);
+
+export const poolsOf = memoize(({ nodes }: Inventory): readonly string[] => [...new Set(nodes.flatMap((node) => poolNameOf(node) ?? []))]);

@@ -72,6 +72,9 @@ for (const [text, expected, variables] of [
     'aws eks update-cluster-version --kubernetes-version 1.34; kubelet v1.34 a1,a2,b1; warning@3',
   ],
   ['# Plan\n## Pre-upgrade checks of the cluster\nCordon a1.\n## Update the cluster add-ons\n', 'cordon a1'],
+  [`For each node in the pool a:${fence('kubectl drain <node>')}`, 'a1,a2 by 1 (drain)'],
+  [`For each node in the old node pool:${fence('kubectl drain <node>')}`, 'error@3'],
+  [`For each node in the old node pool:${fence('kubectl drain <node>')}`, 'drain b1', { NODE: 'b1' }],
   [`# Plan\nCordon a1.\n## Rollback${EDIT}`, 'cordon a1'],
 ])
   test(`managed cluster: ${JSON.stringify(text)}`, () => assert.is(steps(text, variables), expected));

@@ -29,6 +29,10 @@ test('any other mention is reported unless a step carries it out', () => {
     'Luego hay que apagar el nodo.',
   ])
     assert.is(after(sentence), 'drain w1; warning@6', sentence);
+  assert.is(
+    summary('plan.md', `${fence('ssh cp-1 systemctl restart kubelet')}Luego toca reiniciar el nodo entero.`),
+    'restart kubelet cp-1; warning@5',
+  );
   assert.is(after('Após drenar o nó, aguarde.'), 'drain w1');
 });
 

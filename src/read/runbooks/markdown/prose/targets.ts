@@ -1,7 +1,8 @@
 /** The nodes and the pace that a phrase names, in English or Chinese. */
-import { type Inventory, isControlPlane } from '../../../../model/inventory.js';
+import { type Inventory, isControlPlane, type Node } from '../../../../model/inventory.js';
 import { memoize } from '../../../../model/memoize.js';
 import { nodesOf, resolveHost } from '../../hosts.js';
+import { poolNameOf, poolsOf } from '../pools.js';
 
 export interface Target {
   readonly nodes: readonly string[];
@@ -117,10 +118,26 @@ function roleTarget(written: string, inventory: Inventory, visited: readonly str
   };
 }
 
+const POOL = /\b(?:in|of|from) (?:the )?(?:([\w.-]+) (?:node ?)?(?:pool|group)|(?:node ?)?(?:pool|group) ([\w.-]+))\b/i;
+
+/** Limits a target to the pool that the phrase names. If it is not clear which of several that is, there is no target. */
+function inPool(target: Target | undefined, inventory: Inventory): Target | undefined {
+  const match = target && target.kind !== 'any' ? POOL.exec(target.rest) : null;
+  if (!target || !match) return target;
+  const name = match[1] ?? match[2]!;
+  const pools = poolsOf(inventory);
+  const isNamed = pools.includes(name);
+  if (!isNamed && pools.length !== 1 && !/^(?:worker|agent)$/i.test(name)) return undefined;
+  const isMember = (node: Node): boolean => (isNamed ? poolNameOf(node) === name : !isControlPlane(node));
+  const members = new Set(nodesOf(inventory).flatMap((one) => (isMember(one.node) ? one.name : [])));
+  return { ...target, nodes: target.nodes.filter((node) => members.has(node)), rest: target.rest.replace(match[0], ' ') };
+}
+
 /** `visited`: the nodes that earlier steps named, which "the other nodes" leaves out. */
 export function targetOf(text: string, inventory: Inventory, visited: readonly string[] = []): Target | undefined {
   const exception = /\b(?:except(?: for)?|excluding|other than|but not) ([^():;]+)|除了?(.{1,80}?)[以之]?外的?/i.exec(text);
-  const find = (phrase: string): Target | undefined => namedTarget(phrase, inventory) ?? roleTarget(phrase, inventory, visited);
+  const find = (phrase: string): Target | undefined =>
+    namedTarget(phrase, inventory) ?? inPool(roleTarget(phrase, inventory, visited), inventory);
   const excluded = exception && find(exception[1] ?? exception[2]!);
   if (!excluded) return find(text);
   const target = find(text.replace(exception[0], () => excluded.rest));

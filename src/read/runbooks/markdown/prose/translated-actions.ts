@@ -21,7 +21,7 @@ const ACTIONS: readonly Action[] = [
     english: 'reboot',
     before: 'reinici(?:ar|a|e|amos)|redémarre[rz]?|riavvia(?:re|te)?|перезагрузи(?:те|ть|м)?',
     after: ' neu ?starten|を再起動(?:する|します|してください)?|[을를]? ?재부팅(?:한다|합니다|하세요)?',
-    stems: 'reinici|redémarr|riavvi|neu ?(?:ge|zu )?start|перезагру|再起動|재부팅',
+    stems: 'reinici|redémarr|riavvi|neu ?(?:ge|zu )?start|пере(?:загру|запус)|再起動|재부팅|재시작',
   },
   {
     kind: 'shutdown',
@@ -43,17 +43,21 @@ const PURPOSE = String.raw`(?:,? (?:para|pour|per|чтобы) [^,;]*)?`;
 const PATTERNS = ACTIONS.map(({ before, after, stems, ...action }) => ({
   ...action,
   instruction: new RegExp(`^(?:(?:${before}) ${ARTICLE}${NODE}${PURPOSE}|${ARTICLE}${NODE}(?:${after}))\\s*([.:。：]?)$`, 'iu'),
-  mention: new RegExp(
+  anyForm: new RegExp(`(?<![a-z])(?:${stems})`, 'iu'),
+  ofNode: new RegExp(
     String.raw`(?:${stems})\p{L}{0,8} ${ANY_ARTICLE}${NODE}(?:e?s|n)?(?!\p{L})|(?<![a-z])${NODE}\p{L}{0,2} ?(?:\p{L}{1,6} ){0,2}(?:${stems})`,
     'iu',
   ),
 }));
 
 /** The English for a sentence that does nothing but ask for one of these actions on "the node". Any other sentence stays as it is. */
-export function inEnglish(words: string): string {
+export function translateAction(words: string): string {
   const action = words.length < 200 ? PATTERNS.find(({ instruction }) => instruction.test(words)) : undefined;
   return action ? words.replace(action.instruction, `${action.english} the node$1`) : words;
 }
 
+/** These languages have one word for a reboot and the restart of a service, so its object decides. */
 export const kindsInOtherLanguages = (words: string): Kind[] =>
-  PATTERNS.filter(({ mention }) => mention.test(words)).map(({ kind }) => kind);
+  PATTERNS.filter(({ anyForm }) => anyForm.test(words)).map(({ kind, ofNode }) =>
+    kind === 'reboot' && !ofNode.test(words) ? 'restart' : kind,
+  );
