@@ -87,6 +87,17 @@ export function reportMentioned(session: Session, command: Excerpt, around: Surr
   else mentionCommand(session, command);
 }
 
+const UNMARKED =
+  /(?<![\w/-])(?:kubectl|kubeadm|talosctl|eksctl|kops|k0sctl|curl|terraform|tofu|ansible-playbook|make) [^,;]+?(?=[,;]|[.:]?$)/g;
+/** Commands that are not simulated, in a form that no English phrase has. */
+const PROCEDURE = /^(?:(?:terraform|tofu) apply\b|ansible-playbook .*\.ya?ml\b|make \w+[-_]\w+$)/;
+
+/** A command that is not marked as code may be a step all the same. */
+export function reportUnmarked(session: Session, { text: source, words, at }: Sentence, around: Surroundings): void {
+  const unmarked = words.match(UNMARKED)?.filter((text) => !source.includes(`\`${text.split(' ', 1)[0]}`)) ?? [];
+  for (const text of unmarked) if (PROCEDURE.test(text) || hasKnownDisruption(text)) reportMentioned(session, { text, at }, around);
+}
+
 /** The nodes in "`kubeadm upgrade node` on the workers", where a sentence has a place for each of its commands. */
 export function placeOf({ inventory }: Session, { words, commands }: Sentence, command: Excerpt): Target | undefined {
   const following = commands.length > 1 ? words.split(COMMAND)[commands.indexOf(command) + 1] : undefined;

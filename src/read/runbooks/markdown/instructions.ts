@@ -1,7 +1,7 @@
 /** Reads one sentence: its inline commands, its instructions in words, and what it says about the steps that follow. */
 import { runCommands } from './commands.js';
 import { readUpgradeInWords } from './declared/text.js';
-import { isQuoted, isTyped, placeOf, reportMentioned } from './inline.js';
+import { isQuoted, isTyped, placeOf, reportMentioned, reportUnmarked } from './inline.js';
 import { isAnnouncement, isHeading, isOnlyExplained, isPreview, permittedPart, type Surroundings } from './intent.js';
 import { MENTIONS } from './mentions.js';
 import { addInstruction, applyLeadIn, applyPace, frameOf, isSameNodes, type Outline } from './outline.js';
@@ -111,6 +111,7 @@ export function readSentence(outline: Outline, original: Sentence, around: Surro
       message: 'the steps that this sentence refers to are not simulated',
       advice: DESCRIBE,
     });
+  else reportUnmarked(session, sentence, around);
 
   const isTimedWait = clauses[0]?.documents?.[0]?.['action'] === 'wait' && !/\b(?:after|once|when|more|another)\b|后/i.test(words);
   if (isTimedWait && !words.includes(COMMAND)) doNotAwait(outline, true);

@@ -6,6 +6,7 @@ import { hasNodePlaceholder } from './placeholders.js';
 import { targetOf } from './prose/targets.js';
 import { sentencesOf } from './sentences.js';
 import type { Excerpt } from './session.js';
+import { headOf } from './inline.js';
 import { isDisruptiveLine } from './transcript.js';
 
 export interface Section {
@@ -82,14 +83,12 @@ export function selectSections(blocks: readonly Block[], wanted: string, file: s
 
 const ACTION = /\b(?:drain|reboot|restart|shutdown|poweroff|upgrade|delete|reset|stop|scale)\b/g;
 
+/** A disruptive command without such a word stands for its program. */
 const actionsIn = (excerpts: readonly Excerpt[]): string[] =>
-  excerpts.flatMap(
-    ({ text }) =>
-      text
-        .replaceAll(/^\s*#.*|\b(?:pre|post)-upgrade/g, '')
-        .toLowerCase()
-        .match(ACTION) ?? [],
-  );
+  excerpts.flatMap((excerpt) => {
+    const text = excerpt.text.replaceAll(/^\s*#.*|\b(?:pre|post)-upgrade/g, '').toLowerCase();
+    return text.match(ACTION) ?? (isDisruptiveLine({ text }) ? headOf({ ...excerpt, text: text.trim() }).slice(0, 1) : []);
+  });
 
 /** Whether some commands do all that others do. */
 export function covers(commands: readonly Excerpt[], others: readonly Excerpt[]): boolean {

@@ -6,12 +6,19 @@ import { frameOf, type Outline } from './outline.js';
 import { namedTarget, targetOf } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
 import { DESCRIBE, reportSkipped, type Session } from './session.js';
+import { isDisruptiveLine } from './transcript.js';
 
 const OTHER_STEP = /cordon|\bwait\b|premortem:|\p{Script=Han}/iu;
 const CHANGE = /\b(?:upgrade|patch|stop|delete|scale|remove|replace)\b/i;
 
+const hasDisruptiveCode = (row: string): boolean =>
+  (row.match(/`[^`]+`/g) ?? []).some((code) => isDisruptiveLine({ text: code.slice(1, -1).replaceAll('\\|', '|') }));
+
 const mayBeStep = (row: string, { inventory }: Session): boolean =>
-  DISRUPTION.test(row) || OTHER_STEP.test(row) || (CHANGE.test(row) && (row.includes('`') || targetOf(row, inventory) !== undefined));
+  DISRUPTION.test(row) ||
+  hasDisruptiveCode(row) ||
+  OTHER_STEP.test(row) ||
+  (CHANGE.test(row) && (row.includes('`') || targetOf(row, inventory) !== undefined));
 
 /** `hasCommands`: the procedure is in code blocks, so a table beside it may be a list of versions or durations. */
 export function readTableBlock(outline: Outline, { text, at, rows }: Block, hasCommands: boolean): void {

@@ -2,9 +2,9 @@
 import type { Block } from './blocks.js';
 import { type Excerpt, slice } from './session.js';
 
-/** Programs whose names do not start English sentences. */
+/** Scripts, and programs whose names do not start English sentences. */
 const COMMAND_START =
-  /^(?:\$ )?(?:sudo |(?:export )?[A-Z][A-Z\d_]*=\S|(?:kubectl|kubeadm|talosctl|etcdctl|eksctl|ssh|az|aws|gcloud|kops|oc|helm|systemctl|apt|apt-get|apt-mark|yum|dnf|curl|ansible-playbook) [^\s:])/;
+  /^(?:\$ )?(?:sudo |(?:export )?[A-Z][A-Z\d_]*=\S|(?:kubectl|kubeadm|talosctl|etcdctl|eksctl|ssh|az|aws|gcloud|kops|oc|helm|systemctl|apt|apt-get|apt-mark|yum|dnf|zypper|curl|ansible-playbook|terraform|tofu|k0sctl|microk8s) [^\s:]|shutdown -|(?:(?:ba)?sh +[\w./-]+|\.{0,2}\/[\w./-]+|[\w-]+\/[\w./-]+)\.sh(?!\S))/;
 const ENGLISH =
   /\s(?:is|are|was|will|can|must|should|does|has|the|a|an|and|or|of|with|into|to|from|on|in|for|that|which|commands?|only)\s|[a-z][.:]$|[`→]|\p{Script=Han}/u;
 

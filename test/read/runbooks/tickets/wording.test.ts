@@ -59,6 +59,20 @@ for (const [sentence, expected] of [
 test('a dry run does not stand for the drain that the text asks for', () =>
   assert.is(summary('plan.md', `${fence('kubectl drain worker-1 --dry-run=server')}- Then the real drain of it`), 'warning@5'));
 
+test('a disruptive command outside a code block is never lost', () => {
+  for (const text of [
+    '### kubeadm upgrade apply v1.35.0',
+    '**terraform apply**',
+    'Command: talosctl -n worker-2 upgrade',
+    '- make upgrade-nodes',
+    '1) Patch:\n   ./scripts/patch-node.sh --role agent',
+    '| What | How |\n|--|--|\n| next | `terraform apply` |',
+    `## Quick reference${fence('terraform apply')}`,
+  ])
+    assert.is.not(after(text), 'drain w1', text);
+  assert.is(after('The kubeadm upgrade guide explains why kubectl drain evicts pods.'), 'drain w1');
+});
+
 test('a glossary has no steps', () => assert.is(after('- `NoExecute`: Evict existing pods without toleration'), 'drain w1'));
 
 test.run();
