@@ -39,8 +39,9 @@ export function parseArguments(words: readonly string[], declared: string, stopA
   function record(dashes: string, alias: string, attached: string | undefined): void {
     const flag = declarations.get(alias);
     const value = attached ?? (flag?.takesValue ? pending.pop() : 'true');
-    if (flag && value !== undefined) flags.set(flag.name, [...(flags.get(flag.name) ?? []), value]);
-    else unknown.push(dashes + alias);
+    if (!flag || value === undefined) unknown.push(dashes + alias);
+    else if (flags.has(flag.name)) flags.get(flag.name)!.push(value);
+    else flags.set(flag.name, [value]);
   }
 
   function recordShort(letters: string): void {

@@ -78,9 +78,9 @@ export function defineProgram(definition: ProgramDefinition): Program {
       const reading = subcommand.read({ ...args, operands: args.operands.slice(path.length) });
       return withUnknownFlags({ ...reading, subcommand: name }, subcommand.ignoresFlags ? [] : args.unknown, definition);
     }
-    const { operands } = parseArguments(words, declaredFlags(definition));
+    const { operands, has } = parseArguments(words, declaredFlags(definition));
     const isAmong = (names: string | undefined): boolean => names?.split(',').some((name) => startsWith(operands, pathOf(name))) ?? false;
-    if (isAmong(definition.readOnly)) return READ_ONLY;
+    if (isAmong(definition.readOnly) || has('help')) return READ_ONLY;
     return isAmong(definition.inert) ? INERT : UNKNOWN;
   };
 }

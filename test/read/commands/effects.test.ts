@@ -100,4 +100,22 @@ test('syntax cannot hide a disruption', () => {
     assert.equal([isReadOnlyCommand(command), looksDisruptive(command)], [false, true], command.slice(0, 40));
 });
 
+test('only control plane nodes leave etcd when several nodes are reset', () => {
+  const { lines, findings } = readSteps(run('kubeadm reset -f', { nodes: ['cp-1', 'w-1'] }));
+  assert.equal([lines, findings], [['etcd-member remove cp-1', 'remove cp-1 w-1'], []]);
+});
+
+test('unloading a module after a reset has no effect', () => {
+  assert.equal(readSteps(run('kubeadm reset -f', { node: 'w-1' }), run('modprobe -r ipip', { node: 'w-1' })).findings, []);
+});
+
+test('help for a group of subcommands changes nothing', () => assert.equal(readSteps(run('kubeadm upgrade -h')).findings, []));
+
+test('scaling everything in a namespace without workloads is a warning', () => {
+  const severities = (namespace: string) =>
+    readSteps(run(`kubectl -n ${namespace} scale deploy --all --replicas=0`)).findings.map((finding) => finding.split(':')[0]);
+  assert.equal(severities('empty'), ['warning']);
+  assert.ok(severities('kube-system').includes('error'));
+});
+
 test.run();

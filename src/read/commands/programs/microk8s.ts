@@ -1,6 +1,6 @@
 /** MicroK8s and its snap (https://canonical.com/microk8s/docs/snap-refreshes, https://microk8s.io/docs/configuring-services, snap(8)). */
 import { hasUnknown } from '../../../source/shell.js';
-import { defineProgram, described, hostStep, INERT, type Program, READ_ONLY, type Subcommand, UNKNOWN } from '../program.js';
+import { defineProgram, described, hostStep, INERT, type Program, READ_ONLY, type Subcommand, tagged, UNKNOWN } from '../program.js';
 import { versionIn } from '../versions.js';
 import { onUnits } from './systemctl.js';
 
@@ -39,7 +39,8 @@ const refresh: Subcommand = {
   read({ operands, has, value }) {
     if (has('list', 'time')) return READ_ONLY;
     if (has('hold', 'unhold')) return INERT;
-    if (!operands.includes(SNAP)) return described('refreshes snaps and restarts their services');
+    if (!operands.includes(SNAP))
+      return tagged(described('refreshes snaps and restarts their services'), { 'upgrades-packages': operands.length === 0 });
     const channel = value('channel') ?? '';
     const to = versionIn(channel.replace(/[/-].*/, ''));
     const step = hostStep({ action: 'upgrade', component: SNAP, ...(to !== undefined && { to }) });

@@ -6,7 +6,7 @@ import { inferredEffects, INSTANT, simulatedAs } from './rewrite.js';
 
 /** Programs that act only on their own host. */
 const LOCAL_PROGRAM =
-  /^(?:>|rm|rmdir|mv|cp|sed|tee|umount|wipefs|ip|ifconfig|ip6?tables(?:-\w+)?|nft|ipvsadm|conntrack|systemctl|service|crictl|kill|pkill|killall|apt(?:-get|-mark)?|dnf|yum|zypper|snap)$/;
+  /^(?:>|rm|rmdir|mv|cp|sed|tee|umount|wipefs|ip|ifconfig|ip6?tables(?:-\w+)?|nft|ipvsadm|conntrack|modprobe|rmmod|sysctl|systemctl|service|crictl|kill|pkill|killall|apt(?:-get|-mark)?|dnf|yum|zypper|snap)$/;
 
 const isOfHost = (gate: Gate): boolean => typeof gate === 'string' && /^(?:host|node)-/.test(gate);
 

@@ -58,6 +58,8 @@ export function withRemovedNodes(plan: Plan, inventory: Inventory): Plan {
     const removal = asRemoval(step);
     if (!leavesEtcd || !reachesControlPlane(inventory, nodes) || inventory.etcd?.topology === 'external') return [removal];
     const { wait: _wait, caveats: _caveats, ...member } = removal;
+    const names = step.nodes?.names.filter((name) => reachesControlPlane(inventory, { names: [name] })) ?? [];
+    if (names.length > 0) member.nodes = { names };
     return [
       { ...member, id: `${step.id}/etcd`, action: 'etcd-member', operation: 'remove', gates: [], duration: INSTANT, unwritten: true },
       removal,

@@ -65,7 +65,9 @@ export const withSelectedWorkloads = (plan: Plan, inventory: Inventory): Plan =>
     // Validation reports named workloads that do not exist.
     const isNamed = query.references.length > 0 && action !== 'gate';
     const { references, caveats } = isNamed ? { references: query.references, caveats: [] } : selectWorkloads(query, inventory);
-    if (references.length === 0) return action === 'gate' ? undefined : [{ ...step, caveats }];
+    // A selector may match unknown labels, and kube-system has pods that belong to no workload.
+    const isExact = query.selector === undefined && !['*', 'kube-system', undefined].includes(query.namespace);
+    if (references.length === 0) return action === 'gate' ? undefined : [{ ...step, caveats, ...(isExact && { affects: {} }) }];
     // The step's own nodes only say where kubectl runs.
     const { nodes: _nodes, ...untargeted } = step;
     if (action !== 'gate') return [onWorkloads({ ...untargeted, caveats }, effect, references)];

@@ -103,7 +103,8 @@ export function bootsOf({ changes, observe }: ClusterView, node: string): number
   return reboots > 0 && !observe('node-rebooted', node) ? reboots - 1 : reboots;
 }
 
-export const bootIdOf = (view: ClusterView, node: string): string => `boot-${bootsOf(view, node)}`;
+export const bootIdOf = (view: ClusterView, node: string): string =>
+  `b0071d00-0000-4000-8000-${String(bootsOf(view, node)).padStart(12, '0')}`;
 
 /** Whether a node still reports the versions that are in the inventory. */
 export function hasInitialVersions(view: ClusterView, node: string): boolean {

@@ -1,5 +1,6 @@
 /** Calls of functions, other scripts and shells. */
 import { hasUnknown } from '../../../source/shell.js';
+import { looksDisruptive } from '../../commands/steps.js';
 import { parseOptions } from '../text/options.js';
 import { isTopLevel, logIn } from './pasted-lines.js';
 import { inSubshell, runScript } from './processes.js';
@@ -44,6 +45,8 @@ export function callFunction(state: State, { body, script }: { body: Executable;
         state.jump = undefined;
         if (state.stdout === stdout) state.stdout += `${UNKNOWN_OUTPUT}\n`;
       }
+      // Nor is the empty line that stands for "nothing found".
+      if (state.mayHaveReturned && state.stdout === `${stdout}\n`) state.stdout = `${stdout}${UNKNOWN_OUTPUT}\n`;
       return state.mayHaveReturned ? undefined : status;
     },
   );
@@ -93,6 +96,13 @@ export function callScript(state: State, script: Script, args: readonly string[]
   });
 }
 
+/** `sh -c TEXT NAME ARG...`. Quotes that an outer shell has removed leave only the first word of a command as the text. */
+function runCommandString(state: State, text: string, rest: readonly string[]): Status {
+  if (rest.length > 0 && /^[\w./-]+$/.test(text) && looksDisruptive([text, ...rest].join(' ')))
+    report(state, 'warning', `sh -c runs only ${text}, without the words after it`, 'quote the command once more');
+  return callScript(state, embeddedScript(state, text), rest.slice(1), rest[0]);
+}
+
 /** What `sh` is asked to run; undefined if that is not available. */
 export function shellInvocation(state: State, args: readonly string[]): (() => Status) | undefined {
   const { operands, has } = parseOptions(
@@ -102,7 +112,7 @@ export function shellInvocation(state: State, args: readonly string[]): (() => S
   );
   const [first, ...rest] = operands;
   if (has('n')) return () => 0;
-  if (has('c')) return () => callScript(state, embeddedScript(state, first ?? ''), rest.slice(1), rest[0]);
+  if (has('c')) return () => runCommandString(state, first ?? '', rest);
   if (first !== undefined && !has('s')) {
     const script = findScript(state, first);
     return script && (() => callScript(state, script, rest));

@@ -28,6 +28,8 @@ export function decisiveValues(command: SimpleCommand): string {
 export function missesAllWorkloads({ words }: SimpleCommand, inventory: Inventory | undefined): boolean {
   if (!inventory || !/^(?:kubectl|oc)$/.test(words[0]!)) return false;
   const { operands, get, has } = kubectlOptions(words.slice(1));
+  if (/^delete jobs?(?:[ /]|$)/.test(operands.join(' ')))
+    return inventory.workloads.every(({ kind }) => kind !== undefined && kind !== 'Job');
   if (!/^(?:scale|rollout restart|delete (?:po|pods?))\b/.test(operands.join(' '))) return false;
   const namespace = get('n', 'namespace');
   if (namespace === undefined || hasUnknown(namespace) || has('A', 'all-namespaces'))

@@ -11,15 +11,17 @@ function stoppedStaticPod({ hosts, producer = '' }: State, { words }: SimpleComm
   return component && stops && hosts && !hosts.some(hasUnknown) ? { action: 'restart', component, nodes: hosts } : undefined;
 }
 
-/** A privileged Pod or Job that is bound to one node and whose command is a reboot. */
-function rebootingPod(state: State, { words, input = '' }: SimpleCommand): StepDocument | undefined {
+/** A privileged Pod or Job that is bound to one node and whose command is a reboot or a shutdown. */
+function hostStoppingPod(state: State, { words, input = '' }: SimpleCommand): StepDocument | undefined {
   if (!/^(?:kubectl|oc)$/.test(words[0]!) || !words.some((word) => /^(?:apply|create|run)$/.test(word))) return undefined;
   const manifest = [...words, input].join(' ').slice(0, 10_000);
-  if (!/(?:nsenter|chroot)[^]{0,200}\breboot(?![\w-])/.test(manifest) || /DaemonSet|CronJob|--dry-run/.test(manifest)) return undefined;
+  const runs = (command: string): boolean => new RegExp(`(?:nsenter|chroot)[^]{0,200}\\b${command}(?![\\w-])`).test(manifest);
+  const action = runs(String.raw`(?:reboot|shutdown\W+-r)`) ? 'reboot' : runs('(?:shutdown|poweroff)') ? 'shutdown' : undefined;
+  if (!action || /DaemonSet|CronJob|--dry-run/.test(manifest)) return undefined;
   const names = [...manifest.matchAll(/(?:nodeName|kubernetes\.io\/hostname)["']?: *["']?([^\s"',}]+)/g)].map((match) => match[1]!);
   const node = names.length === 1 ? resolveHost(state.session.context.inventory, names[0]!) : undefined;
-  return node === undefined ? undefined : { async: true, action: 'reboot', nodes: [node] };
+  return node === undefined ? undefined : { async: true, action, nodes: [node] };
 }
 
 export const idiomStep = (state: State, command: SimpleCommand): StepDocument | undefined =>
-  stoppedStaticPod(state, command) ?? rebootingPod(state, command);
+  stoppedStaticPod(state, command) ?? hostStoppingPod(state, command);

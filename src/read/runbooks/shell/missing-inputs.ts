@@ -1,5 +1,5 @@
 /** Finds out why a command cannot be simulated as it stands. */
-import { hasUnknown, showUnknown, type SimpleCommand } from '../../../source/shell.js';
+import { hasUnknown, showUnknown, type SimpleCommand, unknownValue } from '../../../source/shell.js';
 import { PROGRAMS } from '../../commands/programs.js';
 import { commandSteps, looksDisruptive } from '../../commands/steps.js';
 import type { StepDocument } from '../runbook.js';
@@ -42,7 +42,7 @@ export function missingInput(
   command: SimpleCommand,
   documents: readonly StepDocument[],
 ): readonly [string, string] | undefined {
-  const inputs = [...(state.hosts ?? []), ...command.words].join(' ');
+  const inputs = [...(state.hosts ?? []), ...command.words].join(' ').replaceAll(`${unknownValue('HOME')}/`, '~/');
   const isAffected = (document: StepDocument): boolean =>
     document['action'] === 'run'
       ? isDisruptive({ document }) ||

@@ -116,7 +116,9 @@ export function analyzePoll(
     const final = iterate(success) && leavesWithSuccess(success) ? success : healthy.final;
     if (final !== success) forgetOutcome(final, text);
     const onlyPrompts = steps.length + observations.length === 0 && /\bread\b/.test(text);
-    const actions = final === success ? final.steps.filter((step) => onlyPrompts || leavesOf([step]).some(acts)) : [];
+    const isNewGate = ({ at: { start }, document }: RunbookStep): boolean =>
+      document['action'] === 'gate' && rest.every((step) => step.at.start !== start);
+    const actions = final === success ? final.steps.filter((step) => onlyPrompts || leavesOf([step]).some(acts) || isNewGate(step)) : [];
     return { steps: onlyPrompts ? actions : [...gates, ...rest.filter(onlyWaits), opaqueGate(state, text, at), ...actions], final };
   }
   if (gates.length > 0)

@@ -38,7 +38,9 @@ function isMoreComplete(run: Run, best: Run): boolean {
   );
   const gain = rank!.map((count, index) => count - bestRank![index]!).find(Boolean) ?? 0;
   if (hasFailed(best)) return !hasFailed(run) && gain > 0;
-  return gain > 0 && !hasFailed(run) && errorsOf(run) <= errorsOf(best) && run.unreached.length < best.unreached.length;
+  if (hasFailed(run) || run.unreached.length >= best.unreached.length) return false;
+  // A run that skips all the work has no errors, but must not pass for the better one.
+  return getsToWork(best) ? gain > 0 && errorsOf(run) <= errorsOf(best) : getsToWork(run);
 }
 
 /** The variables from the environment or from options whose absence may have made a run fail. */

@@ -119,7 +119,10 @@ export const FILTERS: Readonly<Record<string, Filter>> = {
     const lines = splitLines(input);
     return joinLines(lines.slice(Math.max(0, count.startsWith('+') ? Number(count) - 1 : lines.length - Math.abs(Number(count)))));
   },
-  wc: (args, input) => `${lookUp({ '-l': input.split('\n').length - 1, '-w': splitWords(input).length }, args.join()) ?? giveUp()}\n`,
+  wc(args, input) {
+    if (args.join() === '-c') return `${new TextEncoder().encode(known(input)).length}\n`;
+    return `${lookUp({ '-l': input.split('\n').length - 1, '-w': splitWords(input).length }, args.join()) ?? giveUp()}\n`;
+  },
   paste(args, input) {
     const options = withoutOperands(args, 'd', 's');
     return options.has('s') ? `${splitLines(input).join(options.get('d')?.[0] ?? '\t')}\n` : giveUp();

@@ -3,7 +3,16 @@ import { giveUp, known, lookUp, type Spend } from './evaluation.js';
 
 const MAX_BACKTRACKING = 20_000_000;
 const BACKTRACKING_PER_OPERATION = 5_000;
-const CLASSES = { space: '\\s', blank: ' \\t', digit: '0-9', alpha: 'A-Za-z', alnum: 'A-Za-z0-9', upper: 'A-Z', lower: 'a-z' };
+const CLASSES = {
+  space: '\\s',
+  blank: ' \\t',
+  digit: '0-9',
+  xdigit: '0-9A-Fa-f',
+  alpha: 'A-Za-z',
+  alnum: 'A-Za-z0-9',
+  upper: 'A-Z',
+  lower: 'a-z',
+};
 
 export const escapeRegex = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 export const escapeGlob = (text: string): string => text.replaceAll(/[\\*?[\]()]/g, '\\$&');

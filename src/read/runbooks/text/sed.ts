@@ -1,4 +1,4 @@
-/** The commands `s`, `d` and `p` of sed, with addresses. */
+/** The commands `s`, `d`, `p`, `h`, `H` and `g` of sed, with addresses. */
 import { type Filter, giveUp, joinLines, type Spend, splitLines, unescape } from './evaluation.js';
 import { expressionsOf, parseOptions } from './options.js';
 import { escapeRegex, fromBasic, regexFor } from './patterns.js';
@@ -8,11 +8,12 @@ interface Line {
   readonly number: number;
   readonly last: number;
   readonly printed: string[];
+  readonly hold: { text: string };
 }
 type Compile = (pattern: string, subject: string, flags?: string) => RegExp;
 
 const ADDRESS = String.raw`(\d+|\$|/(?:\\.|[^/\\])*/)`;
-const COMMAND = new RegExp(String.raw`^(?:${ADDRESS}(?:,${ADDRESS})?)?\s*(!?)\s*([dp]|s\W.*)$`);
+const COMMAND = new RegExp(String.raw`^(?:${ADDRESS}(?:,${ADDRESS})?)?\s*(!?)\s*([dphHg]|s\W.*)$`);
 
 /** A semicolon ends a command, unless it is in an address or in a substitution. */
 const STATEMENT = /(?=[^;\s])(?:\/(?:\\.|[^/\\])*\/|[^;s/])*(?:s([^\w\\])(?:(?:\\.|(?!\1)[^\\])*\1){2})?[^;]*/g;
@@ -44,11 +45,14 @@ function commandOf(script: string, compile: Compile, spend: Spend): (line: Line)
   });
   const isSelected = rangeOf(from, to, compile);
   return (line) => {
-    const { text, printed } = line;
-    spend(0.1 + ((text?.length ?? 0) * template.length) / 1000);
+    const { text, printed, hold } = line;
+    spend(0.1 + ((text?.length ?? 0) * (template.length + 1) + line.hold.text.length) / 1000);
     if (text === undefined || isSelected(line) === (negation === '!')) return;
     if (command === 'd') line.text = undefined;
     else if (command === 'p') printed.push(text);
+    else if (command === 'h') hold.text = text;
+    else if (command === 'H') hold.text += `\n${text}`;
+    else if (command === 'g') line.text = hold.text;
     else {
       const regex = compile(pattern, text, flags!.replace('p', ''));
       line.text = text.replace(regex, template);
@@ -65,8 +69,9 @@ export const sed: Filter = (args, input, spend) => {
     .flatMap((script) => (script.length > 1000 ? giveUp() : [...script.matchAll(STATEMENT)].map(([statement]) => statement)))
     .map((script) => commandOf(script.trim(), compile, spend));
   const printed: string[] = [];
+  const hold = { text: '' };
   splitLines(input).forEach((text, index, { length }) => {
-    const line: Line = { text, number: index + 1, last: length, printed };
+    const line: Line = { text, number: index + 1, last: length, printed, hold };
     for (const command of commands) command(line);
     if (line.text !== undefined && !options.has('n')) printed.push(line.text);
   });
