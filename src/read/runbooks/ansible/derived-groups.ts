@@ -3,7 +3,7 @@ import { type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { nodesOf } from '../hosts.js';
 import type { RunbookContext } from '../runbook.js';
 import type { Located } from './documents.js';
-import { type Members, membersByName } from './group-names.js';
+import { type Members, membersByName, qualifierOf } from './group-names.js';
 import { HostInventory, isLocalhost } from './inventory.js';
 import { listOf, mappingOf, textOf, wordSet } from './jinja/values.js';
 import { baseName, joinPath } from './paths.js';
@@ -13,7 +13,7 @@ const CONVENTIONAL = wordSet(`master masters server servers control_plane contro
   agents cluster kubernetes k8s k8s_cluster k3s_cluster etcd`);
 
 /** A group for the hosts that are to be added, removed or maintained does not stand for the cluster. */
-const FEW_HOSTS = /(?:^|[-_])(?:del|delete|remove|decom\w*|replace|add|new|old)(?:[-_]|$)/i;
+const FEW_HOSTS = /(?:^|[-_])(?:del|delete|remove|decom\w*|replace|add|new|old|none)(?:[-_]|$)/i;
 const MAX_NAMES = 200;
 
 type Hosts = Readonly<Record<Exclude<Members, 'nodes'>, readonly string[]>>;
@@ -69,16 +69,14 @@ export function deriveInventory(cluster: Inventory | undefined, example: HostInv
 
 const isControlPlaneRole = (role: Members | undefined): boolean => role?.endsWith('control-plane') === true;
 
-/** The prefix of a pair such as `pi_masters` and `pi_workers`, which names the cluster. */
-function sharedPrefix(names: readonly string[]): string {
+/** The qualifier of a pair such as `pi_masters` and `pi_workers`, which names the cluster. */
+function sharedQualifier(names: readonly string[]): string {
   const withRole = (matches: (role: Members | undefined) => boolean): string[] =>
-    names.flatMap((name) => {
-      const [, prefix, rest = ''] = /^([a-zA-Z\d]+[-_]|[a-z\d]+(?=[A-Z]))(.+)$/.exec(name) ?? [];
-      return prefix && !membersByName(name) && matches(membersByName(rest)) ? prefix : [];
-    });
+    names.filter((name) => matches(membersByName(name, qualifierOf(name)))).map(qualifierOf);
   const ofWorkers = withRole((role) => role === 'workers' || role === 'nodes');
-  const shared = new Set(withRole(isControlPlaneRole).filter((prefix) => ofWorkers.includes(prefix)));
-  return shared.size === 1 && !names.some((name) => isControlPlaneRole(membersByName(name))) ? [...shared][0]! : '';
+  const ofControlPlane = withRole(isControlPlaneRole);
+  const shared = new Set(ofControlPlane.filter((qualifier) => ofWorkers.includes(qualifier)));
+  return shared.size === 1 && !ofControlPlane.includes('') ? [...shared][0]! : '';
 }
 
 const wordsOf = (value: unknown): string[] => [...new Set(textOf(value).match(/[\w-]+/g) ?? [])];
@@ -107,8 +105,8 @@ export function deriveGroups(
   mentioned: readonly string[] = [],
 ): void {
   const addressed = wordsOf(patterns);
-  const prefix = sharedPrefix(addressed.slice(0, MAX_NAMES));
-  const roleOf = (name: string): Members | undefined => membersByName(name.startsWith(prefix) ? name.slice(prefix.length) : name);
+  const qualifier = sharedQualifier(addressed.slice(0, MAX_NAMES));
+  const roleOf = (name: string): Members | undefined => membersByName(name, qualifier);
   const roles = addressed.map(roleOf);
   const nodes = roles.some(isControlPlaneRole) && !roles.includes('workers') ? 'workers' : 'all';
   const hosts = hostsByRole(cluster);
@@ -120,20 +118,29 @@ export function deriveGroups(
   inventory.reconcile();
 }
 
-/** A playbook that is linted for a cluster and addresses a single group, whatever its name, is taken to address that cluster, or the role in its file name. */
+function roleInName(name: string): 'control-plane' | 'workers' | undefined {
+  const [isForServers, isForWorkers] = [/master|control[-_]?plane/i.test(name), /worker|agent/i.test(name)];
+  return isForServers === isForWorkers ? undefined : isForServers ? 'control-plane' : 'workers';
+}
+
+/** The default of a pattern such as `{{ target | default('lab') }}`, unless the command line names the variable. */
+function withDefault(pattern: unknown, { variables, args }: RunbookContext): unknown {
+  const [, variable, group] = /^\{\{ *(\w+) *\| *d(?:efault)?\(['"]([\w-]+)['"](?:, *true)?\) *\}\}$/.exec(textOf(pattern)) ?? [];
+  return variable && !variables.has(variable) && !args.some((arg) => arg.includes(variable)) ? group : pattern;
+}
+
+/** A playbook that is linted for a cluster and addresses a single group is taken to address that cluster, or the role in the name of the group or file. */
 export function deriveSoleGroup(
   inventory: HostInventory,
-  cluster: Inventory | undefined,
+  context: RunbookContext,
   playbook: Located,
 ): { name: string; members: string } | undefined {
-  const patterns = patternsOf(playbook);
+  const patterns = patternsOf(playbook).map((pattern) => withDefault(pattern, context));
   const [name, other] = wordsOf(patterns).filter((word) => !isLocalhost(word));
   if (name === undefined || other !== undefined || inventory.groups.has(name) || inventory.hosts.has(name)) return undefined;
   if (FEW_HOSTS.test(name) || /[{*!]/.test(textOf(patterns)) || /add_host|group_by/.test(playbook.source.text)) return undefined;
-  const file = baseName(playbook.source.file);
-  const [isForServers, isForWorkers] = [/master|control[-_]?plane/i.test(file), /worker|agent/i.test(file)];
-  const role = isForServers === isForWorkers ? 'all' : isForServers ? 'control-plane' : 'workers';
-  fill(inventory, name, hostsByRole(cluster)[role]);
+  const role = roleInName(name) ?? roleInName(baseName(playbook.source.file)) ?? 'all';
+  fill(inventory, name, hostsByRole(context.inventory)[role]);
   inventory.reconcile();
   return { name, members: { all: 'all nodes', 'control-plane': 'the control plane nodes', workers: 'the workers' }[role] };
 }

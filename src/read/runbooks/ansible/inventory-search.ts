@@ -75,7 +75,7 @@ function substitute(
   const candidates = search(folders, at, context);
   const [best, second] = candidates;
   if (!best?.nodes) {
-    const hasRoles = ({ inventory }: Candidate): boolean => [...inventory.groups.keys()].some(membersByName);
+    const hasRoles = ({ inventory }: Candidate): boolean => [...inventory.groups.keys()].some((name) => membersByName(name));
     const example = candidates.find((candidate) => EXAMPLE.test(candidate.file) && hasRoles(candidate));
     return derive(cause, variableFolders, example, at, context);
   }

@@ -22,7 +22,7 @@ function isPlaybook({ file, text }: Input): boolean {
 
 function completeGroups({ inventory, context }: Project, playbook: Located, at: FileSpan): void {
   deriveGroupsOf(inventory, context.inventory, playbook);
-  const group = deriveSoleGroup(inventory, context.inventory, playbook);
+  const group = deriveSoleGroup(inventory, context, playbook);
   if (group)
     context.report({
       at,

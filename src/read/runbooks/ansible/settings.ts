@@ -44,13 +44,27 @@ export function settingFor(condition: string, scope: Scope, target: Target, at: 
   return emptyGroupsOf(condition, scope)[0];
 }
 
+function failingConditions(scope: Scope, target: Target, at: FileSpan): string[] {
+  const environment = environmentOf(scope, target, at);
+  return scope.conditions
+    .flatMap((condition) => conjunctsOf(textOf(condition)))
+    .filter((condition) => !unknownConditions([condition], environment));
+}
+
+/** Whether a task is skipped only because of the name or groups of its host, or of variables that nothing defines. */
+export function failsForLackOfInventory(scope: Scope, target: Target, at: FileSpan): boolean {
+  const { variable } = environmentOf(scope, target, at);
+  const failing = failingConditions(scope, target, at);
+  const isAboutInventory = (condition: string): boolean =>
+    /\b(?:group_names|groups|inventory_hostname\w*)\b/.test(condition) ||
+    inputsOf(condition, scope, target).some((name) => variable(name) instanceof Missing);
+  return failing.length > 0 && failing.every(isAboutInventory);
+}
+
 /** The settings that a task needs in order to run on a host. Empty if it runs, or if no variable can make it run. */
 export function settingsFor(task: Task, scope: Scope, target: Target): string[] {
   const environment = environmentOf(scope, target, task.at);
-  const failing = scope.conditions
-    .flatMap((condition) => conjunctsOf(textOf(condition)))
-    .filter((condition) => !unknownConditions([condition], environment));
-  const settings = failing.map((condition) => settingFor(condition, scope, target, task.at));
+  const settings = failingConditions(scope, target, task.at).map((condition) => settingFor(condition, scope, target, task.at));
   if (settings.includes(undefined)) return [];
   const loop = task.fields[loopKeyOf(task) ?? ''];
   const isEmpty = typeof loop === 'string' && truthOf(render(loop, environment)) === false;

@@ -4,7 +4,7 @@ import { loopKeyOf, matchesTags } from './iterations.js';
 import { listOf, namesOf, textOf } from './jinja/values.js';
 import { folderOf, joinPath } from './paths.js';
 import { findFiles, findRole } from './search.js';
-import { emptyGroupsOf, settingFor, settingsFor } from './settings.js';
+import { emptyGroupsOf, failsForLackOfInventory, settingFor, settingsFor } from './settings.js';
 import { report, type Run, type Scope, type Target } from './state.js';
 import { argumentsOf, COMMAND_MODULES, type Task } from './task.js';
 import { environmentOf } from './variables.js';
@@ -17,10 +17,12 @@ export interface SkippedTask {
   tag?: string | undefined;
   /** `NAME=VALUE` for the variables that keep it from running. */
   settings: readonly string[];
+  /** Its condition depends on host names, groups or host variables, which a derived inventory may have wrong. */
+  readonly isInDoubt: boolean;
   hasRun: boolean;
 }
 
-const STOPS_WORKLOADS = /\bdrain\s|(?<![\w-])(?:reboot|shutdown|poweroff)(?![\w-])/;
+const STOPS_WORKLOADS = /\bdrain[\s'",]|(?<![\w-])(?:reboot|shutdown|poweroff)(?![\w-])/;
 const CHANGES_NODE = /kubeadm\W+(?:upgrade\W+(?:apply|node)|reset)|delete node|member remove|talosctl.*(?:upgrade|reset)|snap refresh/;
 const NODE_UNIT = /\b(?:kubelet|k3s|rke2|containerd|crio)\b/;
 /** A line of a task file that calls a disruptive module or command. */
@@ -83,6 +85,7 @@ export function noteTask(task: Task, scope: Scope, target: Target, isInclude: bo
     stopsWorkloads: stopsWorkloads(task),
     tag: isOptional ? (tags.findLast((tag) => tag !== 'never') ?? 'never') : undefined,
     settings: settingsFor(task, scope, target),
+    isInDoubt: scope.batch.run.inventory.isDerived && matchesTags(scope) && failsForLackOfInventory(scope, target, task.at),
     hasRun: false,
   });
 }
@@ -96,12 +99,16 @@ export function noteTaskRun({ skippedTasks }: Run, task: Task): void {
 export function reportSkipped(run: Run, isIdle: boolean): void {
   const skipped = [...run.skippedTasks.values()].filter(({ hasRun }) => !hasRun);
   const tags = skipped.flatMap(({ tag }) => (tag === undefined || UNDOES.test(tag) ? [] : tag));
-  for (const { at, tag, settings, stopsWorkloads: isAlwaysReported } of skipped) {
+  for (const { at, tag, settings, isInDoubt, stopsWorkloads: isAlwaysReported } of skipped) {
     if (tag !== undefined) {
       const selected = [...new Set([...(isIdle ? [] : ['all']), ...(UNDOES.test(tag) ? [tag] : tags)])].join(',');
       const option = run.isInScript ? `--tags ${selected} to ansible-playbook` : `--var TAGS=${selected}`;
       const advice = `if it will run, pass ${[...settings.map((setting) => `--var ${setting}`), option].join(' ')}`;
       report(run, isIdle || !UNDOES.test(tag) ? 'warning' : 'info', at, `this task is skipped unless the tag ${tag} is selected`, advice);
+    } else if (isInDoubt && !isIdle) {
+      const options = settings.map((setting) => `--var ${setting}`).join(' ');
+      const message = 'this task is skipped on every host, but the missing Ansible inventory may enable it';
+      report(run, 'warning', at, message, `if it will run, pass ${options && `${options}, or `}the inventory with -- -i FILE`);
     } else if (isAlwaysReported || settings.length > 0) {
       const options = settings.map((setting) => `--var ${setting}`).join(' ') || 'its variables with --var or its tags with --var TAGS';
       if (isAlwaysReported || isIdle)

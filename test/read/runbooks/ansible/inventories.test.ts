@@ -48,6 +48,21 @@ const CASES = {
   'nodes beside masters are the workers': [plays('master', 'node'), [MASTERS, WORKERS], [/^warning/]],
   'nodes beside workers are all nodes': [plays('nodes', 'workers'), [...ALL, WORKERS], [/^warning/]],
   'a shared prefix': [plays('pi_masters', 'pi_workers'), [MASTERS, WORKERS], [/^warning/]],
+  'a shared word in the middle': [plays('k8s_prod_control_plane', 'k8s_prod_workers'), [MASTERS, WORKERS], [/^warning/]],
+  'the shared word alone': [plays('pi_masters', 'pi_workers', 'pi'), [MASTERS, WORKERS, ...ALL], [/^warning/]],
+  'words without a separator': [plays('masternodes', 'workernodes'), [MASTERS, WORKERS], [/^warning/]],
+  'a sole group with a role in its name': [plays('attic_workers'), [WORKERS], [/^warning: no/, /attic_workers has the workers/]],
+  'a sole group as a default': [plays(`"{{ target | default('attic') }}"`), ALL, [/^warning: no/, /attic has all nodes/]],
+  'a task for a group that the inventory may have': [
+    play('masters', `service: name=kubelet state=restarted, when: "'gpu' in group_names"`, REBOOT),
+    [MASTERS],
+    [/^warning: no/, /^warning: this task is skipped on every host, but/],
+  ],
+  'a task for a variable that the inventory may set': [
+    play('masters', 'command: kubeadm upgrade apply v1.35.0, when: "is_first | default(false)"', REBOOT),
+    [MASTERS],
+    [/^warning: no/, /^warning: this task is skipped on every host, but/],
+  ],
   'a group in an expression': [
     play('"workers[0]"', `${REBOOT}, delegate_to: "{{ groups['rke2_servers'][-1] }}"`),
     ['reboot cp-3'],

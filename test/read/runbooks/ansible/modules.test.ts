@@ -51,6 +51,12 @@ const TIMELINES = {
   ],
   'reboot.target': [['systemd: name=reboot.target state=started'], ['async reboot worker-1']],
   'security updates': [['dnf: security=true state=latest'], ['run dnf upgrade -y worker-1']],
+  'the latest state without a name': [['dnf: bugfix=true state=latest'], ['run dnf upgrade -y worker-1']],
+  'an upgrade that is turned off in text': [['apt: upgrade=False update_cache=yes'], []],
+  'kubectl on a random host': [
+    ['command: kubectl -n shop delete service web, delegate_to: "{{ groups.masters | random }}"'],
+    ['run kubectl -n shop delete service web'],
+  ],
   'a computed list of packages': [['apt: "name={{ pending }} state=latest"'], ['run apt-get upgrade -y worker-1']],
   'the latest kubelet of a repository': [
     [REPOSITORY, 'apt: name=kubelet state=latest'],
@@ -127,6 +133,18 @@ test('a script that a role calls and the repository lacks stays a step', () => {
   assert.equal(timelineOf('- { hosts: cp-1, roles: [r] }\n', { files: role }), ['run /opt/patch.sh cp-1']);
   const wrapper = { 'roles/r/tasks/main.yml': '- command: calicoctl.sh version\n' };
   assert.equal(timelineOf('- { hosts: cp-1, roles: [r] }\n', { files: wrapper }), []);
+});
+
+test('an upgrade of all packages in a role stays a step, however it is written', () => {
+  for (const command of [
+    'DEBIAN_FRONTEND=noninteractive apt-get -y dist-upgrade',
+    '/usr/bin/dnf -y update',
+    'aptitude safe-upgrade',
+    'pacman -Syu',
+  ]) {
+    const role = { 'roles/r/tasks/main.yml': `- shell: ${command}\n` };
+    assert.equal(timelineOf('- { hosts: cp-1, roles: [r] }\n', { files: role }), [`run ${command} cp-1`]);
+  }
 });
 
 const EXPRESSIONS = [

@@ -1,5 +1,5 @@
 /** The text of a command, also where it depends on an unknown `{% if %}`. */
-import { hasUnknown, showUnknown, simpleCommands } from '../../../../source/shell.js';
+import { hasUnknown, showUnknown } from '../../../../source/shell.js';
 import { looksDisruptive } from '../../../commands/steps.js';
 import { listOf, type Mapping, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
@@ -13,8 +13,7 @@ const WAITS = /\b(?:wait|sleep|until|while|status|health)\b/;
 const lineOf = ({ argv, command, cmd = command, _raw }: Mapping): string =>
   argv === undefined ? textOf(cmd ?? _raw).trim() : commandLine(listOf(argv));
 
-const isRisky = (text: string): boolean =>
-  looksDisruptive(showUnknown(text)) || simpleCommands(text).some(({ words }) => upgradesPackages(words.join(' ').replace(/^sudo /, '')));
+const isRisky = (text: string): boolean => looksDisruptive(showUnknown(text)) || upgradesPackages(text);
 
 /** The longest disruptive text counts, with a warning. If there is none, the longest that does not wait does. */
 export function commandTextOf(call: Call): string {

@@ -5,6 +5,7 @@ import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './cal
 import { VITAL_UNIT } from './host.js';
 import { commandLine, noteUnrecognized, runEquivalent } from './shell.js';
 
+const NO_UPGRADE = /^(?:false|no|off|0|)$/i;
 const KERNEL = /^(?:kernel(?:-core)?$|linux-(?:image|generic))/;
 
 /** Without a version, the kubelet gets the latest one of the repository that the playbook has configured. */
@@ -15,7 +16,7 @@ function withVersion({ run, host }: Call, name: string): string {
 
 export function packages(call: Call): Outcome {
   const args = call.args();
-  const { name, pkg, package: alias, upgrade = false, download_only: downloadOnly } = args;
+  const { name, pkg, package: alias, upgrade, download_only: downloadOnly } = args;
   const state = args['state'] ?? 'present';
   const program = /^(?:yum|dnf)/.test(call.task.module) ? 'dnf' : 'apt-get';
   const archive = /kubelet_(\d+\.\d+\.\d+)/.exec(textOf(args['deb']))?.[1];
@@ -26,8 +27,11 @@ export function packages(call: Call): Outcome {
   const isComputed = state === 'latest' && names.some(isWhollyUnknown);
   if (isComputed)
     report(call.run, 'info', call.at, 'assuming that this upgrades all packages, because their names are unknown', adviceFor(names));
-  const upgradesAll = isComputed || (state === 'latest' && isYes(args['security']));
-  if (names.includes('*') || upgradesAll || (upgrade !== false && upgrade !== 'no')) return runEquivalent(call, `${program} upgrade -y`);
+  const upgradesAll =
+    isComputed ||
+    (state === 'latest' && ((name ?? pkg ?? alias ?? args['deb']) === undefined || isYes(args['security']))) ||
+    !NO_UPGRADE.test(textOf(upgrade ?? false));
+  if (names.includes('*') || upgradesAll) return runEquivalent(call, `${program} upgrade -y`);
   if (containsUnknown(names)) noteUnrecognized(call, call.task.module);
   const isRemoved = /absent|removed/.test(textOf(state));
   // Without a version, `present` leaves an installed package alone.

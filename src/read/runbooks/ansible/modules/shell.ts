@@ -1,5 +1,7 @@
 /** Runs the command of a task, or the command that is equivalent to its module, in the shell interpreter. */
-import { parseShell, replaceUnknown, showUnknown, simpleCommands } from '../../../../source/shell.js';
+import { hasTag } from '../../../../model/effects.js';
+import { hasUnknown, parseShell, replaceUnknown, showUnknown, simpleCommands } from '../../../../source/shell.js';
+import { parseCommand } from '../../../commands/parse.js';
 import { isKnownCommand, isReadOnlyCommand, looksDisruptive } from '../../../commands/steps.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../../groups.js';
 import { resolveHost } from '../../hosts.js';
@@ -18,13 +20,18 @@ import { isLastAttempt, withoutVersionFilters } from './retries.js';
 import { noteKubeadmPackage } from './versions.js';
 
 /** Package commands stay in the plan: rules judge them, and they decide which version a restart starts. */
-const UPGRADES_PACKAGES =
-  /^(?:apt-get|apt|yum|dnf|zypper)\s.*(?:upgrade|kubelet|kernel|linux-image|containerd|docker-ce|cri-o)|^(?:yum|dnf|zypper)\s.*update|^(?:unattended-upgrade|apk upgrade|pacman -Syu)/;
+const NODE_PACKAGES =
+  /^(?:\S*\/)?(?:apt-get|apt|yum|dnf|zypper)\s.*(?:upgrade|kubelet|kernel|linux-image|containerd|docker-ce|cri-o)|^pacman -Sy*u/;
 /** A script whose text is not available may do anything, unless it wraps a client, as calicoctl.sh does. */
 const SCRIPT = /^(?:(?:ba)?sh )?\S+(?<!ctl)\.sh(?: |$)/;
 
-export const upgradesPackages = (command: string): boolean => UPGRADES_PACKAGES.test(command);
+export const upgradesPackages = (command: string): boolean =>
+  hasTag({ effects: parseCommand(command) }, 'upgrades-packages') ||
+  simpleCommands(command).some(({ words }) => NODE_PACKAGES.test(words.join(' ').replace(/^sudo /, '')));
 const CHECKED_BY_RULES = /\bsnapshot save\b|\bcerts renew\b/;
+
+/** It does not matter on which host such a command runs. */
+const onlyCallsApi = (text: string): boolean => simpleCommands(text).every(({ words }) => /(?:^|\/)(?:kubectl|oc|helm)$/.test(words[0]!));
 
 export const commandLine = (...words: readonly unknown[]): string => words.flat().map(textOf).map(quote).join(' ');
 export const isRetried = ({ task }: Call): boolean => 'until' in task.fields || 'retries' in task.fields;
@@ -124,7 +131,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
     locate: () => at,
     isolated: true,
     files: run.host(call.host).scripts,
-    hosts: node === undefined ? undefined : [node],
+    hosts: node === undefined || (hasUnknown(node) && onlyCallsApi(text)) ? undefined : [node],
     variables: /\$|k3s|rke2|\.sh\b/.test(text) || run.host(call.host).scripts.size > 0 ? variablesOf(call) : undefined,
     polled,
     ...(('until' in task.fields || 'failed_when' in task.fields) && {
