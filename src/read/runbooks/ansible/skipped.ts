@@ -24,6 +24,8 @@ export interface SkippedTask {
 
 const STOPS_WORKLOADS = /\bdrain[\s'",]|(?<![\w-])(?:reboot|shutdown|poweroff)(?![\w-])/;
 const CHANGES_NODE = /kubeadm\W+(?:upgrade\W+(?:apply|node)|reset)|delete node|member remove|talosctl.*(?:upgrade|reset)|snap refresh/;
+/** In the arguments of a package module: all packages, or a version of the kubelet. */
+const UPGRADES_NODE = /\bupgrade\W+(?:dist|full|safe|yes|true)|\bname\W+\*|\bkubelet[=-]/i;
 const NODE_UNIT = /\b(?:kubelet|k3s|rke2|containerd|crio)\b/;
 /** A line of a task file that calls a disruptive module or command. */
 const DISRUPTIVE_LINE = /^[ -]*(?:\w+\.)*(?:reboot|shutdown|k8s_drain):|\b(?:kubectl|oc)\b.* drain\s|state[:=] *['"]?restarted/;
@@ -39,6 +41,7 @@ function stopsWorkloads({ module, args }: Task): boolean {
 }
 
 function changesNode({ module, args }: Task): boolean {
+  if (/^(?:package|apt|yum|dnf5?|zypper|pacman)$/.test(module)) return UPGRADES_NODE.test(textOf(args));
   const isCommand = COMMAND_MODULES.has(module);
   if (!isCommand && !/^(?:service|systemd)/.test(module)) return false;
   const text = textOf(args);

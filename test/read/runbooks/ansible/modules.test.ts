@@ -51,7 +51,7 @@ const TIMELINES = {
   ],
   'reboot.target': [['systemd: name=reboot.target state=started'], ['async reboot worker-1']],
   'security updates': [['dnf: security=true state=latest'], ['run dnf upgrade -y worker-1']],
-  'the latest state without a name': [['dnf: bugfix=true state=latest'], ['run dnf upgrade -y worker-1']],
+  'a reboot_command that powers off': [['reboot: { reboot_command: shutdown -h now }'], ['shutdown worker-1']],
   'an upgrade that is turned off in text': [['apt: upgrade=False update_cache=yes'], []],
   'kubectl on a random host': [
     ['command: kubectl -n shop delete service web, delegate_to: "{{ groups.masters | random }}"'],

@@ -297,6 +297,13 @@ test('reports a reboot that is skipped on every host, and one in a cron job', ()
   assert.equal(problems(DRAIN, optional), ['info: this task is skipped on every host']);
   assert.equal(problems('command: kubectl cordon cp-1', optional), ['warning: this task is skipped on every host']);
   assert.equal(problems(`${REBOOT}, when: inventory_hostname == "cp-2"`), []);
+  for (const upgrade of ['apt: upgrade=dist', 'dnf: { name: "*", state: latest }'])
+    assert.equal(problems('command: kubectl cordon cp-1', `${upgrade}, when: "wanted | default(false)"`), [
+      'warning: this task is skipped on every host',
+    ]);
+  assert.equal(problems('docker_container: name=kubelet restart=true'), [
+    'error: the module docker_container looks disruptive and is not simulated',
+  ]);
   const asList = 'command: { argv: [kubectl, drain, cp-1] }, when: "wanted | default(false)"';
   assert.equal(problems(asList, REBOOT), ['info: this task is skipped on every host']);
   assert.equal(problems('cron: { name: x, job: /sbin/reboot }'), ['error: the module cron looks disruptive and is not simulated']);

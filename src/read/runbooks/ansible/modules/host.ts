@@ -16,6 +16,7 @@ import { commandLine, noteUnrecognized, runEquivalent, runShell } from './shell.
 
 /** Our own threshold, in seconds: a post_reboot_delay up to this is taken to pass while the host is down. */
 const LONGEST_IGNORED_DELAY = 60;
+const POWERS_OFF = /\b(?:poweroff|halt|shutdown +-[hHP])\b/;
 const VERBS = { restarted: 'restart', stopped: 'stop', started: 'start', reloaded: 'reload' };
 /** Units that a node, its network, its storage or the API depends on. */
 export const VITAL_UNIT =
@@ -25,13 +26,14 @@ export const VITAL_UNIT =
 export function reboot(call: Call): Outcome {
   const { node, at, task } = call;
   if (node === undefined || isUnknown(node)) return notSimulated(call, node ?? unknownValue('HOSTNAME'));
-  const { pre_reboot_delay: before, post_reboot_delay: after, test_command: test } = call.args();
+  const { pre_reboot_delay: before, post_reboot_delay: after, test_command: test, reboot_command: command } = call.args();
   const checks = asksOwnApiServer(call, textOf(test))
     ? ownApiServerGates(call, node)
     : test === undefined
       ? []
       : runShell({ ...call, task: { ...task, fields: { retries: 1 } } }, textOf(test)).steps;
-  const step = { at, document: { action: task.module === 'shutdown' ? 'shutdown' : 'reboot', nodes: [node] } };
+  const staysOff = task.module === 'shutdown' || POWERS_OFF.test(textOf(command));
+  const step = { at, document: { action: staysOff ? 'shutdown' : 'reboot', nodes: [node] } };
   // The delay before is rounded down to minutes, and the delay after counts from the reboot command (plugins/action/reboot.py).
   const rebooting = inParallel([[step], waitSteps(call, Number(textOf(after)) > LONGEST_IGNORED_DELAY ? after : 0)], at);
   return { steps: [...waitSteps(call, Math.floor(Number(textOf(before)) / 60), 'm'), ...rebooting, ...checks], result: { rebooted: true } };

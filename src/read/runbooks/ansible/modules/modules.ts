@@ -1,7 +1,7 @@
 /** The table of Ansible modules. */
 import { showUnknown } from '../../../../source/shell.js';
 import { looksDisruptive } from '../../../commands/steps.js';
-import { containsUnknown, own, textOf, wordSet } from '../jinja/values.js';
+import { containsUnknown, isYes, own, textOf, wordSet } from '../jinja/values.js';
 import { report } from '../state.js';
 import { adviceFor, type Call, type Module, NOTHING, type Outcome } from './call.js';
 import { command, script } from './commands.js';
@@ -61,10 +61,11 @@ export const isPassive = (module: string): boolean => PASSIVE.has(module) || (/_
 
 function unknownModule(call: Call): Outcome {
   const { module } = call.task;
-  const { state, command: operation, action, job } = call.args();
+  const { state, command: operation, action, job, restart } = call.args();
   const isInfrastructure = INFRASTRUCTURE.test(module);
   const isDisruptive =
     (state !== 'absent' && looksDisruptive(showUnknown(textOf(job)))) ||
+    isYes(restart) ||
     DISRUPTIVE.test(textOf([module, state, operation, action])) ||
     (isInfrastructure && /absent|disabled/.test(textOf(state)));
   const machine = [call.args()['name'], call.args()['vmid']];

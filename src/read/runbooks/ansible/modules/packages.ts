@@ -27,10 +27,7 @@ export function packages(call: Call): Outcome {
   const isComputed = state === 'latest' && names.some(isWhollyUnknown);
   if (isComputed)
     report(call.run, 'info', call.at, 'assuming that this upgrades all packages, because their names are unknown', adviceFor(names));
-  const upgradesAll =
-    isComputed ||
-    (state === 'latest' && ((name ?? pkg ?? alias ?? args['deb']) === undefined || isYes(args['security']))) ||
-    !NO_UPGRADE.test(textOf(upgrade ?? false));
+  const upgradesAll = isComputed || (state === 'latest' && isYes(args['security'])) || !NO_UPGRADE.test(textOf(upgrade ?? false));
   if (names.includes('*') || upgradesAll) return runEquivalent(call, `${program} upgrade -y`);
   if (containsUnknown(names)) noteUnrecognized(call, call.task.module);
   const isRemoved = /absent|removed/.test(textOf(state));
