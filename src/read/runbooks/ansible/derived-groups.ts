@@ -9,11 +9,14 @@ import { listOf, mappingOf, textOf, wordSet } from './jinja/values.js';
 import { baseName, joinPath } from './paths.js';
 
 /** Defined even if no file names them, because scripts, options and well-known roles may. */
-const CONVENTIONAL = wordSet(`master masters server servers control_plane controlplane controllers kube_control_plane worker workers agent
+const CONVENTIONAL = wordSet(`master masters server control_plane controlplane controllers kube_control_plane worker workers agent
   agents cluster kubernetes k8s k8s_cluster k3s_cluster etcd`);
 
 /** A group for the hosts that are to be added, removed or maintained does not stand for the cluster. */
 const FEW_HOSTS = /(?:^|[-_])(?:del|delete|remove|decom\w*|replace|add|new|old|none)(?:[-_]|$)/i;
+/** These are machines of any kind, unless the playbook speaks of node roles or of a distribution that has servers and agents. */
+const ANY_SERVERS = /^(?:all[-_])?servers$/;
+const NODE_ROLES = /agent|worker|master|control[-_ ]?plane|k3s|rke2/i;
 const MAX_NAMES = 200;
 
 type Hosts = Readonly<Record<Exclude<Members, 'nodes'>, readonly string[]>>;
@@ -138,6 +141,7 @@ export function deriveSoleGroup(
   const patterns = patternsOf(playbook).map((pattern) => withDefault(pattern, context));
   const [name, other] = wordsOf(patterns).filter((word) => !isLocalhost(word));
   if (name === undefined || other !== undefined || inventory.groups.has(name) || inventory.hosts.has(name)) return undefined;
+  if (membersByName(name) && (!ANY_SERVERS.test(name) || NODE_ROLES.test(playbook.source.file + playbook.source.text))) return undefined;
   if (FEW_HOSTS.test(name) || /[{*!]/.test(textOf(patterns)) || /add_host|group_by/.test(playbook.source.text)) return undefined;
   const role = roleInName(name) ?? roleInName(baseName(playbook.source.file)) ?? 'all';
   fill(inventory, name, hostsByRole(context.inventory)[role]);

@@ -21,8 +21,8 @@ function isPlaybook({ file, text }: Input): boolean {
 }
 
 function completeGroups({ inventory, context }: Project, playbook: Located, at: FileSpan): void {
-  deriveGroupsOf(inventory, context.inventory, playbook);
   const group = deriveSoleGroup(inventory, context, playbook);
+  deriveGroupsOf(inventory, context.inventory, playbook);
   if (group)
     context.report({
       at,

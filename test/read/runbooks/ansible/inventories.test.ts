@@ -52,6 +52,9 @@ const CASES = {
   'the shared word alone': [plays('pi_masters', 'pi_workers', 'pi'), [MASTERS, WORKERS, ...ALL], [/^warning/]],
   'words without a separator': [plays('masternodes', 'workernodes'), [MASTERS, WORKERS], [/^warning/]],
   'a sole group with a role in its name': [plays('attic_workers'), [WORKERS], [/^warning: no/, /attic_workers has the workers/]],
+  'servers alone are all nodes': [plays('servers'), ALL, [/^warning: no/, /servers has all nodes/]],
+  'servers beside agents are the control plane': [plays('servers', 'agents'), [MASTERS, WORKERS], [/^warning: no/]],
+  'servers of k3s are the control plane': [`# k3s\n${plays('servers')}`, [MASTERS], [/^warning: no/]],
   'a sole group as a default': [plays(`"{{ target | default('attic') }}"`), ALL, [/^warning: no/, /attic has all nodes/]],
   'a task for a group that the inventory may have': [
     play('masters', `service: name=kubelet state=restarted, when: "'gpu' in group_names"`, REBOOT),
