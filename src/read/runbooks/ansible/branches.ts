@@ -1,12 +1,11 @@
 /** Chooses among tasks whose unknown conditions exclude each other, as for Debian and Red Hat. */
-import { unknownValue } from '../../../source/shell.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/steps.js';
 import { DECIDE } from './assumptions.js';
 import { type Claim, contradict, keyOf } from './claims.js';
 import { textOf } from './jinja/values.js';
-import { adviceFor } from './modules/call.js';
+import { adviceToSet } from './settings.js';
 import { type AssumedTask, type Batch, report, type TaskSteps } from './state.js';
 
 const MAX_ALTERNATIVES = 20;
@@ -93,7 +92,7 @@ export function chooseBranches({ run, tasks, assumed }: Batch): readonly TaskSte
   for (const task of assumed.filter(({ fresh }) => fresh.length > 0)) {
     const outcome = skipped.has(task) ? 'is skipped in favor of another branch' : 'runs';
     const message = `assuming that this task ${outcome}, because its condition is unknown: ${task.fresh.join(' and ')}`;
-    if (task.choices.length > 0) report(run, 'warning', task.at, message, adviceFor(task.choices.map(unknownValue)));
+    if (task.choices.length > 0) report(run, 'warning', task.at, message, adviceToSet(task.choices));
     else report(run, 'info', task.at, message, DECIDE);
   }
   if (skipped.size === 0) return tasks;

@@ -108,7 +108,7 @@ export function deriveGroups(
   mentioned: readonly string[] = [],
 ): void {
   const addressed = wordsOf(patterns);
-  const qualifier = sharedQualifier(addressed.slice(0, MAX_NAMES));
+  const qualifier = sharedQualifier(addressed.slice(0, MAX_NAMES)) || sharedQualifier([...addressed, ...mentioned].slice(0, MAX_NAMES));
   const roleOf = (name: string): Members | undefined => membersByName(name, qualifier);
   const roles = addressed.map(roleOf);
   const nodes = roles.some(isControlPlaneRole) && !roles.includes('workers') ? 'workers' : 'all';

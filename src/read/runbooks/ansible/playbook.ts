@@ -11,6 +11,7 @@ import { machinesById } from './modules/machines.js';
 import { folderOf, joinPath } from './paths.js';
 import { newBatch, runPlay } from './play.js';
 import type { Project } from './project.js';
+import { adviceToSet } from './settings.js';
 import { reportSkipped } from './skipped.js';
 import { report, type Run, targetOf } from './state.js';
 import { enter, shortName } from './task.js';
@@ -50,8 +51,6 @@ export function runPlaybook(run: Run, playbook: Located, imports: readonly Mappi
 
 function conclude(run: Run, steps: readonly RunbookStep[], at: FileSpan): void {
   const isIdle = !leavesOf(steps).some(isDisruptive);
-  const advice = (settings: readonly string[]): string =>
-    `pass ${settings.map((setting) => `--var ${setting}`).join(' ') || 'its variables with --var'}`;
   reportSkipped(run, isIdle);
   for (const check of run.failingChecks.values())
     report(
@@ -59,10 +58,10 @@ function conclude(run: Run, steps: readonly RunbookStep[], at: FileSpan): void {
       isIdle ? 'warning' : 'info',
       check.at,
       'this check fails with the given variables, and is assumed to pass',
-      advice(check.settings),
+      adviceToSet(check.settings),
     );
   for (const omitted of isIdle ? run.omissions : [])
-    report(run, 'warning', omitted.at, `${omitted.what} is skipped`, advice(omitted.settings));
+    report(run, 'warning', omitted.at, `${omitted.what} is skipped`, adviceToSet(omitted.settings));
   if (run.hasEmptyPlay && !run.hasMatchedHosts)
     report(run, 'error', at, 'no host of the Ansible inventory is selected', 'check the host patterns, -i and --limit');
   if (run.startAt !== undefined) report(run, 'error', at, `no task is named ${run.startAt}`, 'check --start-at-task');

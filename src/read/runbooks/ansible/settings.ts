@@ -72,7 +72,7 @@ export function settingsFor(task: Task, scope: Scope, target: Target): string[] 
   return [...new Set([...settings.flatMap((setting) => setting ?? []), ...lists.slice(0, 1)])];
 }
 
-/** The undefined variables that conditions compare with a host or a word. Ansible would fail without them, so the operator sets them. */
+/** The settings for undefined variables and groups that conditions compare with a host or a word. Ansible would fail without them, so the operator sets them. */
 export function choicesIn(conditions: readonly string[], scope: Scope, target: Target, at: FileSpan): string[] {
   const environment = environmentOf(scope, target, at);
   const isChoice = (name: string, condition: string): boolean => {
@@ -80,11 +80,14 @@ export function choicesIn(conditions: readonly string[], scope: Scope, target: T
     const isAboutHost = /\b(?:inventory|ansible)_hostname\b/.test(condition);
     return isAboutHost ? textOf(value) === unknownValue(name) : value instanceof Missing && /== *['"]|\bin +\[/.test(condition);
   };
-  return [
-    ...new Set(
-      conditions
-        .flatMap(conjunctsOf)
-        .flatMap((condition) => inputsOf(condition, scope, target).filter((name) => isChoice(name, condition))),
-    ),
+  const choicesOf = (condition: string): string[] => [
+    ...inputsOf(condition, scope, target).flatMap((name) => (isChoice(name, condition) ? `${name}=VALUE` : [])),
+    ...(/^inventory_hostname (?:not in|in|[!=]=) groups[^|]*$/.test(condition) && !condition.includes('.get(')
+      ? emptyGroupsOf(condition, scope)
+      : []),
   ];
+  return [...new Set(conditions.flatMap(conjunctsOf).flatMap(choicesOf))];
 }
+
+export const adviceToSet = (settings: readonly string[]): string =>
+  `pass ${settings.map((setting) => `--var ${setting}`).join(' ') || 'its variables with --var'}`;

@@ -91,7 +91,7 @@ export interface AssumedTask {
   readonly claims: readonly Claim[];
   /** The conditions that no earlier task has assumed. */
   readonly fresh: readonly string[];
-  /** The variables in these that the operator sets to choose hosts or actions. */
+  /** The settings with which the operator chooses hosts or actions. */
   readonly choices: readonly string[];
 }
 

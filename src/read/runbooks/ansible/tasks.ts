@@ -1,17 +1,16 @@
 /** Runs task lists on a batch of hosts: blocks, includes, roles and handlers. */
-import { hasUnknown, showUnknown, unknownValue } from '../../../source/shell.js';
+import { hasUnknown, showUnknown } from '../../../source/shell.js';
 import { runAction } from './action.js';
 import { child, children, type Located, spanOf } from './documents.js';
 import { notifiedHandlers } from './handlers.js';
 import { type Iteration, iterationsOf, matchesTags } from './iterations.js';
 import { isYes, type Mapping, mappingOf, textOf, wordSet } from './jinja/values.js';
 import { ALTERNATIVE } from './lookups.js';
-import { adviceFor } from './modules/call.js';
 import { declareGroup } from './modules/variables.js';
 import { baseName } from './paths.js';
 import { loadRole, type Role } from './roles.js';
 import { findFiles } from './search.js';
-import { choicesIn } from './settings.js';
+import { adviceToSet, choicesIn } from './settings.js';
 import { noteEarlyEnd, noteTask, noteTaskRun } from './skipped.js';
 import { type Batch, report, type Scope, type Target } from './state.js';
 import { argumentsOf, enter, parseTask, type Task } from './task.js';
@@ -137,7 +136,7 @@ function runMeta(task: Task, batch: Batch, iterations: readonly Iteration[]): vo
     if (target.assumptions.length === 0 && target.host === leader) noteEarlyEnd(task, scope, target);
     const choices = choicesIn(target.assumptions, scope, target, task.at);
     if (choices.length > 0)
-      report(batch.run, 'warning', task.at, `assuming that the play continues after ${operation}`, adviceFor(choices.map(unknownValue)));
+      report(batch.run, 'warning', task.at, `assuming that the play continues after ${operation}`, adviceToSet(choices));
     else if (target.assumptions.length > 0 || operation === 'end_role')
       report(
         batch.run,

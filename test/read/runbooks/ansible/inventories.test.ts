@@ -55,6 +55,16 @@ const CASES = {
   'servers alone are all nodes': [plays('servers'), ALL, [/^warning: no/, /servers has all nodes/]],
   'servers beside agents are the control plane': [plays('servers', 'agents'), [MASTERS, WORKERS], [/^warning: no/]],
   'servers of k3s are the control plane': [`# k3s\n${plays('servers')}`, [MASTERS], [/^warning: no/]],
+  'a pair of groups in conditions': [
+    play('all', ...['workers', 'masters'].map((role) => `${REBOOT}, when: inventory_hostname in groups.prod_${role}`)),
+    [WORKERS, MASTERS],
+    [/^warning: no/],
+  ],
+  'an unknown group in a condition': [
+    play('masters', `${REBOOT}, when: inventory_hostname in groups.gpu`),
+    [MASTERS],
+    [/^warning: no/, /^warning: assuming that this task runs/],
+  ],
   'a sole group as a default': [plays(`"{{ target | default('attic') }}"`), ALL, [/^warning: no/, /attic has all nodes/]],
   'a task for a group that the inventory may have': [
     play('masters', `service: name=kubelet state=restarted, when: "'gpu' in group_names"`, REBOOT),
