@@ -87,6 +87,13 @@ const wordsOf = (value: unknown): string[] => [...new Set(textOf(value).match(/[
 /** The host patterns of a playbook's plays. */
 const patternsOf = ({ value }: Located): unknown[] => listOf(value).flatMap((play) => mappingOf(play)['hosts'] ?? []);
 
+/** The groups of nodes that a playbook addresses, as far as their names tell. */
+export function nodeGroupsOf(playbook: Located): string[] {
+  const names = wordsOf(patternsOf(playbook)).slice(0, MAX_NAMES);
+  const qualifier = sharedQualifier(names);
+  return names.filter((name) => membersByName(name, qualifier));
+}
+
 /** Adds the groups of the whole cluster that have a file in group_vars. */
 export function deriveVariableGroups(inventory: HostInventory, folders: readonly string[], context: RunbookContext): void {
   const files = folders.flatMap((folder) => context.files.list(joinPath(folder, 'group_vars')));

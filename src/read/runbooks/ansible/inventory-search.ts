@@ -18,6 +18,8 @@ export interface InventorySources {
   readonly folders: readonly string[];
   /** A script may name an inventory that is generated or ignored by git. */
   readonly mayBeMissing: boolean;
+  /** The groups of nodes that the playbook addresses. An inventory without nodes and without these is for other machines. */
+  readonly nodeGroups: readonly string[];
 }
 
 const DEFAULT_NAMES = ['hosts', 'inventory'].flatMap((name) => ['.ini', '.yml', '.yaml', ''].map((extension) => name + extension));
@@ -91,7 +93,7 @@ function substitute(
 }
 
 export function findInventory(
-  { named, configured, folders, mayBeMissing }: InventorySources,
+  { named, configured, folders, mayBeMissing, nodeGroups }: InventorySources,
   at: FileSpan,
   context: RunbookContext,
 ): HostInventory {
@@ -127,8 +129,9 @@ export function findInventory(
   inventory.reconcile();
   if (named.length > 0 || !context.inventory || countNodes(inventory, at, context) > 0) return inventory;
   const isPlaceholder = inventory.hosts.size === 0 || files.every((file) => EXAMPLE.test(file));
+  const isForOthers = nodeGroups.length > 0 && !nodeGroups.some((name) => inventory.groups.has(name) || inventory.hosts.has(name));
   const cause = `${files[0]} lists no node of this cluster`;
-  if (isPlaceholder || search(folders, at, context)[0]?.nodes) return replace(cause);
+  if (isPlaceholder || isForOthers || search(folders, at, context)[0]?.nodes) return replace(cause);
   context.report({ at, severity: 'warning', message: cause, advice: 'check the names and addresses of the nodes, or pass -- -i FILE' });
   return inventory;
 }

@@ -96,9 +96,15 @@ export interface Invocation {
   /** Searched in order for the configuration and the inventory. */
   readonly folders: readonly string[];
   readonly isInScript: boolean;
+  /** The groups of nodes that the playbook addresses, if it has been read. */
+  readonly nodeGroups?: readonly string[];
 }
 
-export function openProject({ options, directory, folders, isInScript }: Invocation, at: FileSpan, outer: RunbookContext): Project {
+export function openProject(
+  { options, directory, folders, isInScript, nodeGroups = [] }: Invocation,
+  at: FileSpan,
+  outer: RunbookContext,
+): Project {
   const attributePaths = new Map<string, string>();
   const context: RunbookContext = {
     ...outer,
@@ -117,7 +123,11 @@ export function openProject({ options, directory, folders, isInScript }: Invocat
   if (!Number.isInteger(forks) || forks < 1) throw new RunbookError(at, 'the number of Ansible forks must be a positive integer');
   const named = options.all('inventory');
   const searched = named.length > 0 ? [directory, ...folders] : folders;
-  const inventory = findInventory({ named, configured: paths('inventory'), folders: searched, mayBeMissing: isInScript }, at, context);
+  const inventory = findInventory(
+    { named, configured: paths('inventory'), folders: searched, mayBeMissing: isInScript, nodeGroups },
+    at,
+    context,
+  );
   defineGroups(inventory, at, context);
   const documents = openDocuments(context, at, (document) => inventory.isDerived && deriveGroupsOf(inventory, context.inventory, document));
   return {

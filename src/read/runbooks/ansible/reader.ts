@@ -2,7 +2,7 @@ import { parseYaml } from '../../../source/yaml/parse.js';
 import type { Input } from '../../fragment.js';
 import { type FileSpan, type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
 import { openShell } from '../shell/shell.js';
-import { deriveGroupsOf, deriveSoleGroup } from './derived-groups.js';
+import { deriveGroupsOf, deriveSoleGroup, nodeGroupsOf } from './derived-groups.js';
 import { type Located, parseDocument } from './documents.js';
 import { parseOptions } from './options.js';
 import { folderOf } from './paths.js';
@@ -48,7 +48,8 @@ export const ansibleReader: RunbookReader = {
     const options = parseOptions([...optionsFromVariables(context), ...context.args], at, context);
     if (options.operands.length > 0)
       throw new RunbookError(at, `expected options of ansible-playbook after --, but found ${options.operands[0]}`);
-    const project = openProject({ options, directory: '.', folders: projectFolders(folderOf(file)), isInScript: false }, at, context);
+    const folders = projectFolders(folderOf(file));
+    const project = openProject({ options, directory: '.', folders, isInScript: false, nodeGroups: nodeGroupsOf(playbook) }, at, context);
     if (project.inventory.isDerived) completeGroups(project, playbook, at);
     return withRun(project, openShell, at, (run) => runPlaybook(run, playbook));
   },

@@ -165,6 +165,12 @@ const CASES = {
     [/^warning: hosts.ini lists no node/],
     { files: { 'hosts.ini': '[masters]\nlab-1' } },
   ],
+  'an inventory of hypervisors is replaced': [
+    plays('k3s_servers', 'k3s_agents'),
+    [MASTERS, WORKERS],
+    [/^warning: hosts.ini lists no node of this cluster, so groups/],
+    { files: { 'hosts.ini': '[hypervisors]\npve-1' } },
+  ],
   'a dynamic inventory': [plays('masters'), [MASTERS], [/^warning: the dynamic/], { files: { 'hosts.yml': 'plugin: aws_ec2' } }],
   'a partly dynamic inventory': [
     plays('masters'),
