@@ -17,6 +17,7 @@ const FEW_HOSTS = /(?:^|[-_])(?:del|delete|remove|decom\w*|replace|add|new|old|n
 /** These are machines of any kind, unless the playbook speaks of node roles or of a distribution that has servers and agents. */
 const ANY_SERVERS = /^(?:all[-_])?servers$/;
 const NODE_ROLES = /agent|worker|master|control[-_ ]?plane|k3s|rke2/i;
+export const CREATES_GROUPS = /add_host|group_by/;
 const MAX_NAMES = 200;
 
 type Hosts = Readonly<Record<Exclude<Members, 'nodes'>, readonly string[]>>;
@@ -148,8 +149,12 @@ export function deriveSoleGroup(
   const patterns = patternsOf(playbook).map((pattern) => withDefault(pattern, context));
   const [name, other] = wordsOf(patterns).filter((word) => !isLocalhost(word));
   if (name === undefined || other !== undefined || inventory.groups.has(name) || inventory.hosts.has(name)) return undefined;
-  if (membersByName(name) && (!ANY_SERVERS.test(name) || NODE_ROLES.test(playbook.source.file + playbook.source.text))) return undefined;
-  if (FEW_HOSTS.test(name) || /[{*!]/.test(textOf(patterns)) || /add_host|group_by/.test(playbook.source.text)) return undefined;
+  if (
+    membersByName(name) &&
+    (!ANY_SERVERS.test(name) || NODE_ROLES.test(playbook.source.file + playbook.source.text + textOf(playbook.value)))
+  )
+    return undefined;
+  if (FEW_HOSTS.test(name) || /[{*!]/.test(textOf(patterns)) || CREATES_GROUPS.test(playbook.source.text)) return undefined;
   const role = roleInName(name) ?? roleInName(baseName(playbook.source.file)) ?? 'all';
   fill(inventory, name, hostsByRole(context.inventory)[role]);
   inventory.reconcile();

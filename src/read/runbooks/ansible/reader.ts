@@ -2,12 +2,16 @@ import { parseYaml } from '../../../source/yaml/parse.js';
 import type { Input } from '../../fragment.js';
 import { type FileSpan, type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
 import { openShell } from '../shell/shell.js';
-import { deriveGroupsOf, deriveSoleGroup, nodeGroupsOf } from './derived-groups.js';
+import { CREATES_GROUPS, deriveGroupsOf, deriveSoleGroup, nodeGroupsOf } from './derived-groups.js';
 import { type Located, parseDocument } from './documents.js';
+import { listOf, mappingOf, textOf } from './jinja/values.js';
 import { parseOptions } from './options.js';
-import { folderOf } from './paths.js';
+import { folderOf, joinPath } from './paths.js';
 import { runPlaybook, withRun } from './playbook.js';
 import { openProject, type Project, projectFolders, TAGS } from './project.js';
+import { shortName } from './task.js';
+
+const MAX_PLAYS = 50;
 
 /** A YAML list whose items have `hosts` or import a playbook. */
 function isPlaybook({ file, text }: Input): boolean {
@@ -18,6 +22,23 @@ function isPlaybook({ file, text }: Input): boolean {
     /^\uFEFF?[ -]{2,6}(?:\{ ?)?(?:hosts|(?:ansible\.builtin\.)?import_playbook) ?:/m.test(text) &&
     !/^[ -] apiVersion:/m.test(text)
   );
+}
+
+/** The playbook with the plays of those that it imports, to see all of its groups. Unchanged if one is missing or creates groups. */
+function withImportedPlays(playbook: Located, { files }: RunbookContext): Located {
+  const plays: unknown[] = [];
+  for (const play of listOf(playbook.value)) {
+    const [, name] = Object.entries(mappingOf(play)).find(([key]) => shortName(key) === 'import_playbook') ?? [];
+    if (name === undefined) {
+      plays.push(play);
+      continue;
+    }
+    const file = joinPath(folderOf(playbook.source.file), textOf(name));
+    const text = files.read(file);
+    if (text === undefined || CREATES_GROUPS.test(text) || plays.length > MAX_PLAYS) return playbook;
+    plays.push(...listOf(parseDocument(file, text).value));
+  }
+  return { ...playbook, value: plays };
 }
 
 function completeGroups({ inventory, context }: Project, playbook: Located, at: FileSpan): void {
@@ -48,9 +69,10 @@ export const ansibleReader: RunbookReader = {
     const options = parseOptions([...optionsFromVariables(context), ...context.args], at, context);
     if (options.operands.length > 0)
       throw new RunbookError(at, `expected options of ansible-playbook after --, but found ${options.operands[0]}`);
+    const whole = withImportedPlays(playbook, context);
     const folders = projectFolders(folderOf(file));
-    const project = openProject({ options, directory: '.', folders, isInScript: false, nodeGroups: nodeGroupsOf(playbook) }, at, context);
-    if (project.inventory.isDerived) completeGroups(project, playbook, at);
+    const project = openProject({ options, directory: '.', folders, isInScript: false, nodeGroups: nodeGroupsOf(whole) }, at, context);
+    if (project.inventory.isDerived) completeGroups(project, whole, at);
     return withRun(project, openShell, at, (run) => runPlaybook(run, playbook));
   },
 };

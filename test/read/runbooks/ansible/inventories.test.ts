@@ -171,6 +171,12 @@ const CASES = {
     [/^warning: hosts.ini lists no node of this cluster, so groups/],
     { files: { 'hosts.ini': '[hypervisors]\npve-1' } },
   ],
+  'a pair of groups in imported playbooks': [
+    '- import_playbook: a.yml\n- import_playbook: b.yml\n',
+    [MASTERS, WORKERS],
+    [/^warning: no/],
+    { files: { 'a.yml': plays('pi_masters'), 'b.yml': plays('pi_nodes') } },
+  ],
   'a dynamic inventory': [plays('masters'), [MASTERS], [/^warning: the dynamic/], { files: { 'hosts.yml': 'plugin: aws_ec2' } }],
   'a partly dynamic inventory': [
     plays('masters'),
