@@ -79,6 +79,15 @@ test('kubeadm takes its version from a configuration file', () => {
   assert.match(findings.join(), /warning: .*the target version is unknown/);
 });
 
+test('an instance of a scale set is the node whose name ends in its ID', () =>
+  assert.is(on([{ name: 'aks-a-vmss00000b' }], 'az vmss restart -g rg -n aks-a-vmss --instance-ids 11').steps, 'reboot aks-a-vmss00000b'));
+
+test('a drain with a value that is no number is simulated and reported', () => {
+  const { lines, findings } = readSteps(run('kubectl drain w-1 --ignore-daemonsets --grace-period=30s'));
+  assert.equal(lines, ['drain w-1']);
+  assert.match(findings.join(), /^warning: .*--grace-period=30s/);
+});
+
 test('nodes that are containers or local machines', () => {
   for (const [command, steps] of [
     ['docker restart lab-worker2', 'reboot lab-worker2'],

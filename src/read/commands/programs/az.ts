@@ -142,10 +142,18 @@ const onVirtualMachine = (blocking: StepDocument, immediate = blocking): Subcomm
   read: ({ flags, has }) => onMachines(flags.get('name') ?? flags.get('ids')?.[0]?.split(' ') ?? [], has('no-wait') ? immediate : blocking),
 });
 
+/** The host name ends in the ID, in six digits of base 36 (learn.microsoft.com/azure/virtual-machine-scale-sets/virtual-machine-scale-sets-instance-ids). */
+const instanceName = (scaleSet: string, id: string): string =>
+  /^\d+$/.test(id) ? scaleSet + Number(id).toString(36).padStart(6, '0') : id;
+
 /** Without instance IDs, these commands act on the whole scale set (learn.microsoft.com/rest/api/compute/virtual-machine-scale-sets/restart). */
 const onScaleSet = (document: StepDocument): Subcommand => ({
   modelled: 'instance-ids=',
-  read: ({ value }) => onMachines(value('instance-ids')?.split(' ') ?? [], document),
+  read: ({ value }) =>
+    onMachines(
+      (value('instance-ids')?.split(' ') ?? []).map((id) => instanceName(value('name') ?? '', id)),
+      document,
+    ),
 });
 
 /** Azure/azure-cli, the help of the `vm` command module */

@@ -4,7 +4,7 @@ import { declaresVersion } from './declared/text.js';
 import { hasKnownDisruption } from './disruptions.js';
 import { redundantExamples } from './examples.js';
 import { startsUpgrade } from './manifests.js';
-import { commented, leadIns, type Passage, passageOf } from './passages.js';
+import { commented, labelledLists, leadIns, type Passage, passageOf } from './passages.js';
 import { forOtherProviders, platformNamed } from './platforms.js';
 import { covers, hasTitle, outsideRollback, siblingSections, titleOf } from './sections.js';
 import { type Excerpt, reportSkipped, type Session } from './session.js';
@@ -78,6 +78,12 @@ type Entry = readonly [Excerpt, { readonly label: Excerpt; readonly reason: Reas
 /** The alternatives that are not simulated, by each of their blocks or lines. */
 export type Declined = ReadonlyMap<Excerpt, Entry[1]>;
 
+/** The neighbors that do the same as the passage that `--var OPTION` names. */
+function sameAsNamed(siblings: readonly Passage[], wanted: string): Passage[] {
+  const named = siblings.find((passage) => hasTitle(passage.label, wanted) && disrupts(passage));
+  return named ? siblings.filter((other) => other !== named && disrupts(other) && covers(named.commands, other.commands)) : [];
+}
+
 const declining = (passages: readonly Passage[], reason: Reason): Entry[] =>
   passages.flatMap(({ label, parts }) => parts.map((part): Entry => [part, { label, reason }]));
 
@@ -86,8 +92,9 @@ export function declinedAlternatives(blocks: readonly Block[], { context, invent
   const wanted = context.variables.get('OPTION');
   const inCode = blocks.filter(({ kind }) => kind === 'code').map(commented);
   const sections = siblingSections(blocks).map((siblings) => siblings.map((section) => passageOf(section.blocks)));
+  const choices = [...inCode, ...leadIns(blocks), ...sections].flatMap(choicesAmong);
   const declined = new Map(
-    [...inCode, ...leadIns(blocks), ...sections].flatMap(choicesAmong).flatMap((passages) => {
+    choices.flatMap((passages) => {
       const disruptive = passages.filter(disrupts);
       const named = wanted === undefined ? undefined : passages.find(({ label }) => hasTitle(label, wanted));
       const platforms = passages.map(({ label }) => platformNamed(titleOf(label)));
@@ -102,9 +109,19 @@ export function declinedAlternatives(blocks: readonly Block[], { context, invent
   const kept = outsideRollback(blocks).filter((block) => !declined.has(block));
   const code = kept.flatMap((block) => (block.kind === 'code' ? commented(block) : [])).filter(({ label }) => !declined.has(label));
   const { others, isByChoice } = forOtherProviders(code, wanted, inventory);
+  const isUnmarked = wanted !== undefined && others.length === 0 && !choices.flat().some(({ label }) => hasTitle(label, wanted));
+  const unmarked = isUnmarked ? [...sections, ...labelledLists(blocks)].flatMap((siblings) => sameAsNamed(siblings, wanted)) : [];
+  if (isUnmarked && unmarked.length === 0 && blocks[0])
+    context.report({
+      at: (blocks.find((block) => hasTitle(block, wanted)) ?? blocks[0]).at,
+      severity: 'warning',
+      message: '--var OPTION names none of the alternatives that were recognized, and has no effect',
+      advice: 'start their labels with "Option A" and "Option B", or put <!-- premortem: skip --> above one',
+    });
   return new Map([
     ...declined,
     ...declining(others, isByChoice ? 'chosen' : 'assumed'),
+    ...declining(unmarked, 'assumed'),
     ...declining(redundantExamples(kept, inventory), 'example'),
   ]);
 }

@@ -34,6 +34,7 @@ const SCRIPT = /^(?:(?:ba|z|k)?sh|shell(?:-?script)?|azurecli(?:-interactive)?)$
 const TRANSCRIPT = /^(?:|console|terminal|(?:shell|sh|bash)-?session|text|txt|plain(?:text)?|none|cmd|cli|powershell)$/;
 
 const LAST_RESORT = /^\s*#.*\b(?:last resort|emergency only)\b/i;
+const OTHER_COMMENT = /(?<=^\s*)\/\/(?= )/;
 /** How PowerShell and cmd continue a line. */
 const OTHER_CONTINUATION = /(?<= )[`^]$/;
 const DISRUPTIVE_TASK = /^[\s-]{1,40}(?:\w+\.\w+\.)?(?:reboot|k8s_drain):/;
@@ -114,7 +115,7 @@ export function readCode(outline: Outline, block: Block, code: string): void {
   for (const line of block.lines.filter(isAbbreviated)) mentionCommand(session, line);
   const lines = withoutFailureHandling(session, block).map((line) => ({
     ...line,
-    text: isAbbreviated(line) ? 'true' : line.text.replace(OTHER_CONTINUATION, '\\'),
+    text: isAbbreviated(line) ? 'true' : line.text.replace(OTHER_CONTINUATION, '\\').replace(OTHER_COMMENT, '# '),
   }));
   const isPrompted = lines.some(hasPrompt);
   const isShell = SCRIPT.test(language) || TRANSCRIPT.test(language) || isPrompted || isMislabelled(block);

@@ -4,6 +4,7 @@ import type { RunbookContext } from '../runbook.js';
 import type { Block, ListItem } from './blocks.js';
 import type { Role } from './headings.js';
 import { inEnglish } from './languages.js';
+import { isNodeName, roleOfName, variableName } from './node-names.js';
 import { paceOf, withoutPace } from './prose/quantities.js';
 import { hasServers, nodeNamed, type Target, targetOf, unknownHost } from './prose/targets.js';
 import { isFiller } from './prose/vocabulary.js';
@@ -186,10 +187,13 @@ export function applyPace(outline: Outline, { words }: Sentence): void {
   else frame.pace = words;
 }
 
-/** `--var NODE=a,b` names the nodes of the steps that name none. */
+/** `--var NODE=a,b` names the nodes of the steps that name none. So does a list for a placeholder such as `<node-name>`. */
 export function openOutline(context: RunbookContext, file: string): Outline {
   const session = openSession(context);
-  const given = context.variables.get('NODE') ?? context.variables.get('HOSTNAME');
+  const { variables } = context;
+  const isListOfNodes = ([name, value]: readonly [string, string]): boolean =>
+    isNodeName(variableName(name)) && !roleOfName(variableName(name)) && value.includes(',');
+  const given = variables.get('NODE') ?? variables.get('HOSTNAME') ?? [...variables].find(isListOfNodes)?.[1];
   const nodes = given
     ?.split(/[\s,]+/)
     .filter(Boolean)

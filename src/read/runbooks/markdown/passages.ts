@@ -42,3 +42,9 @@ export const commented = memoize(({ lines, text, at }: Block): Passage[] => {
     return { label: parts[0]!, parts, commands: parseShell(textOf(commands).replaceAll(/[<>]/g, '')).problems.length > 0 ? [] : commands };
   });
 });
+
+/** The paragraphs below one heading, each with the code and the lists that follow it. */
+export const labelledLists = (blocks: readonly Block[]): Passage[][] =>
+  splitBefore(blocks, ({ kind }) => kind === 'heading').map((section) =>
+    splitBefore(section, ({ kind, items }) => kind !== 'code' && items.length === 0).map(passageOf),
+  );

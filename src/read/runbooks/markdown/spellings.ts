@@ -36,11 +36,14 @@ function roleIn(name: string): string {
   return /(?:worker|agent)$/i.test(stem) ? '<worker>' : '<node>';
 }
 
-/** `1.34.<patch>` is `1.34.x`, and `1.XX` after an option is `<version>`. */
+/** `1.34.<patch>` is `1.34.x`, and `1.XX` or `X.Y.Z` after an option is `<version>`. */
 const withPartialVersions = (line: string): string =>
   line
     .replaceAll(/(?<=(?<![\d.])1\.)(?:<minor>|(\d+))\.<(?:patch|x)\w*>/gi, (_, minor = 'x') => `${minor}.x`)
-    .replaceAll(/(?<=(?:version| -k)[ =]["']?)v?1\.(?:x+|y+|n+|<minor>)(?![\w.])/gi, '<version>');
+    .replaceAll(/(?<=(?:version| -k)[ =]["']?)v?1\.(?:x+|y+|n+|<minor>)(?![\w.])/gi, '<version>')
+    .replaceAll(/(?<=(--from|--to|-version|upgrade apply)[ =])v?[A-Z]{1,2}'?(?:\.[A-Z]{1,2}'?){1,2}(?!\S)/g, (_, option) =>
+      option === '--from' ? '<current-version>' : '<version>',
+    );
 
 /** `for node in worker-1 worker-2 ...` continues with the other nodes of that role. */
 const withWholeList = (line: string, inventory: Inventory): string =>

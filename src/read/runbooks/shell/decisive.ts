@@ -5,7 +5,7 @@ import { parseCommand } from '../../commands/parse.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
 
 /** Options of talosctl, whose effect lists them all. */
-const IRRELEVANT = /^(?:image|talosconfig|endpoints|context|cluster|timeout|wait-timeout)$/;
+const IRRELEVANT = /^(?:image|from|talosconfig|endpoints|context|cluster|timeout|wait-timeout)$/;
 
 /** The parts of a recognized command that select its targets and actions. An unknown version is reported with the plan. */
 export function decisiveValues(command: SimpleCommand): string {

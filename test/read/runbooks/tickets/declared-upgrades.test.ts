@@ -75,6 +75,7 @@ for (const [text, expected, variables] of [
   [`For each node in the pool a:${fence('kubectl drain <node>')}`, 'a1,a2 by 1 (drain)'],
   [`For each node in the old node pool:${fence('kubectl drain <node>')}`, 'error@3'],
   [`For each node in the old node pool:${fence('kubectl drain <node>')}`, 'drain b1', { NODE: 'b1' }],
+  [`# Plan\n## Kubernetes version upgrade${fence('kubectl drain a1')}`, 'drain a1'],
   [`# Plan\nCordon a1.\n## Rollback${EDIT}`, 'cordon a1'],
 ])
   test(`managed cluster: ${JSON.stringify(text)}`, () => assert.is(steps(text, variables), expected));

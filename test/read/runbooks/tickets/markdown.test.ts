@@ -140,7 +140,7 @@ const CASES = {
     [OPTIONS, 'cordon cp-1; reboot cp-1; uncordon cp-1; warning@11'],
     [OPTIONS, 'cordon cp-1; restart kubelet cp-1; uncordon cp-1', { OPTION: 'option b' }],
     [OPTIONS, 'cordon cp-1; reboot cp-1; uncordon cp-1', { OPTION: 'Option A' }],
-    [OPTIONS, 'cordon cp-1; reboot cp-1; uncordon cp-1; warning@11', { OPTION: 'neither' }],
+    [OPTIONS, 'cordon cp-1; reboot cp-1; uncordon cp-1; warning@1; warning@11', { OPTION: 'neither' }],
     [`On cp-1:${REBOOT}Or, from your laptop:${fence('ssh cp-1 reboot')}`, 'reboot cp-1; warning@5'],
     [
       fence('ssh cp-1 reboot\n# or with systemd\nssh cp-1 systemctl reboot\n\nkubectl uncordon cp-1'),

@@ -73,6 +73,25 @@ test('a disruptive command outside a code block is never lost', () => {
   assert.is(after('The kubeadm upgrade guide explains why kubectl drain evicts pods.'), 'drain w1');
 });
 
+test('a placeholder takes a list of nodes', () =>
+  assert.is(summary('plan.md', fence('kubectl drain <node_name>'), { NODE_NAME: 'worker-1,worker-2' }), 'w1,w2 by 1 (drain)'));
+
+test('a version in letters is a placeholder', () =>
+  assert.match(
+    summary('plan.md', fence("talosctl -n cp-1 upgrade-k8s --to A'.BB'.C'"), { VERSION: '1.35.0' }),
+    /^talosctl .*--to 1.35.0$/,
+  ));
+
+test('a line that starts with two slashes is a comment', () => assert.is(after(fence('// TODO')), 'drain w1'));
+
+test('an option also chooses among unmarked passages that do the same', () => {
+  const text = `Fast path:${fence('kubectl drain worker-1')}Slow path:${fence('kubectl drain worker-2')}Then:${fence('ssh cp-1 reboot')}`;
+  assert.is(summary('plan.md', text, { OPTION: 'Slow path' }), 'drain w2; reboot cp-1; warning@1');
+});
+
+test('an option that selects nothing is reported', () =>
+  assert.is(summary('plan.md', `Fast path:${fence('kubectl drain worker-1')}`, { OPTION: 'Fast path' }), 'drain w1; warning@1'));
+
 test('a glossary has no steps', () => assert.is(after('- `NoExecute`: Evict existing pods without toleration'), 'drain w1'));
 
 test.run();

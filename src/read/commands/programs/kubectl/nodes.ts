@@ -18,12 +18,14 @@ export const drain: Subcommand = {
   irrelevant: 'ignore-errors',
   read(args) {
     const flags: Record<string, unknown> = {};
-    for (const name of args.flags.keys()) {
+    const invalid = DRAIN_NUMBERS.filter((name) => args.flags.has(name) && Number.isNaN(Number(args.value(name))));
+    for (const name of [...args.flags.keys()].filter((one) => !invalid.includes(one))) {
       const field = name.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
       if (DRAIN_SWITCHES.includes(name) && args.has(name)) flags[field] = true;
       if (DRAIN_VALUES.includes(name)) flags[field] = DRAIN_NUMBERS.includes(name) ? Number(args.value(name)) : args.value(name);
     }
-    return Object.values(flags).some(Number.isNaN) ? UNKNOWN : onNodes(['node', ...args.operands], args, { action: 'drain', flags });
+    const reading = onNodes(['node', ...args.operands], args, { action: 'drain', flags });
+    return invalid.length > 0 ? { ...reading, unknownFlags: invalid.map((name) => `--${name}=${args.value(name)}`) } : reading;
   },
 };
 

@@ -12,6 +12,8 @@ export interface CommandedUpgrades {
   readonly pools: boolean;
   /** Nodes that the runbook drains or removes itself. */
   readonly drained: ReadonlySet<string>;
+  /** The runbook drains nodes, or creates or deletes a pool. */
+  readonly isManual: boolean;
   readonly version: string | undefined;
 }
 
@@ -40,6 +42,7 @@ export function commandedUpgrades(steps: readonly RunbookStep[], inventory: Inve
     controlPlane: steps.some(upgradesControlPlane),
     pools: upgrades.some(({ component }) => component !== 'control-plane'),
     drained: new Set([...named, ...selected.map(({ name }) => name)]),
+    isManual: named.length > 0 || documents.some(({ action }) => ['drain', 'add', 'remove', 'replace'].includes(String(action))),
     version: upgrades.map(({ to }) => to).find((to) => typeof to === 'string' && /^v?1\.\d/.test(to)) as string | undefined,
   };
 }

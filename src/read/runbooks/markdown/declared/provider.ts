@@ -67,8 +67,10 @@ function isNewerMinor(version: string, { kubernetesVersion = '' }: Inventory): b
 const firstOf = (requests: readonly UpgradeRequest[]): UpgradeRequest | undefined => requests.find(({ isEdit }) => isEdit) ?? requests[0];
 
 /** The parts of the upgrade that no command carries out: the control plane first, then the nodes. */
-export function providerUpgrade(session: Session, requests: readonly UpgradeRequest[], commanded: CommandedUpgrades): PlacedSteps[] {
+export function providerUpgrade(session: Session, all: readonly UpgradeRequest[], commanded: CommandedUpgrades): PlacedSteps[] {
   const { inventory } = session;
+  // Beside commands that replace nodes, "Upgrade the cluster" is their title.
+  const requests = all.filter(({ isEdit, scope }) => isEdit || scope === 'control-plane' || !commanded.isManual);
   const start = firstOf(requests.filter(({ scope }) => scope !== 'nodes'));
   const later = requests.slice(start ? requests.indexOf(start) : 0);
   const ofNodes = firstOf(later.filter(({ scope }) => scope === 'nodes')) ?? firstOf(later.filter(({ scope }) => scope === 'cluster'));
