@@ -76,6 +76,9 @@ test('a disruptive command outside a code block is never lost', () => {
 test('a placeholder takes a list of nodes', () =>
   assert.is(summary('plan.md', fence('kubectl drain <node_name>'), { NODE_NAME: 'worker-1,worker-2' }), 'w1,w2 by 1 (drain)'));
 
+test('a drain that has lost its placeholder is for the current node', () =>
+  assert.is(summary('plan.md', fence('kubectl drain --ignore-daemonsets --force'), { NODE: 'worker-2' }), 'drain w2'));
+
 test('a version in letters is a placeholder', () =>
   assert.match(
     summary('plan.md', fence("talosctl -n cp-1 upgrade-k8s --to A'.BB'.C'"), { VERSION: '1.35.0' }),

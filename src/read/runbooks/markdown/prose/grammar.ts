@@ -25,7 +25,7 @@ export const isImperative = (words: string): boolean => IMPERATIVE.test(words) &
 /** Whether the words after "drain" or "reboot" show it to be a noun, as in "Drain reports success" and "Reboot order". */
 export const isNounPhrase = (following: string): boolean =>
   (startsWithVerb(following) && !/^\W*(?:only|also|never)\b/i.test(following)) ||
-  /^ +(?:stuck|blocked|failed|failures?|timeouts?|timed|impact|order|times?|duration|window|policy|behaviou?r|strategy|history)\b/i.test(
+  /^ +(?:stuck|blocked|failed|failures?|timeouts?|timed|impact|order|times?|duration|window|policy|behaviou?r|strategy|history|gate|driver|daemon|manager)\b/i.test(
     following,
   );
 
