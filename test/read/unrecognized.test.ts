@@ -48,6 +48,8 @@ racadm serveraction powercycle
 curl -X POST https://bmc.example/redfish/v1/Systems/1/Actions/ComputerSystem.Reset
 terraform -chdir=prod apply -auto-approve
 rke up --config cluster.yml
+kubeadm init --control-plane-endpoint=api
+mv /var/lib/kubelet /var/lib/old
 helm upgrade cilium cilium/cilium
 helm uninstall unknown
 iptables -F

@@ -14,7 +14,7 @@ const STOPS = new RegExp(
     String.raw`\bsnap\s+refresh\s+(?:microk8s|k8s)\b`,
     String.raw`\bsystemctl\s+isolate\b|/init\.d/${VITAL}\s+(?:stop|restart)\b`,
     String.raw`\b(?:mv|rm)\s+(?:-\S+\s+)*(?:/etc/kubernetes/manifests\b|(?:\S*/)?(?:kube-apiserver|etcd)\.ya?ml)|\bsed\s+-i[^;&|\n]*/manifests/`,
-    String.raw`\b(?:rm|umount)\s(?:[^;&|\n]*\s)?/(?:etc/kubernetes|var/lib/(?:etcd|kubelet|containerd|docker|rancher))(?:/(?:member|\*)?)?(?:\s|$)`,
+    String.raw`\b(?:mv|rm|umount)\s(?:[^;&|\n]*\s)?/(?:etc/kubernetes|var/lib/(?:etcd|kubelet|containerd|docker|rancher))(?:/(?:member|\*)?)?(?:\s|$)`,
     String.raw`\betcdctl\s[^;&|\n]*\b(?:member\s+remove|defrag)\b|\betcd(?:ctl|utl)\s[^;&|\n]*\bsnapshot\s+restore\b`,
     String.raw`\bip\s+link\s+set\s[^;&|\n]*\bdown\b|\bifdown\s|\bifconfig\s+\S+\s+down\b|\bnmcli\s[^;&|\n]*\b(?:down|off)\b|\bnetplan\s+apply\b`,
     String.raw`\bip6?tables\b[^;&|\n]*(?:\s-j\s+(?:DROP|REJECT)\b|\s-F\b)|\bnft\s+flush\b|\bfirewall-cmd\s[^;&|\n]*--panic-on\b|\bufw\s+enable\b`,
@@ -33,7 +33,8 @@ const VERBS = setOf(`halt stop stopped kill killall pkill drain evict delete des
 const PHRASES =
   /reboot|restart|shut ?down|power ?(?:off|down|cycle)|force off|\b(?:patch|update|rotate|migrate) (?:all|os|kernel|firmware|cluster|(?:node|host|master|worker|server|cert)s?)\b|\b(?:os|kernel|firmware|node) (?:patch|update)/;
 /** A name that starts or ends with one of these only refers to a disruption: `check-reboot.sh`, `reboot-required`. */
-const OBSERVING = setOf(`check checks precheck preflight verify validate wait notify announce report status list get describe show history
+const OBSERVING =
+  setOf(`check checks precheck preflight verify validate validation wait notify announce report status list get describe show history
   is has needs required no skip`);
 /** Subcommands whose arguments are only looked at. */
 const READING = /^(?:(?:get|list|describe|show)(?:-.*)?|status|plan|logs|wait|diff|can-i|grep|cat|ls|last|journalctl|echo|tail|stat)$/;

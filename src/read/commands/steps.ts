@@ -10,6 +10,7 @@ import { powerStep } from './resolve/power.js';
 import { manifestsOperation } from './resolve/static-pods.js';
 import { selectWorkloads } from './resolve/workloads.js';
 import { plainCommand, soleEffect } from './run-step.js';
+import { commandsByUnit } from './several-units.js';
 
 export { plainCommand };
 
@@ -30,6 +31,8 @@ export interface CommandContext {
 
 /** The steps of one program call: none if it is read-only, and a `run` step if no other step is equivalent. */
 export function commandSteps(command: SimpleCommand, context: CommandContext): StepDocument[] {
+  const separate = context.hosts && commandsByUnit(command);
+  if (separate) return separate.flatMap((one) => commandSteps(one, context));
   const text = formatCommand(command);
   const timeout = parseCommand(text).calls[0]?.timeout ?? '';
   const expires = context.ignoresFailure && /^(?:0|(?:\d+[hms])+)$/.test(timeout);

@@ -102,9 +102,16 @@ function inNodeContainer(program: string, command: SimpleCommand): Wrapped | und
   return isNode && unknown.length === 0 && words.length > 0 ? { host, runs: { ...command, words } } : undefined;
 }
 
+/** `oc rsh POD COMMAND` is `oc exec POD -- COMMAND`. */
+function inRemoteShell(command: SimpleCommand): Wrapped | undefined {
+  const { operands, unknown } = parseArguments(command.words.slice(command.words.indexOf('rsh') + 1), EXEC_FLAGS, true);
+  const [pod, ...words] = operands;
+  return pod === undefined || unknown.length > 0 ? undefined : throughApi({ ...command, words: ['oc', 'exec', pod, '--', ...words] });
+}
+
 /** etcdctl in the static Pod of a member, which is named after its node, or a command in the root file system of a node. */
 function throughApi(command: SimpleCommand): Wrapped | undefined {
-  if (!command.words.includes('--')) return undefined;
+  if (!command.words.includes('--')) return command.words.includes('rsh') ? inRemoteShell(command) : undefined;
   const { operands, unknown } = parseArguments(command.words.slice(1), EXEC_FLAGS);
   const [verb, target = '', ...words] = operands;
   if (unknown.length > 0) return undefined;

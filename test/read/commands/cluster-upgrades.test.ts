@@ -88,6 +88,9 @@ test('a drain with a value that is no number is simulated and reported', () => {
   assert.match(findings.join(), /^warning: .*--grace-period=30s/);
 });
 
+test('oc rsh runs etcdctl in the Pod of a member', () =>
+  assert.equal(readSteps(run('oc -n openshift-etcd rsh -c etcdctl etcd-cp-2 etcdctl member list -w table')).findings, []));
+
 test('nodes that are containers or local machines', () => {
   for (const [command, steps] of [
     ['docker restart lab-worker2', 'reboot lab-worker2'],

@@ -1,6 +1,6 @@
 /** Flags follow `kubeadm SUBCOMMAND --help` of 1.34. */
 import { hasUnknown } from '../../../source/shell.js';
-import { defineProgram, hostStep, INERT, type Program, type Subcommand, tagged, UNKNOWN } from '../program.js';
+import { always, defineProgram, described, hostStep, INERT, type Program, type Subcommand, tagged, UNKNOWN } from '../program.js';
 import { versionIn } from '../versions.js';
 
 const renew: Subcommand = { irrelevant: 'cert-dir= config=', read: () => tagged(INERT, { 'renews-certificates': true }) };
@@ -11,7 +11,7 @@ export const kubeadm: Program = defineProgram({
   modelled: 'dry-run h|help',
   irrelevant: 'kubeconfig= rootfs= v= vmodule= ignore-preflight-errors=',
   readOnly: 'certs check-expiration, upgrade plan, upgrade diff, version, config images list, config print, token list',
-  inert: 'config images pull, token create, token delete, token generate, certs certificate-key, init phase upload-certs',
+  inert: 'config images pull, token create, token delete, token generate, certs certificate-key',
   simulatesDespiteUnknownFlags: true,
   subcommands: {
     'upgrade apply': {
@@ -46,5 +46,7 @@ export const kubeadm: Program = defineProgram({
     'certs renew': renew,
     'alpha certs renew': renew,
     'init phase certs ca': { read: () => tagged(UNKNOWN, { 'replaces-ca': true }) },
+    'init phase upload-certs': always(INERT),
+    init: { read: ({ operands }) => (operands[0] === 'phase' ? UNKNOWN : described('creates a new control plane', true)) },
   },
 });

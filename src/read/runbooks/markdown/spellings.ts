@@ -53,12 +53,14 @@ const withWholeList = (line: string, inventory: Inventory): string =>
     return role ? [list, ...role.filter((node) => !nodes.includes(node))].join(' ') : whole;
   });
 
+/** `[--force]` is simulated as given. */
+const OPTIONAL_FLAG = /(?<= )\[(--[\w=-]+)\](?!\S)/g;
 /** A drain without a node or a selector. Publishing tools drop `<node>` as an HTML tag. */
 const WITHOUT_NODE =
   /(?<=^\s*(?:sudo )?kubectl drain)(?=(?: +--(?:force|ignore-daemonsets|delete-[a-z]+-data|(?:timeout|grace-period)=\w+))+\s*$)/;
 
 export function withPlaceholders(written: string, inventory?: Inventory): string {
-  const line = written.replace(WITHOUT_NODE, ' <node>');
+  const line = written.replaceAll(OPTIONAL_FLAG, '$1').replace(WITHOUT_NODE, ' <node>');
   const text = line.replaceAll(BRACKETED, (whole, square?: string, curly?: string, spaced?: string, offset = 0) =>
     expectsMachine(line, offset) || /version/i.test(whole) ? `<${square ?? curly ?? spaced}>` : whole,
   );

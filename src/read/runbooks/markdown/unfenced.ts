@@ -4,7 +4,7 @@ import { type Excerpt, slice } from './session.js';
 
 /** Scripts, and programs whose names do not start English sentences. */
 const COMMAND_START =
-  /^(?:\$ )?(?:sudo |(?:export )?[A-Z][A-Z\d_]*=\S|(?:kubectl|kubeadm|talosctl|etcdctl|eksctl|ssh|az|aws|gcloud|kops|oc|helm|systemctl|apt|apt-get|apt-mark|yum|dnf|zypper|curl|ansible-playbook|terraform|tofu|k0sctl|microk8s) [^\s:]|shutdown -|(?:(?:ba)?sh +[\w./-]+|\.{0,2}\/[\w./-]+|[\w-]+\/[\w./-]+)\.sh(?!\S))/;
+  /^(?:\$ )?(?:sudo |(?:export )?[A-Z][A-Z\d_]*=\S|(?:kubectl|kubeadm|talosctl|etcdctl|eksctl|ssh|az|aws|gcloud|kops|oc|helm|systemctl|apt|apt-get|apt-mark|yum|dnf|zypper|curl|ansible-playbook|terraform|tofu|k0sctl|microk8s|crictl|mv|rm|cp|mkdir) [^\s:]|cd \S+$|sleep \d+$|shutdown -|(?:(?:ba)?sh +[\w./-]+|\.{0,2}\/[\w./-]+|[\w-]+\/[\w./-]+)\.sh(?!\S))/;
 const ENGLISH =
   /\s(?:is|are|was|will|can|must|should|does|has|the|a|an|and|or|of|with|into|to|from|on|in|for|that|which|commands?|only)\s|[a-z][.:]$|[`→]|\p{Script=Han}/u;
 

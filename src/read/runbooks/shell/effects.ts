@@ -8,7 +8,7 @@ import { HYPERVISOR } from './aliases.js';
 import { missesAllWorkloads } from './decisive.js';
 import { triesOtherUnit } from './distributions.js';
 import { idiomStep } from './idioms.js';
-import { noteContext, noteKubeconfig } from './kubeconfig-contexts.js';
+import { noteCluster, noteContext, noteKubeconfig } from './kubeconfig-contexts.js';
 import { isSevere, missingInput } from './missing-inputs.js';
 import { displayPath } from './script.js';
 import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
@@ -96,7 +96,10 @@ export function runProgram(state: State, called: SimpleCommand): Status {
           isTyped: state.isTyped,
           ignoresFailure: ignoresFailure(state) && !session.interactive && !state.fails,
         });
-  if (documents.some((document) => document['action'] === 'cordon' || isDisruptive({ document }))) noteKubeconfig(state, command, hasActed);
+  if (documents.some((document) => document['action'] === 'cordon' || isDisruptive({ document }))) {
+    noteKubeconfig(state, command, hasActed);
+    noteCluster(state, command);
+  }
   const stopped = idiomStep(state, command);
   state.producer = formatCommand(command);
   print(state, `${UNKNOWN_OUTPUT}\n`);

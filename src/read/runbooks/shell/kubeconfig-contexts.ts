@@ -1,5 +1,5 @@
-/** Every step is simulated on one cluster, so a script that goes on to another kubeconfig or context is reported. */
-import { type SimpleCommand, unknownValue } from '../../../source/shell.js';
+/** Every step is simulated on one cluster, so a script that goes on to another kubeconfig, context or cluster is reported. */
+import { hasUnknown, type SimpleCommand, unknownValue } from '../../../source/shell.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
 import { displayPath } from './script.js';
 import { report, type State } from './state.js';
@@ -51,4 +51,21 @@ export function noteKubeconfig(state: State, { words: [program, ...args] }: Simp
   const mayBeSame = kubeconfig.file === undefined || (kubeconfig.file === DEFAULT_FILE && option !== undefined);
   if (mayBeSame || !hasActed()) kubeconfig.file = file;
   else if (path !== '') reportOtherCluster(state, `kubeconfig ${file}`);
+}
+
+/** The cluster that a provider's command names. */
+function clusterOf({ words }: SimpleCommand): string | undefined {
+  const line = words.join(' ');
+  if (!/^(?:az aks|aws .*\beks|eksctl|gcloud .*\bcontainer) /.test(line)) return undefined;
+  const isAboutPool = /\bnode-?(?:pool|group)s?\b(?<!--\S*)/.test(line);
+  const own = isAboutPool ? undefined : / (?:--name|-n|clusters (?:upgrade|resize))[ =]([^\s-]\S*)/.exec(line)?.[1];
+  return /--cluster(?:-name)?[ =](\S+)/.exec(line)?.[1] ?? own;
+}
+
+/** Call it for commands that change the cluster. */
+export function noteCluster(state: State, command: SimpleCommand): void {
+  const name = clusterOf(command);
+  if (name === undefined || hasUnknown(name)) return;
+  const { kubeconfig } = state.session;
+  if ((kubeconfig.cluster ??= name) !== name) reportOtherCluster(state, `cluster ${name}`);
 }

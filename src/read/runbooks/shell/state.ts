@@ -55,8 +55,8 @@ export interface Session {
   readonly machines: Map<string, string>;
   /** The keys of node selectors that no node has. */
   readonly absentLabels: Set<string>;
-  /** The context and the file of the simulated cluster, once the script has used them. */
-  readonly kubeconfig: { context?: string; file?: string };
+  /** The context, the file and the name of the simulated cluster, once the script has used them. */
+  readonly kubeconfig: { context?: string; file?: string; cluster?: string };
   /** The output of filters, by command and input. */
   readonly filtered: Map<string, Output | undefined>;
   /** The names of unknown values that a loop has gone through. */

@@ -79,6 +79,28 @@ test('a placeholder takes a list of nodes', () =>
 test('a drain that has lost its placeholder is for the current node', () =>
   assert.is(summary('plan.md', fence('kubectl drain --ignore-daemonsets --force'), { NODE: 'worker-2' }), 'drain w2'));
 
+test('components that stop together are started one by one', () => {
+  const on = (commands) => summary('plan.md', fence(commands), { NODE: 'cp-1' });
+  assert.is(on('systemctl stop kubelet docker\nsystemctl start docker'), 'restart kubelet cp-1; restart docker cp-1; restart docker cp-1');
+  assert.is(on('systemctl restart etcd kubelet'), 'restart etcd cp-1; restart kubelet cp-1');
+  assert.is(on('systemctl restart containerd kubelet'), 'restart kubelet cp-1');
+});
+
+test('file commands without a fence are steps', () =>
+  assert.is(summary('plan.md', 'mv /var/lib/kubelet /var/lib/old', { NODE: 'cp-1' }), 'mv /var/lib/kubelet /var/lib/old cp-1'));
+
+test('an optional flag is simulated as given', () =>
+  assert.is(summary('plan.md', fence('kubectl drain worker-1 [--ignore-daemonsets]')), 'drain w1'));
+
+test('a condition with two verbs is no instruction', () => assert.is(after('If you force and drain, the pod is lost.'), 'drain w1'));
+
+test('a command for a second managed cluster is reported', () => {
+  const upgrades = (second) =>
+    summary('plan.md', fence(`az aks upgrade -n test -k 1.35\naz aks nodepool upgrade --cluster-name ${second} -n a`));
+  assert.match(upgrades('prod'), /warning@4$/);
+  assert.not.match(upgrades('test'), /warning/);
+});
+
 test('a version in letters is a placeholder', () =>
   assert.match(
     summary('plan.md', fence("talosctl -n cp-1 upgrade-k8s --to A'.BB'.C'"), { VERSION: '1.35.0' }),

@@ -158,8 +158,8 @@ export function clausesOf(text: string, inventory: Inventory, visited: readonly 
     if (part === '') continue;
     const clause = parseClause(part, inventory, visited);
     const link = parts[index - 1] ?? '';
-    // "When you need to reboot a node" is a condition.
-    const isCondition = / to$/i.test(link) && /^\W*(?:if|when|whenever)\b[^,]*$/i.test(parts[index - 2]!);
+    // "When you need to reboot a node" and "If you cordon and drain it" are conditions.
+    const isCondition = / to$|^and$/i.test(link) && /^\W*(?:if|when|whenever)\b[^,]*$/i.test(parts[index - 2]!);
     if (isCondition && isStatement(mainClause(`if ${part}`))) statement = part;
     if (isCondition || (statement !== undefined && continuesStatement(statement, link)))
       clauses.push({ text: part, target: clause.target });
