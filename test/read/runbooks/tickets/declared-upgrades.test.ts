@@ -37,6 +37,7 @@ function steps(text, variables = {}, cluster = EKS) {
 const both = (version) => `control-plane v${version}; kubelet v${version} a1,a2,b1`;
 const EDIT = fence('cluster_version = "1.34"', 'hcl');
 const APPLY = fence('terraform apply');
+const CONTROL_PLANE = 'aws eks update-cluster-version --kubernetes-version 1.34';
 const POOL = 'eksctl upgrade nodegroup --name a --kubernetes-version 1.34';
 
 for (const [text, expected, variables] of [
@@ -67,15 +68,20 @@ for (const [text, expected, variables] of [
   ],
   [`${EDIT}${fence(POOL)}`, `control-plane v1.34; ${POOL}; warning@3`],
   [`# Plan\n## Upgrade the node groups${fence(POOL)}`, POOL],
-  [
-    `${EDIT}${fence('aws eks update-cluster-version --kubernetes-version 1.34')}`,
-    'aws eks update-cluster-version --kubernetes-version 1.34; kubelet v1.34 a1,a2,b1; warning@3',
-  ],
+  [`${EDIT}${fence(CONTROL_PLANE)}`, `${CONTROL_PLANE}; kubelet v1.34 a1,a2,b1; warning@3`],
   ['# Plan\n## Pre-upgrade checks of the cluster\nCordon a1.\n## Update the cluster add-ons\n', 'cordon a1'],
   [`For each node in the pool a:${fence('kubectl drain <node>')}`, 'a1,a2 by 1 (drain)'],
   [`For each node in the old node pool:${fence('kubectl drain <node>')}`, 'error@3'],
   [`For each node in the old node pool:${fence('kubectl drain <node>')}`, 'drain b1', { NODE: 'b1' }],
-  [`# Plan\n## Kubernetes version upgrade${fence('kubectl drain a1')}`, 'drain a1'],
+  [`# Plan\n## Kubernetes version upgrade${fence('kubectl drain a1')}`, 'drain a1; warning@2'],
+  [
+    `${fence(CONTROL_PLANE)}Upgrade the node groups in the console.${fence('kubectl drain a1')}`,
+    `${CONTROL_PLANE}; kubelet v1.34 a2,b1; drain a1; warning@5`,
+  ],
+  [
+    `# Plan${fence(CONTROL_PLANE)}## Upgrade the node groups\nClick Update.\n## Then${fence('kubectl drain a1')}`,
+    `${CONTROL_PLANE}; drain a1; warning@5`,
+  ],
   [`# Plan\nCordon a1.\n## Rollback${EDIT}`, 'cordon a1'],
 ])
   test(`managed cluster: ${JSON.stringify(text)}`, () => assert.is(steps(text, variables), expected));

@@ -66,15 +66,29 @@ function isNewerMinor(version: string, { kubernetesVersion = '' }: Inventory): b
 /** An edit says better than a heading or an instruction where an upgrade starts. */
 const firstOf = (requests: readonly UpgradeRequest[]): UpgradeRequest | undefined => requests.find(({ isEdit }) => isEdit) ?? requests[0];
 
+/** Beside commands that replace nodes, a heading such as "Upgrade the cluster" may only be their title. */
+function withoutTitles({ context }: Session, requests: readonly UpgradeRequest[], untouched: readonly string[]): UpgradeRequest[] {
+  const titles = requests.filter(({ isHeading, scope }) => isHeading && scope !== 'control-plane');
+  const others = requests.filter((request) => !titles.includes(request));
+  if (titles[0] && untouched.length > 0 && others.every(({ scope }) => scope === 'control-plane'))
+    context.report({
+      at: titles[0].at,
+      severity: 'warning',
+      message: 'this upgrade is simulated only for the nodes that commands act on',
+      advice: 'if the provider upgrades the others, write "Upgrade the node pools" as a step',
+    });
+  return others;
+}
+
 /** The parts of the upgrade that no command carries out: the control plane first, then the nodes. */
 export function providerUpgrade(session: Session, all: readonly UpgradeRequest[], commanded: CommandedUpgrades): PlacedSteps[] {
   const { inventory } = session;
-  // Beside commands that replace nodes, "Upgrade the cluster" is their title.
-  const requests = all.filter(({ isEdit, scope }) => isEdit || scope === 'control-plane' || !commanded.isManual);
+  const untouched = commanded.pools ? [] : pooledNodes(inventory).filter((name) => !commanded.drained.has(name));
+  const requests = commanded.isManual ? withoutTitles(session, all, untouched) : all;
   const start = firstOf(requests.filter(({ scope }) => scope !== 'nodes'));
   const later = requests.slice(start ? requests.indexOf(start) : 0);
   const ofNodes = firstOf(later.filter(({ scope }) => scope === 'nodes')) ?? firstOf(later.filter(({ scope }) => scope === 'cluster'));
-  const nodes = commanded.pools || !ofNodes ? [] : pooledNodes(inventory).filter((name) => !commanded.drained.has(name));
+  const nodes = ofNodes ? untouched : [];
   const first = (commanded.controlPlane ? undefined : start) ?? (nodes.length > 0 ? ofNodes : undefined);
   if (!first) return [];
   const version = commanded.version ?? targetVersion(session, requests, first.at, start !== undefined || commanded.controlPlane);

@@ -11,6 +11,7 @@ export interface UpgradeRequest {
   readonly scope: 'cluster' | 'control-plane' | 'nodes';
   /** It changes a declared version, and does not just say to upgrade. */
   readonly isEdit: boolean;
+  readonly isHeading?: boolean;
   readonly version?: string | undefined;
   /** The manifest of the repository that declares the version. */
   readonly file?: string | undefined;

@@ -65,11 +65,11 @@ const PARTS = [
 const OTHER_SUBJECT =
   /\b(?:pre|post|before|after|check\w*|verif\w+|valid\w+|monitor\w*|plan(?:ning)?|add-?ons?|autoscal\w+|charts?|kube-?config|kubectl|client|docs?|documentation|insights?|strateg\w+|settings?|polic\w+|config\w*)\b/i;
 
-function requestInWords(outline: Outline, words: string, { at }: Sentence): void {
+function requestInWords(outline: Outline, words: string, { at }: Sentence, isHeading = false): void {
   if (OTHER_SUBJECT.test(words.replace(/(?<=\S.{8})\b(?:before|after)\b.*/i, ''))) return;
   const parts = PARTS.filter(([, pattern]) => pattern.test(words)).map(([part]) => part);
   const scope = parts.includes('control-plane') && parts.includes('nodes') ? 'cluster' : parts[0];
-  if (scope) requestUpgrade(outline, { at, scope, isEdit: false, version: versionIn(words) });
+  if (scope) requestUpgrade(outline, { at, scope, isEdit: false, isHeading, version: versionIn(words) });
 }
 
 const versionIn = (words: string): string | undefined => /(?:\bto|→|->|[=:]) ["']?v?(1\.\d+(?:\.\d+)?)\b/.exec(words)?.[1];
@@ -85,6 +85,6 @@ export function readUpgradeInWords(outline: Outline, sentence: Sentence, clauses
   const setting = SETTING.exec(words)?.[0] ?? (isInstruction ? VERSION_IN_WORDS.exec(words)?.[0] : undefined);
   if (setting !== undefined && CHANGE.test(words))
     return requestUpgrade(outline, { at, scope: scopeOf(setting), isEdit: true, version: versionIn(words) });
-  if (around.kind === 'heading' && UPGRADE.test(words)) return requestInWords(outline, words, sentence);
+  if (around.kind === 'heading' && UPGRADE.test(words)) return requestInWords(outline, words, sentence, true);
   for (const { verb, documents, text } of clauses) if (verb?.action === 'upgrade' && !documents) requestInWords(outline, text, sentence);
 }
