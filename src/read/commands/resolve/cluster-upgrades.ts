@@ -6,7 +6,7 @@ import { derivedStep, platformDrain } from '../../pools/steps.js';
 import { soleEffect } from '../run-step.js';
 import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 
-const BY_PROVIDER: Caveat = {
+export const BY_PROVIDER: Caveat = {
   key: 'provider-upgrade',
   severity: 'warning',
   message: 'this is simulated as an upgrade by the provider, without the pool settings and other changes that come with it',

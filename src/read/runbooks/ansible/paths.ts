@@ -3,6 +3,3 @@ import { resolve } from '../../../source/paths.js';
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 export const folderOf = (path: string): string => (path.includes('/') ? path.slice(0, path.lastIndexOf('/')) || '/' : '.');
 export const joinPath = (folder: string, path: string): string => resolve('', path.startsWith('/') ? path : `${folder}/${path}`) || '.';
-
-/** The folders above a relative path, nearest first. */
-export const ancestorsOf = (path: string): string[] => (/^[^./].*\//.test(path) ? [folderOf(path), ...ancestorsOf(folderOf(path))] : []);

@@ -1,5 +1,6 @@
 /** Finds the configuration, the inventory and the extra variables of an Ansible run. */
 import { hasUnknown, showUnknown } from '../../../source/shell.js';
+import { ancestorsOf } from '../folders.js';
 import { type FileSpan, type RunbookContext, RunbookError } from '../runbook.js';
 import { deriveGroupsOf } from './derived-groups.js';
 import { cached, type Documents, merge, openDocuments, parseDocument } from './documents.js';
@@ -10,7 +11,7 @@ import { type Mapping, mappingOf, partlyKnown } from './jinja/values.js';
 import { keyValues, unquote } from './key-values.js';
 import { hostsForNodes } from './node-names.js';
 import type { Options } from './options.js';
-import { ancestorsOf, folderOf, joinPath } from './paths.js';
+import { folderOf, joinPath } from './paths.js';
 
 export interface Project {
   readonly context: RunbookContext;
@@ -37,6 +38,9 @@ const withSettableNames = (advice: string, attributePaths: ReadonlyMap<string, s
   advice.replaceAll(/--var (\w+)=VALUE/g, (_, name: string) =>
     name === TAGS ? `-- -e ${name}=VALUE` : `--var ${attributePaths.get(name) ?? name}=VALUE`,
   );
+
+/** Those above the folder of a playbook and below the working directory. */
+const foldersAbove = (file: string): string[] => ancestorsOf(folderOf(file)).filter((folder, level) => level > 0 && /^[^./]/.test(folder));
 
 function extraVariables(text: string, folders: readonly string[], documents: Documents, at: FileSpan): Mapping {
   if (text.startsWith('@')) {
@@ -146,6 +150,6 @@ export function openProject(
     collectionFolders: [...paths('collections_paths?'), ...folders.map((folder) => joinPath(folder, 'collections'))].map((folder) =>
       joinPath(folder, 'ansible_collections'),
     ),
-    roleFolders: [...paths('roles_path'), ...[...folders, ...ancestorsOf(folderOf(at.file))].map((folder) => joinPath(folder, 'roles'))],
+    roleFolders: [...paths('roles_path'), ...[...folders, ...foldersAbove(at.file)].map((folder) => joinPath(folder, 'roles'))],
   };
 }

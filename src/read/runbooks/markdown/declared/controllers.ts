@@ -7,6 +7,7 @@ import { tuppr } from '../../../bumps/tuppr.js';
 import { upgradePlanSteps } from '../../../commands/upgrade-plan-steps.js';
 import { textAt } from '../../../desired/values.js';
 import { stepOf } from '../../documents.js';
+import { ancestorsOf } from '../../folders.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
 import { folderOf } from '../../shell/script.js';
 import { givenVersion } from '../placeholders.js';
@@ -41,8 +42,9 @@ export function controllerSteps(session: Session, text: string, at: FileSpan): R
 
 /** A path is relative to the runbook or to a folder above it. */
 function readNamedFile({ context }: Session, path: string, { file }: FileSpan): string | undefined {
-  const folders = file.split('/').map((_, levels) => resolve(folderOf(file), '../'.repeat(levels) || '.'));
-  return folders.map((folder) => context.files.read(resolve(folder, path))).find((text) => text !== undefined);
+  return ancestorsOf(folderOf(file))
+    .map((folder) => context.files.read(resolve(folder, path)))
+    .find((text) => text !== undefined);
 }
 
 export function controllerUpgrades(session: Session, requests: readonly UpgradeRequest[]): PlacedSteps[] {

@@ -1,5 +1,6 @@
 /** Puts the upgrades that a runbook only asks for among its steps. */
 import { parseCommand } from '../../../commands/parse.js';
+import { BY_PROVIDER } from '../../../commands/resolve/cluster-upgrades.js';
 import { leavesOf } from '../../groups.js';
 import type { RunbookStep } from '../../runbook.js';
 import { isDisruptive } from '../../shell/steps.js';
@@ -53,7 +54,7 @@ export function withRequestedUpgrades(session: Session, steps: RunbookStep[]): R
       severity: 'warning',
       message:
         request.file === undefined
-          ? 'this is simulated as an upgrade by the provider, without the pool settings and other changes that come with it'
+          ? BY_PROVIDER.message
           : `this is simulated as the upgrade that ${request.file} declares, without your edit`,
       advice: 'make the change in the repository, and check it with premortem diff',
     });
