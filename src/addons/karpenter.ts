@@ -1,6 +1,6 @@
 /**
  * Follows kubernetes-sigs/karpenter v1.14.1: isDrifted (`pkg/controllers/nodeclaim/disruption/drift.go`), NewCandidate and
- * BuildDisruptionBudgetMapping (`pkg/controllers/disruption`). `read/commands/resolve/karpenter.ts` makes steps of this.
+ * BuildDisruptionBudgetMapping (`pkg/controllers/disruption`). `runbooks/commands/resolve/karpenter.ts` makes steps of this.
  */
 import { amountOf } from '../kubernetes/quantity.js';
 import { milliseconds } from '../model/duration.js';

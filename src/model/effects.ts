@@ -1,5 +1,5 @@
 /**
- * What the command of a `run` step does. Commands are parsed in `read/commands/`; later stages use these effects and only print the text.
+ * What the command of a `run` step does. Commands are parsed in `runbooks/commands/`; later stages use these effects and only print the text.
  */
 import type { CallContent } from './edits.js';
 import type { ActionStep, NodeTarget } from './plan.js';

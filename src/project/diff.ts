@@ -27,7 +27,7 @@ import type { Progress } from './progress.js';
 import { analyzeSide, locateSide, readSide, type SideLocation, untrackedFileRemarks } from './changes/load-side.js';
 import { type DiffResult, uniqueProblems } from './results.js';
 import type { ProjectOptions } from './options.js';
-import { withIncludes } from '../read/runbooks/open.js';
+import { withIncludes } from '../runbooks/open.js';
 
 /** Compares the findings of two states of a project. Both the command and the library call this. */
 export async function diffProject(base: string, head: string, given: ProjectOptions, waiting: Progress): Promise<DiffResult> {

@@ -39,7 +39,7 @@ import { discoverPlans } from './discovery/plans.js';
 import { finalReport } from './policy/final-report.js';
 import type { LintOptions } from './options.js';
 import { NO_PROGRESS } from './progress.js';
-import { runbookText, withIncludes } from '../read/runbooks/open.js';
+import { runbookText, withIncludes } from '../runbooks/open.js';
 
 /** From this many pairs of plan and cluster, they are judged on all cores. */
 const FLEET = 4;

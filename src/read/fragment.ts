@@ -6,7 +6,7 @@ import type { Basis, Located, Place } from '../model/place.js';
 import type { TrackedCheck } from '../model/virtual-ip.js';
 import type { Source } from '../source/source.js';
 import type { InferenceWithDefaults } from './assumed.js';
-import type { ChartRenderer } from './commands/local-charts.js';
+import type { ChartRenderer } from '../runbooks/commands/local-charts.js';
 import type { Notes } from './notes.js';
 import type { F5Objects } from './balancers/f5/bigip/objects.js';
 import type { Answer } from './balancers/aws/answers.js';
@@ -14,7 +14,7 @@ import type { Row } from './connections/table.js';
 import type { HaproxyText } from './balancers/haproxy/fragment.js';
 import type { HostReport } from './hosts/records.js';
 import type { NginxFile } from './balancers/nginx/config.js';
-import type { Runbook } from './runbooks/open.js';
+import type { Runbook } from '../runbooks/open.js';
 import type { GroupKind, Resource } from '../model/resource.js';
 
 /** A file as it was given: its path as the user would write it, and its text. */

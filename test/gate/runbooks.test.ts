@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import { describeStepEffect } from '../../src/report/sections/plan-summary.js';
-import { cluster, runbook, stepsOf } from '../read/runbooks/helpers.js';
+import { cluster, runbook, stepsOf } from '../runbooks/helpers.js';
 
 const test = suite('gate: in runbooks');
 

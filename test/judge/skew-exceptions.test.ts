@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { parseInput } from '../../src/read/read.js';
-import { rules } from '../read/runbooks/helpers.js';
+import { rules } from '../runbooks/helpers.js';
 
 const test = suite('exceptions of the version skew rules');
 const SKEW = /outside-skew|controllers-newer|newer-than-apiserver|too-old-for-apiserver/;

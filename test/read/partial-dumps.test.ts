@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { bundleGaps } from '../../src/project/discovery/bundle-gaps.js';
 import { parseInput, read } from '../../src/read/read.js';
-import { CLUSTER } from './runbooks/helpers.js';
+import { CLUSTER } from '../runbooks/helpers.js';
 
 const object = (kind, name, namespace, spec = {}) => ({ apiVersion: 'v1', kind, metadata: { name, namespace }, spec });
 const pod = (namespace) => object('Pod', 'a', namespace, { nodeName: 'worker-1', containers: [] });

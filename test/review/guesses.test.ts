@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { answersChange } from '../../src/repair/answers.js';
 import { answer, openPlain } from '../../src/review/plain.js';
 import { folderWith, premortem } from '../cli/premortem.js';
-import { CLUSTER } from '../read/runbooks/helpers.js';
+import { CLUSTER } from '../runbooks/helpers.js';
 import { hostOf, LOOK, pressed, screen, stateOf } from './open.js';
 
 const test = suite('guesses and their answers');

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { run, simulateSteps } from '../read/commands/helpers.js';
-import { stepsOf } from '../read/runbooks/helpers.js';
+import { run, simulateSteps } from '../runbooks/commands/helpers.js';
+import { stepsOf } from '../runbooks/helpers.js';
 
 const test = suite('steps that do not wait');
 

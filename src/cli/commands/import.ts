@@ -6,7 +6,7 @@ import { importedPlan } from '../../project/import.js';
 import { NO_PROGRESS } from '../../project/progress.js';
 import { maskerFor } from '../../project/reporting/secrets.js';
 import { reportSources } from '../../project/reporting/sources.js';
-import { withIncludes } from '../../read/runbooks/open.js';
+import { withIncludes } from '../../runbooks/open.js';
 import { escape } from '../../report/text/escape.js';
 import { CommandError, type Values } from '../command.js';
 import { runbookOptions } from '../flags/runbook-options.js';

@@ -21,7 +21,7 @@ import { reportSources } from '../../project/reporting/sources.js';
 import { printToStderr } from '../terminal/streams.js';
 import { today } from '../../project/system/today.js';
 import { runbookOptions } from '../flags/runbook-options.js';
-import { withIncludes } from '../../read/runbooks/open.js';
+import { withIncludes } from '../../runbooks/open.js';
 import { withRunbookOptions } from '../../project/discovery/runbooks.js';
 
 /** Prints the predicted timelines of the plans that are named; 0 where every one could be simulated. */

@@ -1,5 +1,5 @@
 import { dirname, relative, resolve } from 'node:path';
-import type { ChartRenderer } from '../../read/commands/local-charts.js';
+import type { ChartRenderer } from '../../runbooks/commands/local-charts.js';
 import type { Json } from '../../read/kubectl/cursor.js';
 import { parseInput } from '../../read/read.js';
 import { normalizePath } from './files.js';

@@ -1,5 +1,5 @@
 /** Loaded on first use (`tooling/lazy-modules.ts`), since it starts helm. */
-import type { LocalRelease } from '../../read/commands/local-charts.js';
+import type { LocalRelease } from '../../runbooks/commands/local-charts.js';
 import type { Json } from '../../read/kubectl/cursor.js';
 import type { parseInput } from '../../read/read.js';
 import { type RenderContext, startOf } from '../gitops/context.js';

@@ -5,7 +5,7 @@ import { samePlace } from '../../model/place.js';
 import type { Plan } from '../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
 import { parseInput, type Read } from '../../read/read.js';
-import { openRunbook } from '../../read/runbooks/open.js';
+import { openRunbook } from '../../runbooks/open.js';
 import type { Change } from '../../repair/change.js';
 import { type EditFailure, editFailure } from '../../repair/edit.js';
 import { assess, type Pair } from '../../repair/fix/assessment.js';

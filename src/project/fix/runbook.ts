@@ -1,4 +1,4 @@
-import type { Runbook } from '../../read/runbooks/open.js';
+import type { Runbook } from '../../runbooks/open.js';
 import { compareSafety, regresses } from '../../repair/fix/assessment.js';
 import { keepsMaintenance } from '../../repair/fix/maintenance.js';
 import type { PlanFix } from '../../repair/fix/result.js';

@@ -4,7 +4,7 @@ import { type DesiredObject, isKind, nameOf } from '../../read/desired/object.js
 import { recordAt } from '../../read/desired/values.js';
 import type { Fragment, Parsed } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
-import { withIncludes } from '../../read/runbooks/open.js';
+import { withIncludes } from '../../runbooks/open.js';
 import { readFile } from '../../read/read.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';
 import { discoverInputs } from '../discovery/discover.js';

@@ -23,7 +23,7 @@ import { today } from '../system/today.js';
 import { hasAdHocPlans } from '../discovery/ad-hoc-plans.js';
 import type { RunOptions } from '../options.js';
 import type { AnalysisHooks } from '../analyze.js';
-import { withIncludes } from '../../read/runbooks/open.js';
+import { withIncludes } from '../../runbooks/open.js';
 
 /** The report that may be shown: with the policy applied, and without credentials. */
 export function finalReport(...inputs: Parameters<typeof unmaskedReport>): ReturnType<typeof unmaskedReport> {

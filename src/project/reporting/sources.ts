@@ -5,7 +5,7 @@ import type { Source } from '../../source/source.js';
 import type { Masker } from '../../source/secrets/masker.js';
 import { redactedLines } from './redact.js';
 import { maskerFor } from './secrets.js';
-import { withIncludes } from '../../read/runbooks/open.js';
+import { withIncludes } from '../../runbooks/open.js';
 
 /** The sources as reporters see them: places become lines and columns, and lines have no credentials. */
 export function reportSources(

@@ -4,7 +4,7 @@ import { findNode, type Inventory, isControlPlane } from '../../model/inventory.
 import type { ActionStep, NodeTarget, Plan, Step } from '../../model/plan.js';
 import { targetMatchesNode } from '../../model/targets.js';
 import { hasUnknown } from '../../source/shell.js';
-import { isNodeVariable } from '../commands/parse.js';
+import { isNodeVariable } from '../../runbooks/commands/parse.js';
 
 export interface CommandPlace {
   readonly onControlPlane: boolean;

@@ -2,8 +2,8 @@
 import type { Inventory, Node } from '../../model/inventory.js';
 import { type ActionStep, actionsOf, everyStep, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
 import type { RolloutOptions, RolloutSettings } from '../../model/rollout.js';
-import { POOL_CREATION } from '../commands/resolve/pool-sizes.js';
-import { rewriteActions } from '../commands/resolve/rewrite.js';
+import { POOL_CREATION } from '../../runbooks/commands/resolve/pool-sizes.js';
+import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
 import { awaitedBy, type BackgroundRollout, waitFor } from '../pools/background.js';
 import { configuredOptions, isUpdateDisabled } from '../pools/configuration.js';
 import { groupsOf, poolOf, scaled, selectNodes, sizedGroup, sizeOf } from '../pools/groups.js';

@@ -5,15 +5,15 @@ import type { Origin, Place } from '../../model/place.js';
 import type { Action, ActionStep, EachStep, Gate, NodeTarget, Step, WrittenCommand } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
 import { below, problem } from '../explain/problem.js';
-import { commandCaveats } from '../commands/caveats.js';
-import { parseCommand } from '../commands/parse.js';
-import { writtenCommand } from '../commands/written.js';
+import { commandCaveats } from '../../runbooks/commands/caveats.js';
+import { parseCommand } from '../../runbooks/commands/parse.js';
+import { writtenCommand } from '../../runbooks/commands/written.js';
 import { asRestart } from './kube-proxy.js';
-import { plainCommand, plainGate } from '../commands/run-step.js';
-import { partsOf, type Surroundings } from '../runbooks/run-step.js';
+import { plainCommand, plainGate } from '../../runbooks/commands/run-step.js';
+import { partsOf, type Surroundings } from '../../runbooks/run-step.js';
 import { canonicalComponent, canonicalRole } from '../native/spellings.js';
-import { listField } from '../runbooks/documents.js';
-import { problemFinding } from '../runbooks/problems.js';
+import { listField } from '../../runbooks/documents.js';
+import { problemFinding } from '../../runbooks/problems.js';
 
 type Bag = Readonly<Record<string, unknown>>;
 

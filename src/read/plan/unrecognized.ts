@@ -3,10 +3,10 @@ import { list } from '../../model/list.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { type ActionStep, actionsOf, everyStep, type Plan, type Step } from '../../model/plan.js';
 import type { Coverage, TimelineStep } from '../../model/timeline.js';
-import { hasDisruptiveName } from '../commands/disruptive.js';
-import { hostStepOf } from '../commands/idioms.js';
-import { isSimulatedUpgrade } from '../commands/resolve/kubeadm.js';
-import { looksDisruptive } from '../commands/steps.js';
+import { hasDisruptiveName } from '../../runbooks/commands/disruptive.js';
+import { hostStepOf } from '../../runbooks/commands/idioms.js';
+import { isSimulatedUpgrade } from '../../runbooks/commands/resolve/kubeadm.js';
+import { looksDisruptive } from '../../runbooks/commands/steps.js';
 
 /** A step whose effect is neither known nor declared under `affects`. */
 export interface Unrecognized {

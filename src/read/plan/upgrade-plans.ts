@@ -12,7 +12,7 @@ import { range } from '../../model/duration.js';
 import type { UpgradeJobs } from '../kubectl/upgrade-jobs.js';
 import { derivedStep } from '../pools/steps.js';
 import { blockingTaint, jobCaveats } from '../pools/upgrade-jobs.js';
-import { rewriteActions } from '../commands/resolve/rewrite.js';
+import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
 
 const ROLE = /^node-role\.kubernetes\.io\/(?:control-plane|controlplane|master)$/;
 

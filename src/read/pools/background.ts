@@ -1,7 +1,7 @@
 /** Rollouts that continue after their command has returned, and the steps that wait for them. */
 import { type Call, callsOf } from '../../model/effects.js';
 import type { ActionStep, Step } from '../../model/plan.js';
-import { parseCommand } from '../commands/parse.js';
+import { parseCommand } from '../../runbooks/commands/parse.js';
 import { derivedStep } from './steps.js';
 
 export interface BackgroundRollout {

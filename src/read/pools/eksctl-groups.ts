@@ -3,8 +3,8 @@ import { type Inventory, labelOf } from '../../model/inventory.js';
 import { numberAt, resourcesOf, textAt, valuesAt } from '../../model/resource.js';
 import type { NewPool } from '../../model/rollout.js';
 import { matchesGlob } from '../../source/paths.js';
-import { DEFAULT_NODE_GROUP_SIZE, osImageOf } from '../commands/programs/aws.js';
-import { taintOf } from '../commands/programs/new-pools.js';
+import { DEFAULT_NODE_GROUP_SIZE, osImageOf } from '../../runbooks/commands/programs/aws.js';
+import { taintOf } from '../../runbooks/commands/programs/new-pools.js';
 import { EKSCTL_CONFIG } from './configuration.js';
 import { poolLabelsOf } from './platforms.js';
 

@@ -3,7 +3,7 @@ import { milliseconds, range } from '../../model/duration.js';
 import { isControlPlane } from '../../model/inventory.js';
 import type { Action, ActionStep, Step } from '../../model/plan.js';
 import type { PoolRollout, RolloutOptions } from '../../model/rollout.js';
-import { INSTANT } from '../commands/resolve/rewrite.js';
+import { INSTANT } from '../../runbooks/commands/resolve/rewrite.js';
 import { type NodeGroup, sizeOf } from './groups.js';
 import type { Platform } from './platforms.js';
 

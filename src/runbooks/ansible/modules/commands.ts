@@ -1,0 +1,144 @@
+/** The command, shell, raw and script modules. */
+import { hasUnknown, simpleCommands } from '../../../source/shell.js';
+import { isTool } from '../../commands/programs.js';
+import { inParallel } from '../../groups.js';
+import { savedInstaller } from '../../shell/copies.js';
+import { runtimeOf } from '../facts.js';
+import { quote } from '../jinja/filters.js';
+import { isWhollyUnknown, textOf } from '../jinja/values.js';
+import { joinPath } from '../paths.js';
+import { nodeSelection } from '../queries.js';
+import { findFiles } from '../search.js';
+import { report } from '../state.js';
+import { movedBinaries } from './binaries.js';
+import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './call.js';
+import { commandTextOf } from './command-text.js';
+import { applyWrittenManifest } from './manifests.js';
+import { impliedGates } from './polls.js';
+import { isKnownToExist, kubeletProbe, memberOf, programProbe, pythonProbe } from './probes.js';
+import { noteUnrecognized, runShell, variablesOf } from './shell.js';
+import { etcdVersionProbe, versionProbe, withKubeadmVersion } from './versions.js';
+
+const INSTALLER = /^(?:(?:ba)?sh )?\S*(?:install|k3s|rke2)[\w-]*\.sh\b|\bget\.(?:k3s|rke2)\.io\b[^=]*$/;
+
+/** The installers of k3s and RKE2 are often saved under another name, and get their settings from `environment`. */
+function installer(call: Call, text: string): string | undefined {
+  const [, path = ''] = /^(?:(?:ba)?sh )?(\S+)$/.exec(text) ?? [];
+  const saved = call.run.host(call.host).scripts.get(path);
+  const isSaved = saved !== undefined && ['k3s', 'rke2'].some((name) => saved === savedInstaller(`https://get.${name}.io`));
+  if (!(isSaved || INSTALLER.test(text)) || /uninstall|killall/.test(text)) return undefined;
+  const settings = [...variablesOf(call)].filter(([name]) =>
+    /^INSTALL_(?:K3S|RKE2)_(?:VERSION|CHANNEL|TYPE|SKIP_START|SKIP_ENABLE)$/.test(name),
+  );
+  const distribution =
+    settings[0]?.[0].split('_')[1]!.toLowerCase() ?? /(k3s|rke2)[-_]install\.sh|install[-_](k3s|rke2)\.sh/.exec(text)?.slice(1).join('');
+  return (
+    distribution &&
+    `curl -sfL https://get.${distribution}.io | ${settings.map(([name, value]) => `${name}=${quote(value)}`).join(' ')} sh -`
+  );
+}
+
+/** An installer that `uri` has fetched, as the input of a shell. */
+const pipedInstaller = (text: string, stdin: unknown): string | undefined =>
+  /^https:\/\/get\.(?:k3s|rke2)\.io\/?$/.test(textOf(stdin)) ? `curl -sfL ${textOf(stdin)} | ${text}` : undefined;
+
+const pipelineOf = (text: string): string[] =>
+  simpleCommands(text)
+    .filter(({ words }) => words[0] !== 'set')
+    .map(({ words }) => words.join(' '));
+
+const STATIC_POD = /(?<![a-z])(?:etcd|kube-(?:apiserver|scheduler|controller-manager))\b/g;
+
+/** The kubelet restarts a static Pod whose containers are removed, as in `crictl pods --name kube-apiserver -q | xargs crictl rmp`. */
+function staticPodRestart(call: Call, text: string): Outcome | undefined {
+  const [listing = '', ...filters] = pipelineOf(text.replace(/^([^$\n]+) \$\(([^()]+)\)$/, '$2 | xargs $1'));
+  const removal = filters.pop() ?? '';
+  const [, program] = /^\S*(crictl|docker) (?:ps|pods)\b/.exec(listing) ?? [];
+  const components = [...new Set([listing, ...filters].join(' ').match(STATIC_POD))];
+  const node = memberOf(call);
+  if (!node || !program || components.length === 0 || filters.some((filter) => !/^(?:e?grep(?!.* -\w*v)|awk|cut) /.test(filter)))
+    return undefined;
+  if (!/^\S*xargs .*(?:crictl|docker) (?:stopp?|rmp?|kill|restart)\b/.test(removal)) return undefined;
+  if (program === 'docker' && (runtimeOf(node, call.environment.variable) ?? program) !== program) return NOTHING;
+  const restarts = components.map((component) => [{ at: call.at, document: { action: 'restart', component, nodes: [call.node] } }]);
+  return { steps: inParallel(restarts, call.at) };
+}
+
+/** `kubectl get configmap | sed | kubectl replace` restarts no pods. */
+function configMapEdit(call: Call, text: string): Outcome | undefined {
+  const [read = '', edit = '', write = '', other] = pipelineOf(text);
+  if (other || !/kubectl .*get (?:configmap|cm) /.test(read) || !edit.startsWith('sed ') || !/ (?:replace|apply) -f -$/.test(write))
+    return undefined;
+  noteUnrecognized(call, 'ConfigMap edit');
+  return NOTHING;
+}
+
+const PROGRAM_VARIABLE = /(?:^|_)([a-z\d]+)(?:_(?:bin|binary|path|cmd|command|exe))*$/i;
+const UNKNOWN_PROGRAM = /^([ \t]*(?:sudo )?)['"]?(?:\uFDD0\w+\uFDD1[\w/.-]*\/([a-z\d]+)|\uFDD0(\w+)\uFDD1)['"]?(?= +(\S+))/gm;
+
+/** A program is the same wherever it is installed, as in `{{ bin_dir }}/kubectl` or `{{ kubectl_bin }}`. Only kubectl drains nodes. */
+const withKnownPrograms = (text: string): string =>
+  text.replaceAll(UNKNOWN_PROGRAM, (whole, before: string, file: string | undefined, variable: string | undefined, verb: string) => {
+    const named = PROGRAM_VARIABLE.exec(variable ?? '')?.[1]!.toLowerCase() ?? '';
+    const program = file ?? (isTool(named) ? named : undefined) ?? (/^(?:drain|cordon|uncordon)$/.test(verb) && 'kubectl');
+    return program ? before + program : whole;
+  });
+
+const UNKNOWN_OPTION = / --(?:timeout|grace-period)[= ]['"]?\uFDD0\w+\uFDD1\w?['"]?| \uFDD0\w*(?:args|opts|options|flags)\uFDD1(?=\s|$)/g;
+
+/** A drain of a known node is simulated even if some of its options are unknown. */
+function withoutUnknownOptions(call: Call, text: string): string {
+  const known = /\bkubectl .*\bdrain /s.test(text) ? text.replaceAll(UNKNOWN_OPTION, '') : text;
+  if (known !== text)
+    report(call.run, 'warning', call.at, 'this drain is simulated without the options whose values are unknown', adviceFor(text));
+  return known;
+}
+
+/** Scripts that tasks have put on a host are known by their absolute path. */
+function inFolder({ run, host }: Call, line: string, folder: unknown): string {
+  const [call = '', before, name = ''] = /^((?:\w+=\S* +)*(?:(?:ba)?sh )?)(?:\.\/)?([\w.-]+)(?=\s|$)/.exec(line) ?? [];
+  const path = joinPath(textOf(folder), name);
+  return folder !== undefined && run.host(host).scripts.has(path) ? before + path + line.slice(call.length) : line;
+}
+
+export function command(call: Call): Outcome {
+  const { stdin, creates, chdir } = call.args();
+  if (isKnownToExist(call, creates)) return NOTHING;
+  const line = commandTextOf(call);
+  const written = withoutUnknownOptions(call, withKnownPrograms(withKubeadmVersion(call, inFolder(call, line, chdir))));
+  if (/^\S+ --version$/.test(written) && hasUnknown(written)) return NOTHING;
+  if (written === '') return NOTHING;
+  if (isWhollyUnknown(written)) return notSimulated(call, written);
+  // The command module has no shell: outside quotes, line breaks are spaces and operators are text.
+  const literal = (part: string): string => (/^\\?\n$/.test(part) ? ' ' : part.length === 1 ? `\\${part}` : part);
+  const text = call.task.module === 'command' ? written.replaceAll(/'[^']*'|"(?:\\.|[^"\\])*"|\\.|[\n;&|<>()#`]/gs, literal) : written;
+  const recognized =
+    pythonProbe(call, text) ??
+    kubeletProbe(call, text) ??
+    programProbe(call, text) ??
+    versionProbe(call, text) ??
+    etcdVersionProbe(call, text) ??
+    applyWrittenManifest(call, text) ??
+    staticPodRestart(call, text) ??
+    configMapEdit(call, text);
+  if (recognized) return recognized;
+  const installation = movedBinaries(call, text);
+  const outcome = runShell(
+    call,
+    installer(call, text) ?? pipedInstaller(text, stdin) ?? (stdin === undefined ? text : `{ ${text}\n} <<< ${quote(textOf(stdin))}`),
+  );
+  const lines = outcome.result?.['stdout_lines'] ?? nodeSelection(call.run, text, textOf(call.task.fields['register']));
+  return {
+    result: { ...outcome.result, stdout_lines: lines },
+    steps: [...installation, ...impliedGates(call, text, outcome.steps), ...outcome.steps],
+  };
+}
+
+export function script(call: Call): Outcome {
+  const { cmd, _raw } = call.args();
+  const line = textOf(cmd ?? _raw).trim();
+  const [name = ''] = line.split(/\s/);
+  const [file] = hasUnknown(name) ? [] : findFiles(name, 'files', call.scope, call.at);
+  const text = file && call.run.context.files.read(file);
+  return runShell(call, text && /^(?!#!)|^#!.*sh\b/.test(text) ? `set --${line.slice(name.length)}\n${text}` : line);
+}

@@ -1,0 +1,106 @@
+/** Modules that change a host: reboots, services and files. */
+import { baseName } from '../../../source/paths.js';
+import { hasUnknown, parseShell, unknownValue } from '../../../source/shell.js';
+import { inParallel } from '../../groups.js';
+import { isShellFile } from '../../shell/calls.js';
+import { savedInstaller } from '../../shell/copies.js';
+import { render } from '../jinja/evaluate.js';
+import { isUnknown, own, textOf } from '../jinja/values.js';
+import { findFiles } from '../search.js';
+import { report } from '../state.js';
+import { placeFile } from './binaries.js';
+import { adviceFor, type Call, NOTHING, notSimulated, type Outcome, waitSteps } from './call.js';
+import { editConfiguration } from './edits.js';
+import { writeManifest } from './manifests.js';
+import { asksOwnApiServer, distributionUnit, isUnitOfOtherRole, ownApiServerGates } from './probes.js';
+import { commandLine, noteUnrecognized, runEquivalent, runShell } from './shell.js';
+
+/** Our own threshold, in seconds: a post_reboot_delay up to this is taken to pass while the host is down. */
+const LONGEST_IGNORED_DELAY = 60;
+const POWERS_OFF = /\b(?:poweroff|halt|shutdown +-[hHP])\b/;
+const VERBS = { restarted: 'restart', stopped: 'stop', started: 'start', reloaded: 'reload' };
+/** Units that a node, its network, its storage or the API depends on. */
+export const VITAL_UNIT =
+  /kube|k[038]s|rke2|etcd|containerd|cri-?o|docker|haproxy|nginx|envoy|keepalived|network|firewall|tables|calico|flannel|vswitch|wg-quick|iscsi|nfs|ceph|gluster|\.target$/i;
+
+/** The module returns when the host has booted and `test_command` succeeds. */
+export function reboot(call: Call): Outcome {
+  const { node, at, task } = call;
+  if (node === undefined || isUnknown(node)) return notSimulated(call, node ?? unknownValue('HOSTNAME'));
+  const { pre_reboot_delay: before, post_reboot_delay: after, test_command: test, reboot_command: command } = call.args();
+  const checks = asksOwnApiServer(call, textOf(test))
+    ? ownApiServerGates(call, node)
+    : test === undefined
+      ? []
+      : runShell({ ...call, task: { ...task, fields: { retries: 1 } } }, textOf(test)).steps;
+  const staysOff = task.module === 'shutdown' || POWERS_OFF.test(textOf(command));
+  const step = { at, document: { action: staysOff ? 'shutdown' : 'reboot', nodes: [node] } };
+  // The delay before is rounded down to minutes, and the delay after counts from the reboot command (plugins/action/reboot.py).
+  const rebooting = inParallel([[step], waitSteps(call, Number(textOf(after)) > LONGEST_IGNORED_DELAY ? after : 0)], at);
+  return { steps: [...waitSteps(call, Math.floor(Number(textOf(before)) / 60), 'm'), ...rebooting, ...checks], result: { rebooted: true } };
+}
+
+export function service(call: Call): Outcome {
+  const { name, service: alias, unit: other, state } = call.args();
+  const written = textOf(name ?? alias ?? other).replace(/\.service$/, '');
+  const unit = (hasUnknown(written) && distributionUnit(call, written)) || written.replace(/^k3s-node$/, 'k3s-agent');
+  const isPowerTarget = /^(?:reboot|poweroff|halt)\.target$/.test(unit);
+  if (isPowerTarget && state !== undefined) return runEquivalent(call, `systemctl ${unit.split('.')[0]}`);
+  if (state === undefined || (state === 'started' && !call.run.stopped.has(`${call.node}/${unit}`))) return NOTHING;
+  if (isUnknown(unit)) return notSimulated(call, unit);
+  if (isUnitOfOtherRole(call, unit)) return NOTHING;
+  if (isUnknown(state))
+    report(call.run, 'info', call.at, `assuming that ${unit} is restarted, because its state is unknown`, adviceFor(state));
+  // NetworkManager leaves active interfaces up while it restarts (remove_device in its nm-manager.c).
+  const isHarmless = unit.startsWith('NetworkManager') && state !== 'stopped';
+  if (VITAL_UNIT.test(unit) && !isHarmless)
+    return runEquivalent(call, commandLine('systemctl', own(VERBS, textOf(state)) ?? 'restart', unit));
+  noteUnrecognized(call, `service ${unit}`);
+  return NOTHING;
+}
+
+/** A later task may run a script that is copied to its host. */
+function rememberScript(call: Call, path: string, source: string): void {
+  const { run, task, scope, at } = call;
+  const isTemplate = task.module === 'template';
+  const installer = savedInstaller(source);
+  if (installer) run.host(call.host).scripts.set(path, installer);
+  if (!isTemplate && task.module !== 'copy') return;
+  if (!/(?:^|\/)[\w-]+$|\.(?:ba)?sh$|\/$/.test(path)) return;
+  const [found] = source === '' || hasUnknown(source) ? [] : findFiles(source, isTemplate ? 'templates' : 'files', scope, at);
+  const written = found === undefined ? textOf(call.args()['content']) : run.context.files.read(found)!;
+  const destination = path.endsWith('/') ? path + baseName(source) : path;
+  if (written === '' || !isShellFile(destination, written)) return;
+  const text = isTemplate ? textOf(render(written, call.environment)) : written;
+  if (parseShell(text).problems.length === 0) run.host(call.host).scripts.set(destination, text);
+}
+
+/** Files matter if they are static Pod manifests, the configuration or state of a component, or the binary of the kubelet. */
+export function file(call: Call): Outcome {
+  const args = call.args();
+  const path = textOf(args['dest'] ?? args['path'] ?? args['name']);
+  const source = textOf(args['src'] ?? args['url']);
+  rememberScript(call, path, source);
+  const applied = writeManifest(call, path, source);
+  if (applied) return applied;
+  const installation = source === '' ? [] : placeFile(call, path.endsWith('/') ? path + baseName(source) : path, source);
+  if (call.node === undefined) return NOTHING;
+  const edited = editConfiguration(call, path, source);
+  if (edited) return edited;
+  if (/^\/etc\/kubernetes\/manifests\/(?!(?:kube-[\w-]+|etcd)\.ya?ml$)[\w.-]+$/.test(path)) {
+    noteUnrecognized(call, `static Pod ${baseName(path)}`);
+    return NOTHING;
+  }
+  if (call.task.module === 'file' && !/link|hard/.test(textOf(args['state'])))
+    return args['state'] === 'absent' && /^\/(?:etc\/kubernetes|var\/lib)/.test(path)
+      ? runEquivalent(call, commandLine('rm', '-rf', path))
+      : NOTHING;
+  if (path.startsWith('/etc/kubernetes/manifests')) {
+    const name = baseName(/\.\w+$/.test(path) ? path : source);
+    return runEquivalent(call, commandLine('cp', name, `/etc/kubernetes/manifests/${name}`));
+  }
+  return { steps: installation };
+}
+
+/** Any name serves, as long as later tasks find the files that were put there. */
+export const tempfile = ({ task }: Call): Outcome => ({ steps: [], result: { path: `/tmp/ansible.${task.at.start}` } });

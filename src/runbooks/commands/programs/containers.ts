@@ -1,0 +1,49 @@
+/** crictl, docker and compatible programs. */
+import type { StepDocument } from '../../runbook.js';
+import { parseArguments } from '../flags.js';
+import { defineProgram, type Program, type Subcommand, tagged, UNKNOWN } from '../program.js';
+import { onMachines, POWER_OFF, POWER_ON, REBOOT, SHUT_DOWN } from './power.js';
+
+const stop: Subcommand = {
+  irrelevant: 'f|force',
+  read: () => tagged({ effect: { kind: 'stop-containers' } }, { 'restarts-static-pods': true }),
+};
+const signal: Subcommand = { read: () => tagged(UNKNOWN, { 'restarts-static-pods': true }) };
+
+export const crictl: Program = defineProgram({
+  irrelevant: 'r|runtime-endpoint= i|image-endpoint= c|config= t|timeout= D|debug',
+  readOnly: 'ps, pods, images, info, logs, inspect, inspecti, inspectp, stats, version, imagefsinfo',
+  inert: 'pull, rmi',
+  subcommands: { stop, stopp: stop, rm: stop, rmp: stop },
+});
+
+/** The names that kind, k3d and minikube give to the containers that are their nodes. */
+export const isNodeContainer = (name: string): boolean =>
+  /^[\w.-]+-(?:control-plane|worker)\d*$|^k3d-.+-(?:server|agent)-\d+$|^minikube(?:-m\d+)?$/.test(name);
+
+const onContainers = (document: StepDocument, otherwise = signal): Subcommand => ({
+  irrelevant: 't|time|timeout=',
+  read: (args) =>
+    args.operands.length > 0 && args.operands.every(isNodeContainer) ? onMachines(args.operands, document) : otherwise.read(args),
+});
+
+export const docker: Program = defineProgram({
+  irrelevant: 'n|namespace=',
+  readOnly: 'ps, images, info, logs, inspect, version, image ls, image inspect, network ls, network inspect, system df',
+  inert: 'pull, build, tag, save, login, image prune',
+  subcommands: {
+    stop: onContainers(SHUT_DOWN),
+    restart: onContainers(REBOOT),
+    kill: onContainers(POWER_OFF),
+    start: onContainers(POWER_ON, { read: () => UNKNOWN }),
+    rm: signal,
+  },
+});
+
+export const kill: Program = defineProgram({ subcommands: { '': signal } });
+
+/** SIGTERM to the process of a static Pod stops its container, as `crictl stop` does. */
+export const pkill: Program = (words, command) => {
+  const args = parseArguments(words, 'x|exact');
+  return args.unknown.length === 0 && /^kube-(?:apiserver|scheduler)$/.test(args.operands.join()) ? stop.read(args) : kill(words, command);
+};

@@ -1,0 +1,49 @@
+/** kubectl subcommands that act on nodes. */
+import type { StepDocument } from '../../../runbook.js';
+import type { Arguments } from '../../flags.js';
+import { clusterStep, type Reading, type Subcommand, UNKNOWN } from '../../program.js';
+import { nodesOf, objectsOf } from './objects.js';
+
+const DRAIN_SWITCHES = ['ignore-daemonsets', 'delete-emptydir-data', 'delete-local-data', 'force', 'disable-eviction'];
+const DRAIN_NUMBERS = ['grace-period', 'skip-wait-for-delete-timeout', 'chunk-size'];
+const DRAIN_VALUES = ['timeout', 'pod-selector', ...DRAIN_NUMBERS];
+
+export function onNodes(operands: readonly string[], args: Arguments, document: StepDocument): Reading {
+  const target = nodesOf(objectsOf(operands), args);
+  return target ? clusterStep({ ...document, nodes: target.labels ? { labels: target.labels } : target.names }) : UNKNOWN;
+}
+
+export const drain: Subcommand = {
+  modelled: `l|selector= ${DRAIN_SWITCHES.join(' ')} ${DRAIN_VALUES.map((name) => `${name}=`).join(' ')}`,
+  irrelevant: 'ignore-errors',
+  read(args) {
+    const flags: Record<string, unknown> = {};
+    const invalid = DRAIN_NUMBERS.filter((name) => args.has(name) && Number.isNaN(Number(args.value(name))));
+    for (const [name] of args.given.filter(([one]) => !invalid.includes(one))) {
+      const field = name.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+      if (DRAIN_SWITCHES.includes(name) && args.has(name)) flags[field] = true;
+      if (DRAIN_VALUES.includes(name)) flags[field] = DRAIN_NUMBERS.includes(name) ? Number(args.value(name)) : args.value(name);
+    }
+    const reading = onNodes(['node', ...args.operands], args, { action: 'drain', flags });
+    return invalid.length > 0 ? { ...reading, unknownFlags: invalid.map((name) => `--${name}=${args.value(name)}`) } : reading;
+  },
+};
+
+export const cordon = (action: 'cordon' | 'uncordon'): Subcommand => ({
+  modelled: 'l|selector=',
+  read: (args) => ({ ...onNodes(['node', ...args.operands], args, { action }), immediate: true }),
+});
+
+const isChange = (word: string): boolean => /[=:]|-$/.test(word);
+
+export const labelOrTaint = (action: 'label' | 'taint'): Subcommand => ({
+  modelled: 'l|selector= all',
+  irrelevant: 'overwrite validate',
+  read(args) {
+    const changes = args.operands.filter(isChange);
+    const objects = args.operands.filter((word) => !isChange(word));
+    const reading =
+      changes.length === 0 ? UNKNOWN : onNodes(objects, args, { action, [action]: changes.length === 1 ? changes[0] : changes });
+    return { ...reading, immediate: true, keepsWorkloads: action === 'label' };
+  },
+});

@@ -1,0 +1,99 @@
+/**
+ * Accounts for every line of a Markdown runbook. It goes over the source text after the reader has finished, so a command or a disruption
+ * that the reader overlooks is still reported.
+ */
+import type { Input } from '../../../read/fragment.js';
+import { leavesOf } from '../../groups.js';
+import type { FileSpan, RunbookContext, RunbookProblem, RunbookStep } from '../../runbook.js';
+import { plainText } from '../blocks.js';
+import { type Outline, openOutline } from '../outline.js';
+import { type Excerpt, type Session, slice } from '../session.js';
+import { type Decision, decisionOf } from './answers.js';
+import { guessOf } from './guesses.js';
+import { keyOf, type Label } from './labels.js';
+import { type Leftover, reportLeftover, simulatedBy } from './leftovers.js';
+import { LINE, scanLine } from './scan.js';
+
+/** Holds back what a reading reports, because an answer may require another reading. */
+function openLedger(outer: RunbookContext, text: string): { context: RunbookContext; claims: FileSpan[]; flush: () => void } {
+  const claims: FileSpan[] = [];
+  const pending: (() => void)[] = [];
+  const context: RunbookContext = {
+    ...outer,
+    report(problem: RunbookProblem) {
+      const { at, severity } = problem;
+      // A problem is shown at its first line, so it does not stand for the others.
+      if (severity !== 'info') claims.push({ ...at, end: at.start + text.slice(at.start, at.end).search(/[\r\n]|$/) });
+      pending.push(() => outer.report(problem));
+    },
+    skip(at, reason) {
+      claims.push(at);
+      pending.push(() => outer.skip(at, reason));
+    },
+    guess(guess) {
+      claims.push(guess.at);
+      return outer.guess(guess);
+    },
+  };
+  return { context, claims, flush: () => pending.forEach((record) => record()) };
+}
+
+/** The lines and parts of lines that nothing has claimed, grouped by their labels. */
+function leftoversOf({ context, labels }: Session, source: Excerpt, claims: readonly FileSpan[]): Leftover[] {
+  const claimed = new Map(claims.filter(({ file }) => file === source.at.file).map((at) => [keyOf(at), { at, reason: undefined }]));
+  const owners = [{ at: source.at, reason: 'not understood', isCode: true } as const, ...labels.values(), ...claimed.values()];
+  const length = ({ at }: Pick<Label, 'at'>): number => at.end - at.start;
+  const ownerAt = new Uint32Array(source.text.length + 1);
+  for (const [index, { at }] of owners.sort((a, b) => length(b) - length(a)).entries()) ownerAt.fill(index, at.start, at.end);
+  const leftovers: Leftover[] = [];
+  let open: Leftover | undefined;
+  for (const { index, 0: line } of source.text.matchAll(LINE))
+    for (let start = index, end = index + 1; end <= index + line.length; end++) {
+      if (end < index + line.length && ownerAt[end] === ownerAt[start]) continue;
+      const owner = owners[ownerAt[start]!]!;
+      const part = slice(source, start + Math.max(0, source.text.slice(start, end).search(/\S/)), end);
+      start = end;
+      if (owner.reason === undefined) {
+        open = undefined;
+        continue;
+      }
+      const label: Label = owner;
+      context.spend(part.at, part.text.length / 50);
+      const scanned = scanLine(part, label.isCode === true) ?? (label.kinds && { ...part, commands: [], kinds: [] });
+      if (!scanned) continue;
+      const continues = open?.label.reason === label.reason && (open.label.block ?? open.label) === (label.block ?? label);
+      if (!continues) leftovers.push((open = { label, lines: [] }));
+      open!.lines.push(scanned);
+    }
+  return leftovers;
+}
+
+function account(session: Session, source: Excerpt, steps: readonly RunbookStep[], claims: readonly FileSpan[]): void {
+  const { context, inferred, decisions } = session;
+  // A sentence may say more than its steps do, so it is examined like any other.
+  const written = leavesOf(steps).flatMap(({ at }) => (inferred.has(keyOf(at)) && session.labels.get(keyOf(at))?.isSentence ? [] : at));
+  const leftovers = leftoversOf(session, source, [...claims, ...written]);
+  for (const [key, reading] of inferred) {
+    const answer = reading.actions.length > 0 ? context.guess(guessOf(reading)) : undefined;
+    if ((answer?.kind === 'skip' || answer?.kind === 'correct') && !decisions.has(key))
+      decisions.set(key, decisionOf(session, reading, answer));
+  }
+  const simulated = simulatedBy(session, source, steps);
+  for (const leftover of leftovers) reportLeftover(session, source, simulated, leftover);
+}
+
+/** Reads a runbook, and again for as long as the answers to its guesses change the reading. */
+export function readAccounted({ file, text }: Input, context: RunbookContext, read: (outline: Outline) => RunbookStep[]): RunbookStep[] {
+  const source = { text: plainText(text), at: { file, start: 0, end: text.length } };
+  const decisions = new Map<string, Decision>();
+  for (;;) {
+    const ledger = openLedger(context, text);
+    const outline = openOutline(ledger.context, file, decisions);
+    const { size } = decisions;
+    const steps = read(outline);
+    account(outline.session, source, steps, ledger.claims);
+    if (decisions.size > size) continue;
+    ledger.flush();
+    return steps;
+  }
+}

@@ -1,0 +1,77 @@
+/** The upgrade that tuppr or the system-upgrade-controller performs once its manifest is deployed. */
+import { isRecord } from '../../../model/record.js';
+import { resolve } from '../../../source/paths.js';
+import { parseYaml } from '../../../source/yaml/parse.js';
+import { systemUpgrade } from '../../../read/bumps/system-upgrade.js';
+import { tuppr } from '../../../read/bumps/tuppr.js';
+import { upgradePlanSteps } from '../../commands/upgrade-plan-steps.js';
+import { textAt } from '../../../read/desired/values.js';
+import { stepOf } from '../../documents.js';
+import { ancestorsOf } from '../../folders.js';
+import type { FileSpan, RunbookStep } from '../../runbook.js';
+import { folderOf } from '../../shell/script.js';
+import { fill, givenVersion } from '../placeholders.js';
+import type { Block } from '../blocks.js';
+import { addInstruction, type Outline } from '../outline.js';
+import { type Excerpt, report, type Session } from '../session.js';
+import type { PlacedSteps } from './provider.js';
+import type { UpgradeRequest } from './requests.js';
+
+function talosSteps(session: Session, text: string): RunbookStep['document'][] {
+  const { inventory } = session;
+  return parseYaml('', text)
+    .documents.filter(isRecord)
+    .flatMap((value) =>
+      [tuppr, systemUpgrade]
+        .flatMap((source) => source({ value, file: '', others: () => [] }))
+        .flatMap(({ field, scope, rollout }) => {
+          const declared = textAt(value, field);
+          const version = declared && ((scope === 'talos' ? undefined : givenVersion(session)) ?? declared);
+          const result = version && rollout(version, { inventory, objects: [] });
+          return result && 'steps' in result ? result.steps : [];
+        }),
+    );
+}
+
+/** None if the manifest starts no upgrade. */
+function controllerSteps(session: Session, text: string, at: FileSpan): RunbookStep[] {
+  if (!/upgrade\.cattle\.io\/|tuppr\.home-operations\.com\//.test(text)) return [];
+  session.context.spend(at, text.length / 20);
+  const { steps, caveats } = upgradePlanSteps(text, session.inventory);
+  for (const { severity, message, advice } of caveats) session.context.report({ at, severity, message, advice });
+  return (steps.length > 0 ? steps : talosSteps(session, text)).map((step) => stepOf(step, at));
+}
+
+/** A path is relative to the runbook or to a folder above it. */
+function readNamedFile({ context }: Session, path: string, { file }: FileSpan): string | undefined {
+  return ancestorsOf(folderOf(file))
+    .map((folder) => context.files.read(resolve(folder, path)))
+    .find((text) => text !== undefined);
+}
+
+export function controllerUpgrades(session: Session, requests: readonly UpgradeRequest[]): PlacedSteps[] {
+  const seen = new Set<string>();
+  return requests.flatMap((request) => {
+    const text = readNamedFile(session, request.file!, request.at);
+    if (text === undefined || seen.has(text)) return [];
+    seen.add(text);
+    const steps = controllerSteps(session, text, request.at);
+    return steps.length > 0 ? { request, steps } : [];
+  });
+}
+
+export const startsUpgrade = ({ text }: Excerpt): boolean =>
+  /^\s*(?:apiVersion: ["']?(?:upgrade\.cattle\.io|autopilot\.k0sproject\.io)\/|kind: ["']?(?:TalosUpgrade|KubernetesUpgrade|NodeMaintenance)\b)/.test(
+    text,
+  );
+
+/** A manifest in a code block counts as applied where it stands. */
+export function readManifest(outline: Outline, { lines }: Block): void {
+  const first = lines.find(startsUpgrade);
+  if (!first) return;
+  const { session } = outline;
+  const { at } = first;
+  const steps = controllerSteps(session, lines.map((line) => fill(session, line, {})).join('\n'), at);
+  if (steps.length > 0) addInstruction(outline, { text: '', at }, () => steps, { scope: undefined });
+  else report(session, at, 'warning', 'this manifest makes a controller disrupt nodes, and is not simulated');
+}

@@ -1,0 +1,98 @@
+/** The kinds of disruption that words refer to, and that steps carry out. */
+import type { Effect } from '../../model/effects.js';
+import { type Inventory, isControlPlane } from '../../model/inventory.js';
+import { parseCommand } from '../commands/parse.js';
+import { namedNodes } from '../groups.js';
+import { nodesOf, resolveHost } from '../hosts.js';
+import type { RunbookStep, StepDocument } from '../runbook.js';
+import { says } from './words/words.js';
+
+export type Kind = 'drain' | 'reboot' | 'restart' | 'shutdown' | 'upgrade';
+
+export interface Disruption {
+  readonly kind: Kind;
+  /** Empty if the step selects its nodes in another way. */
+  readonly nodes: readonly string[];
+}
+
+const WORDS = { reboot: 'rebooting', shutdown: 'stopping', drain: 'draining', restart: 'restarting' } as const;
+
+export const kindsNamed = (text: string): Kind[] =>
+  (Object.keys(WORDS) as (keyof typeof WORDS)[]).filter((kind) => says(text, WORDS[kind]));
+
+const BY_ACTION: Readonly<Record<string, readonly Kind[]>> = {
+  drain: ['drain'],
+  evict: ['drain'],
+  reboot: ['reboot', 'restart'],
+  shutdown: ['shutdown'],
+  restart: ['restart'],
+  rollout: ['restart'],
+  upgrade: ['upgrade', 'restart'],
+  replace: ['upgrade', 'drain', 'restart'],
+};
+/** As `commands/resolve/talos.ts` simulates them. */
+const BY_TALOS_COMMAND: Readonly<Record<string, readonly Kind[]>> = {
+  upgrade: ['upgrade', 'drain', 'reboot', 'restart'],
+  'upgrade-k8s': ['upgrade', 'restart'],
+  reboot: ['reboot', 'restart'],
+  shutdown: ['drain', 'shutdown'],
+};
+
+const kindsIn = (table: typeof BY_ACTION, name: unknown): readonly Kind[] =>
+  Object.hasOwn(table, String(name)) ? table[String(name)]! : [];
+
+/** A platform upgrades a node by replacing it. */
+const kindsOfStep = ({ action, component, rollout }: StepDocument): readonly Kind[] =>
+  kindsIn(BY_ACTION, component === 'kube-proxy' ? 'restart' : action === 'upgrade' && rollout !== undefined ? 'replace' : action);
+
+function kindsOfEffect(effect: Effect): readonly Kind[] {
+  if (effect.kind === 'talos') return kindsIn(BY_TALOS_COMMAND, effect.words[0]);
+  if ('document' in effect) return kindsOfStep(effect.document);
+  if (effect.kind === 'workloads') return kindsIn(BY_ACTION, effect.action);
+  if (effect.kind === 'reboot-pools') return ['upgrade', 'drain', 'reboot', 'restart'];
+  if (effect.kind === 'cluster-upgrade') return BY_ACTION['replace']!;
+  if (effect.kind === 'kill-all') return ['restart'];
+  if (effect.kind === 'install-packages') return ['upgrade'];
+  return effect.kind === 'install' || effect.kind === 'kubeadm-upgrade' ? ['upgrade', 'restart'] : [];
+}
+
+/** Stands for a control plane that has no nodes, so that its upgrade is not taken for one of the workers. */
+const HOSTED = ['control plane'];
+const upgradesHosted = ({ action, component }: StepDocument, { nodes }: Inventory): boolean =>
+  action === 'upgrade' && component === 'control-plane' && !nodes.some(isControlPlane);
+
+function namesIn(effect: Effect): readonly string[] | undefined {
+  if (effect.kind === 'talos') return effect.nodes;
+  if (effect.kind === 'power') return effect.machines;
+  return effect.kind === 'cluster-step' ? namedNodes(effect.document) : undefined;
+}
+
+export const hasKnownDisruption = (command: string): boolean =>
+  parseCommand(command).calls.some(({ effect }) => kindsOfEffect(effect).length > 0);
+
+/** What a command does, as far as that is known without running it. */
+export function disruptionsOfCommand(command: string, inventory: Inventory, hosts: readonly string[] = []): Disruption[] {
+  return parseCommand(command).calls.flatMap(({ effect, host, tags }) => {
+    // `upgrade-k8s` only connects to the node that it names.
+    if (effect.kind === 'talos' && effect.words[0] === 'upgrade-k8s') return kindsOfEffect(effect).map((kind) => ({ kind, nodes: [] }));
+    if ('document' in effect && upgradesHosted(effect.document, inventory)) return [{ kind: 'upgrade', nodes: HOSTED }];
+    const named = namesIn(effect) ?? (host ? [host] : undefined);
+    const all = nodesOf(inventory);
+    const nodes =
+      all.length === 1 && !named?.length ? [all[0]!.name] : (named?.map((name) => resolveHost(inventory, name) ?? name) ?? hosts);
+    return (tags?.includes('upgrades-packages') ? (['upgrade'] as const) : kindsOfEffect(effect)).map((kind) => ({ kind, nodes }));
+  });
+}
+
+export function disruptionsOf(steps: readonly RunbookStep[], inventory: Inventory, batch: readonly string[] = []): Disruption[] {
+  return steps.flatMap(({ document, steps: inner }) => {
+    const own = namedNodes((document['each'] as StepDocument | undefined) ?? document);
+    const nodes = own.length > 0 ? own : batch;
+    if (inner) return disruptionsOf(inner, inventory, nodes);
+    const { action, command } = document;
+    if (action === 'run') return disruptionsOfCommand(String(command), inventory, nodes);
+    if (upgradesHosted(document, inventory)) return [{ kind: 'upgrade', nodes: HOSTED }];
+    const isReplaced = action === 'upgrade' && nodes.length > 0 && !batch.length && inventory.controlPlane?.managed;
+    return kindsOfStep(isReplaced ? { action: 'replace' } : document).map((kind) => ({ kind, nodes }));
+  });
+}

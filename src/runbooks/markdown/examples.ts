@@ -1,0 +1,38 @@
+/** A command with placeholders and the example below it are one step. */
+import type { Inventory } from '../../model/inventory.js';
+import type { Block } from './blocks.js';
+import { headOf } from './accounting/guesses.js';
+import { isTitled } from './headings.js';
+import { commented, type Passage } from './passages.js';
+import { hasNodePlaceholder } from './placeholders.js';
+import { namedTarget } from './prose/targets.js';
+import type { Excerpt } from './session.js';
+import { isDisruptiveLine, textOf } from './transcript.js';
+
+const actingLines = ({ commands }: Passage): Excerpt[] =>
+  commands.filter((line) => isDisruptiveLine(line) || /\b(?:un)?cordon /.test(line.text));
+
+/** The passages of code in a section. The first of a block is labelled by the text above it, unless it has a comment. */
+function codePassages(blocks: readonly Block[]): Passage[] {
+  return blocks.flatMap((block, index) =>
+    block.kind === 'code'
+      ? commented(block).map((passage, position) =>
+          position === 0 && index > 0 && passage.label === passage.commands[0] ? { ...passage, label: blocks[index - 1]! } : passage,
+        )
+      : [],
+  );
+}
+
+/** Of each such pair, the one that is not simulated. The general form wins if it leaves open a node for which the example picks one. */
+export function redundantExamples(blocks: readonly Block[], inventory: Inventory): Passage[] {
+  const passages = codePassages(blocks).filter((passage) => actingLines(passage).length > 0);
+  return passages.flatMap((example, index) => {
+    const general = passages[index - 1];
+    if (!general || !isTitled(example.label.text, 'example')) return [];
+    const [pattern, instance] = [general, example].map((passage) => new Set(actingLines(passage).map(({ text }) => headOf(text))));
+    const written = textOf(general.commands);
+    if ([...pattern!].join() !== [...instance!].join() || !(hasNodePlaceholder(written) || /<\w.*>/.test(written))) return [];
+    const nodes = namedTarget(textOf(example.commands), inventory)?.nodes ?? [];
+    return hasNodePlaceholder(written) && nodes.length < 2 ? example : general;
+  });
+}

@@ -1,0 +1,58 @@
+/**
+ * The languages that are translated word by word. A glossary has entries such as `node: nodo, nó`, separated by semicolons or line ends.
+ * A space also matches a hyphen or nothing, and `*` ends a stem.
+ */
+import { lazy } from '../../model/memoize.js';
+import { de } from './words/de.js';
+import { synonyms } from './words/en.js';
+import { es } from './words/es.js';
+import { fr } from './words/fr.js';
+import { it } from './words/it.js';
+import { ja } from './words/ja.js';
+import { ko } from './words/ko.js';
+import { pt } from './words/pt.js';
+import { ru } from './words/ru.js';
+
+const ENTRIES = [synonyms, de, es, fr, it, ja, ko, pt, ru]
+  .flatMap((glossary) => glossary.split(/[;\n]\s*/))
+  .map((entry) => entry.split(': '));
+const LETTER = String.raw`[\wÀ-ɏЀ-ӿ-]`;
+
+/** Japanese and Korean words need no space around them. */
+function sourceOf(phrase: string): string {
+  const source = phrase.replaceAll(' ', '[- ]?').replace('*', `${LETTER}*`);
+  return /[\u3000-\uD7AF'’]$/.test(phrase) ? source : `(?<!${LETTER})${source}(?!${LETTER})`;
+}
+
+/** The source of a pattern for all translations of an English word. */
+export const translationsOf = (english: string): string =>
+  `(?:${ENTRIES.flatMap(([key, phrases]) => (key === english ? phrases!.split(', ').map(sourceOf) : [])).join('|')})`;
+
+/** The words that say which nodes are meant. A phrase comes before its parts. */
+const KEYS =
+  `on the other, on the other nodes, one at a time, control plane nodes, control plane, worker nodes, worker node, masters, master,
+  workers, worker, nodes, node, each, all, other, first, upgrade, repeat, rollback`.split(/,\s+/);
+const ROLE = '(?:master|worker|control plane)';
+
+const replacements = lazy((): (readonly [RegExp, string])[] => [
+  ...KEYS.map((key) => [new RegExp(translationsOf(key), 'gi'), ` ${key} `] as const),
+  [/ +/g, ' '],
+  [
+    new RegExp(
+      `${translationsOf('on')}(?: ${translationsOf('the')})?(?= (?:(?:each|all|other|first) )?(?:nodes? ${ROLE}|(?<!no )${ROLE}))`,
+      'gi',
+    ),
+    'on',
+  ],
+]);
+const nodeOfRole = lazy(() => new RegExp(`node(s?) (?:${translationsOf('of')} )?(${ROLE})s?`, 'gi'));
+
+/** Replaces the words that say which nodes are meant. All others stay. */
+export function inEnglish(text: string): string {
+  const translated = replacements().reduce((rest, [pattern, english]) => rest.replaceAll(pattern, english), text);
+  if (translated === text) return text;
+  return translated
+    .replaceAll(nodeOfRole(), '$2 node$1')
+    .replaceAll(/\b(masters|workers) nodes?/g, '$1')
+    .trim();
+}

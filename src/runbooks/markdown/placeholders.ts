@@ -1,0 +1,153 @@
+/** Fills in the placeholders of commands: `<node-name>`, `{{ node }}`, `NODE_NAME`, an unset `$NODE`, and versions such as `1.34.x`. */
+import { unknownValue } from '../../source/shell.js';
+import type { FileSpan } from '../runbook.js';
+import { isNodeList, isNodeName, mayBeCurrentNode, type NodeRole, numberedNode, roleOfName, variableName } from './node-names.js';
+import { isPoolName } from './pools.js';
+import { nodeNamed, targetOf } from './prose/targets.js';
+import { type Excerpt, report, type Session } from './session.js';
+import { isNodeOperand, withPlaceholders } from './spellings.js';
+
+export interface Binding {
+  /** What a node placeholder stands for. */
+  readonly node?: string | undefined;
+  /** Where the commands are typed. */
+  readonly host?: string | undefined;
+  /** What a placeholder for a node pool stands for. */
+  readonly pool?: string | undefined;
+  /** Replaces the node of the original steps when they are repeated for another. */
+  readonly rename?: ((text: string) => string) | undefined;
+}
+
+const PLACEHOLDER =
+  /(?<!<)<(\p{L}(?:[\p{L}\d_ ./+-]{0,60}[\p{L}\d])?)>|\{\{ ?((?!end|else)[a-zA-Z][\w-]*) ?\}\}|\$\{(\w+)\}|\$(\w+)|(?<=[ /@=])[[{]?((?:NODE|WORKER)(?:[_-]?(?:NAME|IP))?|node[_-](?:name|ip))[\]}]?(?=\s|$)/gu;
+const PARTIAL_VERSION = /(installer[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b/gi;
+
+/** A longer line is data. Our own limit, stated in docs/inputs.md. */
+const MAX_LINE = 2_000;
+
+const isVersionName = (name: string): boolean =>
+  /^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:(?:K8S|KUBE|KUBERNETES|K3S|RKE2)_)?VERSION)$/.test(name);
+
+interface Placeholder {
+  readonly whole: string;
+  readonly written: string;
+  readonly name: string;
+  readonly isNode: boolean;
+}
+
+function placeholderOf([whole, ...groups]: readonly (string | undefined)[], text: string, offset: number): Placeholder {
+  const written = groups.slice(0, 5).join('');
+  const name = variableName(written);
+  // A variable of a loop or a function is no placeholder, and its name is usually in lower case.
+  const isOperand = !/^\$\{?[a-z]/.test(whole!) && mayBeCurrentNode(name) && isNodeOperand(text, offset);
+  return { whole: whole!, written, name, isNode: isNodeName(name) || isOperand };
+}
+
+function placeholdersIn(commands: string): Placeholder[] {
+  const lines = commands.split('\n').filter(({ length }) => length <= MAX_LINE);
+  return lines
+    .map((line) => withPlaceholders(line))
+    .flatMap((text) => [...text.matchAll(PLACEHOLDER)].map((match) => placeholderOf(match, text, match.index)));
+}
+
+export const hasNodePlaceholder = (text: string): boolean => placeholdersIn(text).some(({ isNode }) => isNode);
+
+const isAssigned = ({ assigned }: Session, { whole, written }: Placeholder): boolean => assigned.has(written) && /^[$NW]/.test(whole);
+const givenValue = ({ context: { variables } }: Session, { written, name }: Placeholder): string | undefined =>
+  variables.get(written) ?? variables.get(name);
+const isOpen = (session: Session, placeholder: Placeholder): boolean =>
+  !isAssigned(session, placeholder) && givenValue(session, placeholder) === undefined;
+
+export const hasOpenPool = (session: Session, text: string): boolean =>
+  placeholdersIn(text).some((placeholder) => isPoolName(placeholder.name) && isOpen(session, placeholder));
+
+/** The role that the placeholders of a line name, as in `kubectl drain <worker>`. A server to connect to does not count. */
+export function roleOfPlaceholders(session: Session, line: string, code: string): NodeRole | undefined {
+  const targets = placeholdersIn(line.replaceAll(/https:\S+|(?:-e|--endpoints)[ =]\S+/g, '')).filter(({ isNode }) => isNode);
+  const last = targets.at(-1);
+  const isSet = last?.whole.startsWith('$') && new RegExp(`\\b${last.written}(?:=(?!["']?<)| in )`).test(code);
+  return last && !isSet && isOpen(session, last) && !numberedNode(last.name, session.inventory) ? roleOfName(last.name) : undefined;
+}
+
+/** `<control-plane-ip>` among the steps of a worker, or of no node, is the first control plane node. So is the node of `upgrade-k8s`. */
+function nodeFor({ inventory }: Session, name: string, line: string, node: string | undefined): string | undefined {
+  const { nodes } = targetOf('control plane', inventory)!;
+  if (/\bupgrade-k8s\b/.test(line)) return nodes[0];
+  if (roleOfName(name) !== 'control plane') return node;
+  if (node !== undefined) return nodes.includes(node) ? node : nodes[0];
+  return nodes.length === 1 || /\b(?:health|snapshot|status|members|version)\b/.test(line) ? nodes[0] : undefined;
+}
+
+export const givenVersion = ({ context: { variables } }: Session): string | undefined =>
+  ['VERSION', 'TARGET_VERSION', 'NEW_VERSION'].map((name) => variables.get(name)).find(Boolean);
+
+/** Without a matching `--var`, `1.34.x` is the first release of that minor version. */
+function completeVersion(session: Session, { at }: Excerpt, installer: string | undefined, minor: string): string {
+  const name = installer ? 'TALOS_VERSION' : 'VERSION';
+  const given = (installer ? session.context.variables.get(name) : givenVersion(session))?.replace(/^v/, '');
+  if (!/\d/.test(minor) || given?.startsWith(`1.${minor}.`)) return given ?? unknownValue(name);
+  if (given !== undefined) return given;
+  report(session, at, 'info', `this version is simulated as 1.${minor}.0`, `pass --var ${name}=VERSION`);
+  return `1.${minor}.0`;
+}
+
+/** `<worker-ips>` and the like are all nodes of their role, separated as the command needs. */
+function listOf(session: Session, placeholder: Placeholder, { text, at }: Excerpt): string | undefined {
+  const { whole, name } = placeholder;
+  const given = givenValue(session, placeholder);
+  if (given === undefined && !isNodeList(name)) return undefined;
+  const separator = /^\s*for \w+ in /.test(text) ? ' ' : /\btalosctl |--nodes/.test(text) ? ',' : undefined;
+  const role = isNodeList(name) ? roleOfName(name) : undefined;
+  if (separator === undefined || (given !== undefined && whole.startsWith('$'))) return undefined;
+  if (given !== undefined) return separator === ' ' ? given.replaceAll(',', ' ') : undefined;
+  if (!role) return undefined;
+  report(session, at, 'info', `${whole} is assumed to be all nodes of that role`, `pass --var ${name}=NODE,NODE if it is not`);
+  return targetOf(role, session.inventory)!.nodes.join(separator);
+}
+
+/** A variable that was set to one of these nodes above a loop over them is an example, and a placeholder from there on. */
+export function releaseVariables({ assigned, shell, inventory }: Session, nodes: readonly string[], at: FileSpan): void {
+  const names = [...assigned].filter((name) => isNodeName(variableName(name)) && !roleOfName(variableName(name)));
+  for (const name of names)
+    if (nodes.includes(nodeNamed(inventory, shell.run({ text: `echo "$${name}"`, at }).stdout.trim()) ?? '')) assigned.delete(name);
+}
+
+function valueOf(session: Session, placeholder: Placeholder, line: Excerpt, { node, pool }: Binding): string {
+  const { whole, name, isNode } = placeholder;
+  if (isAssigned(session, placeholder)) return whole;
+  const list = listOf(session, placeholder, line);
+  if (list !== undefined) return list;
+  const given = givenValue(session, placeholder);
+  const numbered = given === undefined ? numberedNode(name, session.inventory) : undefined;
+  if (numbered !== undefined) {
+    report(session, line.at, 'info', `${whole} is assumed to be ${numbered}`, `pass --var ${name}=NODE if it is not`);
+    return numbered;
+  }
+  const isCurrent =
+    (isNode || /^NODE_?0?1$/.test(name)) && (given === undefined || (isNodeName(name) && roleOfName(name) !== 'control plane'));
+  const current = isCurrent ? nodeFor(session, name, line.text, node) : given === undefined && isPoolName(name) ? pool : undefined;
+  if (current !== undefined) return current;
+  const version = given === undefined && isVersionName(name) ? givenVersion(session) : undefined;
+  return version ?? (whole.startsWith('$') ? whole : (given ?? unknownValue(isNode ? 'NODE' : name)));
+}
+
+export function fill(session: Session, line: Excerpt, binding: Binding): string {
+  const { context, inventory } = session;
+  context.spend(line.at, line.text.length / 20);
+  if (line.text.length > MAX_LINE) return binding.rename?.(line.text) ?? line.text;
+  const written = (binding.rename?.(line.text) ?? line.text).replaceAll('\u00A0', ' ').replace(/(?<=\S) (?:\.\.\.|…)\s*$/, '');
+  const text = withPlaceholders(written, inventory).replace(
+    /^(\s*)k (?=get|drain|(?:un)?cordon|delete|taint|label|rollout|scale|apply|-n)/,
+    '$1kubectl ',
+  );
+  return text
+    .replaceAll(PLACEHOLDER, (...match: string[]) =>
+      valueOf(session, placeholderOf(match, text, Number(match[6])), { ...line, text }, binding),
+    )
+    .replaceAll(/\bvv(?=1\.\d)/g, 'v')
+    .replaceAll(/(?<=\bkube(?:adm|let|ctl)[=-]['"]?)v(?=1\.\d)/g, '')
+    .replaceAll(
+      PARTIAL_VERSION,
+      (_, image: string | undefined, minor: string) => (image ?? '') + completeVersion(session, line, image, minor),
+    );
+}

@@ -1,0 +1,20 @@
+/** An upgrade of `<node-pool>` is carried out for each pool of the cluster. */
+import { type Inventory, labelOf, type Node } from '../../model/inventory.js';
+import { memoize } from '../../model/memoize.js';
+import { PLATFORMS, poolLabelsOf } from '../../read/pools/platforms.js';
+import type { PlatformName } from '../../model/rollout.js';
+
+export const isPoolName = (name: string): boolean =>
+  /^(?:(?:YOUR|MY|MANAGED|WORKER|TARGET)_)?(?:(?:NODE_?|AGENT_?)?POOL|NODE_?GROUP|NG)(?:_?NAME)?$/.test(name);
+
+const UPGRADES_POOL =
+  /\b(?:update-nodegroup-version|eksctl upgrade nodegroup|aks nodepool upgrade|container (?:clusters|node-pools) upgrade)\b.*/g;
+
+/** The commands that upgrade a pool, each on one line. */
+export const poolUpgradesIn = (commands: string): string[] => commands.replaceAll(/\\\s*\n/g, ' ').match(UPGRADES_POOL) ?? [];
+
+const POOL_LABELS = (Object.keys(PLATFORMS) as PlatformName[]).flatMap(poolLabelsOf);
+
+export const poolNameOf = (node: Node): string | undefined => POOL_LABELS.map((label) => labelOf(node, label)).find(Boolean);
+
+export const poolsOf = memoize(({ nodes }: Inventory): readonly string[] => [...new Set(nodes.flatMap((node) => poolNameOf(node) ?? []))]);

@@ -1,0 +1,147 @@
+/** Splits an instruction into clauses of one verb each. A clause is understood only if every word of it is. */
+import type { Inventory } from '../../../model/inventory.js';
+import type { StepDocument } from '../../runbook.js';
+import { isNounPhrase, isStatement, mainClause } from './grammar.js';
+import { DURATION, durationOf, paceOf, withoutPace } from './quantities.js';
+import { type Target, targetOf, unknownHost } from './targets.js';
+import { COMPONENT, DISRUPTION, gatesIn, isFiller, type Verb, VERBS } from './vocabulary.js';
+import { says, sourceIn, sourceOf, words as pattern } from '../words/words.js';
+import { zh } from '../words/zh.js';
+
+export interface Clause {
+  readonly text: string;
+  /** Absent if the clause is not an instruction. */
+  readonly verb?: Verb;
+  readonly target: Target | undefined;
+  /** Without nodes. Absent if the clause is not understood. */
+  readonly documents?: readonly StepDocument[] | undefined;
+}
+
+const ANY_VERB = VERBS.map(({ words }) => words.source).join('|');
+const BOUNDARY = new RegExp(
+  String.raw`([,:，：、&+/→]|->| [-–—] |${sourceOf('then')})\s{0,3}(?=(?:(?:now|please|safely|gracefully) |${sourceIn(zh.serial)}|${sourceIn(zh.concurrent)}){0,2}(?:${ANY_VERB})|perform |swap |change )|[;；。\n]`,
+  'i',
+);
+const INTERVAL = pattern('interval');
+export const DRAIN = { action: 'drain', flags: { ignoreDaemonsets: true } };
+const VERSION = /\bv?(1\.\d+\.\d+)\b/;
+/** A remark in parentheses that does not add to the instruction or limit it. */
+const ASIDE = /\((?![^()]*\b(?:not|no|except|only|twice|again|also|and|then|same)\b)[^()]*\)/gi;
+/** How long a wait for something else usually takes. */
+const ESTIMATE = /(?<=\b(?:for|until) [a-z].{0,100})(?:\([^()]*\d ?(?:min|sec|[ms]\b).*|\b(?:usually|typically|takes)\b.*)/i;
+const CHECK = VERBS.find(({ action }) => action === 'check')!;
+const CONDITION = pattern('once');
+
+function componentName(word: string): string {
+  const name = word
+    .toLowerCase()
+    .replace(/api[- ]server/, 'apiserver')
+    .replace('container runtime', 'containerd');
+  return /^(?:api|sched|controller)/.test(name) ? `kube-${name}` : name;
+}
+
+function waitDocuments(action: string, written: string): StepDocument[] | undefined {
+  const object = written.replace(ESTIMATE, '');
+  const gates = gatesIn(object.replaceAll(DURATION, '').replace(pattern('limit'), '')).map((gate) => ({ action: 'gate', gate }));
+  const duration = action === 'wait' && !says(object, 'limit') && durationOf(object);
+  return duration ? [...gates, { action, duration }] : gates;
+}
+
+/** The workload that a phrase consists of. */
+function workloadIn(object: string, inventory: Inventory): string | undefined {
+  const names = ['coredns', ...(inventory.workloads ?? []).map(({ name }) => name)];
+  const name = object
+    .toLowerCase()
+    .match(/[a-z\d][\w.-]*/g)
+    ?.find((word) => names.includes(word));
+  const rest = object.toLowerCase().replace(/deployment|statefulset|daemonset/, '');
+  return name && isFiller(rest.replace(name, '')) ? name : undefined;
+}
+
+function documentsOf(action: string, object: string, text: string, inventory: Inventory): StepDocument[] | undefined {
+  if (action === 'wait' || action === 'check') return waitDocuments(action, object);
+  if (action === 'notify') return [];
+  const components = (object.match(COMPONENT) ?? []).map(componentName);
+  const rest = object.replaceAll(COMPONENT, '');
+  if (action === 'upgrade') {
+    const version = VERSION.exec(rest)?.[1];
+    if (components.length === 0 && says(text.replace(/master/i, ''), 'controlPlane')) components.push('control-plane');
+    if (!version || components.length === 0 || !isFiller(rest.replace(VERSION, '').replace(pattern('controlPlane'), ''))) return undefined;
+    return components.map((component) => ({ action, component, to: `v${version}` }));
+  }
+  if (action === 'backup') return components.includes('etcd') ? [{ action }] : [];
+  if (!isFiller(rest)) {
+    const workload = workloadIn(object, inventory);
+    if (workload && action === 'evict') return [{ action, pods: workload }];
+    return workload && action === 'restart' && !targetOf(text, inventory) ? [{ action: 'rollout', workload }] : undefined;
+  }
+  // Rules judge any package upgrade alike, whatever the package manager.
+  if (action === 'patch') return components.length === 0 ? [{ action: 'run', command: 'apt-get upgrade' }] : undefined;
+  if (components.length > 0)
+    return ['restart', 'stop', 'start'].includes(action)
+      ? components.map((component) => ({ action: 'restart', component, ...(action !== 'restart' && { operation: action }) }))
+      : undefined;
+  if (action === 'drain' || action === 'evict') return [DRAIN];
+  if (action === 'stop' && /\b(?:vm|instance|machine)s?\b/i.test(text)) return [{ action: 'shutdown' }];
+  if (action === 'other' || action === 'stop' || says(object, 'software')) return undefined;
+  return [{ action: action === 'restart' ? 'reboot' : action, ...(says(text, 'abrupt') && { mode: 'abrupt' }) }];
+}
+
+function parseClause(text: string, inventory: Inventory, visited: readonly string[]): Clause {
+  const explanation = pattern('purpose').exec(text)?.[0] ?? '';
+  const core = targetOf(explanation, inventory) ? text : text.replace(explanation, '');
+  const target = targetOf(withoutPace(core), inventory, visited);
+  const rest = target?.rest ?? withoutPace(core);
+  if (CONDITION.test(rest.trim()) && !DISRUPTION.test(rest))
+    return { text, target, verb: CHECK, documents: waitDocuments('check', rest.trim().replace(CONDITION, '')) };
+  const [verb] = VERBS.filter(({ words }) => words.test(rest)).sort((a, b) => rest.search(a.words) - rest.search(b.words));
+  if (!verb) return { text, target };
+  const before = rest.slice(0, rest.search(verb.words));
+  const object = rest.replace(verb.words, ' ');
+  const read = (phrase: string): StepDocument[] | undefined => documentsOf(verb.action, phrase, text, inventory);
+  const documents = read(object) ?? (DISRUPTION.test(object) || unknownHost(object) ? undefined : read(object.replaceAll(ASIDE, '')));
+  const isInstruction =
+    !isNounPhrase(text.slice(text.search(verb.words)).replace(verb.words, '')) &&
+    !/\b(?:pods|workloads)\b/i.test(before) &&
+    !(/^\W*to\b[^,]*,/i.test(text) && isStatement(mainClause(text))) &&
+    !/[\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Cyrillic}]/u.test(text) &&
+    isFiller(before.replaceAll(COMPONENT, '')) &&
+    !/^\W*(?:the|an?) \S+ $/i.test(before) &&
+    !/\b(?:the|an?|to|this|for)\s+$/i.test(before.replace(/ {2,}$/, '.'));
+  return isInstruction ? { text, verb, target, documents } : { text, target };
+}
+
+/** Whether a verb belongs to the subject of the statement before it, as in "AWS will cordon and drain the node". */
+function continuesStatement(statement: string, link: string): boolean {
+  if (/^(?:and|[&+/→]|->)$/i.test(link)) return true;
+  return /^(?:,|then)$/i.test(link) && /\b(?:will|would|can|may|to)\b/i.test(statement);
+}
+
+export function clausesOf(text: string, inventory: Inventory, visited: readonly string[] = []): Clause[] {
+  const pace = paceOf(text, 2) === undefined ? ' one at a time' : '';
+  const parts = text
+    .replaceAll(/\b(shut|power|turn) ((?:the )?[\w.-]+) (?:back )?(down|off|on)\b/gi, '$1 $3 $2')
+    .replace(/\bmove (\S+) off\b/i, 'evict $1 from')
+    .replace(INTERVAL, (_, ...durations: string[]) => `${pace}; wait ${durations.slice(0, 3).join('')}`)
+    .split(BOUNDARY);
+  const clauses: Clause[] = [];
+  let statement: string | undefined;
+  for (let index = 0; index < parts.length; index += 2) {
+    const part = parts[index]!.trim();
+    if (part === '') continue;
+    const clause = parseClause(part, inventory, visited);
+    const link = parts[index - 1] ?? '';
+    // "When you need to reboot a node" and "If you cordon and drain it" are conditions.
+    const isCondition = / to$|^and$/i.test(link) && /^\W*(?:if|when|whenever)\b[^,]*$/i.test(parts[index - 2]!);
+    if (isCondition && isStatement(mainClause(`if ${part}`))) statement = part;
+    if (isCondition || (statement !== undefined && continuesStatement(statement, link)))
+      clauses.push({ text: part, target: clause.target });
+    else {
+      statement = !clause.verb && isStatement(mainClause(part)) ? part : undefined;
+      clauses.push(clause);
+    }
+  }
+  return clauses;
+}
+
+export const changesCluster = ({ verb }: Clause): boolean => verb !== undefined && !['wait', 'check', 'notify'].includes(verb.action);

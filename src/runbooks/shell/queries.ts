@@ -1,0 +1,71 @@
+/** Programs that only compute output. Loops repeat them with the same input, so their results are cached. */
+import { hasUnknown, unknownValue } from '../../source/shell.js';
+import { UNIT_HEADING } from '../cluster/host.js';
+import { hasAllLabels } from '../cluster/objects.js';
+import { probe } from '../cluster/probes.js';
+import { resolveHost } from '../hosts.js';
+import { attempt, lookUp, type Output } from '../text/evaluation.js';
+import { OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
+import { FILTERS } from '../text/filters.js';
+import { withUnknownFields } from './records.js';
+import { readFile } from './script.js';
+import { bounded, spender, type State, UNKNOWN_OUTPUT, viewOf } from './state.js';
+import { scalarOf } from './variables.js';
+
+const MAX_CACHED_INPUT = 10_000;
+
+function run(state: State, program: string, args: readonly string[], text: string | undefined): Output | undefined {
+  if (text === undefined) return undefined;
+  const input = hasUnknown(text) && /^(?:cut|awk|sort|head|tail|tac)$/.test(program) ? withUnknownFields(state, text) : text;
+  spender(state)(input.length / 200);
+  const { filtered } = state.session;
+  const key = input.length > MAX_CACHED_INPUT || /q$|^envsubst$/.test(program) ? undefined : JSON.stringify([program, args, input]);
+  if (key !== undefined && filtered.has(key)) return filtered.get(key);
+  const isOpaque = program !== 'cat' && hasUnknown(input.replaceAll(UNKNOWN_FIELD, ''));
+  const environment = (name: string): string => scalarOf(state, name) ?? unknownValue(name);
+  const result = isOpaque ? undefined : attempt(() => FILTERS[program]!(args, input, spender(state), environment));
+  const output = typeof result === 'string' ? { text: result, status: 0 } : result;
+  if (key !== undefined) filtered.set(key, output);
+  return output;
+}
+
+/** Whether a pattern finds only lines that are present in partial output of `kubectl describe` or `-o yaml`. */
+const searchesKnownLines = (pattern: string, input = ''): boolean =>
+  /^(?:[\w.\\/-]*(?:control-plane|master)(?:\\?\||$))+$/.test(pattern.slice(0, 200)) ||
+  (input.startsWith(UNIT_HEADING) && /^[\^ ]*(?:k3s|rke2)[\w\\.-]*$/.test(pattern)) ||
+  (input.startsWith('Name:') && /InternalIP|\^Name:|Hostname:|Roles|Unschedulable:/i.test(pattern));
+
+function filter(state: State, program: string, args: readonly string[]): Output | undefined {
+  if (args.some((arg) => hasUnknown(arg) && !state.written.has(arg))) return undefined;
+  if (program === 'cat' && args.length > 1 && args.every((arg) => !arg.startsWith('-')))
+    return run(state, program, [], bounded(state, args.map((path) => readFile(state, path) ?? `${UNKNOWN_OUTPUT}\n`).join('')));
+  const needsOnlyKnownLines =
+    program === 'yq' || (!args.some((arg) => /^-[a-z]*[vABC]/.test(arg)) && args.some((arg) => searchesKnownLines(arg, state.stdin)));
+  return (
+    run(state, program, args, needsOnlyKnownLines ? state.stdin?.replaceAll(OMITTED_LINES, '') : state.stdin) ??
+    run(state, program, args.slice(0, -1), readFile(state, args.at(-1) ?? ''))
+  );
+}
+
+/** Stands for the producer of a list of pods, workloads or namespaces. */
+const WORKLOAD_LIST = 'kubectl get';
+
+/** Whether grep failed to find a name that the inventory may not list. */
+function missesUnlisted({ producer, session }: State, program: string, args: readonly string[]): boolean {
+  if (producer !== WORKLOAD_LIST || !program.endsWith('grep') || args.some((arg) => /^-[a-z]*v/.test(arg))) return false;
+  const { inventory } = session.context;
+  const name = args.find((arg) => /^\^?[a-z][a-z\d|\\-]*$/.test(arg) && !/error|crash|pending|termin|fail|evict/.test(arg));
+  return name !== undefined && !resolveHost(inventory, name) && (/etcd|kube-/.test(name) || !inventory?.nodes.some(hasAllLabels));
+}
+
+/** Undefined if the program is neither a filter nor a probe, or if its output is unknown. */
+export function query(state: State, program: string, args: readonly string[]): Output | undefined {
+  if (lookUp(FILTERS, program)) {
+    const output = filter(state, program, args);
+    return output?.status === 1 && missesUnlisted(state, program, args) ? undefined : output;
+  }
+  const output = probe(program, args, viewOf(state), state.hosts?.[0]);
+  if (output && args.includes('get') && !args.some((arg) => /^(?:no|nodes?)(?:\/|$)/.test(arg)) && program !== 'talosctl')
+    state.producer = WORKLOAD_LIST;
+  return output;
+}

@@ -1,0 +1,64 @@
+/** Programs that return at once and run a command later. */
+import { detached } from '../delays.js';
+import { parseArguments } from '../commands/flags.js';
+import { awaitJobs, spawn } from './processes.js';
+import type { Runner } from './runners.js';
+import type { State, Status } from './state.js';
+
+const UNIT_SECONDS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600 };
+
+function later(state: State, delay: number, run: (child: State) => Status): 0 {
+  const { seconds } = state;
+  const child = spawn(state, run);
+  awaitJobs(child);
+  state.seconds = seconds;
+  state.steps.push(...detached(child.steps, delay));
+  return 0;
+}
+
+function parseSeconds(text: string): number | undefined {
+  const [, amount, unit = ''] = /^(\d{1,6}) ?(?:([smh])(?:ec|econd|in|inute|our)?s?)?$/.exec(text) ?? [];
+  return amount === undefined ? undefined : Number(amount) * UNIT_SECONDS[unit]!;
+}
+
+/** Without a time, shutdown(8) waits one minute. */
+function shutdown(args: readonly string[]): Runner | undefined {
+  const { operands, has } = parseArguments(args, 't= *');
+  const minutes = /^\+?([1-9]\d{0,4})$/.exec(operands[0] ?? '+1')?.[1];
+  if (minutes === undefined || has('c', 'k', 'show', 'help')) return undefined;
+  const now = ['shutdown', ...args.filter((arg) => !operands.includes(arg)), 'now'];
+  return (state, _, call) => (state.isTyped ? call(state, now) : later(state, Number(minutes) * 60, (child) => call(child, now)));
+}
+
+/** The options follow systemd-run(1). */
+function systemdRun(args: readonly string[]): Runner | undefined {
+  const { operands, value, has } = parseArguments(args, 'on-active= u= unit= p= property= timer-property= description= E= setenv= *', true);
+  const delay = parseSeconds(value('on-active') ?? '0');
+  if (delay === undefined || has('on-calendar', 'on-boot', 'on-startup', 'on-unit-active', 'on-unit-inactive', 'H', 'host'))
+    return undefined;
+  return (state, _, call) => (has('wait', 'scope') ? call(state, operands) : later(state, delay, (child) => call(child, operands)));
+}
+
+/** at(1) reads its commands from the input. */
+function at(args: readonly string[]): Runner | undefined {
+  const [time, span = '0'] = /^now(?: ?\+ ?(.+))?$/.exec(args.join(' ')) ?? [];
+  const delay = time === undefined ? undefined : parseSeconds(span);
+  return delay === undefined ? undefined : (state, _, call) => later(state, delay, (child) => call(child, ['sh', '-s']));
+}
+
+/** A detached session of screen(1) or tmux(1). */
+function detachedSession(program: string, args: readonly string[]): Runner | undefined {
+  const isTmux = program === 'tmux';
+  const { operands, has } = parseArguments(args.slice(Number(isTmux)), 'S= s= n= *', true);
+  if (!has('d') || operands.length === 0 || (isTmux ? !/^new(?:-session)?$/.test(args[0]!) : !has('m'))) return undefined;
+  return (state, _, call) =>
+    later(state, 0, (child) => call(child, isTmux && operands.length === 1 ? ['sh', '-c', ...operands] : operands));
+}
+
+/** Undefined for other programs, and if the time is not relative to now. */
+export function timerFor(program: string, args: readonly string[]): Runner | undefined {
+  if (program === 'shutdown') return shutdown(args);
+  if (program === 'at') return at(args);
+  if (program === 'screen' || program === 'tmux') return detachedSession(program, args);
+  return program === 'systemd-run' ? systemdRun(args) : undefined;
+}

@@ -1,0 +1,71 @@
+import fc from 'fast-check';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { RunbookError } from '../../../src/runbooks/runbook.js';
+import { stepsOf } from '../helpers.js';
+import { summary } from './helpers.js';
+
+const PIECES =
+  '\n~\n\n~\r\n~ ~    ~# ~1. ~- ~> ~`~\n```sh\n~\n```\n~|~\n|Action|Node|\n|-|-|\n~,~;~"~:~. ~<!--~-->~<details>~premortem: ~skip~$ ~\\~<node>~$NODE~ssh ~kubectl drain ~Reboot ~cp-1~worker-1..4~on each worker~0 at a time~Repeat steps 1-2 for ~wait 5m~never ~Rollback~重启~同上~except ~⌘~\0~\uFEFF~constructor'.split(
+    '~',
+  );
+const soup = fc
+  .array(fc.oneof({ arbitrary: fc.constantFrom(...PIECES), weight: 9 }, fc.string()), { maxLength: 40, size: 'max' })
+  .map((parts) => parts.join(''));
+
+function placesIn(file, text) {
+  try {
+    return stepsOf(file, text).problems.map(({ at }) => at);
+  } catch (error) {
+    if (!(error instanceof RunbookError)) throw error;
+    return [error.at];
+  }
+}
+
+for (const [file, header] of [
+  ['a.md', ''],
+  ['a.csv', 'Action,Node,Command,Check\n'],
+])
+  test(`any ${file} is read or refused, at places inside it`, () => {
+    const isInside = (text) => placesIn(file, text).every(({ start, end }) => start >= 0 && start <= end && end <= text.length);
+    fc.assert(
+      fc.property(soup, (text) => isInside(header + text)),
+      { seed: 25, numRuns: 600 },
+    );
+  });
+
+test('an instruction to stop a node is a step, a warning or an error', () => {
+  const sentence = fc.tuple(
+    fc.constantFrom('', '1. ', '- [ ] ', '> ', '# Plan\n## ', '|Action|\n|-|\n|'),
+    fc.constantFrom(
+      '',
+      'Then ',
+      'Carefully ',
+      'Patch and ',
+      'If needed, ',
+      'You should ',
+      'Wait a bit, then ',
+      'When done ',
+      'Check the logs and quickly ',
+    ),
+    fc.constantFrom('reboot', '**Reboot**', '`reboot`', 'shut down', 'power off', 'restart', 'halt', '重启'),
+    fc.constantFrom(' cp-1', ' the node', ' all masters', ' it'),
+    fc.constantFrom('', '.', ' twice', ' to avoid trouble', ' (5 min)'),
+  );
+  fc.assert(
+    fc.property(sentence, (parts) => /reboot|shutdown|warning|error/.test(summary('a.md', parts.join('')))),
+    { seed: 25, numRuns: 600 },
+  );
+});
+
+test('reads pasted output of any length', () => assert.is(summary('a.md', `${'some output\n'.repeat(600)}\nReboot cp-1.`), 'reboot cp-1'));
+
+test('refuses what exceeds a limit', () => {
+  assert.throws(() => summary('a.md', '\n'.repeat(10_001)), /10000 lines/);
+  assert.throws(() => summary('a.md', 'a'.repeat(300_001)), /300000 characters/);
+  assert.throws(() => summary('a.md', '> '.repeat(41)), /nested too deeply/);
+  assert.throws(() => summary('a.md', 'a '.repeat(3_000)), /5000 characters/);
+  assert.throws(() => summary('a.csv', `Action\n${'a'.repeat(5_001)}`), /5000 characters/);
+});
+
+test.run();
