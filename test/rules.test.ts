@@ -9,7 +9,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
 import { describe } from '../src/judge/rule/describe.js';
-import { isManifestRule } from '../src/judge/manifests/judge.js';
+import { isManifestRule } from '../src/gitops/relations/judge.js';
 import { runCase } from '../src/project/rules/cases.js';
 import { loadRules } from '../src/judge/rule/load.js';
 import type { Rule } from '../src/judge/rule/rule.js';

@@ -1,5 +1,5 @@
 import { type Checked, buildReport, readInputs } from '../check.js';
-import { isManifestRule } from '../judge/manifests/judge.js';
+import { isManifestRule } from '../gitops/relations/judge.js';
 import type { Rule, RuleProblem } from '../judge/rule/rule.js';
 import { type ChangedLines, spotIn, touchedLines } from '../compare/changed-lines.js';
 import type { Finding } from '../model/finding.js';

@@ -19,8 +19,8 @@ import {
 import { findRegressions, type AnalyzedSide, suppressionMatcher } from './changes/sides.js';
 import { unchangedPairMatcher } from './changes/unchanged-pairs.js';
 import { withSharedInventory } from './gitops/shared-snapshot.js';
-import { mergeOf } from './merge/merge.js';
-import { onlyRolloutOutages, withRolloutPlans } from './merge/rollout-plan.js';
+import { mergeOf } from '../gitops/merge/merge.js';
+import { onlyRolloutOutages, withRolloutPlans } from '../gitops/merge/rollout-plan.js';
 import { prepareDiff } from './gitops/gitops.js';
 import type { Parsed } from '../read/fragment.js';
 import type { Progress } from './progress.js';

@@ -6,8 +6,8 @@ import { workloadsOwnedBy } from '../../src/kubernetes/dependencies/extractors/o
 import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import { allowsAddress } from '../../src/kubernetes/dependencies/network-policies.js';
 import { differenceAfterRestart } from '../../src/kubernetes/dependencies/recreation.js';
-import { inventoryOfManifests } from '../../src/read/desired/graph.js';
-import { objectsIn } from '../../src/read/desired/object.js';
+import { inventoryOfManifests } from '../../src/gitops/desired/graph.js';
+import { objectsIn } from '../../src/gitops/desired/object.js';
 import { hostsIn } from '../../src/read/kubectl/references/hosts.js';
 import { parseInput } from '../../src/read/read.js';
 import { deployment, dump, edgesOf, env, inventoryOf, NODES, object, pod, readAll, service, template } from './objects.js';

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { changedImmutableField, IMMUTABLE_FIELDS } from '../../src/read/desired/immutable-fields.js';
-import { mistakeOf } from '../../src/read/desired/rejections.js';
+import { changedImmutableField, IMMUTABLE_FIELDS } from '../../src/gitops/desired/immutable-fields.js';
+import { mistakeOf } from '../../src/gitops/desired/rejections.js';
 import { manifest, UPDATES } from './updates.js';
 
 const test = suite('merge: what the API server refuses');

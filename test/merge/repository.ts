@@ -1,6 +1,6 @@
 /** Manifests in a repository that Flux deploys, and what `diff` says about merging a change of them. */
 import type { MergeEffect } from '../../src/model/merge.js';
-import { setValue } from '../../src/read/desired/values.js';
+import { setValue } from '../../src/gitops/desired/values.js';
 import { deployment, diffOf, type Files, object } from '../gitops/pull-request.js';
 
 export const CONTAINER = 'spec.template.spec.containers[0]';

@@ -1,5 +1,5 @@
 /** Updates that the API server refuses, and similar ones that it accepts. */
-import { mergeValues, setValue } from '../../src/read/desired/values.js';
+import { mergeValues, setValue } from '../../src/gitops/desired/values.js';
 
 const labels = { app: 'web', tier: 'front' };
 const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'example.com/web:1' }] } };

@@ -2,9 +2,9 @@
 import type { LocalRelease } from '../../runbooks/commands/local-charts.js';
 import type { Json } from '../../read/kubectl/cursor.js';
 import type { parseInput } from '../../read/read.js';
-import { type RenderContext, startOf } from '../gitops/context.js';
-import { readValues } from '../gitops/helm-values.js';
-import { renderRelease } from '../gitops/helm.js';
+import { type RenderContext, startOf } from '../../gitops/render/context.js';
+import { readValues } from '../../gitops/render/helm-values.js';
+import { renderRelease } from '../../gitops/render/helm.js';
 import { RenderError, Tools } from '../gitops/tools.js';
 import { Tree } from '../gitops/tree.js';
 

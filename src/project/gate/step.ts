@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { buildReport, readInputs } from '../../check.js';
 import { earliestSafeTime, hasAftereffects, judgeNextStep, likelySafeTime, nextStepPlan, type PastRestart } from '../../gate/next-step.js';
 import type { Question, StepResult } from '../../gate/verdict.js';
-import { isManifestRule } from '../../judge/manifests/judge.js';
+import { isManifestRule } from '../../gitops/relations/judge.js';
 import type { Finding } from '../../model/finding.js';
 import { COMMANDS_FILE } from '../../model/plan.js';
 import { parseInput } from '../../read/read.js';

@@ -1,18 +1,18 @@
 import type { Rule } from '../../judge/rule/rule.js';
 import type { Finding } from '../../model/finding.js';
 import { isDocument } from '../discovery/files.js';
-import { mayAffectCluster } from './unjudged.js';
+import { mayAffectCluster } from '../../gitops/unjudged.js';
 import { groupBy } from '../../model/group-by.js';
 import type { Parsed } from '../../read/fragment.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';
 import type { DiscoveredInputs, InputFilter } from '../discovery/discover.js';
 import { loadDrill } from '../discovery/drills.js';
-import { commentedPlaces, changedSubject, isWithin } from './blame.js';
-import type { RepositoryChange } from './change.js';
-import { type ClusterState, clusterState } from './cluster-state.js';
-import type { ClusterVersions } from '../bumps/clusters.js';
-import type { DerivedPlans } from '../bumps/derived-plans.js';
-import { renderFindings } from './render-findings.js';
+import { commentedPlaces, changedSubject, isWithin } from '../../gitops/blame.js';
+import type { RepositoryChange } from '../../gitops/change.js';
+import { type ClusterState, clusterState } from '../../gitops/cluster-state.js';
+import type { ClusterVersions } from '../../gitops/bumps/clusters.js';
+import type { DerivedPlans } from '../../gitops/bumps/derived-plans.js';
+import { renderFindings } from '../../gitops/render-findings.js';
 import { holdsPlan } from './repository.js';
 
 /** How the manifests of one side take part in the analysis of that side. */

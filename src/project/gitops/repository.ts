@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { Inventory } from '../../model/inventory.js';
-import { type DesiredObject, isKind, nameOf } from '../../read/desired/object.js';
-import { recordAt } from '../../read/desired/values.js';
+import { type DesiredObject, isKind, nameOf } from '../../gitops/desired/object.js';
+import { recordAt } from '../../gitops/desired/values.js';
 import type { Fragment, Parsed } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
 import { withIncludes } from '../../runbooks/open.js';
@@ -11,7 +11,7 @@ import { discoverInputs } from '../discovery/discover.js';
 import { inventoriesByFolder } from '../discovery/drills.js';
 import { isDocument, walk, type WalkResult } from '../discovery/files.js';
 import { NO_PROGRESS } from '../progress.js';
-import { plainObjects } from './kustomize.js';
+import { plainObjects } from '../../gitops/render/kustomize.js';
 import { isBelow, type Tree } from './tree.js';
 
 /** The observed state of one cluster: dumps, an inventory, or both. */

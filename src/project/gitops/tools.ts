@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { describeDuration } from '../../model/duration.js';
-import { objectsIn } from '../../read/desired/object.js';
+import { objectsIn } from '../../gitops/desired/object.js';
 import type { Json } from '../../read/kubectl/cursor.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type TemporaryFolder, temporaryFolder } from '../changes/temporary-folder.js';
-import { asYaml11 } from './yaml-1-1.js';
+import { asYaml11 } from '../../gitops/render/yaml-1-1.js';
 
 export interface RenderOptions {
   /** Let kustomize and helm download remote bases and charts. */

@@ -1,7 +1,7 @@
 import { type Dirent, existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
-import { type FileRole, onlyDeclaresObjects, roleOf } from '../../read/desired/classify.js';
-import { isEqual } from '../../read/desired/values.js';
+import { type FileRole, onlyDeclaresObjects, roleOf } from '../../gitops/desired/classify.js';
+import { isEqual } from '../../gitops/desired/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { bundleOf } from '../discovery/bundles.js';
 import { isDocument, isSkippedName, normalizePath, readTextFile } from '../discovery/files.js';
@@ -9,7 +9,7 @@ import { type Ignores, ignoresOf, inFolder, isIgnored } from '../discovery/git-i
 import { trackedIgnoredFiles } from '../changes/git.js';
 import { cached } from '../../kubernetes/scheduler/cached.js';
 import { memoize } from '../../model/memoize.js';
-import type { Parser } from './parser.js';
+import type { Parser } from '../../gitops/parser.js';
 
 export const KUSTOMIZATION_NAMES: readonly string[] = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 export const isKustomization = (file: string): boolean => KUSTOMIZATION_NAMES.includes(file.slice(file.lastIndexOf('/') + 1));

@@ -1,16 +1,16 @@
 import { type Checked, check } from '../../check.js';
-import { isManifestRule } from '../../judge/manifests/judge.js';
+import { isManifestRule } from '../../gitops/relations/judge.js';
 import type { Rule } from '../../judge/rule/rule.js';
 import { describeDuration, milliseconds } from '../../model/duration.js';
 import type { Node } from '../../model/inventory.js';
 import { matchesWildcard as fitsPattern } from '../../model/pattern.js';
 import { type Impact, IMPACT_KINDS } from '../../model/timeline.js';
-import { applyAlone } from '../../read/desired/graph.js';
-import { objectsIn } from '../../read/desired/object.js';
+import { applyAlone } from '../../gitops/desired/graph.js';
+import { objectsIn } from '../../gitops/desired/object.js';
 import { parseInput } from '../../read/read.js';
 import { locator } from '../../source/location.js';
 import { didYouMean } from '../../source/nearest.js';
-import { manifestHazards } from '../merge/hazards.js';
+import { manifestHazards } from '../../gitops/merge/hazards.js';
 
 /** A rule's test case. `bad*.yaml` must trigger it at the lines marked `# <-`, and `good*.yaml` must not. */
 export interface RuleCase {

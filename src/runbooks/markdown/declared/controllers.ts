@@ -2,10 +2,10 @@
 import { isRecord } from '../../../model/record.js';
 import { resolve } from '../../../source/paths.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
-import { systemUpgrade } from '../../../read/bumps/system-upgrade.js';
-import { tuppr } from '../../../read/bumps/tuppr.js';
+import { systemUpgrade } from '../../../gitops/versions/system-upgrade.js';
+import { tuppr } from '../../../gitops/versions/tuppr.js';
 import { upgradePlanSteps } from '../../commands/upgrade-plan-steps.js';
-import { textAt } from '../../../read/desired/values.js';
+import { textAt } from '../../../gitops/desired/values.js';
 import { stepOf } from '../../documents.js';
 import { ancestorsOf } from '../../folders.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';

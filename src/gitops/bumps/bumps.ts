@@ -1,0 +1,115 @@
+/** Treats the version bumps of a change as maintenance plans. */
+import type { Rule } from '../../judge/rule/rule.js';
+import { parseVersion } from '../../kubernetes/versions.js';
+import { groupBy } from '../../model/group-by.js';
+import type { Finding } from '../../model/finding.js';
+import type { Rollout } from '../versions/declaration.js';
+import { maskStrings, plannedValues } from '../versions/terraform.js';
+import { changedValues, valueAt } from '../desired/values.js';
+import type { Parsed } from '../../read/fragment.js';
+import { parseInput } from '../../read/read.js';
+import type { RepositoryChange } from '../change.js';
+import type { DerivedPlans } from './derived-plans.js';
+import type { Unjudged } from '../unjudged.js';
+import { checkVersions } from './checks.js';
+import { clusterOf } from './clusters.js';
+import { type DeclaredSides, parsedFile } from './declared.js';
+import { type Bump, coversControlPlane, findBumps, minorsBetween, productOf, withoutPrefix } from './find.js';
+import { apisRemovedByBump, budgetsBlockingBump } from './manifest-checks.js';
+import { bumpPlan, type SimulatedBump } from './plan.js';
+
+export function versionBumps(change: RepositoryChange, sides: DeclaredSides): DerivedPlans {
+  const bumps = findBumps(change, sides);
+  const outcomes = bumps.map((bump) => ({ bump, rollout: deriveRollout(bump, change) }));
+  const simulated = outcomes.filter((outcome): outcome is SimulatedBump => !('notSimulated' in outcome.rollout));
+  const plans = [...groupBy(simulated, ({ bump }) => bump.clusterName).values()].map((group) =>
+    bumpPlan(withoutRepeats(group), group[0]!.bump.snapshot!.inventory),
+  );
+  const byFile = [...groupBy(bumps, ({ place }) => place.file)];
+  return {
+    inputs: plans.flatMap(({ inputs }) => inputs),
+    findings: (rules) => outcomes.flatMap(({ bump, rollout }) => staticFindings(bump, rollout, sides, change, rules)),
+    sources: byFile.map(([file, own]) => quotableSource(parsedFile(change.head.tree, file), own)),
+    unjudged: byFile.flatMap(([file, own]) => unjudgedParts(change, file, own)),
+    remarks: [
+      ...outcomes.map(({ bump, rollout }) => describe(bump, rollout)),
+      ...simulated.flatMap(({ bump }) => driftRemarks(bump)),
+      ...terraformRemarks(change, bumps),
+    ],
+    relocate: (finding) => plans.reduce((moved, { relocate }) => relocate(moved), finding),
+  };
+}
+
+function deriveRollout({ version, previous, snapshot, chained, clusterName, rollout }: Bump, { head }: RepositoryChange): Rollout {
+  if (!parseVersion(version)) return { notSimulated: 'the version number is unknown' };
+  if (head.snapshots.length === 0) return { notSimulated: 'there is no snapshot' };
+  if (!snapshot) return { notSimulated: `no snapshot matches ${clusterName} (set gitops.clusters in premortem.yaml)` };
+  if (chained && (minorsBetween(previous, version) ?? 0) > 1) return { notSimulated: 'it is a chain of several upgrades' };
+  return rollout(version, snapshot);
+}
+
+const simulationComparesVersions = ({ scope, snapshot }: Bump, rollout: Rollout): boolean =>
+  !('notSimulated' in rollout) && scope !== 'talos' && snapshot?.inventory.kubernetesVersion !== undefined;
+
+/** Findings from the repository alone, for what the simulation does not cover. */
+function staticFindings(bump: Bump, rollout: Rollout, sides: DeclaredSides, change: RepositoryChange, rules: readonly Rule[]): Finding[] {
+  if (simulationComparesVersions(bump, rollout)) return [];
+  const cluster = change.clusters.find(({ snapshot }) => snapshot && snapshot === bump.snapshot) ?? clusterOf(bump, sides.head, change);
+  return [
+    ...(bump.newImage === undefined ? checkVersions(bump, sides) : []),
+    ...(cluster ? apisRemovedByBump(bump, cluster) : []),
+    ...(cluster && 'notSimulated' in rollout ? budgetsBlockingBump(bump, cluster, sides, rules) : []),
+  ];
+}
+
+/** Several files often declare the same upgrade. It runs once, as a controller performs it if there is one. */
+function withoutRepeats(group: readonly SimulatedBump[]): SimulatedBump[] {
+  const repeats = (bump: Bump, earlier: Bump): boolean =>
+    !bump.deployed &&
+    bump.scope === earlier.scope &&
+    withoutPrefix(bump.version) === withoutPrefix(earlier.version) &&
+    (bump.scope !== 'nodes' || bump.subject === earlier.subject);
+  return group.filter(({ bump }, index) => !group.slice(0, index).some((earlier) => repeats(bump, earlier.bump)));
+}
+
+function describe(bump: Bump, rollout: Rollout): string {
+  const { subject, place, previous, version, clusterName, newImage } = bump;
+  const outcome = 'notSimulated' in rollout ? `not simulated: ${rollout.notSimulated}` : `simulated on ${clusterName}`;
+  const from = previous === undefined ? '' : ` from ${previous}`;
+  const what = newImage === undefined ? `Version bump: ${productOf(bump)}${from} to ${version}` : `New machine image: ${newImage}`;
+  return `${what} (${subject} in ${place.file}). The rollout was ${outcome}.`;
+}
+
+function driftRemarks(bump: Bump): string[] {
+  const observed = bump.snapshot?.inventory.kubernetesVersion;
+  if (!coversControlPlane(bump) || !minorsBetween(observed, bump.previous)) return [];
+  return [
+    `The simulation starts from the snapshot's ${observed}, not from ${bump.previous}. Collect ${bump.clusterName} again if its snapshot is out of date.`,
+  ];
+}
+
+const isTerraform = ({ tool }: Bump): boolean => tool === 'Terraform';
+
+function terraformRemarks({ changedFiles, head }: RepositoryChange, bumps: readonly Bump[]): string[] {
+  const declaresCluster = (file: string): boolean =>
+    /\.(?:tf|tofu)$/.test(file) &&
+    /aws_eks_|azurerm_kubernetes_|google_container_|(?:cluster|kubernetes)_version/.test(head.tree.text(file) ?? '');
+  if (bumps.some(isTerraform) || ![...changedFiles].some(declaresCluster)) return [];
+  return ['To check a version bump in Terraform, save the output of terraform show -json PLAN in a .json file that git does not ignore.'];
+}
+
+function quotableSource(parsed: Parsed, bumps: readonly Bump[]): Parsed {
+  if (!bumps.some(isTerraform)) return parsed;
+  const visible = bumps.flatMap(({ version, previous, subject, newImage }) => [version, previous, subject, newImage]);
+  return parseInput({ file: parsed.file, text: maskStrings(parsed.source.text, visible) });
+}
+
+function unjudgedParts({ base, head }: RepositoryChange, file: string, bumps: readonly Bump[]): Unjudged[] {
+  if (bumps.some(({ version }) => !parseVersion(version))) return [{ file, reason: 'the version number is unknown' }];
+  const { documents } = parsedFile(head.tree, file);
+  const isTerraformPlan = valueAt(documents[0], 'resource_changes') !== undefined;
+  const edits = isTerraformPlan ? plannedValues(documents[0]) : changedValues(parsedFile(base.tree, file).documents, documents);
+  const isBump = (value: unknown): boolean =>
+    bumps.some(({ version, image }) => value === Number(version) || String(value).endsWith(version) || (image && value === image.name));
+  return edits.every(({ after }) => isBump(after)) ? [] : [{ file, reason: 'changes other than the version' }];
+}

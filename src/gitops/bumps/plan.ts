@@ -1,0 +1,99 @@
+/** Writes the rollouts of one cluster as a ChangePlan, and traces its findings back to the bumps. */
+import type { Finding } from '../../model/finding.js';
+import type { Inventory } from '../../model/inventory.js';
+import type { Place } from '../../model/place.js';
+import type { Rollout } from '../versions/declaration.js';
+import { nameOf } from '../desired/object.js';
+import type { Parsed } from '../../read/fragment.js';
+import type { Json } from '../../read/kubectl/cursor.js';
+import { API_VERSION } from '../../read/native/kind.js';
+import { parseInput } from '../../read/read.js';
+import type { Bump } from './find.js';
+
+const BUMP_PLAN = 'version-bump';
+export const BUMP_LABEL = 'starts the rollout';
+
+export const isAtBump = ({ evidence }: Finding): boolean => evidence[0].label === BUMP_LABEL;
+
+/** These rules ask for steps that a version field cannot express, so they are only notes here. */
+const PROCEDURE_RULES: ReadonlySet<string> = new Set(['plan/no-rollback', 'etcd/no-snapshot']);
+
+export interface SimulatedBump {
+  readonly bump: Bump;
+  readonly rollout: Exclude<Rollout, { readonly notSimulated: string }>;
+}
+
+export interface BumpPlan {
+  readonly inputs: readonly Parsed[];
+  readonly relocate: (finding: Finding) => Finding;
+}
+
+/** Talos upgrades one after another, then the control plane, then the pools. The bumps of one stage run in parallel. */
+function stagesOf(bumps: readonly SimulatedBump[]): SimulatedBump[][] {
+  const talos = bumps.filter(({ bump }) => bump.scope === 'talos');
+  const pools = bumps.filter(({ bump }) => bump.scope === 'nodes' && !bump.concurrent);
+  const first = bumps.filter((bump) => !talos.includes(bump) && !pools.includes(bump));
+  return [...talos.map((bump) => [bump]), first, pools].filter(({ length }) => length > 0);
+}
+
+const generated = (file: string, document: Json): Parsed => parseInput({ file, text: JSON.stringify(document, undefined, 2) });
+
+export function bumpPlan(bumps: readonly SimulatedBump[], inventory: Inventory): BumpPlan {
+  const file = `drill:${BUMP_PLAN}@${encodeURIComponent(inventory.name)}`;
+  const manifests: Parsed[] = [];
+  const origins = new Map<Place, Bump>();
+  const withUniqueId = uniqueIds();
+  const branch = ({ bump, rollout }: SimulatedBump, pointer: string): Json => {
+    origins.set({ file, pointer }, bump);
+    if ('steps' in rollout) return { sequence: rollout.steps.map(withUniqueId) };
+    const manifest = `${file}-${manifests.length + 1}.json`;
+    manifests.push(generated(manifest, rollout.manifest));
+    origins.set({ file: manifest, pointer: '' }, bump);
+    return { sequence: [withUniqueId({ id: `apply-${nameOf({ value: rollout.manifest })}`, action: 'apply', manifest })] };
+  };
+  const stages = stagesOf(bumps);
+  const steps = stages.map((stage, index) => {
+    const pointer = `/0/spec/steps/${index}`;
+    return stage.length === 1
+      ? branch(stage[0]!, pointer)
+      : { parallel: stage.map((bump, position) => branch(bump, `${pointer}/parallel/${position}`)) };
+  });
+  const plan = generated(file, { apiVersion: API_VERSION, kind: 'ChangePlan', metadata: { name: BUMP_PLAN }, spec: { steps } });
+  const target = { inventory: [...inventory.files], cluster: inventory.name };
+  return {
+    inputs: [{ ...plan, ...target }, ...manifests],
+    relocate(finding) {
+      const isOwn = finding.plan === BUMP_PLAN && finding.cluster === inventory.name;
+      const bump = originOf(finding, origins) ?? (isOwn ? stages[0]![0]!.bump : undefined);
+      return bump ? atBump(finding, bump, file) : finding;
+    },
+  };
+}
+
+function uniqueIds(): (step: Json) => Json {
+  const counts = new Map<unknown, number>();
+  const rename = (step: Json): Json => {
+    const count = (counts.get(step.id) ?? 0) + 1;
+    counts.set(step.id, count);
+    return {
+      ...step,
+      ...(count > 1 && { id: `${String(step.id)}.${count}` }),
+      ...(Array.isArray(step.steps) && { steps: step.steps.map(rename) }),
+    };
+  };
+  return rename;
+}
+
+function originOf({ evidence }: Finding, origins: ReadonlyMap<Place, Bump>): Bump | undefined {
+  for (const { place } of evidence)
+    for (const [{ file, pointer }, bump] of origins) if (place.file === file && `${place.pointer}/`.startsWith(`${pointer}/`)) return bump;
+  return undefined;
+}
+
+function atBump(finding: Finding, { place, version }: Bump, generatedFile: string): Finding {
+  // The provider chooses the patch release, which need not have the known bugs of the first one.
+  const dependsOnPatch = finding.rule === 'upgrade/regression' && /^v?\d+\.\d+$/.test(version);
+  const isNote = dependsOnPatch || PROCEDURE_RULES.has(finding.rule);
+  const facts = finding.evidence.filter((evidence) => !evidence.place.file.startsWith(generatedFile));
+  return { ...finding, ...(isNote && { severity: 'info' }), evidence: [{ place, label: BUMP_LABEL }, ...facts] };
+}

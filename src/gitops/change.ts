@@ -1,0 +1,82 @@
+import type { GitOpsSettings } from '../project/config/settings.js';
+import { isDocument } from '../project/discovery/files.js';
+import { type ClusterChange, clusterChanges } from './clusters.js';
+import type { Deployments } from './deploy.js';
+import { renderReached, type Simulated } from './reach.js';
+import type { Repository } from '../project/gitops/repository.js';
+import { isSnapshotOf, renderRepository, SHARED } from './targets.js';
+import type { Tools } from '../project/gitops/tools.js';
+import { mayAffectCluster } from './unjudged.js';
+
+export interface RenderedRepository extends Repository {
+  readonly deployments: Deployments;
+}
+
+/** What a pull request changes. Without a base, `base` is `head` itself. */
+export interface RepositoryChange {
+  readonly base: RenderedRepository;
+  readonly head: RenderedRepository;
+  readonly settings: GitOpsSettings;
+  readonly clusters: readonly ClusterChange[];
+  /** Added, changed and deleted files that were rendered or may affect a cluster. */
+  readonly changedFiles: ReadonlySet<string>;
+}
+
+/** A manifest that no longer parses is broken, even if it now looks like a template or like no manifest at all. */
+function isDamaged(file: string, before: Repository, { tree }: Repository): boolean {
+  if (before.tree.text(file) === tree.text(file) || before.tree.role(file) !== 'manifest' || tree.role(file) === 'encrypted') return false;
+  const { problems, source } = tree.parsed(file);
+  return problems.length > 0 && /^\s*[^\s#-]/m.test(source.text);
+}
+
+/** Whether a change can alter the findings about objects that it does not reach, or whether sources cannot be searched. */
+function needsEverything(before: Repository, after: Repository, { allowRemote }: Tools): boolean {
+  if (before === after || allowRemote) return true;
+  const isPolicy = (file: string): boolean =>
+    [before, after].some(({ tree, ownFiles }) => ownFiles.has(file) || tree.text(file)?.includes('premortem-ignore'));
+  const files = [before, after].flatMap(({ tree, ownFiles }) => [...ownFiles, ...tree.files.filter(isDocument)]);
+  // A snapshot that the base borrows from the head is a link there.
+  return files.some((file) => before.tree.text(file) !== after.tree.text(file) && before.tree.kind(file) !== 'outside' && isPolicy(file));
+}
+
+function simulatedTargets({ snapshots, deployments }: RenderedRepository, settings: GitOpsSettings): Simulated {
+  const [only] = snapshots.length === 1 ? snapshots : [];
+  // Which cluster such a snapshot is of is inferred from the workloads of all targets.
+  if (only && ![...deployments.targets.keys()].some((target) => isSnapshotOf(only, target, settings))) return () => () => true;
+  return (target) => {
+    const own = snapshots.filter((snapshot) => target === SHARED || isSnapshotOf(snapshot, target, settings));
+    return own.length === 0 ? undefined : (other) => other === SHARED || own.some((snapshot) => isSnapshotOf(snapshot, other, settings));
+  };
+}
+
+/** With `scope` set to `reached`, builds that cannot affect the findings of the change are not rendered. */
+export function compareRepositories(
+  before: Repository,
+  after: Repository,
+  settings: GitOpsSettings,
+  tools: Tools,
+  scope: 'reached' | 'all',
+): RepositoryChange {
+  const isLazy = scope === 'reached' && !needsEverything(before, after, tools);
+  const render = (repository: Repository, earlier?: Deployments): RenderedRepository => ({
+    ...repository,
+    deployments: renderRepository(repository, settings, tools, isLazy, earlier),
+  });
+  let base: RenderedRepository;
+  let head: RenderedRepository;
+  try {
+    base = render(before);
+    for (const file of base.deployments.used) if (isDamaged(file, before, after)) after.tree.reclassify(file, 'invalid');
+    head = before === after ? base : render(after, base.deployments);
+    renderReached(base.deployments, head.deployments, simulatedTargets(head, settings));
+  } finally {
+    tools.close();
+  }
+  const files = [base, head].flatMap(({ tree, deployments }) => [
+    ...deployments.used,
+    ...tree.files.filter((file) => mayAffectCluster(tree, file)),
+  ]);
+  const links = [...head.tree.outsideLinks].filter(([link, target]) => base.tree.outsideLinks.get(link) !== target).map(([link]) => link);
+  const changedFiles = new Set([...links, ...[...new Set(files)].filter((file) => base.tree.text(file) !== head.tree.text(file))].sort());
+  return { base, head, settings, changedFiles, clusters: clusterChanges(base.deployments, head.deployments, head.snapshots, settings) };
+}

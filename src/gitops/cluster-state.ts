@@ -1,0 +1,70 @@
+import type { Rule } from '../judge/rule/rule.js';
+import type { Finding } from '../model/finding.js';
+import { identityText } from '../model/wording.js';
+import { type Applied, applyManifests, factsOf } from './desired/apply.js';
+import type { DesiredObject } from './desired/object.js';
+import { rejection } from './desired/rejections.js';
+import type { Fragment } from '../read/fragment.js';
+import { manifestHazards } from './merge/hazards.js';
+import { mergeOf } from './merge/merge.js';
+import { manifestsOf } from './merge/sides.js';
+import type { ClusterChange } from './clusters.js';
+import type { Snapshot } from '../project/gitops/repository.js';
+
+/** One side of a cluster, with its manifests applied. */
+export interface ClusterState {
+  readonly cluster: ClusterChange;
+  readonly snapshot: Snapshot | undefined;
+  readonly objects: readonly DesiredObject[];
+  readonly apply: (observed: readonly Fragment[]) => Applied;
+  readonly findings: (rules: readonly Rule[]) => Finding[];
+}
+
+/** The findings of these rules are caused by the change, wherever their subject is declared. */
+const CAUSED_BY_CHANGE = /^(?:manifest\/(?:budget-removed|service-without-pods)|input\/rule)$/;
+
+export function clusterState(
+  cluster: ClusterChange,
+  side: 'base' | 'head',
+  snapshot: Snapshot | undefined,
+  declaredVersion: string | undefined,
+): ClusterState {
+  const manifests = manifestsOf(cluster, side, snapshot);
+  const results = new Map<string, Applied>();
+  const apply: ClusterState['apply'] = (observed) => {
+    const key = observed.map(({ at }) => at.file + at.pointer).join('\n');
+    if (!results.has(key)) results.set(key, applyManifests(observed, manifests));
+    return results.get(key)!;
+  };
+  const objects = [...manifests.objects.values()];
+  const files = new Set([...objects, ...manifests.previous.values()].map(({ place }) => place.file));
+  const hazards = (rules: readonly Rule[]): Finding[] =>
+    manifestHazards(apply(snapshot?.fragments ?? []), declaredVersion, rules).filter(
+      ({ rule, evidence }) => CAUSED_BY_CHANGE.test(rule) || evidence.some(({ place }) => files.has(place.file)),
+    );
+  const invalid = objects
+    .flatMap((object) => rejection(object) ?? factsOf(object)[0]?.problems ?? [])
+    .filter(({ severity }) => severity !== 'info');
+  const name = snapshot?.inventory.name ?? cluster.name;
+  const pruned = side === 'head' && cluster.afterPruning ? clusterState(cluster.afterPruning, side, snapshot, declaredVersion) : undefined;
+  const findings: ClusterState['findings'] = (rules) => {
+    const all = [...hazards(rules), ...invalid, ...(side === 'head' ? mergeOf(cluster).findings : [])];
+    const merged = all.map((finding) => ({ ...finding, cluster: name }));
+    return [...merged, ...onlyAfterPruning(cluster, pruned?.findings(rules) ?? [], merged)];
+  };
+  return { cluster, snapshot, objects, apply, findings };
+}
+
+/** A manual sync may prune. An automated one without `prune` never does, so there the hazard is only a warning. */
+function onlyAfterPruning({ base, removals }: ClusterChange, pruned: readonly Finding[], merged: readonly Finding[]): Finding[] {
+  const known = new Set(merged.map((finding) => finding.rule + identityText(finding)));
+  const isManual = [...removals].some(([key, { outcome }]) => outcome === 'pending' && base.get(key)!.delivery.deployer.sync === 'manual');
+  return pruned
+    .filter((finding) => !known.has(finding.rule + identityText(finding)))
+    .map((finding) => ({
+      ...finding,
+      identity: identityText(finding),
+      message: `after a sync with pruning, ${finding.message}`,
+      severity: finding.severity === 'error' && !isManual ? 'warning' : finding.severity,
+    }));
+}

@@ -1,0 +1,45 @@
+/** Compares the objects of one cluster before and after a change. */
+import { isEqual } from './desired/values.js';
+import type { ClusterChange } from './clusters.js';
+import type { DeployedObject, Removal } from './delivery.js';
+
+type Declared = ReadonlyMap<string, readonly DeployedObject[]>;
+
+/** An object that leaves the repository stays in the head, unless the outcome of its removal is one of `deleted`. */
+export function compareObjects(
+  before: Declared,
+  after: Declared,
+  removalOf: (object: DeployedObject) => Removal,
+  deleted: readonly Removal['outcome'][],
+): Pick<ClusterChange, 'base' | 'head' | 'removals' | 'changed' | 'ambiguous'> {
+  const [base, head] = [new Map<string, DeployedObject>(), new Map<string, DeployedObject>()];
+  const removals = new Map<string, Removal>();
+  const [changed, ambiguous]: [string[], string[]] = [[], []];
+  for (const key of [...new Set([...before.keys(), ...after.keys()])].sort()) {
+    const [oldOnes, newOnes] = [before.get(key) ?? [], after.get(key) ?? []];
+    const old = choose(oldOnes, newOnes);
+    const removal = old && newOnes.length === 0 ? removalOf(old) : undefined;
+    if (removal) removals.set(key, removal);
+    const now = removal && !deleted.includes(removal.outcome) ? old : choose(newOnes, oldOnes);
+    if (old) base.set(key, old);
+    if (now) head.set(key, now);
+    if (isEqual(old?.value, now?.value)) continue;
+    changed.push(key);
+    if (newOnes.some(({ value }) => !isEqual(value, now?.value))) ambiguous.push(key);
+  }
+  // Changed workloads are scheduled last, so that all others land on the same nodes on both sides.
+  for (const side of [base, head])
+    for (const key of changed) {
+      const object = side.get(key);
+      if (object && side.delete(key)) side.set(key, object);
+    }
+  return { base, head, removals, changed, ambiguous };
+}
+
+/** Of competing declarations, the one that the change touches. Content breaks ties, then a controller, but never the name of a file. */
+function choose(candidates: readonly DeployedObject[], others: readonly DeployedObject[]): DeployedObject | undefined {
+  if (candidates.length <= 1) return candidates[0];
+  const touched = candidates.filter(({ value }) => !others.some((other) => isEqual(other.value, value)));
+  const rank = ({ value, delivery }: DeployedObject): string => JSON.stringify(value) + Number(delivery.deployer.kind === 'folder');
+  return (touched.length > 0 ? touched : candidates).reduce((first, next) => (rank(next) < rank(first) ? next : first));
+}

@@ -1,0 +1,79 @@
+import { isRecord } from '../../model/record.js';
+import { ADAPTERS } from '../../read/adapters.js';
+import type { Parsed } from '../../read/fragment.js';
+import { type Json } from '../../read/kubectl/cursor.js';
+import { kubectl } from '../../read/kubectl/kubectl.js';
+import { apiGroupOf, isApiObject, keyOf, objectsIn } from './object.js';
+import { listAt, recordAt, valueAt } from './values.js';
+
+/**
+ * What a YAML or JSON file in a repository is. `input` is a plan, an inventory or a dump; `invalid` is a manifest with a syntax error;
+ * `tool` is another tool's configuration in the style of an API object.
+ */
+export type FileRole = 'input' | 'manifest' | 'template' | 'encrypted' | 'invalid' | 'tool' | 'other';
+
+const NATIVE = /apiVersion["']?\s*:\s*["']?premortem\.|\bkind["']?\s*:\s*["']?(?:ChangePlan|ClusterInventory|Drill)\b/;
+const DUMP = /\bkind["']?\s*:\s*["']?(?:\w*List|Node)\b|^items:|\bresourceVersion["']?: *["']?\d/m;
+const MANIFEST_KEYS = [/(?:^|")apiVersion"?:/m, /(?:^|")kind"?:/m];
+const PLACEHOLDER = /\{\{|\{%|<%|^\s*(?:%\{|#@)/m;
+const WHOLLY_ENCRYPTED = /^(?:\$ANSIBLE_VAULT|.GITCRYPT|-----BEGIN (?:AGE|PGP))/;
+/** Component configuration, which describes the cluster and is not applied to it. */
+const CONFIGURATION_GROUP = /(?:kubeadm|(?:kubelet|kubeproxy)\.config)\.k8s\.io$/;
+
+export function roleOf(parsed: Parsed): FileRole {
+  const { text } = parsed.source;
+  if (NATIVE.test(text)) return 'input';
+  if (WHOLLY_ENCRYPTED.test(text) || parsed.documents.some((document) => valueAt(document, 'sops.mac') !== undefined)) return 'encrypted';
+  if (parsed.documents.some(isObserved)) return 'input';
+  if (parsed.problems.length > 0 && DUMP.test(text) && !isInTemplateFolder(parsed)) return 'input';
+  if (PLACEHOLDER.test(text) && isTemplate(parsed)) return 'template';
+  if (parsed.problems.length > 0) return MANIFEST_KEYS.every((key) => key.test(text)) ? 'invalid' : 'other';
+  const adapters = parsed.documents.flatMap((document) => ADAPTERS.find((adapter) => adapter.accepts(document, parsed)) ?? []);
+  if (adapters.some((adapter) => adapter !== kubectl)) return 'input';
+  if (objectsIn(parsed).length > 0) return 'manifest';
+  if (parsed.documents.some((document) => isApiObject(document) && document.items === undefined)) return 'tool';
+  return adapters.length > 0 ? 'input' : 'other';
+}
+
+/** The top-level keys of common API objects. Any other, such as `status` or `items`, may belong to an input. */
+const OTHER_TOP_LEVEL =
+  /^(?![ \r\n#]|$|- |---\s*$|(?:apiVersion|kind|metadata|spec|data|stringData|binaryData|type|immutable|rules|subjects|roleRef|webhooks):)/m;
+const MAY_BE_OBSERVED =
+  /\b(?:uid|resourceVersion|nodeName)\b|\bkind\W+(?:Node|Config|\w*List)\b|premortem\.|kubeadm\.|\.config\.k8s|cis\.f5/;
+const TYPED_KEYS = [/^apiVersion: +["']?[a-z][\w./-]*\d/m, /^kind: +["']?[A-Z][a-z]/m];
+
+/**
+ * Whether the text shows, without being parsed, that its role is neither `input` nor `other`. False if in doubt. Most files of a large
+ * repository need no further look.
+ */
+export const onlyDeclaresObjects = (text: string): boolean =>
+  TYPED_KEYS[0]!.test(text) &&
+  !OTHER_TOP_LEVEL.test(text) &&
+  !MAY_BE_OBSERVED.test(text) &&
+  text.split(/^---/m).every((document) => TYPED_KEYS.every((key) => key.test(document)) || !/^ *[^\s#]/m.test(document));
+
+const isInTemplateFolder = ({ file }: Parsed): boolean => /(?:^|\/)templates\/|\.(?:j2|tmpl|tpl)\./.test(file);
+
+/** Placeholders inside strings are common in real manifests, for example in alert messages. */
+const isTemplate = (parsed: Parsed): boolean =>
+  parsed.problems.length > 0 || isInTemplateFolder(parsed) || objectsIn(parsed).some((object) => PLACEHOLDER.test(keyOf(object)));
+
+/** Whether a document was read from a cluster. */
+function isObserved(document: unknown): boolean {
+  if (!isRecord(document)) return false;
+  if (listAt(document, 'items').some(isObserved)) return true;
+  if (!isApiObject(document)) return false;
+  const { uid, resourceVersion } = recordAt(document, 'metadata');
+  if (uid != null || resourceVersion != null) return true;
+  return describesCluster(document) || (document.kind !== 'CustomResourceDefinition' && hasContent(document.status));
+}
+
+function describesCluster(value: Json): boolean {
+  const group = apiGroupOf({ value });
+  if (group !== '') return CONFIGURATION_GROUP.test(group);
+  return /^(?:Node|NodeList|PodList|Config)$/.test(String(value.kind)) || valueAt(value, 'spec.nodeName') !== undefined;
+}
+
+/** `kubectl create --dry-run` prints a status with only empty values. */
+const hasContent = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null ? Object.values(value).some(hasContent) : Boolean(value);

@@ -1,0 +1,24 @@
+import type { Inventory } from '../../model/inventory.js';
+import { joinFragments } from '../../read/join/join.js';
+import { readDocument } from '../../read/kubectl/kubectl.js';
+import { type Applied, applyManifests } from './apply.js';
+import { type DesiredObject, keyOf, kindOf } from './object.js';
+
+const isObserved = (object: DesiredObject): boolean => ['Node', 'Pod'].includes(kindOf(object));
+const byKey = (objects: readonly DesiredObject[]): Map<string, DesiredObject> => new Map(objects.map((object) => [keyOf(object), object]));
+
+/**
+ * Applies the objects of one file, such as the case of a rule. Its Nodes and Pods are the snapshot. Of an object that it has twice, the
+ * first is the version before a change.
+ */
+export function applyAlone(all: readonly DesiredObject[]): Applied {
+  const observed = all.filter(isObserved).flatMap(({ value, place }) => readDocument(value, place).fragments);
+  const declared = all.filter((object) => !isObserved(object));
+  const objects = byKey(declared);
+  const replaced = declared.filter((object) => objects.get(keyOf(object)) !== object);
+  return applyManifests(observed, { objects, previous: byKey(replaced), replaced, autoscalers: [] });
+}
+
+/** The inventory of rendered manifests without a snapshot, for `graphOf`. Undefined if they state nothing. */
+export const inventoryOfManifests = (objects: readonly DesiredObject[]): Inventory | undefined =>
+  joinFragments(applyAlone(objects.filter((object) => !isObserved(object))).fragments).inventories[0];

@@ -1,0 +1,111 @@
+/** Tolerant access to parsed YAML of any shape. Paths are keys joined with dots. */
+import { isRecord } from '../../model/record.js';
+import { type Json } from '../../read/kubectl/cursor.js';
+
+const childOf = (value: unknown, key: string): unknown => (isRecord(value) && Object.hasOwn(value, key) ? value[key] : undefined);
+
+/** Paths are constants, with few exceptions. */
+const SPLIT_PATHS = new Map<string, readonly string[]>();
+const MAX_SPLIT_PATHS = 1000;
+
+function keysOf(path: string): readonly string[] {
+  let keys = SPLIT_PATHS.get(path);
+  if (!keys) {
+    keys = path.split('.');
+    if (SPLIT_PATHS.size < MAX_SPLIT_PATHS) SPLIT_PATHS.set(path, keys);
+  }
+  return keys;
+}
+
+export function valueAt(root: unknown, path: string): unknown {
+  if (!path.includes('.')) return (path === '' ? root : childOf(root, path)) ?? undefined;
+  let value = root;
+  for (const key of keysOf(path)) if ((value = childOf(value, key)) === undefined) break;
+  return value ?? undefined;
+}
+
+export function textAt(root: unknown, path: string): string | undefined {
+  const value = valueAt(root, path);
+  return typeof value === 'string' && value !== '' ? value : undefined;
+}
+
+export function numberAt(root: unknown, path: string): number | undefined {
+  const value = valueAt(root, path);
+  return typeof value === 'number' ? value : undefined;
+}
+
+export function recordAt(root: unknown, path: string): Json {
+  const value = valueAt(root, path);
+  return isRecord(value) ? value : {};
+}
+
+export function listAt(root: unknown, path: string): readonly unknown[] {
+  const value = valueAt(root, path);
+  return Array.isArray(value) ? value : [];
+}
+
+export const textsAt = (root: unknown, path: string): string[] => listAt(root, path).filter((item) => typeof item === 'string');
+
+/** Merges like Helm values: mappings key by key, while lists and scalars are replaced. */
+export function mergeValues(base: Json, override: Json): Json {
+  const merged = new Map(Object.entries(base));
+  for (const [key, value] of Object.entries(override)) {
+    const previous = merged.get(key);
+    merged.set(key, isRecord(previous) && isRecord(value) ? mergeValues(previous, value) : value);
+  }
+  return Object.fromEntries(merged);
+}
+
+export function pick<T extends object, K extends keyof T>(object: T, keys: readonly K[]): Partial<Pick<T, K>> {
+  return Object.fromEntries(keys.filter((key) => object[key] != null).map((key) => [key, object[key]])) as Partial<Pick<T, K>>;
+}
+
+export function omit<T extends object, K extends keyof T>(object: T, keys: readonly K[]): Omit<T, K> {
+  return Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key as K))) as Omit<T, K>;
+}
+
+export function mapStrings(value: unknown, replace: (text: string) => unknown): unknown {
+  if (typeof value === 'string') return replace(value);
+  if (Array.isArray(value)) return value.map((item) => mapStrings(item, replace));
+  if (!isRecord(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapStrings(item, replace)]));
+}
+
+/** The integer or boolean that unquoted text stands for, else the text. */
+export const scalarOf = (text: string): unknown => (/^(?:0|[1-9]\d{0,14}|true|false)$/.test(text) ? JSON.parse(text) : text);
+
+/** Sets a value as `helm --set` does, with a path such as `tolerations[0].key` or `nodeSelector.kubernetes\.io/os`. */
+export function setValue(values: Json, path: string, value: unknown): Json {
+  const set = (parent: unknown, [step, ...rest]: readonly string[]): unknown => {
+    if (step === undefined) return value;
+    if (step.startsWith('[')) {
+      const items = [...listAt(parent, '')];
+      const index = Number(step.slice(1, -1));
+      items[index] = set(items[index], rest);
+      return items;
+    }
+    const [record, key] = [recordAt(parent, ''), step.replaceAll('\\', '')];
+    return { ...record, [key]: set(record[key], rest) };
+  };
+  return recordAt(set(values, path.match(/\[\d{1,3}\]|(?:\\.|[^.[\\])+/g) ?? []), '');
+}
+
+export interface ValueChange {
+  readonly path: readonly string[];
+  readonly before: unknown;
+  readonly after: unknown;
+}
+
+/** The scalars that were added, changed or removed. Key order is irrelevant. */
+export function changedValues(before: unknown, after: unknown, path: readonly string[] = []): ValueChange[] {
+  if (Object.is(before, after)) return [];
+  const [old, now] = [childrenOf(before), childrenOf(after)];
+  if (!old && !now) return [{ path, before, after }];
+  const keys = new Set([...Object.keys(now ?? {}), ...Object.keys(old ?? {})]);
+  if (keys.size === 0) return old && now ? [] : [{ path, before, after }];
+  return [...keys].flatMap((key) => changedValues(old?.[key], now?.[key], [...path, key]));
+}
+
+const childrenOf = (value: unknown): Json | undefined => (typeof value === 'object' && value !== null ? (value as Json) : undefined);
+
+export const isEqual = (a: unknown, b: unknown): boolean => changedValues(a, b).length === 0;

@@ -1,0 +1,43 @@
+/** Names the changes to Flux and Argo CD objects whose effect the repository does not show, such as another source revision. */
+import { groupBy } from '../model/group-by.js';
+import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from './desired/object.js';
+import { changedValues, isEqual, omit, recordAt } from './desired/values.js';
+import { isApplication, sourcesOf } from './render/argo.js';
+import { fieldsOf } from './fields.js';
+
+export const isFluxSource = (object: DesiredObject): boolean => apiGroupOf(object) === 'source.toolkit.fluxcd.io';
+
+/** Other values, such as URLs, may hold credentials. */
+const REVISION = /(?:^|\.)(?:ref|targetRevision|revision|version)$/;
+
+function externalFields(object: DesiredObject): Map<string, unknown[]> {
+  let spec = recordAt(object.value, 'spec');
+  // The revision of a chart is its version, which rendering applies.
+  if (isApplication(object) && sourcesOf(object).some(({ chart }) => chart !== undefined)) {
+    const sources = sourcesOf(object).map((source) => (source.chart === undefined ? source : omit(source, ['targetRevision'])));
+    spec = { ...omit(spec, ['source']), sources };
+  }
+  const fields = fieldsOf(kindOf(object), apiGroupOf(object), spec).filter(
+    ({ use }) => use === 'external' || (use === undefined && isFluxSource(object)),
+  );
+  return new Map([...groupBy(fields, ({ path }) => path)].map(([path, own]) => [path, own.map(({ value }) => value)]));
+}
+
+function describe(path: string, before: unknown, after: unknown): string {
+  if (!REVISION.test(path)) return `spec.${path}`;
+  const changes = changedValues(before, after);
+  const shown = (side: 'before' | 'after'): string => changes.flatMap((change) => change[side] ?? []).join(', ') || 'the default';
+  return `spec.${path} from ${shown('before')} to ${shown('after')}`;
+}
+
+/** Why the change of a deployer or a source was not judged, if it was not. */
+export function externalChange(before: DesiredObject | undefined, after: DesiredObject | undefined): string | undefined {
+  if (!before) return undefined;
+  const subject = `${kindOf(before)} ${namespaceOf(before)}/${nameOf(before)}`;
+  if (!after) return isFluxSource(before) ? `${subject} is deleted, so whatever is deployed from it is no longer updated` : undefined;
+  const [old, now] = [externalFields(before), externalFields(after)];
+  const changes = [...new Set([...old.keys(), ...now.keys()])]
+    .filter((path) => !isEqual(old.get(path), now.get(path)))
+    .map((path) => describe(path, old.get(path), now.get(path)));
+  return changes.length === 0 ? undefined : `${subject} changes ${changes.join(' and ')}, whose effect the repository does not show`;
+}

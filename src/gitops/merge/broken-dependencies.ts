@@ -1,0 +1,61 @@
+/** Turns the needs that a merge leaves unmet into findings, one for each cause. */
+import { DNS } from '../../kubernetes/dependencies/entity.js';
+import { workloadsById } from '../../kubernetes/dependencies/objects.js';
+import type { Finding } from '../../model/finding.js';
+import { groupBy } from '../../model/group-by.js';
+import { firstOf } from '../../model/list.js';
+import { identified } from '../../model/wording.js';
+import { problem } from '../../read/explain/problem.js';
+import type { ClusterChange } from '../clusters.js';
+import { deletionsOf } from './deletions.js';
+import { shortName, sidesOf } from './sides.js';
+import { possibleSource } from './unknown-sources.js';
+import { describeFailure, type UnmetNeed, unmetNeedsOf } from './unmet-needs.js';
+
+const RULE = 'manifest/dependency-broken';
+const NAMED = 3;
+
+export function brokenDependencies(cluster: ClusterChange): Finding[] {
+  const { providers } = sidesOf(cluster).after;
+  // Pods and Jobs in a snapshot have usually ended by the time of the merge.
+  const isLasting = ({ need: { from } }: UnmetNeed): boolean => providers.has(from) || !/^(?:Pod|Job|ReplicaSet) /.test(from);
+  const unmet = unmetNeedsOf(cluster).filter((one) => isLasting(one) && one.failure !== 'unknown');
+  const causes = groupBy(unmet, (one) => describeFailure(one, cluster));
+  return [...deletedContents(cluster), ...[...causes].map(([cause, group]) => findingOf(cause, group, cluster))];
+}
+
+/** Objects that the repository still declares in a deleted Namespace, or of a deleted CustomResourceDefinition. */
+function deletedContents(cluster: ClusterChange): Finding[] {
+  const { providers } = sidesOf(cluster).after;
+  const edges = [...deletionsOf(cluster).gone.values()].flatMap(({ despite }) => despite ?? []);
+  return [...groupBy(edges, ({ to }) => to)].map(([container, group]) => {
+    const names = group.map(({ from }) => shortName(from));
+    const text = `${container} is deleted, and with it ${firstOf(names, NAMED)}, which the repository still declares`;
+    const { place } = providers.get(group[0]!.from)!.object;
+    return problem(RULE, { ...place, pointer: `${place.pointer}/metadata/name` }, identified(text, container), `needs ${container}`);
+  });
+}
+
+function findingOf(cause: string, group: readonly UnmetNeed[], cluster: ClusterChange): Finding {
+  const certain = group.filter((one) => isCertain(one, cluster));
+  const [{ need, failure }, ...others] = [...new Set([...certain, ...group])] as [UnmetNeed, ...UnmetNeed[]];
+  const source = failure === 'mismatch' ? undefined : possibleSource(need.to, cluster);
+  const users = [...new Set([need, ...others.map((one) => one.need)].map(({ from }) => (from === DNS ? 'cluster DNS' : shortName(from))))];
+  const what = need.to === DNS ? 'DNS' : failure === 'mismatch' && need.type === 'policy' ? shortName(need.to) : 'it';
+  const field = need.type === 'policy' ? '' : ` (${need.via})`;
+  const uses = `${firstOf(users, NAMED)} ${need.basis === 'inferred' ? 'may need' : users.length > 1 ? 'need' : 'needs'} ${what}${field}`;
+  const effect = need.when === 'start' && failure !== 'abandoned' && !need.optional ? ': new pods cannot start' : '';
+  const text = `${cause}, but ${uses}${effect}${source === undefined ? '' : `, unless ${shortName(source)} creates it`}`;
+  const more = others.slice(0, NAMED).map((one) => ({ place: one.need.place, label: `also needs ${what}` }));
+  const severity = certain.length > 0 && source === undefined ? 'error' : 'warning';
+  return problem(RULE, need.place, identified(text, need.to, need.port, need.part), `needs ${what}`, severity, more);
+}
+
+/** Whether something that works today is known to stop working. */
+function isCertain({ need, failure, wasMet }: UnmetNeed, cluster: ClusterChange): boolean {
+  const { before, after } = sidesOf(cluster);
+  if (need.basis === 'inferred' || need.optional || failure === 'abandoned' || failure === 'undeclared') return false;
+  if (cluster.removals.has(after.providers.get(need.from)?.key ?? '')) return false;
+  if (after.inventory && workloadsById(after.inventory).get(need.from)?.replicas === 0) return false;
+  return failure === 'deleted' || wasMet || (failure === 'absent' && need.type === 'reference' && before.providers.has(need.from));
+}

@@ -1,0 +1,29 @@
+import type { Rule } from '../../judge/rule/rule.js';
+import { judgeManifests } from '../relations/judge.js';
+import type { Finding } from '../../model/finding.js';
+import type { Applied } from '../desired/apply.js';
+import { isDns } from '../../read/join/dns.js';
+import { joinFragments } from '../../read/join/join.js';
+
+/**
+ * What is wrong with the manifests of one side, without a plan. `declaredVersion` is the Kubernetes version that the repository declares.
+ */
+export function manifestHazards(applied: Applied, declaredVersion: string | undefined, rules: readonly Rule[]): Finding[] {
+  const deletedWorkloads = applied.deletions.map(({ workload }) => ({ ...workload, replicas: 0 }));
+  const previous = {
+    workloads: applied.replaced.flatMap(({ workloads = [] }) => workloads),
+    services: applied.replaced.flatMap(({ services = [] }) => services),
+    budgets: applied.replaced.flatMap(({ budgets = [] }) => budgets),
+  };
+  return joinFragments(applied.fragments).inventories.flatMap((inventory) =>
+    judgeManifests(rules, {
+      inventory,
+      kubernetesVersion: inventory.kubernetesVersion ?? declaredVersion,
+      budgets: applied.fragments.flatMap(({ budgets = [] }) => budgets),
+      rollouts: applied.rollouts,
+      deletedWorkloads,
+      dnsWorkloads: [...inventory.workloads, ...deletedWorkloads].filter(isDns),
+      previous,
+    }),
+  );
+}

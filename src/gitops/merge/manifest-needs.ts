@@ -1,0 +1,181 @@
+/** Edges that only whole manifests show, because the dependency graph keeps no values: keys, ports and fields of custom resources. */
+import type { Edge } from '../../kubernetes/dependencies/edge.js';
+import { entityId, entityKind } from '../../kubernetes/dependencies/entity.js';
+import { edgesOf } from '../../kubernetes/dependencies/graph.js';
+import { placeBelow } from '../../model/cluster-object.js';
+import { memoize } from '../../model/memoize.js';
+import { token, tokens } from '../../model/place.js';
+import { apiGroupOf, type DesiredObject, isWorkload, keyOf, kindOf, namespaceOf } from '../desired/object.js';
+import { isPodAutoscaler, scaleTargetOf } from '../desired/replicas.js';
+import { changedValues, listAt, recordAt, textAt, valueAt } from '../desired/values.js';
+import { type MergeSide, shortName } from './sides.js';
+
+/** An edge, or one to a part of its target, such as a key. */
+export interface Need extends Edge {
+  readonly part?: string;
+}
+
+const STATED = { type: 'reference', basis: 'stated' } as const;
+
+export const placeIn = ({ place }: DesiredObject, path: readonly (string | number)[]): Need['place'] => ({
+  file: place.file,
+  pointer: `${place.pointer}/${path.map(token).join('/')}`,
+});
+
+/** `before` tells what worked before the change, where a manifest alone does not show what is needed. */
+export const manifestNeeds = (side: MergeSide, before: MergeSide): Need[] => [
+  ...keyNeeds(side),
+  ...targetPortNeeds(side, before),
+  ...versionNeeds(side),
+  ...[...side.objects.values()].flatMap((object) => [
+    ...fluxNeeds(object),
+    ...namedNeeds(object, before),
+    ...scaleNeeds(object),
+    ...probeNeeds(object),
+  ]),
+];
+
+/** The keys of a ConfigMap or Secret. Undefined if a controller may add others. */
+function keysOf(object: DesiredObject): string[] | undefined {
+  const { value } = object;
+  const keysAt = (...paths: string[]): string[] => paths.flatMap((path) => Object.keys(recordAt(value, path)));
+  const kind = kindOf(object);
+  if (kind === 'SealedSecret') return keysAt('spec.encryptedData', 'spec.template.data');
+  if (kind === 'ExternalSecret') {
+    const isOpen = ['spec.dataFrom', 'spec.target.template.templateFrom'].some((path) => valueAt(value, path));
+    return isOpen
+      ? undefined
+      : [...keysAt('spec.target.template.data'), ...listAt(value, 'spec.data').map((one) => textAt(one, 'secretKey') ?? '')];
+  }
+  const keys = keysAt('data', 'binaryData', 'stringData');
+  return /^(?:ConfigMap|Secret)$/.test(kind) && (keys.length > 0 || kind === 'ConfigMap') ? keys : undefined;
+}
+
+function keyNeeds({ inventory, providers }: MergeSide): Need[] {
+  return [...(inventory?.objects?.values() ?? [])].flatMap((user) =>
+    user.references.flatMap(({ target, key, pointer, via, optional, type }) => {
+      const source = type === 'reference' && !optional ? providers.get(target)?.object : undefined;
+      const keys = source && keysOf(source);
+      if (!keys) return [];
+      const holder = tokens(pointer)
+        .slice(0, -1)
+        .reduce<unknown>((value, step) => (value as Record<string, unknown> | undefined)?.[step], providers.get(user.id)?.object.value);
+      const wanted = key === undefined ? listAt(holder, 'items').flatMap((item) => textAt(item, 'key') ?? []) : [key];
+      return wanted.map((part): Need => {
+        const need = { from: user.id, to: target, ...STATED, when: 'start', via, part, place: placeBelow(user, pointer) } as const;
+        return keys.includes(part) ? need : { ...need, problem: `${target} has no key ${part}` };
+      });
+    }),
+  );
+}
+
+/** A container may listen on a port that it does not declare, so only one that it declared before is missed. */
+function targetPortNeeds({ inventory }: MergeSide, before: MergeSide): Need[] {
+  if (!inventory) return [];
+  const selections = edgesOf(inventory, 'selection').filter(({ type, port }) => type === 'selection' && port === undefined);
+  return selections.flatMap((edge) => {
+    const [old, now] = [before.inventory, inventory].map((one) => one?.objects?.get(edge.to)?.ports?.map(({ port }) => port) ?? []);
+    const served = before.inventory?.objects?.get(edge.from)?.ports ?? [];
+    return (inventory.objects?.get(edge.from)?.ports ?? []).flatMap(({ port, targetPort = port }): Need[] => {
+      const previous = served.find((one) => one.port === port);
+      const oldTarget = previous && (previous.targetPort ?? previous.port);
+      if (typeof targetPort !== 'number' || oldTarget === undefined || (typeof oldTarget === 'number' && !old!.includes(oldTarget)))
+        return [];
+      const need = { ...edge, basis: 'inferred', via: `targetPort of port ${port}`, port: targetPort, anyOf: `port ${port}` } as const;
+      return [
+        now!.length === 0 || now!.includes(targetPort) ? need : { ...need, problem: `${edge.to} declares no container port ${targetPort}` },
+      ];
+    });
+  });
+}
+
+/** A custom resource can be applied only in a version that its definition serves. */
+function versionNeeds({ objects }: MergeSide): Need[] {
+  const definitions = [...objects.values()].filter((object) => kindOf(object) === 'CustomResourceDefinition');
+  if (definitions.length === 0) return [];
+  const byKind = new Map(definitions.map((one) => [`${textAt(one.value, 'spec.group')} ${textAt(one.value, 'spec.names.kind')}`, one]));
+  return [...objects].flatMap(([from, object]): Need[] => {
+    const definition = byKind.get(`${apiGroupOf(object)} ${kindOf(object)}`);
+    const versions = listAt(definition?.value, 'spec.versions');
+    if (!definition || versions.length === 0) return [];
+    const [to, part] = [keyOf(definition), textAt(object.value, 'apiVersion')?.split('/')[1] ?? ''];
+    const need = { from, to, ...STATED, when: 'request', via: 'apiVersion', part, place: placeIn(object, ['apiVersion']) } as const;
+    const isServed = versions.some((version) => textAt(version, 'name') === part && valueAt(version, 'served') !== false);
+    return [isServed ? need : { ...need, problem: `${to} does not serve the version ${part}` }];
+  });
+}
+
+/** The kubelet cannot run a probe of a named port that its container lacks. */
+function probeNeeds(object: DesiredObject): Need[] {
+  if (!isWorkload(object)) return [];
+  const id = keyOf(object);
+  return listAt(object.value, 'spec.template.spec.containers').flatMap((container, index) =>
+    ['readinessProbe', 'startupProbe'].flatMap((probe): Need[] => {
+      const port = textAt(container, `${probe}.httpGet.port`) ?? textAt(container, `${probe}.tcpSocket.port`);
+      if (port === undefined || /^\d+$|\$/.test(port)) return [];
+      const place = placeIn(object, ['spec', 'template', 'spec', 'containers', index, probe]);
+      const need = { from: id, to: id, ...STATED, when: 'start', via: probe, port, place } as const;
+      const isDeclared = listAt(container, 'ports').some((one) => textAt(one, 'name') === port);
+      return [isDeclared ? need : { ...need, problem: `container ${textAt(container, 'name')} has no port named ${port}` }];
+    }),
+  );
+}
+
+/** The references of Flux objects (https://fluxcd.io/flux/components/). Without a kind, they mean the object's own. */
+const FLUX_REFERENCES = ['dependsOn', 'sourceRef', 'chartRef', 'chart.spec.sourceRef', 'valuesFrom', 'postBuild.substituteFrom'];
+
+function fluxNeeds(object: DesiredObject): Need[] {
+  const from = keyOf(object);
+  if (!/^\w+\.\w+\.toolkit\.fluxcd\.io /.test(from)) return [];
+  const references = FLUX_REFERENCES.flatMap((via) =>
+    [valueAt(object.value.spec, via) ?? []].flat().flatMap((reference): Need[] => {
+      const [name, kind] = [textAt(reference, 'name'), textAt(reference, 'kind')];
+      if (name === undefined || valueAt(reference, 'optional') === true) return [];
+      const group = kind === 'ConfigMap' || kind === 'Secret' ? '' : 'source.toolkit.fluxcd.io';
+      const qualified = kind === undefined ? from.split(' ')[0]! : entityKind(group, kind);
+      const to = entityId(qualified, textAt(reference, 'namespace') ?? namespaceOf(object), name);
+      return [{ from, to, ...STATED, when: 'request', via, place: placeIn(object, ['spec', ...via.split('.')]) }];
+    }),
+  );
+  const target = textAt(object.value, 'spec.targetNamespace');
+  if (target === undefined || valueAt(object.value, 'spec.install.createNamespace') === true) return references;
+  const place = placeIn(object, ['spec', 'targetNamespace']);
+  return [...references, { from, to: `Namespace ${target}`, ...STATED, when: 'request', via: 'targetNamespace', place }];
+}
+
+function scaleNeeds(object: DesiredObject): Need[] {
+  if (!isPodAutoscaler(object)) return [];
+  const place = placeIn(object, ['spec', 'scaleTargetRef']);
+  return [
+    { from: keyOf(object), to: scaleTargetOf(object), type: 'reference', basis: 'inferred', when: 'run', via: 'scaleTargetRef', place },
+  ];
+}
+
+/** How fields that name an object are commonly called, in chart values and custom resources. */
+const NAMING_FIELDS: readonly (readonly [kind: string, pattern: RegExp])[] = [
+  ['Secret', /secret(?:Name|(?:Key)?Ref|s)?(?:\.\d+)?(?:\.name)?$/i],
+  ['ConfigMap', /configMap(?:Name|(?:Key)?Ref|s)?(?:\.\d+)?(?:\.name)?$/i],
+  ['PersistentVolumeClaim', /claim(?:Name)?$/i],
+];
+
+/** An unchanged manifest has the same value on both sides, so it is searched once. */
+const namingFieldsOf = memoize(({ spec }: DesiredObject['value']) =>
+  changedValues(undefined, spec).flatMap(({ path, after }) => {
+    const kind = typeof after === 'string' && NAMING_FIELDS.find(([, pattern]) => pattern.test(path.slice(-3).join('.')))?.[0];
+    return kind ? [{ path, kind, name: after }] : [];
+  }),
+);
+
+/** A value of a custom resource that equals the name of an object which was declared in its namespace. */
+function namedNeeds(object: DesiredObject, { providers }: MergeSide): Need[] {
+  const from = keyOf(object);
+  if (shortName(from) === from || kindOf(object) === 'CustomResourceDefinition') return [];
+  const namespace =
+    textAt(object.value, 'spec.targetNamespace') ?? textAt(object.value, 'spec.destination.namespace') ?? namespaceOf(object);
+  return namingFieldsOf(object.value).flatMap(({ path, kind, name }): Need[] => {
+    const to = entityId(kind, namespace, name);
+    if ((providers.get(to)?.key ?? from) === from) return [];
+    const via = ['spec', ...path].join('.');
+    return [{ from, to, type: 'reference', basis: 'inferred', when: 'run', via, place: placeIn(object, ['spec', ...path]) }];
+  });
+}

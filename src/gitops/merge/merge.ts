@@ -1,0 +1,62 @@
+/** What merging a change does to one cluster: the summary, the findings, and what was not judged. */
+import type { Finding } from '../../model/finding.js';
+import { firstOf } from '../../model/list.js';
+import { memoize } from '../../model/memoize.js';
+import { MERGE_ACTIONS, type MergeEffect } from '../../model/merge.js';
+import { fieldNames } from '../desired/changed-fields.js';
+import { isJudgedAsWhole, unjudgedFields } from '../desired/judged-fields.js';
+import { isWorkload, kindOf } from '../desired/object.js';
+import type { ClusterChange } from '../clusters.js';
+import { brokenDependencies } from './broken-dependencies.js';
+import { LISTED } from './outcome.js';
+import { releaseOutcomes } from './releases.js';
+import { deletionOutcomes, leftBehind } from './removals.js';
+import { gatedLimit, type Restart } from './restarts.js';
+import { shortName, sidesOf } from './sides.js';
+import { opaqueDeployers } from './unknown-sources.js';
+import { unmetNeedsOf } from './unmet-needs.js';
+import { updateOutcome } from './updates.js';
+
+export interface Merge extends MergeEffect {
+  readonly findings: readonly Finding[];
+  /** The rollouts that the merge starts. */
+  readonly restarts: readonly Restart[];
+}
+
+export const mergeOf = memoize((cluster: ClusterChange): Merge => {
+  const hasChanges = cluster.changed.length > 0;
+  const releases = releaseOutcomes(cluster);
+  // The line of a release stands for the object that installs it.
+  const installers = new Set(releases.map(({ installer }) => installer));
+  const updates = cluster.changed.filter((key) => cluster.head.has(key) && !installers.has(key)).map((key) => updateOutcome(cluster, key));
+  const outcomes = [...releases, ...updates, ...(hasChanges ? deletionOutcomes(cluster) : []), ...leftBehind(cluster)];
+  return {
+    cluster: cluster.name,
+    objects: outcomes.map(({ effect }) => effect).toSorted((a, b) => MERGE_ACTIONS.indexOf(a.action) - MERGE_ACTIONS.indexOf(b.action)),
+    findings: [...outcomes.flatMap(({ findings }) => findings), ...(hasChanges ? brokenDependencies(cluster) : [])],
+    restarts: updates.flatMap(({ restart }) => (restart && restart.pace.pods > 0 ? [restart] : [])),
+  };
+});
+
+/** Why the change of an object was not fully judged. Undefined if it was. */
+export function whyUnjudged(cluster: ClusterChange, key: string): string | undefined {
+  const [old, now] = [cluster.base.get(key), cluster.head.get(key)];
+  const object = (now ?? old)!;
+  if (!(old && now) && !isJudgedAsWhole(object, now ? 'create' : 'delete')) return `${kindOf(object)} is not simulated`;
+  const mayBeUsed = !now && !cluster.snapshot && !isWorkload(object) && opaqueDeployers(key, cluster).length > 0;
+  if (mayBeUsed) return `${kindOf(object)}: its users in what was not rendered`;
+  const { unknown = [], needSnapshot = [] } = old && now ? unjudgedFields(old, now) : {};
+  const { providers } = sidesOf(cluster).after;
+  const unresolved = unmetNeedsOf(cluster).flatMap(({ need, failure }) =>
+    failure === 'unknown' && (providers.get(need.from)?.key ?? need.from) === key ? [shortName(need.to)] : [],
+  );
+  const limit = old && now && gatedLimit(now);
+  const usesLimit = limit && (limit !== gatedLimit(old) || mergeOf(cluster).restarts.some((restart) => restart.key === key));
+  const reasons = [
+    ...(usesLimit ? [`${limit}, which stops several pods at once if its feature gate is on`] : []),
+    ...(unknown.length > 0 ? [firstOf(fieldNames(unknown), LISTED)] : []),
+    ...(needSnapshot.length > 0 && !cluster.snapshot ? [`${firstOf(fieldNames(needSnapshot), LISTED)} without a snapshot`] : []),
+    ...(unresolved.length > 0 ? [`the existence of ${firstOf([...new Set(unresolved)], LISTED)}`] : []),
+  ];
+  return reasons.length === 0 ? undefined : `${kindOf(object)}: ${reasons.join('; ')}`;
+}

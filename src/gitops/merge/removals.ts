@@ -1,0 +1,85 @@
+/** The effect of objects that leave the repository. */
+import type { Finding } from '../../model/finding.js';
+import { groupBy } from '../../model/group-by.js';
+import { firstOf } from '../../model/list.js';
+import type { Place } from '../../model/place.js';
+import { identified } from '../../model/wording.js';
+import { problem } from '../../read/explain/problem.js';
+import type { ClusterChange } from '../clusters.js';
+import { deletionsOf } from './deletions.js';
+import { LISTED, type Outcome } from './outcome.js';
+import { shortName, sidesOf } from './sides.js';
+import { type AffectedData, affectedData } from './volumes.js';
+
+/** What a reviewer most needs to see among the objects that are deleted together. */
+const NOTABLE = ['Namespace', 'CustomResourceDefinition', 'PersistentVolumeClaim', 'StatefulSet', 'Release', 'Deployment', 'DaemonSet'];
+
+const rankOf = (id: string): number => NOTABLE.indexOf(id.split(' ')[0]!) + 1 || NOTABLE.length + 1;
+
+/** Each deleted object with what it takes along. One that is deleted with its deployer is listed under it. */
+export function deletionOutcomes(cluster: ClusterChange): Outcome[] {
+  const { providers } = sidesOf(cluster).before;
+  const rootOf = (key: string): string => {
+    const deployer = cluster.removals.get(key)?.withDeployer;
+    return deployer?.object && cluster.base.has(deployer.id) && !cluster.head.has(deployer.id) ? deployer.id : key;
+  };
+  const pruned = cluster.changed.filter((key) => !cluster.head.has(key)).map((key) => ({ id: key, root: rootOf(key) }));
+  const cascaded = [...deletionsOf(cluster).gone].flatMap(([id, { cause }]) =>
+    providers.get(id)?.key === cause && shortName(id).split(' ')[0] === shortName(cause).split(' ')[0]
+      ? []
+      : [{ id, root: cluster.head.has(cause) ? id : rootOf(cause) }],
+  );
+  const reinstalled = ({ root }: { readonly root: string }): boolean => root.startsWith('Release ');
+  return [...groupBy([...pruned, ...cascaded.filter((one) => !reinstalled(one))], ({ root }) => root)].map(([root, group]) => {
+    const ids = group.map(({ id }) => id).toSorted((a, b) => rankOf(a) - rankOf(b));
+    const cascades = ids.filter((id) => id !== root).map(shortName);
+    const data = affectedData(ids, cluster);
+    const unknown = data && data.outcome !== 'kept' ? [] : ids.filter((id) => isOpaque(id, cluster));
+    const outcome = unknown.length === 0 ? data?.outcome : 'at-risk';
+    const file = (cluster.base.get(root) ?? providers.get(root)?.object)?.place.file;
+    return {
+      effect: {
+        action: 'delete',
+        object: shortName(root),
+        details: [
+          ...(ids.some((id) => id.startsWith('Release ')) ? ['uninstalls the release'] : []),
+          ...(data ? [describeData(data)] : []),
+          ...(unknown.length > 0 ? [`the contents of ${firstOf(unknown.map(shortName), LISTED)} are unknown and may include volumes`] : []),
+        ],
+        ...(cascades.length > 0 && { cascades }),
+        ...(outcome && { data: outcome }),
+      },
+      findings: file === undefined ? [] : dataFindings(root, data, { file, pointer: '' }),
+    };
+  });
+}
+
+/** Whether deleting it deletes objects that neither the manifests nor a snapshot show. */
+function isOpaque(key: string, { deployers, snapshot }: ClusterChange): boolean {
+  const deployer = deployers.base.get(key);
+  return deployer ? deployer.cascades && deployer.rendering === 'partial' : !snapshot && key.startsWith('Namespace ');
+}
+
+export function describeData({ outcome, holders }: AffectedData): string {
+  const data = `the data of ${firstOf(holders, LISTED)}`;
+  if (outcome === 'kept') return `${data} is kept`;
+  return `${data} is deleted${outcome === 'deleted' ? '' : ' unless its reclaim policy is Retain'}`;
+}
+
+export function dataFindings(cause: string, data: AffectedData | undefined, place: Place): Finding[] {
+  if (!data || data.outcome === 'kept') return [];
+  const text = `${shortName(cause)} is deleted: ${describeData(data)}`;
+  return [problem('manifest/data-deleted', place, identified(text, cause), 'deletes data', 'warning')];
+}
+
+const WHY_KEPT = {
+  pending: 'no longer declared; it stays until it is pruned by hand',
+  kept: 'no longer declared; it stays, because it is not pruned',
+} as const;
+
+export const leftBehind = ({ removals }: ClusterChange): Outcome[] =>
+  [...removals].flatMap(([key, { outcome }]) =>
+    outcome === 'pending' || outcome === 'kept'
+      ? [{ effect: { action: 'skip' as const, object: shortName(key), details: [WHY_KEPT[outcome]] }, findings: [] }]
+      : [],
+  );

@@ -1,0 +1,62 @@
+/** One cluster before and after a merge, both laid over the same snapshot, so that only the manifests differ. */
+import type { EntityId } from '../../kubernetes/dependencies/entity.js';
+import type { Inventory } from '../../model/inventory.js';
+import { memoize } from '../../model/memoize.js';
+import { type Applied, applyManifests, factsOf, type Manifests } from '../desired/apply.js';
+import type { DesiredObject } from '../desired/object.js';
+import { isPodAutoscaler } from '../desired/replicas.js';
+import { hasUnresolvedVariables } from '../desired/variables.js';
+import { joinFragments } from '../../read/join/join.js';
+import type { ClusterChange } from '../clusters.js';
+import type { Snapshot } from '../../project/gitops/repository.js';
+
+/** What is applied on one side. Objects with unresolved variables are left out. */
+export function manifestsOf(cluster: ClusterChange, side: 'base' | 'head', snapshot: Snapshot | undefined): Manifests {
+  const unknown = new Set([...cluster[side]].filter(([, object]) => hasUnresolvedVariables(object)).map(([key]) => key));
+  const known = (all: Manifests['objects']): Manifests['objects'] => new Map([...all].filter(([key]) => !unknown.has(key)));
+  return {
+    objects: known(cluster[side]),
+    previous: known(cluster.base),
+    replaced: side === 'head' ? cluster.changed.flatMap((key) => (unknown.has(key) ? [] : (cluster.base.get(key) ?? []))) : [],
+    autoscalers: snapshot?.objects.filter(isPodAutoscaler) ?? [],
+  };
+}
+
+/** The manifest that declares or generates an entity. */
+export interface Provider {
+  readonly key: string;
+  readonly object: DesiredObject;
+  /** The entity stays when the manifest is deleted, as the Secret of a Certificate does. */
+  readonly leavesIt: boolean;
+}
+
+export interface MergeSide {
+  readonly objects: ReadonlyMap<string, DesiredObject>;
+  readonly applied: Applied;
+  /** Undefined if neither manifests nor a snapshot state anything. */
+  readonly inventory: Inventory | undefined;
+  readonly providers: ReadonlyMap<EntityId, Provider>;
+}
+
+function providersOf(objects: MergeSide['objects']): MergeSide['providers'] {
+  const providers = new Map<EntityId, Provider>();
+  for (const [key, object] of objects)
+    for (const { id, references } of factsOf(object).flatMap((fragment) => fragment.objects ?? [])) {
+      providers.set(id, { key, object, leavesIt: false });
+      for (const { type, reverse, target, optional = false } of references)
+        if (type === 'owner' && reverse && !providers.has(target)) providers.set(target, { key, object, leavesIt: optional });
+    }
+  return providers;
+}
+
+export const sidesOf = memoize((cluster: ClusterChange): Record<'before' | 'after', MergeSide> => {
+  const sideOf = (side: 'base' | 'head'): MergeSide => {
+    const applied = applyManifests(cluster.snapshot?.fragments ?? [], manifestsOf(cluster, side, cluster.snapshot));
+    const objects = cluster[side];
+    return { objects, applied, inventory: joinFragments(applied.fragments).inventories[0], providers: providersOf(objects) };
+  };
+  return { before: sideOf('base'), after: sideOf('head') };
+});
+
+/** `HelmRelease shop/db` for `HelmRelease.helm.toolkit.fluxcd.io shop/db`. */
+export const shortName = (id: string): string => id.replace(/^(\w+)\.\S+ /, '$1 ');

@@ -1,0 +1,32 @@
+/** What may create or use an object although no rendered manifest shows it. */
+import { type EntityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import { namespaceOf } from '../desired/object.js';
+import { isEqual } from '../desired/values.js';
+import type { ClusterChange } from '../clusters.js';
+import type { Deployer } from '../delivery.js';
+import { shortName, sidesOf } from './sides.js';
+
+/** The deployers with unknown contents that may deploy to the namespace of an entity. */
+export function opaqueDeployers(id: EntityId, { deployers }: ClusterChange): Deployer[] {
+  const { namespace } = nameOfEntity(id);
+  return [...deployers.head.values()].filter(
+    ({ rendering, charts }) =>
+      rendering === 'partial' && (charts.length === 0 || namespace === undefined || charts.some((chart) => chart.namespace === namespace)),
+  );
+}
+
+/** A changed chart that was not rendered, or a changed custom resource, whose unknown output may include the entity. */
+export function possibleSource(id: EntityId, cluster: ClusterChange): string | undefined {
+  const deployer = opaqueDeployers(id, cluster).find(({ id: own, charts, object }) => {
+    const old = cluster.deployers.base.get(own);
+    return !old || !isEqual([old.object?.value, old.charts], [object?.value, charts]);
+  });
+  if (deployer) return deployer.id;
+  const { providers } = sidesOf(cluster).after;
+  const understood = new Set([...providers].flatMap(([entity, { key }]) => (entity === key ? [] : [key])));
+  return cluster.changed.find((key) => {
+    const object = cluster.head.get(key);
+    const isOpaque = object && shortName(key) !== key && !understood.has(key) && !key.includes('.fluxcd.io ');
+    return isOpaque && (namespaceOf(object) === nameOfEntity(id).namespace || /^Cluster[A-Z]/.test(key));
+  });
+}

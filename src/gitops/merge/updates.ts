@@ -1,0 +1,116 @@
+/** The effect of creating or changing one object. */
+import { graphOf } from '../../kubernetes/dependencies/graph.js';
+import { firstOf } from '../../model/list.js';
+import type { MergeAction } from '../../model/merge.js';
+import { identified } from '../../model/wording.js';
+import { changedFields, fieldNames } from '../desired/changed-fields.js';
+import { changedImmutableField, type ImmutableField } from '../desired/immutable-fields.js';
+import { type DesiredObject, isWorkload } from '../desired/object.js';
+import { mistakeOf } from '../desired/rejections.js';
+import { listAt, numberAt, textAt, valueAt } from '../desired/values.js';
+import { problem } from '../../read/explain/problem.js';
+import type { ClusterChange } from '../clusters.js';
+import { LISTED, type Outcome } from './outcome.js';
+import { dataFindings, describeData } from './removals.js';
+import { type Restart, restartOf, restartOutcome } from './restarts.js';
+import { shortName, sidesOf } from './sides.js';
+import { affectedData, observedObjects } from './volumes.js';
+
+/** `key` is a changed object that the head has. */
+export function updateOutcome(cluster: ClusterChange, key: string): Outcome & { readonly restart?: Restart } {
+  const [old, now] = [cluster.base.get(key), cluster.head.get(key)!];
+  const plain = (action: MergeAction, ...details: string[]): Outcome => ({
+    effect: { action, object: shortName(key), details },
+    findings: [],
+  });
+  const mistake = mistakeOf(now);
+  if (mistake) return plain('reject', mistake[1]);
+  if (!old) return observedObjects(cluster).has(key) ? plain('update', 'it exists already and is now managed here') : plain('create');
+  if (now.delivery.update === 'never') return plain('skip', 'changed, but its deployer does not update it');
+  // An object that was refused before may not exist.
+  const immutable = mistakeOf(old) ? undefined : changedImmutableField(old, now, observedObjects(cluster).get(key));
+  if (immutable) return now.delivery.update === 'recreate' ? recreation(cluster, key, immutable) : refusal(cluster, key, immutable);
+  const changes = describeChanges(old, now);
+  const restart = restartOf(cluster, key, false);
+  if (restart) return { ...restartOutcome(restart, cluster, changes), restart };
+  return plain('update', ...changes, ...describeReaders(cluster, key));
+}
+
+const reasonOf = ({ path, reason = 'is immutable' }: ImmutableField): string => `${path} ${reason}`;
+const placeOfField = ({ place }: DesiredObject, { path }: ImmutableField): DesiredObject['place'] => ({
+  file: place.file,
+  pointer: `${place.pointer}/${path.replaceAll('.', '/')}`,
+});
+
+/** Why the update may never reach the API server in this form. */
+function whyUncertain({ base, head, ambiguous }: ClusterChange, key: string): string | undefined {
+  const { deployer } = head.get(key)!.delivery;
+  if (ambiguous.includes(key)) return 'its other declaration is the one that is applied';
+  if (valueAt(deployer.object?.value, 'spec.ignoreDifferences')) return `${shortName(deployer.id)} ignores the field`;
+  if (!key.startsWith('Job ')) return undefined;
+  if (deployer.charts.length > 0) return 'the chart names the Job after the revision of the release';
+  const expires = valueAt(base.get(key)!.value, 'spec.ttlSecondsAfterFinished') !== undefined;
+  return expires || deployer.kind === 'folder' ? 'the Job was deleted after it finished' : undefined;
+}
+
+function refusal(cluster: ClusterChange, key: string, field: ImmutableField): Outcome {
+  const object = cluster.head.get(key)!;
+  const { deployer } = object.delivery;
+  const doubt = whyUncertain(cluster, key);
+  const blocked = deployer.kind === 'Kustomization' ? `, which also blocks the rest of ${shortName(deployer.id)}` : '';
+  const reason = `${reasonOf(field)}${doubt === undefined ? blocked : `, unless ${doubt}`}`;
+  const message = identified(`the API server rejects the update of ${key}: ${reason}`, key);
+  const finding = problem('manifest/rejected', placeOfField(object, field), message, 'cannot be changed', doubt ? 'warning' : 'error');
+  return { effect: { action: 'reject', object: key, details: [reason] }, findings: [{ ...finding, references: [field.source] }] };
+}
+
+function recreation(cluster: ClusterChange, key: string, field: ImmutableField): Outcome {
+  const details = [`deleted and created again, because ${reasonOf(field)}`];
+  const restart = restartOf(cluster, key, true);
+  const { effect, findings } = restart ? restartOutcome(restart, cluster, []) : { effect: { details: [] }, findings: [] };
+  const data = affectedData([key], cluster);
+  return {
+    effect: {
+      ...effect,
+      action: 'replace',
+      object: key,
+      details: [...details, ...effect.details, ...(data ? [describeData(data)] : [])],
+      ...(data && { data: data.outcome }),
+    },
+    findings: [...findings, ...dataFindings(key, data, placeOfField(cluster.head.get(key)!, field))],
+  };
+}
+
+const imagesOf = ({ value }: DesiredObject): Map<unknown, string | undefined> =>
+  new Map(listAt(value, 'spec.template.spec.containers').map((one) => [textAt(one, 'name'), textAt(one, 'image')]));
+
+/** `web:1.2` for `example.com/web:1.2@sha256:...`, and the start of the digest if there is no tag. */
+const shortImage = (image: string): string =>
+  image
+    .replace(/^.*\//, '')
+    .replace(/(:[^@]+)@.*/, '$1')
+    .replace(/(@sha256:.{12}).*/, '$1');
+
+function describeChanges(old: DesiredObject, now: DesiredObject): string[] {
+  const described = new Map<string, string>();
+  if (isWorkload(now)) {
+    const [before, after] = [old, now].map(({ value }) => numberAt(value, 'spec.replicas'));
+    if (before !== undefined && after !== undefined) described.set('spec.replicas', `replicas ${before} to ${after}`);
+    const previous = imagesOf(old);
+    for (const [name, image = ''] of imagesOf(now)) {
+      const [from, to] = [shortImage(previous.get(name) ?? ''), shortImage(image)];
+      if (from !== '' && from !== to) described.set(`containers[${String(name)}].image`, `image ${from} to ${to}`);
+    }
+  }
+  const fields = fieldNames(changedFields(old.value, now.value));
+  const others = fields.filter((field) => !described.has(field));
+  return [...fields.flatMap((field) => described.get(field) ?? []), ...(others.length > 0 ? [firstOf(others, LISTED)] : [])];
+}
+
+function describeReaders(cluster: ClusterChange, key: string): string[] {
+  const { inventory } = sidesOf(cluster).after;
+  if (!inventory || !/^(?:ConfigMap|Secret) /.test(key)) return [];
+  const edges = graphOf(inventory).neededBy.get(key) ?? [];
+  const readers = [...new Set(edges.filter(({ type }) => type === 'reference').map(({ from }) => from))];
+  return readers.length === 0 ? [] : [`read by ${firstOf(readers, LISTED)}`];
+}

@@ -1,0 +1,110 @@
+/** When each controller prunes, deletes and replaces what it deploys. */
+import { type DesiredObject, kindOf, namespaceOf } from './desired/object.js';
+import { recordAt, textAt, textsAt, valueAt } from './desired/values.js';
+import type { Json } from '../read/kubectl/cursor.js';
+import type { Delivery, DeliveryPolicy, Deployer } from './delivery.js';
+
+type DeployerPolicy = DeliveryPolicy & Pick<Deployer, 'kind' | 'sync' | 'createsNamespace'>;
+
+const DEFAULT = { pruning: 'automatic', cascades: true, update: 'patch', sync: 'automatic', createsNamespace: undefined } as const;
+
+/** `isEmpty`: it renders no object. Without an object, the policy is that of a folder, which is assumed to be kept in sync. */
+export function policyOf(object: DesiredObject | undefined, isEmpty: boolean): DeployerPolicy {
+  if (!object) return { ...DEFAULT, kind: 'folder' };
+  const spec = recordAt(object.value, 'spec');
+  const namespace = textAt(spec, 'targetNamespace') ?? namespaceOf(object);
+  const isSuspended = spec.suspend === true;
+  const sync = isSuspended ? 'suspended' : 'automatic';
+  switch (kindOf(object)) {
+    // `prune` and `finalizerShouldDeleteResources` in fluxcd/kustomize-controller `internal/controller/kustomization_controller.go`.
+    case 'Kustomization': {
+      const deletion = textAt(spec, 'deletionPolicy') ?? 'MirrorPrune';
+      // The field is required, so a Kustomization without it is completed elsewhere.
+      const prunes = spec.prune !== false;
+      const cascades = !isSuspended && (deletion === 'MirrorPrune' ? prunes : deletion !== 'Orphan');
+      const update = spec.force === true ? 'recreate' : 'patch';
+      return { ...DEFAULT, kind: 'Kustomization', sync, pruning: prunes ? 'automatic' : 'never', cascades, update };
+    }
+    // `reconcileDelete` in fluxcd/helm-controller `internal/controller/helmrelease_controller.go`.
+    case 'HelmRelease':
+      return {
+        ...DEFAULT,
+        kind: 'HelmRelease',
+        sync,
+        cascades: !isSuspended,
+        update: valueAt(spec, 'upgrade.force') === true ? 'replace' : 'patch',
+        createsNamespace: valueAt(spec, 'install.createNamespace') === true ? namespace : undefined,
+      };
+    case 'Application':
+      return applicationPolicy(object, isEmpty);
+    case 'ApplicationSet':
+      return { ...DEFAULT, kind: 'ApplicationSet' };
+    default:
+      return { ...DEFAULT, kind: 'HelmChart', createsNamespace: spec.createNamespace === true ? namespace : undefined };
+  }
+}
+
+/** With it, deleting an Application deletes its objects. It may end in `/foreground` or `/background`. */
+export const RESOURCES_FINALIZER = 'resources-finalizer.argocd.argoproj.io';
+
+/** argoproj/argo-cd `docs/user-guide/auto_sync.md` and `sync-options.md`. */
+function applicationPolicy({ value }: DesiredObject, isEmpty: boolean, annotated: readonly string[] = []): DeployerPolicy {
+  const options = [...annotated, ...textsAt(value, 'spec.syncPolicy.syncOptions')];
+  const option = (name: string): string | undefined => options.find((text) => text.startsWith(`${name}=`))?.slice(name.length + 1);
+  const automated = recordAt(value, 'spec.syncPolicy.automated');
+  const isAutomated = valueAt(value, 'spec.syncPolicy.automated') !== undefined && automated.enabled !== false;
+  const prunes = isAutomated && automated.prune === true && (!isEmpty || automated.allowEmpty === true) && option('Prune') !== 'confirm';
+  const hasFinalizer = textsAt(value, 'metadata.finalizers').some((name) => name.split('/')[0] === RESOURCES_FINALIZER);
+  const replaces = option('Replace') === 'true' ? 'replace' : 'patch';
+  return {
+    kind: 'Application',
+    sync: isAutomated ? 'automatic' : 'manual',
+    pruning: option('Prune') === 'false' ? 'never' : prunes ? 'automatic' : 'manual',
+    cascades: hasFinalizer && option('Delete') !== 'false',
+    update: option('Force') === 'true' ? 'recreate' : replaces,
+    createsNamespace: option('CreateNamespace') === 'true' ? textAt(value, 'spec.destination.namespace') : undefined,
+  };
+}
+
+const KEPT = { pruning: 'never', cascades: false } as const;
+
+const isKeptByHelm = (marks: Json): boolean => marks['helm.sh/resource-policy'] === 'keep';
+const syncOptionsOf = (marks: Json): string[] => String(marks['argocd.argoproj.io/sync-options'] ?? '').split(/\s*,\s*/);
+
+/** `deleteObjects` and `apply` in fluxcd/kustomize-controller `internal/controller/kustomization_controller.go`. */
+function fluxExceptions(marks: Json): Partial<DeliveryPolicy> {
+  const has = (name: string, value: string): boolean => String(marks[`kustomize.toolkit.fluxcd.io/${name}`]).toLowerCase() === value;
+  if (has('reconcile', 'disabled') || has('ssa', 'ignore')) return { ...KEPT, update: 'never' };
+  return {
+    ...(has('prune', 'disabled') && KEPT),
+    ...(has('force', 'enabled') && { update: 'recreate' }),
+    ...(has('ssa', 'ifnotpresent') && { update: 'never' }),
+  };
+}
+
+/** `shouldBeDeleted` in argoproj/argo-cd `controller/appcontroller.go`. A hook is recreated for each sync. */
+function argoExceptions(deployer: Deployer, object: DesiredObject, marks: Json): DeliveryPolicy {
+  const { pruning, cascades, update } = applicationPolicy(deployer.object!, false, syncOptionsOf(marks));
+  return {
+    pruning: pruning === 'automatic' && deployer.pruning === 'manual' ? 'manual' : pruning,
+    cascades: cascades && !isKeptByHelm(marks) && kindOf(object) !== 'CustomResourceDefinition',
+    update: marks['argocd.argoproj.io/hook'] === undefined ? update : 'recreate',
+  };
+}
+
+function exceptionsOf(deployer: Deployer, object: DesiredObject): Partial<DeliveryPolicy> {
+  const marks = { ...recordAt(object.value, 'metadata.labels'), ...recordAt(object.value, 'metadata.annotations') };
+  if (deployer.kind === 'Application') return argoExceptions(deployer, object, marks);
+  if (deployer.kind === 'Kustomization') return fluxExceptions(marks);
+  if (object.retained || isKeptByHelm(marks)) return KEPT;
+  if (deployer.kind !== 'folder') return {};
+  // Any tool may apply a folder, so the annotations of each one count.
+  const options = syncOptionsOf(marks);
+  const recreates = options.includes('Force=true') || marks['argocd.argoproj.io/hook'] !== undefined;
+  return { ...(options.includes('Prune=false') && KEPT), ...(recreates && { update: 'recreate' }), ...fluxExceptions(marks) };
+}
+
+export function deliveryOf(deployer: Deployer, object: DesiredObject): Delivery {
+  const { pruning, cascades, update } = deployer;
+  return { deployer, pruning, cascades, update, ...exceptionsOf(deployer, object) };
+}

@@ -1,0 +1,92 @@
+/** Renders the postponed builds that a change reaches, and those whose objects may relate to a changed one. */
+import { groupBy } from '../model/group-by.js';
+import { type DesiredObject, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from './desired/object.js';
+import { isEqual } from './desired/values.js';
+import { BuildSources } from './render/build-sources.js';
+import { type Deployments, isDeployer } from './deploy.js';
+import { type Relation, relationsOf } from './object-relations.js';
+import { SHARED } from './targets.js';
+
+/** What any object of a cluster may depend on: custom resource definitions, admission, DNS and the version of Kubernetes. */
+const CLUSTER_WIDE =
+  /kind\W+(?:CustomResourceDefinition|\w+WebhookConfiguration)\b|coredns|kube-dns|dns\S*autoscaler|(?:upgrade\.cattle|cluster\.x-k8s|kops\.k8s)\.io|tuppr\./;
+
+/** The kinds that pass a change on: a budget selects a workload, which another budget or an autoscaler selects too. */
+const passesOn = (object: DesiredObject): boolean =>
+  isWorkload(object) ||
+  /^(?:Service|PodDisruptionBudget|HorizontalPodAutoscaler|ScaledObject|\w+WebhookConfiguration)$/.test(kindOf(object));
+
+/** For a target with a snapshot, tells which targets are simulated together with it. */
+export type Simulated = (target: string) => ((other: string) => boolean) | undefined;
+
+/** Afterwards, the same builds are postponed on both sides. */
+export function renderReached(base: Deployments, head: Deployments, simulated: Simulated): void {
+  const searches = new Map<string, Search>();
+  for (;;) {
+    if (renderDiffering(base, head) || renderDiffering(head, base)) continue;
+    if (head.postponed.size === 0) return;
+    const related = new Set(
+      [...new Set([...base.targets.keys(), ...head.targets.keys()])].flatMap((target) => {
+        if (!searches.has(target)) searches.set(target, { seen: new Set(), relations: [] });
+        return relatedBuilds(base, head, target, searches.get(target)!, simulated(target));
+      }),
+    );
+    if (related.size === 0) return;
+    head.resume(related);
+  }
+}
+
+function renderDiffering(side: Deployments, other: Deployments): boolean {
+  const differing = [...side.postponed.keys()].filter((signature) => !other.postponed.has(signature));
+  side.resume(differing);
+  return differing.length > 0;
+}
+
+interface Search {
+  /** The objects whose relations have been collected. */
+  readonly seen: Set<DesiredObject['value']>;
+  readonly relations: Relation[];
+}
+
+function relatedBuilds(
+  base: Deployments,
+  head: Deployments,
+  target: string,
+  { seen, relations }: Search,
+  isSimulated: ReturnType<Simulated>,
+): string[] {
+  const objectsOf = ({ targets }: Deployments): DesiredObject[] => [
+    ...(targets.get(target) ?? []),
+    ...((target !== SHARED && targets.get(SHARED)) || []),
+  ];
+  const [before, after] = [objectsOf(base), objectsOf(head)];
+  const add = (object: DesiredObject, followsReferences: boolean): void => {
+    if (seen.has(object.value)) return;
+    seen.add(object.value);
+    relations.push(...relationsOf(object, followsReferences));
+  };
+  // The references of a deployer are resolved when it is rendered.
+  for (const object of [...missingFrom(after, before), ...missingFrom(before, after)]) add(object, !isDeployer(object));
+  if (relations.length === 0) return [];
+  // Every pod competes for nodes, and any workload may suffer in a drill.
+  if (isSimulated) return [...head.postponed].flatMap(([signature, build]) => (isSimulated(build.target) ? [signature] : []));
+  const candidates = after.filter(passesOn).map((object) => ({ object, sources: sourcesOf(object) }));
+  for (let index = 0; index < relations.length; index++)
+    for (const { object, sources } of candidates)
+      if (!seen.has(object.value) && relations[index]!(sources)) add(object, !isWorkload(object));
+  return [...head.postponed]
+    .filter(([, build]) => build.target === target || build.target === SHARED)
+    .filter(([, { sources }]) => sources.matches(CLUSTER_WIDE) || relations.some((relation) => relation(sources)))
+    .map(([signature]) => signature);
+}
+
+const sourcesOf = (object: DesiredObject): BuildSources =>
+  new BuildSources(
+    [namespaceOf(object)],
+    [{ texts: [JSON.stringify(object.value)], names: () => [{ kind: kindOf(object), name: nameOf(object) }] }],
+  );
+
+function missingFrom(others: readonly DesiredObject[], objects: readonly DesiredObject[]): DesiredObject[] {
+  const byKey = groupBy(others, keyOf);
+  return objects.filter((object) => !byKey.get(keyOf(object))?.some(({ value }) => isEqual(value, object.value)));
+}

@@ -1,0 +1,72 @@
+/** The Helm options of an Argo CD source (argoproj/argo-cd `docs/user-guide/helm.md`). */
+import { isRecord } from '../../model/record.js';
+import { type DesiredObject, nameOf } from '../desired/object.js';
+import { listAt, mergeValues, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';
+import { type Json } from '../../read/kubectl/cursor.js';
+import { type Parameter, type Release, type RenderContext, skip } from './context.js';
+import { parseValues, readValues } from './helm-values.js';
+import { requireFile } from './kustomize-stage.js';
+import { joinPath } from '../../project/gitops/tree.js';
+import { asYaml11 } from './yaml-1-1.js';
+
+export function releaseOf(context: RenderContext, application: DesiredObject, source: Json, chart: Release['chart']): Release {
+  const { tree } = context;
+  const helm = recordAt(source, 'helm');
+  const namespace = textAt(application.value, 'spec.destination.namespace') ?? 'default';
+  const environment: Json = { NAME: nameOf(application), NAMESPACE: namespace, SOURCE_PATH: source.path };
+  const expand = (text: string): string =>
+    text.replace(/\$\{?ARGOCD_APP_(\w+)\}?/g, (whole, name: string) => textAt(environment, name) ?? whole);
+  let hasUnknownValues = false;
+  const locate = (written: string): string[] => {
+    const name = expand(written);
+    const inChart = typeof chart === 'string' ? joinPath(chart, name) : undefined;
+    const file = /^[$/]/.test(name) ? tree.fromRoot(name.replace(/^[^/]*\//, '')) : inChart;
+    if (file !== undefined && tree.kind(file) !== 'missing') return [file];
+    if (helm.ignoreMissingValueFiles === true && !/[*?]|:\/\//.test(name) && file !== undefined) return [];
+    hasUnknownValues = true;
+    return skip(context, application.place, 'a values file is not in this repository', name);
+  };
+  const files = textsAt(helm, 'valueFiles').flatMap(locate);
+  const parameters = listAt(helm, 'parameters')
+    .filter(isRecord)
+    .map(
+      ({ name, value = '', forceString }): Parameter => ({
+        flag: forceString === true ? 'set-string' : 'set',
+        path: String(name),
+        value: expand(String(value)),
+      }),
+    );
+  const inputs = [...files];
+  for (const entry of listAt(helm, 'fileParameters'))
+    for (const file of locate(textAt(entry, 'path') ?? '')) {
+      requireFile(context, file);
+      inputs.push(file);
+      parameters.push({ flag: 'set-literal', path: textAt(entry, 'name') ?? '', value: tree.text(file) ?? '' });
+    }
+  const inline = helm.valuesObject ? valuesObjectOf(context, application, helm.valuesObject) : parseValues(textAt(helm, 'values'));
+  return {
+    name: textAt(helm, 'releaseName') ?? nameOf(application),
+    namespace: textAt(helm, 'namespace') ?? namespace,
+    chart,
+    values: mergeValues(readValues(context, files), inline),
+    parameters,
+    hasUnknownValues,
+    skipsCrds: helm.skipCrds === true,
+    kubernetesVersion: textAt(helm, 'kubeVersion'),
+    apiVersions: textsAt(helm, 'apiVersions'),
+    place: application.place,
+    inputs,
+  };
+}
+
+/** An Application that is applied as it is written is read as YAML 1.1. The output of a tool has been converted already. */
+function valuesObjectOf({ tree }: RenderContext, { place, value }: DesiredObject, values: unknown): Json {
+  const { documents, source } = tree.parsed(place.file);
+  const sources = [
+    ['source', valueAt(value, 'spec.source')] as const,
+    ...listAt(value, 'spec.sources').map((one, index) => [`sources/${index}`, one] as const),
+  ];
+  const field = sources.find(([, one]) => valueAt(one, 'helm.valuesObject') === values)?.[0];
+  const isWritten = field !== undefined && documents.some((document) => valueAt(document, 'spec') === value.spec);
+  return recordAt(isWritten ? asYaml11(values, `${place.pointer}/spec/${field}/helm/valuesObject`, source) : values, '');
+}

@@ -1,0 +1,115 @@
+/** Argo CD Applications. */
+import { isRecord } from '../../model/record.js';
+import { posix } from 'node:path';
+import { type DesiredObject, isKind, nameOf, withDefaultNamespace } from '../desired/object.js';
+import { listAt, mergeValues, pick, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';
+import { type Json } from '../../read/kubectl/cursor.js';
+import { matchesGlob } from '../../source/paths.js';
+import { releaseOf } from './argo-helm.js';
+import { type RenderContext, skip } from './context.js';
+import { fieldsOf } from '../fields.js';
+import { renderRelease } from './helm.js';
+import { readValues } from './helm-values.js';
+import { componentsAt, renderResources } from './kustomize.js';
+import { RenderError } from '../../project/gitops/tools.js';
+import { joinPath } from '../../project/gitops/tree.js';
+
+export const isApplication = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'Application');
+
+/** The cluster that an Application deploys to, unless it is the one that Argo CD runs in. */
+export function destinationOf({ value }: DesiredObject): string | undefined {
+  const destination = textAt(value, 'spec.destination.name') ?? textAt(value, 'spec.destination.server')?.replace(/^https?:\/\/|\/$/g, '');
+  return destination === 'in-cluster' || destination?.startsWith('kubernetes.default') ? undefined : destination;
+}
+
+export function sourcesOf({ value }: DesiredObject): Json[] {
+  const sources = listAt(value, 'spec.sources');
+  return (sources.length > 0 ? sources : [valueAt(value, 'spec.sourceHydrator.drySource') ?? valueAt(value, 'spec.source')]).filter(
+    isRecord,
+  );
+}
+
+export function renderApplication(context: RenderContext, application: DesiredObject): DesiredObject[] {
+  const namespace = textAt(application.value, 'spec.destination.namespace');
+  const objects = sourcesOf(application).flatMap((source) => renderSource(context, application, source));
+  return objects.map((object) => withDefaultNamespace(object, namespace));
+}
+
+function renderSource(context: RenderContext, application: DesiredObject, source: Json): DesiredObject[] {
+  const { tree } = context;
+  const { place } = application;
+  const [name, declared, url = ''] = ['chart', 'path', 'repoURL'].map((key) => textAt(source, key));
+  if (name !== undefined) {
+    const chart = { name, repository: url.includes('://') ? url : `oci://${url}`, version: textAt(source, 'targetRevision') };
+    return renderRelease(context, releaseOf(context, application, source, chart));
+  }
+  if (declared === undefined && !source.plugin) return [];
+  const path = tree.fromRoot(declared ?? '.');
+  if (tree.kind(path) === 'outside') throw new RenderError(`${path} is outside the repository`);
+  if (tree.kind(path) === 'missing') return skip(context, place, 'its source path is not in this repository', source);
+  const merged = withOverrides(context, source, path, nameOf(application));
+  const overrideFiles = [...context.used].filter((file) => posix.basename(file).startsWith('.argocd-source'));
+  return renderPath(context, application, merged, path).map((object) => ({ ...object, inputs: [...object.inputs, ...overrideFiles] }));
+}
+
+/** `mergeSourceParameters` in argoproj/argo-cd `reposerver/repository/repository.go`. A null removes a field. */
+function withOverrides(context: RenderContext, source: Json, path: string, name: string): Json {
+  const files = ['.argocd-source.yaml', `.argocd-source-${name}.yaml`].map((file) => joinPath(path, file));
+  const present = files.filter((file) => context.tree.kind(file) !== 'missing');
+  const overrides = pick(readValues(context, present), ['helm', 'kustomize', 'directory', 'plugin']);
+  context.unapplied.push(...fieldsOf('Application', 'argoproj.io', { source: overrides }).filter(({ use }) => use === undefined));
+  return present.reduce((all, file) => mergeValues(all, readValues(context, [file])), source);
+}
+
+/** A source names its tool by having options for it. Otherwise the files in its folder decide. */
+function renderPath(context: RenderContext, application: DesiredObject, source: Json, path: string): DesiredObject[] {
+  const { tree } = context;
+  const { place } = application;
+  if (source.plugin) {
+    const inputs = tree.list(path);
+    for (const file of inputs) context.used.add(file);
+    return skip(context, place, 'Argo CD plugins are never run', [source, inputs, inputs.map((file) => tree.text(file))], inputs);
+  }
+  const isChart = tree.kind(joinPath(path, 'Chart.yaml')) === 'file';
+  if (tree.kustomizationIn(path) !== undefined && !(isChart && source.helm)) {
+    const options = recordAt(source, 'kustomize');
+    const components = componentsAt(tree, path, options);
+    return renderResources(context, { resources: [path], components, overrides: kustomizeFields(options), path, place });
+  }
+  if (isChart) return renderRelease(context, releaseOf(context, application, source, path));
+  const files = tree.list(path).filter((file) => isIncluded(posix.relative(path, file), recordAt(source, 'directory')));
+  const programs = files.filter((file) => file.endsWith('.jsonnet')).map((file) => tree.text(file));
+  if (programs.length > 0) skip(context, place, 'Jsonnet is not evaluated', programs);
+  const manifests = files.filter((file) => ['manifest', 'invalid'].includes(tree.role(file)));
+  return renderResources(context, {
+    resources: manifests.filter((file) => !tree.text(file)?.includes('+argocd:skip-file-rendering')),
+    place,
+  });
+}
+
+function kustomizeFields(options: Json): Json {
+  const replicas = listAt(options, 'replicas').map((entry) => ({ name: textAt(entry, 'name'), count: Number(valueAt(entry, 'count')) }));
+  const images = textsAt(options, 'images').map(imageOverride);
+  const labels = [{ pairs: recordAt(options, 'commonLabels'), includeTemplates: options.labelIncludeTemplates === true }];
+  return {
+    ...pick(options, ['namespace', 'namePrefix', 'nameSuffix', 'commonAnnotations', 'patches']),
+    ...(options.labelWithoutSelector === true ? { labels } : pick(options, ['commonLabels'])),
+    ...(replicas.length + images.length > 0 && { replicas, images }),
+  };
+}
+
+/** Converts `[old=]name[:tag][@digest]` to an entry of a kustomization's `images`. */
+function imageOverride(text: string): Json {
+  const [, old, newName, newTag, digest] = /^(?:([^=]+)=)?(.*?)(?::([^:/@]+))?(?:@(.*))?$/s.exec(text)!;
+  return { name: old ?? newName, newName, newTag, digest };
+}
+
+function isIncluded(file: string, directory: Json): boolean {
+  const matches = (key: string): boolean | undefined => {
+    const patterns = textAt(directory, key)
+      ?.replace(/^\{|\}$/g, '')
+      .split(',');
+    return patterns?.some((pattern) => matchesGlob(file, pattern.trim().replace(/\*+/g, '**')));
+  };
+  return (directory.recurse === true || !file.includes('/')) && matches('include') !== false && matches('exclude') !== true;
+}

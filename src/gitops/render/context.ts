@@ -1,0 +1,85 @@
+import type { Place } from '../../model/place.js';
+import type { ReleaseValues } from '../desired/chart-values.js';
+import type { DesiredObject } from '../desired/object.js';
+import type { Json } from '../../read/kubectl/cursor.js';
+import type { InstalledChart } from '../delivery.js';
+import type { Tools } from '../../project/gitops/tools.js';
+import type { Tree } from '../../project/gitops/tree.js';
+
+/** A part of a deployment that was not rendered. */
+export interface Gap {
+  readonly place: Place;
+  readonly reason: string;
+  /**
+   * `failed`: the deployment is broken or was refused. `incomplete`: it lacks a program or a part. `skipped`: it is out of reach by design.
+   */
+  readonly kind: 'failed' | 'incomplete' | 'skipped';
+  /** What was left out. The gap is only mentioned when this differs between base and head. */
+  readonly content: unknown;
+  /** The files beside that of `place` that the content comes from. */
+  readonly inputs?: readonly string[];
+  /** No object is missing from the result because of it. */
+  readonly hasAllObjects?: true;
+}
+
+/** All that a run of kustomize or helm reads. */
+export interface StagedBuild {
+  readonly paths: readonly string[];
+  readonly texts: readonly string[];
+  /** The objects that it declares, before any renaming. Asking for them parses its files. Undefined for a chart. */
+  readonly names: (() => readonly { readonly kind: string; readonly name: string }[]) | undefined;
+}
+
+/** What rendering one deployment needs, and what it records. */
+export interface RenderContext {
+  readonly tree: Tree;
+  readonly tools: Tools;
+  readonly kubernetesVersion: string | undefined;
+  /** The files that were read. */
+  readonly used: Set<string>;
+  readonly gaps: Gap[];
+  readonly charts: InstalledChart[];
+  /** The fields below `spec` that are set and were not applied. */
+  readonly unapplied: { readonly path: string }[];
+  /** The objects beside the deployer. Without a name, only those that have been rendered so far. */
+  readonly find: (kind: string, name?: string) => readonly DesiredObject[];
+  /** Offers to postpone a build. If that is accepted, the build yields no objects for now. */
+  readonly postpones: (build: StagedBuild) => boolean;
+  /** Whether a file is left out of the artifact that Flux deploys from. */
+  readonly isExcluded?: (file: string) => boolean;
+}
+
+export function skip({ gaps }: RenderContext, place: Place, reason: string, content: unknown, inputs: readonly string[] = []): [] {
+  gaps.push({ place, reason, content, inputs, kind: 'skipped' });
+  return [];
+}
+
+export interface RemoteChart {
+  readonly name: string;
+  readonly repository: string | undefined;
+  readonly version: string | undefined;
+}
+
+/** An argument of `helm --set` or of one of its variants. */
+export interface Parameter {
+  readonly flag: 'set' | 'set-string' | 'set-literal';
+  readonly path: string;
+  readonly value: string;
+}
+
+export interface Release extends ReleaseValues {
+  /** A folder in the repository, or a chart to download. */
+  readonly chart: string | RemoteChart;
+  readonly place: Place;
+  /** The files that its values come from. */
+  readonly inputs: readonly string[];
+  /** Applied after `values`. */
+  readonly parameters?: readonly Parameter[];
+  /** Takes the place of the chart's values.yaml. */
+  readonly defaults?: Json | undefined;
+  readonly skipsCrds?: boolean;
+  readonly kubernetesVersion?: string | undefined;
+  readonly apiVersions?: readonly string[];
+}
+
+export const startOf = (file: string): Place => ({ file, pointer: '/0' });

@@ -1,0 +1,111 @@
+/** Flux Kustomizations. */
+import { posix } from 'node:path';
+import { apiGroupOf, type DesiredObject, isKind, kindOf, nameOf, namespaceOf } from '../desired/object.js';
+import { listAt, mapStrings, mergeValues, pick, recordAt, scalarOf, textAt, valueAt } from '../desired/values.js';
+import type { Json } from '../../read/kubectl/cursor.js';
+import { type RenderContext, skip } from './context.js';
+import { fieldsOf } from '../fields.js';
+import { componentsAt, renderResources, resourcesAt } from './kustomize.js';
+import { sourceIgnore } from './source-ignore.js';
+import { isBelow, joinPath } from '../../project/gitops/tree.js';
+
+export const isFluxKustomization = (object: DesiredObject): boolean => isKind(object, 'kustomize.toolkit.fluxcd.io', 'Kustomization');
+
+/** The object of the same cluster that a reference means. Its files count as inputs of the deployment. */
+export function resolveObject(
+  { used, find }: RenderContext,
+  reference: unknown,
+  from: DesiredObject,
+  own: readonly DesiredObject[] = [],
+): DesiredObject | undefined {
+  const [kind, name, namespace = namespaceOf(from)] = ['kind', 'name', 'namespace'].map((key) => textAt(reference, key));
+  if (kind === undefined || name === undefined) return undefined;
+  const named = [...find(kind, name), ...own.filter((object) => kindOf(object) === kind && nameOf(object) === name)];
+  const found = named.findLast((object) => namespaceOf(object) === namespace) ?? named.find((object) => namespaceOf(object) === 'default');
+  if (found) for (const file of [found.place.file, ...found.inputs]) used.add(file);
+  return found;
+}
+
+/** Limits a context to the files that the artifact of a source contains. */
+export function inArtifact(context: RenderContext, reference: unknown, from: DesiredObject): RenderContext {
+  const source = resolveObject({ ...context, used: new Set() }, reference, from);
+  const patterns = textAt(source?.value, 'spec.ignore');
+  if (source && patterns !== undefined) context.used.add(source.place.file);
+  return { ...context, isExcluded: sourceIgnore(context, patterns) };
+}
+
+export function withCommonMetadata(objects: DesiredObject[], spec: Json): DesiredObject[] {
+  const metadata = pick(recordAt(spec, 'commonMetadata'), ['labels', 'annotations']);
+  return spec.commonMetadata ? objects.map((object) => ({ ...object, value: mergeValues(object.value, { metadata }) })) : objects;
+}
+
+export function renderFluxKustomization(outer: RenderContext, object: DesiredObject): DesiredObject[] {
+  const spec = recordAt(object.value, 'spec');
+  const path = localPath(outer, object);
+  if (path === undefined) return skip(outer, object.place, 'its source path is not in this repository', appliedFields(object));
+  const context = inArtifact(outer, spec.sourceRef, object);
+  const fields: Json = { ...spec, namespace: spec.targetNamespace };
+  const rendered = renderResources(context, {
+    resources: resourcesAt(context, path),
+    components: componentsAt(context.tree, path, spec),
+    overrides: pick(fields, ['namespace', 'namePrefix', 'nameSuffix', 'patches', 'images']),
+    path,
+    place: object.place,
+  });
+  return withCommonMetadata(spec.postBuild ? substituteVariables(context, object, rendered) : rendered, spec);
+}
+
+const appliedFields = (object: DesiredObject): unknown =>
+  fieldsOf(kindOf(object), apiGroupOf(object), object.value.spec).filter(({ use }) => use === 'applied');
+
+function localPath(context: RenderContext, object: DesiredObject): string | undefined {
+  const source = recordAt(object.value, 'spec.sourceRef');
+  const declared = joinPath('.', textAt(object.value, 'spec.path') ?? '.');
+  const path = source.kind === 'ExternalArtifact' ? artifactPath(context, source.name, declared) : declared;
+  // Every repository has a root, so its existence does not show that this repository is meant.
+  if (path === undefined || (path === '.' && !isThisRepository(context, source.name))) return undefined;
+  const local = context.tree.fromRoot(path);
+  return context.tree.kind(local) === 'missing' ? undefined : local;
+}
+
+/** Whether a source is the one that Flux is bootstrapped from, or another Kustomization takes a folder of this repository from it. */
+const isThisRepository = ({ tree, find }: RenderContext, source: unknown): boolean =>
+  source === 'flux-system' ||
+  find('Kustomization').some(({ value }) => {
+    const path = joinPath('.', textAt(value, 'spec.path') ?? '.');
+    return textAt(value, 'spec.sourceRef.name') === source && path !== '.' && tree.kind(tree.fromRoot(path)) === 'folder';
+  });
+
+/** Maps a path in an artifact back to the folder that an ArtifactGenerator copies there. */
+function artifactPath({ find }: RenderContext, name: unknown, path: string): string | undefined {
+  const artifacts = find('ArtifactGenerator').flatMap(({ value }) => listAt(value, 'spec.artifacts'));
+  const folderOf = (copy: unknown, key: string): string => joinPath('.', (textAt(copy, key) ?? '').replace(/^@[^/]*|\*\*$/g, ''));
+  const artifact = artifacts.find((candidate) => textAt(candidate, 'name') === name);
+  const copy = listAt(artifact, 'copy').findLast((candidate) => isBelow(path, folderOf(candidate, 'to')));
+  return copy === undefined ? undefined : joinPath(folderOf(copy, 'from'), posix.relative(`/${folderOf(copy, 'to')}`, `/${path}`));
+}
+
+const VARIABLE = /(?<!\$)\$\{(\w+)(?::?[=-]([^}]*))?\}/g;
+
+/** Applies `postBuild`. A variable without a known value or default stays as it is written. */
+function substituteVariables(context: RenderContext, parent: DesiredObject, objects: readonly DesiredObject[]): DesiredObject[] {
+  const postBuild = valueAt(parent.value, 'spec.postBuild');
+  const references = listAt(postBuild, 'substituteFrom').filter((reference) => textAt(reference, 'kind') === 'ConfigMap');
+  const sources = references.flatMap((reference) => resolveObject(context, reference, parent, objects) ?? []);
+  const variables = [...sources.map(({ value }) => recordAt(value, 'data')), recordAt(postBuild, 'substitute')].reduce(mergeValues);
+  const substitute = (text: string): unknown => {
+    const replaced = text.replace(VARIABLE, (whole, name: string, fallback?: string) =>
+      String(valueAt(variables, name) ?? fallback ?? whole),
+    );
+    return replaced === text ? text : scalarOf(replaced);
+  };
+  return objects.map((object) => {
+    const marks = { ...recordAt(object.value, 'metadata.labels'), ...recordAt(object.value, 'metadata.annotations') };
+    if (marks['kustomize.toolkit.fluxcd.io/substitute'] === 'disabled') return object;
+    return {
+      ...object,
+      value: mapStrings(object.value, substitute) as Json,
+      inputs: [...object.inputs, ...sources.map(({ place }) => place.file)],
+    };
+  });
+}

@@ -1,0 +1,79 @@
+/** Flux HelmReleases (fluxcd/helm-controller `docs/spec/v2/helmreleases.md`). */
+import { hash } from 'node:crypto';
+import { posix } from 'node:path';
+import { type DesiredObject, isKind, nameOf, namespaceOf } from '../desired/object.js';
+import { listAt, mergeValues, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';
+import type { Json } from '../../read/kubectl/cursor.js';
+import { type Parameter, type Release, type RenderContext, skip } from './context.js';
+import { inArtifact, resolveObject, withCommonMetadata } from './flux.js';
+import { renderRelease } from './helm.js';
+import { parseValues, readValues } from './helm-values.js';
+import { joinPath } from '../../project/gitops/tree.js';
+
+export const isHelmRelease = (object: DesiredObject): boolean => isKind(object, 'helm.toolkit.fluxcd.io', 'HelmRelease');
+
+/** The default name, `[TargetNamespace-]Name`, may exceed Helm's limit of 53 characters (helm-controller, `ShortenName`). */
+const shortened = (name: string): string => (name.length > 53 ? `${name.slice(0, 40)}-${hash('sha256', name).slice(0, 12)}` : name);
+
+export function renderHelmRelease(outer: RenderContext, object: DesiredObject): DesiredObject[] {
+  const spec = recordAt(object.value, 'spec');
+  const target = textAt(spec, 'targetNamespace');
+  const { chart, template } = chartOf(outer, object);
+  const context = typeof chart === 'string' ? inArtifact(outer, template.sourceRef, object) : outer;
+  const defaults = defaultsOf(context, chart, template);
+  let values: Json = {};
+  let hasUnknownValues = typeof chart !== 'string' && textsAt(template, 'valuesFiles').length > 0;
+  const parameters: Parameter[] = [];
+  for (const reference of listAt(spec, 'valuesFrom')) {
+    const source = textAt(reference, 'kind') === 'ConfigMap' ? resolveObject(context, reference, object) : undefined;
+    const text = recordAt(source?.value, 'data')[textAt(reference, 'valuesKey') ?? 'values.yaml'];
+    const path = textAt(reference, 'targetPath');
+    if (typeof text !== 'string') {
+      hasUnknownValues ||= path === undefined;
+      skip(context, object.place, 'valuesFrom names a Secret, or a ConfigMap that is not in this repository', reference);
+    } else if (path === undefined) values = mergeValues(values, parseValues(text));
+    else parameters.push({ flag: valueAt(reference, 'literal') === true ? 'set-literal' : 'set', path, value: text });
+  }
+  const objects = renderRelease(context, {
+    name: shortened(textAt(spec, 'releaseName') ?? [target, nameOf(object)].filter(Boolean).join('-')),
+    namespace: target ?? namespaceOf(object),
+    chart,
+    defaults,
+    values: mergeValues(values, recordAt(spec, 'values')),
+    parameters,
+    hasUnknownValues,
+    skipsCrds: valueAt(spec, 'install.crds') === 'Skip' || valueAt(spec, 'install.skipCRDs') === true,
+    place: { ...object.place, pointer: `${object.place.pointer}/spec/values` },
+    inputs: [...context.used],
+  });
+  return withCommonMetadata(objects, spec);
+}
+
+/** `valuesFiles` take the place of values.yaml (fluxcd/source-controller `docs/spec/v1/helmcharts.md`). */
+function defaultsOf(context: RenderContext, chart: Release['chart'], template: Json): Json | undefined {
+  const names = textsAt(template, 'valuesFiles');
+  if (names.length === 0) return undefined;
+  if (typeof chart !== 'string') return void context.unapplied.push({ path: 'chart.spec.valuesFiles' });
+  const files = names
+    .map((name) => context.tree.fromRoot(name))
+    .filter((file) => template.ignoreMissingValuesFiles !== true || context.tree.kind(file) !== 'missing');
+  return files.length === 0 ? undefined : readValues(context, files);
+}
+
+/** `template` is the spec of the HelmChart, whether it is given inline or by reference. */
+function chartOf(context: RenderContext, object: DesiredObject): { readonly chart: Release['chart']; readonly template: Json } {
+  const reference = valueAt(object.value, 'spec.chartRef');
+  const referenced = reference === undefined ? undefined : resolveObject(context, reference, object)?.value;
+  const url = textAt(referenced, 'spec.url');
+  if (url !== undefined) {
+    const version = textAt(referenced, 'spec.ref.semver') ?? textAt(referenced, 'spec.ref.tag');
+    return { chart: { name: posix.basename(url), repository: posix.dirname(url), version }, template: {} };
+  }
+  const template = referenced ? recordAt(referenced, 'spec') : recordAt(object.value, 'spec.chart.spec');
+  const name = textAt(template, 'chart') ?? textAt(reference, 'name') ?? nameOf(object);
+  const isPath = textAt(template, 'sourceRef.kind') === 'GitRepository' || name.startsWith('.');
+  const local = context.tree.fromRoot(name);
+  if (isPath && context.tree.kind(joinPath(local, 'Chart.yaml')) !== 'missing') return { chart: local, template };
+  const repository = isPath ? undefined : textAt(resolveObject(context, template.sourceRef, object)?.value, 'spec.url');
+  return { chart: { name, repository, version: textAt(template, 'version') }, template };
+}

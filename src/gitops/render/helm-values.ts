@@ -1,0 +1,55 @@
+/** Reads chart values as Helm does. */
+import { mergeValues, recordAt, setValue } from '../desired/values.js';
+import type { Parsed } from '../../read/fragment.js';
+import type { Json } from '../../read/kubectl/cursor.js';
+import { parseYaml } from '../../source/yaml/parse.js';
+import type { Parameter, RenderContext } from './context.js';
+import { requireFile } from './kustomize-stage.js';
+import { RenderError } from '../../project/gitops/tools.js';
+import { asYaml11 } from './yaml-1-1.js';
+
+function valuesIn(name: string, { documents, problems, source }: Parsed | ReturnType<typeof parseYaml>): Json {
+  if (problems[0] && documents.length === 0 && /^\s*[^\s#-]/m.test(source.text)) throw new RenderError(`${name}: ${problems[0].message}`);
+  return documents.map((document, index) => recordAt(asYaml11(document, `/${index}`, source), '')).reduce(mergeValues, {});
+}
+
+/** Merges values files in order. Throws a RenderError. */
+export function readValues(context: RenderContext, files: readonly string[]): Json {
+  const read = (file: string): Json => {
+    requireFile(context, file);
+    return context.tree.role(file) === 'encrypted' ? {} : valuesIn(file, context.tree.parsed(file));
+  };
+  return files.map(read).reduce(mergeValues, {});
+}
+
+/** Reads values that an object holds as text. Throws a RenderError. */
+export const parseValues = (text: string | undefined): Json => (text === undefined ? {} : valuesIn('values', parseYaml('values', text)));
+
+/** `typedVal` in helm/helm `pkg/strvals/parser.go`. */
+function typed(text: string): unknown {
+  if (/^(?:true|false|null)$/i.test(text)) return JSON.parse(text.toLowerCase());
+  return /^(?:0|[-+]\d{1,15}|[1-9]\d{0,14})$/.test(text) ? Number(text) : text;
+}
+
+function parameterValue({ flag, value }: Parameter): unknown {
+  if (flag === 'set-literal') return value;
+  const scalar = (text: string): unknown => {
+    const unescaped = text.replace(/\\(.)/gs, '$1');
+    return flag === 'set' ? typed(unescaped) : unescaped;
+  };
+  if (!/^\{.*\}$/s.test(value)) return scalar(value);
+  return value
+    .slice(1, -1)
+    .split(/(?<!\\),/)
+    .map(scalar);
+}
+
+/** The values after `--set` and its variants. */
+export const withParameters = (values: Json, parameters: readonly Parameter[]): Json =>
+  parameters.reduce((all, parameter) => setValue(all, parameter.path, parameterValue(parameter)), values);
+
+/** A values file holds every number as a float, while `--set` gives an integer, and templates can tell them apart. */
+export const integerFlags = (parameters: readonly Parameter[]): string[] =>
+  [...new Map(parameters.map((parameter) => [parameter.path, parameter])).values()]
+    .filter((parameter) => typeof parameterValue(parameter) === 'number')
+    .map(({ path, value }) => `--set=${path}=${value}`);

@@ -1,0 +1,31 @@
+import { listAt, pick, recordAt, textAt } from '../desired/values.js';
+import type { Json } from '../../read/kubectl/cursor.js';
+import type { Build } from './kustomize.js';
+import { localReference, type Stage, stagedName, stageResource } from './kustomize-stage.js';
+
+/**
+ * Stages a build below `entry`. Flux and Argo CD edit the kustomization of the folder that they deploy, if it has one, so a prefix or
+ * an image of theirs replaces the one that is there.
+ */
+export function stageEntry(stage: Stage, { resources, components = [], overrides = {}, path }: Build): void {
+  for (const item of [...resources, ...components]) stageResource(stage, item);
+  const fromEntry = (item: string): string => `../${stagedName(stage, item)}`;
+  const patches = listAt(overrides, 'patches').map((patch) => pick(recordAt(patch, ''), ['patch', 'target', 'options']));
+  const entry = { resources: resources.map(fromEntry), buildMetadata: ['originAnnotations'] };
+  const file = path !== undefined && resources[0] === path ? stage.tree.kustomizationIn(path) : undefined;
+  const own = file === undefined && { ...overrides, patches, components: components.map(fromEntry) };
+  stage.files.set('entry/kustomization.yaml', JSON.stringify({ ...own, ...entry }));
+  if (file === undefined || components.length + Object.keys(overrides).length === 0) return;
+  const name = stagedName(stage, file);
+  const edits = { ...overrides, patches, components: components.map((item) => localReference(stage, file, item)) };
+  stage.files.set(name, JSON.stringify(edited(JSON.parse(String(stage.files.get(name))) as Json, edits)));
+}
+
+function edited(kustomization: Json, edits: Json): Json {
+  const merge = (key: string, value: unknown): unknown => {
+    if (!Array.isArray(value)) return typeof value === 'object' ? { ...recordAt(kustomization, key), ...value } : value;
+    const replaced = new Set(key === 'images' || key === 'replicas' ? value.map((item) => textAt(item, 'name')) : []);
+    return [...listAt(kustomization, key).filter((item) => !replaced.has(textAt(item, 'name'))), ...(value as unknown[])];
+  };
+  return { ...kustomization, ...Object.fromEntries(Object.entries(edits).map(([key, value]) => [key, merge(key, value)])) };
+}

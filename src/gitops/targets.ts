@@ -1,0 +1,130 @@
+/** Decides which paths belong to which cluster. */
+import { posix } from 'node:path';
+import { matchesPath } from '../source/paths.js';
+import type { GitOpsSettings } from '../project/config/settings.js';
+import { startOf } from './render/context.js';
+import { Deployments, type OwnedGap } from './deploy.js';
+import type { Repository, Snapshot } from '../project/gitops/repository.js';
+import type { Tools } from '../project/gitops/tools.js';
+import { isBelow, joinPath, type Tree } from '../project/gitops/tree.js';
+import { entryPoints, type Unit, unitsOf, valuesUnitsOf } from './render/units.js';
+
+/** The target of manifests that belong to every cluster. */
+export const SHARED = '';
+/** The target of a Flux or Argo CD installation whose path does not name a cluster. */
+export const UNNAMED = 'default';
+
+const GROUPING_FOLDER = /^(?:clusters|overlays?|envs?|environments)$/;
+const SHARED_FOLDER = /^(?:_?base|common|shared|all|flux-system)$/;
+const ENVIRONMENT = /^(?:(prod)(?:uction)?|(stag)(?:e|ing)|(dev)(?:elopment)?|(test)|(qa)|(uat))$/;
+
+/** The same value for `prod` and `production`. Undefined for a name that is not a common environment. */
+export const environmentOf = (name: string): string | undefined => ENVIRONMENT.exec(name)?.slice(1).find(Boolean);
+
+/** The names that a snapshot answers to: that of its cluster, its folder and its file. */
+export function snapshotNames({ inventory, file }: Snapshot): string[] {
+  const names = [inventory.name, posix.basename(posix.dirname(file)), posix.parse(file).name];
+  return names.filter((name) => !/^(?:\.+|clusters?|nodes|snapshots?|inventory|dumps?)$/.test(name));
+}
+
+export function isSnapshotOf(snapshot: Snapshot, target: string, { clusters }: GitOpsSettings): boolean {
+  const configured = clusters.filter(({ name }) => name === target).flatMap(({ inventory }) => inventory);
+  if (configured.length > 0) return configured.some((path) => snapshot.inventory.files.some((file) => matchesPath(file, path)));
+  return snapshotNames(snapshot).some((name) => (environmentOf(name) ?? name) === (environmentOf(target) ?? target));
+}
+
+function targetByPath({ file }: Unit, snapshots: ReadonlySet<string>): string | undefined {
+  const folders = file.split('/').slice(0, -1);
+  const grouped = folders.find((name, index) => GROUPING_FOLDER.test(folders[index - 1] ?? '') && !SHARED_FOLDER.test(name));
+  return folders.findLast((name) => snapshots.has(name)) ?? grouped ?? folders.find(environmentOf);
+}
+
+const SHARED_VALUES = /^(?:_?base|common|shared|all|default|global|example|sample|schema)s?$/;
+
+/** The NAME of `values-NAME.yaml`, `NAME-values.yaml` or `values/NAME.yaml`. */
+function valuesName({ kind, file, values = kind === 'values' ? file : '' }: Unit): string | undefined {
+  const [, before, after] = /(?:^|\/)(?:([^/]+)[-._]values|values[-._/]([^/]+))\.ya?ml$/.exec(values) ?? [];
+  return before ?? after;
+}
+
+const variantsOf = (charts: readonly Unit[], files: readonly string[]): (Unit & { readonly values: string })[] =>
+  charts.flatMap((chart) =>
+    files
+      .filter((file) => [chart.path, joinPath(chart.path, 'values')].includes(posix.dirname(file)))
+      .map((values) => ({ ...chart, values })),
+  );
+
+/** A snapshot may be linked from elsewhere. Whatever else a link leads to is not deployed by Flux or Argo CD, and is not read. */
+const linkGaps = ({ outsideLinks }: Tree, snapshots: readonly Snapshot[], { exclude }: GitOpsSettings): OwnedGap[] =>
+  [...outsideLinks]
+    .filter(([link]) => !exclude.some((pattern) => matchesPath(link, pattern)))
+    .filter(([link]) => !snapshots.some(({ inventory }) => inventory.files.some((file) => isBelow(file, link))))
+    .map(([link, content]) => {
+      const reason = 'the link leads outside the repository';
+      return { owner: link, place: startOf(link), files: [link], kind: 'incomplete', reason, content };
+    });
+
+/** The snapshot or environment in the name of a values file, such as `values-prod.yaml`. */
+function targetByValues(unit: Unit, snapshots: ReadonlySet<string>): string | undefined {
+  const name = valuesName(unit);
+  return name !== undefined && (snapshots.has(name) || environmentOf(name) !== undefined) ? name : undefined;
+}
+
+/** Renders what the configuration lists, else what Flux and Argo CD deploy, else every manifest, kustomization and chart. */
+export function renderRepository(
+  { tree, snapshots }: Repository,
+  settings: GitOpsSettings,
+  tools: Tools,
+  isLazy: boolean,
+  base: Deployments | undefined,
+): Deployments {
+  const versionOf = (target: string): string | undefined =>
+    snapshots.find((snapshot) => snapshots.length === 1 || isSnapshotOf(snapshot, target, settings))?.inventory.kubernetesVersion;
+  const deployments = new Deployments(tree, tools, versionOf, isLazy, base);
+  deployments.gaps.push(...linkGaps(tree, snapshots, settings));
+  const files = tree.files.filter((file) => !settings.exclude.some((pattern) => matchesPath(file, pattern)));
+  const listed = settings.clusters.filter(({ paths }) => paths.length > 0);
+  for (const { name, paths } of listed) {
+    const own = files.filter((file) => paths.some((path) => path === '.' || matchesPath(file, path)));
+    deployments.deploy(unitsOf(tree, own), () => name);
+  }
+  if (listed.length > 0) return deployments;
+
+  const names = new Set(snapshots.flatMap(snapshotNames));
+  const units = unitsOf(tree, files);
+  const entries = entryPoints(tree, units);
+  // Flux applies the whole folder that it is bootstrapped from.
+  const folders = entries.flatMap(({ file }) => /^(?:.*\/)?(?:clusters\/[^/]+|flux)(?=\/)/.exec(file) ?? []);
+  const isApplied = (unit: Unit): boolean => folders.some((folder) => isBelow(unit.path, folder));
+  const isUnused = ({ file }: Unit): boolean => !deployments.used.has(file);
+  const entryTarget = (unit: Unit): string => targetByPath(unit, names) ?? /([^/]+)\/flux-system\//.exec(unit.file)?.[1] ?? UNNAMED;
+  const entrySet = new Set(entries);
+  const entryFolders = new Set(entries.map(({ path }) => posix.dirname(path)));
+  const isBeside = (unit: Unit): boolean => entryFolders.has(posix.dirname(unit.path)) && isApplied(unit);
+  deployments.deploy(
+    units.filter((unit) => entrySet.has(unit) || isBeside(unit)),
+    entryTarget,
+  );
+  // A chart of Applications is installed once for each of its values files.
+  const appsOfApps = entries.filter(({ kind }) => kind === 'chart');
+  const installations = variantsOf(appsOfApps, files).filter((unit) => !deployments.used.has(unit.values));
+  const installationTarget = (unit: Unit): string | undefined => valuesName(unit)?.replace(SHARED_VALUES, '') || undefined;
+  deployments.deploy(installations.filter(installationTarget), (unit) => installationTarget(unit)!);
+  if (deployments.hasController) return deployments;
+
+  // Charts come last, because a HelmRelease or a kustomization may install them with its own values.
+  const targetOf = (unit: Unit): string => targetByValues(unit, names) ?? targetByPath(unit, names) ?? SHARED;
+  deployments.deploy(
+    units.filter((unit) => unit.kind !== 'chart' && isUnused(unit)),
+    targetOf,
+  );
+  const charts = units.filter((unit) => unit.kind === 'chart' && isUnused(unit));
+  const variants = variantsOf(charts, files).filter((unit) => targetByValues(unit, names) !== undefined);
+  deployments.deploy([...charts, ...variants, ...valuesUnitsOf(tree, files).filter(isUnused)], targetOf);
+  // An environment without a values file gets the defaults, even if all others override them.
+  deployments.deploy(
+    charts.filter((chart) => targetOf(chart) === SHARED && variants.some(({ path }) => path === chart.path)),
+    () => UNNAMED,
+  );
+  return deployments;
+}

@@ -1,0 +1,106 @@
+/** Says what a change touches that was not judged. */
+import { posix } from 'node:path';
+import { firstOf } from '../model/list.js';
+import { type DesiredObject } from './desired/object.js';
+import { rejection } from './desired/rejections.js';
+import { groupBy } from '../model/group-by.js';
+import { isEqual } from './desired/values.js';
+import { hasUnresolvedVariables } from './desired/variables.js';
+import { matchesPath } from '../source/paths.js';
+import { whyUnjudged } from './merge/merge.js';
+import { changedPlace } from './blame.js';
+import type { RepositoryChange } from './change.js';
+import type { ClusterChange } from './clusters.js';
+import { isDeployer, type OwnedGap } from './deploy.js';
+import { externalChange, isFluxSource } from './external-changes.js';
+import { isBelow, isKustomization, isVariablesFile, type Tree } from '../project/gitops/tree.js';
+
+const INFRASTRUCTURE =
+  /\.(?:ya?ml|tf|tofu|tfvars|hcl|bicep|jsonnet|libsonnet|cue|nix|j2|jinja2?|gotmpl|tmpl|tpl|age|gpg|enc|ini|tf(?:vars)?\.json)$/i;
+const UNRELATED =
+  /^(?:premortem|mkdocs|taskfile|(?:docker-)?compose|pnpm-\w+|codecov|openapi|swagger|lefthook|_config|action|catalog-info|tox|pytest|mypy)\./i;
+
+const isTerraformOutput = (tree: Tree, file: string): boolean =>
+  file.endsWith('.json') && /"(?:terraform_version|resource_changes)"/.test(tree.text(file) ?? '');
+
+export function mayAffectCluster(tree: Tree, file: string): boolean {
+  if (tree.onlyDeclaresObjects(file) || tree.role(file) !== 'other') return true;
+  if (isTerraformOutput(tree, file) || isVariablesFile(file)) return true;
+  return INFRASTRUCTURE.test(file) && !UNRELATED.test(posix.basename(file)) && !/^docs?\//.test(file);
+}
+
+export interface Unjudged {
+  readonly file: string;
+  readonly reason: string;
+}
+
+/** The gaps of one side whose content the other side does not have. */
+export function differingGaps(own: readonly OwnedGap[], other: readonly OwnedGap[]): OwnedGap[] {
+  const others = groupBy(other, ({ owner }) => owner);
+  return own.filter(
+    ({ owner, content, place }) => !others.get(owner)?.some((gap) => gap.place.file === place.file && isEqual(gap.content, content)),
+  );
+}
+
+export function unjudgedFiles(change: RepositoryChange): Unjudged[] {
+  const { base, head, changedFiles } = change;
+  const changedGaps = differingGaps(head.deployments.gaps, base.deployments.gaps);
+  const gaps = [...changedGaps, ...differingGaps(base.deployments.gaps, head.deployments.gaps).filter(({ kind }) => kind === 'skipped')];
+  const unrendered = gaps.flatMap(({ place, inputs = [], files, reason }) => {
+    const direct = [place.file, ...inputs].filter((file) => changedFiles.has(file));
+    return (direct.length > 0 ? direct : files.filter((file) => changedFiles.has(file))).map((file) => ({ file, reason }));
+  });
+  const unread = [...changedFiles].flatMap((file) => {
+    const reason = whyUnread(change, file);
+    return reason === undefined ? [] : [{ file, reason }];
+  });
+  const firstOfEachFile = [...groupBy([...unread, ...unrendered], ({ file }) => file).values()].map(([first]) => first!);
+  const all = [...firstOfEachFile, ...unjudgedObjects(change)];
+  return [...new Map(all.map((one) => [`${one.file}\n${one.reason}`, one])).values()];
+}
+
+function whyUnread({ base, head, settings }: RepositoryChange, file: string): string | undefined {
+  if (base.ownFiles.has(file) || head.ownFiles.has(file) || settings.exclude.some((pattern) => matchesPath(file, pattern)))
+    return undefined;
+  if (head.tree.outsideLinks.has(file)) return undefined;
+  const { tree, deployments } = head.tree.kind(file) === 'file' ? head : base;
+  const role = tree.role(file);
+  if (role === 'encrypted') return 'encrypted';
+  if (deployments.used.has(file) || role === 'input') return undefined;
+  if (isTerraformOutput(tree, file)) return 'only version bumps are read from Terraform, and it has none';
+  if (role === 'template') return 'a template that is not rendered';
+  const isDeployable =
+    role === 'manifest' || role === 'invalid' || isKustomization(file) || tree.charts.some((chart) => isBelow(file, chart));
+  return isDeployable ? 'not part of any deployment that was rendered' : 'unsupported format';
+}
+
+function unjudgedObjects(change: RepositoryChange): Unjudged[] {
+  return change.clusters.flatMap((cluster) =>
+    cluster.changed.flatMap((key) => {
+      const object = cluster.head.get(key) ?? cluster.base.get(key)!;
+      const reason = whyNotJudged(cluster, key, object);
+      return reason === undefined ? [] : [{ file: (changedPlace(change, cluster, key) ?? object.place).file, reason }];
+    }),
+  );
+}
+
+function whyNotJudged(cluster: ClusterChange, key: string, object: DesiredObject): string | undefined {
+  if (cluster.ambiguous.includes(key)) return `${key} is declared more than once, and only one changed declaration was applied`;
+  if (hasUnresolvedVariables(object)) return 'a variable has no known value';
+  if (isDeployer(object) || isFluxSource(object)) return externalChange(cluster.base.get(key), cluster.head.get(key));
+  return rejection(object) ? undefined : whyUnjudged(cluster, key);
+}
+
+const NAMED = 10;
+
+const filesOf = (entries: readonly Unjudged[]): string => firstOf([...new Set(entries.map(({ file }) => file))], NAMED);
+
+export function unjudgedRemarks(entries: readonly Unjudged[]): string[] {
+  const groups = [...groupBy(entries, ({ reason }) => reason)];
+  const shown = groups.length > NAMED + 1 ? groups.slice(0, NAMED) : groups;
+  const others = groups.slice(shown.length).flatMap(([, group]) => group);
+  return [
+    ...shown.map(([reason, group]) => `Not judged: ${filesOf(group)} (${reason}).`),
+    ...(others.length > 0 ? [`Not judged: ${others.length} more changes in ${filesOf(others)} (see -f json).`] : []),
+  ];
+}

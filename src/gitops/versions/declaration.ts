@@ -1,0 +1,50 @@
+import type { Inventory } from '../../model/inventory.js';
+import type { DesiredObject } from '../desired/object.js';
+import type { Json } from '../../read/kubectl/cursor.js';
+
+export interface ObservedCluster {
+  readonly inventory: Inventory;
+  readonly objects: readonly DesiredObject[];
+}
+
+/** The steps of a ChangePlan, a manifest whose controller performs them, or the reason why there is neither. */
+export type Rollout = { readonly steps: readonly Json[] } | { readonly manifest: Json } | { readonly notSimulated: string };
+
+/** A version that a document asks for, and how its tool rolls it out. */
+export interface Declaration {
+  readonly tool: string;
+  /** Names it in messages, and pairs it with the declaration before the change. */
+  readonly subject: string;
+  /** `cluster` is the control plane and then every node. `talos` is the operating system. */
+  readonly scope: 'cluster' | 'control-plane' | 'nodes' | 'talos';
+  /** The path of the field in the document, joined with dots. */
+  readonly field: string;
+  /** Default: the value of the field. */
+  readonly version?: string | undefined;
+  /** The running version, if the document itself records it. */
+  readonly previous?: string | undefined;
+  /** The name of its cluster, unless that is the one to which the document is deployed. */
+  readonly cluster?: string | undefined;
+  /** Adding it upgrades an existing cluster instead of creating one. */
+  readonly startsWhenAdded?: boolean;
+  /** The nodes do not wait for the control plane. */
+  readonly concurrent?: boolean;
+  /** The tool goes through the intermediate minor versions by itself. */
+  readonly chained?: boolean;
+  /** The rollout evicts the pods of workers, and respects their budgets. */
+  readonly drainsWorkers?: boolean;
+  /** The machine image or template. Changing it replaces the nodes even if the version stays. */
+  readonly image?: { readonly field: string; readonly name: string | undefined; readonly previous?: string | undefined };
+  /** Whether a snapshot with a different name can be of its cluster, which ran `previous` before the change. */
+  readonly fits?: (cluster: ObservedCluster, previous: string | undefined) => boolean;
+  readonly rollout: (to: string, cluster: ObservedCluster) => Rollout;
+}
+
+export interface SourceDocument {
+  readonly value: Json;
+  readonly file: string;
+  /** All documents of the same cluster, or of the repository if this one is not deployed. */
+  readonly others: () => readonly SourceDocument[];
+}
+
+export type VersionSource = (document: SourceDocument) => Declaration[];

@@ -1,0 +1,32 @@
+import { matchesRequirement, type Requirement, requirementsOf } from '../../kubernetes/selector.js';
+import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
+import { Remarks } from '../../read/join/remarks.js';
+import { cursorOf, type Json } from '../../read/kubectl/cursor.js';
+import { selectorOf } from '../../read/kubectl/selector.js';
+
+const CONTROL_PLANE_ROLE = /^node-role\.kubernetes\.io\/(?:control-?plane|master)$/;
+
+const requirementsIn = (selector: Json): Requirement[] =>
+  requirementsOf(selectorOf(cursorOf(selector, { file: '', pointer: '', remarks: new Remarks() })));
+
+const isNegative = ({ operator }: Requirement): boolean => operator === 'DoesNotExist' || operator === 'NotIn';
+
+export const mayTargetControlPlane = (selector: Json): boolean =>
+  !requirementsIn(selector).some((requirement) =>
+    isNegative(requirement) ? CONTROL_PLANE_ROLE.test(requirement.key) : requirement.key === 'node-role.kubernetes.io/worker',
+  );
+
+/** Other labels are ignored, since they may be set only when the upgrade starts. */
+export function hasNodeOfSelectedRole(inventory: Inventory, selector: Json): boolean {
+  const matchExpressions = requirementsIn(selector).filter(({ key }) => CONTROL_PLANE_ROLE.test(key));
+  return selectedNodes(inventory, { matchExpressions }).length > 0;
+}
+
+export function selectedNodes({ nodes }: Inventory, selector: Json): Node[] {
+  const requirements = requirementsIn(selector);
+  const meets = (node: Node, requirement: Requirement): boolean =>
+    CONTROL_PLANE_ROLE.test(requirement.key)
+      ? isControlPlane(node) !== isNegative(requirement)
+      : matchesRequirement(labelOf(node, requirement.key), requirement) === true;
+  return nodes.filter((node) => requirements.every((requirement) => meets(node, requirement)));
+}

@@ -1,0 +1,37 @@
+/** Plan steps that several sources share. Settings that are undefined take the platform's default. */
+import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
+import { valueAt } from '../desired/values.js';
+import type { Json } from '../../read/kubectl/cursor.js';
+import type { Rollout } from './declaration.js';
+
+export const NO_NODES: Rollout = { notSimulated: 'the snapshot has no node that is known to belong to it' };
+
+export const rolloutOf = (steps: readonly Json[]): Rollout => (steps.length > 0 ? { steps } : NO_NODES);
+export const namesOf = (nodes: readonly Node[]): string[] => nodes.map(({ name }) => name);
+export const controlPlaneOf = ({ nodes }: Inventory): Node[] => nodes.filter(isControlPlane);
+export const workersOf = ({ nodes }: Inventory): Node[] => nodes.filter((node) => !isControlPlane(node));
+
+export const nodesLabeled = ({ nodes }: Inventory, label: string, value: string | undefined): Node[] =>
+  nodes.filter((node) => value !== undefined && labelOf(node, label) === value);
+
+export const upgradeControlPlane = (to: string): Json => ({ id: 'control-plane', action: 'upgrade', component: 'control-plane', to });
+
+/** The upgrade of a node pool by its platform. An empty pool has no step. */
+export function upgradePool(id: string, nodes: readonly Node[], to: string, rollout: Json): Json[] {
+  const component = nodes.some(isControlPlane) ? 'kubernetes' : 'kubelet';
+  return nodes.length === 0 ? [] : [{ id, action: 'upgrade', component, to, nodes: namesOf(nodes), rollout }];
+}
+
+/** A number of nodes or a percentage. */
+export function amountAt(root: unknown, path: string): number | string | undefined {
+  const text = String(valueAt(root, path));
+  if (/^\d+$/.test(text)) return Number(text);
+  return /^(?:100|\d{1,2})%$/.test(text) ? text : undefined;
+}
+
+/** A Go duration, or a number of `unit`. */
+export function durationAt(root: unknown, path: string, unit = 's'): string | undefined {
+  const text = String(valueAt(root, path));
+  if (/^\d+$/.test(text)) return text + unit;
+  return /^(?:\d+[hms])+$/.test(text) ? text : undefined;
+}
