@@ -2,14 +2,14 @@ import type { Inventory } from '../model/inventory.js';
 import { workloadPath } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import type { Addon, Installation } from './addon.js';
-import { cloudNativePg } from './cloudnative-pg.js';
-import { elasticsearch } from './elasticsearch.js';
-import { karpenter } from './karpenter.js';
+import { cloudNativePg } from './cloudnative-pg/cloudnative-pg.js';
+import { elasticsearch } from './elasticsearch/elasticsearch.js';
+import { karpenter } from './karpenter/karpenter.js';
 import { longhorn } from './longhorn/longhorn.js';
 import { metalLb } from './metallb/metallb.js';
 import { rookCeph } from './rook/rook-ceph.js';
 import { strimzi } from './strimzi/strimzi.js';
-import { vault } from './vault.js';
+import { vault } from './vault/vault.js';
 
 export const ADDONS: readonly Addon[] = [cloudNativePg, elasticsearch, karpenter, longhorn, metalLb, rookCeph, strimzi, vault];
 

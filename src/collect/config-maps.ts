@@ -2,7 +2,7 @@ import { openText } from '../source/open.js';
 import { trimCorefile } from './corefile.js';
 import { type FieldMap, type Fields, pickFields, recordsOf, stringOf, whole } from './fields.js';
 import { trimExtraArgs, withoutUrlCredentials } from './flags.js';
-import { sealTypeOf, VAULT_CONFIG_KEY } from '../addons/vault.js';
+import { sealTypeOf, VAULT_CONFIG_KEY } from '../addons/vault/vault.js';
 
 /** Replaces a document with a syntax error. It is invalid too, so `lint` reports the key without the text being copied. */
 const INVALID_DOCUMENT = '[ not valid YAML in the cluster';

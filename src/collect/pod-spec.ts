@@ -1,6 +1,6 @@
 import type { Json } from '../read/kubectl/cursor.js';
 import { imageOf } from '../read/kubectl/image.js';
-import { isUnrecognized } from '../read/balancers/kube-vip/settings.js';
+import { isUnrecognized } from '../balancers/kube-vip/settings.js';
 import { isSecretName } from '../source/secrets/names.js';
 import { type FieldMap, pick, pickFields, recordOf, recordsOf, stringOf, whole } from './fields.js';
 import { containerFlags, REDACTED } from './flags.js';

@@ -1,4 +1,4 @@
-import { isVaultServer } from '../addons/vault.js';
+import { isVaultServer } from '../addons/vault/vault.js';
 import { textAt } from '../model/resource.js';
 import { recordOf } from './fields.js';
 import type { Source } from './snapshot.js';

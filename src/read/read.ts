@@ -11,7 +11,7 @@ import { type Opened, openText } from '../source/open.js';
 import { KUBECTL_ERROR, openCapture } from '../source/terminal.js';
 import { isReadableText } from './tables/tables.js';
 import { matchesPath, resolve } from '../source/paths.js';
-import { openConfiguration } from '../source/conf/detect.js';
+import { openConfiguration } from '../balancers/detect.js';
 import { lineSource, linesOf } from '../source/line-source.js';
 import type { Source, SyntaxProblem } from '../source/source.js';
 import { ADAPTERS } from './adapters.js';

@@ -2,13 +2,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { basisOf, placeOf } from '../../src/model/place.js';
-import { as3 } from '../../src/read/balancers/f5/as3/as3.js';
-import { bigip } from '../../src/read/balancers/f5/bigip/bigip.js';
+import { as3 } from '../../src/balancers/f5/as3/as3.js';
+import { bigip } from '../../src/balancers/f5/bigip/bigip.js';
 import type { Fragment, Parsed, Reading } from '../../src/read/fragment.js';
-import { parseTmos } from '../../src/source/tmos/parse.js';
+import { parseTmos } from '../../src/balancers/f5/tmos/parse.js';
 import { requires } from '../requires.js';
 import type { LoadBalancer } from '../../src/model/inventory.js';
-import type { WithUnsimulated } from '../../src/read/balancers/unsimulated.js';
+import type { WithUnsimulated } from '../../src/balancers/unsimulated.js';
 
 const test = suite('read/as3');
 

@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { placeOf } from '../../src/model/place.js';
 import { parseInput, read } from '../../src/read/read.js';
-import { balancerTraitsOf } from '../../src/simulate/balancer/vendors/registry.js';
+import { balancerTraitsOf } from '../../src/balancers/registry.js';
 
 const test = suite('read/aws');
 

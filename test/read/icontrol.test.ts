@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { basisOf, placeOf } from '../../src/model/place.js';
-import { acrossFiles } from '../../src/read/balancers/f5/bigip/fragment.js';
+import { acrossFiles } from '../../src/balancers/f5/bigip/fragment.js';
 import type { Fragment, Parsed } from '../../src/read/fragment.js';
-import { icontrol } from '../../src/read/balancers/f5/icontrol/icontrol.js';
+import { icontrol } from '../../src/balancers/f5/icontrol/icontrol.js';
 import { requires } from '../requires.js';
 
 const test = suite('read/icontrol');

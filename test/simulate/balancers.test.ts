@@ -5,7 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
 import { parseInput, read } from '../../src/read/read.js';
-import { BALANCER_VENDORS, balancerTraitsOf } from '../../src/simulate/balancer/vendors/registry.js';
+import { BALANCER_VENDORS, balancerTraitsOf } from '../../src/balancers/registry.js';
 import { simulate } from '../../src/simulate/simulate.js';
 
 const test = suite('balancers');

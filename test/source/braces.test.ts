@@ -1,8 +1,8 @@
 /** Configurations of words and braces: nginx's, whose statements end with a semicolon, and keepalived's, whose end with their line. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { openConfiguration } from '../../src/source/conf/detect.js';
-import { parseNginx } from '../../src/source/conf/nginx.js';
+import { openConfiguration } from '../../src/balancers/detect.js';
+import { parseNginx } from '../../src/balancers/nginx/syntax.js';
 import type { Statement } from '../../src/source/conf/statement.js';
 
 const test = suite('source: words and braces');

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { openConfiguration } from '../../src/source/conf/detect.js';
-import { parseHaproxy } from '../../src/source/conf/haproxy.js';
+import { openConfiguration } from '../../src/balancers/detect.js';
+import { parseHaproxy } from '../../src/balancers/haproxy/syntax.js';
 import type { Statement } from '../../src/source/conf/statement.js';
 
 const test = suite('source/haproxy');

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { looksLikeTmos, parseTmos } from '../../src/source/tmos/parse.js';
+import { looksLikeTmos, parseTmos } from '../../src/balancers/f5/tmos/parse.js';
 import { used } from './used.js';
 import { requires } from '../requires.js';
 

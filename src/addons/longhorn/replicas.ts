@@ -5,7 +5,7 @@
 import { EXCLUDE_LABEL } from '../../kubernetes/external-load-balancers.js';
 import { placeOf } from '../../model/place.js';
 import type { ClusterView, EvictionVerdict, Member, Operator, Outage, Reason } from '../addon.js';
-import { TERMINATING } from '../karpenter.js';
+import { TERMINATING } from '../karpenter/karpenter.js';
 import { AWAITED_RESYNC, exactly } from '../members.js';
 import type { Storage, Volume } from './storage.js';
 

@@ -5,7 +5,7 @@ import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { looksLikeInput, recognized } from '../../read/read.js';
 import { locator } from '../../source/location.js';
-import { mentionsBalancer } from '../../source/conf/detect.js';
+import { mentionsBalancer } from '../../balancers/detect.js';
 import { INCOMPLETE_OUTPUT } from '../../source/terminal.js';
 import { fileProblem } from './file-problem.js';
 import { isDocument } from './files.js';

@@ -1,5 +1,5 @@
-import { f5 } from './f5.js';
-import { haproxy } from './haproxy.js';
+import { f5 } from '../../balancers/f5/connections.js';
+import { haproxy } from '../../balancers/haproxy/connections.js';
 import { ss } from './ss.js';
 
 /** An established connection to the API, direct or through a balancer. Addresses have no ports. */

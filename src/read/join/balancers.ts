@@ -5,8 +5,8 @@ import { canonical, hostPort, isAddress } from './addresses.js';
 import type { Cluster, Stated } from './facts.js';
 import { virtualIpSources } from './virtual-ips.js';
 import { evidence, some } from './remarks.js';
-import { joinKubeVip } from '../balancers/kube-vip/join.js';
-import { appliesTo, warnUnsimulated, type WithUnsimulated } from '../balancers/unsimulated.js';
+import { joinKubeVip } from '../../balancers/kube-vip/join.js';
+import { appliesTo, warnUnsimulated, type WithUnsimulated } from '../../balancers/unsimulated.js';
 import { knownBy, nodeOf, withNodes } from './members.js';
 import { unusedFields } from './unused-fields.js';
 

@@ -1,7 +1,7 @@
 import { isRecord } from '../../model/record.js';
 import type { LoadBalancer } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import type { Unsimulated } from '../balancers/unsimulated.js';
+import type { Unsimulated } from '../../balancers/unsimulated.js';
 
 type Vendor = NonNullable<LoadBalancer['vendor']>;
 

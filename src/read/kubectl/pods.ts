@@ -7,7 +7,7 @@ import { reportMissingName } from './nodes.js';
 import type { KubeObject } from './objects.js';
 import { ownerOf } from './owner.js';
 import { readControlPlanePod } from './static-pods.js';
-import { readKubeVip } from '../balancers/kube-vip/kube-vip.js';
+import { readKubeVip } from '../../balancers/kube-vip/kube-vip.js';
 
 const FIELDS = {
   '': 'metadata/name',

@@ -7,7 +7,7 @@ import type { KubeObject } from './objects.js';
 import { ownerOf } from './owner.js';
 import { podFacts } from './podspec.js';
 import { flagsOf } from './static-pods.js';
-import { readKubeVip } from '../balancers/kube-vip/kube-vip.js';
+import { readKubeVip } from '../../balancers/kube-vip/kube-vip.js';
 
 const FIELDS = {
   '': 'metadata/name',

@@ -1,5 +1,5 @@
 import { ADDONS, installationsOf } from '../../addons/registry.js';
-import { POOL_LABEL } from '../../addons/karpenter.js';
+import { POOL_LABEL } from '../../addons/karpenter/karpenter.js';
 import type { Addon } from '../../addons/addon.js';
 import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/group-by.js';

@@ -6,7 +6,7 @@ import { type InferredFact, type Inventory, isControlPlane, type LoadBalancer } 
 import { type Place, placeOf } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
 import type { Assumption } from '../../model/timeline.js';
-import { balancerTraitsOf } from '../balancer/vendors/registry.js';
+import { balancerTraitsOf } from '../../balancers/registry.js';
 import { etcdMembers } from '../control-plane/etcd-members.js';
 import type { Population } from '../nodes/population.js';
 import { ETCD_REJOIN } from '../engine/timing.js';

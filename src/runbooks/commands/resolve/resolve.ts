@@ -15,7 +15,7 @@ import { withScriptedReboots } from './reboots.js';
 import { withManifests, withUnsupervisedPods } from './static-pods.js';
 import { withTalos } from './talos.js';
 import { withSelectedWorkloads } from './workloads.js';
-import { withKarpenter } from './karpenter.js';
+import { withKarpenter } from '../../../addons/karpenter/steps.js';
 import { withRecoveryGates } from './recovery.js';
 import { withRolloutTargets } from './rollout-targets.js';
 import { withRollouts } from './rollouts.js';

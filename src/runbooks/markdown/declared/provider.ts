@@ -1,6 +1,6 @@
 /** The upgrade of a managed cluster. Its provider does the same whether Terraform, a pipeline or a web console starts it. */
 import { compareMinors, compareVersions, parseVersion, type Version } from '../../../kubernetes/versions.js';
-import { POOL_LABEL } from '../../../addons/karpenter.js';
+import { POOL_LABEL } from '../../../addons/karpenter/karpenter.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
 import { forEachNode } from '../../groups.js';

@@ -1,5 +1,5 @@
 import type { Inventory, LoadBalancer } from '../../../model/inventory.js';
-import { balancerTraitsOf } from '../../balancer/vendors/registry.js';
+import { balancerTraitsOf } from '../../../balancers/registry.js';
 import { stepsCausingStaleWatches, type Proposer, type MitigationContext, propose } from '../mitigation.js';
 
 const withBalancer = (inventory: Inventory, balancer: LoadBalancer, change: Partial<LoadBalancer>): Inventory => ({

@@ -1,0 +1,151 @@
+/**
+ * Follows cloudnative-pg/cloudnative-pg v1.30.0: reconcilePodDisruptionBudget (`internal/controller/cluster_create.go`),
+ * setPrimaryOnSchedulableNode and enforceFailoverDelay (`replicas.go`), and `pkg/postgres/replication/explicit.go`.
+ */
+import type { Inventory, Workload } from '../../model/inventory.js';
+import { placeOf } from '../../model/place.js';
+import { numberAt, qualifiedName, type ResourceRequest, textAt } from '../../model/resource.js';
+import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage, Reason } from '../addon.js';
+import { POSTGRES_CLUSTER } from '../fields/databases.js';
+import { exactly, findResource, membersOf, quorumOutages, redundancyOutages, shellWord } from '../members.js';
+
+const WINDOW = 'spec.nodeMaintenanceWindow';
+const SYNCHRONOUS = 'spec.postgresql.synchronous';
+const CLUSTER: ResourceRequest = {
+  group: 'postgresql.cnpg.io',
+  kind: 'Cluster',
+  plural: 'clusters',
+  paths: [
+    ...['enablePDB', 'failoverDelay', 'smartShutdownTimeout', 'stopDelay'].map((field) => `spec.${field}`),
+    ...[`${WINDOW}.inProgress`, `${WINDOW}.reusePVC`, `${SYNCHRONOUS}.number`, `${SYNCHRONOUS}.dataDurability`, 'status.currentPrimary'],
+  ],
+  fields: POSTGRES_CLUSTER,
+};
+const SMART_SHUTDOWN_SECONDS = 180;
+/** For the fast shutdown that follows. The project's own estimate. */
+const FAST_SHUTDOWN_SECONDS = 30;
+
+const isDatabase = ({ kind, labels }: Workload): boolean => kind === 'Cluster' && labels?.['cnpg.io/cluster'] !== undefined;
+
+export const cloudNativePg: Addon = {
+  name: 'CloudNativePG',
+  requests: [CLUSTER],
+  refine(workload, inventory) {
+    if (!isDatabase(workload)) return undefined;
+    const cluster = findResource(inventory, CLUSTER, workload.namespace, workload.name);
+    const smart = numberAt(cluster?.content, 'spec.smartShutdownTimeout') ?? SMART_SHUTDOWN_SECONDS;
+    // TryShuttingDownSmartFast skips a smart shutdown that does not fit into stopDelay.
+    const fits = smart < (numberAt(cluster?.content, 'spec.stopDelay') || Infinity);
+    return { shutdownSeconds: (fits ? smart : 0) + FAST_SHUTDOWN_SECONDS };
+  },
+  detect: (inventory) => inventory.workloads.filter(isDatabase).map((workload) => installation(workload, inventory)),
+};
+
+function remedyFor(instances: number, synchronous: number): string {
+  if (instances === 1)
+    return 'Set spec.instances of the Cluster to 2, so that CloudNativePG can switch over. If downtime is acceptable, set spec.nodeMaintenanceWindow to inProgress: true and reusePVC: true instead.';
+  const more =
+    synchronous > instances - 2 ? ` Set spec.instances to ${synchronous + 2}, or ${SYNCHRONOUS}.dataDurability to preferred.` : '';
+  return `Drain one node at a time, and keep a replica on a schedulable node so that CloudNativePG can switch over. If a platform cordons all their nodes, spread the instances over several node pools.${more}`;
+}
+
+function installation(workload: Workload, inventory: Inventory): Installation {
+  const { name, namespace, budget, roleBudgets = [] } = workload;
+  const cluster = findResource(inventory, CLUSTER, namespace, name);
+  const place = placeOf(cluster ?? workload);
+  const members = membersOf([workload]);
+  const primaryBudget = [budget, ...roleBudgets].find((candidate) => candidate?.name === `${name}-primary`);
+  const primaryName = primaryBudget?.pods?.[0] ?? textAt(cluster?.content, 'status.currentPrimary');
+  const refusal = (text: string): Reason => ({ text, place });
+
+  const field = (path: string): string | undefined => textAt(cluster?.content, path);
+  const target = `PostgreSQL cluster ${qualifiedName(workload)}`;
+  const firstPrimary = members.find(({ pod }) => pod === primaryName) ?? members[0];
+  const startsInWindow = field(`${WINDOW}.inProgress`) === 'true' && field(`${WINDOW}.reusePVC`) !== 'false';
+  const startsWithBudgets = field('spec.enablePDB') === undefined ? primaryBudget !== undefined : field('spec.enablePDB') === 'true';
+  const synchronous = field(`${SYNCHRONOUS}.dataDurability`) === 'preferred' ? 0 : Number(field(`${SYNCHRONOUS}.number`) ?? 0);
+  const failoverDelay = Number(field('spec.failoverDelay') ?? 0) * 1000;
+  const unready = (workload.pods ?? []).filter(({ ready }) => ready === false);
+  // The operator waits for a running instance to become Ready, but not if another one is Pending.
+  const awaited = unready.some(({ phase }) => phase === 'Pending')
+    ? []
+    : members.filter(({ pod }) => unready.some((one) => one.name === pod));
+
+  function simulate(view: ClusterView): Operator {
+    let primary = firstPrimary;
+    const isDown = (member: Member): boolean => view.outOfSync.get(member) === 'down';
+    const standbys = (): Member[] => members.filter((member) => member !== primary && !isDown(member));
+    const isOn = (on: string, off: string): boolean | undefined => {
+      const last = view.settings.findLast((value) => value === on || value === off);
+      return last === undefined ? undefined : last === on;
+    };
+
+    function switchOver({ pod }: Member): Reason | undefined {
+      const lagging = awaited.find(isDown);
+      if (lagging) return refusal(`CloudNativePG does not switch over from ${pod} while ${lagging.pod} is not Ready`);
+      const successor = standbys().find((standby) => !view.isCordoned(view.nodeOf(standby)));
+      primary = successor ?? primary;
+      return successor ? undefined : refusal(`CloudNativePG has no Ready replica on a schedulable node to take over from ${pod}`);
+    }
+
+    function mayEvict(member: Member): EvictionVerdict {
+      const isEnabled = isOn('budgets', 'no-budgets') ?? startsWithBudgets;
+      const isInWindow = isOn('window', 'no-window') ?? startsInWindow;
+      if (!isEnabled || (isInWindow && members.length === 1)) return primaryBudget ? 'allow' : 'budget';
+      if (primaryBudget && !view.hasBudget(member)) return 'budget';
+      const refused = member === primary && switchOver(member);
+      if (refused) return refused;
+      const down = members.length >= 3 && !isInWindow && members.find((other) => other !== member && other !== primary && isDown(other));
+      if (down) return refusal(`CloudNativePG allows one replica to be down, and ${down.pod} is`);
+      return primaryBudget ? 'allow' : 'budget';
+    }
+
+    /** A switchover hands over all writes; a failover needs a replica that already has them. */
+    function failOver(): void {
+      primary = standbys().find((standby) => !view.outOfSync.has(standby)) ?? primary;
+    }
+
+    function primaryOutages(lost: Member): Outage[] {
+      if (failoverDelay > 0 && !view.hasElapsed(lost, `the failover of ${name}`, exactly(failoverDelay))) {
+        const reason = refusal('the primary is down, and spec.failoverDelay postpones the failover');
+        return [{ kind: 'data-unavailable', target, reason, members: [lost], isPossible: false }];
+      }
+      if (failoverDelay > 0) failOver();
+      if (primary !== lost || ![...view.outOfSync.values()].includes('syncing')) return [];
+      const reason = refusal('the primary is down and no replica has caught up');
+      return redundancyOutages(view, { target, tolerates: members.length - 1, domainOf: ({ pod }) => pod, reason });
+    }
+
+    return {
+      mayEvict,
+      onDown(member) {
+        // A cordon starts a switchover, which does not wait for the delay.
+        if (member === primary && (failoverDelay === 0 || view.isCordoned(member.node))) failOver();
+      },
+      update() {
+        // A database that is down altogether is reported through its Services.
+        if (!primary || members.every(isDown)) return [];
+        const reason = refusal(`writes wait for ${synchronous} synchronous ${synchronous === 1 ? 'replica' : 'replicas'}`);
+        const lost = isDown(primary) ? primaryOutages(primary) : [];
+        return lost.length > 0 ? lost : quorumOutages(view, members, synchronous + 1, target, reason);
+      },
+    };
+  }
+
+  return {
+    addon: 'CloudNativePG',
+    name,
+    namespace,
+    place,
+    members,
+    ...(members.length > 1 && { resyncs: true }),
+    settings: 'cloudnative-pg',
+    awaitingCordon: primaryBudget && firstPrimary ? [firstPrimary] : [],
+    remedy: remedyFor(members.length, synchronous),
+    recovery: {
+      command: `kubectl -n ${shellWord(namespace)} wait clusters.postgresql.cnpg.io/${shellWord(name)} --for=jsonpath='{.status.readyInstances}'=${members.length} --timeout=30m`,
+      patterns: [/\bcnpg\b|\bclusters?[/ ]/, /readyInstances.*\d|condition=Ready(?!=false)|healthy state/i],
+    },
+    simulate,
+  };
+}

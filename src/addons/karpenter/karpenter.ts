@@ -1,0 +1,130 @@
+/**
+ * Follows kubernetes-sigs/karpenter v1.14.1: isDrifted (`pkg/controllers/nodeclaim/disruption/drift.go`), NewCandidate and
+ * BuildDisruptionBudgetMapping (`pkg/controllers/disruption`). `runbooks/commands/resolve/karpenter.ts` makes steps of this.
+ */
+import { amountOf } from '../../kubernetes/quantity.js';
+import { milliseconds } from '../../model/duration.js';
+import type { Inventory } from '../../model/inventory.js';
+import { placeOf } from '../../model/place.js';
+import {
+  type ObjectContent,
+  qualifiedName,
+  type Resource,
+  type ResourceRequest,
+  resourcesOf,
+  textAt,
+  valuesAt,
+} from '../../model/resource.js';
+import type { Addon } from '../addon.js';
+import { KARPENTER_POOL } from '../fields/nodes.js';
+import { findResource, shellWord } from '../members.js';
+
+export const POOL_LABEL = 'karpenter.sh/nodepool';
+export const NODE_CLASS = 'spec.template.spec.nodeClassRef.name';
+export const TERMINATION_GRACE = 'spec.template.spec.terminationGracePeriod';
+export const REQUIREMENTS = 'spec.template.spec.requirements';
+/** The value that the Terminator gives the label that excludes a node from load balancers. It taints the node, and never cordons it. */
+export const TERMINATING = 'karpenter';
+const LIMITED = ['cpu', 'memory', 'nodes'];
+const BUDGETS = 'spec.disruption.budgets';
+const DEFAULT_BUDGET = { nodes: '10%' };
+
+const group = 'karpenter.sh';
+export const NODE_POOL: ResourceRequest = {
+  group,
+  kind: 'NodePool',
+  plural: 'nodepools',
+  paths: [
+    NODE_CLASS,
+    TERMINATION_GRACE,
+    ...['nodes', 'reasons', 'schedule'].map((field) => `${BUDGETS}.${field}`),
+    ...LIMITED.flatMap((name) => [`spec.limits.${name}`, `status.resources.${name}`]),
+  ],
+  wholePaths: [REQUIREMENTS],
+  fields: KARPENTER_POOL,
+};
+export const NODE_CLAIM: ResourceRequest = { group, kind: 'NodeClaim', plural: 'nodeclaims', paths: ['status.nodeName'] };
+
+const EC2_NODE_CLASS: ResourceRequest = {
+  group: 'karpenter.k8s.aws',
+  kind: 'EC2NodeClass',
+  plural: 'ec2nodeclasses',
+  paths: ['alias', 'id', 'name'].map((field) => `spec.amiSelectorTerms.${field}`),
+};
+
+/** Called for every pod, so it does not parse a path. */
+const protectionOf = ({ metadata }: ObjectContent): unknown =>
+  (metadata as { annotations?: ObjectContent } | undefined)?.annotations?.['karpenter.sh/do-not-disrupt'];
+
+/** A pod may give a duration. Its age during the plan is unknown, so the protection is taken to last (IsDoNotDisruptActive). */
+function isProtected(content: ObjectContent): boolean {
+  const value = protectionOf(content);
+  return value === 'true' || (content['kind'] !== 'Node' && typeof value === 'string' && Boolean(milliseconds(value)));
+}
+const PROTECTED_PODS: ResourceRequest = { group: '', kind: 'Pod', paths: [], when: isProtected };
+const PROTECTED_NODES: ResourceRequest = { group: '', kind: 'Node', paths: [], when: isProtected };
+
+export const karpenter: Addon = {
+  name: 'Karpenter',
+  requests: [NODE_POOL, NODE_CLAIM, EC2_NODE_CLASS, PROTECTED_PODS, PROTECTED_NODES],
+  detect: (inventory) =>
+    resourcesOf(inventory, NODE_POOL).map((pool) => ({
+      addon: 'Karpenter',
+      name: pool.name,
+      namespace: undefined,
+      place: placeOf(pool),
+      members: [],
+      remedy: 'Limit spec.disruption.budgets of the NodePool to one node, and let load balancers target pod addresses instead of nodes.',
+      recovery: {
+        command: `drifted=$(kubectl get nodeclaims -l ${POOL_LABEL}=${shellWord(pool.name)} -o jsonpath='{.items[*].status.conditions[?(@.type=="Drifted")].type}') && test -z "$drifted"`,
+        patterns: [/nodeclaim/i, /Drifted/],
+      },
+    })),
+};
+
+/** How many of a pool's nodes drift replaces at once. Budgets with a schedule may be inactive, so they set no limit. */
+export function driftBudget(pool: Resource | undefined, total: number): number {
+  const declared = valuesAt(pool?.content, BUDGETS);
+  const limits = (declared.length > 0 ? declared : [DEFAULT_BUDGET]).map((budget) => {
+    const reasons = valuesAt(budget, 'reasons');
+    const [, amount, percent] = /^(\d+)(%?)$/.exec(textAt(budget, 'nodes') ?? DEFAULT_BUDGET.nodes) ?? [];
+    if (amount === undefined || textAt(budget, 'schedule') || (reasons.length > 0 && !reasons.includes('Drifted'))) return total;
+    return percent ? Math.ceil((total * Number(amount)) / 100) : Number(amount);
+  });
+  return Math.min(total, ...limits);
+}
+
+/** A resource of which a pool uses its whole limit, so that it can launch no replacement. */
+export const exhaustedLimit = (pool: Resource | undefined): string | undefined =>
+  LIMITED.find((name) => {
+    const [limit, used] = [`spec.limits.${name}`, `status.resources.${name}`].map((path) => amountOf(name, textAt(pool?.content, path)));
+    return limit !== undefined && used !== undefined && used >= limit;
+  });
+
+/** Whether a pool's AMI follows the version of the control plane (`faq.md`, "How do I upgrade an EKS Cluster"); undefined if unknown. */
+export function followsControlPlane(pool: Resource | undefined, inventory: Inventory): boolean | undefined {
+  const nodeClass = findResource(inventory, EC2_NODE_CLASS, undefined, textAt(pool?.content, NODE_CLASS) ?? '');
+  if (!nodeClass) return undefined;
+  const terms = valuesAt(nodeClass.content, 'spec.amiSelectorTerms');
+  return terms.length === 0 || terms.some((term) => textAt(term, 'alias') !== undefined);
+}
+
+export const protectedNodes = (inventory: Inventory): Set<string> =>
+  new Set(
+    resourcesOf(inventory, PROTECTED_NODES)
+      .filter(({ content }) => isProtected(content))
+      .map(({ name }) => name),
+  );
+
+/** A running do-not-disrupt pod of each node that has one. */
+export function protectedPods(inventory: Inventory): Map<string | undefined, string> {
+  const isActive = ({ content }: Resource): boolean =>
+    isProtected(content) &&
+    !/Succeeded|Failed/.test(textAt(content, 'status.phase') ?? '') &&
+    !textAt(content, 'metadata.deletionTimestamp');
+  return new Map(
+    resourcesOf(inventory, PROTECTED_PODS)
+      .filter(isActive)
+      .map((pod) => [textAt(pod.content, 'spec.nodeName'), qualifiedName(pod)]),
+  );
+}

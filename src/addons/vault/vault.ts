@@ -1,0 +1,83 @@
+/**
+ * Follows hashicorp/vault-helm v0.34.1 (`templates/server-statefulset.yaml`, `server-disruptionbudget.yaml`) and hashicorp/vault
+ * `command/status.go`. No operator takes part: a sealed server fails its readiness probe, and the chart's budget does the rest. Without a
+ * seal stanza, Vault uses Shamir keys (`website/content/docs/configuration/seal/index.mdx`).
+ */
+import type { Inventory, Workload } from '../../model/inventory.js';
+import { memoize } from '../../model/memoize.js';
+import { placeOf } from '../../model/place.js';
+import { type ObjectContent, placeOfPath, type ResourceRequest, textAt, valuesAt } from '../../model/resource.js';
+import type { Addon, Installation } from '../addon.js';
+import { findResource, hasImage, membersOf, shellWord } from '../members.js';
+
+/** The Helm chart stores the server's configuration under this key of the ConfigMap STATEFULSET-config. */
+export const VAULT_CONFIG_KEY = 'extraconfig-from-values.hcl';
+const CONFIG_PATH = `data[${VAULT_CONFIG_KEY}]`;
+const CONTAINERS = 'spec.template.spec.containers';
+
+export const isVaultServer = (statefulSet: ObjectContent): boolean =>
+  valuesAt(statefulSet, `${CONTAINERS}.image`).some((image) =>
+    /(?:^|\/)(?:vault(?:-enterprise)?|openbao[\w-]*)(?:[:@]|$)/.test(String(image)),
+  );
+
+const CONFIG: ResourceRequest = { group: '', kind: 'ConfigMap', paths: [], when: (content) => textAt(content, CONFIG_PATH) !== undefined };
+const SERVER: ResourceRequest = { group: 'apps', kind: 'StatefulSet', paths: [], when: isVaultServer };
+
+/** The type of the first enabled seal stanza, in HCL or JSON. */
+export function sealTypeOf(config: string): string {
+  const code = config.replace(/"(?:\\.|[^"\\\n])*"|(?:#|\/\/).*|\/\*[\s\S]*?\*\//g, (match) => (match.startsWith('"') ? match : ''));
+  const stanzas = [...code.matchAll(/(?:^|[\s{,])"?seal["\s:[{]+([\w-]+)["\s:[]*\{([^}]*)/g)];
+  return stanzas.find(([, , body]) => !/disabled["\s=:]+true/.test(body!))?.[1] ?? 'shamir';
+}
+
+const hasUnsealer = memoize(({ workloads }: Inventory) =>
+  workloads.some((workload) => workload.name.includes('unseal') || hasImage(workload, /unseal/)),
+);
+
+/** Whether a seal may also be configured in a Secret, which is never read. */
+function hasOtherConfig({ namespace, name }: Workload, inventory: Inventory): boolean {
+  const server = findResource(inventory, SERVER, namespace, name)?.content;
+  const configFlags =
+    valuesAt(server, `${CONTAINERS}.args`)
+      .join(' ')
+      .match(/-config[= ]/g) ?? [];
+  return !server || configFlags.length > 1 || valuesAt(server, `${CONTAINERS}.envFrom`).length > 0;
+}
+
+export const vault: Addon = {
+  name: 'Vault',
+  requests: [CONFIG, SERVER],
+  refine(workload, inventory) {
+    if (workload.unsealedBy !== 'unknown') return undefined;
+    const config = findResource(inventory, CONFIG, workload.namespace, `${workload.name}-config`);
+    const text = textAt(config?.content, CONFIG_PATH);
+    if (!config || text === undefined) return undefined;
+    const isManual = sealTypeOf(text) === 'shamir';
+    if (isManual && (hasUnsealer(inventory) || hasOtherConfig(workload, inventory))) return undefined;
+    // The name is shown rather than the configuration, which may hold credentials.
+    const fields = { ...workload.at.fields, unsealedBy: placeOfPath(config, 'metadata.name') };
+    return { unsealedBy: isManual ? 'people' : 'itself', at: { ...workload.at, fields } };
+  },
+  detect: ({ workloads }) => workloads.filter(({ unsealedBy }) => unsealedBy !== undefined).map(installation),
+};
+
+function installation(workload: Workload): Installation {
+  const { name, namespace, unsealedBy } = workload;
+  const members = membersOf([workload]);
+  const pods = members.length > 0 ? members.map(({ pod }) => pod) : [`${name}-0`];
+  return {
+    addon: 'Vault',
+    name,
+    namespace,
+    place: placeOf(workload, 'unsealedBy'),
+    members,
+    remedy:
+      unsealedBy === 'itself'
+        ? 'Run at least three Vault servers on separate nodes, and restart one at a time.'
+        : 'Configure auto-unseal with a seal stanza, or run vault operator unseal on each restarted pod before the next node.',
+    recovery: {
+      command: pods.map((pod) => `kubectl -n ${shellWord(namespace)} exec ${shellWord(pod)} -- vault status`).join(' && '),
+      patterns: [/\b(?:vault|bao) (?:status|operator unseal)\b/],
+    },
+  };
+}

@@ -1,0 +1,57 @@
+import { isRecord } from '../../model/record.js';
+import type { Place } from '../../model/place.js';
+import { below, type Found, type Json, objectsIn } from '../../read/json.js';
+
+/** One response of `aws elbv2`. Only the requested list is present. */
+export interface Answer {
+  readonly place: Place;
+  readonly loadBalancers?: readonly Json[];
+  readonly listeners?: readonly Json[];
+  readonly targetGroups?: readonly Json[];
+  readonly health?: readonly Json[];
+  readonly attributes?: Attributes;
+}
+
+/** An attributes response. It does not name its object, but its keys reveal the object's kind. */
+export interface Attributes {
+  readonly of: 'loadBalancer' | 'listener' | 'targetGroup';
+  readonly values: ReadonlyMap<string, Found<string>>;
+  readonly place: Place;
+}
+
+/** Each list, with a field that all its items have (Elastic Load Balancing API reference, version 2015-12-01, "Data Types"). */
+const LISTS = [
+  { key: 'LoadBalancers', as: 'loadBalancers', mark: 'LoadBalancerArn' },
+  { key: 'Listeners', as: 'listeners', mark: 'ListenerArn' },
+  { key: 'TargetGroups', as: 'targetGroups', mark: 'TargetGroupArn' },
+  { key: 'TargetHealthDescriptions', as: 'health', mark: 'Target' },
+] as const;
+const OF_GROUP =
+  /^(?:deregistration_delay|stickiness|target_group_health|target_health_state|preserve_client_ip|proxy_protocol_v2|slow_start|lambda|target_failover|load_balancing\.algorithm)\./;
+const OF_BALANCER =
+  /^(?:deletion_protection|access_logs|connection_logs|load_balancing\.cross_zone|dns_record|ipv6|zonal_shift|idle_timeout|routing|client_keep_alive|secondary_ips)\b/;
+
+/** Recognizes a response as the CLI prints it, or wrapped in `data` as recording tools store it. */
+export function responseOf(document: unknown, place: Place): Answer | undefined {
+  if (!isRecord(document)) return undefined;
+  if (isRecord(document['data'])) return responseOf(document['data'], below(place, 'data'));
+  const json: Json = { value: document, place };
+  for (const { key, as, mark } of LISTS) {
+    if (!Array.isArray(document[key])) continue;
+    const items = objectsIn(json, key)!;
+    return items.every(({ value }) => Object.hasOwn(value, mark)) ? { place, [as]: items } : undefined;
+  }
+  const values = new Map<string, Found<string>>();
+  for (const { value, place: at } of objectsIn(json, 'Attributes') ?? [])
+    if (typeof value['Key'] === 'string' && typeof value['Value'] === 'string')
+      values.set(value['Key'], { value: value['Value'], place: below(at, 'Value') });
+  const keys = [...values.keys()];
+  const of = keys.some((key) => OF_GROUP.test(key))
+    ? 'targetGroup'
+    : keys.some((key) => key.startsWith('tcp.idle_timeout'))
+      ? 'listener'
+      : keys.some((key) => OF_BALANCER.test(key))
+        ? 'loadBalancer'
+        : undefined;
+  return of && { place, attributes: { of, values, place } };
+}

@@ -1,0 +1,169 @@
+import { append, groupBy } from '../../model/group-by.js';
+import type { Place } from '../../model/place.js';
+import { identified } from '../../model/wording.js';
+import type { Fragment } from '../../read/fragment.js';
+import { type Json, objectsIn, textOf } from '../../read/json.js';
+import { Notes } from '../../read/notes.js';
+import type { Answer } from './answers.js';
+import { balancerOf, type Route } from './balancer.js';
+import { balancerFragment } from '../reading.js';
+
+/** The fragment keeps its response, because one balancer is described by up to five of them. */
+export const fragmentOf = (answer: Answer): Fragment => build(answer, [answer]);
+
+/** Combines the responses of one account. The result goes into the first fragment that lists balancers, or else target groups. */
+export function awsTogether(fragments: readonly Fragment[]): readonly Fragment[] {
+  const answers = fragments.flatMap(({ aws }) => aws ?? []);
+  if (answers.length < 2) return fragments;
+  const first = answers.find(({ loadBalancers }) => loadBalancers) ?? answers.find(({ targetGroups }) => targetGroups);
+  return fragments.map((fragment) => (fragment.aws ? build(fragment.aws, fragment.aws === first ? answers : []) : fragment));
+}
+
+function build(answer: Answer, all: readonly Answer[]): Fragment {
+  const notes = new Notes();
+  const loadBalancers = routesOf(all, notes).map((route) => balancerOf(route, notes));
+  return { ...balancerFragment('aws', answer.place, loadBalancers, notes), aws: answer };
+}
+
+/** One route for each TCP target group, and one for each balancer without a known target group. */
+function routesOf(all: readonly Answer[], notes: Notes): Route[] {
+  const balancers = all.flatMap(({ loadBalancers }) => loadBalancers ?? []).filter((one) => isNetwork(one, notes));
+  const groups = all
+    .flatMap(({ targetGroups }) => targetGroups ?? [])
+    .filter((one) => /^(?:TCP|TLS|TCP_UDP)$/.test(textOf(one, 'Protocol')?.value ?? ''));
+  const listeners = all.flatMap(({ listeners: own }) => own ?? []);
+  if (balancers.length === 0 && groups.length === 0) {
+    noteOrphans(all, notes);
+    return [];
+  }
+  const arn = (json: Json, key: string) => textOf(json, key)?.value;
+  const byArn = new Map(balancers.map((one) => [arn(one, 'LoadBalancerArn'), one]));
+  const forwarding = new Map(
+    listeners.flatMap((one) => [...JSON.stringify(one.value).matchAll(/"TargetGroupArn":"([^"]+)"/g)].map(([, to]) => [to, one] as const)),
+  );
+  const about = new Map<Json, Answer[]>();
+  const left: Answer[] = [];
+  for (const answer of all) {
+    if (!answer.health && answer.attributes?.of !== 'targetGroup') continue;
+    const group = groupOfFile(groups, answer.place);
+    if (group) append(about, group, answer);
+    else left.push(answer);
+  }
+  const ofListener = groups.length === 1 ? all.flatMap(({ attributes }) => (attributes?.of === 'listener' ? [attributes] : [])) : [];
+  const ofBalancer = balancers.length <= 1 ? all.flatMap(({ attributes }) => (attributes?.of === 'loadBalancer' ? [attributes] : [])) : [];
+  const routes = groups.map((group): Route => {
+    const own = objectsIn(group, 'LoadBalancerArns')?.map((one) => byArn.get(arn(one, 'name')));
+    // A filtered response may omit `LoadBalancerArns`.
+    const balancer = own ? own.find(Boolean) : groups.length === 1 && balancers.length === 1 ? balancers[0] : undefined;
+    const listener = forwarding.get(arn(group, 'TargetGroupArn') ?? '');
+    const answers = about.get(group) ?? [];
+    const health = answers.find((answer) => answer.health)?.health;
+    const attributes = [...answers.flatMap((answer) => answer.attributes ?? []), ...ofListener, ...ofBalancer];
+    const name = arn(group, 'TargetGroupName') ?? 'target group';
+    return { name, ...(balancer && { balancer }), ...(listener && { listener }), group, ...(health && { health }), attributes };
+  });
+  noteAmbiguous(left, groups, notes);
+  if (balancers.length > 0) noteCrossZone(all, notes);
+  return named(routes, balancers);
+}
+
+/** The target group of an anonymous response: the only one, or the one named in the file name. */
+function groupOfFile(groups: readonly Json[], { file }: Place): Json | undefined {
+  if (groups.length === 1) return groups[0];
+  let [found, most] = [undefined as Json | undefined, 0];
+  for (const group of groups) {
+    const name = textOf(group, 'TargetGroupName')?.value ?? '';
+    // If both `web` and `web-tls` match, the longer name wins.
+    if (name.length > most && file.includes(name)) [found, most] = [group, name.length];
+  }
+  return found;
+}
+
+/** A balancer with several target groups gets the name `balancer/group` for each. */
+function named(routes: readonly Route[], balancers: readonly Json[]): Route[] {
+  const nameOf = (balancer: Json): string => textOf(balancer, 'LoadBalancerName')?.value ?? 'load balancer';
+  const byBalancer = groupBy(routes, ({ balancer }) => balancer);
+  const made = routes.map((route): Route => {
+    if (!route.balancer) return route;
+    return {
+      ...route,
+      name: byBalancer.get(route.balancer)!.length === 1 ? nameOf(route.balancer) : `${nameOf(route.balancer)}/${route.name}`,
+    };
+  });
+  const bare = balancers.filter((balancer) => !byBalancer.has(balancer));
+  return [...made, ...bare.map((balancer): Route => ({ name: nameOf(balancer), balancer, attributes: [] }))];
+}
+
+function isNetwork(balancer: Json, notes: Notes): boolean {
+  const type = textOf(balancer, 'Type');
+  if (type === undefined || type.value === 'network') return true;
+  notes.ignore('type', textOf(balancer, 'LoadBalancerName')?.value ?? '', type.place, {
+    one: (name) => identified(`${name} is not a Network Load Balancer: it is not read`, `${name} is no Network`),
+    many: (count, list) =>
+      identified(
+        `${count} load balancers are not Network Load Balancers (${list}): they are not read`,
+        `${count} balancers are no (${list})`,
+      ),
+    label: 'unsupported type',
+  });
+  return false;
+}
+
+function noteOrphans(all: readonly Answer[], notes: Notes): void {
+  for (const { attributes, health, place } of all)
+    if (attributes || health)
+      notes.missing(
+        'alone',
+        place.file,
+        place,
+        {
+          one: () => identified('this response does not identify its target group or load balancer: it is not used', 'this answer does'),
+          many: (count) =>
+            identified(
+              `${count} responses do not identify their target group or load balancer: they are not used`,
+              `${count} answers do not`,
+            ),
+          label: 'cannot be matched',
+          remediation: 'add the output of: aws elbv2 describe-load-balancers, and of describe-target-groups',
+        },
+        'info',
+      );
+}
+
+function noteAmbiguous(left: readonly Answer[], groups: readonly Json[], notes: Notes): void {
+  for (const { place } of left)
+    notes.missing('ambiguous', place.file, place, {
+      one: (file) =>
+        identified(
+          `${file} could belong to any of ${groups.length} target groups: it is not used`,
+          `${file} does not say ${groups.length}`,
+        ),
+      many: (count, list) =>
+        identified(
+          `${count} responses could belong to any of ${groups.length} target groups (${list}): they are not used`,
+          `${count} answers do not ${groups.length} (${list})`,
+        ),
+      label: 'cannot be matched',
+      remediation: "include the target group's name in the file name",
+    });
+}
+
+function noteCrossZone(all: readonly Answer[], notes: Notes): void {
+  for (const { attributes } of all) {
+    const crossing = attributes?.of === 'loadBalancer' ? attributes.values.get('load_balancing.cross_zone.enabled') : undefined;
+    if (crossing?.value === 'false')
+      notes.ignore('zones', crossing.place.file, crossing.place, {
+        one: () =>
+          identified(
+            'each zone has its own targets (load_balancing.cross_zone.enabled is false): the simulation assumes that connections reach all targets',
+            'each zone has load_balancing.cross_zone.enabled',
+          ),
+        many: (count) =>
+          identified(
+            `on ${count} load balancers each zone has its own targets: the simulation assumes that connections reach all targets`,
+            `on ${count} balancers each`,
+          ),
+        label: 'not simulated',
+      });
+  }
+}

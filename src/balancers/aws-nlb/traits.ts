@@ -1,0 +1,51 @@
+import { milliseconds, type Range } from '../../model/duration.js';
+import { upAgain } from '../../model/health-checks.js';
+import { CHECKS, markDownTimes } from '../../model/mark-down.js';
+import { type BalancerVendor, PASS_THROUGH_TRAITS, fixedSetting, type BalancerTraits } from '../../simulate/balancer/traits.js';
+
+/**
+ * AWS Network Load Balancer, from its user guide. Flows pass through. The TCP idle timeout is 350 s, and keepalives reset it. Health checks
+ * run every 30 s: down after two failures, up after five successes (ELBv2 API, CreateTargetGroup). With no healthy target, it routes to all
+ * of them.
+ *
+ * `target_health_state.unhealthy.connection_termination.enabled` (default true) resets the connections of an unhealthy target after
+ * `unhealthy.draining_interval_seconds` (default 0; cluster-api-provider-aws#5475). A deregistered target keeps its flows for the
+ * deregistration delay (300 s). They are then closed if `deregistration_delay.connection_termination.enabled` (default false) is set.
+ *
+ * The guide says that a deregistered target gets no new connections. Users have seen it get them for over two minutes, whatever the delay
+ * (aws-load-balancer-controller#2366, #3270, aws/containers-roadmap#470, aws-node-termination-handler#316), and for only seconds in 2026
+ * (cluster-api-provider-aws#6254).
+ */
+const IDLE = 350_000;
+/** `deregistration_delay.timeout_seconds`. */
+const DEREGISTRATION = 300_000;
+/** The likely value is that of the latest measurement. */
+const DISABLE_DELAY: Range = { least: 10_000, likely: 10_000, most: 180_000 };
+
+export const awsNlb: BalancerVendor = {
+  vendors: ['aws-nlb'],
+  traits(balancer): BalancerTraits {
+    return {
+      ...PASS_THROUGH_TRAITS,
+      ...markDownTimes(balancer),
+      closes: {
+        value: balancer.connectionTermination,
+        field: 'connectionTermination',
+        default: true,
+        words: { true: 'true', false: 'false' },
+      },
+      closingDelay: milliseconds(balancer.drainingInterval ?? '') ?? 0,
+      idle: fixedSetting(milliseconds(balancer.tcp?.idleTimeout ?? '') ?? IDLE, 'tcp/idleTimeout'),
+      failsOpen: true,
+      closesOnDisable:
+        (balancer.deregistrationTermination ?? balancer.connectionTermination) === true
+          ? {
+              operations: ['disable', 'force-offline', 'remove'],
+              after: Math.max(DISABLE_DELAY.most, milliseconds(balancer.deregistrationDelay ?? '') ?? DEREGISTRATION),
+            }
+          : undefined,
+      disableDelay: DISABLE_DELAY,
+      markUp: upAgain(balancer, CHECKS.nlb),
+    };
+  },
+};

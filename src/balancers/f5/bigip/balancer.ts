@@ -1,0 +1,258 @@
+import type { LoadBalancerDocument, MonitorDocument } from '../../../generated/documents.js';
+import type { LoadBalancer, Member } from '../../../model/inventory.js';
+import type { Place } from '../../../model/place.js';
+import { identified } from '../../../model/wording.js';
+import { baseName } from '../../../source/paths.js';
+import { SERVICE_DOWN_ACTION } from './defaults.js';
+import { draft, type Draft, known, origin, take } from '../../../read/draft.js';
+import type { Lookup } from './lookup.js';
+import { monitorOf, type ResolvedMonitor } from './monitor.js';
+import type { Notes } from '../../../read/notes.js';
+import type { Fact, MemberState, Pool, PoolMember, Virtual } from './objects.js';
+import { transportOf } from './profile.js';
+import { noteAssumedTimers, tcpOf } from './tcp.js';
+import type { WithUnsimulated } from '../../unsimulated.js';
+import { unsimulatedOf } from './unsimulated.js';
+import { groupBy } from '../../../model/group-by.js';
+
+type Action = NonNullable<LoadBalancerDocument['serviceDownAction']>;
+const ACTIONS: readonly string[] = ['none', 'reset', 'drop', 'reselect'] satisfies Action[];
+
+/**
+ * One balancer for each virtual server with a pool, and one for each unused pool. Each is named by the last part of its path if that is
+ * unique. Assumptions and gaps are added to `notes`.
+ */
+export function balancersOf(lookup: Lookup, notes: Notes): LoadBalancer[] {
+  const { own } = lookup;
+  const clashing = clashes(own.virtuals, notes);
+  const entries: { path: string; make: (name: string) => LoadBalancer }[] = [];
+  for (const virtual of own.virtuals) {
+    if (!virtual.pool) {
+      notes.ignore(
+        'no pool',
+        virtual.path,
+        { ...virtual.place, key: true },
+        {
+          one: (name) => identified(`virtual server ${name} has no pool: it is ignored`, `virtual server ${name} has`),
+          many: (count, list) =>
+            identified(`${count} virtual servers have no pool (${list}): they are ignored`, `${count} virtual servers have (${list})`),
+          label: 'no pool',
+        },
+      );
+      continue;
+    }
+    entries.push({ path: virtual.path, make: (name) => ofVirtual(virtual, name, clashing.has(virtual), lookup, notes) });
+  }
+  for (const pool of own.pools) {
+    if (lookup.usersOf(pool).length > 0) continue;
+    notes.believe('unused pool', pool.path, pool.place, {
+      one: (name) => `pool ${name} is treated as a separate load balancer: no virtual server in ${own.what} uses it`,
+      many: (count, list) => `${count} pools are treated as separate load balancers: no virtual server in ${own.what} uses them (${list})`,
+    });
+    entries.push({
+      path: pool.path,
+      make: (name) => finish(draft(pool.place), name, ofPool(pool, lookup, notes), () => unsimulatedOf(undefined, pool, lookup)),
+    });
+  }
+  const byName = groupBy(entries, ({ path }) => baseName(path));
+  return entries.map(({ path, make }) => make(byName.get(baseName(path))!.length === 1 ? baseName(path) : path));
+}
+
+type Part = (to: Draft) => WithUnsimulated<Partial<Omit<LoadBalancer, 'name' | 'at'>>>;
+
+function finish(to: Draft, name: string, ...parts: Part[]): LoadBalancer {
+  const fields = Object.assign({}, ...parts.map((part) => part(to))) as Partial<LoadBalancer>;
+  return { ...fields, name, vendor: 'f5-bigip', at: origin(to) };
+}
+
+function ofVirtual(virtual: Virtual, name: string, clash: boolean, lookup: Lookup, notes: Notes): LoadBalancer {
+  const reference = virtual.pool!;
+  const pool = lookup.pool(reference.value, virtual.path);
+  if (!pool) {
+    notes.missing('pool', [virtual.path, reference.value], reference.place, {
+      one: (virtualPath, poolPath) =>
+        identified(
+          `pool ${poolPath} of virtual server ${virtualPath} is not in ${lookup.own.what}: its members, monitor and service-down-action are unknown`,
+          `pool ${poolPath} of virtual ${virtualPath} ${lookup.own.what}: service-down-action`,
+        ),
+      many: (count) =>
+        identified(
+          `the pools of ${count} virtual servers are not in ${lookup.own.what}: their members, monitors and service-down-actions are unknown`,
+          `the pools of ${count} ${lookup.own.what}: service-down-actions`,
+        ),
+      label: 'not in this file',
+      remediation: 'add the output of: tmsh list ltm pool; over REST: /mgmt/tm/ltm/pool?expandSubcollections=true',
+    });
+  }
+  remarks(virtual, notes);
+  const transport = transportOf(virtual, lookup, notes);
+  const own: Part = (to) =>
+    known<Partial<LoadBalancer>>({
+      address: take(to, 'address', virtual.address, (address) =>
+        clash && virtual.routeDomain !== undefined ? `${address}%${virtual.routeDomain}` : address,
+      ),
+      port: take(to, 'port', virtual.port),
+      mode: take(to, 'mode', transport.mode),
+      tcp: tcpOf(to, transport),
+      persistence: take(to, 'persistence', virtual.persistence),
+    });
+  const balancer = finish(draft(virtual.place), name, own, ...(pool ? [ofPool(pool, lookup, notes)] : []));
+  noteAssumedTimers(balancer, transport, notes);
+  return { ...balancer, ...unsimulatedOf(virtual, pool, lookup) };
+}
+
+function remarks(virtual: Virtual, notes: Notes): void {
+  if (virtual.disabled) {
+    notes.ignore('disabled', virtual.path, virtual.disabled, {
+      one: (name) => identified(`virtual server ${name} is disabled, but is simulated as enabled`, `virtual server ${name} is`),
+      many: (count, list) =>
+        identified(
+          `${count} virtual servers are disabled (${list}), but are simulated as enabled`,
+          `${count} virtual servers are (${list})`,
+        ),
+      label: 'disabled',
+    });
+  }
+  for (const { value, place } of virtual.attached) {
+    notes.ignore('attached', [value, virtual.path], place, {
+      one: (rule, path) =>
+        identified(
+          `${rule} on virtual server ${path} is not simulated: it may redirect or close connections`,
+          `${rule} on virtual server ${path}`,
+        ),
+      many: (count) =>
+        identified(
+          `${count} iRules and policies on virtual servers are not simulated: they may redirect or close connections`,
+          `${count} iRules and policies`,
+        ),
+      label: 'not simulated',
+    });
+  }
+}
+
+function ofPool(pool: Pool, lookup: Lookup, notes: Notes): Part {
+  return (to) => {
+    const members = lookup.members(pool);
+    const action: Fact<string> | undefined =
+      pool.serviceDownAction ??
+      (pool.complete ? { value: SERVICE_DOWN_ACTION, place: { ...pool.place, key: true }, basis: 'default' } : undefined);
+    if (action?.basis === 'default') {
+      notes.assume({
+        kind: 'action',
+        name: pool.path,
+        part: action.value,
+        field: 'serviceDownAction',
+        at: action.place,
+        place: pool.place,
+      });
+    } else if (action && !ACTIONS.includes(action.value)) {
+      notes.ignore('action', [pool.path, action.value], action.place, {
+        one: (path) =>
+          identified(
+            `service-down-action of pool ${path} is invalid: expected none, reset, drop or reselect`,
+            `service-down-action of pool ${path}`,
+          ),
+        many: (count) =>
+          identified(
+            `service-down-actions of ${count} pools are invalid: expected none, reset, drop or reselect`,
+            `service-down-actions of ${count} pools`,
+          ),
+        label: 'invalid value',
+      });
+    }
+    const monitor = monitorOf(pool, members, lookup, notes);
+    if (members) to.fields['members'] = membersPlace(pool, members);
+    return known<Partial<LoadBalancer>>({
+      pool: take(to, 'pool', { value: pool.path.replace(/^\/Common\/(?=[^/]+$)/, ''), place: { ...pool.place, key: true } }),
+      members: members && unique(members).map((member) => memberOf(member, pool, lookup, notes)),
+      serviceDownAction: take(to, 'serviceDownAction', action, (value) => (ACTIONS.includes(value) ? (value as Action) : undefined)),
+      monitor: monitor && monitorDocument(to, monitor, notes),
+    });
+  };
+}
+
+function membersPlace(pool: Pool, members: readonly PoolMember[]): Place {
+  const first = members[0]?.place;
+  return first ? { file: first.file, pointer: first.pointer.slice(0, first.pointer.lastIndexOf('/')) } : pool.place;
+}
+
+/** Appends the port to the names of members that share a host. */
+function unique(members: readonly PoolMember[]): PoolMember[] {
+  const byName = groupBy(members, ({ name }) => name);
+  return members.map((member) =>
+    byName.get(member.name)!.length > 1 && member.port ? { ...member, name: `${member.name}:${member.port.value}` } : member,
+  );
+}
+
+const STATES_BY_RESTRICTION: readonly MemberState[] = ['enabled', 'disabled', 'forced-offline'];
+
+function memberOf(member: PoolMember, pool: Pool, lookup: Lookup, notes: Notes): Member {
+  const node = member.node === undefined ? undefined : lookup.node(member.node, pool.path);
+  const to = draft(member.place);
+  const states = [member.state, node?.state]
+    .filter((state) => state !== undefined)
+    .sort((a, b) => STATES_BY_RESTRICTION.indexOf(b.value) - STATES_BY_RESTRICTION.indexOf(a.value));
+  if (member.down) {
+    notes.believe('down', [member.name, pool.path], member.down, {
+      one: (name, path) => `member ${name} of pool ${path} was marked down when the dump was taken`,
+      many: (count) => `${count} pool members were marked down when the dump was taken`,
+    });
+  }
+  const fields = known<Omit<Member, 'at'>>({
+    name: member.name,
+    address: take(to, 'address', member.address ?? node?.address),
+    port: take(to, 'port', member.port),
+    state: take(to, 'state', states[0]),
+  });
+  return { ...fields, at: origin(to) };
+}
+
+function monitorDocument(to: Draft, { value, place, basis }: Fact<ResolvedMonitor | 'none'>, notes: Notes): MonitorDocument | 'none' {
+  if (value === 'none') {
+    to.fields['monitor'] = basis === 'default' ? { ...place, key: true } : place;
+    if (basis !== undefined) to.basis['monitor'] = basis;
+    return 'none';
+  }
+  to.fields['monitor'] = place;
+  const seconds = (amount: number): string => `${amount}s`;
+  for (const [field, fact, what] of [
+    ['monitor/interval', value.interval, 'an interval'],
+    ['monitor/timeout', value.timeout, 'a timeout'],
+  ] as const)
+    if (fact?.basis === 'default')
+      notes.assume({
+        kind: 'monitor',
+        name: value.name,
+        part: `${what} of ${seconds(fact.value)}`,
+        field,
+        at: fact.place,
+        place: value.place,
+      });
+  return known<MonitorDocument>({
+    type: take(to, 'monitor/type', value.type),
+    interval: take(to, 'monitor/interval', value.interval, seconds),
+    timeout: take(to, 'monitor/timeout', value.timeout, seconds),
+    timeUntilUp: take(to, 'monitor/timeUntilUp', value.timeUntilUp, seconds),
+    send: take(to, 'monitor/send', value.send),
+    recv: take(to, 'monitor/recv', value.recv),
+  });
+}
+
+/** Virtual servers that differ only by route domain. Their addresses keep the `%domain`, to prevent wrong joins. */
+function clashes(virtuals: readonly Virtual[], notes: Notes): ReadonlySet<Virtual> {
+  const usable = virtuals.filter(({ address, pool }) => address && pool);
+  const byAddress = groupBy(usable, ({ address, port }) => `${address!.value} ${port?.value}`);
+  const result = new Set<Virtual>();
+  for (const group of byAddress.values()) {
+    if (new Set(group.map((virtual) => virtual.routeDomain ?? '0')).size < 2) continue;
+    for (const virtual of group) {
+      result.add(virtual);
+      notes.believe('route domain', virtual.path, virtual.address!.place, {
+        one: (name) => `virtual server ${name} shares its address with one of another route domain`,
+        many: (count, list) =>
+          `${count} virtual servers share an address in different route domains (${list}) and are distinguished by %domain`,
+      });
+    }
+  }
+  return result;
+}

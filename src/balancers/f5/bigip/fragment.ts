@@ -1,0 +1,60 @@
+import { identified } from '../../../model/wording.js';
+import type { Fragment } from '../../../read/fragment.js';
+import { balancersOf } from './balancer.js';
+import { lookupOf } from './lookup.js';
+import { Notes } from '../../../read/notes.js';
+import { deduplicatePools } from './duplicate-pools.js';
+import type { F5Objects } from './objects.js';
+
+/**
+ * `remarks` holds the notes of the format's reader. The fragment keeps its objects, so that `acrossFiles` can resolve references between
+ * documents.
+ */
+export function fragmentOf(format: string, objects: F5Objects, remarks: Notes): Fragment {
+  return build({ format, authority: 'dumped', at: objects.place, problems: remarks.findings(), f5: { objects, remarks } }, []);
+}
+
+/**
+ * Resolves F5 references across documents. A document's own objects take precedence, and a name that several others define is not resolved.
+ * Fragments of other formats are returned unchanged.
+ */
+export function acrossFiles(fragments: readonly Fragment[]): readonly Fragment[] {
+  const all = fragments.filter((fragment) => fragment.f5 !== undefined);
+  if (all.length < 2) return fragments;
+  const { objects, findings } = deduplicatePools(all.map(({ f5 }) => f5!.objects));
+  return fragments.map((fragment) => {
+    const index = all.indexOf(fragment);
+    if (index < 0) return fragment;
+    const own = { ...fragment, f5: { ...fragment.f5!, objects: objects[index]! } };
+    const built = build(own, objects.toSpliced(index, 1));
+    return index === 0 ? { ...built, problems: [...built.problems, ...findings] } : built;
+  });
+}
+
+function build(fragment: Fragment, others: readonly F5Objects[]): Fragment {
+  const { objects, remarks } = fragment.f5!;
+  const notes = new Notes();
+  const loadBalancers = balancersOf(lookupOf(objects, others), notes);
+  strayMembers(objects, others, notes);
+  return { ...fragment, loadBalancers, beliefs: notes.beliefs(), problems: [...remarks.findings(), ...notes.findings()] };
+}
+
+function strayMembers(objects: F5Objects, others: readonly F5Objects[], notes: Notes): void {
+  const pools = new Set([objects, ...others].flatMap((each) => each.pools.map((pool) => pool.path)));
+  for (const list of objects.members) {
+    if (list.pool !== undefined && pools.has(list.pool)) continue;
+    const say = list.pool === undefined ? 'a pool that the response does not name' : `pool ${list.pool}, which is in none of the files`;
+    notes.missing(`members ${list.pool}`, list.members.map((member) => member.name).join(' '), list.place, {
+      one: () =>
+        list.members.length === 1
+          ? identified(`a member is not used: it belongs to ${say}`, `a member is ${say}`)
+          : identified(
+              `${list.members.length} members are not used: they belong to ${say}`,
+              `${list.members.length} members are not ${say}`,
+            ),
+      many: (count) => identified(`members of ${count} pools that are not named are not used`, `members of ${count} pools`),
+      label: 'members of an unknown pool',
+      remediation: 'request the pool with its members: /mgmt/tm/ltm/pool?expandSubcollections=true',
+    });
+  }
+}

@@ -1,0 +1,125 @@
+import type { Place } from '../../../model/place.js';
+import type { Property } from './unsimulated.js';
+
+/** A value with its location. `basis` is set if the dump omits it and the documented default applies. */
+export interface Fact<T> {
+  readonly value: T;
+  readonly place: Place;
+  readonly basis?: 'default';
+}
+
+/** A BIG-IP object from any dump format. */
+export interface F5Object {
+  /** `/Common/k8s`. */
+  readonly path: string;
+  readonly place: Place;
+  /** Whether absent properties have F5's defaults. In an excerpt, they are unknown instead. */
+  readonly complete: boolean;
+  /** Its properties that are not simulated. */
+  readonly properties?: readonly Property[];
+}
+
+export interface Virtual extends F5Object {
+  readonly address?: Fact<string>;
+  readonly port?: Fact<number>;
+  readonly routeDomain?: string;
+  /** As written: a path, or a name relative to the virtual server's own folder. */
+  readonly pool?: Fact<string>;
+  /** Absent: the dump does not list them. */
+  readonly profiles?: readonly Fact<ProfileUse>[];
+  /** Set where it forwards packets by itself: `ip-forward`, `l2-forward`, `performance-l4`. */
+  readonly forwards?: Fact<string>;
+  readonly protocol?: string;
+  readonly disabled?: Place;
+  /** iRules and policies on it. */
+  readonly attached: readonly Fact<string>[];
+  readonly persistence?: Fact<string>;
+}
+
+export interface ProfileUse {
+  readonly name: string;
+  readonly side: 'both' | 'client' | 'server';
+  /** The profile's type, if the reference reveals it. */
+  readonly type?: 'tcp' | 'fastl4';
+}
+
+/** A list of monitors, of which `least` must pass. For `a and b`, that is all of them. */
+export interface MonitorRule {
+  readonly names: readonly string[];
+  readonly least: number;
+}
+
+export interface Pool extends F5Object {
+  readonly serviceDownAction?: Fact<string>;
+  readonly monitor?: Fact<MonitorRule | 'none'>;
+  /** Absent: the dump does not list them. */
+  readonly members?: readonly PoolMember[];
+}
+
+export interface PoolMember {
+  readonly name: string;
+  readonly place: Place;
+  /** Its properties that are not simulated. */
+  readonly properties?: readonly Property[];
+  /** Path of its node. */
+  readonly node?: string;
+  readonly address?: Fact<string>;
+  readonly port?: Fact<number>;
+  readonly state?: Fact<MemberState>;
+  /** Its own monitor instead of the pool's. */
+  readonly monitor?: Fact<MonitorRule | 'none'>;
+  /** A monitor had marked it down when the dump was taken. */
+  readonly down?: Place;
+}
+export type MemberState = 'enabled' | 'disabled' | 'forced-offline';
+
+export interface F5Node extends F5Object {
+  readonly address?: Fact<string>;
+  readonly state?: Fact<MemberState>;
+  readonly monitor?: Fact<MonitorRule | 'none'>;
+}
+
+export interface Monitor extends F5Object {
+  readonly type: string;
+  readonly defaultsFrom?: Fact<string>;
+  readonly interval?: Fact<number>;
+  readonly timeout?: Fact<number>;
+  readonly timeUntilUp?: Fact<number>;
+  readonly send?: Fact<string>;
+  readonly recv?: Fact<string>;
+  readonly manualResume?: Place;
+}
+
+/** A tcp or fastL4 profile. Seconds as they are written: a number, or a word such as `indefinite`. */
+export interface Profile extends F5Object {
+  readonly type: 'tcp' | 'fastl4';
+  readonly defaultsFrom?: Fact<string>;
+  readonly idleTimeout?: Fact<string>;
+  readonly keepAliveInterval?: Fact<string>;
+  readonly resetOnTimeout?: Fact<boolean>;
+  readonly maxRetransmissions?: Fact<number>;
+}
+
+/** The members in a REST response to `.../members`. `pool` is set if the response names it. */
+export interface MemberList {
+  readonly pool?: string;
+  readonly members: readonly PoolMember[];
+  readonly place: Place;
+}
+
+/** The BIG-IP objects in one document. */
+export interface F5Objects {
+  readonly place: Place;
+  /** The document's name in messages, such as `this configuration`. */
+  readonly what: string;
+  /** Whether unlisted built-in profiles are known to be unmodified. False for an excerpt. */
+  readonly whole: boolean;
+  readonly virtuals: readonly Virtual[];
+  readonly pools: readonly Pool[];
+  readonly members: readonly MemberList[];
+  readonly nodes: readonly F5Node[];
+  readonly monitors: readonly Monitor[];
+  readonly profiles: readonly Profile[];
+  /** The rule of `ltm default-node-monitor`. */
+  readonly nodeMonitor?: Fact<MonitorRule | 'none'>;
+}

@@ -1,0 +1,103 @@
+import { below, type Json } from '../../../read/json.js';
+import { EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../unsimulated.js';
+import { chain, type Lookup } from './lookup.js';
+import type { Pool, Virtual } from './objects.js';
+import { RECOGNIZED } from './recognized.js';
+
+const LIMITS = { connectionlimit: EFFECT.refuses, ratelimit: EFFECT.refuses };
+const MIRRORS = 'connections can survive a failover';
+
+/** Property names of tmsh, iControl REST and AS3, in lower case and without hyphens. */
+const PROPERTIES = {
+  virtual: {
+    ...LIMITS,
+    maxconnections: EFFECT.refuses,
+    mirror: MIRRORS,
+    mirroring: MIRRORS,
+    servicedownimmediateaction: EFFECT.refuses,
+  },
+  pool: { minupmemberschecking: EFFECT.minimum },
+  member: { ...LIMITS, prioritygroup: 'members with a lower priority can be on standby' },
+  monitor: {
+    upinterval: EFFECT.health,
+    reverse: EFFECT.health,
+    adaptive: EFFECT.health,
+    recvdisable: EFFECT.health,
+    receivedown: EFFECT.health,
+    manualresume: 'a member stays down until an operator enables it',
+    destination: EFFECT.otherTarget,
+    targetaddress: EFFECT.otherTarget,
+    targetport: EFFECT.otherTarget,
+  },
+  profile: { looseinitialization: 'packets of unknown connections are forwarded instead of reset' },
+} as const;
+
+/** Values that switch a property off. */
+const OFF = /^(?:|0|-1|none|disabled|false|no|\*[:.]\*)$/;
+
+/** Retransmission timers at the values that iControl REST lists for the built-in tcp profile. */
+const DEFAULTS = new Set(['minimumrto=1000', 'synmaxretrans=3', 'synrtobase=3000']);
+
+/** A property that could change the result; `value` decides whether it does. */
+export interface Property extends Unsimulated {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** The unsimulated properties of an object in any F5 format. Those that are off are kept, because they override a parent's. */
+export function propertiesOf(kind: keyof typeof PROPERTIES, json: Json): Property[] {
+  const effects: Readonly<Record<string, string>> = PROPERTIES[kind];
+  return Object.entries(json.value).flatMap(([setting, value]) => {
+    const name = setting.replaceAll('-', '').toLowerCase();
+    const isListed = Object.hasOwn(effects, name);
+    if (!isListed && RECOGNIZED[kind].test(name)) return [];
+    // A block or list counts as off when it has no entries.
+    const text = typeof value === 'object' ? String(Object.keys(value ?? {}).length) : String(value);
+    return [{ name, setting, value: text, effect: isListed ? effects[name]! : EFFECT.unknown, place: below(json.place, setting) }];
+  });
+}
+
+/** The settings of a virtual server, its pool and the objects they use that could change the result and are not simulated. */
+export function unsimulatedOf(virtual: Virtual | undefined, pool: Pool | undefined, lookup: Lookup): WithUnsimulated<object> {
+  return unsimulatedField([...(virtual ? ofVirtual(virtual, lookup) : []), ...(pool ? ofPool(pool, lookup) : [])]);
+}
+
+/** The properties that are on, given an object followed by its parents. */
+function active(objects: readonly { readonly properties?: readonly Property[] }[]): Property[] {
+  const parentsFirst = objects.toReversed().flatMap(({ properties }) => properties ?? []);
+  return [...new Map(parentsFirst.map((one) => [one.name, one])).values()].filter(
+    ({ name, value }) => !OFF.test(value) && !DEFAULTS.has(`${name}=${value}`),
+  );
+}
+
+function ofVirtual(virtual: Virtual, lookup: Lookup): Unsimulated[] {
+  const profiles = (virtual.profiles ?? []).flatMap(({ value }) => lookup.profile(value.name, virtual.path) ?? []);
+  return [
+    ...active([virtual]),
+    ...profiles.flatMap((profile) => active(chain(profile, lookup.profile).links)),
+    ...virtual.attached.map(({ value, place }) => ({
+      setting: value,
+      effect: 'an iRule or policy can redirect or close connections',
+      place,
+    })),
+    ...(virtual.disabled ? [{ setting: 'disabled', effect: 'the virtual server accepts no connections', place: virtual.disabled }] : []),
+  ];
+}
+
+function ofPool(pool: Pool, lookup: Lookup): Unsimulated[] {
+  const members = lookup.members(pool) ?? [];
+  const names = new Set([pool, ...members].flatMap(({ monitor }) => (monitor && monitor.value !== 'none' ? monitor.value.names : [])));
+  const monitors = [...names].flatMap((name) => lookup.monitor(name, pool.path) ?? []);
+  const checksOwnPort = ({ effect, value }: Property) =>
+    effect === EFFECT.otherTarget && members.every(({ port }) => String(port?.value) === value.replace(/^\*[:.]/, ''));
+  const isPriority = ({ name }: Property) => name === 'prioritygroup';
+  const priorities = new Set(members.map((member) => active([member]).find(isPriority)?.value));
+  const checks = new Set(members.map(({ monitor }) => JSON.stringify((monitor ?? pool.monitor)?.value)));
+  const ownMonitors = checks.size > 1 ? members.flatMap(({ monitor }) => monitor ?? []) : [];
+  return [
+    ...active([pool]),
+    ...members.flatMap((member) => active([member])).filter((one) => !isPriority(one) || priorities.size > 1),
+    ...monitors.flatMap((monitor) => active(chain(monitor, lookup.monitor).links)).filter((one) => !checksOwnPort(one)),
+    ...ownMonitors.map(({ place }) => ({ setting: "a member's monitor", effect: "the pool's monitor is used for all members", place })),
+  ];
+}

@@ -1,0 +1,57 @@
+import { groupBy } from '../../model/group-by.js';
+import type { Place } from '../../model/place.js';
+import type { Statement } from '../../source/conf/statement.js';
+import type { Fragment } from '../../read/fragment.js';
+import { Notes } from '../../read/notes.js';
+import { balancerOf } from './balancer.js';
+import { fileOf, type HaproxyFile, type Proxy } from './config.js';
+import { remarksOn } from './remarks.js';
+import { routesOf } from './routes.js';
+import { balancerFragment } from '../reading.js';
+
+/** The parsed sections of one file. */
+export interface HaproxyText {
+  readonly place: Place;
+  readonly sections: readonly Statement[];
+}
+
+/** The fragment keeps its sections, because HAProxy can combine several files (`-f a -f b`, `-f FOLDER`). */
+export function fragmentOf(text: HaproxyText): Fragment {
+  const file = fileOf(text.sections, text.place, []);
+  return build(text, file, [file]);
+}
+
+/**
+ * Rereads the files of each folder as one configuration, as HAProxy does: the one with `global` first, then the others by name. `defaults`
+ * apply to later files, and a backend may be in another file than its frontend. A folder with several `global` sections holds separate
+ * configurations.
+ */
+export function haproxyTogether(fragments: readonly Fragment[]): readonly Fragment[] {
+  const configurations = fragments.flatMap(({ haproxy }) => haproxy ?? []);
+  const folders = groupBy(configurations, ({ place: { file } }) => file.slice(0, file.lastIndexOf('/') + 1));
+  const built = new Map<HaproxyText, Fragment>();
+  for (const texts of folders.values()) {
+    if (texts.length < 2 || texts.filter(hasGlobal).length > 1) continue;
+    const before: Proxy[] = [];
+    const files = texts
+      .toSorted((a, b) => Number(hasGlobal(b)) - Number(hasGlobal(a)) || (a.place.file < b.place.file ? -1 : 1))
+      .map((text) => {
+        const file = fileOf(text.sections, text.place, before);
+        before.push(...file.proxies.filter(({ kind }) => kind === 'defaults'));
+        return { text, file };
+      });
+    const all = files.map(({ file }) => file);
+    for (const { text, file } of files) built.set(text, build(text, file, all));
+  }
+  return built.size === 0 ? fragments : fragments.map((fragment) => (fragment.haproxy && built.get(fragment.haproxy)) ?? fragment);
+}
+
+const hasGlobal = ({ sections }: HaproxyText): boolean => sections.some(({ words }) => words[0].value === 'global');
+
+function build(text: HaproxyText, file: HaproxyFile, all: readonly HaproxyFile[]): Fragment {
+  const notes = new Notes();
+  const routes = routesOf(file, all, notes);
+  const loadBalancers = routes.map((route) => balancerOf(route, notes));
+  remarksOn(file, routes, notes);
+  return { ...balancerFragment('haproxy', text.place, loadBalancers, notes), haproxy: text };
+}

@@ -1,0 +1,88 @@
+import { milliseconds } from '../../model/duration.js';
+import type { LoadBalancer } from '../../model/inventory.js';
+import { retransmissionTimeoutAt, kernelKeepAlive, TCP_RETRIES2, sysctl } from '../../simulate/connections/teardown/tcp-timers.js';
+import { CHECKS, markDownTimes } from '../../model/mark-down.js';
+import { type BalancerVendor, DEFAULT_BALANCER_TRAITS, fixedSetting, type BalancerTraits } from '../../simulate/balancer/traits.js';
+
+/**
+ * HAProxy in TCP mode, from its configuration manual (2.6) and from measurements in test/lab.
+ *
+ * Health checks default to `inter` 2 s, `fall` 3 and `rise` 2, and use `fastinter` after the first failure. A check times out after
+ * `inter`. With `timeout check`, its connect times out after the shorter of `timeout connect` and `inter`. `on-marked-down` is off by
+ * default.
+ *
+ * `timeout tunnel` supersedes `timeout client` and `timeout server` once both sides have sent data. TCP keepalives do not reset these
+ * timers. Keepalives to the server need `srvtcpka`, and use the kernel's timers unless the `srvtcpka-*` options are set.
+ *
+ * With `option redispatch`, a connect to an unresponsive member moves to another one after one `timeout connect`. Without it, the connect
+ * is retried `retries` (3) times and then fails (measured). `balance leastconn` prefers a dead member whose connections have ended, until
+ * it is marked down (measured: 21 of 24 connections, against 8 of 24 with round robin).
+ */
+const RETRIES = 3;
+
+export const haproxy: BalancerVendor = {
+  vendors: ['haproxy'],
+  traits(balancer): BalancerTraits {
+    const monitor = balancer.monitor;
+    const none = monitor === 'none' || monitor === undefined;
+    const inter = (!none && ms(monitor.interval)) || CHECKS.haproxy.interval;
+    const fast = (!none && ms(monitor.fastinter)) || inter;
+    const down = (!none && ms(monitor.downinter)) || inter;
+    const rise = (!none && monitor.rise) || 2;
+    const { connect, user } = balancer.timeouts ?? {};
+    const closing = balancer.onMarkedDown;
+    return {
+      ...DEFAULT_BALANCER_TRAITS,
+      reloads: true,
+      leastConnections: balancer.balance === 'leastconn',
+      passThrough: false,
+      ...markDownTimes(balancer),
+      closes: {
+        value: closing === undefined ? undefined : closing === 'shutdown-sessions',
+        field: 'onMarkedDown',
+        default: false,
+        words: { true: 'shutdown-sessions', false: 'none' },
+      },
+      ...keepAlive(balancer),
+      ...timers(balancer),
+      keepAlivesRefreshIdle: fixedSetting(false, 'timeouts'),
+      retransmission: retransmissionTimeoutAt(sysctl(balancer.sysctl, 'net.ipv4.tcp_retries2') ?? TCP_RETRIES2, ms(user)),
+      closesOnStop: true,
+      closesOnDisable:
+        balancer.onMarkedDown === 'shutdown-sessions' ? { operations: ['disable', 'force-offline', 'remove'], after: 0 } : undefined,
+      // The first successful check comes after up to `downinter`, and the others at `fastinter` (manual, "inter").
+      markUp: down + (rise - 1) * fast,
+      redispatch: redispatched(balancer),
+      connectTimeout: connect === undefined ? undefined : (ms(connect) ?? 0) * (1 + (balancer.retries ?? RETRIES)),
+    };
+  },
+};
+
+const ms = (text: string | undefined): number | undefined => (text === undefined ? undefined : milliseconds(text));
+
+/** With source hashing, a retry goes to the same member until it is marked down. */
+function redispatched({ redispatch, persistence, retries = RETRIES, timeouts }: LoadBalancer): number | undefined {
+  return !redispatch || retries === 0 || persistence === 'source' ? undefined : ms(timeouts?.connect);
+}
+
+function keepAlive(balancer: LoadBalancer): Pick<BalancerTraits, 'keepAlive' | 'probing'> {
+  const kernel = kernelKeepAlive(balancer.sysctl);
+  const probing = { interval: ms(balancer.srvtcpkaIntvl) ?? kernel.interval, probes: balancer.srvtcpkaCnt ?? kernel.probes };
+  if (balancer.srvtcpka === undefined) return { keepAlive: { value: undefined, field: 'srvtcpka', default: 'none', words: {} }, probing };
+  return { keepAlive: fixedSetting(balancer.srvtcpka ? (ms(balancer.srvtcpkaIdle) ?? kernel.idle) : 'none', 'srvtcpka'), probing };
+}
+
+/** `timeout client` only half-closes the server side, which the client does not notice. `timeout server` closes the connection. */
+function timers({ timeouts }: LoadBalancer): Pick<BalancerTraits, 'idle' | 'halfClose'> {
+  if (timeouts === undefined)
+    return { idle: { value: undefined, field: 'timeouts/tunnel', default: 'none', words: {} }, halfClose: undefined };
+  const tunnel = ms(timeouts.tunnel);
+  const client = ms(timeouts.client);
+  const server = ms(timeouts.server);
+  if (tunnel !== undefined) return { idle: fixedSetting(tunnel, 'timeouts/tunnel'), halfClose: undefined };
+  return {
+    idle: fixedSetting(server ?? 'none', 'timeouts/server'),
+    halfClose:
+      client !== undefined && client < (server ?? Number.POSITIVE_INFINITY) ? { value: client, field: 'timeouts/client' } : undefined,
+  };
+}

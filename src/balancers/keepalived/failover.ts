@@ -1,0 +1,36 @@
+import { milliseconds } from '../../model/duration.js';
+import type { FloatingAddress } from '../../read/fragment.js';
+import type { Unsimulated } from '../unsimulated.js';
+
+type Scripts = FloatingAddress['watched'];
+
+/**
+ * Whether the failure of these scripts on the first host moves the address. An unweighted script always does. Otherwise the next host needs
+ * the higher priority and must preempt (keepalived 1.2 to 2.3, `vrrp_state_backup`). Assumed where a priority is unknown.
+ */
+export function moves(failed: Scripts, first: FloatingAddress, next: FloatingAddress): boolean {
+  if (failed.some(({ weight }) => weight === 0)) return true;
+  if (!next.returns) return false;
+  if (first.priority === undefined || next.priority === undefined) return true;
+  return first.priority + adjustment(first.watched, failed) < next.priority + adjustment(next.watched, []);
+}
+
+/** Positive weights count while a script succeeds, negative ones while it fails (keepalived.conf(5), "VRRP script(s)"). */
+const adjustment = (scripts: Scripts, failed: Scripts): number =>
+  scripts.reduce((sum, script) => sum + (failed.includes(script) ? Math.min(0, script.weight) : Math.max(0, script.weight)), 0);
+
+/** The scripts that move the address, in order of failure: one if that suffices, else as many as it takes. Empty if it stays. */
+export function decidingScripts(first: FloatingAddress, next: FloatingAddress): Scripts {
+  const scripts = first.watched.toSorted((a, b) => milliseconds(a.after)! - milliseconds(b.after)!);
+  const alone = scripts.find((script) => moves([script], first, next));
+  if (alone) return [alone];
+  const last = scripts.findIndex((_, index) => moves(scripts.slice(0, index + 1), first, next));
+  return scripts.slice(0, last + 1);
+}
+
+/** What a script tests is unknown, so a failover that needs several of them rests on an assumption. */
+export function jointFailure(scripts: Scripts): Unsimulated[] {
+  if (scripts.length < 2) return [];
+  const effect = `the virtual IP moves only if ${scripts.map(({ name }) => name).join(' and ')} fail together, which is assumed`;
+  return scripts.map(({ place }) => ({ setting: 'the failure of a single script', effect, place }));
+}

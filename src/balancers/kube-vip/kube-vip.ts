@@ -1,0 +1,72 @@
+import { isRecord } from '../../model/record.js';
+import { formatDuration } from '../../model/duration.js';
+import type { LoadBalancer } from '../../model/inventory.js';
+import { electionTime, KUBE_VIP_LEASE } from '../../model/kube-vip.js';
+import { parseVersion, reachesVersion } from '../../kubernetes/versions.js';
+import { draft, known, origin, take } from '../../read/draft.js';
+import type { Given } from '../../read/fragment.js';
+import type { Remarks } from '../../read/join/remarks.js';
+import { type Cursor, placeAt, text } from '../../read/kubectl/cursor.js';
+import { imageOf } from '../../read/kubectl/image.js';
+import { unsimulatedField, warnUnsimulated, type WithUnsimulated } from '../unsimulated.js';
+import { isOn, type Settings, settingsOf, unrecognizedOf } from './settings.js';
+import type { Draft } from '../../read/kubectl/draft.js';
+
+const IMAGE = /(?:^|[/-])kube-vip(?:-iptables)?(?:[:@]|$)/;
+const ROUTED_MODES = ['bgp_enable', 'vip_routingtable', 'vip_wireguard'] as const;
+
+/** Adds the API load balancer that a pod spec runs, if it is kube-vip in control-plane mode. */
+export function readKubeVip(spec: Cursor, { loadBalancers, remarks }: Draft): void {
+  const balancer = kubeVipOf(spec, remarks);
+  if (balancer) loadBalancers.push(balancer);
+}
+
+function kubeVipOf(spec: Cursor, remarks: Remarks): WithUnsimulated<LoadBalancer> | undefined {
+  const container = containerOf(spec);
+  if (!container) return undefined;
+  const { settings, unknown } = settingsOf(container);
+  if (!isOn(settings.cp_enable)) {
+    if (!settings.cp_enable) warnUnsimulated('kube-vip', unknown, remarks);
+    return undefined;
+  }
+  const routed = ROUTED_MODES.filter((name) => isOn(settings[name])).map((setting) => ({
+    setting,
+    effect: 'failover is treated as a leader election in ARP mode',
+    place: settings[setting]!.place,
+  }));
+  const to = draft(placeAt(container, 'image'));
+  const node = text(spec, 'nodeName');
+  const fields = known<Partial<LoadBalancer>>({
+    address: take(to, 'address', settings.address ?? settings.vip_address),
+    port: take(to, 'port', settings.port, Number),
+    lbEnable: take(to, 'lbEnable', settings.lb_enable, () => isOn(settings.lb_enable)),
+    failover: take(to, 'failover', failoverOf(container, settings)),
+    members: node === undefined ? undefined : [{ node, at: placeAt(spec, 'nodeName') }],
+  });
+  return {
+    name: 'kube-vip',
+    vendor: 'kube-vip',
+    ...fields,
+    ...unsimulatedField([...unknown, ...routed, ...unrecognizedOf(container)]),
+    at: origin(to),
+  };
+}
+
+/** Runs for every pod of a dump. Malformed containers are reported by the pod's own reader. */
+function containerOf(spec: Cursor): Cursor | undefined {
+  const { containers } = spec.value;
+  if (!Array.isArray(containers)) return undefined;
+  const index = containers.findIndex((one) => isRecord(one) && typeof one.image === 'string' && IMAGE.test(one.image));
+  return index < 0 ? undefined : { value: containers[index], parent: spec, key: 'containers', index, base: spec.base };
+}
+
+function failoverOf(container: Cursor, settings: Settings): Given<LoadBalancer['failover']> | undefined {
+  const { vip_leaseduration: duration, vip_retryperiod: retry } = settings;
+  const version = parseVersion(imageOf(text(container, 'image')!).version ?? '');
+  if (!version && !duration && !retry) return undefined;
+  const { raisedIn, before, since } = KUBE_VIP_LEASE;
+  const defaults = version && !reachesVersion(version, parseVersion(raisedIn)!) ? before : since;
+  const time = electionTime({ duration: Number(duration?.value ?? defaults.duration), retry: Number(retry?.value ?? defaults.retry) });
+  const value = { least: formatDuration(time.least), likely: formatDuration(time.likely), most: formatDuration(time.most) };
+  return duration ? { value, place: duration.place } : { value, place: placeAt(container, 'image'), basis: 'default' };
+}

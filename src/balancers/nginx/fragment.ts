@@ -1,0 +1,121 @@
+import { identified } from '../../model/wording.js';
+import type { Fragment, Given } from '../../read/fragment.js';
+import { Notes } from '../../read/notes.js';
+import { balancerOf, type Route } from './balancer.js';
+import { argument, type Directive, type NginxFile, setting } from './config.js';
+import { remarksOn } from './remarks.js';
+import { balancerFragment } from '../reading.js';
+
+/** The fragment keeps its file, because nginx configurations include one another. */
+export const fragmentOf = (file: NginxFile): Fragment => build(file, [file]);
+
+/**
+ * Treats partial files as included by the only file with a `stream` block in their folder or above. They then share upstreams and inherit
+ * that block's settings.
+ */
+export function nginxTogether(fragments: readonly Fragment[]): readonly Fragment[] {
+  const files = fragments.flatMap(({ nginx }) => nginx ?? []);
+  const mains = files.filter(({ stream }) => stream);
+  if (files.length < 2 || mains.length === 0) return fragments;
+  const mainOf = (file: NginxFile): NginxFile | undefined => {
+    const above = mains.filter((main) => folderOf(file).startsWith(folderOf(main)));
+    return file.stream ? file : above.length === 1 ? above[0] : undefined;
+  };
+  const groups = new Map<NginxFile, NginxFile[]>();
+  for (const file of files) {
+    const main = mainOf(file);
+    if (main) groups.set(main, [...(groups.get(main) ?? []), file]);
+  }
+  const built = new Map(
+    [...groups.values()].filter(({ length }) => length > 1).flatMap((group) => group.map((file) => [file, build(file, group)] as const)),
+  );
+  return fragments.map((fragment) => (fragment.nginx && built.get(fragment.nginx)) ?? fragment);
+}
+
+const folderOf = ({ place: { file } }: NginxFile): string => file.slice(0, file.lastIndexOf('/') + 1);
+const directives = ({ stream, loose }: NginxFile): readonly Directive[] => [...(stream ?? []), ...loose];
+
+function build(file: NginxFile, group: readonly NginxFile[]): Fragment {
+  const notes = new Notes();
+  const loadBalancers = routesOf(file, group, notes).map((route) => balancerOf(route, notes));
+  remarksOn(directives(file), notes);
+  return { ...balancerFragment('nginx', file.place, loadBalancers, notes), nginx: file };
+}
+
+/** The routes that start in a file: each `server` with its targets or, if it has no servers, each unused `upstream`. */
+function routesOf(file: NginxFile, group: readonly NginxFile[], notes: Notes): Route[] {
+  const all = group.flatMap(directives);
+  const stream = group.find((one) => one.stream)?.stream;
+  const upstreams = new Map(all.filter(({ name, args }) => name === 'upstream' && args[0] !== undefined).map((one) => [one.args[0]!, one]));
+  const servers = directives(file).filter(({ name, body }) => name === 'server' && !isUdp(body));
+  const names = new Map<string, number>();
+  const unique = (name: string): string => {
+    const count = (names.get(name) ?? 0) + 1;
+    names.set(name, count);
+    return count === 1 ? name : `${name} #${count}`;
+  };
+  const routes = servers.flatMap((server): Route[] => {
+    const given = setting('proxy_pass', server.body);
+    if (!given) return [];
+    const chosen = given.value.startsWith('$') ? mapped(given, all) : [given];
+    if (chosen.length === 0)
+      notes.ignore('variable', given.value, given.place, {
+        one: (name) => identified(`${name} is not resolved: the members are unknown`, `where ${name} leads is`),
+        many: (count, list) =>
+          identified(`${count} variables are not resolved (${list}): the members are unknown`, `where ${count} variables lead (${list})`),
+        label: 'not resolved',
+      });
+    const port = server.body.find(({ name }) => name === 'listen')?.args[0] ?? '';
+    if (chosen.length === 0) return [{ name: unique(`listen ${port}`), server, stream }];
+    return chosen.map((one): Route => {
+      const upstream = upstreams.get(one.value);
+      if (upstream) return { name: unique(one.value), server, upstream, stream };
+      if (/[:.]/.test(one.value)) return { name: unique(`listen ${port}`), server, direct: one, stream };
+      notes.missing('upstream', one.value, one.place, {
+        one: (name) => identified(`upstream ${name} is not in the input: its servers are unknown`, `upstream ${name} is in`),
+        many: (count, list) =>
+          identified(`${count} upstreams are not in the input (${list}): their servers are unknown`, `${count} upstreams are in (${list})`),
+        label: 'not found',
+        remediation: 'nginx -T prints every file that is included',
+      });
+      return { name: unique(one.value), server, stream };
+    });
+  });
+  for (const { name, server } of stream ? [] : routes)
+    notes.missing(
+      'stream',
+      name,
+      { ...server!.place, key: true },
+      {
+        one: (one) =>
+          identified(
+            `${one} inherits from a stream block that is not in the input: the inherited settings are unknown`,
+            `${one} takes what it`,
+          ),
+        many: (count, list) =>
+          identified(
+            `${count} servers (${list}) inherit from a stream block that is not in the input: the inherited settings are unknown`,
+            `${count} servers (${list}) take what`,
+          ),
+        label: 'included from another file',
+        remediation: 'nginx -T prints every file that is included',
+      },
+      'info',
+    );
+  if (directives(file).some(({ name }) => name === 'server')) return routes;
+  const used = new Set(group.flatMap((one) => directives(one).flatMap(({ body }) => setting('proxy_pass', body)?.value ?? [])));
+  const alone = directives(file).filter(({ name, args }) => name === 'upstream' && args[0] !== undefined && !used.has(args[0]));
+  return alone.map((upstream) => ({ name: unique(upstream.args[0]!), upstream, stream }));
+}
+
+const isUdp = (body: readonly Directive[]): boolean => {
+  const listens = body.filter(({ name }) => name === 'listen');
+  return listens.length > 0 && listens.every(({ args }) => args.includes('udp'));
+};
+
+/** The distinct values that a `map` can give a variable, for example by TLS server name. */
+function mapped({ value }: Given<string>, all: readonly Directive[]): Given<string>[] {
+  const lines = all.filter(({ name, args }) => name === 'map' && args[1] === value).flatMap(({ body }) => body);
+  const found = lines.flatMap((line) => argument(line, 0) ?? []);
+  return found.filter((one, index) => found.findIndex((other) => other.value === one.value) === index);
+}
