@@ -1,6 +1,7 @@
 import { type FSWatcher, readdirSync, statSync, watch } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { isDocument, readTextFile } from '../project/discovery/files.js';
+import { readTextFile } from '../project/discovery/files.js';
+import { isDocument } from '../source/file-names.js';
 
 /** Editors save a file in several operations. */
 const DEBOUNCE_MS = 150;

@@ -12,7 +12,7 @@ import { lineOf, locationOf, startsOf } from '../source/location.js';
 import type { Source } from '../source/source.js';
 import type { RepositoryChange } from './change.js';
 import type { ClusterChange } from './clusters.js';
-import type { Tree } from '../project/gitops/tree.js';
+import type { Tree } from './tree.js';
 
 const DECISIVE_FIELD =
   /^(?:apiVersion|(?:min|max)?replicas|minAvailable|maxUnavailable|failurePolicy|nodeSelector|affinity|tolerations|requests|topologySpreadConstraints)$/i;

@@ -1,11 +1,10 @@
-import type { GitOpsSettings } from '../project/config/settings.js';
-import { isDocument } from '../project/discovery/files.js';
+import type { GitOpsSettings, Repository } from './repository.js';
+import { isDocument } from '../source/file-names.js';
 import { type ClusterChange, clusterChanges } from './clusters.js';
 import type { Deployments } from './deploy.js';
 import { renderReached, type Simulated } from './reach.js';
-import type { Repository } from '../project/gitops/repository.js';
 import { isSnapshotOf, renderRepository, SHARED } from './targets.js';
-import type { Tools } from '../project/gitops/tools.js';
+import type { Tools } from './render/tools.js';
 import { mayAffectCluster } from './unjudged.js';
 
 export interface RenderedRepository extends Repository {

@@ -9,7 +9,7 @@ import { manifestHazards } from './merge/hazards.js';
 import { mergeOf } from './merge/merge.js';
 import { manifestsOf } from './merge/sides.js';
 import type { ClusterChange } from './clusters.js';
-import type { Snapshot } from '../project/gitops/repository.js';
+import type { Snapshot } from './repository.js';
 
 /** One side of a cluster, with its manifests applied. */
 export interface ClusterState {

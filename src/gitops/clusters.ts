@@ -3,12 +3,11 @@ import { type DesiredObject, isWorkload, keyOf, kindOf, nameOf, namespaceOf, wit
 import { groupBy } from '../model/group-by.js';
 import { numberAt, textAt } from './desired/values.js';
 import { workloadKey } from './desired/workloads.js';
-import type { GitOpsSettings } from '../project/config/settings.js';
+import type { GitOpsSettings, Snapshot } from './repository.js';
 import { compareObjects } from './compare-objects.js';
 import type { DeployedObject, Deployer, Removal } from './delivery.js';
 import { type Deployments, isDeployer } from './deploy.js';
 import { removalLookup } from './removal.js';
-import type { Snapshot } from '../project/gitops/repository.js';
 import { environmentOf, isSnapshotOf, SHARED, snapshotNames, UNNAMED } from './targets.js';
 
 /** The desired state of one cluster before and after a change. Objects are keyed by `keyOf`. */

@@ -15,8 +15,8 @@ import { isK3sChart, renderK3sChart } from './render/k3s-chart.js';
 import { deliveryOf, policyOf } from './policies.js';
 import { isSameOn, type Lookup, ProviderIndex, type Staged } from './postponed.js';
 import { renderUnit } from './render/render-unit.js';
-import { RenderError, type Tools } from '../project/gitops/tools.js';
-import type { Tree } from '../project/gitops/tree.js';
+import { RenderError, type Tools } from './render/tools.js';
+import type { Tree } from './tree.js';
 import type { Unit } from './render/units.js';
 
 export interface OwnedGap extends Gap {

@@ -4,7 +4,7 @@ import type { DesiredObject } from './desired/object.js';
 import { isEqual } from './desired/values.js';
 import type { BuildSources } from './render/build-sources.js';
 import type { RenderContext } from './render/context.js';
-import type { Tree, TreeReads } from '../project/gitops/tree.js';
+import type { Tree, TreeReads } from './tree.js';
 
 /** A call of `RenderContext.find`, and its result. */
 export interface Lookup {

@@ -1,12 +1,11 @@
 /** Decides which paths belong to which cluster. */
 import { posix } from 'node:path';
 import { matchesPath } from '../source/paths.js';
-import type { GitOpsSettings } from '../project/config/settings.js';
+import type { GitOpsSettings, Repository, Snapshot } from './repository.js';
 import { startOf } from './render/context.js';
 import { Deployments, type OwnedGap } from './deploy.js';
-import type { Repository, Snapshot } from '../project/gitops/repository.js';
-import type { Tools } from '../project/gitops/tools.js';
-import { isBelow, joinPath, type Tree } from '../project/gitops/tree.js';
+import type { Tools } from './render/tools.js';
+import { isBelow, joinPath, type Tree } from './tree.js';
 import { entryPoints, type Unit, unitsOf, valuesUnitsOf } from './render/units.js';
 
 /** The target of manifests that belong to every cluster. */

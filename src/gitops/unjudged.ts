@@ -13,7 +13,7 @@ import type { RepositoryChange } from './change.js';
 import type { ClusterChange } from './clusters.js';
 import { isDeployer, type OwnedGap } from './deploy.js';
 import { externalChange, isFluxSource } from './external-changes.js';
-import { isBelow, isKustomization, isVariablesFile, type Tree } from '../project/gitops/tree.js';
+import { isBelow, isKustomization, isVariablesFile, type Tree } from './tree.js';
 
 const INFRASTRUCTURE =
   /\.(?:ya?ml|tf|tofu|tfvars|hcl|bicep|jsonnet|libsonnet|cue|nix|j2|jinja2?|gotmpl|tmpl|tpl|age|gpg|enc|ini|tf(?:vars)?\.json)$/i;

@@ -3,7 +3,7 @@ import { checked, refused } from './health-checks.js';
 import type { LoadBalancer } from './inventory.js';
 import { electionTime, KUBE_VIP_LEASE } from './kube-vip.js';
 
-/** Default health checks. Each product's file in `simulate/balancer/vendors` gives the sources. */
+/** Default health checks. Each product's `traits.ts` in `balancers/` gives the sources. */
 export const CHECKS = {
   azure: { interval: 15_000, fall: 2 },
   generic: { interval: 5000, fall: 3 },

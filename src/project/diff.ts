@@ -20,7 +20,8 @@ import { findRegressions, type AnalyzedSide, suppressionMatcher } from './change
 import { unchangedPairMatcher } from './changes/unchanged-pairs.js';
 import { withSharedInventory } from './gitops/shared-snapshot.js';
 import { mergeOf } from '../gitops/merge/merge.js';
-import { onlyRolloutOutages, withRolloutPlans } from '../gitops/merge/rollout-plan.js';
+import { onlyRolloutOutages } from '../gitops/merge/rollout-plan.js';
+import { withRolloutPlans } from './gitops/desired-state.js';
 import { prepareDiff } from './gitops/gitops.js';
 import type { Parsed } from '../read/fragment.js';
 import type { Progress } from './progress.js';

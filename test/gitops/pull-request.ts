@@ -1,10 +1,10 @@
 /** Small repositories, and `diff` run on them. */
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
-import { Tools } from '../../src/project/gitops/tools.js';
+import { InstalledTools } from '../../src/project/gitops/tools.js';
 import { folderWith, premortem } from '../cli/premortem.js';
 
-export const hasRenderers = ['kustomize', 'helm'].every((name) => new Tools({}).find(name) !== undefined);
+export const hasRenderers = ['kustomize', 'helm'].every((name) => new InstalledTools({}).find(name) !== undefined);
 
 /** Text, a document, or a list of documents, by file name. `undefined` deletes a file. */
 export type Files = Record<string, string | object | undefined>;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { cachingParser } from '../../src/gitops/parser.js';
-import { Tree } from '../../src/project/gitops/tree.js';
+import { FolderTree } from '../../src/project/gitops/tree.js';
 import { onlyDeclaresObjects, roleOf } from '../../src/gitops/desired/classify.js';
 import { parseInput } from '../../src/read/read.js';
 import { folderWith } from '../cli/premortem.js';
@@ -37,7 +37,7 @@ test('recorded reads hold in another tree unless a text, a listing or a missing 
   const sides = [{}, ...changes].map((change, index) => texts({ ...files, ...change }, `${index}/`));
   const { folder, remove } = folderWith(Object.assign({}, ...sides));
   try {
-    const [base, ...heads] = sides.map((_, index) => new Tree(join(folder, String(index)), [], cachingParser()));
+    const [base, ...heads] = sides.map((_, index) => new FolderTree(join(folder, String(index)), [], cachingParser()));
     const { reads } = base!.record(() => [base!.parsed('a/one.yaml'), base!.list('b'), base!.text('a/.sourceignore')]);
     assert.equal(
       heads.map((head) => head.repeats(reads)),

@@ -13,8 +13,8 @@ const at = { file: 'x', pointer: '/0' };
 const balancer = (given: Partial<LoadBalancer>): LoadBalancer => ({ name: 'vip', at, ...given });
 
 test('every vendor module is registered', () => {
-  const folder = new URL('../../src/simulate/balancer/vendors/', import.meta.url);
-  const files = readdirSync(folder).filter((file) => file !== 'registry.ts');
+  const folder = new URL('../../src/balancers/', import.meta.url);
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('traits.ts'));
   assert.ok(files.length > 0);
   assert.is(BALANCER_VENDORS.length, files.length);
 });

@@ -9,10 +9,10 @@ import { textAt, valueAt } from '../desired/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { type Json } from '../../read/kubectl/cursor.js';
 import { matchesPath } from '../../source/paths.js';
-import { isDocument } from '../../project/discovery/files.js';
+import { isDocument } from '../../source/file-names.js';
 import type { RepositoryChange } from '../change.js';
 import type { ClusterChange } from '../clusters.js';
-import { isKustomization, isVariablesFile, type Tree } from '../../project/gitops/tree.js';
+import { isKustomization, isVariablesFile, type Tree } from '../tree.js';
 
 export interface DeclaredVersion extends Declaration {
   readonly version: string;

@@ -7,7 +7,7 @@ import { lineOf, locationOf, startsOf } from '../../source/location.js';
 import { matchesPath } from '../../source/paths.js';
 import { changedPlace } from '../blame.js';
 import type { RepositoryChange } from '../change.js';
-import type { Snapshot } from '../../project/gitops/repository.js';
+import type { Snapshot } from '../repository.js';
 import { environmentOf, isSnapshotOf, snapshotNames, UNNAMED } from '../targets.js';
 import type { DeclaredSides, DeclaredVersion } from './declared.js';
 

@@ -8,7 +8,6 @@ import type { Parsed } from '../../read/fragment.js';
 import { API_VERSION } from '../../read/native/kind.js';
 import { parseInput } from '../../read/read.js';
 import type { ClusterChange } from '../clusters.js';
-import type { DesiredState } from '../../project/gitops/desired-state.js';
 import { mergeOf } from './merge.js';
 import type { Restart } from './restarts.js';
 import { sidesOf } from './sides.js';
@@ -57,18 +56,14 @@ function atWorkload(finding: Finding, restarts: readonly Restart[]): Finding {
   return { ...finding, severity: finding.severity === 'info' ? 'info' : limit, evidence: [origin, ...facts] };
 }
 
-/** The head of a comparison, with the plan of each cluster that has a snapshot. */
-export function withRolloutPlans(head: DesiredState, clusters: readonly ClusterChange[]): DesiredState {
-  const plans = clusters.flatMap(planOf);
-  return {
-    ...head,
-    extraPlans: (inputs, config) => [...head.extraPlans(inputs, config), ...plans],
-    relocate(finding) {
-      const cluster = finding.plan === PLAN ? clusters.find(({ name }) => name === finding.cluster) : undefined;
-      const restarts = cluster ? simulatedRestarts(cluster) : [];
-      return restarts.length > 0 ? atWorkload(finding, restarts) : head.relocate(finding);
-    },
-  };
+/** The rollout plan of each cluster that has a snapshot. */
+export const rolloutPlans = (clusters: readonly ClusterChange[]): Parsed[] => clusters.flatMap(planOf);
+
+/** A finding about a rollout plan, moved to the workload that causes it. Undefined for other findings. */
+export function atRestartedWorkload(finding: Finding, clusters: readonly ClusterChange[]): Finding | undefined {
+  const cluster = finding.plan === PLAN ? clusters.find(({ name }) => name === finding.cluster) : undefined;
+  const restarts = cluster ? simulatedRestarts(cluster) : [];
+  return restarts.length > 0 ? atWorkload(finding, restarts) : undefined;
 }
 
 /**

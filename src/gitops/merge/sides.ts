@@ -8,7 +8,7 @@ import { isPodAutoscaler } from '../desired/replicas.js';
 import { hasUnresolvedVariables } from '../desired/variables.js';
 import { joinFragments } from '../../read/join/join.js';
 import type { ClusterChange } from '../clusters.js';
-import type { Snapshot } from '../../project/gitops/repository.js';
+import type { Snapshot } from '../repository.js';
 
 /** What is applied on one side. Objects with unresolved variables are left out. */
 export function manifestsOf(cluster: ClusterChange, side: 'base' | 'head', snapshot: Snapshot | undefined): Manifests {

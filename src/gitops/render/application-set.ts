@@ -7,7 +7,7 @@ import { type Json } from '../../read/kubectl/cursor.js';
 import { matchesGlob } from '../../source/paths.js';
 import { type RenderContext, skip } from './context.js';
 import { RESOURCES_FINALIZER } from '../policies.js';
-import { joinPath, type Tree } from '../../project/gitops/tree.js';
+import { joinPath, type Tree } from '../tree.js';
 
 export const isApplicationSet = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'ApplicationSet');
 

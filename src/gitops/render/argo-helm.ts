@@ -6,7 +6,7 @@ import { type Json } from '../../read/kubectl/cursor.js';
 import { type Parameter, type Release, type RenderContext, skip } from './context.js';
 import { parseValues, readValues } from './helm-values.js';
 import { requireFile } from './kustomize-stage.js';
-import { joinPath } from '../../project/gitops/tree.js';
+import { joinPath } from '../tree.js';
 import { asYaml11 } from './yaml-1-1.js';
 
 export function releaseOf(context: RenderContext, application: DesiredObject, source: Json, chart: Release['chart']): Release {

@@ -11,8 +11,8 @@ import { fieldsOf } from '../fields.js';
 import { renderRelease } from './helm.js';
 import { readValues } from './helm-values.js';
 import { componentsAt, renderResources } from './kustomize.js';
-import { RenderError } from '../../project/gitops/tools.js';
-import { joinPath } from '../../project/gitops/tree.js';
+import { RenderError } from './tools.js';
+import { joinPath } from '../tree.js';
 
 export const isApplication = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'Application');
 

@@ -1,7 +1,7 @@
 /** Searches the files of a build without running kustomize or helm. A search may find too much, but never too little. */
 import { posix } from 'node:path';
 import type { StagedBuild } from './context.js';
-import type { Tree } from '../../project/gitops/tree.js';
+import type { Tree } from '../tree.js';
 
 /** Prefixes, suffixes, variables and templates assemble names from parts. */
 const ASSEMBLES_NAMES = /[pP]refix|[sS]uffix\W|\$\{|\{\{|delimiter/;

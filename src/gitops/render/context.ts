@@ -3,8 +3,8 @@ import type { ReleaseValues } from '../desired/chart-values.js';
 import type { DesiredObject } from '../desired/object.js';
 import type { Json } from '../../read/kubectl/cursor.js';
 import type { InstalledChart } from '../delivery.js';
-import type { Tools } from '../../project/gitops/tools.js';
-import type { Tree } from '../../project/gitops/tree.js';
+import type { Tools } from './tools.js';
+import type { Tree } from '../tree.js';
 
 /** A part of a deployment that was not rendered. */
 export interface Gap {

@@ -7,7 +7,7 @@ import { type RenderContext, skip } from './context.js';
 import { fieldsOf } from '../fields.js';
 import { componentsAt, renderResources, resourcesAt } from './kustomize.js';
 import { sourceIgnore } from './source-ignore.js';
-import { isBelow, joinPath } from '../../project/gitops/tree.js';
+import { isBelow, joinPath } from '../tree.js';
 
 export const isFluxKustomization = (object: DesiredObject): boolean => isKind(object, 'kustomize.toolkit.fluxcd.io', 'Kustomization');
 

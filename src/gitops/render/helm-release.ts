@@ -8,7 +8,7 @@ import { type Parameter, type Release, type RenderContext, skip } from './contex
 import { inArtifact, resolveObject, withCommonMetadata } from './flux.js';
 import { renderRelease } from './helm.js';
 import { parseValues, readValues } from './helm-values.js';
-import { joinPath } from '../../project/gitops/tree.js';
+import { joinPath } from '../tree.js';
 
 export const isHelmRelease = (object: DesiredObject): boolean => isKind(object, 'helm.toolkit.fluxcd.io', 'HelmRelease');
 

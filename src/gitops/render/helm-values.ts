@@ -5,7 +5,7 @@ import type { Json } from '../../read/kubectl/cursor.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import type { Parameter, RenderContext } from './context.js';
 import { requireFile } from './kustomize-stage.js';
-import { RenderError } from '../../project/gitops/tools.js';
+import { RenderError } from './tools.js';
 import { asYaml11 } from './yaml-1-1.js';
 
 function valuesIn(name: string, { documents, problems, source }: Parsed | ReturnType<typeof parseYaml>): Json {

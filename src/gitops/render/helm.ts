@@ -6,8 +6,8 @@ import { type Json } from '../../read/kubectl/cursor.js';
 import { type Release, type RemoteChart, type RenderContext, skip } from './context.js';
 import { integerFlags, readValues, withParameters } from './helm-values.js';
 import { resolveReference } from './kustomize-stage.js';
-import { RenderError, type StagedFiles } from '../../project/gitops/tools.js';
-import { joinPath } from '../../project/gitops/tree.js';
+import { RenderError, type StagedFiles } from './tools.js';
+import { joinPath } from '../tree.js';
 
 interface ChartCopy {
   readonly files: StagedFiles;

@@ -9,8 +9,8 @@ import { type Json } from '../../read/kubectl/cursor.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type RenderContext, skip, startOf } from './context.js';
 import { withDigests } from './secret-generator.js';
-import { RenderError, type StagedFiles } from '../../project/gitops/tools.js';
-import { joinPath } from '../../project/gitops/tree.js';
+import { RenderError, type StagedFiles } from './tools.js';
+import { joinPath } from '../tree.js';
 
 export interface Stage extends RenderContext {
   readonly files: StagedFiles;

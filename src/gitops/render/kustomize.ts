@@ -12,8 +12,8 @@ import { renderRelease } from './helm.js';
 import { readValues } from './helm-values.js';
 import { stageEntry } from './kustomize-entry.js';
 import { requireFile, resolveReference, type Stage, stagedName } from './kustomize-stage.js';
-import { RenderError } from '../../project/gitops/tools.js';
-import { isBelow, isKustomization, joinPath, type Tree } from '../../project/gitops/tree.js';
+import { RenderError } from './tools.js';
+import { isBelow, isKustomization, joinPath, type Tree } from '../tree.js';
 
 export interface Build {
   /** Manifests and folders with a kustomization. */

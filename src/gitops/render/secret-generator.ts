@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { pick, textAt, textsAt } from '../desired/values.js';
 import type { Json } from '../../read/kubectl/cursor.js';
 import type { RenderContext } from './context.js';
-import { joinPath } from '../../project/gitops/tree.js';
+import { joinPath } from '../tree.js';
 
 /**
  * A `secretGenerator` entry whose values are digests, so that the Secret has its keys and gets a new name when its content changes.

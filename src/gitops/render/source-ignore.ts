@@ -4,7 +4,7 @@ import ignore from 'ignore';
 import { cached } from '../../kubernetes/scheduler/cached.js';
 import { memoize } from '../../model/memoize.js';
 import type { RenderContext } from './context.js';
-import { joinPath, type Tree } from '../../project/gitops/tree.js';
+import { joinPath, type Tree } from '../tree.js';
 
 /** Patterns with more stars are slow to match and are skipped. The project's own limit. */
 const MAX_STARS = 8;

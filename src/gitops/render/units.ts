@@ -10,7 +10,7 @@ import { isApplicationSet } from './application-set.js';
 import { isApplication, sourcesOf } from './argo.js';
 import { isFluxKustomization } from './flux.js';
 import { plainObjects } from './kustomize.js';
-import { isBelow, isKustomization, joinPath, type Tree } from '../../project/gitops/tree.js';
+import { isBelow, isKustomization, joinPath, type Tree } from '../tree.js';
 
 /** Something that can be deployed by itself, and that no kustomization or chart includes. */
 export interface Unit {

@@ -1,4 +1,5 @@
 import { isAbsolute, join, relative, resolve } from 'node:path';
+import type { GitOpsSettings } from '../../gitops/repository.js';
 import type { ConfigDocument, IgnoreDocument } from '../../generated/documents.js';
 import type { Finding, Severity } from '../../model/finding.js';
 import { type Place, token } from '../../model/place.js';
@@ -28,12 +29,6 @@ export interface Lock {
   readonly rule: string;
   readonly builtOn: ReadonlySet<string>;
   readonly failOn: FailOn;
-}
-
-/** Which manifests belong to which cluster. Paths are relative to the working directory. */
-export interface GitOpsSettings {
-  readonly clusters: readonly { readonly name: string; readonly paths: readonly string[]; readonly inventory: readonly string[] }[];
-  readonly exclude: readonly string[];
 }
 
 /** The settings for one document, with paths relative to the working directory. Later entries are nearer to the document and win. */

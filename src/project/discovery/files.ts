@@ -1,6 +1,7 @@
 import { closeSync, type Dirent, fstatSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import { isUtf8 } from 'node:buffer';
 import { isAbsolute, join, normalize, resolve, sep } from 'node:path';
+import { isDocument } from '../../source/file-names.js';
 import { bundleOf } from './bundles.js';
 import { CommandError } from '../errors.js';
 import { type Ignores, ignoresOf, inFolder, isIgnored } from './git-ignore.js';
@@ -32,9 +33,6 @@ export const MAX_TEXT_BYTES = 512 * 1024 * 1024 - 24;
 /** The project's own limit for JSON dumps, which are streamed: twice a dump of 150,000 pods of realistic size. */
 export const MAX_DUMP_BYTES = 4 * 1024 ** 3;
 
-const DOCUMENTS = /\.(ya?ml|json)$/i;
-/** Whether a file's extension is that of YAML or JSON. */
-export const isDocument = (file: string): boolean => DOCUMENTS.test(file);
 /** Load balancer configuration and saved command output. */
 const MAYBE_DUMP = /\.(conf|cfg|txt|scf)$/i;
 const CONFIG = /^premortem(?:\.ya?ml|-baseline\.json)$/;
@@ -60,7 +58,7 @@ export const isSkippedName = (name: string): boolean => name.startsWith('.') || 
 export const isInputName = (name: string): boolean => !CONFIG.test(name) && isInputOrConfigName(name);
 
 /** Whether a file of this name may be a document or a configuration. */
-export const isInputOrConfigName = (name: string): boolean => DOCUMENTS.test(name) || MAYBE_DUMP.test(name);
+export const isInputOrConfigName = (name: string): boolean => isDocument(name) || MAYBE_DUMP.test(name);
 
 /**
  * The files below a path, in a fixed order: the path itself if it is a file, or else every possible input in the folder.

@@ -5,8 +5,9 @@ import type { parseInput } from '../../read/read.js';
 import { type RenderContext, startOf } from '../../gitops/render/context.js';
 import { readValues } from '../../gitops/render/helm-values.js';
 import { renderRelease } from '../../gitops/render/helm.js';
-import { RenderError, Tools } from '../gitops/tools.js';
-import { Tree } from '../gitops/tree.js';
+import { RenderError } from '../../gitops/render/tools.js';
+import { InstalledTools } from '../gitops/tools.js';
+import { FolderTree } from '../gitops/tree.js';
 
 /** The objects of a release; undefined unless all of them are known. `parse` is passed in to keep the readers out of this chunk. */
 export default function renderChart(
@@ -16,8 +17,8 @@ export default function renderChart(
   parse: typeof parseInput,
 ): Json[] | undefined {
   const context: RenderContext = {
-    tree: new Tree(folder, [release.chart], parse),
-    tools: new Tools({}),
+    tree: new FolderTree(folder, [release.chart], parse),
+    tools: new InstalledTools({}),
     kubernetesVersion,
     used: new Set(),
     gaps: [],

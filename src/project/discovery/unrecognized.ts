@@ -8,7 +8,7 @@ import { locator } from '../../source/location.js';
 import { mentionsBalancer } from '../../balancers/detect.js';
 import { INCOMPLETE_OUTPUT } from '../../source/terminal.js';
 import { fileProblem } from './file-problem.js';
-import { isDocument } from './files.js';
+import { isDocument } from '../../source/file-names.js';
 
 /**
  * Whether a file has no supported content. A reference or link can lead to any file (`extends: ../.netrc`), so such content is never

@@ -1,6 +1,6 @@
 import type { Rule } from '../../judge/rule/rule.js';
 import type { Finding } from '../../model/finding.js';
-import { isDocument } from '../discovery/files.js';
+import { isDocument } from '../../source/file-names.js';
 import { mayAffectCluster } from '../../gitops/unjudged.js';
 import { groupBy } from '../../model/group-by.js';
 import type { Parsed } from '../../read/fragment.js';
@@ -12,8 +12,10 @@ import type { RepositoryChange } from '../../gitops/change.js';
 import { type ClusterState, clusterState } from '../../gitops/cluster-state.js';
 import type { ClusterVersions } from '../../gitops/bumps/clusters.js';
 import type { DerivedPlans } from '../../gitops/bumps/derived-plans.js';
+import type { ClusterChange } from '../../gitops/clusters.js';
+import { atRestartedWorkload, rolloutPlans } from '../../gitops/merge/rollout-plan.js';
 import { renderFindings } from '../../gitops/render-findings.js';
-import { holdsPlan } from './repository.js';
+import { cachingWalk, holdsPlan } from './repository.js';
 
 /** How the manifests of one side take part in the analysis of that side. */
 export interface DesiredState extends InputFilter {
@@ -42,7 +44,7 @@ export function desiredState(
   versions: ClusterVersions,
   derived?: DerivedPlans,
 ): DesiredState {
-  const { tree, walk, snapshots, withheld, deployments } = change[side];
+  const { tree, snapshots, withheld, deployments } = change[side];
   const states = change.clusters
     .filter(({ base, head }) => base.size + head.size > 0)
     .map((cluster) => {
@@ -60,7 +62,7 @@ export function desiredState(
   const hasComments = sources.some(({ source }) => source.text.includes('premortem-ignore'));
   return {
     parse: tree.parse,
-    walk,
+    walk: cachingWalk(tree),
     skips: (file) => withheld.has(relativeToCwd(file)) || isRendered(relativeToCwd(file)),
     mayBeEmpty: [change.base, change.head].some((one) =>
       one.tree.files.some((file) => !one.ownFiles.has(file) && mayAffectCluster(one.tree, file)),
@@ -112,4 +114,14 @@ function defaultDrills({ parsed }: DiscoveredInputs, config: Configuration, stat
     const entries = drills.length > 0 ? drills : DEFAULT_DRILLS.map((value) => ({ value, folder: '.', place: snapshot.inventory.at }));
     return entries.map((entry) => loadDrill(entry, snapshot.inventory)).filter((drill): drill is Parsed => !('rule' in drill));
   });
+}
+
+/** The head of a comparison, with the rollout plan of each cluster that has a snapshot. */
+export function withRolloutPlans(head: DesiredState, clusters: readonly ClusterChange[]): DesiredState {
+  const plans = rolloutPlans(clusters);
+  return {
+    ...head,
+    extraPlans: (inputs, config) => [...head.extraPlans(inputs, config), ...plans],
+    relocate: (finding) => atRestartedWorkload(finding, clusters) ?? head.relocate(finding),
+  };
 }

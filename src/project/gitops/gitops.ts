@@ -10,7 +10,8 @@ import { declaredSides } from '../../gitops/bumps/declared.js';
 import { isAtBump } from '../../gitops/bumps/plan.js';
 import { changedSince } from '../changes/git.js';
 import { configFrom, inFolder, locateSide, type SideLocation } from '../changes/load-side.js';
-import { type GitOpsSettings, loadConfiguration, relativeToCwd } from '../config/settings.js';
+import { loadConfiguration, relativeToCwd } from '../config/settings.js';
+import type { GitOpsSettings, Repository } from '../../gitops/repository.js';
 import { CommandError } from '../errors.js';
 import { shortName } from '../../gitops/merge/sides.js';
 import type { LintOptions, ProjectOptions } from '../options.js';
@@ -18,10 +19,10 @@ import { changedPlace, changedSubject } from '../../gitops/blame.js';
 import { compareRepositories, type RepositoryChange } from '../../gitops/change.js';
 import { type DesiredState, desiredState } from './desired-state.js';
 import { cachingParser, type Parser } from '../../gitops/parser.js';
-import { openRepository, type Repository } from './repository.js';
+import { openRepository } from './repository.js';
 import { lendSnapshots } from './shared-snapshot.js';
-import { Tools } from './tools.js';
-import { Tree } from './tree.js';
+import { InstalledTools } from './tools.js';
+import { FolderTree } from './tree.js';
 import { type Unjudged, unjudgedFiles, unjudgedRemarks } from '../../gitops/unjudged.js';
 
 export interface GitOpsDiff {
@@ -53,7 +54,7 @@ export function prepareDiff(
   const exclude = before.settings.exclude.filter((pattern) => after.settings.exclude.includes(pattern));
   const listsPaths = before.settings.clusters.some(({ paths }) => paths.length > 0);
   const settings = { exclude, clusters: listsPaths ? clusters : clusters.map((cluster) => ({ ...cluster, paths: [] })) };
-  const tools = new Tools(options);
+  const tools = new InstalledTools(options);
   const compare = (wanted: typeof scope) => {
     const change = compareRepositories(before, after, settings, tools, wanted);
     const declared = declaredSides(change);
@@ -83,7 +84,7 @@ export function prepareLint(paths: readonly string[], options: LintOptions): Des
   const here = { ...locateSide('.', true), paths };
   if (options.changedSince === undefined) {
     const repository = openSide(here, options, cachingParser());
-    const state = compareRepositories(repository, repository, repository.settings, new Tools(options), 'all');
+    const state = compareRepositories(repository, repository, repository.settings, new InstalledTools(options), 'all');
     return desiredState(state, 'head', clusterVersions(state, declaredSides(state).head));
   }
   const revision = locateSide(changedSince(options.changedSince).base, true);
@@ -105,7 +106,7 @@ function openSide(side: SideLocation, options: ProjectOptions, parse: Parser): R
   side.complete?.();
   return inFolder(side.folder, () => {
     const config = loadConfiguration(named, side.root);
-    const tree = new Tree(side.folder, side.paths.map(relativeToCwd), parse);
+    const tree = new FolderTree(side.folder, side.paths.map(relativeToCwd), parse);
     return {
       settings: config.of('.').gitops ?? { clusters: [], exclude: [] },
       ...openRepository(tree, side.paths, options.inventory, config),

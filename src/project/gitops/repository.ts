@@ -1,39 +1,20 @@
 import { posix } from 'node:path';
-import type { Inventory } from '../../model/inventory.js';
+import type { Repository, Snapshot } from '../../gitops/repository.js';
+import { memoize } from '../../model/memoize.js';
 import { type DesiredObject, isKind, nameOf } from '../../gitops/desired/object.js';
 import { recordAt } from '../../gitops/desired/values.js';
-import type { Fragment, Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
 import { withIncludes } from '../../runbooks/open.js';
 import { readFile } from '../../read/read.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';
 import { discoverInputs } from '../discovery/discover.js';
 import { inventoriesByFolder } from '../discovery/drills.js';
-import { isDocument, walk, type WalkResult } from '../discovery/files.js';
+import { walk, type WalkResult } from '../discovery/files.js';
+import { isDocument } from '../../source/file-names.js';
 import { NO_PROGRESS } from '../progress.js';
 import { plainObjects } from '../../gitops/render/kustomize.js';
-import { isBelow, type Tree } from './tree.js';
-
-/** The observed state of one cluster: dumps, an inventory, or both. */
-export interface Snapshot {
-  readonly inventory: Inventory;
-  /** The file that lists its nodes. */
-  readonly file: string;
-  readonly fragments: readonly Fragment[];
-  readonly objects: readonly DesiredObject[];
-}
-
-/** One state of a repository, divided into what was observed and what is desired. */
-export interface Repository {
-  readonly tree: Tree;
-  readonly walk: typeof walk;
-  readonly hasPlans: boolean;
-  readonly snapshots: readonly Snapshot[];
-  /** Files that must not be read as observed facts. */
-  readonly withheld: ReadonlySet<string>;
-  /** Plans, snapshots, rules and configuration. */
-  readonly ownFiles: ReadonlySet<string>;
-}
+import { isBelow, type Tree } from '../../gitops/tree.js';
 
 export const holdsPlan = ({ documents }: Parsed): boolean =>
   documents.some((document) => isNative(document, 'ChangePlan') || isNative(document, 'Drill'));
@@ -56,7 +37,7 @@ export function openRepository(
   const withheld = new Set(documents.filter((file) => tree.onlyDeclaresObjects(file) || !['input', 'other'].includes(tree.role(file))));
   const hasManifests = withheld.size > 0;
   if (hasManifests) for (const file of documents) if (!withheld.has(file) && isUnrelated(tree, file)) withheld.add(file);
-  const filter = { parse: tree.parse, walk: cachingWalk(), skips: (file: string) => withheld.has(relativeToCwd(file)) };
+  const filter = { parse: tree.parse, walk: cachingWalk(tree), skips: (file: string) => withheld.has(relativeToCwd(file)) };
   const { parsed } = discoverInputs(paths, inventory, config, NO_PROGRESS, undefined, filter);
   const hasPlans = parsed.some(holdsPlan);
   const snapshots = snapshotsIn(parsed);
@@ -74,17 +55,18 @@ export function openRepository(
     }
   }
   const inputs = [...withIncludes(parsed), ...config.parsed()].map(({ file }) => file).filter((file) => !withheld.has(file));
-  return { tree, walk: filter.walk, hasPlans, snapshots, withheld, ownFiles: new Set([...inputs, ...tree.files.filter(isRuleFile)]) };
+  return { tree, hasPlans, snapshots, withheld, ownFiles: new Set([...inputs, ...tree.files.filter(isRuleFile)]) };
 }
 
-function cachingWalk(): typeof walk {
+/** Lists each folder of a tree once. */
+export const cachingWalk = memoize((_tree: Tree): typeof walk => {
   const results = new Map<string, WalkResult>();
   return (path) => {
     const result = results.get(path) ?? walk(path);
     results.set(path, result);
     return { ...result, candidates: [...result.candidates] };
   };
-}
+});
 
 const isUnrelated = (tree: Tree, file: string): boolean =>
   tree.role(file) === 'other' && tree.parsed(file).problems.length > 0 && !INPUT_NAME.test(posix.basename(file));

@@ -4,7 +4,8 @@ import { resolve } from 'node:path';
 import { link } from '../changes/checkout.js';
 import type { SideLocation } from '../changes/load-side.js';
 import type { ProjectOptions } from '../options.js';
-import { holdsPlan, type Repository } from './repository.js';
+import { holdsPlan } from './repository.js';
+import type { Repository } from '../../gitops/repository.js';
 
 /** Resolves each `--inventory` that neither side contains against the working directory. */
 export function withSharedInventory(options: ProjectOptions, sides: readonly SideLocation[]): ProjectOptions {

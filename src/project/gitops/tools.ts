@@ -7,6 +7,7 @@ import { objectsIn } from '../../gitops/desired/object.js';
 import type { Json } from '../../read/kubectl/cursor.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type TemporaryFolder, temporaryFolder } from '../changes/temporary-folder.js';
+import { RenderError, type StagedFiles, type Tools } from '../../gitops/render/tools.js';
 import { asYaml11 } from '../../gitops/render/yaml-1-1.js';
 
 export interface RenderOptions {
@@ -16,11 +17,6 @@ export interface RenderOptions {
   readonly renderTimeout?: number | undefined;
 }
 
-/** The repository's content cannot be rendered, or must not be. */
-export class RenderError extends Error {}
-
-export type StagedFiles = Map<string, string | Uint8Array>;
-
 const DEFAULT_TIMEOUT = 60;
 /** All runs together may take this many time limits. */
 const TOTAL_TIMEOUTS = 10;
@@ -28,7 +24,7 @@ const MAX_OUTPUT = 256 * 1024 * 1024;
 const NETWORK_VARIABLE = /^(?:PATH|(?:HTTPS?|NO)_PROXY|SSL_CERT_(?:FILE|DIR))$/i;
 
 /** Runs kustomize and helm on copies of the files that they need, without the user's plugins, credentials or environment. */
-export class Tools {
+export class InstalledTools implements Tools {
   readonly allowRemote: boolean;
   private readonly timeout: number;
   private remaining: number;
@@ -55,13 +51,11 @@ export class Tools {
     return this.programs.get(name);
   }
 
-  /** Removes the temporary folder. Results stay cached. */
   close(): void {
     this.folder?.remove();
     this.folder = undefined;
   }
 
-  /** The objects that the last command prints. Identical input is rendered once. Throws a RenderError. */
   render(program: string, commands: readonly (readonly string[])[], files: StagedFiles): readonly Json[] {
     const hash = createHash('sha256').update(JSON.stringify([program, commands]));
     for (const [name, content] of files) hash.update(`\0${name}\0${content.length}\0`).update(content);

@@ -4,56 +4,44 @@ import { type FileRole, onlyDeclaresObjects, roleOf } from '../../gitops/desired
 import { isEqual } from '../../gitops/desired/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { bundleOf } from '../discovery/bundles.js';
-import { isDocument, isSkippedName, normalizePath, readTextFile } from '../discovery/files.js';
+import { isSkippedName, normalizePath, readTextFile } from '../discovery/files.js';
+import { isDocument } from '../../source/file-names.js';
 import { type Ignores, ignoresOf, inFolder, isIgnored } from '../discovery/git-ignore.js';
 import { trackedIgnoredFiles } from '../changes/git.js';
 import { cached } from '../../kubernetes/scheduler/cached.js';
 import { memoize } from '../../model/memoize.js';
+import {
+  isBelow,
+  isKustomization,
+  joinPath,
+  KUSTOMIZATION_NAMES,
+  NORMALIZED,
+  type PathKind,
+  type Tree,
+  type TreeReads,
+} from '../../gitops/tree.js';
 import type { Parser } from '../../gitops/parser.js';
-
-export const KUSTOMIZATION_NAMES: readonly string[] = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
-export const isKustomization = (file: string): boolean => KUSTOMIZATION_NAMES.includes(file.slice(file.lastIndexOf('/') + 1));
-export const isBelow = (file: string, folder: string): boolean => folder === '.' || file === folder || file.startsWith(`${folder}/`);
-
-/** A relative path without empty, `.` or `..` parts. */
-const NORMALIZED = /^(?!\.\.?(?:\/|$))[^/]+(?:\/(?!\.\.?(?:\/|$))[^/]+)*$/;
-
-export function joinPath(...parts: string[]): string {
-  const joined = (parts[0] === '.' && parts.length > 1 ? parts.slice(1) : parts).join('/');
-  return NORMALIZED.test(joined) ? joined : posix.join(...parts).replace(/(?<=.)\/$/, '');
-}
-
-/** Ansible also reads variable files without an extension. */
-export const isVariablesFile = (file: string): boolean => /(?:^|\/)(?:group|host)_vars\/(?:.*\/)?[\w-]+$/.test(file);
 
 /** Dot folders in which tools and people keep manifests. */
 const DEPLOYMENT_FOLDER = /^\.(?:k8s|kubernetes|helm|deploy|argo(?:cd)?|flux)$/;
 const isHidden = (name: string): boolean => isSkippedName(name) && !DEPLOYMENT_FOLDER.test(name);
 
-type PathKind = 'file' | 'folder' | 'missing' | 'outside';
-
-/** Questions that were put to a tree, each of which tells whether another tree has the same answer. */
-export type TreeReads = readonly ((other: Tree) => boolean)[];
-
 const cachedRoleOf = memoize(roleOf);
 
-/** One state of a repository. Paths are relative to `folder`, and nothing outside the repository is read, not even through a link. */
-export class Tree {
+/** A tree on disk. It follows no link that leaves the repository. */
+export class FolderTree implements Tree {
   readonly folder: string;
   /** The top of the git repository, else `folder`. */
   readonly root: string;
-  /** The files to check, sorted, without most dot folders and what git ignores. */
   readonly files: readonly string[];
-  /** The folders that have a Chart.yaml. */
   readonly charts: readonly string[];
   readonly parse: Parser;
-  /** The links among the files to check that leave the repository, with their absolute targets. */
   readonly outsideLinks = new Map<string, string>();
   private readonly kinds = new Map<string, PathKind>();
   private readonly listings = new Map<string, readonly string[]>();
   /** The names in each folder that has been listed. */
   private readonly names = new Map<string, ReadonlySet<string>>();
-  private readonly prefix: string;
+  readonly prefix: string;
   private readonly roles = new Map<string, FileRole>();
   private readonly declaring = new Map<string, boolean>();
   private reads: TreeReads[number][] | undefined;
@@ -68,7 +56,6 @@ export class Tree {
     this.charts = this.files.filter((file) => posix.basename(file) === 'Chart.yaml').map((file) => posix.dirname(file));
   }
 
-  /** Runs a function, and notes what it asks about paths. `files` and `charts` are not noted. */
   record<T>(run: () => T): { readonly result: T; readonly reads: TreeReads } {
     const reads: TreeReads[number][] = [(other) => other.prefix === this.prefix];
     this.reads = reads;
@@ -102,7 +89,6 @@ export class Tree {
     return stats.isFile() ? 'file' : 'missing';
   }
 
-  /** The files at or below a path. */
   list(path: string, { dotFiles = false } = {}): readonly string[] {
     const files = cached(this.listings, `${dotFiles} ${path}`, () => this.walk(path, dotFiles));
     this.reads?.push((other) => isEqual(other.list(path, { dotFiles }), files));
@@ -169,7 +155,6 @@ export class Tree {
     return role;
   }
 
-  /** Whether its role is known, without parsing it, to be neither `input` nor `other`. */
   onlyDeclaresObjects(file: string): boolean {
     return cached(this.declaring, file, () => isDocument(file) && !this.isInBundle(file) && onlyDeclaresObjects(this.text(file) ?? ''));
   }
@@ -198,7 +183,6 @@ export class Tree {
     return KUSTOMIZATION_NAMES.map((name) => joinPath(folder, name)).find((file) => this.kind(file) === 'file');
   }
 
-  /** Resolves a path that Flux or Argo CD give from the top of the repository. A folder that holds a whole checkout counts as a top. */
   fromRoot(path: string): string {
     const local = joinPath('.', path);
     if (this.kind(local) !== 'missing') return local;
@@ -206,7 +190,6 @@ export class Tree {
     return this.kind(rooted) === 'missing' ? local : rooted;
   }
 
-  /** The path of a file from the top of the repository. */
   rooted(file: string): string {
     return file.includes('..') || isAbsolute(file)
       ? normalizePath(relative(this.root, resolve(this.folder, file)))
