@@ -14,6 +14,7 @@ const MAY: Record<string, readonly string[]> = {
   kubernetes: ['model'],
   source: ['model/place'],
   addons: ['model', 'source', 'read', 'runbooks'],
+  platforms: ['model', 'source', 'read', 'runbooks', 'gitops', 'procedure'],
   balancers: ['model', 'source', 'read', 'simulate'],
   gitops: ['model', 'source', 'read', 'judge', 'compare', 'report/text/phrases'],
   read: ['runbooks', 'balancers', 'addons', 'model', 'source'],
@@ -121,7 +122,7 @@ export function strays(file: string, text: string): string[] {
     if (SCRIPTS.test(`${target}.ts`)) return true;
     const into = target.includes('/') ? target.split('/')[0]! : `${target}.ts`;
     if (into === layer || into === 'generated') return false;
-    if (into === 'kubernetes' && MAY[layer]?.includes('model')) return false;
+    if ((into === 'kubernetes' || into === 'platforms') && layer !== 'model' && MAY[layer]?.includes('model')) return false;
     return !(MAY[layer] ?? []).some((allowed) => allowed === into || allowed === target);
   });
 }

@@ -11,7 +11,7 @@ import type { DeployedObject, Deployer } from './delivery.js';
 import { fieldsOf } from './fields.js';
 import { isFluxKustomization, renderFluxKustomization } from './render/flux.js';
 import { isHelmRelease, renderHelmRelease } from './render/helm-release.js';
-import { isK3sChart, renderK3sChart } from './render/k3s-chart.js';
+import { isK3sChart, renderK3sChart } from './render/helm-controller.js';
 import { deliveryOf, policyOf } from './policies.js';
 import { isSameOn, type Lookup, ProviderIndex, type Staged } from './postponed.js';
 import { renderUnit } from './render/render-unit.js';

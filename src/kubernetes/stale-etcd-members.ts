@@ -1,4 +1,4 @@
-import { installerOf } from '../model/installer.js';
+import { installerOf } from '../platforms/detect.js';
 import type { Inventory } from '../model/inventory.js';
 
 /** Installers that leave the etcd member of a lost machine registered. k3s, RKE2 and others remove it with the node. */

@@ -1,5 +1,5 @@
 /** Stopping, starting and restarting the components on a host. */
-import { distributionOn, SIMULATED_COMPONENTS } from '../model/components.js';
+import { distributionOn, SIMULATED_COMPONENTS } from '../platforms/components.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Platform, Site } from '../model/site.js';
 import { ADDRESS, byHand, type Command, NODE, shellWord } from './command.js';

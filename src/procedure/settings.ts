@@ -1,6 +1,6 @@
 /** The commands that change the settings of a cluster. Where they depend on the site, a comment states the setting. */
 import { type Difference, differences } from '../model/differences.js';
-import { installerOf } from '../model/installer.js';
+import { installerOf } from '../platforms/detect.js';
 import type { Budget, Inventory, LoadBalancer, Webhook, Workload } from '../model/inventory.js';
 import { f5Member, f5Pool } from './balancers.js';
 import { shellWord } from './command.js';

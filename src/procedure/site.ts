@@ -1,8 +1,8 @@
 /** Extracts from an inventory what the commands of a plan depend on. */
 import { parseVersion } from '../kubernetes/versions.js';
 import { normalizeReference, podReferences, refersToWorkload } from '../kubernetes/workload-ref.js';
-import { changesStore } from '../model/components.js';
-import { installerOf } from '../model/installer.js';
+import { changesStore } from '../platforms/components.js';
+import { installerOf } from '../platforms/detect.js';
 import {
   etcdHost,
   findNode,

@@ -1,6 +1,6 @@
 /** A whole plan as a list of stages, each of which repeats the same tasks for some batches of nodes. */
 import { hasTrait } from '../model/actions.js';
-import { isAllOfKubernetes } from '../model/components.js';
+import { isAllOfKubernetes } from '../platforms/components.js';
 import { findNode, type Inventory } from '../model/inventory.js';
 import type { ActionStep, Plan, Step } from '../model/plan.js';
 import type { Site } from '../model/site.js';

@@ -1,5 +1,5 @@
 /** Upgrades, where the platform has one way to do them. */
-import { isAllOfKubernetes } from '../model/components.js';
+import { isAllOfKubernetes } from '../platforms/components.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { byHand, type Command, NODE, shellWord } from './command.js';

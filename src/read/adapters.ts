@@ -1,7 +1,7 @@
 import { as3 } from '../balancers/f5/as3/as3.js';
 import { aws } from '../balancers/aws-nlb/aws.js';
 import { bigip } from '../balancers/f5/bigip/bigip.js';
-import { certificates } from './certificates/certificates.js';
+import { certificates } from '../platforms/kubeadm/certificates.js';
 import { connections } from './connections/connections.js';
 import type { Adapter } from './fragment.js';
 import { haproxy } from '../balancers/haproxy/haproxy.js';

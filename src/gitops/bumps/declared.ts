@@ -2,7 +2,7 @@
 import { isRecord } from '../../model/record.js';
 import type { Place } from '../../model/place.js';
 import type { Declaration, SourceDocument, VersionSource } from '../versions/declaration.js';
-import { isKubeadmConfiguration } from '../versions/kubeadm.js';
+import { isKubeadmConfiguration } from '../../platforms/kubeadm/versions.js';
 import { FILE_SOURCE_GROUPS, FILE_SOURCES, OBJECT_SOURCES } from '../versions/sources.js';
 import { keyOf } from '../desired/object.js';
 import { textAt, valueAt } from '../desired/values.js';

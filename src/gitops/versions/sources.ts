@@ -1,14 +1,14 @@
-import { ansibleVariables } from './ansible.js';
-import { clusterApi } from './cluster-api.js';
+import { ansibleVariables } from '../../platforms/k3s/versions.js';
+import { clusterApi } from '../../platforms/cluster-api/versions.js';
 import type { VersionSource } from './declaration.js';
-import { eksctl } from './eksctl.js';
-import { kops } from './kops.js';
-import { kubeadm } from './kubeadm.js';
-import { kubespray } from './kubespray.js';
-import { systemUpgrade } from './system-upgrade.js';
-import { machineConfig, talconfig } from './talos.js';
+import { eksctl } from '../../platforms/eks/versions.js';
+import { kops } from '../../platforms/kops/versions.js';
+import { kubeadm } from '../../platforms/kubeadm/versions.js';
+import { kubespray } from '../../platforms/kubespray/versions.js';
+import { systemUpgrade } from '../../platforms/system-upgrade-controller/versions.js';
+import { machineConfig, talconfig } from '../../platforms/talos/upgrades.js';
 import { terraform } from './terraform.js';
-import { tuppr } from './tuppr.js';
+import { tuppr } from '../../platforms/talos/tuppr.js';
 
 /** Objects that a controller acts on once they are deployed. */
 export const OBJECT_SOURCES: readonly VersionSource[] = [systemUpgrade, clusterApi, tuppr];

@@ -1,4 +1,4 @@
-import { endpointHost } from '../../model/endpoint.js';
+import { endpointHost } from '../../kubernetes/api-endpoint.js';
 import { findNode, type Inventory, isControlPlane, type LoadBalancer, type Member, type Node } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { namesOfPart } from '../../model/node-set.js';

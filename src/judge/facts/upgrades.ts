@@ -1,5 +1,5 @@
-import { installerOf } from '../../model/installer.js';
-import { distributionOn, isAllOfKubernetes } from '../../model/components.js';
+import { installerOf } from '../../platforms/detect.js';
+import { distributionOn, isAllOfKubernetes } from '../../platforms/components.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
 import { everyMember, type Members, NodeSet, overlap, partNamed, sizeOfMembers, without } from '../../model/node-set.js';
 import { type Place, placeOf } from '../../model/place.js';

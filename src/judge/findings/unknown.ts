@@ -1,6 +1,6 @@
 import type { Evidence, Finding } from '../../model/finding.js';
 import { findNode, type Inventory, nodesIn } from '../../model/inventory.js';
-import { installerOf } from '../../model/installer.js';
+import { installerOf } from '../../platforms/detect.js';
 import type { Place } from '../../model/place.js';
 import { commandForFact, DEFAULTS, fieldForFact } from './fact-commands.js';
 import type { Fact } from '../relation.js';

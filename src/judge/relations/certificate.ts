@@ -1,5 +1,5 @@
-import { distributionOn } from '../../model/components.js';
-import { installerOf } from '../../model/installer.js';
+import { distributionOn } from '../../platforms/components.js';
+import { installerOf } from '../../platforms/detect.js';
 import { type Certificate, findNode, isCertificateAuthority } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';

@@ -1,5 +1,5 @@
 import { hasTrait } from '../../model/actions.js';
-import { distributionOn, isAllOfKubernetes } from '../../model/components.js';
+import { distributionOn, isAllOfKubernetes } from '../../platforms/components.js';
 import { crossesMinor, restartsContainers } from '../../kubernetes/container-hash.js';
 import { countOf, findNode, type Inventory, type Node } from '../../model/inventory.js';
 import { NodeSet, sizeOfMembers } from '../../model/node-set.js';

@@ -1,4 +1,4 @@
-import { installerOf } from '../../model/installer.js';
+import { installerOf } from '../../platforms/detect.js';
 import { isControlPlane } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { addedBetween } from '../../kubernetes/node-role-changes.js';

@@ -1,5 +1,5 @@
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
-import { PLATFORM_CHANGES, type PlatformChange } from '../../kubernetes/versions/platforms.js';
+import { PLATFORM_CHANGES, type PlatformChange } from '../../platforms/breaking-changes.js';
 import { remediesIn } from '../../kubernetes/versions/remedies.js';
 import { callsOf, type Remedy } from '../../model/effects.js';
 import type { Inventory } from '../../model/inventory.js';

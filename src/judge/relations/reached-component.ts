@@ -1,4 +1,4 @@
-import { isRemovedByKubeadm } from '../../kubernetes/kubeadm-flags.js';
+import { isRemovedByKubeadm } from '../../platforms/kubeadm/kubelet-flags.js';
 import { callsOf } from '../../model/effects.js';
 import { isControlPlane } from '../../model/inventory.js';
 import { REACH_FIELDS, type Reaching, reachFieldsOf, reaching } from '../facts/reach.js';

@@ -1,4 +1,4 @@
-import { installerOf } from '../../model/installer.js';
+import { installerOf } from '../../platforms/detect.js';
 import { placeOf } from '../../model/place.js';
 import { removedBetween } from '../../kubernetes/node-role-changes.js';
 import { relation, type Row } from '../relation.js';

@@ -1,5 +1,5 @@
 import { placeOf } from '../../model/place.js';
-import { installerIn } from '../../model/plan-installer.js';
+import { installerIn } from '../../platforms/plan-installer.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { compareMinors, compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { relation, type Row } from '../relation.js';

@@ -1,4 +1,4 @@
-import { installerOf } from '../../model/installer.js';
+import { installerOf } from '../../platforms/detect.js';
 import { type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 

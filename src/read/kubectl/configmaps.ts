@@ -5,7 +5,7 @@ import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { type Cursor, child, cursorOf, placeAt, text } from './cursor.js';
 import { type Draft, given } from './draft.js';
-import { readKubeadm } from './kubeadm.js';
+import { readKubeadm } from '../../platforms/kubeadm/configuration.js';
 import { kubeconfigOf } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';
 import { readKubeProxyConfiguration } from './kube-proxy-config.js';

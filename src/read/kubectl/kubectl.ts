@@ -9,7 +9,7 @@ import { type Draft, fragmentsOf, newDraft } from './draft.js';
 import { isMemberList, readMemberList } from './etcd-members.js';
 import { KINDS, type KindReader } from './kinds.js';
 import { isConfigz, readConfigz } from './kubelet-config.js';
-import { isNodeup, readNodeup } from './nodeup.js';
+import { isNodeup, readNodeup } from '../../platforms/kops/nodeup.js';
 import { groupOf, type KubeObject, looksLikeObject, objectsOf } from './objects.js';
 import { isSnapshot, readSnapshot, snapshotErrors } from './snapshot.js';
 import { withWholeResources } from './whole-resources.js';

@@ -1,11 +1,11 @@
-import { ETCD_MANAGER } from '../../model/installer.js';
+import { ETCD_MANAGER } from '../../platforms/detect.js';
 import type { ControlPlane } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import type { ListedPod } from '../fragment.js';
 import { type Cursor, children, stepOf, texts } from './cursor.js';
 import type { Draft } from './draft.js';
 import { imageOf } from './image.js';
-import { hostOf } from './kubeadm.js';
+import { hostOf } from '../../platforms/kubeadm/configuration.js';
 
 const COMPONENTS = {
   'kube-apiserver': 'apiserver',

@@ -1,7 +1,7 @@
 /** Other spellings of values in native documents. One is accepted only if it has a single meaning. */
 import type { ClusterInventorySpec } from '../../generated/documents.js';
 import type { SchemaError } from '../../generated/validators.js';
-import { SIMULATED_COMPONENTS } from '../../model/components.js';
+import { SIMULATED_COMPONENTS } from '../../platforms/components.js';
 
 const fold = (word: string): string => word.toLowerCase().replaceAll(/[\s_-]/g, '');
 

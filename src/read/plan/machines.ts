@@ -1,4 +1,4 @@
-import { ETCD_MANAGER } from '../../model/installer.js';
+import { ETCD_MANAGER } from '../../platforms/detect.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep, NodeTarget, Plan, Step } from '../../model/plan.js';
 import { platformDrain } from '../pools/steps.js';

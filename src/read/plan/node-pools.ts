@@ -7,7 +7,7 @@ import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
 import { awaitedBy, type BackgroundRollout, waitFor } from '../pools/background.js';
 import { configuredOptions, isUpdateDisabled } from '../pools/configuration.js';
 import { groupsOf, poolOf, scaled, selectNodes, sizedGroup, sizeOf } from '../pools/groups.js';
-import { type Platform, PLATFORMS, UNKNOWN_PROVIDER } from '../pools/platforms.js';
+import { type Platform, PLATFORMS, UNKNOWN_PROVIDER } from '../../platforms/rollouts.js';
 import { backgroundSequence, deletionSteps, derivedStep, updateSteps } from '../pools/steps.js';
 
 interface Rollout {

@@ -2,7 +2,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import { numberAt, type ResourceRequest, resourcesOf, textAt, valuesAt } from '../../model/resource.js';
 import type { NodeAmount, RolloutOptions } from '../../model/rollout.js';
-import { type Platform, PLATFORMS } from './platforms.js';
+import { type Platform, PLATFORMS } from '../../platforms/rollouts.js';
 
 export const EKSCTL_CONFIG: ResourceRequest = { group: 'eksctl.io', kind: 'ClusterConfig', paths: [] };
 const KOPS_CLUSTER = { group: 'kops.k8s.io', kind: 'Cluster', paths: [] };

@@ -5,7 +5,7 @@ import type { Action, ActionStep, Step } from '../../model/plan.js';
 import type { PoolRollout, RolloutOptions } from '../../model/rollout.js';
 import { INSTANT } from '../../runbooks/commands/resolve/rewrite.js';
 import { type NodeGroup, sizeOf } from './groups.js';
-import type { Platform } from './platforms.js';
+import type { Platform } from '../../platforms/rollouts.js';
 
 export const derivedStep = ({ id, at }: Pick<Step, 'id' | 'at'>, action: Action, fields: Partial<ActionStep> = {}): ActionStep => ({
   kind: 'action',

@@ -2,7 +2,7 @@
 import { MANAGED_LABEL } from '../../kubernetes/node-template.js';
 import { type Inventory, labelOf, type Node } from '../../model/inventory.js';
 import type { NewPool, NodeTemplate, PlatformName } from '../../model/rollout.js';
-import { PLATFORMS, poolLabelsOf } from './platforms.js';
+import { PLATFORMS, poolLabelsOf } from '../../platforms/rollouts.js';
 
 const INSTANCE_TYPE = 'node.kubernetes.io/instance-type';
 

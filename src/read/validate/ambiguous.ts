@@ -1,5 +1,5 @@
 import { normalizeReference } from '../../kubernetes/workload-ref.js';
-import { refersToDns } from '../../model/dns-reference.js';
+import { refersToDns } from '../../platforms/cluster-dns.js';
 import { deletesOf } from '../../model/effects.js';
 import type { Finding } from '../../model/finding.js';
 import { type Inventory, workloadAliases } from '../../model/inventory.js';

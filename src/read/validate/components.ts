@@ -1,5 +1,5 @@
 import { hasTrait } from '../../model/actions.js';
-import { balancersBy, isBalancer, SIMULATED_COMPONENTS } from '../../model/components.js';
+import { balancersBy, isBalancer, SIMULATED_COMPONENTS } from '../../platforms/components.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';

@@ -1,7 +1,7 @@
 import { unsimulatedConstraints } from './scheduling.js';
 import { hasTrait } from '../../model/actions.js';
 import { applySet } from '../../model/configure.js';
-import { refersToDns } from '../../model/dns-reference.js';
+import { refersToDns } from '../../platforms/cluster-dns.js';
 import type { Finding } from '../../model/finding.js';
 import { type Inventory, workloadAliases } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';

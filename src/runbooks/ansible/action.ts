@@ -7,7 +7,7 @@ import type { RunbookStep } from '../runbook.js';
 import { assume } from './assumptions.js';
 import { noteFailingCheck, requireTaskOperands } from './checks.js';
 import { cached } from './documents.js';
-import { isUnchangedDnsSetting } from './galaxy/kubespray-dns.js';
+import { isUnchangedDnsSetting } from '../../platforms/kubespray/dns-settings.js';
 import { isLocalhost } from './inventory.js';
 import { type Iteration, iterationsOf, keywordOf, loopKeyOf } from './iterations.js';
 import { render } from './jinja/evaluate.js';

@@ -3,7 +3,7 @@
  * The fields are those in the examples of the AWS CLI (`eks list-nodegroups`), the EKS user guide and MicrosoftDocs/azure-aks-docs.
  */
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
-import { poolLabelsOf } from '../../read/pools/platforms.js';
+import { poolLabelsOf } from '../../platforms/rollouts.js';
 import { attempt, giveUp, joinLines, known, lookUp, type Output } from '../text/evaluation.js';
 import { asText } from '../text/fields.js';
 import { valuesAt } from '../text/jsonpath.js';

@@ -11,7 +11,7 @@ import { probeHost } from './host.js';
 import { kubectlGet, kubectlOptions } from './kubectl-get.js';
 import { outcome } from './outcome.js';
 import { etcdMember } from './etcd-member.js';
-import { talosctl } from './talosctl.js';
+import { talosctl } from '../../platforms/talos/queries.js';
 import type { ClusterView } from './view.js';
 
 const controlPlaneOf = memoize((inventory: Inventory) =>

@@ -1,5 +1,5 @@
 /** The units and files that a node has because of its role, before a runbook changes anything. */
-import { distributionOn } from '../../model/components.js';
+import { distributionOn } from '../../platforms/components.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
 
 export interface NodeRole {

@@ -17,8 +17,8 @@ import { parseArguments } from './flags.js';
 import { READ_ONLY, RUNS_TEXT, UNKNOWN } from './program.js';
 import { programOf, traitsOf } from './programs.js';
 import { absolutePath } from './programs/files.js';
-import { installer } from './programs/k3s-rke2.js';
-import { generatedCommand } from './programs/talhelper.js';
+import { installer } from '../../platforms/k3s/programs.js';
+import { generatedCommand } from '../../platforms/talos/talhelper.js';
 import { unwrap } from './wrappers.js';
 
 /** Limits the commands inside commands that are read for one text. */

@@ -1,7 +1,7 @@
 /** An upgrade of `<node-pool>` is carried out for each pool of the cluster. */
 import { type Inventory, labelOf, type Node } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
-import { PLATFORMS, poolLabelsOf } from '../../read/pools/platforms.js';
+import { PLATFORMS, poolLabelsOf } from '../../platforms/rollouts.js';
 import type { PlatformName } from '../../model/rollout.js';
 
 export const isPoolName = (name: string): boolean =>

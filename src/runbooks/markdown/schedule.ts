@@ -13,7 +13,7 @@ import { HOST_WORD, namedTarget, nodeNamed, type Target } from './prose/targets.
 import { DISRUPTION } from './prose/vocabulary.js';
 import { remember, report, type Session } from './session.js';
 import { hasDisruptiveLine } from './transcript.js';
-import { asFurtherUpgrade, nextUpgradedNode, rememberUpgrade } from './upgraded-node.js';
+import { asFurtherUpgrade, nextUpgradedNode, rememberUpgrade } from '../../platforms/kubeadm/markdown.js';
 import { actionsOf, headOf, infer, nodesOfSteps } from './accounting/guesses.js';
 import { splitBefore } from './lists.js';
 import { keyOf } from './accounting/labels.js';

@@ -8,7 +8,7 @@ import { traitsOf } from '../commands/programs.js';
 import { KUBECTL_FLAGS } from '../commands/programs/kubectl/kubectl.js';
 import { DEFAULT_WAIT_TIMEOUT } from '../commands/programs/kubectl/wait.js';
 import { objectsOf } from '../commands/programs/kubectl/objects.js';
-import { upgradePlanSteps } from '../commands/upgrade-plan-steps.js';
+import { upgradePlanSteps } from '../../platforms/system-upgrade-controller/inline-plans.js';
 import { kubectlGet, kubectlOptions } from '../cluster/kubectl-get.js';
 import { hasStaleStatus } from '../cluster/view.js';
 import { stepOf } from '../documents.js';

@@ -1,4 +1,4 @@
-import { isBoundToContainerd } from '../../model/components.js';
+import { isBoundToContainerd } from '../../platforms/components.js';
 import { findNode, type Node } from '../../model/inventory.js';
 import { nameOfPart, type NodePart, sizeOfPart } from '../../model/node-set.js';
 import { placeOf } from '../../model/place.js';

@@ -1,7 +1,7 @@
 import { splitEndpoint } from '../../kubernetes/dependencies/address-index.js';
 import { apiPathOf } from '../../kubernetes/dependencies/api-endpoints.js';
 import { leavesStaleMembers } from '../../kubernetes/stale-etcd-members.js';
-import { endpointNode } from '../../model/endpoint.js';
+import { endpointNode } from '../../kubernetes/api-endpoint.js';
 import { list } from '../../model/list.js';
 import { placeOf } from '../../model/place.js';
 import { hasUnknownEffects } from '../../model/unknown-effects.js';

@@ -1,4 +1,4 @@
-import { balancersBy, distributionOn, isBalancer, isDocker, isRuntime, isSameService } from '../../model/components.js';
+import { balancersBy, distributionOn, isBalancer, isDocker, isRuntime, isSameService } from '../../platforms/components.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { EVERY_NODE } from '../../model/targets.js';

@@ -1,4 +1,4 @@
-import { distributionOn, isAllOfKubernetes } from '../../model/components.js';
+import { distributionOn, isAllOfKubernetes } from '../../platforms/components.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';

@@ -1,5 +1,5 @@
 import { describeDuration } from '../../model/duration.js';
-import { endpointNode } from '../../model/endpoint.js';
+import { endpointNode } from '../../kubernetes/api-endpoint.js';
 import type { Inventory, LoadBalancer, Member } from '../../model/inventory.js';
 import { hasUnknownMembers } from '../../model/unknown-members.js';
 import type { VirtualIp } from '../../model/virtual-ip.js';

@@ -6,7 +6,7 @@ import { cniAgentsOf } from '../../kubernetes/dependencies/extractors/cni.js';
 import { hostKey } from '../../kubernetes/dependencies/ip-range.js';
 import { workloadsById } from '../../kubernetes/dependencies/objects.js';
 import { applySet } from '../../model/configure.js';
-import { endpointNode } from '../../model/endpoint.js';
+import { endpointNode } from '../../kubernetes/api-endpoint.js';
 import { countOf, type Inventory, isControlPlane } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { memoize } from '../../model/memoize.js';

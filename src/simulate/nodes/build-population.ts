@@ -8,7 +8,7 @@ import { equivalenceClassesOf, equivalenceKey, withoutNamedNodes } from './equiv
 import { ownEndpointsOf, plannedEndpointsOf } from '../balancer/own-endpoints.js';
 import { kubeletTraits } from '../connections/clients/kubelet.js';
 import { kubeProxyTraits } from '../connections/clients/kube-proxy.js';
-import { endpointNode } from '../../model/endpoint.js';
+import { endpointNode } from '../../kubernetes/api-endpoint.js';
 import { memoize } from '../../model/memoize.js';
 import { watcherTraits } from '../connections/clients/watcher.js';
 import { affectedServices } from '../service/affected-services.js';

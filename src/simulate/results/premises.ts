@@ -1,7 +1,7 @@
 import { describeDurationRange, describeDuration, type Range, range, formatDuration } from '../../model/duration.js';
 import { directVirtualIpAt } from '../balancer/direct-virtual-ips.js';
 import { describeOwnEndpoints } from '../balancer/endpoint-premises.js';
-import { endpointNode } from '../../model/endpoint.js';
+import { endpointNode } from '../../kubernetes/api-endpoint.js';
 import { type InferredFact, type Inventory, isControlPlane, type LoadBalancer } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';

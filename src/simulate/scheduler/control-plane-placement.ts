@@ -1,5 +1,5 @@
 import { toleratesControlPlane } from '../../kubernetes/scheduler/filters/taint-toleration.js';
-import { installerOf } from '../../model/installer.js';
+import { installerOf } from '../../platforms/detect.js';
 import { memoize } from '../../model/memoize.js';
 import type { Choices, Dimension } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';

@@ -1,4 +1,4 @@
-import { isBoundToContainerd, isDocker } from '../../model/components.js';
+import { isBoundToContainerd, isDocker } from '../../platforms/components.js';
 import { findNode, type Inventory, type Node, workloadPath } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type ActionStep, actionsOf, type NodeTarget, type Plan, type Step } from '../../model/plan.js';

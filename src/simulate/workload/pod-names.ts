@@ -1,5 +1,5 @@
 import { normalizeReference, refersToWorkload } from '../../kubernetes/workload-ref.js';
-import { refersToDns } from '../../model/dns-reference.js';
+import { refersToDns } from '../../platforms/cluster-dns.js';
 import { memoize } from '../../model/memoize.js';
 import type { PodSet, RunningPod } from './pod-set.js';
 

@@ -7,11 +7,11 @@ import { containsUnknown, listOf, type Mapping, own } from '../jinja/values.js';
 import type { Role } from '../roles.js';
 import { report, type Run, type Scope, targetOf } from '../state.js';
 import { environmentOf, unknownConditions } from '../variables.js';
-import { K3S_PLAYBOOKS, K3S_ROLES } from './k3s-orchestration.js';
-import { KUBESPRAY_CHECKS, KUBESPRAY_REMOVE, KUBESPRAY_UPGRADE } from './kubespray.js';
-import { LABLABS_RKE2 } from './lablabs-rke2.js';
+import { K3S_PLAYBOOKS, K3S_ROLES } from '../../../platforms/k3s/k3s-ansible.js';
+import { KUBESPRAY_CHECKS, KUBESPRAY_REMOVE, KUBESPRAY_UPGRADE } from '../../../platforms/kubespray/playbooks.js';
+import { LABLABS_RKE2 } from '../../../platforms/rke2/lablabs.js';
 import type { PlaybookModel, RoleModel } from './model.js';
-import { XANMANNING_K3S } from './xanmanning-k3s.js';
+import { XANMANNING_K3S } from '../../../platforms/k3s/xanmanning.js';
 
 const ROLES: Readonly<Record<string, RoleModel>> = { ...K3S_ROLES, 'xanmanning.k3s': XANMANNING_K3S, 'lablabs.rke2': LABLABS_RKE2 };
 /** Starts the folder of a modelled role, which no repository has. */

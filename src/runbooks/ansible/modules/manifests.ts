@@ -1,7 +1,7 @@
 /** Manifests that a playbook applies, where they make a controller drain, upgrade or replace nodes. */
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, showUnknown, simpleCommands } from '../../../source/shell.js';
-import { upgradePlanSteps } from '../../commands/upgrade-plan-steps.js';
+import { upgradePlanSteps } from '../../../platforms/system-upgrade-controller/inline-plans.js';
 import { stepOf } from '../../documents.js';
 import { render } from '../jinja/evaluate.js';
 import { textOf, wordSet } from '../jinja/values.js';

@@ -2,7 +2,7 @@
 import type { PlatformName, RolloutSettings } from '../../../model/rollout.js';
 import { formatCommand, hasUnknown } from '../../../source/shell.js';
 import { definedOptions, type PartialOptions } from '../../../read/pools/configuration.js';
-import { PLATFORMS } from '../../../read/pools/platforms.js';
+import { PLATFORMS } from '../../../platforms/rollouts.js';
 import type { Arguments } from '../flags.js';
 import { clusterStep, type Program, type Reading, UNKNOWN } from '../program.js';
 

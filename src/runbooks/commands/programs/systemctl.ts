@@ -1,5 +1,5 @@
 /** systemctl and service. Flags follow `systemctl --help`. */
-import { broadestComponent, SIMULATED_COMPONENTS } from '../../../model/components.js';
+import { broadestComponent, SIMULATED_COMPONENTS } from '../../../platforms/components.js';
 import {
   defineProgram,
   described,

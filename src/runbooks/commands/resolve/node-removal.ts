@@ -7,7 +7,7 @@ import { isNodeVariable } from '../parse.js';
 import { soleEffect } from '../run-step.js';
 import { isHostCleanup, resetsHost, stopsWorker, withoutEffect } from './host-cleanup.js';
 import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from './rewrite.js';
-import { installerOf } from '../../../model/installer.js';
+import { installerOf } from '../../../platforms/detect.js';
 
 /** Actions that can still target a host after it has left the cluster. */
 const AFTER_REMOVAL: ReadonlySet<Action> = new Set(['add', 'run', 'lb-member', 'etcd-member']);

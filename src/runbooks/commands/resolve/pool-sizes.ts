@@ -5,9 +5,9 @@ import type { Inventory, Node } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { type ActionStep, actionsOf, type Caveat, type Plan } from '../../../model/plan.js';
 import type { NodeTemplate, RolloutSettings } from '../../../model/rollout.js';
-import { configuredPools } from '../../../read/pools/eksctl-groups.js';
+import { configuredPools } from '../../../platforms/eks/configured-groups.js';
 import { selectNodes } from '../../../read/pools/groups.js';
-import { PLATFORMS, poolLabelsOf } from '../../../read/pools/platforms.js';
+import { PLATFORMS, poolLabelsOf } from '../../../platforms/rollouts.js';
 import { templateOfExistingPool, templateOfNewPool, zonesOf } from '../../../read/pools/templates.js';
 import { INSTANT, rewriteActions } from './rewrite.js';
 

@@ -2,7 +2,7 @@ import { baseName } from '../../../source/paths.js';
 import type { Effect } from '../../../model/effects.js';
 import { findNode, type Inventory } from '../../../model/inventory.js';
 import type { ActionStep, Plan } from '../../../model/plan.js';
-import { poolLabelsOf } from '../../../read/pools/platforms.js';
+import { poolLabelsOf } from '../../../platforms/rollouts.js';
 import { resolveHost } from '../../hosts.js';
 import type { StepDocument } from '../../runbook.js';
 import { isNodeVariable } from '../parse.js';

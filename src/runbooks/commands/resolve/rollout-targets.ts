@@ -2,7 +2,7 @@ import type { Inventory } from '../../../model/inventory.js';
 import type { Caveat, Plan } from '../../../model/plan.js';
 import { EVERY_NODE } from '../../../model/targets.js';
 import { poolOf } from '../../../read/pools/groups.js';
-import { PLATFORMS } from '../../../read/pools/platforms.js';
+import { PLATFORMS } from '../../../platforms/rollouts.js';
 import { rewriteActions } from './rewrite.js';
 
 const missingPool = (pool: string): Caveat => ({

@@ -2,9 +2,9 @@
 import { isRecord } from '../../../model/record.js';
 import { resolve } from '../../../source/paths.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
-import { systemUpgrade } from '../../../gitops/versions/system-upgrade.js';
-import { tuppr } from '../../../gitops/versions/tuppr.js';
-import { upgradePlanSteps } from '../../commands/upgrade-plan-steps.js';
+import { systemUpgrade } from '../../../platforms/system-upgrade-controller/versions.js';
+import { tuppr } from '../../../platforms/talos/tuppr.js';
+import { upgradePlanSteps } from '../../../platforms/system-upgrade-controller/inline-plans.js';
 import { textAt } from '../../../gitops/desired/values.js';
 import { stepOf } from '../../documents.js';
 import { ancestorsOf } from '../../folders.js';

@@ -1,5 +1,5 @@
 import { actionsWith } from '../../../model/actions.js';
-import { balancersBy, isBalancer } from '../../../model/components.js';
+import { balancersBy, isBalancer } from '../../../platforms/components.js';
 import type { ActionStep } from '../../../model/plan.js';
 import {
   stepsCausing,

@@ -1,4 +1,4 @@
-import { endpointNode } from '../../../model/endpoint.js';
+import { endpointNode } from '../../../kubernetes/api-endpoint.js';
 import type { LoadBalancer } from '../../../model/inventory.js';
 import type { Proposer, MitigationContext } from '../mitigation.js';
 

@@ -16,10 +16,10 @@ import {
 } from '../../program.js';
 import { withWaitGates } from '../node-pools.js';
 import { CNPG_COMMANDS, patchedSetting } from './addon-settings.js';
-import { patchedMachines } from './cluster-api.js';
+import { patchedMachines } from '../../../../platforms/cluster-api/patches.js';
 import { deleteObjects } from './delete.js';
 import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
-import { OPENSHIFT_COMMANDS } from './openshift.js';
+import { OPENSHIFT_COMMANDS } from '../../../../platforms/openshift/oc-adm.js';
 import { rolloutStatus, wait } from './wait.js';
 import { changeTemplate, rollout, scale, setImage, setTemplate, undo } from './workloads.js';
 

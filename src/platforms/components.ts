@@ -1,0 +1,109 @@
+import type { LoadBalancer, Node } from '../model/inventory.js';
+
+/** The Kubernetes components whose stop is simulated, by their names in steps. */
+const KUBERNETES: ReadonlySet<string> = new Set([
+  'coredns',
+  'kube-dns',
+  'kubelet',
+  'kube-proxy',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'etcd',
+]);
+
+/** Container runtimes and Docker shims whose containers keep running when they stop. */
+const RUNTIMES: ReadonlySet<string> = new Set(['containerd', 'cri-o', 'crio', 'cri-docker', 'cri-dockerd']);
+export const isRuntime = (component: string | undefined): boolean => component !== undefined && RUNTIMES.has(component);
+
+/** Docker stops its containers with it, unless live restore is enabled. */
+const DOCKER: ReadonlySet<string> = new Set(['docker', 'dockerd']);
+export const isDocker = (component: string | undefined): boolean => component !== undefined && DOCKER.has(component);
+
+/**
+ * Whether stopping containerd stops Docker too. The 18.09 and 19.03 packages have `BindsTo` in their unit (docker/for-linux#678, removed by
+ * docker/docker-ce-packaging#508).
+ */
+export const isBoundToContainerd = ({ containerRuntimeVersion = '' }: Pick<Node, 'containerRuntimeVersion'>): boolean =>
+  /^docker:\/\/(?:18\.0?9|19\.0?3)\./.test(containerRuntimeVersion);
+
+/**
+ * The services of single-process distributions, and the nodes that they run on. A server runs the API server, etcd, the controllers,
+ * kubelet and kube-proxy, and an agent the last two (https://docs.k3s.io/architecture, https://docs.rke2.io/architecture). k0s and MicroK8s
+ * are simulated in the same way, with MicroK8s's dqlite in place of etcd.
+ */
+const DISTRIBUTIONS: ReadonlyMap<string, 'servers' | 'agents' | 'both'> = new Map([
+  ['k3s', 'both'],
+  ['k3s-server', 'servers'],
+  ['k3s-agent', 'agents'],
+  ['rke2', 'both'],
+  ['rke2-server', 'servers'],
+  ['rke2-agent', 'agents'],
+  ['k0s', 'both'],
+  ['k0scontroller', 'servers'],
+  ['k0sworker', 'agents'],
+  ['microk8s', 'both'],
+]);
+
+/** The nodes that a distribution's service runs on. Undefined for any other component. */
+export const distributionOn = (component: string | undefined): 'servers' | 'agents' | 'both' | undefined =>
+  component === undefined ? undefined : DISTRIBUTIONS.get(component);
+
+/** Whether two names may refer to the same service on a node, like `k3s` and `k3s-agent`. */
+export const isSameService = (one: string | undefined, other: string | undefined): boolean =>
+  one === other || (one !== undefined && other !== undefined && (coversService(one, other) || coversService(other, one)));
+
+const coversService = (component: string, other: string): boolean =>
+  distributionOn(component) === 'both' && distributionOn(other) !== undefined && other.startsWith(component);
+
+/** Component names that stand for all of Kubernetes in an upgrade step. */
+const WHOLE: ReadonlySet<string> = new Set(['cluster', 'kubernetes', 'kubeadm']);
+
+/** Whether upgrading this component upgrades all of Kubernetes on the step's nodes. */
+export const isAllOfKubernetes = (component: string | undefined): boolean => {
+  const on = distributionOn(component);
+  return component === undefined || WHOLE.has(component) || on === 'both' || on === 'servers';
+};
+
+/**
+ * Whether an upgrade may write etcd data that the previous version cannot read, so that a rollback needs a snapshot
+ * (https://kubernetes.io/releases/version-skew-policy/; etcd supports downgrades only since 3.6: https://etcd.io/docs/latest/downgrades/).
+ */
+export const changesStore = (component: string | undefined): boolean =>
+  isAllOfKubernetes(component) || component === 'control-plane' || component === 'kube-apiserver' || component === 'etcd';
+
+/** Processes that run a balancer or hold its address. Stopping one stops that balancer instance. */
+const BALANCERS: ReadonlySet<string> = new Set(['haproxy', 'nginx', 'keepalived', 'kube-vip']);
+export const isBalancer = (component: string | undefined): boolean => component !== undefined && BALANCERS.has(component);
+
+/** The API balancers that a process runs. keepalived is assumed to hold the address of any balancer with several hosts. */
+export const balancersBy = (component: string, balancers: readonly LoadBalancer[]): readonly LoadBalancer[] =>
+  balancers.filter(
+    ({ fronts, vendor, hosts = [] }) =>
+      fronts === 'kube-apiserver' && (vendor === component || (component === 'keepalived' && hosts.length > 1)),
+  );
+
+/** The components whose stop is simulated for any inventory. */
+export const SIMULATED_COMPONENTS: ReadonlySet<string> = new Set([
+  ...KUBERNETES,
+  ...RUNTIMES,
+  ...DOCKER,
+  ...DISTRIBUTIONS.keys(),
+  ...BALANCERS,
+]);
+
+/**
+ * Whether stopping `component` implies or masks stopping `other`. For example, a stopped kubelet masks its runtime, and giving up the
+ * virtual IP masks the balancer's process.
+ */
+const includes = (component: string, other: string): boolean =>
+  other === component ||
+  coversService(component, other) ||
+  (isDocker(component) && (other === 'kubelet' || isRuntime(other))) ||
+  (component === 'kubelet' && isRuntime(other)) ||
+  (component === 'keepalived' && isBalancer(other)) ||
+  (distributionOn(component) !== undefined && (other === 'kubelet' || other === 'etcd' || isRuntime(other)));
+
+/** The component that includes all the others, if there is one. */
+export const broadestComponent = (components: readonly string[]): string | undefined =>
+  components.find((one) => components.every((other) => includes(one, other)));

@@ -1,0 +1,49 @@
+/** The node groups that `eksctl create nodegroup --config-file` creates (eksctl-io/eksctl `pkg/apis/eksctl.io/v1alpha5/types.go`). */
+import { type Inventory, labelOf } from '../../model/inventory.js';
+import { numberAt, resourcesOf, textAt, valuesAt } from '../../model/resource.js';
+import type { NewPool } from '../../model/rollout.js';
+import { matchesGlob } from '../../source/paths.js';
+import { DEFAULT_NODE_GROUP_SIZE, osImageOf } from './aws.js';
+import { taintOf } from '../../runbooks/commands/programs/new-pools.js';
+import { EKSCTL_CONFIG } from '../../read/pools/configuration.js';
+import { poolLabelsOf } from '../rollouts.js';
+
+/** Taints are a list of objects, or a map from key to `value:Effect`. */
+function taintsOf(group: unknown): NonNullable<NewPool['taints']> {
+  return valuesAt(group, 'taints').flatMap((entry) =>
+    textAt(entry, 'effect') === undefined
+      ? Object.entries(entry as object).flatMap(([key, text]) => taintOf(key, ...(String(text).split(':') as [string, string])) ?? [])
+      : (taintOf(textAt(entry, 'key'), textAt(entry, 'value'), textAt(entry, 'effect')) ?? []),
+  );
+}
+
+function poolOf(group: unknown): NewPool {
+  const zones = valuesAt(group, 'availabilityZones').map(String);
+  const subnets = valuesAt(group, 'subnets').length;
+  const [instanceType, osImage] = [textAt(group, 'instanceType'), osImageOf(textAt(group, 'amiFamily'))];
+  return {
+    size: numberAt(group, 'desiredCapacity') ?? numberAt(group, 'minSize') ?? DEFAULT_NODE_GROUP_SIZE,
+    maxSize: numberAt(group, 'maxSize') ?? 0,
+    labels: Object.fromEntries(Object.entries(valuesAt(group, 'labels')[0] ?? {}).map(([key, value]) => [key, String(value)])),
+    hasOtherLabels: ['launchTemplate', 'overrideBootstrapCommand'].some((field) => valuesAt(group, field).length > 0),
+    taints: taintsOf(group),
+    ...(zones.length > 0 && { zones }),
+    ...(subnets > 0 && { subnets }),
+    ...(instanceType && { instanceType }),
+    ...(osImage && { osImage }),
+  };
+}
+
+/** The groups that match one of the globs and have no nodes yet, by name. */
+export function configuredPools(inventory: Inventory, globs: readonly string[]): Map<string, NewPool> {
+  const existing = new Set(inventory.nodes.flatMap((node) => poolLabelsOf('eksctl').map((label) => labelOf(node, label))));
+  const groups = resourcesOf(inventory, EKSCTL_CONFIG).flatMap(({ content }) =>
+    ['managedNodeGroups', 'nodeGroups'].flatMap((field) => valuesAt(content, field)),
+  );
+  return new Map(
+    groups.flatMap((group) => {
+      const name = textAt(group, 'name');
+      return name && !existing.has(name) && globs.some((glob) => matchesGlob(name, glob)) ? [[name, poolOf(group)] as const] : [];
+    }),
+  );
+}

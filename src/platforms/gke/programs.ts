@@ -1,0 +1,116 @@
+/** https://cloud.google.com/sdk/gcloud/reference/container/clusters/upgrade, container/node-pools and compute/instances */
+import { parseAmount, type PartialOptions } from '../../read/pools/configuration.js';
+import type { Arguments } from '../../runbooks/commands/flags.js';
+import { defineProgram, type Program, type Reading } from '../../runbooks/commands/program.js';
+import {
+  createPool,
+  labelsOf,
+  parseCount,
+  parseList,
+  parseTaints,
+  resizePool,
+  soleItem,
+} from '../../runbooks/commands/programs/new-pools.js';
+import {
+  awaitPool,
+  configurePool,
+  deletePool,
+  fieldOf,
+  type FlagParser,
+  parseDuration,
+  rolloutOf,
+  upgrade,
+  upgradePool,
+  withParsedFlags,
+  withWaitGates,
+} from '../../runbooks/commands/programs/node-pools.js';
+import { onMachines, POWER_ON, powerCommand, REQUEST_SHUTDOWN, RESET, SHUT_DOWN } from '../../runbooks/commands/programs/power.js';
+
+/** In each zone. */
+const DEFAULT_POOL_SIZE = 3;
+const RESPECT_BUDGETS = 'respect-pdb-during-node-pool-deletion';
+
+function parseRolloutPolicy(text: string): PartialOptions | undefined {
+  const fraction = fieldOf(text, 'batch-percent');
+  const maxUnavailable = parseAmount(fraction ? `${Math.round(Number(fraction) * 100)}%` : fieldOf(text, 'batch-node-count'));
+  const interval = parseDuration(fieldOf(text, 'batch-soak-duration') ?? '0');
+  return maxUnavailable === undefined || interval === undefined ? undefined : { maxUnavailable, interval };
+}
+
+function updatePool({ operands: [pool], has }: Arguments, parsed: FlagParser): Reading {
+  const options: PartialOptions = {
+    maxSurge: parsed('max-surge-upgrade', parseAmount),
+    maxUnavailable: parsed('max-unavailable-upgrade', parseAmount),
+    ...(has('enable-surge-upgrade') && { strategy: 'rolling' }),
+    ...(has('enable-blue-green-upgrade') && { strategy: 'blue-green' }),
+    ...parsed('standard-rollout-policy', parseRolloutPolicy),
+    ...(has(RESPECT_BUDGETS, `no-${RESPECT_BUDGETS}`) && { respectBudgetsOnDeletion: has(RESPECT_BUDGETS) }),
+  };
+  if (!has('machine-type', 'disk-type', 'disk-size')) return configurePool('gke', pool, options);
+  // The nodes are recreated, but their new size is unknown.
+  const rollout = upgradePool('gke', pool, undefined, { ...options, returnsImmediately: has('async') });
+  return { ...rollout, unknownFlags: has('machine-type') ? ['--machine-type'] : [] };
+}
+
+function upgradeCluster({ has, value }: Arguments): Reading {
+  const version = value('cluster-version');
+  if (has('master')) return { ...upgrade('control-plane', version), unknownFlags: has('async') ? ['--async'] : [] };
+  const options = { returnsImmediately: has('async') };
+  // A dump does not show which pool is the default, so all are upgraded.
+  if (!has('node-pool')) return upgrade('kubelet', version, { nodes: ['*'], rollout: rolloutOf('gke', options) });
+  return upgradePool('gke', value('node-pool'), version, options);
+}
+
+function addPool(args: Arguments, parsed: FlagParser): Reading {
+  const pool = {
+    size: parsed('num-nodes', parseCount) ?? DEFAULT_POOL_SIZE,
+    maxSize: parsed('max-nodes', parseCount) ?? parsed('total-max-nodes', parseCount),
+    ...labelsOf(args, parsed, 'node-labels'),
+    taints: parsed('node-taints', parseTaints),
+    zones: parsed('node-locations', parseList),
+    maxPods: parsed('max-pods-per-node', parseCount),
+    instanceType: soleItem(args, 'machine-type'),
+  };
+  return createPool('gke', args.operands[0], pool, args.has('async'));
+}
+
+const read = defineProgram({
+  modelled: 'async',
+  irrelevant: 'cluster= project= region= z|zone= location= q|quiet format= verbosity= account= configuration=',
+  readOnly: `container clusters describe, container clusters list, container node-pools describe, container node-pools list,
+    container get-server-config, container operations describe, container operations list`,
+  simulatesDespiteUnknownFlags: true,
+  subcommands: {
+    'container clusters upgrade': {
+      modelled: 'master node-pool= cluster-version=',
+      unsimulated: 'image-type=',
+      read: upgradeCluster,
+    },
+    'container node-pools update': {
+      modelled: `max-surge-upgrade= max-unavailable-upgrade= enable-surge-upgrade enable-blue-green-upgrade standard-rollout-policy=
+        ${RESPECT_BUDGETS} no-${RESPECT_BUDGETS} machine-type= disk-type= disk-size=`,
+      irrelevant: 'node-pool-soak-duration= async',
+      read: withParsedFlags(updatePool),
+    },
+    'container node-pools create': {
+      modelled: 'num-nodes= max-nodes= total-max-nodes= m|machine-type= node-locations= node-labels= node-taints= max-pods-per-node=',
+      irrelevant: `enable-autoscaling min-nodes= total-min-nodes= location-policy= node-version= image-type= disk-size= disk-type= service-account= scopes= tags=
+        labels= metadata= workload-metadata= spot preemptible enable-autorepair no-enable-autorepair enable-autoupgrade
+        no-enable-autoupgrade shielded-secure-boot shielded-integrity-monitoring max-surge-upgrade= max-unavailable-upgrade=`,
+      read: withParsedFlags(addPool),
+    },
+    'container clusters resize': {
+      modelled: 'node-pool= size|num-nodes=',
+      read: ({ has, value }) => resizePool('gke', value('node-pool'), parseCount(value('num-nodes') ?? ''), has('async')),
+    },
+    'container node-pools delete': { read: ({ operands, has }) => deletePool('gke', operands[0], { returnsImmediately: has('async') }) },
+    'compute instances reset': powerCommand(RESET, { irrelevant: 'async' }),
+    'compute instances stop': { read: ({ operands, has }) => onMachines(operands, has('async') ? REQUEST_SHUTDOWN : SHUT_DOWN) },
+    'compute instances start': powerCommand(POWER_ON, { irrelevant: 'async' }),
+    'container operations wait': { read: () => awaitPool() },
+  },
+});
+
+export const gcloud: Program = withWaitGates((args, command) =>
+  read(args[0] === 'alpha' || args[0] === 'beta' ? args.slice(1) : args, command),
+);

@@ -1,0 +1,28 @@
+import { isRecord } from '../../model/record.js';
+import { child, type Cursor, placeAt, text } from '../../read/kubectl/cursor.js';
+import { type Draft, given } from '../../read/kubectl/draft.js';
+import { imageOf } from '../../read/kubectl/image.js';
+import { pushKubelet } from '../../read/kubectl/kubelet-config.js';
+
+/** Whether a document is the `nodeupconfig` of kops. It is not an API object, but holds the kubelet's settings. */
+export const isNodeup = (document: unknown): boolean =>
+  isRecord(document) &&
+  document.apiVersion === undefined &&
+  isRecord(document.KubeletConfig) &&
+  (document.KubernetesVersion !== undefined || document.ClusterName !== undefined);
+
+/**
+ * kops' node settings: kubelet, kube-proxy's image, the version that nodes are to have (https://github.com/kubernetes/kops,
+ * pkg/apis/nodeup/config.go).
+ */
+export function readNodeup(cursor: Cursor, draft: Draft): void {
+  const version = text(cursor, 'KubernetesVersion');
+  if (version !== undefined) draft.once.kubernetesVersion.push({ ...given(version, placeAt(cursor, 'KubernetesVersion')), intended: true });
+  const cluster = text(cursor, 'ClusterName');
+  if (cluster !== undefined) draft.once.cluster.push(given(cluster, placeAt(cursor, 'ClusterName')));
+  pushKubelet(child(cursor, 'KubeletConfig')!, draft);
+  const proxy = child(cursor, 'KubeProxy');
+  const image = proxy && text(proxy, 'image');
+  const tag = image === undefined ? undefined : imageOf(image).version;
+  if (tag !== undefined) draft.once.kubeProxyVersion.push({ ...given(tag, placeAt(proxy!, 'image')), intended: true });
+}

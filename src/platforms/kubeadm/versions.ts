@@ -1,0 +1,21 @@
+/** kubeadm's ClusterConfiguration. The upgrade is a manual procedure, so only the versions are checked. */
+import { isApiObject, isKind } from '../../gitops/desired/object.js';
+import { textAt } from '../../gitops/desired/values.js';
+import type { VersionSource } from '../../gitops/versions/declaration.js';
+
+export const isKubeadmConfiguration = (value: unknown): boolean =>
+  isApiObject(value) && isKind({ value }, 'kubeadm.k8s.io', 'ClusterConfiguration');
+
+export const kubeadm: VersionSource = ({ value }) =>
+  isKubeadmConfiguration(value)
+    ? [
+        {
+          tool: 'kubeadm',
+          subject: 'ClusterConfiguration',
+          scope: 'control-plane',
+          field: 'kubernetesVersion',
+          cluster: textAt(value, 'clusterName'),
+          rollout: () => ({ notSimulated: 'the rollout depends on the runbook, which premortem lint can check' }),
+        },
+      ]
+    : [];

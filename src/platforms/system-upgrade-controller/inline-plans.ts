@@ -1,0 +1,69 @@
+/** For runbook readers: the Plans of the system-upgrade-controller that a runbook spells out. */
+import type { Inventory } from '../../model/inventory.js';
+import { type ActionStep, actionsOf, type Caveat, type Step } from '../../model/plan.js';
+import { hasUnknown } from '../../source/shell.js';
+import { parseYaml } from '../../source/yaml/parse.js';
+import type { UpgradePlan } from '../../read/fragment.js';
+import { readDocument } from '../../read/kubectl/kubectl.js';
+import { upgradeBy } from './applied-plans.js';
+import type { StepDocument } from '../../runbooks/runbook.js';
+import { versionIn } from '../../runbooks/commands/versions.js';
+
+export interface UpgradePlanSteps {
+  /** `each` steps, inside `parallel` where several Plans run together. Empty if no Plan is understood or selects a node. */
+  readonly steps: readonly StepDocument[];
+  /** The caller reports these. */
+  readonly caveats: readonly Caveat[];
+}
+
+const NOWHERE = { file: '', pointer: '' };
+
+function plansIn(text: string): UpgradePlan[] {
+  if (!text.includes('upgrade.cattle.io')) return [];
+  // An unknown value becomes a plain scalar that is no version.
+  const { documents } = parseYaml('', hasUnknown(text) ? text.replaceAll(/[\uFDD0\uFDD1]/g, '_') : text);
+  return documents.flatMap((document) => readDocument(document, NOWHERE).fragments.flatMap(({ upgradePlans = [] }) => upgradePlans));
+}
+
+/** An `upgrade` step needs a version. Without one, the restart remains. */
+const lacksVersion = ({ action, to = '' }: ActionStep): boolean => action === 'upgrade' && versionIn(to) === undefined;
+
+const UNKNOWN_VERSION: Caveat = {
+  key: 'Plan version',
+  severity: 'warning',
+  message: 'the target version is unknown, so the upgrade is simulated as a restart and the changes in that version are not checked',
+  advice: 'set spec.version of the Plan',
+};
+
+const actionDocument = (step: ActionStep): StepDocument => ({
+  action: lacksVersion(step) ? 'restart' : step.action,
+  ...(step.component !== undefined && { component: step.component }),
+  ...(step.to !== undefined && !lacksVersion(step) && { to: step.to }),
+  ...(step.flags && { flags: step.flags }),
+  ...(step.wait && { wait: `${Math.round(step.wait.likely / 1000)}s` }),
+});
+
+function together(steps: readonly Step[]): StepDocument[] {
+  const documents = steps.flatMap((step) =>
+    step.kind === 'each'
+      ? {
+          each: { nodes: step.nodes.names, batch: step.batch },
+          steps: step.steps.flatMap((one) => (one.kind === 'action' ? actionDocument(one) : [])),
+        }
+      : [],
+  );
+  return documents.length > 1 ? [{ parallel: documents }] : documents;
+}
+
+/** What applying a manifest does to the nodes, as in `withUpgradePlans`. */
+export function upgradePlanSteps(text: string, inventory: Inventory): UpgradePlanSteps {
+  const plans = plansIn(text);
+  const phases = [false, true].map((isLater) =>
+    plans.filter(({ after }) => (after !== undefined) === isLater).flatMap((plan) => upgradeBy(plan, { id: '', at: NOWHERE }, inventory)),
+  );
+  const caveats = phases.flat().flatMap((step) => step.caveats ?? []);
+  return {
+    steps: phases.flatMap(together),
+    caveats: actionsOf(phases.flat()).some(lacksVersion) ? [...caveats, UNKNOWN_VERSION] : caveats,
+  };
+}

@@ -1,0 +1,35 @@
+/** The fields of a system-upgrade-controller Plan that decide whether and when its Jobs run. */
+import { UPGRADE_PLAN_FIELDS } from '../../addons/fields/nodes.js';
+import { milliseconds } from '../../model/duration.js';
+import type { Workload } from '../../model/inventory.js';
+import { unreadFields } from '../../model/resource-fields.js';
+import { PLATFORMS } from '../rollouts.js';
+import { type Cursor, integer, text } from '../../read/kubectl/cursor.js';
+import { tolerationsOf } from '../../read/kubectl/podspec.js';
+
+export interface UpgradeJobs {
+  readonly tolerations?: Workload['tolerations'];
+  readonly postCompleteDelay?: string | undefined;
+  /** The paths of the fields that are set and not simulated. */
+  readonly unsimulated?: readonly string[];
+}
+
+export function upgradeJobsOf(spec: Cursor): UpgradeJobs {
+  return {
+    tolerations: tolerationsOf(spec),
+    postCompleteDelay: text(spec, 'postCompleteDelay'),
+    unsimulated: unreadFields({ spec: spec.value }, UPGRADE_PLAN_FIELDS).map(({ path }) => path),
+  };
+}
+
+/** A drain ends at its own timeout or with its Job, whichever is first. Zero means no limit. */
+export function drainLimit(spec: Cursor, drain: Cursor): string | undefined {
+  const { timeout } = drain.value;
+  const deadline = integer(spec, 'jobActiveDeadlineSecs');
+  const limits = [
+    // A number is nanoseconds.
+    typeof timeout === 'number' ? `${Math.ceil(timeout / 1e9)}s` : (text(drain, 'timeout') ?? '0s'),
+    deadline === undefined ? PLATFORMS['system-upgrade-controller'].update.drainTimeout! : `${deadline}s`,
+  ];
+  return limits.filter((limit) => milliseconds(limit)).sort((a, b) => milliseconds(a)! - milliseconds(b)!)[0];
+}

@@ -1,0 +1,70 @@
+import { requirementsOf } from '../../kubernetes/selector.js';
+import type { UpgradePlan } from '../../read/fragment.js';
+import { child, flag, integer, pointerOf, text, texts, type Cursor } from '../../read/kubectl/cursor.js';
+import type { Draft } from '../../read/kubectl/draft.js';
+import type { KubeObject } from '../../read/kubectl/objects.js';
+import { selectorOf } from '../../read/kubectl/selector.js';
+import { drainLimit, type UpgradeJobs, upgradeJobsOf } from './job-settings.js';
+
+/**
+ * Images that install k3s or RKE2 on a host (k3s-io/k3s-upgrade, rancher/rke2-upgrade). Their tag is the version, with a dash for the plus.
+ */
+const IMAGE = /(?:^|\/)(k3s|rke2)-upgrade(?::([\w.-]+))?(?:@|$)/;
+
+/** Reads a Plan of system-upgrade-controller (`pkg/apis/upgrade.cattle.io/v1/types.go`), unless it runs another image. */
+export function readUpgradePlan({ cursor }: KubeObject, draft: Draft): void {
+  const metadata = child(cursor, 'metadata');
+  const name = metadata && text(metadata, 'name');
+  const spec = child(cursor, 'spec');
+  const upgrade = spec && child(spec, 'upgrade');
+  const [, distribution, tag] = IMAGE.exec((upgrade && text(upgrade, 'image')) ?? '') ?? [];
+  if (!spec || name === undefined || distribution === undefined) return;
+  const version = tag ?? text(spec, 'version');
+  const prepare = child(spec, 'prepare');
+  const [verb, after] = prepare ? texts(prepare, 'args') : [];
+  const drain = child(spec, 'drain');
+  const nodes = child(spec, 'nodeSelector');
+  const plan: UpgradePlan & UpgradeJobs = {
+    ...upgradeJobsOf(spec),
+    name,
+    distribution: distribution as UpgradePlan['distribution'],
+    ...(version !== undefined && { version: version.replace(/-(?=k3s|rke2)/, '+') }),
+    concurrency: Math.max(1, integer(spec, 'concurrency') ?? 1),
+    cordon: flag(spec, 'cordon') === true,
+    ...(drain && { drain: flagsOf(drain, drainLimit(spec, drain)) }),
+    selector: nodes ? selectorOf(nodes) : {},
+    ...(verb === 'prepare' && after !== undefined && { after }),
+    at: {
+      file: cursor.base.file,
+      pointer: pointerOf(cursor),
+      fields: { version: version === undefined ? 'spec/channel' : tag === undefined ? 'spec/version' : 'spec/upgrade/image' },
+    },
+  };
+  draft.upgradePlans.push(plan);
+}
+
+/** A label selector in the syntax of `--pod-selector`. */
+const selectorText = (selector: Cursor): string =>
+  requirementsOf(selectorOf(selector))
+    .map(({ key, operator, values = [] }) =>
+      operator.endsWith('In') ? `${key} ${operator.toLowerCase()} (${values.join()})` : `${operator === 'DoesNotExist' ? '!' : ''}${key}`,
+    )
+    .join();
+
+/** The flags of the Job's kubectl drain (rancher/system-upgrade-controller v0.20.1, `pkg/upgrade/job/job.go`). */
+function flagsOf(drain: Cursor, timeout: string | undefined): Readonly<Record<string, unknown>> {
+  const grace = integer(drain, 'gracePeriod');
+  const pods = child(drain, 'podSelector');
+  const podSelector = pods && selectorText(pods);
+  const skipped = integer(drain, 'skipWaitForDeleteTimeout') ?? 0;
+  return {
+    ignoreDaemonsets: flag(drain, 'ignoreDaemonSets') !== false,
+    deleteEmptydirData: flag(drain, 'deleteEmptydirData') !== false && flag(drain, 'deleteLocalData') !== false,
+    force: flag(drain, 'force') === true,
+    ...(flag(drain, 'disableEviction') === true && { disableEviction: true }),
+    ...(grace !== undefined && { gracePeriod: grace }),
+    ...(skipped > 0 && { skipWaitForDeleteTimeout: skipped }),
+    ...(podSelector && { podSelector }),
+    ...(timeout !== undefined && { timeout }),
+  };
+}

@@ -1,0 +1,79 @@
+/** siderolabs/talos `cmd/talosctl/cmd/talos`, 1.7 to 1.14. The resulting steps depend on the cluster: see `resolve/talos.ts`. */
+import { hasUnknown } from '../../source/shell.js';
+import {
+  aliases,
+  defineProgram,
+  described,
+  INERT,
+  type Program,
+  READ_ONLY,
+  type Subcommand,
+  tagged,
+} from '../../runbooks/commands/program.js';
+
+const call = (verb: string, modelled = '', irrelevant = ''): Subcommand => ({
+  modelled,
+  irrelevant,
+  read({ operands, given, all, value }) {
+    const nodes = all('nodes')
+      .flatMap((list) => list.split(','))
+      .filter(Boolean);
+    return {
+      effect: { kind: 'talos', words: [verb, ...operands], nodes, flags: Object.fromEntries(given.map(([name]) => [name, value(name)!])) },
+      ...(verb === 'upgrade-k8s' && (value('to') === undefined || hasUnknown(value('to')!)) && { unknownVersion: value('to') ?? '' }),
+      tags: verb === 'reset' ? ['may-remove-etcd-member'] : [],
+    };
+  },
+});
+
+const service: Subcommand = { read: (args) => ((args.operands[1] ?? 'status') === 'status' ? READ_ONLY : call('service').read(args)) };
+const resetSystem = call('reset', 'graceful reboot system-labels-to-wipe= wipe-mode=');
+const reset: Subcommand = {
+  ...resetSystem,
+  read: (args) => (args.value('wipe-mode') === 'user-disks' ? described('wipes disks') : resetSystem.read(args)),
+};
+const removeMember: Subcommand = { read: () => tagged(described('removes an etcd member'), { 'may-remove-etcd-member': true }) };
+
+/** In the default mode, older versions reboot if a changed field requires it, and the configuration is not known. */
+const configure: Subcommand = {
+  modelled: 'm|mode= i|insecure',
+  irrelevant: 'f|file= p|config-patch|patch= patch-file= cert-fingerprint= namespace=',
+  read(args) {
+    const mode = args.value('mode') ?? 'auto';
+    if (mode === 'staged') return INERT;
+    if (mode === 'reboot' && !args.has('insecure'))
+      return { ...call('apply-config').read({ ...args, operands: [] }), unreadContent: 'the new machine configuration' };
+    return described(`changes the machine configuration and may ${mode === 'auto' ? 'reboot the node' : 'restart services'}`, false);
+  },
+};
+
+export const talosctl: Program = defineProgram({
+  modelled: 'n|nodes= wait debug dry-run h|help',
+  irrelevant: 'e|endpoints= talosconfig= context= cluster= timeout= insecure progress= siderov1-keys-dir=',
+  readOnly: `get, version, dmesg, logs, events, containers, processes, stats, memory, disks, mounts, time, read, list, ls, dashboard,
+    etcd members, etcd status, etcd alarm list, image list, image ls, config info, config contexts, cgroups, netstat, usage, diskfree, df,
+    inspect, validate, cluster show`,
+  inert: 'config, kubeconfig, gen, machineconfig, support, copy, cp, image pull, etcd alarm disarm, etcd forfeit-leadership',
+  simulatesDespiteUnknownFlags: true,
+  subcommands: {
+    reboot: call('reboot', 'm|mode= drain drain-timeout='),
+    upgrade: call('upgrade', 'drain drain-timeout= no-reboot f|force s|stage legacy m|reboot-mode|mode= i|image= p|preserve', 'namespace='),
+    shutdown: call('shutdown', 'force'),
+    reset,
+    'upgrade-k8s': call(
+      'upgrade-k8s',
+      'to= upgrade-kubelet',
+      `from= endpoint= pre-pull-images with-docs with-examples apiserver-image= controller-manager-image= scheduler-image= kubelet-image=
+      proxy-image= manifests-no-prune manifests-inventory-policy= manifests-reconcile-timeout=`,
+    ),
+    health: call('health', '', 'wait-timeout= control-plane-nodes= worker-nodes= init-node= k8s-endpoint= server'),
+    service,
+    services: service,
+    'etcd snapshot': { read: () => tagged({ effect: { kind: 'inert' } }, { 'backs-up-etcd': true }) },
+    rollback: call('rollback'),
+    ...aliases('apply-config, apply, patch, edit', configure),
+    'etcd defrag': call('defrag'),
+    'etcd leave': { read: (args) => tagged(call('leave').read(args), { 'may-remove-etcd-member': true }) },
+    'etcd remove-member': removeMember,
+  },
+});

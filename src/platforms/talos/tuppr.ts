@@ -1,0 +1,31 @@
+/** home-operations/tuppr `docs/talos-upgrades.md`. Health checks and maintenance windows only delay an upgrade, and are not simulated. */
+import { type Inventory, nodesIn } from '../../model/inventory.js';
+import { apiGroupOf, kindOf, nameOf } from '../../gitops/desired/object.js';
+import { numberAt, recordAt, valueAt } from '../../gitops/desired/values.js';
+import type { Json } from '../../read/kubectl/cursor.js';
+import type { Rollout, VersionSource } from '../../gitops/versions/declaration.js';
+import { selectedNodes } from '../../gitops/versions/node-selector.js';
+import { upgradeKubernetes, upgradeTalos } from './upgrades.js';
+
+export const tuppr: VersionSource = (document) => {
+  if (apiGroupOf(document) !== 'tuppr.home-operations.com') return [];
+  const spec = recordAt(document.value, 'spec');
+  const common = { tool: 'tuppr', subject: `${kindOf(document)} ${nameOf(document)}`, startsWhenAdded: true };
+  return [
+    { ...common, scope: 'cluster', field: 'spec.kubernetes.version', rollout: upgradeKubernetes },
+    { ...common, scope: 'talos', field: 'spec.talos.version', rollout: (_, { inventory }) => upgradeNodes(spec, inventory) },
+  ];
+};
+
+function upgradeNodes(spec: Json, inventory: Inventory): Rollout {
+  const nodes = selectedNodes(inventory, recordAt(spec, 'nodeSelector'));
+  if (nodesIn(inventory) === 1) return upgradeTalos(nodes, 1, [], 'talosctl upgrade --drain=false');
+  const drains = valueAt(spec, 'drain') !== undefined && valueAt(spec, 'drain.enabled') !== false;
+  const flags = {
+    ignoreDaemonsets: true,
+    deleteEmptydirData: true,
+    force: true,
+    disableEviction: valueAt(spec, 'drain.disableEviction') === true,
+  };
+  return upgradeTalos(nodes, numberAt(spec, 'parallelism'), drains ? [{ id: 'drain', action: 'drain', flags }] : []);
+}
