@@ -1,7 +1,11 @@
-import type { Test } from 'uvu';
+import type { Callback, Test } from 'uvu';
+import type { Needs } from './runner/declare.js';
 
-/** Registers tests that need something the machine may lack. Without it they are counted as skipped. */
-export function requires<T>(test: Test<T>, what: string, available: boolean): Test<T>['skip'] {
-  if (!available) console.log(`skipped: tests that need ${what}`);
-  return available ? (name, body) => test(name!, body!) : (name, body) => test.skip(name, body);
+/**
+ * Registers tests that need more than Node, git and POSIX tools, such as another program or root. `npm run test:programs` runs them,
+ * and counts them as skipped where it is not available.
+ */
+export function requires<T>(test: Test<T>, what: string, available: boolean): (title: string, body: Callback<T>) => void {
+  const declare: (title: string, body: Callback<T>, needs: Needs) => void = test;
+  return (title, body) => declare(title, body, { group: 'programs', missing: available ? undefined : what });
 }

@@ -13,7 +13,7 @@ import { embedded } from './embedded.js';
 import { lazyModules } from './lazy-modules.js';
 import { billOfMaterials, bundledPackages, comment, licences } from './licences.js';
 import { pageMetafile } from './page.js';
-import { filesBelow, findSource, root } from './paths.js';
+import { dateToStart, filesBelow, findSource, root } from './paths.js';
 import { COMMON_JS_BANNER, withoutDevtools } from './screens.js';
 
 const dist = join(root, 'dist');
@@ -72,6 +72,7 @@ function publish(): void {
   const rank = (name: string): number => (name.includes(sep) ? Number(name === join('cli', 'run.cjs')) : 2);
   for (const name of names.toSorted((a, b) => rank(a) - rank(b))) {
     mkdirSync(dirname(join(dist, name)), { recursive: true });
+    dateToStart(join(staging, name));
     renameSync(join(staging, name), join(dist, name));
   }
   rmSync(staging, { recursive: true });

@@ -7,6 +7,7 @@ import { build } from 'esbuild';
 import { compile } from 'json-schema-to-typescript';
 import { formats } from '../read/schema/formats.js';
 import { DEFINED, LISTS, standalone, STEPS, TITLES } from '../read/schema/schemas.js';
+import { dateToStart } from './paths.js';
 
 type Tree = { readonly [keyword: string]: unknown };
 
@@ -126,5 +127,8 @@ async function validators(): Promise<string> {
   return `/* eslint-disable */\n/* Generated from src/read/schema/*.json by src/tooling/generate.ts; do not edit by hand. */\n${bundle.outputFiles[0]!.text}`;
 }
 
-writeFileSync(new URL('../generated/documents.ts', import.meta.url), await types());
-writeFileSync(new URL('../generated/validators.js', import.meta.url), await validators());
+for (const [name, text] of Object.entries({ 'documents.ts': await types(), 'validators.js': await validators() })) {
+  const file = new URL(`../generated/${name}`, import.meta.url);
+  writeFileSync(file, text);
+  dateToStart(file);
+}

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, utimesSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -27,3 +27,6 @@ export function findSource(name: string, folder = '.'): string {
 /** The source files that a file loads with `import()`. */
 export const dynamicImports = (file: string): string[] =>
   [...readFileSync(file, 'utf8').matchAll(/import\('(\.[^']+)\.js'\)/g)].map(([, path]) => join(dirname(file), `${path}.ts`));
+
+/** Dates an output to the start of this process, so that a source that changed during the build counts as newer. */
+export const dateToStart = (file: string | URL): void => utimesSync(file, new Date(), new Date(performance.timeOrigin));

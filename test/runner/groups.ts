@@ -1,0 +1,19 @@
+/** Every test is in one group, and each group has an npm script. `node` is `npm test`. */
+export const GROUPS = ['node', 'programs', 'corpus', 'install', 'lab'] as const;
+export type Group = (typeof GROUPS)[number];
+
+/** The modules, relative to `test/`, that put single tests of a file into another group. */
+const DECLARED_BY: Partial<Record<Group, string>> = { programs: 'requires.ts', corpus: 'corpus.ts' };
+
+/** The group of a file whose tests all belong to one. */
+export function groupOfFile(name: string): Group | undefined {
+  if (name.startsWith('lab/')) return 'lab';
+  return name === 'install.test.ts' ? 'install' : undefined;
+}
+
+/** Whether a file may have tests of a group. `imports` are the modules of `test/` that it loads, directly or not. */
+export function mayHaveTests(name: string, imports: ReadonlySet<string>, group: Group): boolean {
+  const whole = groupOfFile(name);
+  if (whole !== undefined) return whole === group;
+  return group === 'node' || imports.has(DECLARED_BY[group] ?? '');
+}

@@ -1,0 +1,58 @@
+/** Runs bundled test files in worker processes. A worker runs many files, so that modules load and V8 optimises them only once. */
+import { type ChildProcess, fork } from 'node:child_process';
+import { closeSync, ftruncateSync, openSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { withSourcePositions } from './bundle.js';
+import type { Counts, Job } from './worker.js';
+
+export interface Result extends Counts {
+  readonly name: string;
+  readonly seconds: number;
+}
+
+/** A file that takes this many seconds prints its time. */
+const SLOW = 5;
+
+/** The worker's answer, or undefined if it exits first. */
+function ask(worker: ChildProcess, job: Job): Promise<Counts | undefined> {
+  return new Promise((resolve) => {
+    const answer = (counts?: Counts) => {
+      worker.removeAllListeners('message').removeAllListeners('exit');
+      resolve(counts);
+    };
+    worker.once('message', answer).once('exit', () => answer());
+    worker.send(job, (error) => error && answer());
+  });
+}
+
+/** Takes jobs from the shared queue until it is empty. A file's output is printed when it ends, so that files do not interleave. */
+async function drain(queue: Job[], script: string, logFile: string): Promise<Result[]> {
+  const results: Result[] = [];
+  const log = openSync(logFile, 'a');
+  let worker: ChildProcess | undefined;
+  for (let job = queue.shift(); job !== undefined; job = queue.shift()) {
+    // An empty `execArgv` keeps tsx out of the worker.
+    worker ??= fork(script, { execArgv: [], stdio: ['ignore', log, log, 'ipc'] });
+    const started = performance.now();
+    const counts = await ask(worker, job);
+    const seconds = (performance.now() - started) / 1000;
+    process.stdout.write(withSourcePositions(readFileSync(logFile, 'utf8')));
+    ftruncateSync(log);
+    if (seconds >= SLOW) console.log(`${job.name} took ${Math.round(seconds)} s`);
+    if (counts === undefined) {
+      console.log(`FAIL ${job.name} ended its process early`);
+      worker = undefined;
+    }
+    results.push({ name: job.name, seconds, ...(counts ?? { passed: 0, failed: 1, skipped: 0, otherGroups: 0 }) });
+  }
+  if (worker?.connected) worker.disconnect();
+  closeSync(log);
+  return results;
+}
+
+/** Starts the jobs in their order, on `workers` processes that run `script`. Their logs are kept in `folder`. */
+export async function runJobs(jobs: readonly Job[], workers: number, script: string, folder: string): Promise<Result[]> {
+  const queue = [...jobs];
+  const lanes = Array.from({ length: workers }, () => drain(queue, script, join(folder, `${crypto.randomUUID()}.log`)));
+  return (await Promise.all(lanes)).flat();
+}
