@@ -29,7 +29,7 @@ function added(old: readonly AcceptedDocument[], baseline: Baseline): Finding[] 
         grown(
           baseline,
           all,
-          identified(`the baseline accepts ${more}: it can only shrink`, all.length === 1 ? 'one' : all.length, rulesOf(all)),
+          identified(`the baseline accepts ${more}: it can only shrink`, 'baseline-additions', all.length, rulesOf(all)),
           'added',
         ),
       ];
@@ -51,7 +51,7 @@ function raised(old: readonly AcceptedDocument[], baseline: Baseline): Finding[]
       all,
       identified(
         `the baseline accepts more of ${first.rule} than before (${first.how})${more}: it can only shrink`,
-        'more',
+        'baseline-increase',
         first.rule,
         first.formerRule,
         rulesOf(all.slice(1)),

@@ -34,4 +34,10 @@ function errorsOf({ head: { tree }, changedFiles }: RepositoryChange, gap: Owned
 }
 
 const notRendered = ({ owner, reason, place }: OwnedGap, severity: Finding['severity']): Finding =>
-  problem('manifest/not-rendered', place, identified(`cannot render ${owner}: ${reason}`, owner), 'not rendered', severity);
+  problem(
+    'manifest/not-rendered',
+    place,
+    identified(`cannot render ${owner}: ${reason}`, 'render-failure', owner),
+    'not rendered',
+    severity,
+  );

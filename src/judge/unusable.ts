@@ -5,7 +5,7 @@ import { type Unknown, unusableFact } from './cel/value.js';
 
 /** The result of a function whose argument cannot be parsed. */
 export const invalid = (expected: 'version' | 'duration' | 'number', given: string): Unknown =>
-  unusableFact({ message: `"${given}" is not a ${expected}`, identity: `"${given}" is not a ${expected}` });
+  unusableFact(identified(`"${given}" is not a ${expected}`, 'invalid-argument', given, expected));
 
 /** The result for a version that is newer than the bundled tables. */
 export function beyondTable(program: Program, version: string): Unknown {
@@ -16,15 +16,18 @@ export function beyondTable(program: Program, version: string): Unknown {
     newest
       ? identified(
           `${name} ${version} is newer than the latest known patch (${major}.${minor}.${newest.patch}, released ${newest.released})`,
+          'unknown-patch-version',
           name,
           version,
-          `is newer than the patches that are known here (${major}.${minor}.${newest.patch},`,
+          major,
+          minor,
+          newest.patch,
         )
       : identified(
           `${name} ${version} is newer than the tables of defects and removals (${NEWEST[program]}, as of ${TABLE_DATE})`,
+          'unknown-minor-version',
           name,
           version,
-          'is newer than the tables',
         ),
     `read the release notes of ${name} ${version}, and check for a premortem update`,
   );

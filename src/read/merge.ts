@@ -215,12 +215,24 @@ export function contradiction(
     subject: subject.name,
     message: identified(
       `${field} of ${label} is ${shown(used.value)} in ${used.place.file} and ${shown(other.value)} in ${other.place.file}: ${why}`,
-      `${field} of ${label} is ${shown(used.value)} in ${used.place.file} ${shown(other.value)} ${other.place.file}: ${why}`,
+      'conflicting-field',
+      field,
+      label,
+      shown(used.value),
+      used.place.file,
+      shown(other.value),
+      other.place.file,
+      why,
     ),
     many: (_, names) =>
       identified(
         `${field} of ${[subject.kind, names].filter(Boolean).join(' ')} differs between inputs, such as ${shown(used.value)} and ${shown(other.value)}: ${why}`,
-        `${field} of ${[subject.kind, names].filter(Boolean).join(' ')} is one ${shown(used.value)} ${shown(other.value)}: ${why}`,
+        'conflicting-fields',
+        field,
+        [subject.kind, names].filter(Boolean).join(' '),
+        shown(used.value),
+        shown(other.value),
+        why,
       ),
     evidence: [evidence(used.place, `${shown(used.value)}, which is used`), evidence(other.place, shown(other.value))],
   });

@@ -42,7 +42,7 @@ export function reportPartialDump(cluster: Cluster, nodes: readonly Node[]): voi
     key: 'some namespaces',
     message: identified(
       `the dump has pods of only ${namespaces.length === 1 ? 'the namespace' : 'the namespaces'} ${firstOf(namespaces, 4)}: workloads in other namespaces are not checked`,
-      'some namespaces',
+      'partial-namespaces',
     ),
     evidence: [evidence(placeOf(pods[0]), 'list pods with --all-namespaces')],
     remediation: 'kubectl get pods,deployments,daemonsets,statefulsets,poddisruptionbudgets --all-namespaces -o json',

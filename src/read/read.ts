@@ -282,16 +282,17 @@ const asMeant = (plan: Plan, inventory: Inventory): Plan =>
 function stranger(document: unknown, index: number, parsed: Parsed): Reading {
   const kind = typeof document === 'object' && document !== null ? (document as { kind?: unknown }).kind : undefined;
   const pointer = `/${index}`;
+  const hint = didYouMean(String(kind), KINDS);
   const message =
-    isOurs(document) || kind === undefined
+    kind === undefined
       ? identified(
-          `${kind === undefined ? 'this document has no kind' : `"${String(kind)}" is not a kind of ${API_VERSION}`}${kind === undefined ? `: premortem reads ${KINDS.join(', ')}, Kubernetes objects and load balancer configurations` : didYouMean(String(kind), KINDS)}`,
-          `${kind === undefined ? 'this document has no kind' : `"${String(kind)}" is not a kind of ${API_VERSION}`}${kind === undefined ? `: premortem reads ${KINDS.join(', ')}, Kubernetes objects and configurations of balancers` : didYouMean(String(kind), KINDS)}`,
+          `this document has no kind: premortem reads ${KINDS.join(', ')}, Kubernetes objects and load balancer configurations`,
+          'missing-kind',
+          KINDS.join(', '),
         )
-      : identified(
-          `premortem does not read documents of kind ${String(kind)}${didYouMean(String(kind), KINDS)}`,
-          `premortem does not ${String(kind)}${didYouMean(String(kind), KINDS)}`,
-        );
+      : isOurs(document)
+        ? identified(`"${String(kind)}" is not a kind of ${API_VERSION}${hint}`, 'unknown-kind', String(kind), API_VERSION, hint)
+        : identified(`premortem does not read documents of kind ${String(kind)}${hint}`, 'unsupported-kind', String(kind), hint);
   return {
     fragments: [],
     plans: [],
@@ -326,7 +327,10 @@ function unused(plans: readonly Plan[], readings: readonly ({ readonly file: str
     const place: Place = { file: plan.at.file, pointer: `${plan.at.pointer}/spec/inventory` };
     const message = identified(
       `${plan.name} is checked only against ${plan.inventory.join(', ')}: ${files} in the same directory ${said.length === 1 ? 'is' : 'are'} not used`,
-      `${plan.name} is judged by ${plan.inventory.join(', ')} ${files}`,
+      'unlisted-inventories',
+      plan.name,
+      plan.inventory.join(', '),
+      files,
     );
     const advice = "remove this line to use every file in the plan's directory, or list the files to use";
     return [{ ...problem('input/ignored', place, message, advice, dumped.length > 0 ? 'warning' : 'info'), plan: plan.name }];
@@ -342,7 +346,10 @@ function casesBeside(plans: readonly Plan[], files: readonly Parsed[], wholes: R
     const named = beside.length > 3 ? `${beside.slice(0, 3).join(', ')} and ${beside.length - 3} more` : beside.join(', ');
     const message = identified(
       `${named} next to ${plan.at.file} ${beside.length === 1 ? 'is' : 'are'} not used: ${beside.length === 1 ? 'it contains' : 'each contains'} its own plan and inventory, as this file does`,
-      `${named} beside ${plan.at.file} ${beside.length === 1 ? 'is' : 'are'} not used`,
+      'self-contained-neighbors',
+      named,
+      plan.at.file,
+      beside.length,
     );
     return [
       {
@@ -378,15 +385,23 @@ function missing(plan: Plan, files: readonly string[], overridden: boolean): Fin
     'input/reference',
     place,
     overridden
-      ? identified(`the files that replace the inventories of ${plan.name} contain no readable inventory`, `nothing that was ${plan.name}`)
+      ? identified(
+          `the files that replace the inventories of ${plan.name} contain no readable inventory`,
+          'unreadable-replacement',
+          plan.name,
+        )
       : named === undefined
         ? identified(
             `there is no inventory for ${plan.name}: the plan names none, and its directory contains none`,
-            `there is no ${plan.name}`,
+            'no-inventory',
+            plan.name,
           )
         : identified(
             `the inventory "${named}" of ${plan.name} is missing or cannot be read${didYouMean(named, files)}`,
-            `the inventory "${named}" of ${plan.name} read${didYouMean(named, files)}`,
+            'missing-inventory',
+            named,
+            plan.name,
+            didYouMean(named, files),
           ),
     'no inventory',
   );

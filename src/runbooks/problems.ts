@@ -11,7 +11,7 @@ type Unresolved = Pick<RunbookProblem, 'severity' | 'message'> & { readonly gues
 export const placeAt = ({ file, start, end }: FileSpan): Place => offsets(file, start, end);
 
 export function problemFinding({ severity, message, advice }: Omit<RunbookProblem, 'at'>, place: Place): Finding {
-  return problem('input/plan', place, identified(showUnknown(message), 'runbook', severity), showUnknown(advice), severity);
+  return problem('input/plan', place, identified(showUnknown(message), 'runbook-problem', severity), showUnknown(advice), severity);
 }
 
 /** What `import` could not turn into steps stays a finding of the imported plan, until its entry under `unresolved` is deleted. */

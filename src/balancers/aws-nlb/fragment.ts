@@ -98,11 +98,13 @@ function isNetwork(balancer: Json, notes: Notes): boolean {
   const type = textOf(balancer, 'Type');
   if (type === undefined || type.value === 'network') return true;
   notes.ignore('type', textOf(balancer, 'LoadBalancerName')?.value ?? '', type.place, {
-    one: (name) => identified(`${name} is not a Network Load Balancer: it is not read`, `${name} is no Network`),
+    one: (name) => identified(`${name} is not a Network Load Balancer: it is not read`, 'not-network-balancer', name),
     many: (count, list) =>
       identified(
         `${count} load balancers are not Network Load Balancers (${list}): they are not read`,
-        `${count} balancers are no (${list})`,
+        'not-network-balancers',
+        count,
+        list,
       ),
     label: 'unsupported type',
   });
@@ -117,11 +119,13 @@ function noteOrphans(all: readonly Answer[], notes: Notes): void {
         place.file,
         place,
         {
-          one: () => identified('this response does not identify its target group or load balancer: it is not used', 'this answer does'),
+          one: () =>
+            identified('this response does not identify its target group or load balancer: it is not used', 'unattributed-response'),
           many: (count) =>
             identified(
               `${count} responses do not identify their target group or load balancer: they are not used`,
-              `${count} answers do not`,
+              'unattributed-responses',
+              count,
             ),
           label: 'cannot be matched',
           remediation: 'add the output of: aws elbv2 describe-load-balancers, and of describe-target-groups',
@@ -136,12 +140,17 @@ function noteAmbiguous(left: readonly Answer[], groups: readonly Json[], notes: 
       one: (file) =>
         identified(
           `${file} could belong to any of ${groups.length} target groups: it is not used`,
-          `${file} does not say ${groups.length}`,
+          'ambiguous-response',
+          file,
+          groups.length,
         ),
       many: (count, list) =>
         identified(
           `${count} responses could belong to any of ${groups.length} target groups (${list}): they are not used`,
-          `${count} answers do not ${groups.length} (${list})`,
+          'ambiguous-responses',
+          count,
+          groups.length,
+          list,
         ),
       label: 'cannot be matched',
       remediation: "include the target group's name in the file name",
@@ -156,12 +165,13 @@ function noteCrossZone(all: readonly Answer[], notes: Notes): void {
         one: () =>
           identified(
             'each zone has its own targets (load_balancing.cross_zone.enabled is false): the simulation assumes that connections reach all targets',
-            'each zone has load_balancing.cross_zone.enabled',
+            'zonal-balancer',
           ),
         many: (count) =>
           identified(
             `on ${count} load balancers each zone has its own targets: the simulation assumes that connections reach all targets`,
-            `on ${count} balancers each`,
+            'zonal-balancers',
+            count,
           ),
         label: 'not simulated',
       });

@@ -49,12 +49,16 @@ function bindOf(front: Proxy, notes: Notes): Given<string> | undefined {
       one: (name) =>
         identified(
           `${name} listens on several ports: only port ${endpoint(first.value).port} is simulated`,
-          `${name} listens on several ${endpoint(first.value).port}`,
+          'multi-port-frontend',
+          name,
+          String(endpoint(first.value).port),
         ),
       many: (count, list) =>
         identified(
           `${count} frontends listen on several ports (${list}): only the first port of each is simulated`,
-          `${count} frontends listen on (${list})`,
+          'multi-port-frontends',
+          count,
+          list,
         ),
       label: 'not simulated',
     });

@@ -49,9 +49,9 @@ export function monitorOf(to: Draft, proxy: Proxy, server: Server, notes: Notes)
     if (given && !repeatsEndpoint(server, name))
       notes.ignore(name, [name, proxy.name], given.place, {
         one: (setting, backend) =>
-          identified(`${setting} of the servers of ${backend} is not simulated: ${why}`, `${setting} of the servers ${backend} ${why}`),
+          identified(`${setting} of the servers of ${backend} is not simulated: ${why}`, 'indirect-check', setting, backend, why),
         many: (count) =>
-          identified(`${name} of the servers of ${count} backends is not simulated: ${why}`, `${name} of the servers ${count} ${why}`),
+          identified(`${name} of the servers of ${count} backends is not simulated: ${why}`, 'indirect-checks', name, count, why),
         label: 'not simulated',
       });
   }

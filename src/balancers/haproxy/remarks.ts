@@ -35,9 +35,9 @@ export function remarksOn(file: HaproxyFile, routes: readonly Route[], notes: No
   for (const proxy of file.proxies) for (const line of proxy.lines) ofLine(proxy, line, notes);
   for (const { value, place } of file.placeholders)
     notes.ignore('open', value, place, {
-      one: (text) => identified(`${text} is an unresolved placeholder: its value is unknown`, `${text} is left to`),
+      one: (text) => identified(`${text} is an unresolved placeholder: its value is unknown`, 'placeholder', text),
       many: (count, list) =>
-        identified(`${count} values are unresolved placeholders (${list}): they are unknown`, `${count} values are left (${list})`),
+        identified(`${count} values are unresolved placeholders (${list}): they are unknown`, 'placeholders', count, list),
       label: 'unknown',
       remediation: 'copy the file from the host that runs HAProxy; list its environment with: systemctl show haproxy -p Environment',
     });
@@ -52,12 +52,15 @@ export function remarksOn(file: HaproxyFile, routes: readonly Route[], notes: No
           one: (one) =>
             identified(
               `${one} inherits from a defaults section that is not in the input: the inherited settings are unknown`,
-              `${one} takes what it`,
+              'missing-parent-section',
+              one,
             ),
           many: (count, list) =>
             identified(
               `${count} proxies (${list}) inherit from a defaults section that is not in the input: the inherited settings are unknown`,
-              `${count} proxies (${list}) take what`,
+              'proxies-without-defaults',
+              count,
+              list,
             ),
           label: 'no defaults section before it',
           remediation: 'add every file that HAProxy is started with (-f)',
@@ -70,12 +73,15 @@ export function remarksOn(file: HaproxyFile, routes: readonly Route[], notes: No
         one: (one) =>
           identified(
             `${one} appears to front API servers in HTTP mode, which cannot pass TLS through: it is treated as mode tcp`,
-            `${one} is in HTTP`,
+            'http-mode-proxy',
+            one,
           ),
         many: (count, list) =>
           identified(
             `${count} proxies (${list}) appear to front API servers in HTTP mode: they are treated as mode tcp`,
-            `${count} proxies (${list}) are in`,
+            'http-mode-proxies',
+            count,
+            list,
           ),
         label: 'treated as tcp',
       });
@@ -89,25 +95,28 @@ function ofLine(proxy: Proxy, line: Line, notes: Notes): void {
   if (/^\.(?:if|elif|else)$/.test(first))
     notes.ignore('conditions', proxy.name, at, {
       one: (name) =>
-        identified(`the conditions in ${name} are not evaluated: the lines of all branches are read`, `the conditions in ${name}`),
+        identified(`the conditions in ${name} are not evaluated: the lines of all branches are read`, 'conditional-section', name),
       many: (count, list) =>
         identified(
           `the conditions in ${count} sections (${list}) are not evaluated: the lines of all branches are read`,
-          `the conditions in ${count} (${list})`,
+          'conditional-sections',
+          count,
+          list,
         ),
       label: 'not evaluated',
     });
   else if (action !== undefined) {
     notes.ignore('rules', [`${first} ${action}`, proxy.name], at, {
       one: (rule, section) =>
-        identified(`${rule} in ${section} is not simulated: it may refuse or close connections`, `${rule} in ${section} is not`),
-      many: (count) => identified(`${count} rules are not simulated: they may refuse or close connections`, `${count} rules are not`),
+        identified(`${rule} in ${section} is not simulated: it may refuse or close connections`, 'unsimulated-proxy-rule', rule, section),
+      many: (count) =>
+        identified(`${count} rules are not simulated: they may refuse or close connections`, 'unsimulated-proxy-rules', count),
       label: 'not simulated',
     });
   } else if (!isKnownKeyword(first))
     notes.ignore('unknown', first.slice(0, 40), at, {
-      one: (keyword) => identified(`${keyword} is not simulated`, `${keyword} is not taken`),
-      many: (count, list) => identified(`${count} keywords are not simulated: ${list}`, `${count} kinds of lines ${list}`),
+      one: (keyword) => identified(`${keyword} is not simulated`, 'unsimulated-keyword', keyword),
+      many: (count, list) => identified(`${count} keywords are not simulated: ${list}`, 'unsimulated-keywords', count, list),
       label: 'not simulated',
     });
 }

@@ -44,12 +44,15 @@ export function routesOf(file: HaproxyFile, all: readonly HaproxyFile[], notes: 
           one: (backend, frontend) =>
             identified(
               `backend ${backend} of ${frontend} is not in the input: its servers and checks are unknown`,
-              `backend ${backend} of ${frontend} is`,
+              'missing-backend',
+              backend,
+              frontend,
             ),
           many: (count) =>
             identified(
               `the backends of ${count} frontends are not in the input: their servers and checks are unknown`,
-              `the backends of ${count}`,
+              'missing-backends',
+              count,
             ),
           label: 'not found',
           remediation: 'add every file that HAProxy is started with (-f)',
@@ -78,9 +81,8 @@ function isOff(proxy: Proxy, notes: Notes): boolean {
   const line = deciding(proxy, (words) => words.length === 1 && (words[0] === 'disabled' || words[0] === 'enabled'));
   if (line?.words[0] !== 'disabled') return false;
   notes.ignore('disabled', proxy.name, wordAt(line, 0), {
-    one: (name) => identified(`${name} is disabled: it is ignored`, `${name} is disabled: no`),
-    many: (count, list) =>
-      identified(`${count} proxies are disabled (${list}): they are ignored`, `${count} proxies are disabled (${list})`),
+    one: (name) => identified(`${name} is disabled: it is ignored`, 'disabled-proxy', name),
+    many: (count, list) => identified(`${count} proxies are disabled (${list}): they are ignored`, 'disabled-proxies', count, list),
     label: 'disabled',
   });
   return true;

@@ -25,12 +25,15 @@ export function asDuration(given: Given<string> | undefined, notes: Notes): Give
     one: (text) =>
       identified(
         `"${text}" is not a valid HAProxy duration (a number with us, ms, s, m, h or d, up to 24 days): treated as unknown`,
-        `"${text}" is no time`,
+        'invalid-duration',
+        text,
       ),
     many: (count, list) =>
       identified(
         `${count} values are not valid HAProxy durations (${list}): expected a number with us, ms, s, m, h or d, up to 24 days`,
-        `${count} times are none (${list})`,
+        'invalid-haproxy-durations',
+        count,
+        list,
       ),
     label: 'invalid value',
   });

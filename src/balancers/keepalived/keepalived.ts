@@ -32,12 +32,9 @@ function included(entries: readonly Entry[], notes: Notes): void {
   for (const { words, place } of entries)
     if (/^include\w?$/.test(words[0] ?? ''))
       notes.ignore('include', words[1] ?? '', place, {
-        one: (name) => identified(`${name} is included here: it is read only if you also pass that file`, `${name} is included here`),
+        one: (name) => identified(`${name} is included here: it is read only if you also pass that file`, 'included-file', name),
         many: (count, list) =>
-          identified(
-            `${count} files are included (${list}): they are read only if you also pass them`,
-            `${count} files are included (${list})`,
-          ),
+          identified(`${count} files are included (${list}): they are read only if you also pass them`, 'included-files', count, list),
         label: 'included',
       });
 }

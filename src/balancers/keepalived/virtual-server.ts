@@ -35,8 +35,8 @@ export function balancersOf(entries: readonly Entry[], notes: Notes): LoadBalanc
     for (const line of [...server.body, ...real.flatMap(({ body }) => body)])
       if (/^(?:quorum|inhibit_on_failure|persistence_granularity|ha_suspend|lthreshold|uthreshold|ops)$/.test(line.words[0] ?? ''))
         notes.ignore('lvs', line.words[0]!, line.place, {
-          one: (one) => identified(`${one} is not simulated`, `${one} is not taken`),
-          many: (count, list) => identified(`${count} keywords are not simulated: ${list}`, `${count} kinds of lines ${list}`),
+          one: (one) => identified(`${one} is not simulated`, 'unsimulated-keyword', one),
+          many: (count, list) => identified(`${count} keywords are not simulated: ${list}`, 'unsimulated-keywords', count, list),
           label: 'not simulated',
         });
     const fields = known<Partial<LoadBalancer>>({

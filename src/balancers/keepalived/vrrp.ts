@@ -35,11 +35,13 @@ export function floatingOf(entries: readonly Entry[], host: string | undefined, 
       });
       if (addresses.length < listed.length || listed.length === 0)
         notes.ignore('address', name, place, {
-          one: (one) => identified(`the virtual IP of ${one} is an unresolved placeholder: it is unknown`, `the address that ${one}`),
+          one: (one) => identified(`the virtual IP of ${one} is an unresolved placeholder: it is unknown`, 'placeholder-address', one),
           many: (count, list) =>
             identified(
               `the virtual IPs of ${count} VRRP instances are unresolved placeholders (${list}): they are unknown`,
-              `addresses of ${count} VRRP (${list})`,
+              'placeholder-addresses',
+              count,
+              list,
             ),
           label: 'unknown',
           remediation: 'copy the file from the host that runs keepalived',
@@ -48,11 +50,13 @@ export function floatingOf(entries: readonly Entry[], host: string | undefined, 
       for (const line of body)
         if (UNSIMULATED.test(line.words[0] ?? ''))
           notes.ignore('vrrp', line.words[0]!, line.place, {
-            one: (one) => identified(`${one} is not simulated: it may trigger or prevent a failover`, `${one} is not followed`),
+            one: (one) => identified(`${one} is not simulated: it may trigger or prevent a failover`, 'risky-keyword', one),
             many: (count, list) =>
               identified(
                 `${count} keywords are not simulated (${list}): they may trigger or prevent a failover`,
-                `${count} kinds of lines (${list})`,
+                'risky-keywords',
+                count,
+                list,
               ),
             label: 'not simulated',
           });

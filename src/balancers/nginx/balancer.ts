@@ -112,9 +112,8 @@ function memberOf(server: Directive, notes: Notes): Member {
   for (const [index, arg] of server.args.entries())
     if (index > 0 && !SERVER_PARAMETER.test(arg))
       notes.ignore('parameter', arg.split('=')[0]!.slice(0, 40), argument(server, index)!.place, {
-        one: (name) => identified(`server parameter ${name} is not simulated`, `${name} of a server`),
-        many: (count, list) =>
-          identified(`${count} server parameters are not simulated: ${list}`, `${count} parameters of servers ${list}`),
+        one: (name) => identified(`server parameter ${name} is not simulated`, 'server-parameter', name),
+        many: (count, list) => identified(`${count} server parameters are not simulated: ${list}`, 'server-parameters', count, list),
         label: 'not simulated',
       });
   const down = flag('down');

@@ -60,9 +60,9 @@ function routesOf(file: NginxFile, group: readonly NginxFile[], notes: Notes): R
     const chosen = given.value.startsWith('$') ? mapped(given, all) : [given];
     if (chosen.length === 0)
       notes.ignore('variable', given.value, given.place, {
-        one: (name) => identified(`${name} is not resolved: the members are unknown`, `where ${name} leads is`),
+        one: (name) => identified(`${name} is not resolved: the members are unknown`, 'unresolved-variable', name),
         many: (count, list) =>
-          identified(`${count} variables are not resolved (${list}): the members are unknown`, `where ${count} variables lead (${list})`),
+          identified(`${count} variables are not resolved (${list}): the members are unknown`, 'unresolved-variables', count, list),
         label: 'not resolved',
       });
     const port = server.body.find(({ name }) => name === 'listen')?.args[0] ?? '';
@@ -72,9 +72,9 @@ function routesOf(file: NginxFile, group: readonly NginxFile[], notes: Notes): R
       if (upstream) return { name: unique(one.value), server, upstream, stream };
       if (/[:.]/.test(one.value)) return { name: unique(`listen ${port}`), server, direct: one, stream };
       notes.missing('upstream', one.value, one.place, {
-        one: (name) => identified(`upstream ${name} is not in the input: its servers are unknown`, `upstream ${name} is in`),
+        one: (name) => identified(`upstream ${name} is not in the input: its servers are unknown`, 'missing-upstream', name),
         many: (count, list) =>
-          identified(`${count} upstreams are not in the input (${list}): their servers are unknown`, `${count} upstreams are in (${list})`),
+          identified(`${count} upstreams are not in the input (${list}): their servers are unknown`, 'missing-upstreams', count, list),
         label: 'not found',
         remediation: 'nginx -T prints every file that is included',
       });
@@ -90,12 +90,15 @@ function routesOf(file: NginxFile, group: readonly NginxFile[], notes: Notes): R
         one: (one) =>
           identified(
             `${one} inherits from a stream block that is not in the input: the inherited settings are unknown`,
-            `${one} takes what it`,
+            'missing-parent-section',
+            one,
           ),
         many: (count, list) =>
           identified(
             `${count} servers (${list}) inherit from a stream block that is not in the input: the inherited settings are unknown`,
-            `${count} servers (${list}) take what`,
+            'servers-without-stream',
+            count,
+            list,
           ),
         label: 'included from another file',
         remediation: 'nginx -T prints every file that is included',

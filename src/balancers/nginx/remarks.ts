@@ -17,25 +17,27 @@ export function remarksOn(block: readonly Directive[], notes: Notes): void {
   for (const { name, place, body } of block) {
     if (name === 'health_check')
       notes.ignore('health_check', place.pointer, place, {
-        one: () => identified('the active health check is not simulated: only passive checks are assumed', 'the active health'),
+        one: () => identified('the active health check is not simulated: only passive checks are assumed', 'active-check'),
         many: (count) =>
-          identified(`${count} active health checks are not simulated: only passive checks are assumed`, `${count} active health checks`),
+          identified(`${count} active health checks are not simulated: only passive checks are assumed`, 'active-checks', count),
         label: 'not simulated',
       });
     else if (/^(?:deny|limit_conn|return|proxy_half_close|proxy_requests|proxy_responses)$/.test(name))
       notes.ignore('rules', name, place, {
-        one: (one) => identified(`${one} is not simulated: it may refuse or close connections`, `${one} is not followed`),
+        one: (one) => identified(`${one} is not simulated: it may refuse or close connections`, 'risky-keyword', one),
         many: (count, list) =>
           identified(
             `${count} directives are not simulated (${list}): they may refuse or close connections`,
-            `${count} kinds of directives (${list})`,
+            'risky-directives',
+            count,
+            list,
           ),
         label: 'not simulated',
       });
     else if (!KNOWN.test(name))
       notes.ignore('unknown', name.slice(0, 40), place, {
-        one: (one) => identified(`${one} is not simulated`, `${one} is not taken`),
-        many: (count, list) => identified(`${count} directives are not simulated: ${list}`, `${count} kinds of directives ${list}`),
+        one: (one) => identified(`${one} is not simulated`, 'unsimulated-keyword', one),
+        many: (count, list) => identified(`${count} directives are not simulated: ${list}`, 'unsimulated-directives', count, list),
         label: 'not simulated',
       });
     if (name === 'server' || name === 'upstream') remarksOn(body, notes);

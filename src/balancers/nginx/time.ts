@@ -27,9 +27,9 @@ export function asDuration(given: Given<string> | undefined, notes: Notes): Give
   if (/^(?:\d+(?:ms|[smhdwMy]))*(?:\d+)?$/.test(text) && text !== '' && ms <= MAX_DURATION)
     return { value: formatDuration(ms), place: given.place };
   notes.ignore('time', given.value, given.place, {
-    one: (value) => identified(`"${value}" is not a valid nginx duration of up to a year: treated as unknown`, `"${value}" is no time`),
+    one: (value) => identified(`"${value}" is not a valid nginx duration of up to a year: treated as unknown`, 'invalid-duration', value),
     many: (count, list) =>
-      identified(`${count} values are not valid nginx durations of up to a year: ${list}`, `${count} times are none ${list}`),
+      identified(`${count} values are not valid nginx durations of up to a year: ${list}`, 'invalid-nginx-durations', count, list),
     label: 'invalid value',
   });
   return undefined;

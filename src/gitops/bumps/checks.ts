@@ -19,7 +19,9 @@ export function bumpFinding(
   severity: Severity,
   affected?: { readonly key: string; readonly evidence: Evidence },
 ): Finding {
-  const identity = identified(message, subject, version, ...(affected ? [affected.key] : []));
+  const identity = affected
+    ? identified(message, 'bump-affects-object', subject, version, affected.key)
+    : identified(message, 'version-bump', subject, version);
   return { ...problem(rule, place, identity, BUMP_LABEL, severity, affected ? [affected.evidence] : []), cluster: clusterName };
 }
 

@@ -112,5 +112,10 @@ export function rejection(object: DesiredObject): Finding | undefined {
   if (!mistake) return undefined;
   const [field, reason] = mistake;
   const place = { file: object.place.file, pointer: `${object.place.pointer}/spec/${field}` };
-  return problem('manifest/rejected', place, identified(`the API server rejects ${keyOf(object)}: ${reason}`, keyOf(object)), 'invalid');
+  return problem(
+    'manifest/rejected',
+    place,
+    identified(`the API server rejects ${keyOf(object)}: ${reason}`, 'rejected-object', keyOf(object)),
+    'invalid',
+  );
 }

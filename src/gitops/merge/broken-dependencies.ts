@@ -32,7 +32,12 @@ function deletedContents(cluster: ClusterChange): Finding[] {
     const names = group.map(({ from }) => shortName(from));
     const text = `${container} is deleted, and with it ${firstOf(names, NAMED)}, which the repository still declares`;
     const { place } = providers.get(group[0]!.from)!.object;
-    return problem(RULE, { ...place, pointer: `${place.pointer}/metadata/name` }, identified(text, container), `needs ${container}`);
+    return problem(
+      RULE,
+      { ...place, pointer: `${place.pointer}/metadata/name` },
+      identified(text, 'deleted-contents', container),
+      `needs ${container}`,
+    );
   });
 }
 
@@ -48,7 +53,7 @@ function findingOf(cause: string, group: readonly UnmetNeed[], cluster: ClusterC
   const text = `${cause}, but ${uses}${effect}${source === undefined ? '' : `, unless ${shortName(source)} creates it`}`;
   const more = others.slice(0, NAMED).map((one) => ({ place: one.need.place, label: `also needs ${what}` }));
   const severity = certain.length > 0 && source === undefined ? 'error' : 'warning';
-  return problem(RULE, need.place, identified(text, need.to, need.port, need.part), `needs ${what}`, severity, more);
+  return problem(RULE, need.place, identified(text, 'broken-dependency', need.to, need.port, need.part), `needs ${what}`, severity, more);
 }
 
 /** Whether something that works today is known to stop working. */

@@ -66,7 +66,7 @@ function reinstallation(old: Release, now: Release): Outcome {
   const as = nameOf(old) === nameOf(now) ? 'again' : `as ${nameOf(now)}`;
   const clause = `is uninstalled and installed ${as}: its pods stop, and its data may be deleted or left behind`;
   const { place, id } = now.deployer;
-  const message = identified(`${nameOf(old)} of ${shortName(old.deployer.id)} ${clause}`, nameOf(old), id);
+  const message = identified(`${nameOf(old)} of ${shortName(old.deployer.id)} ${clause}`, 'reinstalled-release', nameOf(old), id);
   const at = { ...place, pointer: `${place.pointer}/metadata/name` };
   const finding: Finding = problem('manifest/release-reinstalled', at, message, 'installs a new release', 'warning');
   return {

@@ -103,6 +103,6 @@ function outageFindings({ key, workload, replicas = SOME_NODES, pace, editsStrat
   ];
   if (effects.length === 0) return [];
   const pods = remaining === 0 ? 'all of its pods' : `${pace.unavailable} of ${replicas} pods`;
-  const message = identified(`the rollout of ${key} stops ${pods} at once: ${effects.join(', and ')}`, key);
+  const message = identified(`the rollout of ${key} stops ${pods} at once: ${effects.join(', and ')}`, 'disruptive-rollout', key);
   return [problem('manifest/rollout-outage', placeOf(workload, 'strategy'), message, 'stops too many pods', 'warning')];
 }

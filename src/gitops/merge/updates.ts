@@ -59,7 +59,7 @@ function refusal(cluster: ClusterChange, key: string, field: ImmutableField): Ou
   const doubt = whyUncertain(cluster, key);
   const blocked = deployer.kind === 'Kustomization' ? `, which also blocks the rest of ${shortName(deployer.id)}` : '';
   const reason = `${reasonOf(field)}${doubt === undefined ? blocked : `, unless ${doubt}`}`;
-  const message = identified(`the API server rejects the update of ${key}: ${reason}`, key);
+  const message = identified(`the API server rejects the update of ${key}: ${reason}`, 'rejected-update', key);
   const finding = problem('manifest/rejected', placeOfField(object, field), message, 'cannot be changed', doubt ? 'warning' : 'error');
   return { effect: { action: 'reject', object: key, details: [reason] }, findings: [{ ...finding, references: [field.source] }] };
 }

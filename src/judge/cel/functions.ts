@@ -1,4 +1,5 @@
 import { milliseconds } from '../../model/duration.js';
+import { DEFECT_IDENTITIES } from '../../model/released-identities.js';
 import {
   compareMinors,
   FIXES,
@@ -225,7 +226,7 @@ export const FUNCTIONS: readonly Callable[] = [
           defectStatus(fix, text(to)) === 'affected' &&
           defectStatus(fix, text(from)) === 'fixed';
         if (!isIntroduced) return [];
-        return [forIdentity ? `${fix.identity ?? ''} (${minor}.${fixed})` : `${fix.what} (fixed in ${minor}.${fixed})`];
+        return [forIdentity ? `${DEFECT_IDENTITIES[fix.id] ?? ''} (${minor}.${fixed})` : `${fix.what} (fixed in ${minor}.${fixed})`];
       });
     },
   },

@@ -5,7 +5,6 @@ export const CLIENT_FIXES = defineFixes('kubernetes', {
   http2HealthCheck: {
     in: ['kubelet', 'kube-proxy'],
     what: 'client-go has no HTTP/2 health check, so a watch never detects a connection that dies without FIN or RST',
-    identity: 'client-go HTTP/2',
     fixed: { '1.17': 'never', '1.18': 18, '1.19': 5 },
     from: '1.20',
     confidence: 'high',
@@ -15,7 +14,6 @@ export const CLIENT_FIXES = defineFixes('kubernetes', {
   deadConnectionPool: {
     in: ['kubelet', 'kube-proxy'],
     what: 'a closed HTTP/2 connection stays in the client\'s pool: every later request fails with "use of closed network connection" until the process is restarted',
-    identity: 'HTTP/2',
     fixed: { '1.17': 'never', '1.18': 18, '1.19': 5 },
     from: '1.20',
     confidence: 'high',
@@ -26,7 +24,6 @@ export const CLIENT_FIXES = defineFixes('kubernetes', {
     residual: true,
     in: ['kubelet', 'kube-proxy'],
     what: 'built with a Go older than 1.15.11, which can keep a broken round-tripper after a write error during the HTTP/2 handshake',
-    identity: 'round-tripper HTTP/2',
     since: '1.18.18',
     fixed: { '1.18': 'never', '1.19': 11, '1.20': 7 },
     from: '1.21',
@@ -43,7 +40,6 @@ export const CLIENT_FIXES = defineFixes('kubernetes', {
     residual: true,
     in: ['kubelet', 'kube-proxy'],
     what: 'the HTTP/2 health check can block indefinitely while writing a PING',
-    identity: 'HTTP/2',
     since: '1.18.18',
     fixed: { '1.18': 'never', '1.19': 'never', '1.20': 'never', '1.21': 8, '1.22': 5, '1.23': 1 },
     from: '1.24',

@@ -6,7 +6,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
   conntrackDeletedPods: {
     in: ['kube-proxy'],
     what: 'kube-proxy leaves conntrack entries of UDP flows to deleted pods: clients that reuse a source port stay on the dead address',
-    identity: 'kube-proxy',
     since: '1.29.0',
     fixed: { '1.29': 10, '1.30': 6, '1.31': 2 },
     from: '1.32',
@@ -16,7 +15,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
   conntrackReadiness: {
     in: ['kube-proxy'],
     what: 'kube-proxy clears conntrack entries of UDP flows only when an endpoint is removed, not when it stops being ready',
-    identity: 'kube-proxy',
     since: '1.22.0',
     fixed: { '1.22': 4 },
     from: '1.23',
@@ -27,7 +25,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
   conntrackNoEndpoints: {
     in: ['kube-proxy'],
     what: 'kube-proxy keeps conntrack entries of UDP flows while the Service has no serving endpoint at all',
-    identity: 'kube-proxy',
     since: '1.32.0',
     fixed: { '1.32': 'never', '1.33': 'never', '1.34': 'never', '1.35': 'never', '1.36': 'never' },
     from: '1.37',
@@ -37,7 +34,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
   conntrackNodePortChange: {
     in: ['kube-proxy'],
     what: 'kube-proxy does not clear conntrack entries of a UDP NodePort when an endpoint changes',
-    identity: 'kube-proxy',
     fixed: {},
     from: '1.20',
     confidence: 'high',
@@ -54,7 +50,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
   conntrackLoadBalancer: {
     in: ['kube-proxy'],
     what: 'kube-proxy in iptables mode does not clear conntrack entries of UDP flows to a load balancer ingress address',
-    identity: 'kube-proxy',
     fixed: { '1.20': 10, '1.21': 4, '1.22': 1 },
     from: '1.23',
     confidence: 'high',
@@ -63,7 +58,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
   conntrackLoadBalancerIpvs: {
     in: ['kube-proxy'],
     what: 'kube-proxy in ipvs mode does not clear conntrack entries of UDP flows to a load balancer ingress address',
-    identity: 'kube-proxy',
     fixed: { '1.22': 3 },
     from: '1.23',
     confidence: 'high',
@@ -73,7 +67,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
   conntrackExternalIP: {
     in: ['kube-proxy'],
     what: 'kube-proxy does not clear conntrack entries of UDP flows to an external IP when endpoints are added',
-    identity: 'kube-proxy',
     fixed: {},
     from: '1.14',
     confidence: 'high',
@@ -86,7 +79,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
   conntrackStartRace: {
     in: ['kube-proxy'],
     what: 'UDP packets that arrive while kube-proxy starts can create conntrack entries that drop traffic',
-    identity: 'kube-proxy',
     fixed: { '1.28': 14, '1.29': 9, '1.30': 5, '1.31': 1 },
     from: '1.32',
     confidence: 'high',
@@ -96,7 +88,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
   conntrackTargetPort: {
     in: ['kube-proxy'],
     what: "kube-proxy does not clear conntrack entries when only a Service's target port changes",
-    identity: 'kube-proxy',
     since: '1.32.0',
     fixed: { '1.32': 'never', '1.33': 'never' },
     from: '1.34',
@@ -111,7 +102,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
     in: ['kube-proxy'],
     mode: 'ipvs',
     what: 'kube-proxy in ipvs mode routes clients that reuse a source port to removed endpoints',
-    identity: 'kube-proxy',
     since: '1.13.0',
     fixed: {
       '1.13': 'never',
@@ -132,7 +122,6 @@ export const CONNTRACK_FIXES = defineFixes('kubernetes', {
   ipvsUdpGraceful: {
     in: ['kube-proxy'],
     what: 'kube-proxy in ipvs mode keeps UDP flows to removed endpoints',
-    identity: 'kube-proxy',
     fixed: { '1.12': 10, '1.13': 8, '1.14': 4, '1.15': 1 },
     from: '1.16',
     confidence: 'high',

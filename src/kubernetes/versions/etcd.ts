@@ -104,7 +104,6 @@ export const ETCD_FIXES = defineFixes('etcd', {
   etcdNoHealthEndpoints: {
     in: ['etcd'],
     what: 'the member has no /livez and /readyz, which kubeadm probes from 1.31 on',
-    identity: '/livez /readyz',
     since: '3.4.0',
     fixed: { '3.4': 29, '3.5': 11 },
     from: '3.6',

@@ -8,8 +8,6 @@ export interface Fix {
   /** The affected components. */
   readonly in: readonly ('kubelet' | 'kube-proxy' | 'kube-apiserver' | 'kube-controller-manager' | 'kubeadm' | 'etcd')[];
   readonly what: string;
-  /** Replaces `what` in fingerprints. Never changed or added after a release. */
-  readonly identity?: string;
   /** The first affected version. */
   readonly since?: string;
   /** The first affected patch of each minor, if patch releases introduced the defect. Other minors are unaffected. */

@@ -23,7 +23,6 @@ export const KUBERNETES_FIXES = defineFixes('kubernetes', {
   readyzPanics: {
     in: ['kube-apiserver'],
     what: 'the informer-sync check panics, so a healthy API server returns 500 on /readyz',
-    identity: 'informer-sync /readyz',
     introduced: { '1.16': 13, '1.17': 9, '1.18': 6 },
     fixed: { '1.16': 14, '1.17': 10, '1.18': 7 },
     from: '1.19',
@@ -46,7 +45,6 @@ export const KUBERNETES_FIXES = defineFixes('kubernetes', {
   joinAsksEveryMember: {
     in: ['kubeadm'],
     what: 'a control-plane node cannot join while an etcd member is down, even with quorum',
-    identity: 'control-plane',
     fixed: { '1.33': 12, '1.34': 8, '1.35': 5, '1.36': 1 },
     from: '1.37',
     confidence: 'high',
@@ -91,7 +89,6 @@ export const KUBERNETES_FIXES = defineFixes('kubernetes', {
   betaLabelsStuck: {
     in: ['kubelet'],
     what: 'after a node starts, pods that select beta.kubernetes.io/os or /arch stay in NodeAffinity',
-    identity: 'beta.kubernetes.io/os /arch',
     since: '1.19.0',
     fixed: { '1.19': 5 },
     from: '1.20',

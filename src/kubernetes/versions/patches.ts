@@ -44,7 +44,6 @@ export const PATCH_FIXES = defineFixes('kubernetes', {
   binarySecretsInEnvironment: {
     in: ['kubelet'],
     what: 'containers with an environment value from a Secret that is not UTF-8 do not start',
-    identity: 'UTF-8',
     since: '1.34.0',
     fixed: { '1.34': 9, '1.35': 6, '1.36': 2 },
     from: '1.37',
@@ -54,7 +53,6 @@ export const PATCH_FIXES = defineFixes('kubernetes', {
   dollarInEnvironment: {
     in: ['kubelet'],
     what: 'pods with a $ before a multi-byte character in an environment value do not start',
-    identity: 'multi-byte',
     since: '1.34.0',
     fixed: { '1.34': 4, '1.35': 1 },
     from: '1.36',
@@ -136,7 +134,6 @@ export const PATCH_FIXES = defineFixes('kubernetes', {
   applyRefused: {
     in: ['kube-apiserver'],
     what: 'server-side apply of a list or a map is refused with 422 where it used to succeed',
-    identity: 'server-side',
     since: '1.36.0',
     fixed: { '1.36': 3 },
     from: '1.37',
@@ -164,7 +161,6 @@ export const PATCH_FIXES = defineFixes('kubernetes', {
   iptablesUpdatesLost: {
     in: ['kube-proxy'],
     what: 'kube-proxy in iptables mode can lose an update: the rules of a new endpoint may be missing until the next full sync',
-    identity: 'kube-proxy',
     since: '1.27.0',
     fixed: { '1.27': 11, '1.28': 7, '1.29': 2 },
     from: '1.30',
@@ -175,7 +171,6 @@ export const PATCH_FIXES = defineFixes('kubernetes', {
   ipvsNotRechecked: {
     in: ['kube-proxy'],
     what: 'kube-proxy in ipvs mode skips periodic syncs and updates rules only when a Service changes',
-    identity: 'kube-proxy',
     since: '1.34.0',
     fixed: { '1.34': 4, '1.35': 1 },
     from: '1.36',
@@ -187,7 +182,6 @@ export const PATCH_FIXES = defineFixes('kubernetes', {
   conntrackMaxRefused: {
     in: ['kube-proxy'],
     what: 'kube-proxy fails to start without permission to lower nf_conntrack_max, as in LXC containers',
-    identity: 'kube-proxy nf_conntrack_max',
     since: '1.36.0',
     fixed: { '1.36': 'never', '1.37': 2 },
     from: '1.38',
@@ -203,7 +197,6 @@ export const PATCH_FIXES = defineFixes('kubernetes', {
     reportedBy: 'kube-proxy/host-nftables-newer',
     in: ['kube-proxy'],
     what: 'kube-proxy in nftables mode writes no rules because its nft crashes on host sets created by nft 1.1.2 or later',
-    identity: 'kube-proxy',
     since: '1.29.0',
     fixed: { '1.29': 'never', '1.30': 'never', '1.31': 'never', '1.32': 'never', '1.33': 'never', '1.34': 10, '1.35': 7, '1.36': 3 },
     from: '1.37',
@@ -214,7 +207,6 @@ export const PATCH_FIXES = defineFixes('kubernetes', {
   udpMemoryLeak: {
     in: ['kube-proxy'],
     what: 'kube-proxy can leak memory where there are many UDP flows',
-    identity: 'kube-proxy',
     since: '1.32.0',
     fixed: { '1.32': 3 },
     from: '1.33',

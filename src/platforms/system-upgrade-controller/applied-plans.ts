@@ -118,7 +118,9 @@ export function unawaited(written: Plan, applied: Plan): Finding[] {
     const place = placeOf(step, step.manifest === undefined ? 'command' : 'manifest');
     const message = identified(
       `${step.id} only starts the upgrades: ${next.id} may run while nodes are upgrading, but is simulated after they finish`,
-      `${step.id} only begins the ${next.id}`,
+      'asynchronous-upgrade',
+      step.id,
+      next.id,
     );
     const label = 'wait for them first: kubectl -n system-upgrade wait plans --all --for=condition=Complete --timeout=2h';
     return [{ ...problem('input/plan', place, message, label, 'warning'), plan: written.name }];

@@ -16,7 +16,7 @@ const holdsPlan = ({ documents }: Parsed): boolean => documents.some((document) 
 
 /** The finding for a file that still exists but is no longer read as a plan. That differs from deleting the plan. */
 const emptied = (file: string): Finding =>
-  fileProblem(file, identified('this file contained a plan before this change, and is no longer read', 'a plan stood'));
+  fileProblem(file, identified('this file contained a plan before this change, and is no longer read', 'hidden-plan'));
 
 /** Reports plans whose files still exist but are no longer read, for example after a change of encoding or to a template. */
 export function plansNoLongerRead(
@@ -59,7 +59,7 @@ export function withHiddenPlanFindings(
     if (old === file) return [emptied(file)];
     return [
       {
-        ...fileProblem(file, identified(`this was the plan ${old}, and is not read under its new name`, `this was the ${old}`)),
+        ...fileProblem(file, identified(`this was the plan ${old}, and is not read under its new name`, 'hidden-renamed-plan', old)),
         severity: 'warning',
       },
     ];

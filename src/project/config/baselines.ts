@@ -34,7 +34,7 @@ export function loadBaselines(all: readonly Settings[]): Baselines {
     const content = readTextFile(file);
     if (typeof content !== 'string') {
       problems.push(
-        fileProblem(file, identified(`cannot read the baseline ${file}: ${content.why}`, `cannot read the ${file}: ${content.why}`)),
+        fileProblem(file, identified(`cannot read the baseline ${file}: ${content.why}`, 'unreadable-file', file, content.why)),
       );
       continue;
     }
@@ -44,7 +44,9 @@ export function loadBaselines(all: readonly Settings[]): Baselines {
     if (read.problems.length > 0 && (isSymlink(file) || (basename(file) !== NAME && !/"fingerprint"|"findings"/.test(content)))) {
       const message = identified(
         `${file} is not a valid baseline${firstProblemPosition(one, read.problems)}`,
-        `${file} is no baseline${firstProblemPosition(one, read.problems)}`,
+        'invalid-baseline',
+        file,
+        firstProblemPosition(one, read.problems),
       );
       problems.push(fileProblem(file, message));
       continue;

@@ -53,7 +53,9 @@ export class Layers {
           file,
           identified(
             `${file} is a link to an invalid configuration${firstProblemPosition(parsed, findings)}`,
-            `${file} is a link fits${firstProblemPosition(parsed, findings)}`,
+            'invalid-linked-config',
+            file,
+            firstProblemPosition(parsed, findings),
           ),
         ),
       );

@@ -91,7 +91,7 @@ export function discoverInputs(
     }
     const matches = glob(path);
     if (matches.length === 0)
-      problems.push(fileProblem(place.file, identified(`no file matches ${reference}`, `no file matches ${reference}`), place));
+      problems.push(fileProblem(place.file, identified(`no file matches ${reference}`, 'unmatched-file-pattern', reference), place));
     for (const match of matches) take(match, place);
   }
 }
@@ -118,7 +118,9 @@ function reviewSkippedFiles(
           one.file,
           identified(
             `${one.file} is a link to an unreadable file${firstProblemPosition(one, one.problems)}`,
-            `${one.file} is a link read${firstProblemPosition(one, one.problems)}`,
+            'unreadable-link',
+            one.file,
+            firstProblemPosition(one, one.problems),
           ),
         ),
       );
@@ -152,9 +154,14 @@ const onlyComments = ({ source: { text: all } }: Parsed): boolean => /\S/.test(a
 /** One warning for all Git LFS pointers, since each may stand for a cluster or for something unrelated. */
 function unfetched([first, ...more]: readonly Parsed[]): Finding[] {
   if (!first) return [];
-  const message = identified(
-    `${UNFETCHED}; the clusters that ${more.length === 0 ? 'it describes' : `it and ${more.length} more describe`} are unknown`,
-    `${UNFETCHED}; what clusters ${more.length === 0 ? 'it speaks' : `it and ${more.length} more speak`} of`,
-  );
+  const message =
+    more.length === 0
+      ? identified(`${UNFETCHED}; the clusters that it describes are unknown`, 'unfetched-file', UNFETCHED)
+      : identified(
+          `${UNFETCHED}; the clusters that it and ${more.length} more describe are unknown`,
+          'unfetched-files',
+          UNFETCHED,
+          more.length,
+        );
   return [{ ...fileProblem(first.file, message), severity: 'warning' }];
 }

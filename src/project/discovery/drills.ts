@@ -95,7 +95,7 @@ function withoutOthers(gathered: DiscoveredInputs, configuration: Configuration,
     )
       return one;
     const place = { file: one.file, pointer: `/${index}/kind` };
-    const message = identified('this drill is not run: no configuration lists it under drills', 'this drill is');
+    const message = identified('this drill is not run: no configuration lists it under drills', 'unlisted-drill');
     notes.push({ ...fileProblem(one.file, message, place), rule: 'input/drill', severity: 'info' });
     return { ...one, factsOnly: true };
   });
@@ -129,7 +129,8 @@ function noCluster(inventories: readonly Inventory[], place: Place): Finding {
   const folders = [...new Set(inventories.map(({ files: [file], name }) => (file === undefined ? name : dirname(file))))];
   const message = identified(
     `no drill is run on ${firstOf(folders, NAMED)}: it has Kubernetes objects, but no node, pod or load balancer of a running cluster`,
-    `no drill is ${firstOf(folders, NAMED)}`,
+    'drill-without-cluster',
+    firstOf(folders, NAMED),
   );
   return { ...fileProblem(place.file, message, place), rule: 'input/drill', severity: 'info' };
 }
@@ -158,10 +159,11 @@ export function inventoriesByFolder({ parsed, asked }: Pick<DiscoveredInputs, 'p
 
 function builtIn({ value, place }: Settings['drills'][number], inventory: Inventory): Parsed | Finding {
   if (!Object.hasOwn(DRILLS, value)) {
-    const message = identified(
-      `there is no drill ${quoted(value)}${didYouMean(value, Object.keys(DRILLS)) || `: use ${Object.keys(DRILLS).join(', ')}, or a drill file`}`,
-      `there is no ${quoted(value)}${didYouMean(value, Object.keys(DRILLS)) || `: there are ${Object.keys(DRILLS).join(', ')}, and files of your own`}`,
-    );
+    const hint = didYouMean(value, Object.keys(DRILLS));
+    const known = Object.keys(DRILLS).join(', ');
+    const message = hint
+      ? identified(`there is no drill ${quoted(value)}${hint}`, 'misspelled-drill', quoted(value), hint)
+      : identified(`there is no drill ${quoted(value)}: use ${known}, or a drill file`, 'unknown-drill', quoted(value), known);
     return fileProblem(place.file, message, place);
   }
   const content = drillText(value, inventory);
@@ -171,7 +173,10 @@ function builtIn({ value, place }: Settings['drills'][number], inventory: Invent
         place.file,
         identified(
           `${value} is not run on ${inventory.name}: ${DRILLS[value]!.lacks}`,
-          `${value} is not run ${inventory.name}: ${DRILLS[value]!.lacks}`,
+          'inapplicable-drill',
+          value,
+          inventory.name,
+          DRILLS[value]!.lacks,
         ),
         place,
       ),
@@ -192,7 +197,7 @@ function ownDrill(entry: Settings['drills'][number], inventory: Inventory, own: 
   if (typeof content !== 'string')
     return fileProblem(
       place.file,
-      identified(`cannot read the drill ${file}: ${content.why}`, `cannot read the ${file}: ${content.why}`),
+      identified(`cannot read the drill ${file}: ${content.why}`, 'unreadable-file', file, content.why),
       place,
     );
   own.add(canonicalPath(file));
@@ -202,7 +207,9 @@ function ownDrill(entry: Settings['drills'][number], inventory: Inventory, own: 
       place.file,
       identified(
         `${file} is not a valid drill${firstProblemPosition(parsed, parsed.problems)}`,
-        `${file} is no drill${firstProblemPosition(parsed, parsed.problems)}`,
+        'invalid-drill',
+        file,
+        firstProblemPosition(parsed, parsed.problems),
       ),
       place,
     );

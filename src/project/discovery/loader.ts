@@ -79,7 +79,8 @@ export function createLoader(configuration: Configuration, progress: Progress, b
           normalizePath(path),
           identified(
             `the directory "${normalizePath(path)}" contains no supported plan, inventory or dump`,
-            `the folder "${normalizePath(path)}" holds`,
+            'directory-without-input',
+            normalizePath(path),
           ),
           place,
         ),
@@ -139,7 +140,7 @@ export function createLoader(configuration: Configuration, progress: Progress, b
 
   /** Reports a reference to an unsupported file without revealing its content. */
   const refuse = (file: string, place: Place, why: string) => {
-    problems.push(fileProblem(place.file, identified(`${file} cannot be used here: ${why}`, `${file} is of no ${why}`), place));
+    problems.push(fileProblem(place.file, identified(`${file} cannot be used here: ${why}`, 'unusable-file', file, why), place));
   };
 
   return { take, known, parsed, problems, unrecognized, gitIgnored, unconfigured };

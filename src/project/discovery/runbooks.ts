@@ -123,6 +123,6 @@ export function withRunbookHint(discovered: DiscoveredInputs, paths: readonly st
   const likely = (paths.length > 0 ? paths : ['.']).flatMap(likelyRunbooks);
   if (likely.length === 0) return discovered;
   const message = `no plan was found, but ${firstOf(likely, 5)} may be ${likely.length === 1 ? 'a runbook: name it' : 'runbooks: name one'} on the command line or under plans: in premortem.yaml`;
-  const note: Finding = { ...fileProblem(likely[0]!, identified(message, 'likely runbooks')), rule: 'input/ignored', severity: 'info' };
+  const note: Finding = { ...fileProblem(likely[0]!, identified(message, 'likely-runbooks')), rule: 'input/ignored', severity: 'info' };
   return { ...discovered, notes: [...(discovered.notes ?? []), note] };
 }

@@ -51,15 +51,15 @@ export function unreadFileFinding({ file, source: { text }, problems }: Parsed):
   const name = basename(file);
   const isText = /\.txt$/i.test(name);
   if (problems.some(({ message }) => message === INCOMPLETE_OUTPUT))
-    return fileProblem(file, identified(`${file}: ${INCOMPLETE_OUTPUT}`, file, 'failed'));
+    return fileProblem(file, identified(`${file}: ${INCOMPLETE_OUTPUT}`, 'incomplete-output', file));
   if (isDocument(file)) return undefined;
   const severity = isText ? 'warning' : 'error';
   if (mentionsBalancer(text)) {
     const message = `${file} contains load balancer configuration but does not start with it: remove other text and line numbers`;
-    return { ...fileProblem(file, identified(message, file, 'balancer')), severity };
+    return { ...fileProblem(file, identified(message, 'unrecognized-balancer', file)), severity };
   }
   const isExpected = BALANCER_NAME.test(name) || (isText && (INPUT_NAME.test(name) || /^hosts?\b/i.test(name)));
   if (!isExpected || (text.trim() !== '' && !FAILED_COMMAND.test(text.slice(0, 1000)))) return undefined;
   const content = text.trim() === '' ? 'is empty' : 'contains only an error message';
-  return { ...fileProblem(file, identified(`${file} ${content}: save it again, or remove it`, file, 'empty')), severity };
+  return { ...fileProblem(file, identified(`${file} ${content}: save it again, or remove it`, 'empty-file', file)), severity };
 }

@@ -105,7 +105,11 @@ function flawOf(one: Suppression, today: string | undefined): Finding | undefine
       one,
       'no-reason',
       'warning',
-      identified(`the suppression of ${one.rules.join(', ')} has no reason, so it is ignored`, one.rules.join(', ')),
+      identified(
+        `the suppression of ${one.rules.join(', ')} has no reason, so it is ignored`,
+        'suppression-without-reason',
+        one.rules.join(', '),
+      ),
       'add a reason after --',
     );
   if (one.until !== undefined && today !== undefined && one.until < today)
@@ -115,6 +119,7 @@ function flawOf(one: Suppression, today: string | undefined): Finding | undefine
       'warning',
       identified(
         `${one.rules.join(', ')} was accepted until ${one.until}${whose(one)}: ${one.reason}`,
+        'expired-suppression',
         one.rules.join(', '),
         one.until,
         one.owner,
@@ -132,14 +137,20 @@ const whose = ({ owner, ticket }: Suppression): string => {
 };
 
 const unused = (one: Suppression, rule: string): Finding =>
-  suppressionFinding(one, 'unused', 'warning', identified(`${rule} reports nothing here: this suppression is unused`, rule), 'remove it');
+  suppressionFinding(
+    one,
+    'unused',
+    'warning',
+    identified(`${rule} reports nothing here: this suppression is unused`, 'unused-suppression', rule),
+    'remove it',
+  );
 
 function locked(one: Suppression, rule: string, lock: Place): Finding {
   const finding = suppressionFinding(
     one,
     'locked',
     'error',
-    identified(`${rule} is locked and cannot be suppressed`, rule),
+    identified(`${rule} is locked and cannot be suppressed`, 'locked-rule', rule),
     'has no effect',
   );
   return { ...finding, evidence: [...finding.evidence, { place: lock, label: 'locked here' }] };

@@ -22,7 +22,12 @@ export const connections: Adapter = {
       }
     const at = { file: parsed.file, pointer: `/${index}` };
     const count = unrecognized.length === 1 ? 'a line is' : `${unrecognized.length} lines are`;
-    const message = identified(`${count} not recognized in the output of ${table?.tool}`, `${count} not understood in ${table?.tool}`);
+    const message = identified(
+      `${count} not recognized in the output of ${table?.tool}`,
+      'unrecognized-lines',
+      unrecognized.length,
+      table?.tool,
+    );
     const problems = unrecognized
       .slice(0, 1)
       .map((number) => problem('input/ignored', lineAt(number), message, 'not recognized', 'warning'));

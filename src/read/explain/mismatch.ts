@@ -41,7 +41,8 @@ export function mismatches(title: string, document: unknown, index: number, pars
   if (rest === 0) return findings;
   const message = identified(
     `${rest === 1 ? 'one more schema error' : `${rest} more schema errors`} in this document`,
-    `${rest === 1 ? 'one more thing does' : `${rest} more things do`} not fit in`,
+    'more-schema-errors',
+    rest,
   );
   return [...findings, problem('input/schema', { file: parsed.file, pointer: `/${index}` }, message, 'and more')];
 }
@@ -124,10 +125,8 @@ function sentence(
       const known = Object.keys((parentSchema['properties'] ?? {}) as object);
       const key = { pointer: `${pointer}/${token(wrong)}`, key: true } as const;
       if (known.includes('each') && OF_EACH.has(wrong)) {
-        const example = 'as in each: { role: worker, batch: 10 }';
-        return [
-          { ...key, message: `"${wrong}" belongs inside each, ${example}`, identity: `"${wrong}" stands inside of each, ${example}` },
-        ];
+        const message = `"${wrong}" belongs inside each, as in each: { role: worker, batch: 10 }`;
+        return [{ ...key, ...identified(message, 'field-outside-each', wrong) }];
       }
       const message = `"${wrong}" is not known here${didYouMean(wrong, known) || thereAre(known)}`;
       // Do not suggest a key that is already present.
@@ -179,12 +178,13 @@ function sentence(
       if (params['format'] === 'time-zone') {
         const zone = String(data);
         const hint = didYouMean(zone, zoneNames());
-        const message = `"${zone}" is not a time zone${hint || ': use a name such as Europe/Berlin or UTC'}`;
-        const identity = `"${zone}" is no time zone${hint || ': it has a name such as Europe/Berlin or UTC'}`;
-        return [{ pointer, message, identity, ...instead(zone, zoneNames()) }];
+        const message = hint
+          ? identified(`"${zone}" is not a time zone${hint}`, 'misspelled-time-zone', zone, hint)
+          : identified(`"${zone}" is not a time zone: use a name such as Europe/Berlin or UTC`, 'unknown-time-zone', zone);
+        return [{ pointer, ...message, ...instead(zone, zoneNames()) }];
       }
       if (params['format'] === 'local-time')
-        return [{ pointer, message: `"${String(data)}" is not a valid time`, identity: `there is no such time as "${String(data)}"` }];
+        return [{ pointer, ...identified(`"${String(data)}" is not a valid time`, 'invalid-time', String(data)) }];
       return [{ pointer, message: `"${String(data)}" is longer than a year (${MAX_DURATION / 3_600_000}h), the maximum duration` }];
     case 'minimum':
       return [{ pointer, message: `this must be ${String(params['limit'])} or more` }];

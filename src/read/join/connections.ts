@@ -53,7 +53,7 @@ export function joinConnections(
       rule: 'input/ignored',
       severity: 'warning',
       key: 'connections of nobody',
-      message: identified('none of the listed connections is from a node to a member of the API load balancer', 'none of the'),
+      message: identified('none of the listed connections is from a node to a member of the API load balancer', 'no-api-connections'),
       evidence: [evidence(place, dumps[0]!.tool)],
       remediation: "add the nodes with their InternalIP (kubectl get nodes -o json) and the load balancer's members",
     });
@@ -89,7 +89,9 @@ export function joinConnections(
       key: 'strange clients',
       message: identified(
         `${unknownClients.size} ${unknownClients.size === 1 ? 'address is' : 'addresses are'} connected to the API but not the InternalIP of any node: ${some([...unknownClients])}`,
-        `${unknownClients.size} ${unknownClients.size === 1 ? 'address is' : 'addresses are'} connected to the ${some([...unknownClients])}`,
+        'unknown-clients',
+        unknownClients.size,
+        some([...unknownClients]),
       ),
       evidence: [evidence(place, 'the list')],
     });

@@ -18,9 +18,9 @@ export function resolveGroupReferences(inventory: Inventory, remarks: Remarks): 
       rule: 'input/reference',
       severity,
       key: `${severity} on group ${name}`,
-      message: identified(`${what} is ${group}`, `${what} is ${group}`),
+      message: identified(`${what} is ${group}`, 'group-as-node', what, group),
       subject: what,
-      many: (_, subjects) => identified(`${subjects} are ${group}`, `${subjects} are ${group}`),
+      many: (_, subjects) => identified(`${subjects} are ${group}`, 'groups-as-nodes', subjects, group),
       evidence: [evidence(placeOf(object, 'node'), 'names a group')],
     });
   };

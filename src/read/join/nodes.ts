@@ -74,7 +74,10 @@ function resolveGroup(group: Node, sources: Map<string, InputSource<Node>[]>, du
     key: `group ${group.name}`,
     message: identified(
       `group ${group.name} declares ${count} nodes, but the dump has ${members.length} nodes of that name: nodes from both are used`,
-      `group ${group.name} is written ${count} ${members.length}`,
+      'group-size-mismatch',
+      group.name,
+      count,
+      members.length,
     ),
     evidence: [
       evidence(placeOf(group, 'count'), `${count} nodes`),
@@ -102,7 +105,10 @@ function reportUndumped(
     key: 'undumped nodes',
     message: identified(
       `${names} ${all.length === 1 ? 'is' : 'are'} in the inventory but not among the ${dumped.size} nodes of the dump: nodes from both are used`,
-      `${names} ${all.length === 1 ? 'is' : 'are'} written but not ${dumped.size}`,
+      'nodes-not-in-dump',
+      names,
+      all.length,
+      dumped.size,
     ),
     evidence: [
       ...all.slice(0, 5).map((node) => evidence(placeOf(node, 'name'), 'not in the dump')),

@@ -27,7 +27,7 @@ function reportTwoClusters({ remarks }: Cluster, why: string, one: Place, other:
     rule: 'input/contradiction',
     severity,
     key: 'two clusters',
-    message: identified(`these dumps seem to come from two clusters: ${why}`, `these dumps seem ${why}`),
+    message: identified(`these dumps seem to come from two clusters: ${why}`, 'two-clusters', why),
     evidence: [evidence(one, 'one cluster'), evidence(other, 'another one')],
     remediation: 'put each cluster in its own directory, or select the files of one with --inventory',
   });
@@ -61,7 +61,9 @@ function checkNodeUids(cluster: Cluster): void {
     key: 'made anew',
     message: identified(
       `${which} ${differ.length === 1 ? 'was' : 'were'} recreated between two dumps: one dump is outdated`,
-      `${which} ${differ.length === 1 ? 'was' : 'were'} made anew between`,
+      'recreated-nodes',
+      which,
+      differ.length,
     ),
     evidence: [evidence(one.place, 'one uid here'), evidence(one.other, 'another one here')],
   });
@@ -114,7 +116,8 @@ function checkPodNodes(cluster: Cluster, nodes: readonly Node[]): void {
     key: 'pods elsewhere',
     message: identified(
       `pods run on ${where}, which ${new Set(onUnknownNodes.map(({ node }) => node)).size === 1 ? 'is' : 'are'} not among the known nodes: the plan's effect on them is unknown`,
-      `pods run on ${where}`,
+      'pods-on-unknown-nodes',
+      where,
     ),
     evidence: [evidence(placeOf(first, 'node'), 'no such node'), evidence(placeOf(nodes[0]!), 'the known nodes')],
     remediation: 'collect nodes and pods of the whole cluster at the same time: kubectl get nodes,pods -A -o json',

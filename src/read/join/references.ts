@@ -18,6 +18,7 @@ export function referenceProblems(inventory: Inventory, remarks: Remarks, writte
     report(
       identified(
         `${what} is on ${node}, and there is no node of that name${didYouMean(node, candidates(node, nodes))}`,
+        'on-unknown-node',
         what,
         node,
         didYouMean(node, candidates(node, nodes)),
@@ -34,6 +35,7 @@ export function referenceProblems(inventory: Inventory, remarks: Remarks, writte
       report(
         identified(
           `load balancer ${balancer.name} fronts ${fronts}, which is neither ${API} nor a known Service: its clients are not simulated${didYouMean(fronts, [API, ...served])}`,
+          'unknown-fronted-service',
           balancer.name,
           fronts,
           API,
@@ -49,7 +51,7 @@ export function referenceProblems(inventory: Inventory, remarks: Remarks, writte
         report(
           identified(
             `member ${member.address} of load balancer ${balancer.name} does not match the InternalIP of any node: the plan's effect on it is unknown`,
-            'member',
+            'unmatched-member',
             member.address,
             balancer.name,
           ),
@@ -77,7 +79,7 @@ export function referenceProblems(inventory: Inventory, remarks: Remarks, writte
     report(
       identified(
         `there is no load balancer ${loadBalancer}${didYouMean(loadBalancer, known)}`,
-        'there is no',
+        'client-of-unknown-balancer',
         loadBalancer,
         didYouMean(loadBalancer, known),
       ),

@@ -101,7 +101,9 @@ function reportUnknownLabels(budget: ListedBudget, pods: readonly ListedPod[], w
     key: 'unknown pod labels',
     message: identified(
       `PodDisruptionBudget ${namespace}/${name} may select pods whose labels are unknown: add --show-labels or use -o json`,
-      `PodDisruptionBudget ${namespace}/${name} may select --show-labels -o`,
+      'unknown-pod-labels',
+      namespace,
+      name,
     ),
     evidence: [evidence(placeOf(budget, 'selector'), 'cannot be matched')],
   });
@@ -121,12 +123,17 @@ function protectedBy({ namespace, ...budget }: ListedBudget, workloads: readonly
     subject,
     message: identified(
       `a table does not show selectors: PodDisruptionBudget ${subject} is ${outcome}`,
-      `a table does ${subject} ${outcome}`,
+      'unknown-selector',
+      subject,
+      outcome,
     ),
     many: (count, subjects) =>
       identified(
         `a table does not show selectors: ${count} PodDisruptionBudgets (${subjects}) are ${outcome}`,
-        `a table does ${count} (${subjects}) ${outcome}`,
+        'unknown-selectors',
+        count,
+        subjects,
+        outcome,
       ),
     evidence: [evidence(placeOf(budget), 'selector unknown')],
     remediation: 'kubectl get pods,poddisruptionbudgets --all-namespaces -o json',

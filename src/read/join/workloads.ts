@@ -287,12 +287,18 @@ function reportTwo(workload: Workload, budgets: readonly ListedBudget[], { remar
     subject: `${workload.namespace}/${workload.name}`,
     message: identified(
       `PodDisruptionBudgets ${names} both select the pods of ${workload.namespace}/${workload.name}: the API refuses to evict pods with more than one budget; only the limits of ${budgets[0]!.name} are read`,
-      `budgets ${names} both select ${workload.namespace}/${workload.name}: ${budgets[0]!.name}`,
+      'overlapping-budgets',
+      names,
+      String(workload.namespace),
+      workload.name,
+      budgets[0]!.name,
     ),
     many: (count, subjects) =>
       identified(
         `the pods of ${count} workloads (${subjects}) are selected by more than one PodDisruptionBudget: the API refuses to evict such pods; only the limits of the first are read`,
-        `the pods of ${count} (${subjects})`,
+        'workloads-with-several-budgets',
+        count,
+        subjects,
       ),
     evidence: budgets.map((budget) => evidence(placeOf(budget, 'selector'), `selects ${workload.name}`)) as [ReturnType<typeof evidence>],
     remediation: 'keep only one PodDisruptionBudget for these pods',
@@ -315,22 +321,27 @@ function reportIdle(budget: ListedBudget, workloads: readonly Workload[], { rema
     message: elsewhere
       ? identified(
           `PodDisruptionBudget ${budget.namespace}/${budget.name} protects nothing: ${elsewhere.name}, whose labels it selects, is in namespace ${elsewhere.namespace}`,
-          `budget ${budget.namespace}/${budget.name} protects nothing: ${elsewhere.name}, ${elsewhere.namespace}`,
+          'budget-in-wrong-namespace',
+          budget.namespace,
+          budget.name,
+          elsewhere.name,
+          String(elsewhere.namespace),
         )
       : identified(
           `PodDisruptionBudget ${budget.namespace}/${budget.name} selects none of the known workloads`,
-          `budget ${budget.namespace}/${budget.name} selects none`,
+          'unused-budget',
+          budget.namespace,
+          budget.name,
         ),
     many: (count, names) =>
       elsewhere
         ? identified(
             `${count} PodDisruptionBudgets (${names}) protect nothing: the matching pods are in another namespace`,
-            `${count} budgets (${names}) protect nothing`,
+            'budgets-in-wrong-namespace',
+            count,
+            names,
           )
-        : identified(
-            `${count} PodDisruptionBudgets (${names}) select none of the known workloads`,
-            `${count} budgets (${names}) select none`,
-          ),
+        : identified(`${count} PodDisruptionBudgets (${names}) select none of the known workloads`, 'unused-budgets', count, names),
     evidence: [
       evidence(placeOf(budget, 'selector'), 'matches nothing here'),
       ...(elsewhere ? [evidence(placeOf(elsewhere, 'namespace'), `in ${elsewhere.namespace}`)] : []),

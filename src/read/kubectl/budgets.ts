@@ -80,9 +80,14 @@ function selectsNothing(cursor: Cursor, name: string): void {
     severity: 'info',
     key: 'budget without selector',
     subject: name,
-    message: identified(`PodDisruptionBudget ${name} has no selector: it protects no pods`, `budget ${name} has no`),
+    message: identified(`PodDisruptionBudget ${name} has no selector: it protects no pods`, 'budget-without-selector', name),
     many: (count, names) =>
-      identified(`${count} PodDisruptionBudgets have no selector (${names}): they protect no pods`, `${count} budgets have no (${names})`),
+      identified(
+        `${count} PodDisruptionBudgets have no selector (${names}): they protect no pods`,
+        'budgets-without-selector',
+        count,
+        names,
+      ),
     evidence: [evidence(placeAt(cursor, 'spec'), 'no selector')],
   });
 }
@@ -95,12 +100,15 @@ function both(spec: Cursor, name: string): void {
     subject: name,
     message: identified(
       `PodDisruptionBudget ${name} sets both minAvailable and maxUnavailable, which the API server rejects: it is ignored`,
-      `budget ${name} sets minAvailable`,
+      'budget-with-both-limits',
+      name,
     ),
     many: (count, names) =>
       identified(
         `${count} PodDisruptionBudgets set both minAvailable and maxUnavailable (${names}), which the API server rejects: they are ignored`,
-        `${count} budgets set minAvailable (${names})`,
+        'budgets-with-both-limits',
+        count,
+        names,
       ),
     evidence: [evidence(placeAt(spec, 'minAvailable'), 'either this'), evidence(placeAt(spec, 'maxUnavailable'), 'or this')],
   });

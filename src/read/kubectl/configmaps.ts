@@ -60,7 +60,7 @@ function readEmbedded(data: Cursor, key: string, read: Read, draft: Draft): void
       rule: 'input/schema',
       severity: 'warning',
       key: `embedded ${key}`,
-      message: identified(`the text of ${key} cannot be read: ${problem.message}`, `the text of ${key} ${problem.message}`),
+      message: identified(`the text of ${key} cannot be read: ${problem.message}`, 'unreadable-config-map', key, problem.message),
       evidence: [evidence(place, 'cannot be read')],
     });
   }

@@ -147,7 +147,7 @@ function reportMismatch(cursor: Cursor, key: string, below: string, value: unkno
     rule: 'input/schema',
     severity: 'warning',
     key: `${path} ${expected}`,
-    message: identified(`${path} should be ${expected}, not ${shown}: treated as unknown`, `${path} should be ${expected}, not ${shown}`),
+    message: identified(`${path} should be ${expected}, not ${shown}: treated as unknown`, 'wrong-field-type', path, expected, shown),
     evidence: [evidence(placeAt(cursor, below), `expected ${expected}`)],
   });
   return undefined;

@@ -82,12 +82,21 @@ function readObject(object: KubeObject, draft: Draft): void {
     subject: name,
     message: identified(
       `apiVersion ${apiVersion} has no ${kind} (it is in ${reader.groups[0]}): the API server rejects ${name}, so it is ignored`,
-      `apiVersion ${apiVersion} has no ${kind}, ${reader.groups[0]} ${name}`,
+      'object-in-wrong-group',
+      apiVersion,
+      kind,
+      reader.groups[0],
+      name,
     ),
     many: (count, names) =>
       identified(
         `apiVersion ${apiVersion} has no ${kind} (it is in ${reader.groups[0]}): the API server rejects ${count} objects (${names}), so they are ignored`,
-        `apiVersion ${apiVersion} has no ${kind}, ${reader.groups[0]} ${count} (${names})`,
+        'objects-in-wrong-group',
+        apiVersion,
+        kind,
+        reader.groups[0],
+        count,
+        names,
       ),
     evidence: [evidence(placeAt(cursor, 'apiVersion'), `not ${reader.groups[0]}/...`)],
   });
@@ -117,7 +126,7 @@ function reportUnread(draft: Draft): void {
     rule: 'input/ignored',
     severity: 'info',
     key: 'unread',
-    message: identified(`kinds that no rule uses are not read: ${some(kinds)}`, `objects of kinds ${some(kinds)}`),
+    message: identified(`kinds that no rule uses are not read: ${some(kinds)}`, 'unused-kinds', some(kinds)),
     evidence: [first!, ...rest.slice(0, 3)],
   });
 }

@@ -88,9 +88,8 @@ export function reportMissingName(cursor: Cursor, kind: string): void {
     rule: 'input/schema',
     severity: 'warning',
     key: `nameless ${kind}`,
-    message: identified(`a ${kind} without metadata.name is not read`, `a ${kind} without metadata.name`),
-    many: (count) =>
-      identified(`${count} objects of kind ${kind} without metadata.name are not read`, `${count} objects of kind ${kind} metadata.name`),
+    message: identified(`a ${kind} without metadata.name is not read`, 'unnamed-object', kind),
+    many: (count) => identified(`${count} objects of kind ${kind} without metadata.name are not read`, 'unnamed-objects', count, kind),
     evidence: [evidence(placeAt(cursor), 'no name')],
   });
 }
@@ -151,14 +150,13 @@ function addressOf(status: Cursor, node: string): { value: string; index: number
       severity: 'info',
       key: 'hidden address',
       subject: node,
-      message: identified(
-        `the InternalIP of ${node} is redacted: it cannot be matched to load balancer members`,
-        `the InternalIP of ${node}`,
-      ),
+      message: identified(`the InternalIP of ${node} is redacted: it cannot be matched to load balancer members`, 'redacted-address', node),
       many: (count, names) =>
         identified(
           `the InternalIP of ${count} nodes is redacted (${names}): they cannot be matched to load balancer members`,
-          `the InternalIP of ${count} (${names})`,
+          'redacted-addresses',
+          count,
+          names,
         ),
       evidence: [evidence(placeAt(address, 'address'), 'not an address')],
     });

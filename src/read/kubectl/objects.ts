@@ -34,8 +34,8 @@ function collect(cursor: Cursor, listKind: string | undefined, listVersion: stri
       rule: 'input/ignored',
       severity: 'warning',
       key: 'kind',
-      message: identified('an object without a kind is not read', 'an object without'),
-      many: (count) => identified(`${count} objects without a kind are not read`, `${count} objects without a`),
+      message: identified('an object without a kind is not read', 'object-without-kind'),
+      many: (count) => identified(`${count} objects without a kind are not read`, 'objects-without-kind', count),
       evidence: [evidence(placeAt(cursor), 'not read')],
     });
     return;
@@ -60,7 +60,7 @@ function reportPage(cursor: Cursor): void {
     rule: 'input/ignored',
     severity: 'warning',
     key: 'page',
-    message: identified('this list is only the first page of several: the other objects are missing', 'this list is'),
+    message: identified('this list is only the first page of several: the other objects are missing', 'partial-list'),
     evidence: [evidence(placeAt(metadata, 'continue'), 'there is more on the server')],
     remediation: 'collect all pages: kubectl get ... -o json does this automatically',
   });
@@ -79,7 +79,7 @@ function collectTable(cursor: Cursor, depth: number, found: KubeObject[]): void 
     rule: 'input/ignored',
     severity: 'warning',
     key: 'table',
-    message: identified('this is a Table response, which contains display text instead of objects: it is not read', 'this is a'),
+    message: identified('this is a Table response, which contains display text instead of objects: it is not read', 'table-response'),
     evidence: [evidence(placeAt(cursor, token('kind')), 'a Table, not a list of objects')],
     remediation:
       'collect the objects themselves: kubectl get RESOURCE --all-namespaces -o json (without ?as=Table in a request to the API)',

@@ -41,7 +41,7 @@ export function snapshotErrors(snapshot: Cursor): Finding[] {
     problem(
       'input/schema',
       placeAt(snapshot, path),
-      identified(`invalid snapshot: expected ${expected}; run premortem collect again`, `invalid snapshot: expected ${expected}`),
+      identified(`invalid snapshot: expected ${expected}; run premortem collect again`, 'invalid-snapshot', expected),
       'invalid',
     );
   if (typeof collectedAt !== 'string' || Number.isNaN(Date.parse(collectedAt))) return [error('collectedAt', 'a time in collectedAt')];
@@ -95,12 +95,17 @@ function reportIncomplete(sources: Cursor, draft: Draft): void {
       subject: name,
       message: identified(
         `the snapshot is missing ${name} (${status}): risks that depend on them are not checked`,
-        `the snapshot is ${name} (${status})`,
+        'missing-source',
+        name,
+        status,
       ),
       many: (count, names) =>
         identified(
           `the snapshot is missing ${count} sources (${status}: ${names}): risks that depend on them are not checked`,
-          `the snapshot is ${count} (${status}: ${names})`,
+          'missing-sources',
+          count,
+          status,
+          names,
         ),
       evidence: [evidence(placeAt(sources, token(name)), 'unknown, not empty')],
       remediation: `${status === 'forbidden' ? 'grant the role in docs/collect.md and ' : ''}run premortem collect again`,

@@ -52,7 +52,7 @@ function duplicateNodes(nodes: readonly model.Node[]): Finding[] {
   const placeOf = (node: model.Node) => ({ file: node.at.file, pointer: below(node.at.pointer, 'name') });
   for (const node of nodes) {
     const other = first.get(node.name);
-    const message = identified(`two nodes are named ${node.name}`, `two nodes are ${node.name}`);
+    const message = identified(`two nodes are named ${node.name}`, 'duplicate-node', node.name);
     if (other) problems.push(duplicateProblem(placeOf(node), placeOf(other), message));
     else first.set(node.name, node);
   }
@@ -62,7 +62,9 @@ function duplicateNodes(nodes: readonly model.Node[]): Finding[] {
     if (group?.count !== undefined && Number(member![2]) >= 1 && Number(member![2]) <= group.count) {
       const message = identified(
         `${node.name} is both a separate node and a member of the group ${group.name}`,
-        `${node.name} is a node ${group.name}`,
+        'node-also-in-group',
+        node.name,
+        group.name,
       );
       const members = { place: placeOf(group), label: `${group.name}-1 to ${group.name}-${group.count} here` };
       problems.push(problem('input/contradiction', placeOf(node), message, 'a node here', 'error', [members]));
@@ -82,7 +84,11 @@ function duplicateMembers(etcd: model.Etcd | undefined): Finding[] {
       first.set(name, place);
       return [];
     }
-    const message = identified(`two etcd members are named ${name}: specify the node, host or address of each`, `two members of ${name}`);
+    const message = identified(
+      `two etcd members are named ${name}: specify the node, host or address of each`,
+      'duplicate-etcd-member',
+      name,
+    );
     return [duplicateProblem(place, other, message)];
   });
 }

@@ -60,7 +60,8 @@ export const valueAt = (document: unknown, path: readonly string[]): unknown =>
 function nodeNote(place: Place, text: string): Finding {
   const message = identified(
     `"${text}" is read as none: F5 has no such Action On Service Down, and its default is None`,
-    `"${text}" is read as F5`,
+    'unknown-down-action',
+    text,
   );
   return { ...problem('input/ignored', place, message, 'read as none', 'info'), fix: { say: 'write none', place, text: 'none' } };
 }

@@ -89,11 +89,11 @@ function startTimeProblems({ start, zone }: NonNullable<PlanDocument['spec']['wi
   if (!doubt) return [];
   const place = { file: at.file, pointer: `${at.pointer}/start` };
   if (doubt.kind === 'gap') {
-    const message = identified(`${doubt.said}; the next one is ${doubt.instead[0]}`, `${doubt.said}; the next one ${doubt.instead[0]}`);
+    const message = identified(`${doubt.said}; the next one is ${doubt.instead[0]}`, 'skipped-time', doubt.said, doubt.instead[0]);
     return [problem('input/schema', place, message, 'no such time')];
   }
   const choices = doubt.instead.join(' or ');
-  const message = identified(`${doubt.said}; specify which one: ${choices}`, `${doubt.said}; write which one ${choices}`);
+  const message = identified(`${doubt.said}; specify which one: ${choices}`, 'repeated-time', doubt.said, choices);
   return [problem('input/window', place, message, 'comes twice', 'warning')];
 }
 
@@ -104,7 +104,10 @@ function excessDowntime(steps: readonly Step[]): Finding[] {
     if ((action !== 'reboot' && action !== 'replace') || !duration || !downtime || downtime.likely <= duration.most) return [];
     const message = identified(
       `${step.id} has a downtime of ${describeDuration(downtime.likely)}, longer than its duration of ${describeDuration(duration.most)}`,
-      `${step.id} has a downtime ${describeDuration(downtime.likely)}, ${describeDuration(duration.most)}`,
+      'downtime-exceeds-duration',
+      step.id,
+      describeDuration(downtime.likely),
+      describeDuration(duration.most),
     );
     const label = 'duration lasts until the node is Ready: raise it, or use batch or parallel if nodes go down together';
     return problem('input/contradiction', placeOf(step, 'downtime'), message, 'longer than the step', 'error', [
@@ -122,10 +125,10 @@ function duplicateIds(steps: readonly Step[]): Finding[] {
       first.set(step.id, step);
       return [];
     }
-    const message = identified(`duplicate step id ${step.id}`, `two steps are ${step.id}`);
+    const message = identified(`duplicate step id ${step.id}`, 'duplicate-step', step.id);
     return [duplicateProblem(placeOf(step, 'id'), placeOf(other, 'id'), message)];
   });
 }
 
 const withoutSteps = (name: string, place: Place): Finding =>
-  problem('input/plan', place, identified(`${name} has no steps`, `${name} has no steps`), 'nothing to do', 'warning');
+  problem('input/plan', place, identified(`${name} has no steps`, 'empty-plan', name), 'nothing to do', 'warning');

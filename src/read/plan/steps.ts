@@ -54,7 +54,9 @@ export function stepsOf(
       if (typeof command === 'string' && command.length > MAX_COMMAND_LENGTH) {
         const message = identified(
           `the command has ${command.length} characters, and the limit is ${MAX_COMMAND_LENGTH}: move it to a script`,
-          `a command of ${command.length} ${MAX_COMMAND_LENGTH}`,
+          'command-too-long',
+          command.length,
+          MAX_COMMAND_LENGTH,
         );
         problems.push(problem('input/schema', { file: at.file, pointer: below(at.pointer, 'command') }, message, 'too long'));
         return [];
@@ -190,7 +192,7 @@ export function stepsOf(
         problem(
           'input/schema',
           { file: origin.file, pointer: below(origin.pointer, field) },
-          identified(`${field} must satisfy least <= likely <= most`, `${field} must grow from`),
+          identified(`${field} must satisfy least <= likely <= most`, 'unordered-range', field),
           'out of order',
         ),
       );

@@ -32,7 +32,7 @@ function isAffected({ name, namespace }: Resource, addon: Addon, nodes: Readonly
 function fieldProblem(request: ResourceRequest, path: string, isKnown: boolean, [first, ...others]: readonly Resource[]): Finding {
   const subject = `${path.slice(0, 80)} of ${request.kind} ${qualifiedName(first!)}${others.length > 0 ? ` and ${others.length} more` : ''}`;
   const why = isKnown ? 'it can change placement, replication or disruption' : 'premortem does not recognize it';
-  const message = identified(`${subject} is not simulated: ${why}`, qualifiedKind(request), path);
+  const message = identified(`${subject} is not simulated: ${why}`, 'unsimulated-addon-field', qualifiedKind(request), path);
   const remediation = 'check how this field affects the plan, then suppress this warning with a reason';
   return { ...problem('input/ignored', placeOfPath(first!, path), message, 'not simulated', 'warning'), remediation };
 }

@@ -38,7 +38,11 @@ function ambiguity(reference: string, step: ActionStep, field: string, inventory
   const namespaces = [...(namespacesByReference(inventory).get(normalizeReference(reference)) ?? [])].sort();
   if (namespaces.length < 2) return [];
   const isCommand = (step.at.fields?.[field] ?? field) === 'command';
-  const message = identified(`${reference} is ambiguous: it exists in the namespaces ${list(namespaces)}`, 'ambiguous', reference);
+  const message = identified(
+    `${reference} is ambiguous: it exists in the namespaces ${list(namespaces)}`,
+    'ambiguous-reference',
+    reference,
+  );
   const advice = isCommand ? 'add --namespace' : `add the namespace, as in ${namespaces[0]}/${reference}`;
   return [problem('input/reference', placeOf(step, field), message, advice)];
 }

@@ -52,7 +52,15 @@ export function componentProblems(plan: Plan, inventory: Inventory): Finding[] {
     if (why === undefined) return [];
     const hint = known.includes(component) ? '' : didYouMean(component, known);
     const subject = `${id} ${action}s ${component}, ${why}`;
-    const message = identified(`${subject}: it is simulated as if nothing stopped${hint}`, `${subject}: it is played stopped${hint}`);
+    const message = identified(
+      `${subject}: it is simulated as if nothing stopped${hint}`,
+      'unknown-component',
+      id,
+      action,
+      component,
+      why,
+      hint,
+    );
     const label = known.includes(component) ? 'not found in the inventory' : 'unknown component';
     return [problem('input/plan', placeOf(step, 'component'), message, label, 'warning')];
   });

@@ -54,7 +54,9 @@ function references(plan: Plan, inventory: Inventory): Finding[] {
           placeOf(step, 'loadBalancer'),
           identified(
             `there is no load balancer ${step.loadBalancer}${didYouMean(step.loadBalancer, balancers)}`,
-            `there is no ${step.loadBalancer}${didYouMean(step.loadBalancer, balancers)}`,
+            'unknown-balancer',
+            step.loadBalancer,
+            didYouMean(step.loadBalancer, balancers),
           ),
           'no such load balancer',
         ),
@@ -64,18 +66,10 @@ function references(plan: Plan, inventory: Inventory): Finding[] {
     for (const name of workloads) found.push(...workloadProblem(name, placeOf(step, 'workload'), inventory, takes));
     for (const name of step.pods ?? []) found.push(...workloadProblem(name, placeOf(step, 'pods'), inventory, takes));
     if (step.set)
-      for (const { message, place, given, known } of applySet(inventory, step.set, step.at).problems)
-        found.push(
-          problem(
-            'input/reference',
-            place,
-            identified(
-              `${message}${given !== undefined ? didYouMean(given, known ?? []) : ''}`,
-              `${message}${given !== undefined ? didYouMean(given, known ?? []) : ''}`,
-            ),
-            'cannot be set',
-          ),
-        );
+      for (const { message, place, given, known } of applySet(inventory, step.set, step.at).problems) {
+        const hint = given === undefined ? '' : didYouMean(given, known ?? []);
+        found.push(problem('input/reference', place, identified(`${message}${hint}`, 'unsettable-field', message, hint), 'cannot be set'));
+      }
     return found;
   });
 }
@@ -99,10 +93,7 @@ function workloadProblem(given: string, place: Place, { workloads, dns, unsaid }
           problem(
             'input/plan',
             place,
-            identified(
-              `the input has no workloads, so the impact of losing the pods of ${given} is not simulated`,
-              `no workload is ${given}`,
-            ),
+            identified(`the input has no workloads, so the impact of losing the pods of ${given} is not simulated`, 'no-workloads', given),
             'not known',
             'warning',
           ),
@@ -112,7 +103,7 @@ function workloadProblem(given: string, place: Place, { workloads, dns, unsaid }
     problem(
       'input/reference',
       place,
-      identified(`no workload or pod is named ${given}${didYouMean(given, known)}`, `no workload or ${given}${didYouMean(given, known)}`),
+      identified(`no workload or pod is named ${given}${didYouMean(given, known)}`, 'unknown-workload', given, didYouMean(given, known)),
       'matches nothing',
       'warning',
     ),

@@ -21,7 +21,11 @@ export function emptyEvictionProblems(plan: Plan, inventory: Inventory): Finding
   const [pods, named, actual] = [step.pods, from, [...new Set(hosts as string[])]].map((names) => list(names));
   const message = identified(
     `${step.id} evicts ${pods} from ${named}, where none of them runs: they are on ${actual}`,
-    `${step.id} moves ${pods} away from ${named}, ${actual}`,
+    'empty-eviction',
+    step.id,
+    pods,
+    named,
+    actual,
   );
   return [problem('input/contradiction', placeOf(step, 'nodes'), message, 'none of them here', 'warning')];
 }

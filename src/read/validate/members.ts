@@ -42,14 +42,16 @@ function ofEtcd(step: ActionStep, inventory: Inventory, added: Set<string>, remo
   const found = named.flatMap((name): Finding[] => {
     const gone = removed.get(name);
     if (gone) {
-      const message = identified(`etcd no longer has a member ${name}: ${gone.id} removed it`, `etcd has no ${name} ${gone.id}`);
+      const message = identified(`etcd no longer has a member ${name}: ${gone.id} removed it`, 'removed-etcd-member', name, gone.id);
       return [removedBy(gone, place, message, 'no such member')];
     }
     const matching = inventory.etcd?.members?.filter((member) => member.name === name) ?? [];
     if (matching.length > 1) {
       const message = identified(
         `${matching.length} etcd members are named ${name}: specify one by its address`,
-        `${matching.length} members of etcd ${name}`,
+        'ambiguous-etcd-member',
+        matching.length,
+        name,
       );
       const places = matching
         .slice(0, 5)
@@ -85,6 +87,10 @@ function ofBalancer(step: ActionStep, member: string, { loadBalancers }: Invento
 }
 
 function unknown(owner: string | undefined, name: string, place: Place, known: readonly string[]): Finding {
-  const message = `${owner === undefined ? 'no balancer has a' : `${owner} has no`} member ${name}${didYouMean(name, [...new Set(known)])}`;
-  return problem('input/reference', place, identified(message, message), 'no such member');
+  const hint = didYouMean(name, [...new Set(known)]);
+  const message =
+    owner === undefined
+      ? identified(`no balancer has a member ${name}${hint}`, 'unknown-member', name, hint)
+      : identified(`${owner} has no member ${name}${hint}`, 'unknown-member-of', owner, name, hint);
+  return problem('input/reference', place, message, 'no such member');
 }

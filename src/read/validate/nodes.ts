@@ -44,7 +44,9 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
         if (machines.has(name) && !findNode(inventory, name)) {
           const message = identified(
             `${name} is not a Kubernetes node: ${step.action} applies only to nodes`,
-            `${name} is no node ${step.action}`,
+            'not-a-node',
+            name,
+            step.action,
           );
           found.push(problem('input/contradiction', nameAt(step, index), message, 'not a node'));
         }
@@ -64,13 +66,13 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
     const again = step.at.fields?.['action'] === 'command';
     for (const [index, name] of (step.nodes?.names ?? []).entries()) {
       if (isPattern(name)) {
-        const message = identified(`${step.id} adds nodes, but ${name} matches only existing nodes`, `${step.id} adds nodes: ${name} fits`);
+        const message = identified(`${step.id} adds nodes, but ${name} matches only existing nodes`, 'only-existing-nodes', step.id, name);
         found.push(problem('input/reference', nameAt(step, index), message, 'no name'));
         continue;
       }
       const node = removed.has(name) ? undefined : findNode(inventory, name);
       if (node && !again) {
-        const message = identified(`${step.id} adds ${name}, which already exists`, `${step.id} adds ${name}, which is`);
+        const message = identified(`${step.id} adds ${name}, which already exists`, 'existing-node', step.id, name);
         const existing = { place: placeOf(node, 'name'), label: 'already exists' };
         found.push(problem('input/contradiction', nameAt(step, index), message, 'added here', 'error', [existing]));
       }
@@ -95,7 +97,7 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
   function nameProblems(name: string, place: Place): Finding[] {
     const step = removed.get(name);
     if (step) {
-      const message = identified(`node ${name} no longer exists: ${step.id} removed it`, `there is no ${name} ${step.id}`);
+      const message = identified(`node ${name} no longer exists: ${step.id} removed it`, 'removed-node', name, step.id);
       return [removedBy(step, place, message, 'no such node')];
     }
     const exists = isPattern(name)
@@ -113,7 +115,7 @@ const duplicateName = (step: Step, name: string, index: number): Finding =>
   problem(
     'input/contradiction',
     nameAt(step, index),
-    identified(`${step.id} names ${name} twice: was another node meant?`, `${step.id} names ${name} twice: was`),
+    identified(`${step.id} names ${name} twice: was another node meant?`, 'repeated-node', step.id, name),
     'again here',
     'warning',
   );
@@ -155,12 +157,13 @@ const GROUP_HINTS: ReadonlyMap<string, string> = new Map([
 function nodeMissing(name: string, place: Place, inventory: Inventory): Finding {
   const noMatch = (message: Wording) => problem('input/reference', place, message, 'matches no node');
   const noNode = (hint: string, suggestion?: string): Finding => ({
-    ...problem('input/reference', place, identified(`there is no node ${name}${hint}`, `there is no ${name}${hint}`), 'no such node'),
+    ...problem('input/reference', place, identified(`there is no node ${name}${hint}`, 'unknown-node', name, hint), 'no such node'),
     ...(suggestion !== undefined && { fix: { say: `write ${suggestion}`, place, text: suggestion } }),
   });
   if (isPattern(name))
-    return noMatch(identified(`no node matches ${name}${examplesOf(inventory)}`, `no node is ${name}${examplesOf(inventory)}`));
-  if (/[[\]{}?]/.test(name)) return noMatch(identified(`no node matches ${name}: the only supported wildcard is *`, `no node is ${name}`));
+    return noMatch(identified(`no node matches ${name}${examplesOf(inventory)}`, 'unmatched-node-pattern', name, examplesOf(inventory)));
+  if (/[[\]{}?]/.test(name))
+    return noMatch(identified(`no node matches ${name}: the only supported wildcard is *`, 'unsupported-wildcard', name));
   const words = GROUP_HINTS.get(name.toLowerCase());
   if (words !== undefined) return noNode(`: ${words}`);
   const group = inventory.nodes.find(

@@ -27,11 +27,15 @@ export function opaqueProblems(plan: Plan, inventory: Inventory): Finding[] {
 
 const caveatsOf = (step: Step): Finding[] =>
   (step.caveats ?? []).map(({ key, severity, message, advice }) =>
-    problem('input/plan', placeOf(step, 'command'), identified(`${step.id}: ${message}`, step.id, 'with/caveat', key), advice, severity),
+    problem('input/plan', placeOf(step, 'command'), identified(`${step.id}: ${message}`, 'step-caveat', step.id, key), advice, severity),
   );
 
 function disruptiveGate(step: Step): Finding {
-  const message = identified(`the gate of ${step.id} runs a command that looks disruptive and is not simulated`, `the gate of ${step.id}`);
+  const message = identified(
+    `the gate of ${step.id} runs a command that looks disruptive and is not simulated`,
+    'disruptive-gate',
+    step.id,
+  );
   return problem('input/plan', placeOf(step, 'gate'), message, 'a gate only checks: move the command to a run step');
 }
 
@@ -57,21 +61,22 @@ function notSimulated(unrecognized: Unrecognized, where: CommandPlace | undefine
   if (step.action === 'apply') {
     const message = identified(
       `${step.id} applies a manifest but does not specify the affected workloads: it is not simulated`,
-      `${step.id} applies a manifest`,
+      'opaque-manifest',
+      step.id,
     );
     return problem('input/plan', place, message, 'list them under workload or affects, or write affects: {} for none', 'warning');
   }
   const label = `${splitAdvice(step)}list its nodes, components or workloads under affects`;
   const outcome = isPartial ? 'is only partly simulated' : 'is not simulated';
-  const [subject, identity] = isDisruptive
-    ? ['a command that looks disruptive and', 'a command']
-    : ['an unrecognized command that', 'an unrecognized'];
+  const subject = isDisruptive ? 'a command that looks disruptive and' : 'an unrecognized command that';
+  const wholeKey = isDisruptive ? 'disruptive-command' : 'unrecognized-command';
+  const partialKey = isDisruptive ? 'partial-disruptive-command' : 'partial-unrecognized-command';
   const general = description
     ? `${step.id} ${description}, which ${isDisruptive ? 'looks disruptive and ' : ''}is not simulated`
     : `${step.id} runs ${subject} ${outcome}`;
   const text = step.unknownPart === undefined ? general : `${step.id} ${step.unknownPart}`;
   const [severity, reason = ''] = severityOf(unrecognized, where);
-  const finding = problem('input/plan', place, identified(text + reason, `${step.id} runs ${identity} ${outcome}`), label, severity);
+  const finding = problem('input/plan', place, identified(text + reason, isPartial ? partialKey : wholeKey, step.id), label, severity);
   const remediation =
     'Declare what it stops, as in affects: { nodes: [NAME] } with mode: graceful or abrupt. If it stops nothing, write affects: {}. Or suppress this finding with a reason.';
   return { ...finding, remediation };
@@ -84,7 +89,8 @@ function missingMode(step: ActionStep): Finding | undefined {
   if (!isOpaque(step) || !callsOf(step).some((call) => call.looksDisruptive)) return undefined;
   const message = identified(
     `${step.id} runs a command that looks disruptive but has no mode: it is simulated as if nothing stopped`,
-    `${step.id} runs a command`,
+    'command-without-mode',
+    step.id,
   );
   const label = `${splitAdvice(step)}add mode: graceful or abrupt to stop what it affects while it runs`;
   return problem('input/plan', placeOf(step, 'command'), message, label, 'warning');
@@ -96,7 +102,9 @@ function uncheckedUpgrade(step: ActionStep): Finding | undefined {
   if (version === undefined || isSimulatedUpgrade(step, false)) return undefined;
   const message = identified(
     `${step.id} upgrades Kubernetes to ${version} with a command: the changes in that version are not checked`,
-    `${step.id} upgrades Kubernetes to ${version}`,
+    'upgrade-by-command',
+    step.id,
+    version,
   );
   const label = `write { action: upgrade, component: cluster, to: ${version} }`;
   return problem('input/plan', placeOf(step, 'command'), message, label, step.affects === undefined ? 'error' : 'warning');

@@ -58,7 +58,15 @@ function undone(
   const isDoneBy = (other: ResolvedAction): boolean =>
     does.has(other.step.action) && (other.reached.length === 0 ? other.step.action === 'run' : overlap(reached, other.reached));
   if (reached.length === 0 || before.some(isDoneBy)) return [];
-  return [problem('input/contradiction', targetPlace(step), identified(`${step.id} ${message}`, step.id, message), label, 'warning')];
+  return [
+    problem(
+      'input/contradiction',
+      targetPlace(step),
+      identified(`${step.id} ${message}`, 'nothing-to-undo', step.id, message),
+      label,
+      'warning',
+    ),
+  ];
 }
 
 /** Actions that stop a node's pods, with their verbs. */
@@ -83,7 +91,12 @@ function mismatchedDrain(drain: ResolvedAction, done: readonly ResolvedAction[],
   const { step } = other;
   const message = identified(
     `${step.id} ${STOPS[step.action]} ${named(other)}, which is not drained; ${drain.step.id} drains ${named(drain)}, which has no maintenance step`,
-    `${step.id} ${STOPS[step.action]} ${named(other)}, which is not ${drain.step.id} ${named(drain)}`,
+    'wrong-node-drained',
+    step.id,
+    STOPS[step.action],
+    named(other),
+    drain.step.id,
+    named(drain),
   );
   const drained = { place: targetPlace(drain.step), label: 'drained but not maintained' };
   return [problem('input/contradiction', targetPlace(step), message, 'not drained', 'warning', [drained])];

@@ -6,7 +6,7 @@ import { problem } from '../explain/problem.js';
 
 /** An error for a step that does not name what it acts on. */
 export const unspecified = (step: Step, what: string, label: string, field = 'action'): Finding =>
-  problem('input/reference', placeOf(step, field), identified(`${step.id} does not specify ${what}`, `${step.id} does not say`), label);
+  problem('input/reference', placeOf(step, field), identified(`${step.id} does not specify ${what}`, 'incomplete-step', step.id), label);
 
 /** An error for a reference to something that an earlier step removed. */
 export const removedBy = (step: Step, place: Place, message: Wording, label: string): Finding =>

@@ -12,7 +12,7 @@ function excess(rule: string, owner: string, replicas: number | undefined, place
   if (replicas === undefined || replicas <= MAX_REPLICAS) return [];
   const [count, limit] = [replicas, MAX_REPLICAS].map((number) => number.toLocaleString('en-US'));
   const message = `${owner} cannot be simulated with ${count} replicas: the limit is ${limit}`;
-  return [problem(rule, place(), identified(message, owner, 'replicas'), 'too many replicas')];
+  return [problem(rule, place(), identified(message, 'too-many-replicas', owner), 'too many replicas')];
 }
 
 /** Errors for replica counts above the limit. Each pod is simulated, so such a plan must not run. DaemonSets only count nodes. */

@@ -23,7 +23,7 @@ export function unsimulatedConstraints(plan: Plan, inventory: Inventory): Findin
     for (const constraint of new Set(gapsOf(workload, inventory))) {
       const subject = workloadPath(workload);
       const say = (names: string) =>
-        identified(`${constraint} is not simulated: pods of ${names} may stay Pending if they move`, constraint);
+        identified(`${constraint} is not simulated: pods of ${names} may stay Pending if they move`, 'unsimulated-constraint', constraint);
       remarks.add({
         rule: 'input/ignored',
         severity: 'warning',

@@ -3,7 +3,7 @@ import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { type Place, token } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
-import { identified, identityText } from '../../model/wording.js';
+import { identityText } from '../../model/wording.js';
 import type { Source } from '../../source/source.js';
 import { describeSchemaErrors } from '../explain/mismatch.js';
 import { problem } from '../explain/problem.js';
@@ -33,7 +33,7 @@ export function settingProblems(plan: Plan, inventory: Inventory, sources: Reado
           pointer: above ? entry.pointer : entry.pointer + one.pointer.slice(pointer.length),
           ...(one.key && { key: true as const }),
         };
-        return [problem('input/schema', place, identified(one.message, identityText(one)), 'cannot be set')];
+        return [problem('input/schema', place, { message: one.message, identity: identityText(one) }, 'cannot be set')];
       });
     }),
   );

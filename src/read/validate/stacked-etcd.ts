@@ -10,7 +10,7 @@ export function stackedEtcdProblems({ etcd, nodes, loadBalancers }: Inventory): 
   if (loadBalancers.some(({ fronts, members }) => fronts === 'kube-apiserver' && (members?.length ?? 0) > 0)) return [];
   const message = identified(
     'etcd is stacked, but no node has the control-plane role, so all are treated as workers: set roles: [control-plane]',
-    'etcd runs on control-plane [control-plane]',
+    'no-control-plane-role',
   );
   return [problem('input/contradiction', placeOf(etcd, 'topology'), message, 'no control-plane nodes', 'warning')];
 }

@@ -41,7 +41,11 @@ export function staleFacts({ file, documents }: Pick<Parsed, 'file' | 'documents
       const by = typeof source === 'string' ? ` (${source})` : '';
       const message = identified(
         `${pointer} was observed ${days} days ago, on ${observed.slice(0, 10)}${by}: it may have changed since`,
-        `${pointer} was observed ${days} days ${observed.slice(0, 10)}${by}`,
+        'stale-fact',
+        pointer,
+        days,
+        observed.slice(0, 10),
+        by,
       );
       return [...wrong, { ...problem('input/stale', when, message, 'verify it again', 'info'), ...cluster }];
     });
@@ -54,7 +58,9 @@ function staleSnapshot(collectedAt: unknown, place: Place, today: string, after:
   if (after === 0 || Number.isNaN(days) || days <= after) return [];
   const message = identified(
     `the snapshot was collected ${days} days ago, on ${day}: the cluster may have changed since`,
-    `the snapshot was ${days} ${day}`,
+    'stale-snapshot',
+    days,
+    day,
   );
   return [problem('input/stale', place, message, 'run premortem collect again', 'info')];
 }

@@ -13,7 +13,15 @@ export function windowProblems({ window }: Plan, { least, likely, most }: Range)
   const [verb, time] =
     least > length ? ['take at least', least] : likely > length ? ['are likely to take', likely] : ['may take up to', most];
   const message = `the steps ${verb} ${describeDuration(time)}, but the window is ${describeDuration(length)} long`;
-  return [problem('input/window', placeOf(window, 'duration'), identified(message), 'too short', likely > length ? 'warning' : 'info')];
+  return [
+    problem(
+      'input/window',
+      placeOf(window, 'duration'),
+      identified(message, 'window-too-short'),
+      'too short',
+      likely > length ? 'warning' : 'info',
+    ),
+  ];
 }
 
 /** Reports a window that ended before `today`, a date such as `2026-11-24`. */
@@ -24,6 +32,6 @@ export function pastWindow({ window }: Plan, today: string | undefined): Finding
   const end = new Date(Date.UTC(year!, month! - 1, date, hours, minutes) + (window.duration ?? 0));
   const ended = end.toISOString().slice(0, 10);
   if (ended >= today) return [];
-  const message = identified(`the window ended on ${ended}, before today (${today})`, `the window ended ${ended}, (${today})`);
+  const message = identified(`the window ended on ${ended}, before today (${today})`, 'window-ended', ended, today);
   return [problem('input/window', placeOf(window, 'start'), message, 'in the past', 'warning')];
 }

@@ -26,7 +26,7 @@ export const summaryOf = ({ action, nodes, pace, reason, setAside }: GuessSummar
 });
 
 export function guessFinding(guess: GuessSummary & Partial<Pick<Guess, 'steps'>>, place: Place, advice: string): Finding {
-  const message = identified(describeGuess(guess), 'guess', guess.action, guess.setAside ? 'set aside' : 'step');
+  const message = identified(describeGuess(guess), guess.setAside ? 'guess-set-aside' : 'guessed-step', guess.action);
   return {
     ...problem(GUESS_RULE, place, message, advice, 'info'),
     guess: summaryOf(guess),

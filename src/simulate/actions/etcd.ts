@@ -64,15 +64,23 @@ export const etcdMember: ActionHandler = {
  */
 function refusal(world: World, etcd: Etcd, step: ActionStep, batch: Batch): Worded | undefined {
   if (etcd.isUndeclared || etcd.isDivided()) return undefined;
-  if (!etcd.quorum().has) return identified('etcd has no quorum, so members cannot be added or removed');
+  if (!etcd.quorum().has) return identified('etcd has no quorum, so members cannot be added or removed', 'etcd-without-quorum');
   if (step.operation === 'move-leader') return undefined;
   const hosts = targetedEtcdHosts(world, step, batch);
   const needed = step.operation === 'add' ? undefined : hosts.find(etcd.isNeeded);
   if (needed !== undefined)
-    return identified(`etcd refuses to remove member ${needed} while ${areDown(etcd.out())}: it would lose quorum`, needed, ...etcd.out());
+    return identified(
+      `etcd refuses to remove member ${needed} while ${areDown(etcd.out())}: it would lose quorum`,
+      'removal-loses-quorum',
+      [needed, ...etcd.out()].join(' '),
+    );
   const away = etcd.out().filter((host) => step.operation === 'add' || !hosts.includes(host));
   return step.operation !== 'remove' && away.length > 0 && addRefused(world) === 'affected'
-    ? identified(`etcd ${world.inventory().etcd!.version} rejects new members while ${areDown(away)}`, ...away)
+    ? identified(
+        `etcd ${world.inventory().etcd!.version} rejects new members while ${areDown(away)}`,
+        'etcd-rejects-member',
+        away.join(' '),
+      )
     : undefined;
 }
 

@@ -35,7 +35,7 @@ const joining = (world: World, batch: Batch): readonly string[] =>
  * releases before mid-2026 also reject a new member while another is down. The behaviour of other installers is unknown.
  */
 export function joinFailureReason(world: World, step: ActionStep, batch: Batch): Worded | undefined {
-  if (!world.apiWorks()) return identified('the API is unavailable, so no node can join');
+  if (!world.apiWorks()) return identified('the API is unavailable, so no node can join', 'join-without-api');
   const hosts = joining(world, batch);
   const inventory = world.inventory();
   const unreachable = unreachableArgument(world, step) ?? unreachableEndpoint(world, hosts.length > 0);
@@ -52,7 +52,8 @@ export function joinFailureReason(world: World, step: ActionStep, batch: Batch):
   if (refuses === undefined) return undefined;
   return identified(
     `${refuses} while ${list(down)} ${down.length === 1 ? 'is an etcd member and does' : 'are etcd members and do'} not respond`,
-    ...down,
+    'join-with-etcd-down',
+    down.join(' '),
   );
 }
 
@@ -61,7 +62,11 @@ function unreachableArgument({ before, machines }: World, { join }: ActionStep):
   if (join?.endpoint === undefined) return undefined;
   const path = apiPathOf(before, splitEndpoint(join.endpoint).host);
   if (path.kind !== 'node' || machines.get(path.node.name)?.serving !== false) return undefined;
-  return identified(`the command joins at ${join.endpoint}, and the API server of ${path.node.name} is down`, join.endpoint);
+  return identified(
+    `the command joins at ${join.endpoint}, and the API server of ${path.node.name} is down`,
+    'join-server-down',
+    join.endpoint,
+  );
 }
 
 /**
@@ -77,7 +82,7 @@ function unreachableEndpoint({ rotation, population }: World, isControlPlane: bo
   if (!path || hasUnknownEffects(population.steps)) return undefined;
   const { via, host, target } = path.own!;
   const what = target.kind === 'node' ? `the API server of ${target.node} is down` : 'no API server answers there';
-  return identified(`the ${via} is ${host}, and ${what}`, host);
+  return identified(`the ${via} is ${host}, and ${what}`, 'join-endpoint-down', host);
 }
 
 /** Each joining host adds an etcd member, unless etcd is external, and an API server that gets traffic once load balancers list it. */

@@ -159,11 +159,14 @@ const startOperators = memoize((world: World): Operators => {
         if (obstacle)
           return identified(
             `the check of ${installation.addon} ${qualifiedName(installation)} cannot pass: ${obstacle}`,
+            'addon-check-blocked',
             qualifiedName(installation),
           );
       }
       const waiting = checked.find((installation) => !running.get(installation)!.isRecovered());
-      return waiting && identified(`${waiting.addon} ${qualifiedName(waiting)} has not recovered`, qualifiedName(waiting));
+      return (
+        waiting && identified(`${waiting.addon} ${qualifiedName(waiting)} has not recovered`, 'addon-not-recovered', qualifiedName(waiting))
+      );
     },
     upgrade(step) {
       for (const { installation, value } of step.addonSettings ?? [])

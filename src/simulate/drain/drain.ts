@@ -70,7 +70,7 @@ export function startDrain(world: World, step: ActionStep, batch: Batch, { durat
     look: () => loop.update(),
     waitsFor: () =>
       refusal && loop.abortedAt !== undefined
-        ? identified(refusal.event, refusal.subject, DRAIN_FLAGS[refusal.flag].text)
+        ? identified(refusal.event, 'drain-refused', refusal.subject, DRAIN_FLAGS[refusal.flag].text)
         : loop.waitsFor(),
     failedAt: () => loop.abortedAt,
     place: refusal?.place ?? drain.reason.place,

@@ -78,15 +78,15 @@ export class EvictionLoop {
 
   waitsFor(): Wording | undefined {
     const { id } = this.#drain;
-    if (this.#hasFailed) return this.abortedAt === undefined ? undefined : identified(`${id} has failed`, id);
-    if (this.#podsInLaterRounds > 0) return identified(`${this.#podsInLaterRounds} pods are waiting for eviction`);
+    if (this.#hasFailed) return this.abortedAt === undefined ? undefined : identified(`${id} has failed`, 'drain-failed', id);
+    if (this.#podsInLaterRounds > 0) return identified(`${this.#podsInLaterRounds} pods are waiting for eviction`, 'evictions-waiting');
     const blocked = [...new Set(this.#refused.map(({ set }) => set.facts.label))].join(', ');
-    if (this.#refused.length > 0) return identified(`no pod of ${blocked} can be evicted`, blocked);
+    if (this.#refused.length > 0) return identified(`no pod of ${blocked} can be evicted`, 'eviction-blocked', blocked);
     const [host] = this.#unresponsive;
-    if (host !== undefined) return identified(unconfirmedCause(this.#drain, host).event, host);
+    if (host !== undefined) return identified(unconfirmedCause(this.#drain, host).event, 'eviction-unconfirmed', host);
     const [overdue] = this.#overdue;
-    if (overdue) return identified(overdueCause(this.#drain, overdue).event, overdue.pod.name);
-    return this.#terminating.size > 0 ? identified(`${this.#terminating.size} pods are still terminating`) : undefined;
+    if (overdue) return identified(overdueCause(this.#drain, overdue).event, 'eviction-overdue', overdue.pod.name);
+    return this.#terminating.size > 0 ? identified(`${this.#terminating.size} pods are still terminating`, 'pods-terminating') : undefined;
   }
 
   finishIfEmpty(): void {

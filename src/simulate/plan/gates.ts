@@ -27,7 +27,7 @@ export function unmetGateReason(world: World, gate: Gate, step: Step, batch: Bat
   // Removed hosts, and those that have not joined yet, are not checked.
   const all = () => world.machines.all.filter(({ up, stop }) => up || stop?.gone === false).map(({ host }) => host.name);
   const own = batch.count === 0 && gate !== 'pods-ready' ? all() : batch.hosts;
-  if (API_GATES.has(gate) && !world.apiWorks()) return identified('the API is unavailable');
+  if (API_GATES.has(gate) && !world.apiWorks()) return identified('the API is unavailable', 'api-unavailable');
   switch (gate) {
     case 'node-ready':
       return nodesNotReady(world, step, batch, own);
@@ -61,7 +61,7 @@ function clusterNotRecovered(world: World, command: string, step: Step): Worded 
   const down =
     world.machines.down().find(({ stop }) => stop?.gone === false)?.host.name ??
     world.downNodes.all.map((batch) => `a node that ${batch.step} stops`)[0];
-  if (down !== undefined) return identified(`${down} is not Ready`, down);
+  if (down !== undefined) return identified(`${down} is not Ready`, 'node-not-ready', down);
   return firstUnmet(
     'node-ready',
     'apiserver-ready',
@@ -76,7 +76,7 @@ function nodesNotReady(world: World, step: Step, batch: Batch, own: readonly str
     const machine = world.machines.get(host);
     if (!machine || machine.up || !machine.stop) continue;
     if (world.clock.now - machine.stop.at >= world.grace)
-      return identified(`${host} is down, and no step starts it while the plan waits`, host);
+      return identified(`${host} is down, and no step starts it while the plan waits`, 'host-stays-down', host);
     world.assume({
       fact: `whether ${host} is up when the gate of ${step.id} passes`,
       assumed: 'it is down, but the API reports it as Ready until its lease expires',
@@ -92,6 +92,7 @@ function nodesNotReady(world: World, step: Step, batch: Batch, own: readonly str
     if (world.clock.now - down.at >= world.grace)
       return identified(
         `${down.nodes === 1 ? 'a node' : `${down.nodes} nodes`} that ${down.step} stops ${down.nodes === 1 ? 'is' : 'are'} down, and no step starts ${down.nodes === 1 ? 'it' : 'them'} while the plan waits`,
+        'nodes-stay-down',
         down.step,
       );
     world.assume({
@@ -105,15 +106,15 @@ function nodesNotReady(world: World, step: Step, batch: Batch, own: readonly str
   if (!stale) return undefined;
   const kubelets = `${Math.round(stale.weight)} kubelets cannot reach the API`;
   return stale.disconnected
-    ? identified(`${kubelets}: ${stale.balancer} is unavailable`, stale.balancer)
-    : identified(`${kubelets} through their dead connection to ${stale.backend}`, stale.backend);
+    ? identified(`${kubelets}: ${stale.balancer} is unavailable`, 'kubelets-without-balancer', stale.balancer)
+    : identified(`${kubelets} through their dead connection to ${stale.backend}`, 'kubelets-on-dead-connection', stale.backend);
 }
 
 function apiserversNotReady(world: World, own: readonly string[]): Worded | undefined {
   const serves = new Set(world.rotation.balancers().flatMap(({ members: names }) => names));
   const down = own.find((host) => serves.has(host) && world.machines.get(host)?.serving === false);
-  if (down !== undefined) return identified(`kube-apiserver on ${down} is not serving`, 'kube-apiserver', down);
-  if (!world.apiWorks()) return identified('the API is unavailable');
+  if (down !== undefined) return identified(`kube-apiserver on ${down} is not serving`, 'api-server-down', down);
+  if (!world.apiWorks()) return identified('the API is unavailable', 'api-unavailable');
   // These API servers are now known to have started.
   for (const host of own) world.readySince.delete(host);
   return undefined;
@@ -132,10 +133,11 @@ function etcdNotHealthy(world: World, step: Step): Worded | undefined {
   }
   const at = world.etcd.allRejoinedAt();
   const [dead] = world.etcd.dead();
-  if (dead !== undefined) return identified(`the etcd member of the old ${dead} stays unhealthy until it is removed`, dead);
-  if (at === undefined) return identified('an etcd member is down, and no step starts it while the plan waits');
+  if (dead !== undefined)
+    return identified(`the etcd member of the old ${dead} stays unhealthy until it is removed`, 'dead-etcd-member', dead);
+  if (at === undefined) return identified('an etcd member is down, and no step starts it while the plan waits', 'etcd-member-stays-down');
   if (at > world.clock.now) world.clock.wake(at);
-  return at > world.clock.now ? identified('an etcd member has not rejoined') : undefined;
+  return at > world.clock.now ? identified('an etcd member has not rejoined', 'etcd-member-not-rejoined') : undefined;
 }
 
 /** `workloads` limits the check to their pods. */
@@ -147,8 +149,12 @@ function podsNotReady({ pods }: World, workloads?: readonly string[]): Worded | 
   const named = others.length === 0 ? first : `${first} and ${others.length} more`;
   // A surge or scale-up is pending, but no replica is missing.
   if (waiting.every((set) => set.healthy() >= set.replicas))
-    return identified(`new pods of ${named} do not become Ready, so the old pods remain`, first);
-  return identified(waiting.length === 1 ? `a pod of ${named} is not ready` : `${waiting.length} pods of ${named} are not ready`, first);
+    return identified(`new pods of ${named} do not become Ready, so the old pods remain`, 'rollout-stalled', first);
+  return identified(
+    waiting.length === 1 ? `a pod of ${named} is not ready` : `${waiting.length} pods of ${named} are not ready`,
+    'pods-not-ready',
+    first,
+  );
 }
 
 /** Holds if no pod is pending and every listed endpoint is alive. */
@@ -158,7 +164,9 @@ function staleEndpoints(world: World): Worded | undefined {
   );
   return (
     podsNotReady(world) ??
-    (wrong ? identified(`the API still lists terminated pods of ${wrong.facts.label}`, wrong.facts.label) : undefined)
+    (wrong
+      ? identified(`the API still lists terminated pods of ${wrong.facts.label}`, 'terminated-pods-listed', wrong.facts.label)
+      : undefined)
   );
 }
 
@@ -174,7 +182,7 @@ function staleRules(world: World): Worded | undefined {
     wrong &&
     identified(
       `kube-proxy on ${Math.round(wrong.weight)} nodes receives no updates over its dead connection to ${wrong.backend}`,
-      'kube-proxy',
+      'kube-proxy-on-dead-connection',
       wrong.backend,
     )
   );
@@ -192,7 +200,7 @@ function membersDown(world: World, step: Step, own: readonly string[]): Worded |
     const [member] = named === undefined ? [] : (given ?? []).filter((one) => [one.node, one.name, one.address].includes(named));
     const asked = named === undefined ? own : [member?.node ?? named];
     const out = all.find((host) => asked.includes(host) && !isUp(host));
-    if (out !== undefined) return identified(`${name} does not send connections to ${out}`, name, out);
+    if (out !== undefined) return identified(`${name} does not send connections to ${out}`, 'member-out-of-rotation', name, out);
   }
   return undefined;
 }

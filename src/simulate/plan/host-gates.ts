@@ -23,12 +23,16 @@ export function unmetHostGateReason(world: World, gate: HostGate, step: Step, ba
   if (gate === 'host-down') return undefined;
   for (const { name, since, answersFrom } of stoppedHosts(world, batch, hosts)) {
     // The kubelet reports the new boot ID with the Node's status.
-    if (gate === 'node-rebooted') return identified(`${name} has not reported a new boot ID`, name);
+    if (gate === 'node-rebooted') return identified(`${name} has not reported a new boot ID`, 'boot-id-unchanged', name);
     const holdsFrom = gate === 'host-up' ? answersFrom() : since + world.grace;
-    if (holdsFrom === undefined) return identified(`${name} is down, and no step starts it while the plan waits`, name);
+    if (holdsFrom === undefined) return identified(`${name} is down, and no step starts it while the plan waits`, 'host-stays-down', name);
     if (holdsFrom <= world.clock.now) continue;
     world.clock.wake(holdsFrom);
-    return identified(gate === 'host-up' ? `${name} does not respond` : `the API still reports ${name} as Ready`, name);
+    return identified(
+      gate === 'host-up' ? `${name} does not respond` : `the API still reports ${name} as Ready`,
+      'host-state-unchanged',
+      name,
+    );
   }
   return undefined;
 }

@@ -26,16 +26,9 @@ const TCP: Readonly<Record<string, string>> = {
 export function virtualsOf(service: Json, type: string, name: string, application: Application, remarks: Notes): Virtual[] {
   if (service.value['enable'] === false) {
     remarks.ignore('service off', pathIn(application, name), below(service.place, 'enable'), {
-      one: (path) =>
-        identified(
-          `service ${path} is disabled: it is not created on the device`,
-          `service ${path} is switched off: it is not made on the device`,
-        ),
+      one: (path) => identified(`service ${path} is disabled: it is not created on the device`, 'disabled-service', path),
       many: (count, list) =>
-        identified(
-          `${count} services are disabled (${list}): they are not created on the device`,
-          `${count} services are switched off (${list}): they are not made on the device`,
-        ),
+        identified(`${count} services are disabled (${list}): they are not created on the device`, 'disabled-services', count, list),
       label: 'disabled',
     });
     return [];
@@ -62,13 +55,9 @@ export function virtualsOf(service: Json, type: string, name: string, applicatio
   const addresses = addressesOf(service, application);
   if (pool && (port === undefined || addresses.some((address) => address === undefined))) {
     remarks.missing('destination', pathIn(application, name), addresses.length ? below(service.place, 'virtualAddresses') : service.place, {
-      one: (path) =>
-        identified(`cannot determine the address and port of service ${path}`, `cannot tell address and port of service ${path}`),
+      one: (path) => identified(`cannot determine the address and port of service ${path}`, 'unknown-service-address', path),
       many: (count, list) =>
-        identified(
-          `cannot determine the address and port of ${count} services (${list})`,
-          `cannot tell address and port of ${count} services (${list})`,
-        ),
+        identified(`cannot determine the address and port of ${count} services (${list})`, 'unknown-service-addresses', count, list),
       label: 'address or port unknown',
     });
   }

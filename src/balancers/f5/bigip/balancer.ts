@@ -33,9 +33,9 @@ export function balancersOf(lookup: Lookup, notes: Notes): LoadBalancer[] {
         virtual.path,
         { ...virtual.place, key: true },
         {
-          one: (name) => identified(`virtual server ${name} has no pool: it is ignored`, `virtual server ${name} has`),
+          one: (name) => identified(`virtual server ${name} has no pool: it is ignored`, 'virtual-server-without-pool', name),
           many: (count, list) =>
-            identified(`${count} virtual servers have no pool (${list}): they are ignored`, `${count} virtual servers have (${list})`),
+            identified(`${count} virtual servers have no pool (${list}): they are ignored`, 'virtual-servers-without-pool', count, list),
           label: 'no pool',
         },
       );
@@ -73,12 +73,17 @@ function ofVirtual(virtual: Virtual, name: string, clash: boolean, lookup: Looku
       one: (virtualPath, poolPath) =>
         identified(
           `pool ${poolPath} of virtual server ${virtualPath} is not in ${lookup.own.what}: its members, monitor and service-down-action are unknown`,
-          `pool ${poolPath} of virtual ${virtualPath} ${lookup.own.what}: service-down-action`,
+          'missing-pool',
+          poolPath,
+          virtualPath,
+          lookup.own.what,
         ),
       many: (count) =>
         identified(
           `the pools of ${count} virtual servers are not in ${lookup.own.what}: their members, monitors and service-down-actions are unknown`,
-          `the pools of ${count} ${lookup.own.what}: service-down-actions`,
+          'missing-pools',
+          count,
+          lookup.own.what,
         ),
       label: 'not in this file',
       remediation: 'add the output of: tmsh list ltm pool; over REST: /mgmt/tm/ltm/pool?expandSubcollections=true',
@@ -104,11 +109,13 @@ function ofVirtual(virtual: Virtual, name: string, clash: boolean, lookup: Looku
 function remarks(virtual: Virtual, notes: Notes): void {
   if (virtual.disabled) {
     notes.ignore('disabled', virtual.path, virtual.disabled, {
-      one: (name) => identified(`virtual server ${name} is disabled, but is simulated as enabled`, `virtual server ${name} is`),
+      one: (name) => identified(`virtual server ${name} is disabled, but is simulated as enabled`, 'disabled-virtual-server', name),
       many: (count, list) =>
         identified(
           `${count} virtual servers are disabled (${list}), but are simulated as enabled`,
-          `${count} virtual servers are (${list})`,
+          'disabled-virtual-servers',
+          count,
+          list,
         ),
       label: 'disabled',
     });
@@ -118,12 +125,15 @@ function remarks(virtual: Virtual, notes: Notes): void {
       one: (rule, path) =>
         identified(
           `${rule} on virtual server ${path} is not simulated: it may redirect or close connections`,
-          `${rule} on virtual server ${path}`,
+          'unsimulated-irule',
+          rule,
+          path,
         ),
       many: (count) =>
         identified(
           `${count} iRules and policies on virtual servers are not simulated: they may redirect or close connections`,
-          `${count} iRules and policies`,
+          'unsimulated-irules',
+          count,
         ),
       label: 'not simulated',
     });
@@ -148,14 +158,12 @@ function ofPool(pool: Pool, lookup: Lookup, notes: Notes): Part {
     } else if (action && !ACTIONS.includes(action.value)) {
       notes.ignore('action', [pool.path, action.value], action.place, {
         one: (path) =>
-          identified(
-            `service-down-action of pool ${path} is invalid: expected none, reset, drop or reselect`,
-            `service-down-action of pool ${path}`,
-          ),
+          identified(`service-down-action of pool ${path} is invalid: expected none, reset, drop or reselect`, 'invalid-down-action', path),
         many: (count) =>
           identified(
             `service-down-actions of ${count} pools are invalid: expected none, reset, drop or reselect`,
-            `service-down-actions of ${count} pools`,
+            'invalid-down-actions',
+            count,
           ),
         label: 'invalid value',
       });

@@ -119,15 +119,13 @@ function addressed(virtual: Virtual, addresses: ReadonlyMap<string, Fact<string>
   const resolved: Virtual = value === undefined ? rest : { ...rest, address: { value, place: address!.place } };
   if (virtual.pool && (value === undefined || virtual.port === undefined)) {
     remarks.missing('destination', virtual.path, address?.place ?? virtual.place, {
-      one: (name) =>
-        identified(
-          `cannot determine the address and port of virtual server ${name}`,
-          `cannot tell address and port of virtual server ${name}`,
-        ),
+      one: (name) => identified(`cannot determine the address and port of virtual server ${name}`, 'unknown-virtual-server-address', name),
       many: (count, list) =>
         identified(
           `cannot determine the address and port of ${count} virtual servers (${list})`,
-          `cannot tell address and port of ${count} virtual servers (${list})`,
+          'unknown-virtual-server-addresses',
+          count,
+          list,
         ),
       label: 'address or port unknown',
       remediation: 'list it with numbers: tmsh list ltm virtual-address; tmsh modify cli preference display-service-names disabled',

@@ -47,12 +47,9 @@ function strayMembers(objects: F5Objects, others: readonly F5Objects[], notes: N
     notes.missing(`members ${list.pool}`, list.members.map((member) => member.name).join(' '), list.place, {
       one: () =>
         list.members.length === 1
-          ? identified(`a member is not used: it belongs to ${say}`, `a member is ${say}`)
-          : identified(
-              `${list.members.length} members are not used: they belong to ${say}`,
-              `${list.members.length} members are not ${say}`,
-            ),
-      many: (count) => identified(`members of ${count} pools that are not named are not used`, `members of ${count} pools`),
+          ? identified(`a member is not used: it belongs to ${say}`, 'unused-member', say)
+          : identified(`${list.members.length} members are not used: they belong to ${say}`, 'unused-members', list.members.length, say),
+      many: (count) => identified(`members of ${count} pools that are not named are not used`, 'unnamed-pools', count),
       label: 'members of an unknown pool',
       remediation: 'request the pool with its members: /mgmt/tm/ltm/pool?expandSubcollections=true',
     });

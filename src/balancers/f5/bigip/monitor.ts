@@ -55,10 +55,12 @@ function ruleOf(
       one: (path, name) =>
         identified(
           `member ${name} of pool ${path} has its own monitor; the simulation uses the pool's monitor`,
-          `member ${name} of pool ${path}`,
+          'member-monitor',
+          name,
+          path,
         ),
       many: (count) =>
-        identified(`${count} pool members have their own monitors; the simulation uses the pool's monitor`, `${count} pool members have`),
+        identified(`${count} pool members have their own monitors; the simulation uses the pool's monitor`, 'member-monitors', count),
       label: 'not simulated',
     });
   }
@@ -83,12 +85,17 @@ function resolve(reference: string, from: string, place: Place, lookup: Lookup, 
       one: (name) =>
         identified(
           `monitor ${name} is not in ${lookup.own.what}: what it checks and how often is unknown`,
-          `monitor ${name} is not ${lookup.own.what}`,
+          'missing-monitor',
+          name,
+          lookup.own.what,
         ),
       many: (count, list) =>
         identified(
           `${count} monitors are not in ${lookup.own.what} (${list}): what they check and how often is unknown`,
-          `${count} monitors are not ${lookup.own.what} (${list})`,
+          'missing-monitors',
+          count,
+          lookup.own.what,
+          list,
         ),
       label: 'not in this file',
       remediation: 'add the output of: tmsh list ltm monitor',
@@ -104,12 +111,15 @@ function resolve(reference: string, from: string, place: Place, lookup: Lookup, 
       one: (name) =>
         identified(
           `monitor ${name} has manual-resume enabled: its members stay down until an operator enables them, which is not simulated`,
-          `monitor ${name} has manual-resume`,
+          'manual-resume-monitor',
+          name,
         ),
       many: (count, list) =>
         identified(
           `${count} monitors have manual-resume enabled (${list}): their members stay down until an operator enables them, which is not simulated`,
-          `${count} monitors have manual-resume (${list})`,
+          'manual-resume-monitors',
+          count,
+          list,
         ),
       label: 'not simulated',
     });

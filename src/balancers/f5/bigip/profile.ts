@@ -47,12 +47,18 @@ function noteUnknownTransport(virtual: Virtual, lookup: Lookup, notes: Notes): v
       one: (name) =>
         identified(
           `cannot determine whether virtual server ${name} terminates TCP: ${what} in ${lookup.own.what}`,
-          `cannot tell whether ${name} ${what} ${lookup.own.what}`,
+          'unknown-transport',
+          name,
+          what,
+          lookup.own.what,
         ),
       many: (count, list) =>
         identified(
           `cannot determine whether ${count} virtual servers terminate TCP (${list}): their tcp or fastL4 profile is not in ${lookup.own.what}`,
-          `cannot tell whether ${count} (${list}): fastL4 ${lookup.own.what}`,
+          'unknown-transports',
+          count,
+          list,
+          lookup.own.what,
         ),
       label: 'profile unknown',
       remediation:
@@ -101,12 +107,18 @@ function noteUnlistedProfile(reference: string, isBuiltIn: boolean, place: Place
       one: (name) =>
         identified(
           `${noun} ${name} is not in ${lookup.own.what}: its timeouts are unknown`,
-          `${noun} ${name} is not in ${lookup.own.what}`,
+          'missing-profile',
+          noun,
+          name,
+          lookup.own.what,
         ),
       many: (count, list) =>
         identified(
           `${count} profiles are not in ${lookup.own.what} (${list}): their timeouts are unknown`,
-          `${count} profiles are not ${lookup.own.what} (${list})`,
+          'missing-profiles',
+          count,
+          lookup.own.what,
+          list,
         ),
       label: 'not in this file',
       remediation: `add the output of: tmsh list ltm profile tcp all-properties; tmsh list ltm profile fastl4 all-properties`,
