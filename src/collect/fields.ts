@@ -1,4 +1,4 @@
-import { isRecord } from '../model/record.js';
+import { isRecord } from '../model/values.js';
 import { type Json } from '../read/kubectl/cursor.js';
 
 /** An allow-list. `true` keeps a value whole, a function rewrites it (undefined drops it), a mapping keeps the named fields. */

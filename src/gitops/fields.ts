@@ -3,7 +3,7 @@
  * Sources: `api/v1` of fluxcd/kustomize-controller and fluxcd/source-controller, `api/v2` of fluxcd/helm-controller,
  * `pkg/apis/application/v1alpha1` of argoproj/argo-cd.
  */
-import { isRecord } from '../model/record.js';
+import { isRecord } from '../model/values.js';
 import { memoize } from '../model/memoize.js';
 
 /**

@@ -1,5 +1,5 @@
 /** The ways in which objects that were not rendered may relate to a given one. */
-import { isRecord } from '../model/record.js';
+import { isRecord } from '../model/values.js';
 import { type DesiredObject, kindOf, nameOf, namespaceOf } from './desired/object.js';
 import { recordAt, textAt, valueAt } from './desired/values.js';
 import type { BuildSources } from './render/build-sources.js';

@@ -1,6 +1,6 @@
 import type { Inventory } from './inventory.js';
 import { type Origin, token } from './place.js';
-import { isRecord } from './record.js';
+import { isRecord } from './values.js';
 
 type Bag = Record<string, unknown>;
 

@@ -1,4 +1,4 @@
-import { isRecord } from '../model/record.js';
+import { isRecord } from '../model/values.js';
 import { type Place, token } from '../model/place.js';
 
 /** A JSON object and its location. */

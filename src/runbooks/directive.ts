@@ -1,5 +1,5 @@
 /** `premortem:` comments, which declare what a line does. */
-import { isRecord } from '../model/record.js';
+import { isRecord } from '../model/values.js';
 import { actionsWith } from '../model/actions.js';
 import { parseYaml } from '../source/yaml/parse.js';
 import { hasTarget } from './groups.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import type { MonitorDocument } from '../../generated/documents.js';
 import type { LoadBalancer, Member } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';

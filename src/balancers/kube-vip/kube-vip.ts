@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { formatDuration } from '../../model/duration.js';
 import type { LoadBalancer } from '../../model/inventory.js';
 import { electionTime, KUBE_VIP_LEASE } from '../../model/kube-vip.js';

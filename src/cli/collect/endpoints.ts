@@ -1,5 +1,5 @@
 /** `/metrics` and the kubelets' `/configz`. Many clusters do not expose them, so a failure is recorded instead of ending the command. */
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { KUBELET } from '../../collect/config-maps.js';
 import { pickFields, recordOf } from '../../collect/fields.js';
 import { deprecatedApiOf } from '../../collect/metrics.js';

@@ -1,5 +1,5 @@
 /** Lists the versions that one side of a change declares. */
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import type { Place } from '../../model/place.js';
 import type { Declaration, SourceDocument, VersionSource } from '../versions/declaration.js';
 import { isKubeadmConfiguration } from '../../platforms/kubeadm/versions.js';

@@ -1,5 +1,5 @@
 /** The fields in which two versions of an object differ, without their values. */
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { isEqual, textAt } from './values.js';
 
 /** Keys, and list items as `[name]` or `[index]`. */

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { ADAPTERS } from '../../read/adapters.js';
 import type { Parsed } from '../../read/fragment.js';
 import { type Json } from '../../read/kubectl/cursor.js';

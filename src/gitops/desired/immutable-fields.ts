@@ -1,5 +1,5 @@
 /** The fields that the API server does not let an update change. test/lab/rejections.test.ts checks every row against a real one. */
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { amountOf } from '../../kubernetes/quantity.js';
 import { type Json } from '../../read/kubectl/cursor.js';
 import { type DesiredObject, keyOf, kindOf } from './object.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { entityKind } from '../../kubernetes/dependencies/entity.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';

@@ -1,5 +1,5 @@
 /** Tolerant access to parsed YAML of any shape. Paths are keys joined with dots. */
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { type Json } from '../../read/kubectl/cursor.js';
 
 const childOf = (value: unknown, key: string): unknown => (isRecord(value) && Object.hasOwn(value, key) ? value[key] : undefined);

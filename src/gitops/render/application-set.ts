@@ -1,5 +1,5 @@
 /** Argo CD ApplicationSets (argoproj/argo-cd `docs/operator-manual/applicationset`). */
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { posix } from 'node:path';
 import { type DesiredObject, generatedPlace, isKind } from '../desired/object.js';
 import { listAt, mapStrings, mergeValues, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';

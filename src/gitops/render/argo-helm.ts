@@ -1,5 +1,5 @@
 /** The Helm options of an Argo CD source (argoproj/argo-cd `docs/user-guide/helm.md`). */
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { type DesiredObject, nameOf } from '../desired/object.js';
 import { listAt, mergeValues, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';
 import { type Json } from '../../read/kubectl/cursor.js';

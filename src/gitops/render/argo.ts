@@ -1,5 +1,5 @@
 /** Argo CD Applications. */
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { posix } from 'node:path';
 import { type DesiredObject, isKind, nameOf, withDefaultNamespace } from '../desired/object.js';
 import { listAt, mergeValues, pick, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';

@@ -2,7 +2,7 @@
  * Builds the copy of a kustomization that kustomize is run on. Every field that can name a file, a URL or a plugin is checked and
  * rewritten, and unknown fields are refused. Fields: https://github.com/kubernetes-sigs/kustomize/blob/master/api/types/kustomization.go
  */
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { posix } from 'node:path';
 import { listAt, omit, textAt, textsAt } from '../desired/values.js';
 import { type Json } from '../../read/kubectl/cursor.js';

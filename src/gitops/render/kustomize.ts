@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { posix } from 'node:path';
 import { lazy, memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { posix } from 'node:path';
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';

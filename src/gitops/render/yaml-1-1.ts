@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { memoize } from '../../model/memoize.js';
 import { token } from '../../model/place.js';
 import type { Source } from '../../source/source.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { token } from '../../model/place.js';
 import { isSecretKind, type ObjectContent, pathKeys } from '../../model/resource.js';
 import { didYouMean } from '../../source/nearest.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import type { Confidence, Severity } from '../../model/finding.js';
 import { token } from '../../model/place.js';
 import { SEVERITIES } from '../../model/severities.js';

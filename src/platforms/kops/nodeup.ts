@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { child, type Cursor, placeAt, text } from '../../read/kubectl/cursor.js';
 import { type Draft, given } from '../../read/kubectl/draft.js';
 import { imageOf } from '../../read/kubectl/image.js';

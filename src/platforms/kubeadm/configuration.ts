@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import type { ControlPlane, Etcd } from '../../model/inventory.js';
 import { noteApiClient } from '../../read/kubectl/api-clients.js';
 import { type Cursor, child, children, integer, placeAt, pointerOf, text, texts } from '../../read/kubectl/cursor.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import type { LoadBalancer } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { Unsimulated } from '../../balancers/unsimulated.js';

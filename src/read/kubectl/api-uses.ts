@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import type { ApiUse } from '../../model/inventory.js';
 import { resourcesRemoved, WITHOUT_SUCCESSOR } from '../../kubernetes/versions/apis.js';
 import { type Cursor, child, type Json, placeAt } from './cursor.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import type { ListedBudget } from '../fragment.js';
 import { evidence } from '../join/remarks.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { openText } from '../../source/open.js';
 import { evidence } from '../join/remarks.js';
 import { token } from '../../model/place.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { children, type Cursor, type Json, placeAt, text, texts } from './cursor.js';
 import type { Draft } from './draft.js';
 

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { Adapter, Reading } from '../fragment.js';

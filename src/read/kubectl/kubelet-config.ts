@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import type { Node } from '../../model/inventory.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
 import { type Cursor, child, children, flag, integer, pointerOf, text, word, reportInvalidValue } from './cursor.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { type Amounts, amountOf, resourcesOf } from '../../kubernetes/quantity.js';
 import type { Workload } from '../../model/inventory.js';
 import { type Cursor, type Json } from './cursor.js';

@@ -1,5 +1,5 @@
 /** Reads what a snapshot of `premortem collect` holds besides its objects. The format is described in docs/collect.md. */
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import type { Finding } from '../../model/finding.js';
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';

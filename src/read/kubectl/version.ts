@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { type Cursor, child, placeAt, text } from './cursor.js';
 import type { Draft } from './draft.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/record.js';
+import { isRecord } from '../../model/values.js';
 
 /** The `apiVersion` of native documents. */
 export const API_VERSION = 'premortem.dev/v1alpha1';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../../model/record.js';
+import { isRecord } from '../../../model/values.js';
 import type { Finding } from '../../../model/finding.js';
 import type { Place } from '../../../model/place.js';
 import { problem } from '../../../read/explain/problem.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../../model/record.js';
+import { isRecord } from '../../../model/values.js';
 import type { Fact } from '../bigip/objects.js';
 import type { Place } from '../../../model/place.js';
 import { below } from '../../../read/json.js';

@@ -1,5 +1,5 @@
 import { isAddress } from '../../../read/join/addresses.js';
-import { isRecord } from '../../../model/record.js';
+import { isRecord } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import { baseName } from '../../../source/paths.js';
 import { bareAddress } from '../bigip/names.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../../model/record.js';
+import { isRecord } from '../../../model/values.js';
 import type { Place } from '../../../model/place.js';
 import { below, type Json } from '../../../read/json.js';
 import { monitorRule } from './names.js';

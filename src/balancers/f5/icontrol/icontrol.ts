@@ -1,5 +1,5 @@
 import { isAddress } from '../../../read/join/addresses.js';
-import { isRecord } from '../../../model/record.js';
+import { isRecord } from '../../../model/values.js';
 import type { Place } from '../../../model/place.js';
 import { known } from '../../../read/draft.js';
 import { fragmentOf } from '../bigip/fragment.js';

@@ -1,5 +1,5 @@
 /** Tolerant access to the fields of an object. What has the wrong type is skipped: the readers of each kind report it. */
-import { isRecord } from '../../../model/record.js';
+import { isRecord } from '../../../model/values.js';
 import { memoizeRecent } from '../../../model/memoize.js';
 import { type Json } from '../cursor.js';
 

@@ -1,5 +1,5 @@
 /** The upgrade that tuppr or the system-upgrade-controller performs once its manifest is deployed. */
-import { isRecord } from '../../../model/record.js';
+import { isRecord } from '../../../model/values.js';
 import { resolve } from '../../../source/paths.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { systemUpgrade } from '../../../platforms/system-upgrade-controller/versions.js';

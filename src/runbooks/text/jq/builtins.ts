@@ -1,5 +1,5 @@
 /** Functions and operators, as in https://jqlang.org/manual/. Any other makes the output unknown. */
-import { isRecord } from '../../../model/record.js';
+import { isRecord } from '../../../model/values.js';
 import { encodeBase64 } from '../base64.js';
 import { compare, giveUp, known, type Spend } from '../evaluation.js';
 import { asText, fieldOf, itemsOf } from '../fields.js';

@@ -1,5 +1,5 @@
 /** The command lines of jq and of yq (https://mikefarah.gitbook.io/yq), whose language is nearly the same. */
-import { isRecord } from '../../../model/record.js';
+import { isRecord } from '../../../model/values.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { type Filter, giveUp, joinLines, type Output, type Spend, knownArguments } from '../evaluation.js';
 import { asText, fieldOf } from '../fields.js';
