@@ -1,5 +1,6 @@
 /** What each add-on reports about its own health in the status of its custom resources. */
-import { numberAt, type ObjectContent, type ResourceRequest, textAt, valuesAt } from '../model/resource.js';
+import type { ResourceRequest } from '../model/resource.js';
+import { type Json, numberAt, scalarAt, valuesAt } from '../model/values.js';
 import { FLAGS_WARNING, HEALTH } from './rook/resources.js';
 
 /** One way in which an object is unhealthy. */
@@ -18,12 +19,12 @@ interface HealthReport extends ResourceRequest {
   readonly addon: string;
   /** Set if it is healthy while members still catch up. Selects their pods by label. */
   readonly omitsResync?: (labels: Readonly<Record<string, string>>) => boolean;
-  readonly symptoms: (object: ObjectContent) => readonly Symptom[];
+  readonly symptoms: (object: Json) => readonly Symptom[];
 }
 
 /** A status field whose bad values are listed from the mildest to the worst. */
-const graded = (object: ObjectContent, path: string, bad: readonly string[], verb: string): Symptom[] => {
-  const value = textAt(object, path) ?? '';
+const graded = (object: Json, path: string, bad: readonly string[], verb: string): Symptom[] => {
+  const value = scalarAt(object, path) ?? '';
   return bad.includes(value) ? [{ key: path, degree: bad.indexOf(value) + 1, text: `${verb} ${value}` }] : [];
 };
 
@@ -33,15 +34,15 @@ const cephCheck = (name: string): string => `status.ceph.details.${name}.severit
 /** `noout` is set for the whole maintenance, so a warning counts only without such flags, or with one of the checks above. */
 const CEPH_FLAGS = [FLAGS_WARNING, cephCheck('OSD_FLAGS')];
 
-function cephSymptoms(cluster: ObjectContent): Symptom[] {
-  const has = (path: string): boolean => textAt(cluster, path) !== undefined;
+function cephSymptoms(cluster: Json): Symptom[] {
+  const has = (path: string): boolean => scalarAt(cluster, path) !== undefined;
   const checks = CEPH_CHECKS.filter((name) => has(cephCheck(name))).map((key) => ({ key, degree: 1, text: `reports ${key}` }));
   const overall = graded(cluster, HEALTH, ['HEALTH_WARN', 'HEALTH_ERR'], 'reports');
   return [...checks, ...overall.filter(({ degree }) => degree > 1 || !CEPH_FLAGS.some(has))];
 }
 
 /** `readyInstances` is omitted at zero (cloudnative-pg/cloudnative-pg `api/v1/cluster_types.go`). */
-function postgresSymptoms(cluster: ObjectContent): Symptom[] {
+function postgresSymptoms(cluster: Json): Symptom[] {
   const [wanted = 0, ready = 0] = ['spec.instances', 'status.readyInstances'].map((path) => numberAt(cluster, path));
   return ready < wanted ? [{ key: 'instances', degree: wanted - ready, text: `has ${ready} of ${wanted} instances ready` }] : [];
 }

@@ -3,7 +3,8 @@ import type { Range } from '../model/duration.js';
 import { groupBy } from '../model/group-by.js';
 import type { Inventory, Pod, Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import { type GroupKind, qualifiedName, type Resource, resourcesOf, textAt, valuesAt } from '../model/resource.js';
+import { type GroupKind, qualifiedName, type Resource, resourcesOf } from '../model/resource.js';
+import { textAt, valuesAt } from '../model/values.js';
 import type { ClusterView, Member, Outage, Reason } from './addon.js';
 
 /** From Ready to in sync. It depends on the amount of data, so this is the project's own estimate. */

@@ -1,11 +1,12 @@
 import type { Budget, Inventory, Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import { type ObjectContent, type ResourceRequest, textAt, valuesAt } from '../model/resource.js';
+import type { ResourceRequest } from '../model/resource.js';
+import { type Json, textAt, valuesAt } from '../model/values.js';
 import { findResource } from './members.js';
 import { ADDONS } from './registry.js';
 
 /** The custom resource that owns an object. The group of a custom resource always has a dot. */
-function customOwnerOf(content: ObjectContent): { readonly group: string; readonly label: string } | undefined {
+function customOwnerOf(content: Json): { readonly group: string; readonly label: string } | undefined {
   for (const owner of valuesAt(content, 'metadata.ownerReferences')) {
     const group = /^(.+\..+)\//.exec(textAt(owner, 'apiVersion') ?? '')?.[1];
     if (group) return { group, label: `${textAt(owner, 'kind')}.${group} ${textAt(owner, 'name')}` };

@@ -1,6 +1,7 @@
 import { openText } from '../source/open.js';
 import { trimCorefile } from './corefile.js';
-import { type FieldMap, type Fields, pickFields, recordsOf, stringOf, whole } from './fields.js';
+import { type FieldMap, type Fields, pickFields, whole } from './fields.js';
+import { recordsOf, stringOf } from '../model/values.js';
 import { trimExtraArgs, withoutUrlCredentials } from './flags.js';
 import { sealTypeOf, VAULT_CONFIG_KEY } from '../addons/vault/vault.js';
 

@@ -1,5 +1,4 @@
-import { isRecord } from '../model/values.js';
-import { type Json } from '../read/kubectl/cursor.js';
+import { isRecord, type Json, recordOf } from '../model/values.js';
 
 /** An allow-list. `true` keeps a value whole, a function rewrites it (undefined drops it), a mapping keeps the named fields. */
 export type Fields = true | ((value: unknown) => unknown) | FieldMap;
@@ -32,12 +31,3 @@ export function pickFields(object: Json, fields: FieldMap): Json {
   const others = fields[OTHER_FIELDS];
   return typeof others === 'function' ? { ...recordOf(others(object)), ...kept } : kept;
 }
-
-/** The value if it is a mapping, otherwise an empty mapping. */
-export const recordOf = (value: unknown): Json => (isRecord(value) ? value : {});
-
-/** The mappings in a list; none if the value is not a list. */
-export const recordsOf = (value: unknown): Json[] => (Array.isArray(value) ? value.filter(isRecord) : []);
-
-/** The value if it is a string, otherwise the empty string. */
-export const stringOf = (value: unknown): string => (typeof value === 'string' ? value : '');

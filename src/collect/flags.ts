@@ -1,8 +1,8 @@
 import { Remarks } from '../read/join/remarks.js';
-import { cursorOf, type Json } from '../read/kubectl/cursor.js';
+import { cursorOf } from '../read/kubectl/cursor.js';
 import { flagsOf } from '../read/kubectl/static-pods.js';
 import { isSecretKey } from '../source/secrets/names.js';
-import { recordOf, recordsOf, stringOf } from './fields.js';
+import { type Json, recordOf, recordsOf, stringOf } from '../model/values.js';
 
 /** Replaces a value whose presence matters but whose content is not allowed in a snapshot. */
 export const REDACTED = 'REDACTED';

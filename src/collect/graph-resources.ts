@@ -1,6 +1,7 @@
 /** The resources that only the dependency graph uses. The role of earlier versions does not cover them, so none is required. */
 import { isHistory } from '../read/kubectl/references/object.js';
-import { type FieldMap, recordOf, whole } from './fields.js';
+import { type FieldMap, whole } from './fields.js';
+import { recordOf } from '../model/values.js';
 import { TEMPLATE_METADATA } from './metadata.js';
 import { POD_SPEC } from './pod-spec.js';
 import type { Resource } from './resources.js';

@@ -1,5 +1,4 @@
-import type { Json } from '../read/kubectl/cursor.js';
-import { recordOf } from './fields.js';
+import { type Json, recordOf } from '../model/values.js';
 
 /** Items are the mappings two levels down: `{ "items": [ {`. */
 const ITEM_DEPTH = 2;

@@ -1,8 +1,8 @@
-import type { Json } from '../read/kubectl/cursor.js';
 import { imageOf } from '../read/kubectl/image.js';
 import { isUnrecognized } from '../balancers/kube-vip/settings.js';
 import { isSecretName } from '../source/secrets/names.js';
-import { type FieldMap, pick, pickFields, recordOf, recordsOf, stringOf, whole } from './fields.js';
+import { type FieldMap, pick, pickFields, whole } from './fields.js';
+import { type Json, recordOf, recordsOf, stringOf } from '../model/values.js';
 import { containerFlags, REDACTED } from './flags.js';
 import { IGNORE_EXCLUSION_FLAG, SPEAKER_IMAGE } from '../addons/metallb/metallb.js';
 import { DRAIN_CLEANER_IMAGE, DRAIN_CLEANER_VARIABLES } from '../addons/strimzi/drain-cleaner.js';

@@ -5,12 +5,11 @@ import type { Mention } from '../model/cluster-object.js';
 import type { Inventory } from '../model/inventory.js';
 import { memoizeRecent } from '../model/memoize.js';
 import { joinFragments } from '../read/join/join.js';
-import type { Json } from '../read/kubectl/cursor.js';
 import { readDocument } from '../read/kubectl/kubectl.js';
 import { groupOf } from '../read/kubectl/objects.js';
 import { formatMention, STORED_MENTIONS } from '../read/kubectl/references/mentions.js';
 import { clusterObjectOf, podObjectOf } from '../read/kubectl/references/object.js';
-import { recordOf, stringOf } from './fields.js';
+import { type Json, recordOf, stringOf } from '../model/values.js';
 import type { Item, Source } from './snapshot.js';
 
 const NOWHERE = { file: '', pointer: '' };

@@ -1,8 +1,7 @@
 import type { Mention } from '../model/cluster-object.js';
-import type { Json } from '../read/kubectl/cursor.js';
 import { SNAPSHOT_KIND, type SourceStatus } from '../read/kubectl/snapshot.js';
 import { API_VERSION } from '../read/native/kind.js';
-import { recordOf, stringOf } from './fields.js';
+import { type Json, recordOf, stringOf } from '../model/values.js';
 
 /** A trimmed object, held as text because that takes the least memory. */
 export interface Item {

@@ -1,5 +1,5 @@
-import type { Json } from '../read/kubectl/cursor.js';
-import { pickFields, recordOf, recordsOf } from './fields.js';
+import { pickFields } from './fields.js';
+import { type Json, recordOf, recordsOf } from '../model/values.js';
 import { METADATA, METADATA_WITH_WRITERS, usesRemovedApi } from './metadata.js';
 import type { Resource } from './resources.js';
 import { mergeFields } from './requests.js';

@@ -1,6 +1,5 @@
 import { isVaultServer } from '../addons/vault/vault.js';
-import { textAt } from '../model/resource.js';
-import { recordOf } from './fields.js';
+import { recordOf, textAt } from '../model/values.js';
 import type { Source } from './snapshot.js';
 
 /** The ConfigMaps that show whether the collected Vault servers unseal themselves. */

@@ -1,12 +1,11 @@
 import type { Inventory } from '../model/inventory.js';
+import { isRecord, type Json } from '../model/values.js';
 
 /** An inventory with removed facts put back, and the paths of those facts. */
 export interface RestoredInventory {
   readonly inventory: Inventory;
   readonly facts: readonly string[];
 }
-
-type Mapping = Readonly<Record<string, unknown>>;
 
 /** Sections in which an absent field is unknown. Elsewhere absence has a meaning: a workload without a budget has none. */
 const PARTS = ['kubernetesVersion', 'nodes', 'etcd', 'loadBalancers', 'dns', 'controlPlane', 'networking', 'requestedApis'] as const;
@@ -26,7 +25,7 @@ const KINDS = ['vendor', 'provider', 'topology', 'type', 'managed', 'installer',
 export function restoreRemovedFacts(before: Inventory, after: Inventory): RestoredInventory | undefined {
   const facts: string[] = [];
   const fields: Record<string, unknown> = {};
-  const [old, now] = [before, after] as unknown as [Mapping, Mapping];
+  const [old, now] = [before, after] as unknown as [Json, Json];
   for (const part of PARTS) {
     const isEmpty = part === 'loadBalancers' && after.loadBalancers.length === 0 && before.loadBalancers.length > 0;
     const value = filled(old[part], isEmpty ? undefined : now[part], part, facts);
@@ -55,7 +54,7 @@ function filled(old: unknown, now: unknown, path: string, facts: string[]): unkn
     );
     return all.some((one, i) => one !== now[i]) ? all : now;
   }
-  if (!isMapping(old) || !isMapping(now) || KINDS.some((key) => old[key] !== undefined && now[key] !== undefined && old[key] !== now[key]))
+  if (!isRecord(old) || !isRecord(now) || KINDS.some((key) => old[key] !== undefined && now[key] !== undefined && old[key] !== now[key]))
     return now;
   const more: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(old)) {
@@ -66,5 +65,4 @@ function filled(old: unknown, now: unknown, path: string, facts: string[]): unkn
   return Object.keys(more).length === 0 ? now : { ...now, ...more };
 }
 
-const isMapping = (value: unknown): value is Mapping => typeof value === 'object' && value !== null && !Array.isArray(value);
-const isNamed = (value: unknown): value is Mapping => isMapping(value) && typeof value['name'] === 'string';
+const isNamed = (value: unknown): value is Json => isRecord(value) && typeof value['name'] === 'string';

@@ -1,4 +1,4 @@
-import { recordOf, recordsOf, stringOf } from '../collect/fields.js';
+import { recordOf, recordsOf, stringOf } from '../model/values.js';
 import { isControlPlane } from '../model/inventory.js';
 import type { Place } from '../model/place.js';
 import type { ListedObject } from './state.js';

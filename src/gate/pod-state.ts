@@ -1,8 +1,7 @@
-import { recordOf, recordsOf, stringOf } from '../collect/fields.js';
+import { type Json, recordOf, recordsOf, stringOf } from '../model/values.js';
 import type { LabelMap } from '../kubernetes/selector.js';
 import type { Place } from '../model/place.js';
 import { TERMINAL_PHASES } from '../read/join/requested.js';
-import type { Json } from '../read/kubectl/cursor.js';
 import type { NodeState } from './node-state.js';
 import type { ListedObject } from './state.js';
 

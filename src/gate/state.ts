@@ -1,9 +1,8 @@
 /** A snapshot as the gate compares it. The inventory is of no use here, because it leaves out most of the status. */
-import { recordOf, stringOf } from '../collect/fields.js';
+import { type Json, recordOf, stringOf } from '../model/values.js';
 import { groupBy } from '../model/group-by.js';
 import type { Place } from '../model/place.js';
 import { qualifiedKind } from '../model/resource.js';
-import type { Json } from '../read/kubectl/cursor.js';
 import { groupOf } from '../read/kubectl/objects.js';
 import { type NodeState, nodeStateOf } from './node-state.js';
 import { type PodState, podStateOf } from './pod-state.js';

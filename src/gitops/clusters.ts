@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { type DesiredObject, isWorkload, keyOf, kindOf, nameOf, namespaceOf, withDefaultNamespace } from './desired/object.js';
 import { groupBy } from '../model/group-by.js';
-import { numberAt, textAt } from './desired/values.js';
+import { numberAt, textAt } from '../model/values.js';
 import { workloadKey } from './desired/workloads.js';
 import type { GitOpsSettings, Snapshot } from './repository.js';
 import { compareObjects } from './compare-objects.js';

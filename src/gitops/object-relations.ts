@@ -1,7 +1,6 @@
 /** The ways in which objects that were not rendered may relate to a given one. */
-import { isRecord } from '../model/values.js';
 import { type DesiredObject, kindOf, nameOf, namespaceOf } from './desired/object.js';
-import { recordAt, textAt, valueAt } from './desired/values.js';
+import { isRecord, recordOf, textAt, valueAt } from '../model/values.js';
 import type { BuildSources } from './render/build-sources.js';
 
 export type Relation = (sources: BuildSources) => boolean;
@@ -14,7 +13,7 @@ const REFERENCE = /(?:name|Ref|service|serviceAccount|host)$/i;
 const LOCAL_NAMES = new Set(['containers', 'initContainers', 'env', 'ports', 'volumes', 'volumeMounts']);
 const HOST = /(?<=\/\/|@)[a-z][\w-]*|\b[a-z][\w-]{0,62}(?=\.[\w-]{1,63}\.svc|:\d{2})/g;
 
-const textsIn = (labels: unknown): string[] => Object.values(recordAt(labels, '')).filter((value) => typeof value === 'string');
+const textsIn = (labels: unknown): string[] => Object.values(recordOf(labels)).filter((value) => typeof value === 'string');
 
 /** The names in fields that refer to objects, and the host names in any text. */
 function referencesIn(value: unknown, key: string, parent: string): string[] {

@@ -1,7 +1,6 @@
 /** When each controller prunes, deletes and replaces what it deploys. */
 import { type DesiredObject, kindOf, namespaceOf } from './desired/object.js';
-import { recordAt, textAt, textsAt, valueAt } from './desired/values.js';
-import type { Json } from '../read/kubectl/cursor.js';
+import { type Json, recordAt, textAt, textsAt, valueAt } from '../model/values.js';
 import type { Delivery, DeliveryPolicy, Deployer } from './delivery.js';
 
 type DeployerPolicy = DeliveryPolicy & Pick<Deployer, 'kind' | 'sync' | 'createsNamespace'>;

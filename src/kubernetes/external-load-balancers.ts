@@ -1,4 +1,5 @@
-import { type ResourceRequest, textAt } from '../model/resource.js';
+import type { ResourceRequest } from '../model/resource.js';
+import { textAt } from '../model/values.js';
 
 /** Controllers check that it is present, whatever its value: https://github.com/metallb/metallb/issues/2274 */
 export const EXCLUDE_LABEL = 'node.kubernetes.io/exclude-from-external-load-balancers';

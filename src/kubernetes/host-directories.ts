@@ -1,6 +1,7 @@
 import type { Inventory } from '../model/inventory.js';
 import type { Place } from '../model/place.js';
-import { placeOfPath, qualifiedName, type ResourceRequest, resourcesOf, textAt } from '../model/resource.js';
+import { placeOfPath, qualifiedName, type ResourceRequest, resourcesOf } from '../model/resource.js';
+import { scalarAt } from '../model/values.js';
 
 /** A directory of a node that holds data. Directories with the same owner are copies or shards of it. */
 export interface HostDirectory {
@@ -11,7 +12,7 @@ export interface HostDirectory {
 }
 
 const PATHS = ['spec.local.path', 'spec.hostPath.path'];
-const pathFieldOf = (volume: unknown): string | undefined => PATHS.find((field) => textAt(volume, field) !== undefined);
+const pathFieldOf = (volume: unknown): string | undefined => PATHS.find((field) => scalarAt(volume, field) !== undefined);
 
 export const HOST_VOLUMES: ResourceRequest = {
   group: '',
@@ -20,7 +21,8 @@ export const HOST_VOLUMES: ResourceRequest = {
   when: (volume) => pathFieldOf(volume) !== undefined,
 };
 
-export const claimOf = (volume: unknown): string => `${textAt(volume, 'spec.claimRef.namespace')}/${textAt(volume, 'spec.claimRef.name')}`;
+export const claimOf = (volume: unknown): string =>
+  `${scalarAt(volume, 'spec.claimRef.namespace')}/${scalarAt(volume, 'spec.claimRef.name')}`;
 
 /** The local and hostPath PersistentVolumes that pods use. Block devices are left out. */
 export function volumeDirectories(inventory: Inventory): HostDirectory[] {
@@ -30,7 +32,7 @@ export function volumeDirectories(inventory: Inventory): HostDirectory[] {
       claims.flatMap((claim) => {
         const volume = volumes.get(`${workload.namespace}/${claim}`);
         const field = pathFieldOf(volume?.content);
-        const path = field && textAt(volume!.content, field);
+        const path = field && scalarAt(volume!.content, field);
         if (!path || path.startsWith('/dev/') || node === undefined) return [];
         return { owner: qualifiedName(workload), node, path, place: placeOfPath(volume!, field) };
       }),

@@ -1,7 +1,8 @@
 /** Settings of pod templates that few workloads have, read from the objects themselves. */
 import { type Inventory, type Workload, workloadPath } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import { type ObjectContent, type ResourceRequest, resourcesOf, valuesAt } from '../model/resource.js';
+import { type ResourceRequest, resourcesOf } from '../model/resource.js';
+import { type Json, valuesAt } from '../model/values.js';
 
 export const AWS_LOAD_BALANCER_CONTROLLER = /\/aws-load-balancer-controller(?:[:@]|$)/;
 /** Its flags that replace a query of the instance metadata. */
@@ -10,7 +11,7 @@ export const AWS_VPC_FLAG = /^--aws-vpc-(?:id|tags)\b/;
 const specValues = (content: unknown, path: string): unknown[] => valuesAt(content, `spec.template.spec.${path}`);
 const isLatest = (image: string): boolean => /(?:(?:^|\/)[^/:@]+|:latest)$/.test(image);
 
-const isNeeded = (content: ObjectContent): boolean =>
+const isNeeded = (content: Json): boolean =>
   specValues(content, 'hostNetwork').includes(true) ||
   specValues(content, 'containers.imagePullPolicy').includes('Always') ||
   specValues(content, 'containers.image').some((image) => isLatest(String(image)) || AWS_LOAD_BALANCER_CONTROLLER.test(String(image)));
@@ -22,7 +23,7 @@ export const POD_TEMPLATES: readonly ResourceRequest[] = ['Deployment', 'DaemonS
   when: isNeeded,
 }));
 
-const templatesOf = memoize((inventory: Inventory): ReadonlyMap<string, ObjectContent> => {
+const templatesOf = memoize((inventory: Inventory): ReadonlyMap<string, Json> => {
   const objects = POD_TEMPLATES.flatMap((kind) => resourcesOf(inventory, kind));
   return new Map(objects.map(({ namespace = '', kind, name, content }) => [`${namespace}/${kind}/${name}`, content]));
 });

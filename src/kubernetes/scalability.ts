@@ -1,7 +1,8 @@
 /** Whether the input shows that a workload can run as several pods. */
 import { type Inventory, type Workload, workloadPath } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import { numberAt, type ResourceRequest, resourcesOf, textAt } from '../model/resource.js';
+import { type ResourceRequest, resourcesOf } from '../model/resource.js';
+import { numberAt, textAt } from '../model/values.js';
 import { workloadId } from './dependencies/entity.js';
 
 export const POD_AUTOSCALERS: ResourceRequest = {

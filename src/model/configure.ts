@@ -1,7 +1,8 @@
 import type { Inventory } from './inventory.js';
 import { matchesWildcard, isPattern } from './pattern.js';
 import { type Origin, type Place, token, tokens } from './place.js';
-import { type Bag, isBag, itemOf, located, type Shape, SHAPES } from './shapes.js';
+import { type Bag, itemOf, located, type Shape, SHAPES } from './shapes.js';
+import { isRecord } from './values.js';
 import { normalizeControlPlane, normalizeEtcd, normalizeNode } from './normalize.js';
 
 /** Why an entry of `set` could not be applied. `given` is the name that was not found, and `known` lists the candidates. */
@@ -66,7 +67,7 @@ export function documentPath(inventory: Inventory, path: string): string[] | und
   while (rest.length > 0) {
     const name: string = rest[0]!;
     const below: Shape | undefined = shape?.fields?.[name];
-    const value: unknown = isBag(current) && Object.hasOwn(current, name) ? current[name] : undefined;
+    const value: unknown = isRecord(current) && Object.hasOwn(current, name) ? current[name] : undefined;
     found.push(name);
     rest = rest.slice(1);
     [shape, current] = [below, value];
@@ -85,7 +86,7 @@ export function documentPath(inventory: Inventory, path: string): string[] | und
 }
 
 const isNamed = (item: unknown, name: string): boolean =>
-  isBag(item) && (namesOf(item).includes(name) || (isPattern(name) && matchesItem(item, name)));
+  isRecord(item) && (namesOf(item).includes(name) || (isPattern(name) && matchesItem(item, name)));
 
 /** Whether one of an item's names matches a pattern. A node group also matches if all its members do. */
 function matchesItem(item: Bag, pattern: string): boolean {
@@ -120,14 +121,14 @@ function put(
   }
   if (Array.isArray(current)) {
     const index = Number(rest[0]);
-    if (!/^\d+$/.test(rest[0]!) || index >= current.length || (rest.length > 1 && !isBag(current[index])))
+    if (!/^\d+$/.test(rest[0]!) || index >= current.length || (rest.length > 1 && !isRecord(current[index])))
       return { place: entry, message: `"${name}" has no item ${rest[0]}`, given: rest[0]! };
     const inner: Outcome =
       rest.length === 1 ? { value } : put(current[index] as Bag, undefined, rest.slice(1), value, entry, [...path, rest[0]!]);
     if ('message' in inner) return inner;
     return { value: blame({ ...object, [name]: current.with(index, inner.value) }, [...path, ...rest], entry, trail) };
   }
-  if (current !== undefined && !isBag(current))
+  if (current !== undefined && !isRecord(current))
     return { place: entry, message: `"${name}" is ${JSON.stringify(current)}: nothing can be set below it`, given: rest[0]! };
   const inner = put(current ?? (below ? { at: origin(entry) } : {}), below, rest, value, entry, below ? [] : path);
   if ('message' in inner) return inner;
@@ -141,7 +142,7 @@ function putItem(list: string, items: readonly unknown[], shape: Shape, parts: r
   for (let length = Math.min(4, parts.length); length > 0; length--) {
     const name = parts.slice(0, length).join('/');
     const indexes = (matches: (item: Bag) => boolean): number[] =>
-      items.flatMap((item, index) => (isBag(item) && matches(item) ? [index] : []));
+      items.flatMap((item, index) => (isRecord(item) && matches(item) ? [index] : []));
     const found = indexes((one) => namesOf(one).includes(name));
     if (found.length > 1)
       return {
@@ -165,7 +166,7 @@ function putItem(list: string, items: readonly unknown[], shape: Shape, parts: r
   const given = parts[0]!;
   const group = items.find(
     (candidate): candidate is Bag =>
-      isBag(candidate) &&
+      isRecord(candidate) &&
       candidate.count !== undefined &&
       new RegExp(`-[1-9]\\d*$`).test(given) &&
       candidate.name === given.replace(/-\d+$/, ''),
@@ -177,7 +178,7 @@ function putItem(list: string, items: readonly unknown[], shape: Shape, parts: r
       given,
     };
   }
-  return { place: entry, message: `there is no "${given}" in ${list}`, given, known: items.filter(isBag).map(fullName) };
+  return { place: entry, message: `there is no "${given}" in ${list}`, given, known: items.filter(isRecord).map(fullName) };
 }
 
 /** The names by which a path may refer to an item. */
@@ -198,7 +199,7 @@ const origin = (entry: Place): Origin => ({ file: entry.file, pointer: entry.poi
 
 /** Records in an object's origin that the field at `path` now comes from `entry`. For an object without one, its owner does. */
 function blame(object: Bag, path: readonly string[], entry: Place, trail: readonly string[]): Bag {
-  if (trail.length > 0 || !isBag(object.at)) return object;
+  if (trail.length > 0 || !isRecord(object.at)) return object;
   const at = object.at as unknown as Origin;
   const field = path.map(token).join('/');
   const stays = ([name]: [string, unknown]) => name !== field && !name.startsWith(`${field}/`);

@@ -18,19 +18,17 @@ export function lazy<V extends object>(make: () => V): () => V {
 }
 
 /** Caches the results for the last few strings. Suits values that thousands of nodes repeat. */
-export function memoizeRecent<V>(compute: (text: string) => V): (text: string) => V {
+export function memoizeRecent<V>(compute: (text: string) => V, limit = 64): (text: string) => V {
   const known = new Map<string, V>();
   return (text) => {
     let value = known.get(text);
     if (value === undefined) {
-      if (known.size >= MAX_CACHED) known.clear();
+      if (known.size >= limit) known.clear();
       known.set(text, (value = compute(text)));
     }
     return value;
   };
 }
-
-const MAX_CACHED = 64;
 
 const setOf = memoize((items: readonly unknown[]): ReadonlySet<unknown> => new Set(items));
 

@@ -1,9 +1,7 @@
-import { memoize, memoizeRecent } from './memoize.js';
+import { memoize } from './memoize.js';
 import { type Located, type Place, placeOf, token } from './place.js';
 import { groupBy } from './group-by.js';
-
-/** A Kubernetes object as it was parsed. */
-export type ObjectContent = Readonly<Record<string, unknown>>;
+import { type Json, pathKeys } from './values.js';
 
 export interface GroupKind {
   /** Empty for the core group. */
@@ -15,7 +13,7 @@ export interface GroupKind {
 export interface Resource extends GroupKind, Located {
   readonly name: string;
   readonly namespace?: string;
-  readonly content: ObjectContent;
+  readonly content: Json;
 }
 
 /** The fields of one mapping, as names separated by whitespace. A declaration covers everything below its field. */
@@ -40,7 +38,7 @@ export interface ResourceRequest extends GroupKind {
   /** `collect` keeps the names of the other fields that are set, without their values. */
   readonly fields?: FieldDeclarations;
   /** Limits the request to some objects. */
-  readonly when?: (content: ObjectContent) => boolean;
+  readonly when?: (content: Json) => boolean;
 }
 
 export const isSecretKind = ({ group, kind }: GroupKind): boolean => group === '' && /^secrets?$/i.test(kind);
@@ -57,40 +55,6 @@ const byKind = memoize((resources: readonly Resource[]) => groupBy(resources, qu
 
 export function resourcesOf({ resources }: { readonly resources?: readonly Resource[] }, kind: GroupKind): readonly Resource[] {
   return (resources && byKind(resources).get(qualifiedKind(kind))) ?? NONE;
-}
-
-/** The keys of a path such as `spec.config[min.insync.replicas]`. */
-export const pathKeys = (path: string): string[] => path.match(/(?<=\[)[^\]]+|[^.[\]]+/g) ?? [];
-
-/** The values at a path. A list on the way contributes each of its items. */
-export function valuesAt(content: unknown, path: string): unknown[] {
-  const found: unknown[] = [];
-  collectValues(content, recentPathKeys(path), 0, found);
-  return found;
-}
-
-function collectValues(value: unknown, keys: readonly string[], depth: number, found: unknown[]): void {
-  if (depth === keys.length) return void found.push(value);
-  const below = childOf(value, keys[depth]!);
-  if (Array.isArray(below)) for (const item of below) collectValues(item, keys, depth + 1, found);
-  else if (below !== undefined && below !== null) collectValues(below, keys, depth + 1, found);
-}
-
-const recentPathKeys = memoizeRecent(pathKeys);
-
-function childOf(value: unknown, key: string): unknown {
-  return typeof value === 'object' && value !== null && Object.hasOwn(value, key) ? (value as ObjectContent)[key] : undefined;
-}
-
-/** The first scalar at a path, as text. */
-export function textAt(content: unknown, path: string): string | undefined {
-  const [value] = valuesAt(content, path);
-  return value === undefined || typeof value === 'object' ? undefined : String(value);
-}
-
-export function numberAt(content: unknown, path: string): number | undefined {
-  const text = textAt(content, path)?.trim();
-  return text && Number.isFinite(Number(text)) ? Number(text) : undefined;
 }
 
 export const placeOfPath = (resource: Resource, path: string): Place => placeOf(resource, pathKeys(path).map(token).join('/'));

@@ -1,4 +1,5 @@
 import type { Origin } from './place.js';
+import { isRecord } from './values.js';
 
 /**
  * Which values of an inventory carry their own origin. `list`: the items do, and are addressed by name. `fields`: what below them
@@ -32,8 +33,6 @@ export const SHAPES: Readonly<Record<string, Shape>> = {
 
 export type Bag = Record<string, unknown>;
 
-export const isBag = (value: unknown): value is Bag => typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** A value of a document as the model holds it: everything that `shape` names gets its origin, bare strings become objects. */
 export function located(shape: Shape, value: unknown, at: Origin): unknown {
   if (shape.list && Array.isArray(value)) {
@@ -42,7 +41,7 @@ export function located(shape: Shape, value: unknown, at: Origin): unknown {
   }
   if (typeof value === 'string' && shape.text !== undefined)
     return { [shape.text]: value, at: { ...at, fields: { [shape.text]: { file: at.file, pointer: at.pointer } } } };
-  if (!isBag(value)) return value;
+  if (!isRecord(value)) return value;
   const result: Bag = { ...value, at };
   for (const [name, below] of Object.entries(shape.fields ?? {})) {
     if (result[name] !== undefined) result[name] = located(below, result[name], { file: at.file, pointer: `${at.pointer}/${name}` });

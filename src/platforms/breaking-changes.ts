@@ -2,7 +2,8 @@
 import type { Remedy } from '../model/effects.js';
 import type { Inventory, Node, Workload } from '../model/inventory.js';
 import type { Located } from '../model/place.js';
-import { type Resource, type ResourceRequest, resourcesOf, textAt, valuesAt } from '../model/resource.js';
+import { type Resource, type ResourceRequest, resourcesOf } from '../model/resource.js';
+import { scalarAt, textAt, valuesAt } from '../model/values.js';
 import { imageTag, versionOfTag } from '../kubernetes/addon-support.js';
 import { backendsOf } from '../kubernetes/dependencies/selected-pods.js';
 import { LOAD_BALANCER_SERVICES } from '../kubernetes/external-load-balancers.js';
@@ -40,9 +41,9 @@ export const AZURE_PROBES: ResourceRequest = {
 
 function isProbedAtRoot({ content }: Resource): boolean {
   if (textAt(content, 'spec.type') !== 'LoadBalancer' || textAt(content, 'spec.externalTrafficPolicy') === 'Local') return false;
-  const firstOf = (paths: readonly string[]): string | undefined => paths.map((path) => textAt(content, path)).find(Boolean);
+  const firstOf = (paths: readonly string[]): string | undefined => paths.map((path) => scalarAt(content, path)).find(Boolean);
   return valuesAt(content, 'spec.ports').some((port) => {
-    const { paths, protocols } = probeSettings(textAt(port, 'port') ?? '');
+    const { paths, protocols } = probeSettings(scalarAt(port, 'port') ?? '');
     return !firstOf(paths) && !firstOf(protocols) && /^https?$/i.test(textAt(port, 'appProtocol') ?? '');
   });
 }

@@ -1,4 +1,4 @@
-import { isRecord } from '../model/values.js';
+import { fieldOf, isRecord } from '../model/values.js';
 import { type Place, token } from '../model/place.js';
 
 /** A JSON object and its location. */
@@ -18,7 +18,7 @@ export const below = (place: Place, key: string | number): Place => ({ file: pla
 
 /** A text or a number as text; undefined for anything else. */
 export function textOf({ value, place }: Json, key: string): Found<string> | undefined {
-  const found = Object.hasOwn(value, key) ? value[key] : undefined;
+  const found = fieldOf(value, key);
   if (typeof found !== 'string' && typeof found !== 'number') return undefined;
   return { value: String(found).trim(), place: below(place, key) };
 }
@@ -31,7 +31,7 @@ export function numberOf(json: Json, key: string): Found<number> | undefined {
 
 /** The objects in a list, or in its `items` (an expanded subcollection). Undefined if the response only links to it. */
 export function objectsIn({ value, place }: Json, key: string): Json[] | undefined {
-  const found = Object.hasOwn(value, key) ? value[key] : undefined;
+  const found = fieldOf(value, key);
   const items = isRecord(found) ? found['items'] : found;
   if (!Array.isArray(items)) return undefined;
   const base = isRecord(found) ? below(below(place, key), 'items') : below(place, key);

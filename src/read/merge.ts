@@ -4,6 +4,7 @@ import { compareVersions, parseVersion } from '../kubernetes/versions.js';
 import { identified } from '../model/wording.js';
 import { canonical, isAddress } from './join/addresses.js';
 import { evidence, type Remarks } from './join/remarks.js';
+import { isRecord } from '../model/values.js';
 
 /** One input's version of an object. `written` means by hand, as opposed to dumped. */
 export interface InputSource<T> {
@@ -81,7 +82,7 @@ class Merge<T extends Located> {
       holder[key] = this.items(path, current as Located[], value as Located[], keys, source);
       return;
     }
-    if (isBag(current) && isBag(value)) {
+    if (isRecord(current) && isRecord(value)) {
       if (isLocated(current) && isLocated(value)) {
         const inner = { kind: this.subject.kind, name: `${this.subject.name} ${path}` };
         holder[key] = mergeSources(
@@ -107,7 +108,7 @@ class Merge<T extends Located> {
    * pair.
    */
   private differsByDefault(path: string, current: unknown, value: unknown, assumed: boolean, key: string): boolean {
-    if (this.subject.kind !== 'balancer' || current === undefined || isBag(current) || isBag(value)) return false;
+    if (this.subject.kind !== 'balancer' || current === undefined || isRecord(current) || isRecord(value)) return false;
     return assumed !== (this.basis[path] === 'default') && !same(current, value, key);
   }
 
@@ -244,8 +245,7 @@ const shown = (value: unknown): string => {
   return text.length > 80 ? `${text.slice(0, 77)}...` : text;
 };
 
-const isBag = (value: unknown): value is Bag => typeof value === 'object' && value !== null && !Array.isArray(value);
-const isLocated = (value: Bag): value is Bag & Located => isBag(value.at) && typeof value.at.pointer === 'string';
+const isLocated = (value: Bag): value is Bag & Located => isRecord(value.at) && typeof value.at.pointer === 'string';
 const nameOf = (item: Bag): string => String(item.node ?? item.name ?? item.address ?? item.ip);
 /** Gives an item the name of the one that it matched by another key, so that the names do not count as a contradiction. */
 const renamed = (item: Located, known: Located): Located => {
@@ -280,7 +280,7 @@ export function same(a: unknown, b: unknown, field: string): boolean {
     return isAddress(a) && isAddress(b) && canonical(a) === canonical(b);
   }
   if (Array.isArray(a) && Array.isArray(b)) return sorted(a, field) === sorted(b, field);
-  return isBag(a) && isBag(b) && canonicalText(a) === canonicalText(b);
+  return isRecord(a) && isRecord(b) && canonicalText(a) === canonicalText(b);
 }
 
 /** kubeadm labelled control planes `master` up to 1.23: the two words are one role. */
@@ -291,7 +291,7 @@ function sorted(list: readonly unknown[], field: string): string {
 
 function canonicalText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonicalText).join()}]`;
-  if (!isBag(value)) return JSON.stringify(value) ?? '';
+  if (!isRecord(value)) return JSON.stringify(value) ?? '';
   return `{${Object.keys(value)
     .filter((key) => key !== 'at' && value[key] !== undefined)
     .sort()

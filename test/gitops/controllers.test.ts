@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { valueAt } from '../../src/gitops/desired/values.js';
+import { valueAt } from '../../src/model/values.js';
 import { requires } from '../requires.js';
 import { annotated, application, fluxKustomization, prepared } from './prepared.js';
 import { BLOCKS, budget, deployment, type Files, hasRenderers, object } from './pull-request.js';

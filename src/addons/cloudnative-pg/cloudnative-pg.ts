@@ -4,7 +4,8 @@
  */
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { numberAt, qualifiedName, type ResourceRequest, textAt } from '../../model/resource.js';
+import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
+import { numberAt, scalarAt } from '../../model/values.js';
 import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage, Reason } from '../addon.js';
 import { POSTGRES_CLUSTER } from '../fields/databases.js';
 import { exactly, findResource, membersOf, quorumOutages, redundancyOutages, shellWord } from '../members.js';
@@ -55,10 +56,10 @@ function installation(workload: Workload, inventory: Inventory): Installation {
   const place = placeOf(cluster ?? workload);
   const members = membersOf([workload]);
   const primaryBudget = [budget, ...roleBudgets].find((candidate) => candidate?.name === `${name}-primary`);
-  const primaryName = primaryBudget?.pods?.[0] ?? textAt(cluster?.content, 'status.currentPrimary');
+  const primaryName = primaryBudget?.pods?.[0] ?? scalarAt(cluster?.content, 'status.currentPrimary');
   const refusal = (text: string): Reason => ({ text, place });
 
-  const field = (path: string): string | undefined => textAt(cluster?.content, path);
+  const field = (path: string): string | undefined => scalarAt(cluster?.content, path);
   const target = `PostgreSQL cluster ${qualifiedName(workload)}`;
   const firstPrimary = members.find(({ pod }) => pod === primaryName) ?? members[0];
   const startsInWindow = field(`${WINDOW}.inProgress`) === 'true' && field(`${WINDOW}.reusePVC`) !== 'false';

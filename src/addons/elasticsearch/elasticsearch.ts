@@ -4,7 +4,8 @@
  */
 import { findNode, type Inventory, labelOf } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { placeOfPath, qualifiedName, type ResourceRequest, textAt, valuesAt } from '../../model/resource.js';
+import { placeOfPath, qualifiedName, type ResourceRequest } from '../../model/resource.js';
+import { scalarAt, valuesAt } from '../../model/values.js';
 import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator } from '../addon.js';
 import { ELASTICSEARCH_CLUSTER } from '../fields/databases.js';
 import {
@@ -55,16 +56,16 @@ export const elasticsearch: Addon = {
 function awareZoneOf(member: Member, cluster: unknown, inventory: Inventory): string | undefined {
   const aware = valuesAt(cluster, ZONE_AWARENESS);
   const node = aware.length > 0 && aware.length === valuesAt(cluster, 'spec.nodeSets').length && findNode(inventory, member.node ?? '');
-  return node ? labelOf(node, textAt(aware[0], 'topologyKey') ?? 'topology.kubernetes.io/zone') : undefined;
+  return node ? labelOf(node, scalarAt(aware[0], 'topologyKey') ?? 'topology.kubernetes.io/zone') : undefined;
 }
 
 function installation({ name, namespace, workloads }: WorkloadGroup, inventory: Inventory): Installation {
   const cluster = findResource(inventory, CLUSTER, namespace, name);
   const place = placeOf(cluster ?? workloads[0]!);
   const members = membersOf(workloads);
-  const health = textAt(cluster?.content, 'status.health') ?? 'green';
+  const health = scalarAt(cluster?.content, 'status.health') ?? 'green';
   const target = `Elasticsearch cluster ${qualifiedName({ namespace, name })}`;
-  const hasCustomBudget = CUSTOM_BUDGET.some((path) => textAt(cluster?.content, path) !== undefined);
+  const hasCustomBudget = CUSTOM_BUDGET.some((path) => scalarAt(cluster?.content, path) !== undefined);
   const defaultBudget = `${name}-es-default`;
   const data = members.filter(holdsData);
   // A single node is reported through its Services.

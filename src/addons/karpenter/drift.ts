@@ -3,7 +3,8 @@
  */
 import { matchesExtendedRequirement } from '../../kubernetes/selector.js';
 import { labelOf, type Node } from '../../model/inventory.js';
-import { type Resource, textAt, valuesAt } from '../../model/resource.js';
+import type { Resource } from '../../model/resource.js';
+import { textAt, valuesAt } from '../../model/values.js';
 import { openText } from '../../source/open.js';
 import { REQUIREMENTS } from './karpenter.js';
 import { requirementOf } from '../members.js';

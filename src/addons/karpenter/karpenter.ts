@@ -6,15 +6,8 @@ import { amountOf } from '../../kubernetes/quantity.js';
 import { milliseconds } from '../../model/duration.js';
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import {
-  type ObjectContent,
-  qualifiedName,
-  type Resource,
-  type ResourceRequest,
-  resourcesOf,
-  textAt,
-  valuesAt,
-} from '../../model/resource.js';
+import { qualifiedName, type Resource, type ResourceRequest, resourcesOf } from '../../model/resource.js';
+import { type Json, scalarAt, textAt, valuesAt } from '../../model/values.js';
 import type { Addon } from '../addon.js';
 import { KARPENTER_POOL } from '../fields/nodes.js';
 import { findResource, shellWord } from '../members.js';
@@ -53,11 +46,11 @@ const EC2_NODE_CLASS: ResourceRequest = {
 };
 
 /** Called for every pod, so it does not parse a path. */
-const protectionOf = ({ metadata }: ObjectContent): unknown =>
-  (metadata as { annotations?: ObjectContent } | undefined)?.annotations?.['karpenter.sh/do-not-disrupt'];
+const protectionOf = ({ metadata }: Json): unknown =>
+  (metadata as { annotations?: Json } | undefined)?.annotations?.['karpenter.sh/do-not-disrupt'];
 
 /** A pod may give a duration. Its age during the plan is unknown, so the protection is taken to last (IsDoNotDisruptActive). */
-function isProtected(content: ObjectContent): boolean {
+function isProtected(content: Json): boolean {
   const value = protectionOf(content);
   return value === 'true' || (content['kind'] !== 'Node' && typeof value === 'string' && Boolean(milliseconds(value)));
 }
@@ -87,8 +80,8 @@ export function driftBudget(pool: Resource | undefined, total: number): number {
   const declared = valuesAt(pool?.content, BUDGETS);
   const limits = (declared.length > 0 ? declared : [DEFAULT_BUDGET]).map((budget) => {
     const reasons = valuesAt(budget, 'reasons');
-    const [, amount, percent] = /^(\d+)(%?)$/.exec(textAt(budget, 'nodes') ?? DEFAULT_BUDGET.nodes) ?? [];
-    if (amount === undefined || textAt(budget, 'schedule') || (reasons.length > 0 && !reasons.includes('Drifted'))) return total;
+    const [, amount, percent] = /^(\d+)(%?)$/.exec(scalarAt(budget, 'nodes') ?? DEFAULT_BUDGET.nodes) ?? [];
+    if (amount === undefined || scalarAt(budget, 'schedule') || (reasons.length > 0 && !reasons.includes('Drifted'))) return total;
     return percent ? Math.ceil((total * Number(amount)) / 100) : Number(amount);
   });
   return Math.min(total, ...limits);
@@ -97,7 +90,7 @@ export function driftBudget(pool: Resource | undefined, total: number): number {
 /** A resource of which a pool uses its whole limit, so that it can launch no replacement. */
 export const exhaustedLimit = (pool: Resource | undefined): string | undefined =>
   LIMITED.find((name) => {
-    const [limit, used] = [`spec.limits.${name}`, `status.resources.${name}`].map((path) => amountOf(name, textAt(pool?.content, path)));
+    const [limit, used] = [`spec.limits.${name}`, `status.resources.${name}`].map((path) => amountOf(name, scalarAt(pool?.content, path)));
     return limit !== undefined && used !== undefined && used >= limit;
   });
 

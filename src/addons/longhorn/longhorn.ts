@@ -2,7 +2,8 @@
 import type { HostDirectory } from '../../kubernetes/host-directories.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { placeOfPath, resourcesOf, textAt } from '../../model/resource.js';
+import { placeOfPath, resourcesOf } from '../../model/resource.js';
+import { scalarAt } from '../../model/values.js';
 import type { Addon, Installation } from '../addon.js';
 import { findResource, groupWorkloads, membersOf, type Redundancy, redundancyOutages, shellWord, type WorkloadGroup } from '../members.js';
 import { simulateReplicas } from './replicas.js';
@@ -34,7 +35,7 @@ export const longhorn: Addon = {
 
 export const replicaDirectories = (inventory: Inventory): HostDirectory[] =>
   resourcesOf(inventory, REPLICA).flatMap((replica) => {
-    const [node, path] = ['spec.nodeID', 'spec.diskPath'].map((field) => textAt(replica.content, field));
+    const [node, path] = ['spec.nodeID', 'spec.diskPath'].map((field) => scalarAt(replica.content, field));
     return node && path ? { owner: 'Longhorn', node, path, place: placeOfPath(replica, 'spec.diskPath') } : [];
   });
 

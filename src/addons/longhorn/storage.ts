@@ -2,7 +2,8 @@
 import { groupBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
-import { numberAt, qualifiedName, type Resource, type ResourceRequest, textAt, valuesAt } from '../../model/resource.js';
+import { qualifiedName, type Resource, type ResourceRequest } from '../../model/resource.js';
+import { numberAt, scalarAt, textAt, valuesAt } from '../../model/values.js';
 import type { Member } from '../addon.js';
 import { LONGHORN_NODE, LONGHORN_REPLICA, LONGHORN_VOLUME } from '../fields/storage.js';
 import { findResource, resourcesIn } from '../members.js';
@@ -105,14 +106,14 @@ function podsByClaim({ workloads }: Inventory): Map<string, Member[]> {
 const hasFailed = ({ content }: Resource): boolean => valuesAt(content, 'spec.failedAt').some(Boolean);
 const isHealthy = (replica: Resource): boolean => valuesAt(replica.content, 'spec.healthyAt').some(Boolean) && !hasFailed(replica);
 const nodesOf = (replicas: readonly Resource[]): string[] => [
-  ...new Set(replicas.flatMap(({ content }) => textAt(content, 'spec.nodeID') || [])),
+  ...new Set(replicas.flatMap(({ content }) => textAt(content, 'spec.nodeID') ?? [])),
 ];
 
 /** Whether a node and one of its disks are open to new replicas of a volume. Without the node's tags, no selector is taken to match. */
 function acceptsReplicas(node: unknown, volume: unknown, setting: Settings): boolean {
   const accepts = (target: unknown, kind: 'node' | 'disk'): boolean => {
     const [selector, tags] = [valuesAt(volume, `spec.${kind}Selector`), valuesAt(target, 'tags')];
-    if (textAt(target, 'allowScheduling') === 'false' || !selector.every((tag) => tags.includes(tag))) return false;
+    if (scalarAt(target, 'allowScheduling') === 'false' || !selector.every((tag) => tags.includes(tag))) return false;
     return selector.length > 0 || tags.length === 0 || setting(`allow-empty-${kind}-selector-volume`) === 'true';
   };
   const disks = Object.values(valuesAt(node, 'spec.disks')[0] ?? { unknown: {} });
@@ -128,7 +129,7 @@ function volumeOf(
 ) {
   const { namespace } = replicas[0]!;
   const resource = findResource(inventory, VOLUME, namespace, name);
-  const field = (path: string): string | undefined => textAt(resource?.content, path) || undefined;
+  const field = (path: string): string | undefined => scalarAt(resource?.content, path) || undefined;
   const isSoft = (path: string, fallback: string): boolean =>
     field(path) === 'enabled' || (field(path) !== 'disabled' && fallback === 'true');
   const claim = qualifiedName({ namespace: field(`${CLAIM}.namespace`), name: field(`${CLAIM}.pvcName`) ?? name });
@@ -160,7 +161,7 @@ function volumeOf(
 }
 
 export function storageOf(members: readonly Member[], namespace: string | undefined, inventory: Inventory): Storage {
-  const setting: Settings = (name) => textAt(findResource(inventory, SETTING, namespace, name)?.content, 'value') || DEFAULTS[name];
+  const setting: Settings = (name) => scalarAt(findResource(inventory, SETTING, namespace, name)?.content, 'value') || DEFAULTS[name];
   const managers = groupBy(members, ({ node }) => node!);
   const pods = podsByClaim(inventory);
   const replicas = groupBy(resourcesIn(inventory, REPLICA, namespace), ({ content }) => textAt(content, 'spec.volumeName') ?? '');

@@ -2,7 +2,8 @@
 import { LOAD_BALANCER_SERVICES } from '../../kubernetes/external-load-balancers.js';
 import { matchesRequirement, type Requirement } from '../../kubernetes/selector.js';
 import type { Inventory, Service } from '../../model/inventory.js';
-import { type FieldDeclarations, type ResourceRequest, resourcesOf, textAt, valuesAt } from '../../model/resource.js';
+import { type FieldDeclarations, type ResourceRequest, resourcesOf } from '../../model/resource.js';
+import { scalarAt, valuesAt } from '../../model/values.js';
 import { ADDRESS_POOL, BGP_ADVERTISEMENT, BGP_PEER, L2_ADVERTISEMENT } from '../fields/nodes.js';
 import { findResource, requirementOf } from '../members.js';
 
@@ -43,7 +44,7 @@ function selectorsAt(content: unknown, path: string): Selectors {
 }
 
 const selectsObject = (advertisement: unknown, path: string, object: unknown): boolean =>
-  selects(selectorsAt(advertisement, path), (key) => textAt(object, `metadata.labels[${key}]`));
+  selects(selectorsAt(advertisement, path), (key) => scalarAt(object, `metadata.labels[${key}]`));
 
 /** Undefined if the input does not show it. */
 function coversPool(advertisement: unknown, pool: string | undefined, inventory: Inventory): boolean | undefined {
@@ -70,8 +71,8 @@ function withPeers(advertisement: unknown, nodes: Selectors, inventory: Inventor
 export function selectorsOf({ type, namespace, name }: Service, inventory: Inventory): Selectors | undefined {
   if (type !== 'LoadBalancer') return undefined;
   const service = findResource(inventory, SERVICES, namespace, name)?.content;
-  const pool = POOL_ANNOTATIONS.map((path) => textAt(service, path)).find(Boolean);
-  if (pool === undefined && textAt(service, 'spec.loadBalancerClass')?.includes('metallb') === false) return undefined;
+  const pool = POOL_ANNOTATIONS.map((path) => scalarAt(service, path)).find(Boolean);
+  if (pool === undefined && scalarAt(service, 'spec.loadBalancerClass')?.includes('metallb') === false) return undefined;
   const candidates = [...resourcesOf(inventory, L2), ...resourcesOf(inventory, BGP)].filter(({ content }) =>
     selectsObject(content, 'spec.serviceSelectors', service),
   );

@@ -1,4 +1,5 @@
-import { type Resource, textAt } from '../../model/resource.js';
+import type { Resource } from '../../model/resource.js';
+import { scalarAt } from '../../model/values.js';
 import { FLAGS_POLICY, FLAGS_WARNING, HEALTH } from './resources.js';
 
 /**
@@ -7,9 +8,9 @@ import { FLAGS_POLICY, FLAGS_WARNING, HEALTH } from './resources.js';
  * `settings` are the commands so far: `set FLAG`, `unset FLAG`, `mute CHECK` and `unmute CHECK`.
  */
 export function standingWarning(cluster: Resource | undefined, settings: readonly string[]): string | undefined {
-  const initial = textAt(cluster?.content, FLAGS_WARNING);
+  const initial = scalarAt(cluster?.content, FLAGS_WARNING);
   const flags = new Set(initial?.split(' ')[0]!.split(','));
-  const muted = new Set(textAt(cluster?.content, FLAGS_POLICY) === 'mute' ? ['OSDMAP_FLAGS'] : []);
+  const muted = new Set(scalarAt(cluster?.content, FLAGS_POLICY) === 'mute' ? ['OSDMAP_FLAGS'] : []);
   for (const setting of settings) {
     const [verb = '', name = ''] = setting.split(' ');
     (verb.endsWith('mute') ? muted : flags)[verb.startsWith('un') ? 'delete' : 'add'](name);
@@ -18,6 +19,6 @@ export function standingWarning(cluster: Resource | undefined, settings: readonl
     return `Ceph reports HEALTH_WARN instead of HEALTH_OK while ${[...flags].join(', ')} is set`;
   // The cause of another warning is not collected, so muting any other check is taken to end it.
   muted.delete('OSDMAP_FLAGS');
-  const health = textAt(cluster?.content, HEALTH) ?? 'HEALTH_OK';
+  const health = scalarAt(cluster?.content, HEALTH) ?? 'HEALTH_OK';
   return health === 'HEALTH_OK' || initial !== undefined || muted.size > 0 ? undefined : `Ceph reported ${health} before the plan`;
 }

@@ -3,7 +3,8 @@ import type { HostDirectory } from '../../kubernetes/host-directories.js';
 import { milliseconds } from '../../model/duration.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { placeOfPath, qualifiedName, textAt } from '../../model/resource.js';
+import { placeOfPath, qualifiedName } from '../../model/resource.js';
+import { scalarAt } from '../../model/values.js';
 import type { ClusterView, Installation, Member, Operator } from '../addon.js';
 import {
   exactly,
@@ -32,7 +33,7 @@ export function monitors({ name, namespace, workloads }: WorkloadGroup, inventor
   };
   const spareNodes = inventory.nodes.filter((node) => !isControlPlane(node)).length - members.length;
   const check = (field: string): string | undefined =>
-    textAt(resourcesIn(inventory, CLUSTER, namespace)[0]?.content, `${MONITOR_CHECK}.${field}`);
+    scalarAt(resourcesIn(inventory, CLUSTER, namespace)[0]?.content, `${MONITOR_CHECK}.${field}`);
   const timeout = check('disabled') === 'true' ? 0 : (milliseconds(check('timeout') ?? '') ?? DEFAULT_TIMEOUT);
 
   function simulate(view: ClusterView): Operator {
@@ -72,7 +73,7 @@ export function monitors({ name, namespace, workloads }: WorkloadGroup, inventor
 export const monitorDirectories = (inventory: Inventory): HostDirectory[] =>
   inventory.workloads.flatMap(({ labels, namespace, pods = [] }) => {
     const [cluster] = labels?.['app'] === 'rook-ceph-mon' ? resourcesIn(inventory, CLUSTER, namespace) : [];
-    const path = textAt(cluster?.content, DATA_DIRECTORY);
+    const path = scalarAt(cluster?.content, DATA_DIRECTORY);
     return pods.flatMap(({ node, claims }) =>
       path && node && !claims?.length ? { owner: 'the Ceph monitors', node, path, place: placeOfPath(cluster!, DATA_DIRECTORY) } : [],
     );

@@ -1,7 +1,8 @@
 /** What is read from the custom resources of Rook. */
 import { findNode, type Inventory, labelOf } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
-import { numberAt, placeOfPath, type Resource, type ResourceRequest, textAt, valuesAt } from '../../model/resource.js';
+import { placeOfPath, type Resource, type ResourceRequest } from '../../model/resource.js';
+import { numberAt, numericAt, textAt, valuesAt } from '../../model/values.js';
 import type { Member } from '../addon.js';
 import { CEPH_CLUSTER, CEPH_FILESYSTEM, CEPH_OBJECT_STORE, cephPool } from '../fields/storage.js';
 import { resourcesIn } from '../members.js';
@@ -62,15 +63,15 @@ export function poolOf(spec: unknown, name: string, place: Place, cluster: Resou
   const data = numberAt(spec, 'erasureCoded.dataChunks') ?? 0;
   const size = numberAt(spec, 'replicated.size') || data + (numberAt(spec, 'erasureCoded.codingChunks') ?? 0);
   const usual =
-    data > 0 ? Math.min(data + 1, size - 1) : Math.min(size, numberAt(cluster?.content, DEFAULT_MIN_SIZE) || Math.ceil(size / 2));
+    data > 0 ? Math.min(data + 1, size - 1) : Math.min(size, numericAt(cluster?.content, DEFAULT_MIN_SIZE) || Math.ceil(size / 2));
   return {
     name,
     place,
     size,
-    minSize: numberAt(spec, 'parameters.min_size') ?? usual,
+    minSize: numericAt(spec, 'parameters.min_size') ?? usual,
     copiesPerDomain: numberAt(spec, 'replicated.replicasPerFailureDomain') || 1,
-    failureDomain: textAt(spec, 'failureDomain') || undefined,
-    deviceClass: textAt(spec, 'deviceClass') || undefined,
+    failureDomain: textAt(spec, 'failureDomain'),
+    deviceClass: textAt(spec, 'deviceClass'),
   };
 }
 

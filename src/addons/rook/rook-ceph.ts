@@ -1,7 +1,8 @@
 /** Follows reconcilePDBsForOSDs and updateNoout of rook/rook v1.20.6 (`pkg/operator/ceph/disruption/clusterdisruption/osd.go`). */
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { numberAt, placeOfPath, qualifiedName, textAt } from '../../model/resource.js';
+import { placeOfPath, qualifiedName } from '../../model/resource.js';
+import { numberAt, scalarAt } from '../../model/values.js';
 import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage } from '../addon.js';
 import {
   copiedAfter,
@@ -48,7 +49,7 @@ const daemonsOf = (inventory: Inventory, app: string): WorkloadGroup[] =>
 function installation({ name, namespace, workloads }: WorkloadGroup, inventory: Inventory): Installation {
   const [cluster] = resourcesIn(inventory, CLUSTER, namespace);
   const place = placeOf(cluster ?? workloads[0]!);
-  const unclean = UNCLEAN.find((path) => textAt(cluster?.content, path) !== undefined);
+  const unclean = UNCLEAN.find((path) => scalarAt(cluster?.content, path) !== undefined);
   // While placement groups are clean, an OSD that is already down holds no data.
   const members = membersOf(workloads, ({ ready }) => ready !== false || !cluster || unclean !== undefined);
   const listed = poolsIn(inventory, namespace, cluster);

@@ -1,6 +1,7 @@
 /** Follows ValidatingWebhook.webhook and `application.properties` of strimzi/drain-cleaner 1.6.0. */
 import type { Inventory } from '../../model/inventory.js';
-import { type ResourceRequest, resourcesOf, textAt, valuesAt } from '../../model/resource.js';
+import { type ResourceRequest, resourcesOf } from '../../model/resource.js';
+import { scalarAt, valuesAt } from '../../model/values.js';
 import { hasImage, type WorkloadGroup } from '../members.js';
 
 export const DRAIN_CLEANER_IMAGE = /drain-cleaner/;
@@ -27,8 +28,8 @@ export function drainCleanerMode({ name, namespace }: WorkloadGroup, forbidsEvic
 
   const variables = valuesAt(resourcesOf(inventory, DRAIN_CLEANER)[0]?.content, `${CONTAINERS}.env`);
   const variable = (suffix: string): string | undefined =>
-    textAt(
-      variables.find((one) => textAt(one, 'name') === `STRIMZI_${suffix}`),
+    scalarAt(
+      variables.find((one) => scalarAt(one, 'name') === `STRIMZI_${suffix}`),
       'value',
     )?.toLowerCase();
   const watched = variable('DRAIN_NAMESPACES')?.match(/[\w-]+/g);

@@ -2,7 +2,8 @@
 import type { Range } from '../../model/duration.js';
 import { findNode, type Inventory, labelOf, type Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { qualifiedName, textAt } from '../../model/resource.js';
+import { qualifiedName } from '../../model/resource.js';
+import { scalarAt } from '../../model/values.js';
 import type { Addon, ClusterView, EvictionVerdict, Installation, Member } from '../addon.js';
 import {
   findResource,
@@ -61,7 +62,7 @@ function installation(component: WorkloadGroup, inventory: Inventory): Installat
   const voters = members.filter(isVoter);
   const target = `Kafka cluster ${qualifiedName(component)}`;
   const rackOf = (member: Member): string | undefined => {
-    const [node, key] = [findNode(inventory, member.node ?? ''), textAt(kafka?.content, RACK)];
+    const [node, key] = [findNode(inventory, member.node ?? ''), scalarAt(kafka?.content, RACK)];
     return node && key ? labelOf(node, key) : undefined;
   };
   const racks = new Set(brokers.map(rackOf)).size;

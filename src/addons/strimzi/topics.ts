@@ -1,7 +1,8 @@
 /** How many replicas the topics of a Kafka cluster have and need. */
 import type { Inventory } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
-import { numberAt, placeOfPath, type Resource, type ResourceRequest, resourcesOf, textAt } from '../../model/resource.js';
+import { placeOfPath, type Resource, type ResourceRequest, resourcesOf } from '../../model/resource.js';
+import { numberAt, numericAt, scalarAt } from '../../model/values.js';
 import { KAFKA_CLUSTER, KAFKA_TOPIC } from '../fields/databases.js';
 
 const setting = (name: string): string => `spec.kafka.config[${name}]`;
@@ -45,7 +46,7 @@ export interface Topic {
 
 /** Topics without a KafkaTopic take the settings of the brokers. Kafka creates none that has more replicas than there are brokers. */
 function internalTopics(kafka: Resource, brokers: number): Topic[] {
-  const value = (path: string): number | undefined => numberAt(kafka.content, path);
+  const value = (path: string): number | undefined => numericAt(kafka.content, path);
   const at = (...paths: string[]): Place => placeOfPath(kafka, paths.find((path) => value(path) !== undefined) ?? 'metadata.name');
   const offsets = { replicas: value(OFFSETS) ?? INTERNAL_REPLICAS, needed: value(MIN_IN_SYNC) ?? 1, place: at(OFFSETS, MIN_IN_SYNC) };
   const transactions = {
@@ -64,12 +65,12 @@ export function topicsOf(kafka: Resource | undefined, brokers: number, place: Pl
   const assumed: Topic = { label: 'with the usual settings, a partition', replicas: 3, needed: 2, place, isAssumed: true };
   if (!kafka) return [assumed];
   const listed = resourcesOf(inventory, TOPIC).filter(
-    ({ namespace, content }) => namespace === kafka.namespace && textAt(content, 'metadata.labels[strimzi.io/cluster]') === kafka.name,
+    ({ namespace, content }) => namespace === kafka.namespace && scalarAt(content, 'metadata.labels[strimzi.io/cluster]') === kafka.name,
   );
   const own = (listed.length > 0 ? listed : [undefined]).map((topic): Topic => {
-    const replicas = numberAt(topic?.content, 'spec.replicas') ?? numberAt(kafka.content, REPLICATION);
+    const replicas = numberAt(topic?.content, 'spec.replicas') ?? numericAt(kafka.content, REPLICATION);
     if (replicas === undefined) return assumed;
-    const needed = numberAt(topic?.content, TOPIC_MIN_IN_SYNC) ?? numberAt(kafka.content, MIN_IN_SYNC) ?? 1;
+    const needed = numericAt(topic?.content, TOPIC_MIN_IN_SYNC) ?? numericAt(kafka.content, MIN_IN_SYNC) ?? 1;
     const source = topic ? placeOf(topic) : placeOfPath(kafka, MIN_IN_SYNC);
     return { label: topic ? `topic ${topic.name}` : 'a partition', replicas, needed, place: source, isAssumed: false };
   });

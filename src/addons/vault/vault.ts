@@ -6,7 +6,8 @@
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
-import { type ObjectContent, placeOfPath, type ResourceRequest, textAt, valuesAt } from '../../model/resource.js';
+import { placeOfPath, type ResourceRequest } from '../../model/resource.js';
+import { type Json, scalarAt, valuesAt } from '../../model/values.js';
 import type { Addon, Installation } from '../addon.js';
 import { findResource, hasImage, membersOf, shellWord } from '../members.js';
 
@@ -15,12 +16,17 @@ export const VAULT_CONFIG_KEY = 'extraconfig-from-values.hcl';
 const CONFIG_PATH = `data[${VAULT_CONFIG_KEY}]`;
 const CONTAINERS = 'spec.template.spec.containers';
 
-export const isVaultServer = (statefulSet: ObjectContent): boolean =>
+export const isVaultServer = (statefulSet: Json): boolean =>
   valuesAt(statefulSet, `${CONTAINERS}.image`).some((image) =>
     /(?:^|\/)(?:vault(?:-enterprise)?|openbao[\w-]*)(?:[:@]|$)/.test(String(image)),
   );
 
-const CONFIG: ResourceRequest = { group: '', kind: 'ConfigMap', paths: [], when: (content) => textAt(content, CONFIG_PATH) !== undefined };
+const CONFIG: ResourceRequest = {
+  group: '',
+  kind: 'ConfigMap',
+  paths: [],
+  when: (content) => scalarAt(content, CONFIG_PATH) !== undefined,
+};
 const SERVER: ResourceRequest = { group: 'apps', kind: 'StatefulSet', paths: [], when: isVaultServer };
 
 /** The type of the first enabled seal stanza, in HCL or JSON. */
@@ -50,7 +56,7 @@ export const vault: Addon = {
   refine(workload, inventory) {
     if (workload.unsealedBy !== 'unknown') return undefined;
     const config = findResource(inventory, CONFIG, workload.namespace, `${workload.name}-config`);
-    const text = textAt(config?.content, CONFIG_PATH);
+    const text = scalarAt(config?.content, CONFIG_PATH);
     if (!config || text === undefined) return undefined;
     const isManual = sealTypeOf(text) === 'shamir';
     if (isManual && (hasUnsealer(inventory) || hasOtherConfig(workload, inventory))) return undefined;

@@ -1,10 +1,9 @@
 /** `/metrics` and the kubelets' `/configz`. Many clusters do not expose them, so a failure is recorded instead of ending the command. */
-import { isRecord } from '../../model/values.js';
 import { KUBELET } from '../../collect/config-maps.js';
-import { pickFields, recordOf } from '../../collect/fields.js';
+import { pickFields } from '../../collect/fields.js';
+import { isRecord, type Json, recordOf } from '../../model/values.js';
 import { deprecatedApiOf } from '../../collect/metrics.js';
 import type { KubeletGroup } from '../../collect/snapshot.js';
-import { type Json } from '../../read/kubectl/cursor.js';
 import type { SourceStatus } from '../../read/kubectl/snapshot.js';
 import { openText } from '../../source/open.js';
 import type { Progress } from '../../project/progress.js';

@@ -1,4 +1,4 @@
-import { recordOf, stringOf } from '../../collect/fields.js';
+import { recordOf, stringOf } from '../../model/values.js';
 import { ListParser } from '../../collect/list-parser.js';
 import { candidatesOf } from '../../collect/references.js';
 import { isGraphSource, NAME_SOURCES } from '../../read/kubectl/snapshot-sources.js';

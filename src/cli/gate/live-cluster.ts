@@ -1,5 +1,5 @@
 /** The cluster as the gate polls it. A list is repeated only when it can change the answer. */
-import { recordOf, recordsOf } from '../../collect/fields.js';
+import { recordOf, recordsOf } from '../../model/values.js';
 import { withReferences } from '../../collect/references.js';
 import type { Resource } from '../../collect/resources.js';
 import { type KubeletGroup, snapshotParts, type Source } from '../../collect/snapshot.js';

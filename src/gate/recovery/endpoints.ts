@@ -1,4 +1,4 @@
-import { recordOf, recordsOf, stringOf } from '../../collect/fields.js';
+import { recordOf, recordsOf, stringOf } from '../../model/values.js';
 import { hasLabels, type LabelMap } from '../../kubernetes/selector.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { ClusterState, ListedObject } from '../state.js';

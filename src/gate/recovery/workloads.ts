@@ -1,7 +1,7 @@
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
-import { recordsOf } from '../../collect/fields.js';
+import { recordsOf } from '../../model/values.js';
 import type { PodState } from '../pod-state.js';
 import type { ClusterState } from '../state.js';
 import type { Comparison, Fault } from './fault.js';

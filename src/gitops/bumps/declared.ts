@@ -1,13 +1,11 @@
 /** Lists the versions that one side of a change declares. */
-import { isRecord } from '../../model/values.js';
 import type { Place } from '../../model/place.js';
 import type { Declaration, SourceDocument, VersionSource } from '../versions/declaration.js';
 import { isKubeadmConfiguration } from '../../platforms/kubeadm/versions.js';
 import { FILE_SOURCE_GROUPS, FILE_SOURCES, OBJECT_SOURCES } from '../versions/sources.js';
 import { keyOf } from '../desired/object.js';
-import { textAt, valueAt } from '../desired/values.js';
+import { isRecord, type Json, textAt, valueAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
-import { type Json } from '../../read/kubectl/cursor.js';
 import { matchesPath } from '../../source/paths.js';
 import { isDocument } from '../../source/file-names.js';
 import type { RepositoryChange } from '../change.js';

@@ -5,7 +5,7 @@ import type { Place } from '../../model/place.js';
 import type { Rollout } from '../versions/declaration.js';
 import { nameOf } from '../desired/object.js';
 import type { Parsed } from '../../read/fragment.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import type { Json } from '../../model/values.js';
 import { API_VERSION } from '../../read/native/kind.js';
 import { parseInput } from '../../read/read.js';
 import type { Bump } from './find.js';

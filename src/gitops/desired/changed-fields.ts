@@ -1,6 +1,6 @@
 /** The fields in which two versions of an object differ, without their values. */
-import { isRecord } from '../../model/values.js';
-import { isEqual, textAt } from './values.js';
+import { isEqual } from './values.js';
+import { isRecord, textAt } from '../../model/values.js';
 
 /** Keys, and list items as `[name]` or `[index]`. */
 export type FieldPath = readonly string[];

@@ -1,6 +1,6 @@
-import type { Json } from '../../read/kubectl/cursor.js';
 import { type ChartComponent, KNOWN_CHARTS } from './known-charts.js';
-import { pick, recordAt, textAt, valueAt } from './values.js';
+import { pick } from './values.js';
+import { type Json, recordAt, textAt, valueAt } from '../../model/values.js';
 
 export interface ReleaseValues {
   readonly name: string;

@@ -1,10 +1,8 @@
-import { isRecord } from '../../model/values.js';
 import { ADAPTERS } from '../../read/adapters.js';
 import type { Parsed } from '../../read/fragment.js';
-import { type Json } from '../../read/kubectl/cursor.js';
 import { kubectl } from '../../read/kubectl/kubectl.js';
 import { apiGroupOf, isApiObject, keyOf, objectsIn } from './object.js';
-import { listAt, recordAt, valueAt } from './values.js';
+import { hasContent, isRecord, type Json, listAt, recordAt, valueAt } from '../../model/values.js';
 
 /**
  * What a YAML or JSON file in a repository is. `input` is a plan, an inventory or a dump; `invalid` is a manifest with a syntax error;
@@ -65,6 +63,7 @@ function isObserved(document: unknown): boolean {
   if (!isApiObject(document)) return false;
   const { uid, resourceVersion } = recordAt(document, 'metadata');
   if (uid != null || resourceVersion != null) return true;
+  // `kubectl create --dry-run` prints a status with only empty values.
   return describesCluster(document) || (document.kind !== 'CustomResourceDefinition' && hasContent(document.status));
 }
 
@@ -73,7 +72,3 @@ function describesCluster(value: Json): boolean {
   if (group !== '') return CONFIGURATION_GROUP.test(group);
   return /^(?:Node|NodeList|PodList|Config)$/.test(String(value.kind)) || valueAt(value, 'spec.nodeName') !== undefined;
 }
-
-/** `kubectl create --dry-run` prints a status with only empty values. */
-const hasContent = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null ? Object.values(value).some(hasContent) : Boolean(value);

@@ -1,9 +1,8 @@
 /** The fields that the API server does not let an update change. test/lab/rejections.test.ts checks every row against a real one. */
-import { isRecord } from '../../model/values.js';
 import { amountOf } from '../../kubernetes/quantity.js';
-import { type Json } from '../../read/kubectl/cursor.js';
 import { type DesiredObject, keyOf, kindOf } from './object.js';
-import { isEqual, listAt, pick, recordAt, textAt, valueAt } from './values.js';
+import { isEqual, pick } from './values.js';
+import { isRecord, type Json, listAt, recordAt, recordOf, textAt, valueAt } from '../../model/values.js';
 
 export interface ImmutableField {
   readonly kinds: readonly string[];
@@ -49,7 +48,7 @@ const jobTemplate = (template: unknown): unknown => ({
   ...pick(recordAt(template, 'spec'), ['restartPolicy', 'serviceAccountName', 'volumes', 'securityContext']),
   containers: ['initContainers', 'containers']
     .flatMap((key) => listAt(template, `spec.${key}`))
-    .map((container) => pick(recordAt(container, ''), ['name', 'image', 'command', 'args', 'env', 'envFrom', 'volumeMounts', 'resources'])),
+    .map((container) => pick(recordOf(container), ['name', 'image', 'command', 'args', 'env', 'envFrom', 'volumeMounts', 'resources'])),
 });
 
 const hasType = (objects: readonly Json[], type: string): boolean[] => objects.map((service) => textAt(service, 'spec.type') === type);

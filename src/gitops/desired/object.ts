@@ -1,11 +1,9 @@
-import { isRecord } from '../../model/values.js';
 import { entityKind } from '../../kubernetes/dependencies/entity.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import type { Parsed } from '../../read/fragment.js';
-import { type Json } from '../../read/kubectl/cursor.js';
 import { groupOf } from '../../read/kubectl/objects.js';
-import { listAt, recordAt, textAt, valueAt } from './values.js';
+import { isRecord, type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 
 /** A Kubernetes object as a repository declares it, after rendering. */
 export interface DesiredObject {

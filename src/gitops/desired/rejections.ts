@@ -4,9 +4,8 @@ import { hasLabels } from '../../kubernetes/selector.js';
 import type { Finding } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
-import type { Json } from '../../read/kubectl/cursor.js';
 import { type DesiredObject, keyOf } from './object.js';
-import { listAt, numberAt, recordAt, textAt, valueAt } from './values.js';
+import { type Json, listAt, numberAt, recordAt, textAt, valueAt } from '../../model/values.js';
 
 /** A field below `spec`, and what is wrong with it. */
 type Mistake = readonly [field: string, reason: string];

@@ -1,5 +1,5 @@
 import { type DesiredObject, isKind, namespaceOf, objectKey } from './object.js';
-import { numberAt, textAt, valueAt } from './values.js';
+import { numberAt, textAt, valueAt } from '../../model/values.js';
 
 export interface ScaleRange {
   readonly min: number;

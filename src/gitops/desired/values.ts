@@ -1,50 +1,5 @@
-/** Tolerant access to parsed YAML of any shape. Paths are keys joined with dots. */
-import { isRecord } from '../../model/values.js';
-import { type Json } from '../../read/kubectl/cursor.js';
-
-const childOf = (value: unknown, key: string): unknown => (isRecord(value) && Object.hasOwn(value, key) ? value[key] : undefined);
-
-/** Paths are constants, with few exceptions. */
-const SPLIT_PATHS = new Map<string, readonly string[]>();
-const MAX_SPLIT_PATHS = 1000;
-
-function keysOf(path: string): readonly string[] {
-  let keys = SPLIT_PATHS.get(path);
-  if (!keys) {
-    keys = path.split('.');
-    if (SPLIT_PATHS.size < MAX_SPLIT_PATHS) SPLIT_PATHS.set(path, keys);
-  }
-  return keys;
-}
-
-export function valueAt(root: unknown, path: string): unknown {
-  if (!path.includes('.')) return (path === '' ? root : childOf(root, path)) ?? undefined;
-  let value = root;
-  for (const key of keysOf(path)) if ((value = childOf(value, key)) === undefined) break;
-  return value ?? undefined;
-}
-
-export function textAt(root: unknown, path: string): string | undefined {
-  const value = valueAt(root, path);
-  return typeof value === 'string' && value !== '' ? value : undefined;
-}
-
-export function numberAt(root: unknown, path: string): number | undefined {
-  const value = valueAt(root, path);
-  return typeof value === 'number' ? value : undefined;
-}
-
-export function recordAt(root: unknown, path: string): Json {
-  const value = valueAt(root, path);
-  return isRecord(value) ? value : {};
-}
-
-export function listAt(root: unknown, path: string): readonly unknown[] {
-  const value = valueAt(root, path);
-  return Array.isArray(value) ? value : [];
-}
-
-export const textsAt = (root: unknown, path: string): string[] => listAt(root, path).filter((item) => typeof item === 'string');
+/** Merges, edits and compares parsed YAML, such as Helm values. */
+import { isRecord, type Json, listAt, recordAt, recordOf } from '../../model/values.js';
 
 /** Merges like Helm values: mappings key by key, while lists and scalars are replaced. */
 export function mergeValues(base: Json, override: Json): Json {
@@ -84,7 +39,7 @@ export function setValue(values: Json, path: string, value: unknown): Json {
       items[index] = set(items[index], rest);
       return items;
     }
-    const [record, key] = [recordAt(parent, ''), step.replaceAll('\\', '')];
+    const [record, key] = [recordOf(parent), step.replaceAll('\\', '')];
     return { ...record, [key]: set(record[key], rest) };
   };
   return recordAt(set(values, path.match(/\[\d{1,3}\]|(?:\\.|[^.[\\])+/g) ?? []), '');

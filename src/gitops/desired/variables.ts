@@ -1,5 +1,6 @@
 import { type DesiredObject, isWorkload, kindOf } from './object.js';
-import { listAt, pick, recordAt, valueAt } from './values.js';
+import { pick } from './values.js';
+import { listAt, recordAt, valueAt } from '../../model/values.js';
 
 /** Whether a `${VARIABLE}` remains in a field that decides where pods run or whether they can be evicted. */
 export function hasUnresolvedVariables(object: DesiredObject): boolean {

@@ -1,7 +1,7 @@
 /** Cluster DNS must keep its Corefile, and keep resolving what it resolved before. */
 import { DNS, workloadId } from '../../kubernetes/dependencies/entity.js';
 import { resolvedNames } from '../desired/corefile.js';
-import { textAt } from '../desired/values.js';
+import { textAt } from '../../model/values.js';
 import { isDns } from '../../read/join/dns.js';
 import { type Need, placeIn } from './manifest-needs.js';
 import type { MergeSide } from './sides.js';

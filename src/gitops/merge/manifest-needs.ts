@@ -7,7 +7,8 @@ import { memoize } from '../../model/memoize.js';
 import { token, tokens } from '../../model/place.js';
 import { apiGroupOf, type DesiredObject, isWorkload, keyOf, kindOf, namespaceOf } from '../desired/object.js';
 import { isPodAutoscaler, scaleTargetOf } from '../desired/replicas.js';
-import { changedValues, listAt, recordAt, textAt, valueAt } from '../desired/values.js';
+import { changedValues } from '../desired/values.js';
+import { listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { type MergeSide, shortName } from './sides.js';
 
 /** An edge, or one to a part of its target, such as a key. */

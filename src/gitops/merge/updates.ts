@@ -7,7 +7,7 @@ import { changedFields, fieldNames } from '../desired/changed-fields.js';
 import { changedImmutableField, type ImmutableField } from '../desired/immutable-fields.js';
 import { type DesiredObject, isWorkload } from '../desired/object.js';
 import { mistakeOf } from '../desired/rejections.js';
-import { listAt, numberAt, textAt, valueAt } from '../desired/values.js';
+import { listAt, numberAt, textAt, valueAt } from '../../model/values.js';
 import { problem } from '../../read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import { LISTED, type Outcome } from './outcome.js';

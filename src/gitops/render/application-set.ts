@@ -1,9 +1,8 @@
 /** Argo CD ApplicationSets (argoproj/argo-cd `docs/operator-manual/applicationset`). */
-import { isRecord } from '../../model/values.js';
 import { posix } from 'node:path';
 import { type DesiredObject, generatedPlace, isKind } from '../desired/object.js';
-import { listAt, mapStrings, mergeValues, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';
-import { type Json } from '../../read/kubectl/cursor.js';
+import { mapStrings, mergeValues } from '../desired/values.js';
+import { fieldOf, isRecord, type Json, listAt, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
 import { matchesGlob } from '../../source/paths.js';
 import { type RenderContext, skip } from './context.js';
 import { RESOURCES_FINALIZER } from '../policies.js';
@@ -18,7 +17,7 @@ export function renderApplicationSet(context: RenderContext, { value, place }: D
   const finalizers = valueAt(value, 'spec.syncPolicy.preserveResourcesOnDeletion') === true ? [] : [RESOURCES_FINALIZER];
   const shared = overridden({ metadata: { finalizers } }, recordAt(value, 'spec.template')) as Json;
   return listAt(value, 'spec.generators').flatMap((generator) => {
-    const own = Object.values(recordAt(generator, '')).map((options) => valueAt(options, 'template'));
+    const own = Object.values(recordOf(generator)).map((options) => valueAt(options, 'template'));
     const template = own.reduce(overridden, shared) as Json;
     const sets = parametersOf(context, generator, template) ?? unsupported();
     const inputs = [...context.used];
@@ -34,7 +33,7 @@ export function renderApplicationSet(context: RenderContext, { value, place }: D
 /** `mergeGeneratorTemplate` in `applicationset/generators/generator_spec_processor.go`: every field that is not empty wins. */
 function overridden(base: unknown, override: unknown): unknown {
   if (isRecord(base) && isRecord(override))
-    return { ...base, ...Object.fromEntries(Object.entries(override).map(([key, item]) => [key, overridden(valueAt(base, key), item)])) };
+    return { ...base, ...Object.fromEntries(Object.entries(override).map(([key, item]) => [key, overridden(fieldOf(base, key), item)])) };
   const isEmpty = !override || (Array.isArray(override) && override.length === 0);
   return isEmpty ? (base ?? override) : override;
 }

@@ -1,8 +1,7 @@
 /** The Helm options of an Argo CD source (argoproj/argo-cd `docs/user-guide/helm.md`). */
-import { isRecord } from '../../model/values.js';
 import { type DesiredObject, nameOf } from '../desired/object.js';
-import { listAt, mergeValues, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';
-import { type Json } from '../../read/kubectl/cursor.js';
+import { mergeValues } from '../desired/values.js';
+import { isRecord, type Json, listAt, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
 import { type Parameter, type Release, type RenderContext, skip } from './context.js';
 import { parseValues, readValues } from './helm-values.js';
 import { requireFile } from './kustomize-stage.js';
@@ -68,5 +67,5 @@ function valuesObjectOf({ tree }: RenderContext, { place, value }: DesiredObject
   ];
   const field = sources.find(([, one]) => valueAt(one, 'helm.valuesObject') === values)?.[0];
   const isWritten = field !== undefined && documents.some((document) => valueAt(document, 'spec') === value.spec);
-  return recordAt(isWritten ? asYaml11(values, `${place.pointer}/spec/${field}/helm/valuesObject`, source) : values, '');
+  return recordOf(isWritten ? asYaml11(values, `${place.pointer}/spec/${field}/helm/valuesObject`, source) : values);
 }

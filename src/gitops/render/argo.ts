@@ -1,9 +1,8 @@
 /** Argo CD Applications. */
-import { isRecord } from '../../model/values.js';
 import { posix } from 'node:path';
 import { type DesiredObject, isKind, nameOf, withDefaultNamespace } from '../desired/object.js';
-import { listAt, mergeValues, pick, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';
-import { type Json } from '../../read/kubectl/cursor.js';
+import { mergeValues, pick } from '../desired/values.js';
+import { isRecord, type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { matchesGlob } from '../../source/paths.js';
 import { releaseOf } from './argo-helm.js';
 import { type RenderContext, skip } from './context.js';

@@ -1,7 +1,7 @@
 import type { Place } from '../../model/place.js';
 import type { ReleaseValues } from '../desired/chart-values.js';
 import type { DesiredObject } from '../desired/object.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import type { Json } from '../../model/values.js';
 import type { InstalledChart } from '../delivery.js';
 import type { Tools } from './tools.js';
 import type { Tree } from '../tree.js';

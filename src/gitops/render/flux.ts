@@ -1,8 +1,8 @@
 /** Flux Kustomizations. */
 import { posix } from 'node:path';
 import { apiGroupOf, type DesiredObject, isKind, kindOf, nameOf, namespaceOf } from '../desired/object.js';
-import { listAt, mapStrings, mergeValues, pick, recordAt, scalarOf, textAt, valueAt } from '../desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { mapStrings, mergeValues, pick, scalarOf } from '../desired/values.js';
+import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { type RenderContext, skip } from './context.js';
 import { fieldsOf } from '../fields.js';
 import { componentsAt, renderResources, resourcesAt } from './kustomize.js';

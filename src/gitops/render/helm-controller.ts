@@ -1,7 +1,7 @@
 /** The HelmCharts of k3s and RKE2 (k3s-io/helm-controller `pkg/apis/helm.cattle.io/v1/types.go`). */
 import { posix } from 'node:path';
 import { type DesiredObject, isKind, nameOf, namespaceOf } from '../desired/object.js';
-import { recordAt, textAt } from '../desired/values.js';
+import { recordAt, textAt } from '../../model/values.js';
 import type { RenderContext } from './context.js';
 import { renderRelease } from './helm.js';
 import { parseValues } from './helm-values.js';

@@ -2,8 +2,8 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { type DesiredObject, isKind, nameOf, namespaceOf } from '../desired/object.js';
-import { listAt, mergeValues, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { mergeValues } from '../desired/values.js';
+import { type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { type Parameter, type Release, type RenderContext, skip } from './context.js';
 import { inArtifact, resolveObject, withCommonMetadata } from './flux.js';
 import { renderRelease } from './helm.js';

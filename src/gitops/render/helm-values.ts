@@ -1,7 +1,7 @@
 /** Reads chart values as Helm does. */
-import { mergeValues, recordAt, setValue } from '../desired/values.js';
+import { mergeValues, setValue } from '../desired/values.js';
+import { type Json, recordOf } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
-import type { Json } from '../../read/kubectl/cursor.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import type { Parameter, RenderContext } from './context.js';
 import { requireFile } from './kustomize-stage.js';
@@ -10,7 +10,7 @@ import { asYaml11 } from './yaml-1-1.js';
 
 function valuesIn(name: string, { documents, problems, source }: Parsed | ReturnType<typeof parseYaml>): Json {
   if (problems[0] && documents.length === 0 && /^\s*[^\s#-]/m.test(source.text)) throw new RenderError(`${name}: ${problems[0].message}`);
-  return documents.map((document, index) => recordAt(asYaml11(document, `/${index}`, source), '')).reduce(mergeValues, {});
+  return documents.map((document, index) => recordOf(asYaml11(document, `/${index}`, source))).reduce(mergeValues, {});
 }
 
 /** Merges values files in order. Throws a RenderError. */

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { isUnderstoodValue, objectsFromValues } from '../desired/chart-values.js';
 import { type DesiredObject, generatedPlace, objectsIn, withDefaultNamespace } from '../desired/object.js';
-import { changedValues, listAt, mergeValues, recordAt, textAt, valueAt } from '../desired/values.js';
-import { type Json } from '../../read/kubectl/cursor.js';
+import { changedValues, mergeValues } from '../desired/values.js';
+import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { type Release, type RemoteChart, type RenderContext, skip } from './context.js';
 import { integerFlags, readValues, withParameters } from './helm-values.js';
 import { resolveReference } from './kustomize-stage.js';

@@ -1,5 +1,5 @@
-import { listAt, pick, recordAt, textAt } from '../desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { pick } from '../desired/values.js';
+import { type Json, listAt, recordAt, recordOf, textAt } from '../../model/values.js';
 import type { Build } from './kustomize.js';
 import { localReference, type Stage, stagedName, stageResource } from './kustomize-stage.js';
 
@@ -10,7 +10,7 @@ import { localReference, type Stage, stagedName, stageResource } from './kustomi
 export function stageEntry(stage: Stage, { resources, components = [], overrides = {}, path }: Build): void {
   for (const item of [...resources, ...components]) stageResource(stage, item);
   const fromEntry = (item: string): string => `../${stagedName(stage, item)}`;
-  const patches = listAt(overrides, 'patches').map((patch) => pick(recordAt(patch, ''), ['patch', 'target', 'options']));
+  const patches = listAt(overrides, 'patches').map((patch) => pick(recordOf(patch), ['patch', 'target', 'options']));
   const entry = { resources: resources.map(fromEntry), buildMetadata: ['originAnnotations'] };
   const file = path !== undefined && resources[0] === path ? stage.tree.kustomizationIn(path) : undefined;
   const own = file === undefined && { ...overrides, patches, components: components.map(fromEntry) };

@@ -2,10 +2,9 @@
  * Builds the copy of a kustomization that kustomize is run on. Every field that can name a file, a URL or a plugin is checked and
  * rewritten, and unknown fields are refused. Fields: https://github.com/kubernetes-sigs/kustomize/blob/master/api/types/kustomization.go
  */
-import { isRecord } from '../../model/values.js';
 import { posix } from 'node:path';
-import { listAt, omit, textAt, textsAt } from '../desired/values.js';
-import { type Json } from '../../read/kubectl/cursor.js';
+import { omit } from '../desired/values.js';
+import { isRecord, type Json, listAt, textAt, textsAt } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type RenderContext, skip, startOf } from './context.js';
 import { withDigests } from './secret-generator.js';

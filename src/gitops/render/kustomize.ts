@@ -1,11 +1,10 @@
-import { isRecord } from '../../model/values.js';
 import { posix } from 'node:path';
 import { lazy, memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { type DesiredObject, generatedPlace, kindOf, nameOf, namespaceOf, objectsIn, withNamespace } from '../desired/object.js';
-import { listAt, mergeValues, omit, recordAt, textAt, textsAt, valueAt } from '../desired/values.js';
+import { mergeValues, omit } from '../desired/values.js';
+import { isRecord, type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
-import { type Json } from '../../read/kubectl/cursor.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type Release, type RenderContext, startOf } from './context.js';
 import { renderRelease } from './helm.js';

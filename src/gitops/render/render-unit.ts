@@ -1,7 +1,7 @@
 /** Renders what no Flux or Argo CD object describes. */
 import { posix } from 'node:path';
 import { type DesiredObject, namespaceOf, withNamespace } from '../desired/object.js';
-import { textAt } from '../desired/values.js';
+import { textAt } from '../../model/values.js';
 import { type Release, type RenderContext, startOf } from './context.js';
 import { renderRelease } from './helm.js';
 import { readValues } from './helm-values.js';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import { pick, textAt, textsAt } from '../desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { pick } from '../desired/values.js';
+import { type Json, textAt, textsAt } from '../../model/values.js';
 import type { RenderContext } from './context.js';
 import { joinPath } from '../tree.js';
 

@@ -1,4 +1,4 @@
-import type { Json } from '../../read/kubectl/cursor.js';
+import type { Json } from '../../model/values.js';
 
 /** The repository's content cannot be rendered, or must not be. */
 export class RenderError extends Error {}

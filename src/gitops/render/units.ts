@@ -1,10 +1,9 @@
-import { isRecord } from '../../model/values.js';
 import { posix } from 'node:path';
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
 import { KNOWN_CHARTS } from '../desired/known-charts.js';
 import type { DesiredObject } from '../desired/object.js';
-import { listAt, textAt, textsAt } from '../desired/values.js';
+import { isRecord, listAt, textAt, textsAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isApplicationSet } from './application-set.js';
 import { isApplication, sourcesOf } from './argo.js';

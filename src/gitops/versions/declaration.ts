@@ -1,6 +1,6 @@
 import type { Inventory } from '../../model/inventory.js';
 import type { DesiredObject } from '../desired/object.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import type { Json } from '../../model/values.js';
 
 export interface ObservedCluster {
   readonly inventory: Inventory;

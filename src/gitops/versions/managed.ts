@@ -1,6 +1,5 @@
 import { type Inventory, labelOf } from '../../model/inventory.js';
-import { numberAt } from '../desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { type Json, numberAt } from '../../model/values.js';
 import { controlPlaneOf, nodesLabeled, upgradePool, workersOf } from './steps.js';
 
 const POOL_LABELS = {

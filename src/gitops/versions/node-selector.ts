@@ -1,7 +1,8 @@
 import { matchesRequirement, type Requirement, requirementsOf } from '../../kubernetes/selector.js';
 import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { Remarks } from '../../read/join/remarks.js';
-import { cursorOf, type Json } from '../../read/kubectl/cursor.js';
+import { cursorOf } from '../../read/kubectl/cursor.js';
+import type { Json } from '../../model/values.js';
 import { selectorOf } from '../../read/kubectl/selector.js';
 
 const CONTROL_PLANE_ROLE = /^node-role\.kubernetes\.io\/(?:control-?plane|master)$/;

@@ -1,7 +1,7 @@
 /** EKS, AKS and GKE in a plan or state from `terraform show -json` (developer.hashicorp.com/terraform/internals/json-format). */
 import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
-import { changedValues, listAt, textAt, textsAt, valueAt, type ValueChange } from '../desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { changedValues, type ValueChange } from '../desired/values.js';
+import { type Json, listAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import type { Declaration, VersionSource } from './declaration.js';
 import { eksMaxUnavailable, mayBeManagedBy, type Provider, upgradeManagedPool } from './managed.js';
 import { amountAt, durationAt, rolloutOf, upgradeControlPlane } from './steps.js';

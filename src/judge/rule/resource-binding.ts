@@ -1,6 +1,6 @@
-import { isRecord } from '../../model/values.js';
 import { token } from '../../model/place.js';
-import { isSecretKind, type ObjectContent, pathKeys } from '../../model/resource.js';
+import { isSecretKind } from '../../model/resource.js';
+import { isRecord, type Json, pathKeys } from '../../model/values.js';
 import { didYouMean } from '../../source/nearest.js';
 import type { FieldType } from '../relation.js';
 import { typedValue } from './resource-relation.js';
@@ -13,7 +13,7 @@ const PATH = /^[\w-]+(?:\.[\w-]+|\[[\w./-]+\])*$/;
 
 const matches = (value: unknown, pattern: RegExp): value is string => typeof value === 'string' && pattern.test(value);
 
-function* unknownKeys(mapping: ObjectContent, known: readonly string[], pointer: string): Generator<BindingError> {
+function* unknownKeys(mapping: Json, known: readonly string[], pointer: string): Generator<BindingError> {
   for (const key of Object.keys(mapping))
     if (!known.includes(key)) yield [`unknown field "${key}"${didYouMean(key, known)}`, `${pointer}/${token(key)}`];
 }
@@ -37,7 +37,7 @@ function* fieldErrors(name: string, field: unknown): Generator<BindingError> {
 }
 
 /** Everything that keeps a mapping from being a `ResourceBinding`. */
-export function* resourceBindingErrors(binding: ObjectContent): Generator<BindingError> {
+export function* resourceBindingErrors(binding: Json): Generator<BindingError> {
   const { group, kind, fields = {}, optional = false } = binding;
   yield* unknownKeys(binding, ['group', 'kind', 'fields', 'optional'], '');
   if (!matches(group, /^(?!v\d+(?:\.|$))(?:[a-z0-9-]+(?:\.[a-z0-9-]+)*)?$/))

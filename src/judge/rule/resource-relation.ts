@@ -1,15 +1,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import {
-  type GroupKind,
-  numberAt,
-  placeOfPath,
-  qualifiedKind,
-  qualifiedName,
-  type Resource,
-  resourcesOf,
-  valuesAt,
-} from '../../model/resource.js';
+import { type GroupKind, placeOfPath, qualifiedKind, qualifiedName, type Resource, resourcesOf } from '../../model/resource.js';
+import { numericAt, valuesAt } from '../../model/values.js';
 import { type FieldType, type FieldValue, type Relation, type Row, unknownRow } from '../relation.js';
 
 export interface ResourceField {
@@ -43,7 +35,7 @@ export function typedValue(content: unknown, { path, type = 'string', default: f
   const text = String(values[0]);
   if (type === 'string') return text;
   if (type === 'bool') return /^(?:true|false)$/i.test(text) ? text.toLowerCase() === 'true' : undefined;
-  const number = numberAt(content, path);
+  const number = numericAt(content, path);
   return type === 'double' || Number.isSafeInteger(number) ? number : undefined;
 }
 

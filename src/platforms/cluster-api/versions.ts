@@ -2,8 +2,7 @@
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { apiGroupOf, isKind, kindOf, nameOf, namespaceOf } from '../../gitops/desired/object.js';
-import { listAt, recordAt, textAt, valueAt } from '../../gitops/desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { type Json, listAt, recordAt, recordOf, textAt, valueAt } from '../../model/values.js';
 import type { Declaration, ObservedCluster, Rollout, SourceDocument, VersionSource } from '../../gitops/versions/declaration.js';
 import {
   amountAt,
@@ -128,7 +127,7 @@ function topology(document: SourceDocument): Details {
     const inherited = listAt(clusterClass, 'spec.workers.machineDeployments').find(
       (entry) => textAt(entry, 'class') === textAt(own, 'class'),
     );
-    return { ...recordAt(inherited, ''), ...recordAt(own, ''), template: undefined, name: `${nameOf(document)}-${textAt(own, 'name')}` };
+    return { ...recordOf(inherited), ...recordOf(own), template: undefined, name: `${nameOf(document)}-${textAt(own, 'name')}` };
   });
   const rollout = (to: string, observed: ObservedCluster): Rollout => {
     const names = deployments.map(({ name }) => name);

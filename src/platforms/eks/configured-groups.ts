@@ -1,6 +1,7 @@
 /** The node groups that `eksctl create nodegroup --config-file` creates (eksctl-io/eksctl `pkg/apis/eksctl.io/v1alpha5/types.go`). */
 import { type Inventory, labelOf } from '../../model/inventory.js';
-import { numberAt, resourcesOf, textAt, valuesAt } from '../../model/resource.js';
+import { resourcesOf } from '../../model/resource.js';
+import { numericAt, scalarAt, valuesAt } from '../../model/values.js';
 import type { NewPool } from '../../model/rollout.js';
 import { matchesGlob } from '../../source/paths.js';
 import { DEFAULT_NODE_GROUP_SIZE, osImageOf } from './aws.js';
@@ -11,19 +12,19 @@ import { poolLabelsOf } from '../rollouts.js';
 /** Taints are a list of objects, or a map from key to `value:Effect`. */
 function taintsOf(group: unknown): NonNullable<NewPool['taints']> {
   return valuesAt(group, 'taints').flatMap((entry) =>
-    textAt(entry, 'effect') === undefined
+    scalarAt(entry, 'effect') === undefined
       ? Object.entries(entry as object).flatMap(([key, text]) => taintOf(key, ...(String(text).split(':') as [string, string])) ?? [])
-      : (taintOf(textAt(entry, 'key'), textAt(entry, 'value'), textAt(entry, 'effect')) ?? []),
+      : (taintOf(scalarAt(entry, 'key'), scalarAt(entry, 'value'), scalarAt(entry, 'effect')) ?? []),
   );
 }
 
 function poolOf(group: unknown): NewPool {
   const zones = valuesAt(group, 'availabilityZones').map(String);
   const subnets = valuesAt(group, 'subnets').length;
-  const [instanceType, osImage] = [textAt(group, 'instanceType'), osImageOf(textAt(group, 'amiFamily'))];
+  const [instanceType, osImage] = [scalarAt(group, 'instanceType'), osImageOf(scalarAt(group, 'amiFamily'))];
   return {
-    size: numberAt(group, 'desiredCapacity') ?? numberAt(group, 'minSize') ?? DEFAULT_NODE_GROUP_SIZE,
-    maxSize: numberAt(group, 'maxSize') ?? 0,
+    size: numericAt(group, 'desiredCapacity') ?? numericAt(group, 'minSize') ?? DEFAULT_NODE_GROUP_SIZE,
+    maxSize: numericAt(group, 'maxSize') ?? 0,
     labels: Object.fromEntries(Object.entries(valuesAt(group, 'labels')[0] ?? {}).map(([key, value]) => [key, String(value)])),
     hasOtherLabels: ['launchTemplate', 'overrideBootstrapCommand'].some((field) => valuesAt(group, field).length > 0),
     taints: taintsOf(group),
@@ -42,7 +43,7 @@ export function configuredPools(inventory: Inventory, globs: readonly string[]):
   );
   return new Map(
     groups.flatMap((group) => {
-      const name = textAt(group, 'name');
+      const name = scalarAt(group, 'name');
       return name && !existing.has(name) && globs.some((glob) => matchesGlob(name, glob)) ? [[name, poolOf(group)] as const] : [];
     }),
   );

@@ -1,6 +1,6 @@
 /** `eksctl upgrade cluster`, followed by `eksctl upgrade nodegroup` for each managed node group. */
 import { isKind, nameOf } from '../../gitops/desired/object.js';
-import { listAt, textAt } from '../../gitops/desired/values.js';
+import { listAt, textAt } from '../../model/values.js';
 import type { Declaration, VersionSource } from '../../gitops/versions/declaration.js';
 import { eksMaxUnavailable, mayBeManagedBy, upgradeManagedPool } from '../../gitops/versions/managed.js';
 import { rolloutOf, upgradeControlPlane } from '../../gitops/versions/steps.js';

@@ -4,8 +4,7 @@
 import { groupBy } from '../../model/group-by.js';
 import { isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { isKind, nameOf } from '../../gitops/desired/object.js';
-import { recordAt } from '../../gitops/desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { type Json, recordAt } from '../../model/values.js';
 import type { Declaration, SourceDocument, VersionSource } from '../../gitops/versions/declaration.js';
 import { amountAt, controlPlaneOf, rolloutOf, upgradePool, workersOf } from '../../gitops/versions/steps.js';
 

@@ -1,6 +1,6 @@
 /** kubeadm's ClusterConfiguration. The upgrade is a manual procedure, so only the versions are checked. */
 import { isApiObject, isKind } from '../../gitops/desired/object.js';
-import { textAt } from '../../gitops/desired/values.js';
+import { textAt } from '../../model/values.js';
 import type { VersionSource } from '../../gitops/versions/declaration.js';
 
 export const isKubeadmConfiguration = (value: unknown): boolean =>

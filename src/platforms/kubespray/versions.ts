@@ -1,7 +1,6 @@
 /** Order and defaults: kubernetes-sigs/kubespray `playbooks/upgrade_cluster.yml` and `roles/upgrade/pre-upgrade`. */
 import { countOf, type Inventory, type Node } from '../../model/inventory.js';
-import { numberAt, textAt, valueAt } from '../../gitops/desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { type Json, numberAt, textAt, valueAt } from '../../model/values.js';
 import type { Declaration, Rollout, SourceDocument, VersionSource } from '../../gitops/versions/declaration.js';
 import { controlPlaneOf, durationAt, namesOf, rolloutOf, workersOf } from '../../gitops/versions/steps.js';
 

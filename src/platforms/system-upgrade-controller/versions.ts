@@ -1,7 +1,8 @@
 /** Plans of the system-upgrade-controller. Those for k3s and RKE2 are simulated like a step that applies them. */
 import { factsOf } from '../../gitops/desired/apply.js';
 import { isKind, nameOf } from '../../gitops/desired/object.js';
-import { mergeValues, numberAt, recordAt, textAt, textsAt, valueAt } from '../../gitops/desired/values.js';
+import { mergeValues } from '../../gitops/desired/values.js';
+import { numberAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { imageOf } from '../../read/kubectl/image.js';
 import type { Declaration, SourceDocument, VersionSource } from '../../gitops/versions/declaration.js';
 import { hasNodeOfSelectedRole, mayTargetControlPlane, selectedNodes } from '../../gitops/versions/node-selector.js';

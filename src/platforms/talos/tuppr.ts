@@ -1,8 +1,7 @@
 /** home-operations/tuppr `docs/talos-upgrades.md`. Health checks and maintenance windows only delay an upgrade, and are not simulated. */
 import { type Inventory, nodesIn } from '../../model/inventory.js';
 import { apiGroupOf, kindOf, nameOf } from '../../gitops/desired/object.js';
-import { numberAt, recordAt, valueAt } from '../../gitops/desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { type Json, numberAt, recordAt, valueAt } from '../../model/values.js';
 import type { Rollout, VersionSource } from '../../gitops/versions/declaration.js';
 import { selectedNodes } from '../../gitops/versions/node-selector.js';
 import { upgradeKubernetes, upgradeTalos } from './upgrades.js';

@@ -1,7 +1,6 @@
 /** talhelper's talconfig.yaml and talenv.yaml, and Talos machine configuration. */
 import type { Node } from '../../model/inventory.js';
-import { textAt } from '../../gitops/desired/values.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import { type Json, textAt } from '../../model/values.js';
 import { imageOf } from '../../read/kubectl/image.js';
 import type { Declaration, ObservedCluster, Rollout, SourceDocument, VersionSource } from '../../gitops/versions/declaration.js';
 import { namesOf, NO_NODES } from '../../gitops/versions/steps.js';

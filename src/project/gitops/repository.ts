@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { Repository, Snapshot } from '../../gitops/repository.js';
 import { memoize } from '../../model/memoize.js';
 import { type DesiredObject, isKind, nameOf } from '../../gitops/desired/object.js';
-import { recordAt } from '../../gitops/desired/values.js';
+import { recordOf } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
 import { withIncludes } from '../../runbooks/open.js';
@@ -75,7 +75,7 @@ const isUnrelated = (tree: Tree, file: string): boolean =>
 const isExportedManifest = ({ documents, problems }: Parsed): boolean =>
   problems.length === 0 &&
   documents
-    .map((document) => recordAt(document, ''))
+    .map(recordOf)
     .every((value) => nameOf({ value }) !== '' && value.kind !== 'Pod' && !String(value.apiVersion).startsWith('premortem.'));
 
 function snapshotsIn(parsed: readonly Parsed[]): Snapshot[] {

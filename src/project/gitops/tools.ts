@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { describeDuration } from '../../model/duration.js';
 import { objectsIn } from '../../gitops/desired/object.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import type { Json } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type TemporaryFolder, temporaryFolder } from '../changes/temporary-folder.js';
 import { RenderError, type StagedFiles, type Tools } from '../../gitops/render/tools.js';

@@ -1,7 +1,7 @@
-import { isRecord } from '../../model/values.js';
 import type { ApiUse } from '../../model/inventory.js';
 import { resourcesRemoved, WITHOUT_SUCCESSOR } from '../../kubernetes/versions/apis.js';
-import { type Cursor, child, type Json, placeAt } from './cursor.js';
+import { child, type Cursor, placeAt } from './cursor.js';
+import { isRecord, type Json } from '../../model/values.js';
 import type { Draft } from './draft.js';
 import type { KubeObject } from './objects.js';
 

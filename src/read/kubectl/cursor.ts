@@ -1,9 +1,7 @@
-import { isRecord } from '../../model/values.js';
+import { fieldOf, isRecord, type Json } from '../../model/values.js';
 import { type Place, token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { evidence, type Remarks } from '../join/remarks.js';
-
-export type Json = Readonly<Record<string, unknown>>;
 
 /** A mapping of a dump with its position. Places are computed on demand, because a dump has hundreds of thousands of mappings. */
 export interface Cursor {
@@ -41,19 +39,19 @@ export const placeAt = (cursor: Cursor, below?: string): Place => ({ file: curso
 
 /** The value of a string field. Undefined if it is absent, null or empty, or has another type, which is reported. */
 export function text(cursor: Cursor, key: string): string | undefined {
-  const value = field(cursor, key);
+  const value = fieldOf(cursor.value, key);
   if (typeof value === 'string') return value === '' ? undefined : value;
   return value === undefined ? undefined : reportInvalidValue(cursor, key, value, 'text');
 }
 
 export function integer(cursor: Cursor, key: string): number | undefined {
-  const value = field(cursor, key);
+  const value = fieldOf(cursor.value, key);
   if (typeof value === 'number' && Number.isInteger(value)) return value;
   return value === undefined ? undefined : reportInvalidValue(cursor, key, value, 'a whole number');
 }
 
 export function flag(cursor: Cursor, key: string): boolean | undefined {
-  const value = field(cursor, key);
+  const value = fieldOf(cursor.value, key);
   if (typeof value === 'boolean') return value;
   // kubectl reads the booleans of YAML 1.1.
   if (typeof value === 'string' && /^(?:y|yes|on|n|no|off)$/i.test(value)) return /^(?:y|on)/i.test(value);
@@ -61,14 +59,14 @@ export function flag(cursor: Cursor, key: string): boolean | undefined {
 }
 
 export function child(cursor: Cursor, key: string): Cursor | undefined {
-  const value = field(cursor, key);
+  const value = fieldOf(cursor.value, key);
   if (isRecord(value)) return { value, parent: cursor, key, index: -1, base: cursor.base };
   return value === undefined ? undefined : reportInvalidValue(cursor, key, value, 'a mapping');
 }
 
 /** The items of a list field. Empty if it is absent or null. */
 export function list(cursor: Cursor, key: string): readonly unknown[] {
-  const value = field(cursor, key);
+  const value = fieldOf(cursor.value, key);
   if (Array.isArray(value)) return value;
   return value === undefined ? [] : (reportInvalidValue(cursor, key, value, 'a list') ?? []);
 }
@@ -123,11 +121,6 @@ export function word<T extends string>(cursor: Cursor, key: string, words: reado
   const value = text(cursor, key);
   if (value === undefined || words.includes(value as T)) return value as T | undefined;
   return reportInvalidValue(cursor, key, value, `one of ${words.join(', ')}`);
-}
-
-function field(cursor: Cursor, key: string): unknown {
-  const value = Object.hasOwn(cursor.value, key) ? cursor.value[key] : undefined;
-  return value === null ? undefined : value;
 }
 
 /** Reports a value of the wrong type. The field is then treated as unknown. */

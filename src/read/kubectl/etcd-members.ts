@@ -1,5 +1,5 @@
-import { isRecord } from '../../model/values.js';
-import { children, type Cursor, type Json, placeAt, text, texts } from './cursor.js';
+import { children, type Cursor, placeAt, text, texts } from './cursor.js';
+import { isRecord, type Json } from '../../model/values.js';
 import type { Draft } from './draft.js';
 
 /** Whether a document is `etcdctl member list -w json` (etcd `api/etcdserverpb/rpc.proto`, MemberListResponse). */

@@ -1,8 +1,8 @@
-import { isRecord } from '../../model/values.js';
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { evidence } from '../join/remarks.js';
-import { type Base, children, child, type Cursor, cursorOf, type Json, placeAt, text } from './cursor.js';
+import { type Base, child, children, type Cursor, cursorOf, placeAt, text } from './cursor.js';
+import { isRecord, type Json } from '../../model/values.js';
 
 /** An API object of a dump, at the top level or in a list. */
 export interface KubeObject {

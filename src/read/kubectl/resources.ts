@@ -1,4 +1,5 @@
-import { type GroupKind, isSecretKind, textAt } from '../../model/resource.js';
+import { type GroupKind, isSecretKind } from '../../model/resource.js';
+import { scalarAt } from '../../model/values.js';
 import { placeAt } from './cursor.js';
 import type { Draft } from './draft.js';
 import { groupOf, type KubeObject } from './objects.js';
@@ -19,9 +20,9 @@ export function keepResource({ kind, apiVersion, cursor }: KubeObject, draft: Dr
   const requests = BY_KIND.get(kind)?.filter(matches) ?? [];
   const isRequested = draft.ruleKinds.some(matches) || requests.some(({ when }) => when?.(content) ?? true);
   if (!isRequested) return group !== '' && requests.length > 0;
-  const name = textAt(content, 'metadata.name');
+  const name = scalarAt(content, 'metadata.name');
   if (name === undefined) return false;
-  const namespace = textAt(content, 'metadata.namespace');
+  const namespace = scalarAt(content, 'metadata.namespace');
   draft.resources.push({ group, kind, name, ...(namespace && { namespace }), content, at: { ...placeAt(cursor), fields: FIELDS } });
   return true;
 }

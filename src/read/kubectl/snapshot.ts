@@ -1,5 +1,4 @@
 /** Reads what a snapshot of `premortem collect` holds besides its objects. The format is described in docs/collect.md. */
-import { isRecord } from '../../model/values.js';
 import type { Finding } from '../../model/finding.js';
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
@@ -7,7 +6,8 @@ import { problem } from '../explain/problem.js';
 import type { Fragment } from '../fragment.js';
 import { evidence } from '../join/remarks.js';
 import { API_VERSION } from '../native/kind.js';
-import { type Cursor, child, children, type Json, placeAt, texts } from './cursor.js';
+import { child, children, type Cursor, placeAt, texts } from './cursor.js';
+import { isRecord, type Json } from '../../model/values.js';
 import type { Draft } from './draft.js';
 import { kubeletOf } from './kubelet-config.js';
 import { isGraphSource, NAME_SOURCES, readGraphSources } from './snapshot-sources.js';

@@ -1,6 +1,7 @@
 /** Rollout settings in the configuration files of eksctl and kops. */
 import type { Inventory } from '../../model/inventory.js';
-import { numberAt, type ResourceRequest, resourcesOf, textAt, valuesAt } from '../../model/resource.js';
+import { type ResourceRequest, resourcesOf } from '../../model/resource.js';
+import { numericAt, scalarAt, valuesAt } from '../../model/values.js';
 import type { NodeAmount, RolloutOptions } from '../../model/rollout.js';
 import { type Platform, PLATFORMS } from '../../platforms/rollouts.js';
 
@@ -28,12 +29,12 @@ export function configuredOptions(inventory: Inventory, platform: Platform, pool
 
 function eksctlOptions(inventory: Inventory, pool: string | undefined): RolloutOptions {
   for (const { content } of resourcesOf(inventory, EKSCTL_CONFIG)) {
-    const group = valuesAt(content, 'managedNodeGroups').find((candidate) => textAt(candidate, 'name') === pool);
+    const group = valuesAt(content, 'managedNodeGroups').find((candidate) => scalarAt(candidate, 'name') === pool);
     if (group === undefined) continue;
-    const percentage = numberAt(group, 'updateConfig.maxUnavailablePercentage');
+    const percentage = numericAt(group, 'updateConfig.maxUnavailablePercentage');
     const inheritsZones = ['availabilityZones', 'subnets'].every((field) => valuesAt(group, field).length === 0);
     return definedOptions({
-      maxUnavailable: parseAmount(percentage === undefined ? textAt(group, 'updateConfig.maxUnavailable') : `${percentage}%`),
+      maxUnavailable: parseAmount(percentage === undefined ? scalarAt(group, 'updateConfig.maxUnavailable') : `${percentage}%`),
       zones: valuesAt(inheritsZones ? content : group, 'availabilityZones').map(String),
     });
   }
@@ -59,11 +60,11 @@ export function isUpdateDisabled(inventory: Inventory, platform: Platform, pool:
 function kopsOptions(inventory: Inventory, pool: string | undefined): RolloutOptions {
   const { cluster, group } = kopsObjects(inventory, pool);
   const amount = (field: string): NodeAmount | undefined =>
-    parseAmount(textAt(group, `spec.rollingUpdate.${field}`) ?? textAt(cluster, `spec.rollingUpdate.${field}`));
-  const subnets = valuesAt(cluster, 'spec.subnets').filter((subnet) => valuesAt(group, 'spec.subnets').includes(textAt(subnet, 'name')));
+    parseAmount(scalarAt(group, `spec.rollingUpdate.${field}`) ?? scalarAt(cluster, `spec.rollingUpdate.${field}`));
+  const subnets = valuesAt(cluster, 'spec.subnets').filter((subnet) => valuesAt(group, 'spec.subnets').includes(scalarAt(subnet, 'name')));
   return definedOptions({
     maxSurge: amount('maxSurge'),
     maxUnavailable: amount('maxUnavailable'),
-    zones: subnets.flatMap((subnet) => textAt(subnet, 'zone') ?? []),
+    zones: subnets.flatMap((subnet) => scalarAt(subnet, 'zone') ?? []),
   });
 }

@@ -1,6 +1,6 @@
 /** The local chart and the values of a `helm upgrade`. */
 import { hasUnknown } from '../../source/shell.js';
-import type { Json } from '../../read/kubectl/cursor.js';
+import type { Json } from '../../model/values.js';
 import { parseArguments } from './flags.js';
 import { declaredFlags } from './program.js';
 import { HELM_FLAGS, UPGRADE_FLAGS } from './programs/helm.js';

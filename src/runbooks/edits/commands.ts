@@ -1,7 +1,7 @@
 /** Finds the edit in a command that changes the configuration of a component. */
 import type { Edit } from '../../model/edits.js';
 import type { Call, CommandEffects } from '../../model/effects.js';
-import { isBag } from '../../model/shapes.js';
+import { isRecord } from '../../model/values.js';
 import { baseName } from '../../source/paths.js';
 import { hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { type Arguments, parseArguments } from '../commands/flags.js';
@@ -69,7 +69,7 @@ function namedConfigMap({ operands, value }: Arguments): string | undefined {
 /** The ConfigMap in a manifest that holds nothing else. */
 export function configMapIn(text: string, namespace: string | undefined): string | undefined {
   const { kind, metadata } = (text.includes('ConfigMap') && mappingIn(text)) || {};
-  return kind === 'ConfigMap' && isBag(metadata)
+  return kind === 'ConfigMap' && isRecord(metadata)
     ? `ConfigMap ${String(metadata['namespace'] ?? namespace)}/${String(metadata['name'])}`
     : undefined;
 }

@@ -1,5 +1,5 @@
 /** The syntax of configuration files: from text to named settings, and back in the layout that kubeadm writes. */
-import { isBag } from '../../model/shapes.js';
+import { isRecord } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 
 /** Values by name: a flag with its dashes, or the slash-separated path of a field. */
@@ -35,7 +35,7 @@ const wordsOf = (settings: Settings): string[] =>
 export function mappingIn(text: string): Record<string, unknown> | undefined {
   const { documents, problems } = parseYaml('', text);
   const [document] = documents;
-  return problems.length === 0 && documents.length === 1 && isBag(document) ? document : undefined;
+  return problems.length === 0 && documents.length === 1 && isRecord(document) ? document : undefined;
 }
 
 const entriesOf = (value: unknown, path: string): [string, string][] =>
@@ -117,7 +117,7 @@ export const environmentFile = (variable: string): Format => ({
 export const CONFIG_MAP: Format = {
   parse(text) {
     const data = mappingIn(text)?.['data'];
-    if (!isBag(data)) return undefined;
+    if (!isRecord(data)) return undefined;
     const files = Object.entries(data).map(([key, value]) => entriesOf((key !== 'Corefile' && mappingIn(String(value))) || value, key));
     return Object.fromEntries(files.flat());
   },

@@ -1,5 +1,6 @@
 /** The assignments and deletions of yq (https://mikefarah.gitbook.io/yq) that edits of configuration use. */
-import { type Bag, isBag } from '../../model/shapes.js';
+import type { Bag } from '../../model/shapes.js';
+import { isRecord } from '../../model/values.js';
 import { giveUp } from '../text/evaluation.js';
 import { regexFor } from '../text/patterns.js';
 import { mappingIn } from './formats.js';
@@ -25,7 +26,7 @@ function holderOf(document: Bag, path: string): [Bag, string] {
     holder = typeof holder[key] === 'object' ? (holder[key] as Bag) : giveUp();
   }
   // The position of an item in the real file is unknown.
-  return isBag(holder) ? [holder, keys.at(-1)!] : giveUp();
+  return isRecord(holder) ? [holder, keys.at(-1)!] : giveUp();
 }
 
 function changeList(document: Bag, path: string, change: (items: readonly unknown[]) => unknown[]): void {

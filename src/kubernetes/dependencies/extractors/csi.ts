@@ -2,7 +2,8 @@
 import { groupBy } from '../../../model/group-by.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
-import { qualifiedName, type ResourceRequest, resourcesOf, textAt } from '../../../model/resource.js';
+import { qualifiedName, type ResourceRequest, resourcesOf } from '../../../model/resource.js';
+import { textAt } from '../../../model/values.js';
 import { claimOf } from '../../host-directories.js';
 import { runsImage } from '../../pod-templates.js';
 import type { Edge } from '../edge.js';

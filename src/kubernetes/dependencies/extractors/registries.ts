@@ -2,7 +2,8 @@
 import { groupBy } from '../../../model/group-by.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
-import { qualifiedName, type ResourceRequest, resourcesOf, textAt, valuesAt } from '../../../model/resource.js';
+import { qualifiedName, type ResourceRequest, resourcesOf } from '../../../model/resource.js';
+import { scalarAt, textAt, valuesAt } from '../../../model/values.js';
 import { pullsAlways, runsImage } from '../../pod-templates.js';
 import type { Edge } from '../edge.js';
 import { DNS, type EntityId, workloadId } from '../entity.js';
@@ -45,8 +46,8 @@ function routesOf(inventory: Inventory): ReadonlyMap<string, Route> {
   const paths = resourcesOf(inventory, INGRESSES).flatMap(({ namespace, content }) =>
     valuesAt(content, 'spec.rules').flatMap((rule) =>
       valuesAt(rule, 'http.paths').map((path) => ({
-        host: textAt(rule, 'host'),
-        prefix: textAt(path, 'path') ?? '/',
+        host: scalarAt(rule, 'host'),
+        prefix: scalarAt(path, 'path') ?? '/',
         service: `${namespace}/${textAt(path, 'backend.service.name')}`,
       })),
     ),

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { closeSync, fstatSync, openSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { recordOf } from '../../../collect/fields.js';
+import { recordOf } from '../../../model/values.js';
 import { withOffsets } from '../../../read/explain/problem.js';
 import type { Parsed } from '../../../read/fragment.js';
 import { invalidInput } from '../../../read/read.js';

@@ -1,11 +1,11 @@
-import { type FieldMap, pickFields, recordOf, recordsOf, stringOf } from '../../../collect/fields.js';
+import { type FieldMap, pickFields } from '../../../collect/fields.js';
+import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 import { METADATA_WITH_WRITERS } from '../../../collect/metadata.js';
 import { hasProgramSettings } from '../../../collect/pod-spec.js';
 import { TERMINAL_PHASES } from '../../../read/join/requested.js';
 import { STORED_MENTIONS } from '../../../read/kubectl/references/mentions.js';
 import { isHistory } from '../../../read/kubectl/references/object.js';
 import { RESOURCES } from '../../../collect/resources.js';
-import type { Json } from '../../../read/kubectl/cursor.js';
 import { mergeFields } from '../../../collect/requests.js';
 
 /** The kinds that make a dump large. Objects of other kinds are kept whole. */

@@ -1,7 +1,6 @@
 /** Tolerant access to the fields of an object. What has the wrong type is skipped: the readers of each kind report it. */
-import { isRecord } from '../../../model/values.js';
 import { memoizeRecent } from '../../../model/memoize.js';
-import { type Json } from '../cursor.js';
+import { isRecord, type Json } from '../../../model/values.js';
 
 /** A mapping and its JSON Pointer below the object. */
 export interface Field {

@@ -4,7 +4,7 @@ import { electsLeader } from '../../../kubernetes/leader-election.js';
 import type { LabelMap } from '../../../kubernetes/selector.js';
 import type { ClusterObject } from '../../../model/cluster-object.js';
 import type { Place } from '../../../model/place.js';
-import type { Json } from '../cursor.js';
+import type { Json } from '../../../model/values.js';
 import { apiServiceDetails, definitionDetails } from './api-extensions.js';
 import type { DetailReader, Details } from './details.js';
 import { type Field, fieldAt, fieldsAt, textOf } from './field.js';

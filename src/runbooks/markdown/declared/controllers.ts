@@ -1,11 +1,10 @@
 /** The upgrade that tuppr or the system-upgrade-controller performs once its manifest is deployed. */
-import { isRecord } from '../../../model/values.js';
 import { resolve } from '../../../source/paths.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { systemUpgrade } from '../../../platforms/system-upgrade-controller/versions.js';
 import { tuppr } from '../../../platforms/talos/tuppr.js';
 import { upgradePlanSteps } from '../../../platforms/system-upgrade-controller/inline-plans.js';
-import { textAt } from '../../../gitops/desired/values.js';
+import { isRecord, textAt } from '../../../model/values.js';
 import { stepOf } from '../../documents.js';
 import { ancestorsOf } from '../../folders.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
