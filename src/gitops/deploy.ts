@@ -12,7 +12,7 @@ import type { DeployedObject, Deployer } from './delivery.js';
 import { fieldsOf } from './fields.js';
 import { isFluxKustomization, renderFluxKustomization } from './render/flux.js';
 import { isHelmRelease, renderHelmRelease } from './render/helm-release.js';
-import { isK3sChart, renderK3sChart } from './render/helm-controller.js';
+import { isHelmChart, renderHelmChart } from './render/helm-controller.js';
 import { deliveryOf, policyOf } from './policies.js';
 import { isSameOn, type Lookup, ProviderIndex, type Staged } from './postponed.js';
 import { renderUnit } from './render/render-unit.js';
@@ -46,7 +46,7 @@ interface Postponed extends Task {
 }
 
 export const isDeployer = (object: DesiredObject): boolean =>
-  isFluxKustomization(object) || isHelmRelease(object) || isApplication(object) || isApplicationSet(object) || isK3sChart(object);
+  isFluxKustomization(object) || isHelmRelease(object) || isApplication(object) || isApplicationSet(object) || isHelmChart(object);
 
 /** Deeper chains of Kustomizations and Applications are taken for a loop. The project's own limit. */
 const MAX_DEPTH = 12;
@@ -230,7 +230,7 @@ export class Deployments {
 function follow(context: RenderContext, deployer: DesiredObject): DesiredObject[] {
   if (deployer.owners.length > MAX_DEPTH) throw new RenderError(`deployments are nested more than ${MAX_DEPTH} levels deep`);
   if (isHelmRelease(deployer)) return renderHelmRelease(context, deployer);
-  if (isK3sChart(deployer)) return renderK3sChart(context, deployer);
+  if (isHelmChart(deployer)) return renderHelmChart(context, deployer);
   if (isApplicationSet(deployer)) return renderApplicationSet(context, deployer);
   return isApplication(deployer) ? renderApplication(context, deployer) : renderFluxKustomization(context, deployer);
 }

@@ -1,11 +1,6 @@
 import { type Inventory, isControlPlane, type Node } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-
-/**
- * k3s and RKE2 agents balance over all servers themselves, whichever one they registered with (https://docs.k3s.io/architecture, "Fixed
- * Registration Address").
- */
-const SPREADS_ITSELF = /\+(?:k3s|rke2)/i;
+import { platformOf } from '../platforms/detect.js';
 
 /** The host at which kubelets reach the API, without its scheme and port: their own endpoint, or else `controlPlane.endpoint`. */
 export const endpointHost = ({ controlPlane, apiClients }: Inventory): string | undefined =>
@@ -20,8 +15,8 @@ export const endpointHost = ({ controlPlane, apiClients }: Inventory): string | 
  */
 export const endpointNode = memoize((inventory: Inventory): Node | undefined => {
   const host = endpointHost(inventory);
-  const { loadBalancers, nodes, kubernetesVersion = '', controlPlane } = inventory;
+  const { loadBalancers, nodes } = inventory;
   if (host === undefined || loadBalancers.some(({ fronts }) => fronts === 'kube-apiserver')) return undefined;
-  if (SPREADS_ITSELF.test(kubernetesVersion) || /^(?:k3s|rke2)/i.test(controlPlane?.installer ?? '')) return undefined;
+  if (platformOf(inventory)?.balancesOnEachNode) return undefined;
   return nodes.find((node) => node.count === undefined && isControlPlane(node) && (node.name === host || node.internalIP === host));
 });

@@ -116,3 +116,9 @@ export const readyzPanics = (version: string | undefined): boolean => defectStat
 export function compareMinors(a: Version, b: Version): number {
   return (a.major - b.major) * 100 + a.minor - b.minor;
 }
+
+/** Whether a version is at least `since`. False if either is missing or invalid. */
+export function isSince(version: string | undefined, since: string | undefined): boolean {
+  const [actual, required] = [parseVersion(version ?? ''), parseVersion(since ?? '')];
+  return actual !== undefined && required !== undefined && compareVersions(actual, required) >= 0;
+}

@@ -58,7 +58,7 @@ export interface WorkloadQuery {
   readonly selector: string | undefined;
 }
 
-/** An installation of k3s, RKE2 or k0s. */
+/** An installation of a distribution. */
 export interface Install {
   /** Undefined: the latest of a channel. */
   readonly version: string | undefined;
@@ -70,7 +70,9 @@ export interface Install {
 
 export type Effect =
   /** `inert`: changes files or settings, but nothing that is running. `log`: copies its input to a file. */
-  | { readonly kind: 'unknown' | 'read-only' | 'inert' | 'log' | 'kubeadm-reset' }
+  | { readonly kind: 'unknown' | 'read-only' | 'inert' | 'log' }
+  /** Removes Kubernetes from its host, and the host's etcd member from the cluster. */
+  | { readonly kind: 'reset-node' }
   /** Removes a distribution from its host, but not the host's etcd member from the cluster. */
   | { readonly kind: 'uninstall-node' }
   /** Stops the service of a distribution and all its containers. */
@@ -98,23 +100,33 @@ export type Effect =
   /** Without a component: all static Pod manifests. */
   | { readonly kind: 'manifests'; readonly operation: 'stop' | 'start' | 'restart'; readonly component?: string }
   | { readonly kind: 'stop-containers' }
-  /** OpenShift reboots the nodes of these roles, each role as one MachineConfigPool. */
+  /** An operator reboots the nodes of these roles, each role as one pool. */
   | { readonly kind: 'reboot-pools'; readonly roles: readonly string[] }
   /** A tool upgrades the control plane and then every node. */
   | { readonly kind: 'cluster-upgrade'; readonly by: 'provider'; readonly version: string | undefined }
-  | { readonly kind: 'cluster-upgrade'; readonly by: 'k0sctl'; readonly drains: boolean }
+  | { readonly kind: 'cluster-upgrade'; readonly by: 'installer'; readonly drains: boolean }
   /** `system`: includes a container runtime or a kernel. */
   | { readonly kind: 'install-packages'; readonly kubelet: string | undefined; readonly system: boolean }
-  /** `applies`: `kubeadm upgrade apply` instead of `node`. */
-  | { readonly kind: 'kubeadm-upgrade'; readonly applies: boolean; readonly version?: string }
+  /** The installer upgrades its host. `applies`: it also sets the version of the cluster, like `kubeadm upgrade apply`. */
+  | { readonly kind: 'installer-upgrade'; readonly applies: boolean; readonly version?: string }
   | { readonly kind: 'download-installer'; readonly distribution: string }
   | ({ readonly kind: 'install' } & Install)
-  | {
-      readonly kind: 'talos';
-      readonly words: readonly string[];
-      readonly nodes: readonly string[];
-      readonly flags: Readonly<Record<string, string>>;
-    };
+  | NodeApiCall;
+
+/** A call of the API through which a platform manages its nodes. The platform's `steps.ts` turns it into steps. */
+export interface NodeApiCall {
+  readonly kind: 'node-api';
+  readonly words: readonly string[];
+  readonly nodes: readonly string[];
+  readonly flags: Readonly<Record<string, string>>;
+  readonly disruptions: readonly ('upgrade' | 'drain' | 'reboot' | 'restart' | 'shutdown')[];
+  /** It is sent to one node and applies to all. */
+  readonly isClusterWide: boolean;
+  /** It only waits. */
+  readonly isCheck: boolean;
+  /** A `reboot` step says all that it does. */
+  readonly isPlainReboot: boolean;
+}
 
 /** One program call. Its arguments are not kept, because they may contain secrets. */
 export interface Call extends CallContent {
@@ -183,7 +195,7 @@ const everyCall = (step: WithEffects, test: (call: Call) => boolean): boolean =>
 export function isReadOnlyCall({ effect }: Pick<Call, 'effect'>): boolean {
   if (effect.kind === 'cluster-step' || effect.kind === 'host-step') return effect.document['action'] === 'gate';
   if (effect.kind === 'workloads') return effect.action === 'gate';
-  if (effect.kind === 'talos') return effect.words[0] === 'health';
+  if (effect.kind === 'node-api') return effect.isCheck;
   return effect.kind === 'read-only' || effect.kind === 'sleep';
 }
 

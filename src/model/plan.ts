@@ -147,7 +147,7 @@ export interface ActionStep extends StepBase {
   /** `reboot`: Talos recreates its EPHEMERAL partition. */
   readonly wipesEphemeral?: true;
   /** `upgrade`: the program whose command the step stands for. */
-  readonly installer?: 'kubeadm';
+  readonly installer?: string;
   /** `upgrade`: an earlier step has installed the version, and this one only restarts the component. */
   readonly onlyRestarts?: true;
   /** `restart`: the containers of the nodes stop with the component. */

@@ -1,14 +1,13 @@
 /** How a platform updates or deletes the nodes of a pool. See docs/node-pools.md. */
 import type { Node } from './inventory.js';
 
-export type PlatformName = 'eks' | 'eksctl' | 'aks' | 'gke' | 'kops' | 'cluster-api' | 'talos' | 'system-upgrade-controller';
-
 /** A number of nodes, or a percentage of the pool such as `10%`. */
 export type NodeAmount = number | string;
 
 /** The `rollout` field of a step. Omitted settings come from the pool's configuration, and then from the platform's defaults. */
 export interface RolloutSettings {
-  readonly platform: PlatformName;
+  /** A key of `pools` of some platform. */
+  readonly platform: string;
   readonly pools?: readonly string[];
   readonly maxSurge?: NodeAmount;
   readonly maxUnavailable?: NodeAmount;

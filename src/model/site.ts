@@ -1,8 +1,5 @@
 import type { LoadBalancer, Member } from './inventory.js';
 
-/** How a cluster's nodes are operated. `kubeadm` includes the installers that use its layout, and `other` has only kubectl and ssh. */
-export type Platform = 'kubeadm' | 'k3s' | 'rke2' | 'talos' | 'managed' | 'other';
-
 export type SiteMember = Pick<Member, 'name' | 'node' | 'address' | 'port' | 'state'>;
 export type SiteBalancer = Pick<LoadBalancer, 'name' | 'vendor' | 'fronts' | 'pool'> & { readonly members: readonly SiteMember[] };
 
@@ -22,7 +19,8 @@ export interface SiteWorkload {
 
 /** What the commands of a plan depend on. Plain data, so that a timeline can carry it. */
 export interface Site {
-  readonly platform: Platform;
+  /** The name of the platform whose commands operate the nodes, `managed`, or `other` for only kubectl and ssh. */
+  readonly platform: string;
   /** The control-plane nodes. */
   readonly servers: readonly string[];
   readonly apiPort: string;
@@ -39,7 +37,7 @@ export interface Site {
   readonly drainFlags: Readonly<Record<string, true>>;
   /** The API version of an Eviction. */
   readonly evictionVersion: string;
-  /** The package manager, if kubeadm alone has installed the cluster, and all nodes have the same. */
+  /** The package manager, if all nodes have the same and the installer uses it. */
   readonly packages?: 'apt' | 'dnf';
   /** The control-plane node that the plan upgrades first. */
   readonly firstUpgraded?: string;

@@ -1,8 +1,19 @@
+import { PLATFORMS } from './registry.js';
+
 /** Generic names for cluster DNS. */
 const DNS_WORDS: ReadonlySet<string> = new Set(['dns', 'coredns', 'kube-dns']);
 
-/** The namespaces in which distributions run cluster DNS. */
-const DNS_NAMESPACES: ReadonlySet<string> = new Set(['kube-system', 'openshift-dns']);
+/** Where the platforms that do not use CoreDNS's usual names run it. */
+export const PLATFORM_DNS = PLATFORMS.flatMap(({ dns }) => (dns?.names ? { namespace: 'kube-system', ...dns, names: dns.names } : []));
+
+export const DNS_NAMESPACES: ReadonlySet<string> = new Set(['kube-system', ...PLATFORM_DNS.map(({ namespace }) => namespace)]);
+
+/** The names of the workload that serves cluster DNS. */
+export const DNS_NAMES: ReadonlySet<string> = new Set(['coredns', 'kube-dns', ...PLATFORM_DNS.flatMap(({ names }) => names)]);
+
+/** Whether the DNS of this namespace or name runs on every node, which then prefers its own pod. */
+export const runsOnEveryNode = (name = ''): boolean =>
+  PLATFORM_DNS.some((dns) => dns.runsOnEveryNode && (dns.namespace === name || dns.names.includes(name)));
 
 /** Whether a name or namespace/Kind/name in a step refers to cluster DNS. `own` lists its other names in this cluster. */
 export function refersToDns(given: string, own: readonly (string | undefined)[]): boolean {

@@ -1,4 +1,6 @@
 import type { LoadBalancer, Node } from '../model/inventory.js';
+import type { ServiceScope } from './platform.js';
+import { DEFAULT_PLATFORM, PLATFORMS } from './registry.js';
 
 /** The Kubernetes components whose stop is simulated, by their names in steps. */
 const KUBERNETES: ReadonlySet<string> = new Set([
@@ -27,26 +29,11 @@ export const isDocker = (component: string | undefined): boolean => component !=
 export const isBoundToContainerd = ({ containerRuntimeVersion = '' }: Pick<Node, 'containerRuntimeVersion'>): boolean =>
   /^docker:\/\/(?:18\.0?9|19\.0?3)\./.test(containerRuntimeVersion);
 
-/**
- * The services of single-process distributions, and the nodes that they run on. A server runs the API server, etcd, the controllers,
- * kubelet and kube-proxy, and an agent the last two (https://docs.k3s.io/architecture, https://docs.rke2.io/architecture). k0s and MicroK8s
- * are simulated in the same way, with MicroK8s's dqlite in place of etcd.
- */
-const DISTRIBUTIONS: ReadonlyMap<string, 'servers' | 'agents' | 'both'> = new Map([
-  ['k3s', 'both'],
-  ['k3s-server', 'servers'],
-  ['k3s-agent', 'agents'],
-  ['rke2', 'both'],
-  ['rke2-server', 'servers'],
-  ['rke2-agent', 'agents'],
-  ['k0s', 'both'],
-  ['k0scontroller', 'servers'],
-  ['k0sworker', 'agents'],
-  ['microk8s', 'both'],
-]);
+/** The services of distributions that run all components of a node, and the nodes that they run on. */
+const DISTRIBUTIONS: ReadonlyMap<string, ServiceScope> = new Map(PLATFORMS.flatMap(({ services = {} }) => Object.entries(services)));
 
 /** The nodes that a distribution's service runs on. Undefined for any other component. */
-export const distributionOn = (component: string | undefined): 'servers' | 'agents' | 'both' | undefined =>
+export const distributionOn = (component: string | undefined): ServiceScope | undefined =>
   component === undefined ? undefined : DISTRIBUTIONS.get(component);
 
 /** Whether two names may refer to the same service on a node, like `k3s` and `k3s-agent`. */
@@ -57,7 +44,7 @@ const coversService = (component: string, other: string): boolean =>
   distributionOn(component) === 'both' && distributionOn(other) !== undefined && other.startsWith(component);
 
 /** Component names that stand for all of Kubernetes in an upgrade step. */
-const WHOLE: ReadonlySet<string> = new Set(['cluster', 'kubernetes', 'kubeadm']);
+const WHOLE: ReadonlySet<string> = new Set(['cluster', 'kubernetes', DEFAULT_PLATFORM.name]);
 
 /** Whether upgrading this component upgrades all of Kubernetes on the step's nodes. */
 export const isAllOfKubernetes = (component: string | undefined): boolean => {

@@ -1,5 +1,6 @@
 /** A command that carries out a part of a step, independent of the language in which it is printed. */
 import type { ActionStep } from '../model/plan.js';
+import type { Site } from '../model/site.js';
 
 /** Noncharacters that stand for the current node's name and address, until a language replaces them by a word or a variable. */
 export const NODE = '\uFDE0';
@@ -62,3 +63,8 @@ export const isPerNode = ({ title, text, host, manual }: Command): boolean =>
 
 /** A step that is left to the operator. */
 export const byHand = (step: ActionStep, title: string, text = ''): Command => ({ title, text, manual: true, declares: step });
+
+export const addressOf = ({ addresses }: Site, node: string): string => addresses.find(([name]) => name === node)?.[1] ?? node;
+
+/** The address of `host`, which is `NODE` or a name, as a word of a command. */
+export const addressWord = (site: Site, host: string): string => (host === NODE ? ADDRESS : shellWord(addressOf(site, host)));

@@ -6,8 +6,10 @@ import { readyz } from './api-server.js';
 import { memberUp } from './balancers.js';
 import { ADDRESS, type Command, NODE, shellWord, timeoutOf } from './command.js';
 import { etcdHealth } from './etcd.js';
-import { hasSsh, nodeReady } from './hosts.js';
+import { hasSsh } from './hosts.js';
 import { findWorkload, rolloutStatus } from './kubectl.js';
+import { nodeReady } from './node-commands.js';
+import { platformCommands } from './platform.js';
 import { proxyRulesCommand } from './proxy-rules.js';
 import { userCommand } from './user-commands.js';
 
@@ -31,7 +33,8 @@ const rulesOnNodes = ({ kubeProxyMode }: Site): Command => ({
 function hostUp(step: ActionStep, site: Site): Command {
   const title = `Wait until ${NODE} responds`;
   if (hasSsh(site)) return { title, text: 'true', host: NODE };
-  return site.platform === 'talos' ? { title, text: `talosctl --nodes ${ADDRESS} version` } : nodeReady(step);
+  const { nodeApi } = platformCommands(site);
+  return nodeApi ? { title, text: `${nodeApi.client(ADDRESS)} ${nodeApi.ping}` } : nodeReady(step);
 }
 
 function checks(gate: Gate, step: ActionStep, site: Site, node: string): Command[] {

@@ -2,9 +2,10 @@
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { ADDRESS, byHand, type Command, NODE, timeoutFlag, timeoutOf } from './command.js';
+import { nodeReady } from './node-commands.js';
+import { platformCommands } from './platform.js';
 
-/** Talos has no shell, and the nodes of a managed cluster usually accept no ssh. */
-export const hasSsh = ({ platform }: Site): boolean => platform !== 'talos' && platform !== 'managed';
+export const hasSsh = (site: Site): boolean => !platformCommands(site).lacksSsh;
 
 const NODE_BOOT_ID = `kubectl get node ${NODE} --request-timeout=10s -o jsonpath='{.status.nodeInfo.bootID}'`;
 const HOST_BOOT_ID = { text: 'cat /proc/sys/kernel/random/boot_id', host: NODE };
@@ -27,12 +28,6 @@ export function aroundReboot(step: ActionStep, site: Site, node: string, usesSsh
   ];
 }
 
-export const nodeReady = (step: ActionStep, condition = 'Ready'): Command => ({
-  title: `Wait until ${NODE} is ${condition === 'Ready' ? 'Ready' : 'NotReady'}`,
-  text: `kubectl wait --for=condition=${condition} node/${NODE} --timeout=10s`,
-  timeout: timeoutOf(step),
-});
-
 /** A command that reboots, and the waits until the node is back. */
 export function awaitedReboot(step: ActionStep, site: Site, node: string, command: Command): Command[] {
   const [before, after] = aroundReboot(step, site, node, hasSsh(site));
@@ -50,13 +45,15 @@ function power(site: Site, verb: 'reboot' | 'poweroff'): Pick<Command, 'text' | 
 
 export function reboot(step: ActionStep, site: Site, node: string): Command[] {
   const title = `Reboot ${NODE}`;
-  if (site.platform !== 'talos') return awaitedReboot(step, site, node, { title, ...power(site, 'reboot') });
-  return [{ title, text: `talosctl --nodes ${ADDRESS} reboot ${timeoutFlag(step)}`, releases: 'stopped ' }, nodeReady(step)];
+  const { nodeApi } = platformCommands(site);
+  if (!nodeApi) return awaitedReboot(step, site, node, { title, ...power(site, 'reboot') });
+  return [{ title, text: `${nodeApi.client(ADDRESS)} ${nodeApi.reboot} ${timeoutFlag(step)}`, releases: 'stopped ' }, nodeReady(step)];
 }
 
 export function shutdown(step: ActionStep, site: Site): Command[] {
-  const talos = { text: `talosctl --nodes ${ADDRESS} shutdown --force ${timeoutFlag(step)}` };
-  return [{ title: `Shut down ${NODE}`, ...(site.platform === 'talos' ? talos : power(site, 'poweroff')), releases: 'stopped ' }];
+  const { nodeApi } = platformCommands(site);
+  const command = nodeApi ? { text: `${nodeApi.client(ADDRESS)} ${nodeApi.shutdown} ${timeoutFlag(step)}` } : power(site, 'poweroff');
+  return [{ title: `Shut down ${NODE}`, ...command, releases: 'stopped ' }];
 }
 
 /** The input does not show how machines are powered on, created or destroyed. */

@@ -3,6 +3,7 @@ import type { ActionStep, Gate } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { type Command, isPerNode, shellWord } from './command.js';
 import { commandsOfGate } from './gates.js';
+import { platformCommands } from './platform.js';
 import { literalWords, terminalLines, wordsFor } from './shell.js';
 import { commandsOfAction } from './steps.js';
 import { type Task, tasksOf } from './tasks.js';
@@ -12,7 +13,7 @@ export function linesOf(tasks: readonly Task[], site: Site): string[] {
   return tasks.flatMap(({ command, nodes }) => {
     if (!isPerNode(command) || nodes.length < 2) return terminalLines(command, literalWords(site, nodes[0] ?? ''));
     if (command.manual) return terminalLines(command, wordsFor(nodes.map(shellWord).join(' ')));
-    if (site.platform === 'talos') return nodes.flatMap((node) => terminalLines(command, literalWords(site, node)));
+    if (platformCommands(site).nodeApi) return nodes.flatMap((node) => terminalLines(command, literalWords(site, node)));
     return terminalLines(command, wordsFor('"$node"')).map((line) => `for node in ${nodes.map(shellWord).join(' ')}; do ${line}; done`);
   });
 }

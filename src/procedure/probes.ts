@@ -4,6 +4,7 @@ import type { Site } from '../model/site.js';
 import type { ImpactKind } from '../model/timeline.js';
 import { readyz } from './api-server.js';
 import { drain } from './kubectl.js';
+import { platformCommands } from './platform.js';
 import { proxyRulesCommand } from './proxy-rules.js';
 import { unitOf } from './services.js';
 import { withWords } from './shell.js';
@@ -21,8 +22,8 @@ const always =
     commands;
 
 /** Talos has no shell. */
-const onNode = ({ platform }: Site, ...commands: (string | undefined)[]): string[] =>
-  platform === 'talos' ? [] : commands.filter((command) => command !== undefined);
+const onNode = (site: Site, ...commands: (string | undefined)[]): string[] =>
+  platformCommands(site).nodeApi ? [] : commands.filter((command) => command !== undefined);
 
 const connections = ({ apiPort }: Site): string => `ss -tnpo state established '( dport = :${apiPort} )'`;
 const PODS = always('kubectl get pods --all-namespaces --watch');
@@ -37,7 +38,7 @@ const PROBES: Readonly<Record<Probed, Probe>> = {
   'kubelet/dead-connection-pool': (site) =>
     onNode(
       site,
-      `journalctl -u ${unitOf(site.platform, 'kubelet', false) ?? 'kubelet'} --since -5min | grep -c 'use of closed network connection'`,
+      `journalctl -u ${unitOf(platformCommands(site), 'kubelet', false) ?? 'kubelet'} --since -5min | grep -c 'use of closed network connection'`,
     ),
   'dns-resolution': always(everySecond('nslookup -timeout=2 kubernetes.default.svc.cluster.local')),
   'service-routing-stale': (site) => {

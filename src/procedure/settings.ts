@@ -2,11 +2,13 @@
 import { type Difference, differences } from '../model/differences.js';
 import { installerOf } from '../platforms/detect.js';
 import type { Budget, Inventory, LoadBalancer, Webhook, Workload } from '../model/inventory.js';
+import { DEFAULT_PLATFORM } from '../platforms/registry.js';
 import { f5Member, f5Pool } from './balancers.js';
 import { shellWord } from './command.js';
 import { kubectlIn } from './kubectl.js';
+import { platformCommandsFor } from './platform.js';
 import { oneLine } from './shell.js';
-import { dnsWorkload, objectOf, platformOf, selectorOf, siteBalancer, siteOf } from './site.js';
+import { dnsWorkload, objectOf, selectorOf, siteBalancer, siteOf } from './site.js';
 
 const comment = (text: string): string => `# ${oneLine(text)}`;
 const shown = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
@@ -75,9 +77,8 @@ function webhookCommands({ path, value }: Difference, { name, kind = 'Validating
 function nodeCommands({ path, value }: Difference, inventory: Inventory): string[] {
   const [field] = path;
   if (field === 'kubeProxyVersion' || field === 'kubeletVersion') {
-    const platform = platformOf(inventory);
-    const tool =
-      platform === 'managed' ? 'your provider' : (installerOf(inventory) ?? (platform === 'other' ? 'your installer' : platform));
+    const assumed = platformCommandsFor(inventory) === DEFAULT_PLATFORM.commands ? DEFAULT_PLATFORM.name : 'your installer';
+    const tool = inventory.controlPlane?.managed ? 'your provider' : (installerOf(inventory) ?? assumed);
     return [comment(`upgrade the cluster to ${shown(value)} or later with ${tool}, the control plane first`)];
   }
   return [comment(`on each node, set ${path.join('.')} to ${shown(value)}`)];

@@ -1,7 +1,6 @@
 /** Commands as POSIX shell. */
 import type { Site } from '../model/site.js';
-import { ADDRESS, type Command, needsShell, NODE, shellWord } from './command.js';
-import { addressOf } from './site.js';
+import { ADDRESS, addressOf, type Command, needsShell, NODE, shellWord } from './command.js';
 
 /** The shell words for the current node and for reaching a host. */
 export interface Words {

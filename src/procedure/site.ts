@@ -2,7 +2,6 @@
 import { parseVersion } from '../kubernetes/versions.js';
 import { normalizeReference, podReferences, refersToWorkload } from '../kubernetes/workload-ref.js';
 import { changesStore } from '../platforms/components.js';
-import { installerOf } from '../platforms/detect.js';
 import {
   etcdHost,
   findNode,
@@ -15,8 +14,9 @@ import {
 } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { type ActionStep, actionsOf, type NodeTarget, type Plan, type Step } from '../model/plan.js';
-import type { Platform, Site, SiteBalancer, SiteWorkload } from '../model/site.js';
+import type { Site, SiteBalancer, SiteWorkload } from '../model/site.js';
 import { targetMatchesNode } from '../model/targets.js';
+import { platformCommandsFor } from './platform.js';
 
 const namesOf = ({ name, count }: Node): string[] =>
   count === undefined ? [name] : Array.from({ length: count }, (_, index) => `${name}-${index + 1}`);
@@ -28,16 +28,6 @@ export function nodeNames(inventory: Inventory, target: NodeTarget): string[] {
     return node?.name === name ? namesOf(node) : [name];
   });
   return [...new Set([...named, ...inventory.nodes.filter((node) => targetMatchesNode(target, node)).flatMap(namesOf)])];
-}
-
-export function platformOf(inventory: Inventory): Platform {
-  const { controlPlane, nodes } = inventory;
-  const installer = installerOf(inventory)?.toLowerCase();
-  if (controlPlane?.managed) return 'managed';
-  if (installer === 'talos' || nodes.some(({ osImage }) => osImage?.startsWith('Talos'))) return 'talos';
-  if (installer === 'k3s' || installer === 'rke2') return installer;
-  if (installer !== undefined) return ['kubeadm', 'kubespray', 'kops'].includes(installer) ? 'kubeadm' : 'other';
-  return nodes.some(({ kubeletVersion }) => kubeletVersion?.includes('+')) ? 'other' : 'kubeadm';
 }
 
 function packagesOf(nodes: readonly Node[]): Pick<Site, 'packages'> {
@@ -62,27 +52,25 @@ export function siteBalancer(inventory: Inventory, { name, vendor, fronts, pool,
 
 const clusterFacts = memoize((inventory: Inventory): Omit<Site, 'workloads' | 'localSteps'> => {
   const { nodes, etcd, controlPlane } = inventory;
-  const platform = platformOf(inventory);
+  const platform = platformCommandsFor(inventory);
   const etcdHosts = etcd?.members?.flatMap((member) => etcdHost(etcd, member) ?? []) ?? [];
-  const isKubeadm = platform === 'kubeadm' && (controlPlane?.installer ?? 'kubeadm').toLowerCase() === 'kubeadm';
-  const hasPods = platform === 'rke2' || isKubeadm;
   const minor = parseVersion(inventory.kubernetesVersion ?? nodes[0]?.kubeletVersion ?? '')?.minor ?? Infinity;
   const mode = nodes[0]?.kubeProxyMode;
   return {
-    platform,
+    platform: platform.name,
     servers: nodes.filter(isControlPlane).flatMap(namesOf),
     apiPort: /^\d+$/.exec(controlPlane?.apiserver?.flags?.['secure-port'] ?? '')?.[0] ?? '6443',
-    etcd: etcdHosts.length > 0 ? 'external' : hasPods && etcd?.topology !== 'external' ? 'pods' : 'embedded',
+    etcd: etcdHosts.length > 0 ? 'external' : platform.hasEtcdPods && etcd?.topology !== 'external' ? 'pods' : 'embedded',
     etcdHosts,
     otherHosts: [...etcdHosts, ...inventory.loadBalancers.flatMap(({ hosts = [] }) => hosts)].filter((host) => !findNode(inventory, host)),
     addresses: nodes.flatMap((node) =>
-      node.internalIP !== undefined && (platform === 'talos' || isControlPlane(node)) ? [[node.name, node.internalIP] as const] : [],
+      node.internalIP !== undefined && (platform.nodeApi || isControlPlane(node)) ? [[node.name, node.internalIP] as const] : [],
     ),
     cordoned: nodes.filter(({ unschedulable }) => unschedulable).flatMap(namesOf),
     drainFlags: drainFlagsOf(inventory, minor),
     // "policy/v1 Eviction is available in v1.22+" (https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/).
     evictionVersion: minor < 22 ? 'policy/v1beta1' : 'policy/v1',
-    ...(isKubeadm && packagesOf(nodes)),
+    ...(platform.units === 'packages' && platform.upgrade && packagesOf(nodes)),
     ...(mode !== undefined && { kubeProxyMode: mode }),
     balancers: inventory.loadBalancers.map((balancer) => siteBalancer(inventory, balancer)),
   };
@@ -150,5 +138,3 @@ export function siteOf(inventory: Inventory, { steps, commands }: Pick<Plan, 'st
     workloads: [...references].flatMap((reference) => workloadOf(inventory, reference)),
   };
 }
-
-export const addressOf = ({ addresses }: Site, node: string): string => addresses.find(([name]) => name === node)?.[1] ?? node;

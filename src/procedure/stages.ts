@@ -9,11 +9,11 @@ import { type Command, isPerNode } from './command.js';
 import { commandsOfGate } from './gates.js';
 import { cordon } from './kubectl.js';
 import { type Operation, operationsOf } from './operations.js';
+import { platformCommands } from './platform.js';
 import { isControlPlaneComponent, isRolledOut } from './services.js';
 import { nodeNames, siteOf } from './site.js';
 import { commandsOfAction, pause } from './steps.js';
 import { type Hold, holdsAfter, holdsDuring, identityOf, type Task, tasksOf, withHold } from './tasks.js';
-import { upgradesAtOnce } from './upgrades.js';
 
 /** A task within a stage. Without `nodes`, it is for the current batch, or runs once. */
 export interface StageTask {
@@ -38,7 +38,7 @@ export function defaultNodes(step: ActionStep, inventory: Inventory, site: Site,
   const all = (): string[] => nodeNames(inventory, EVERY_NODE);
   if (action === 'restart' && isRolledOut(step, site)) return own === undefined || own.length === all().length ? [] : own;
   if (own !== undefined || !hasTrait(action, 'restartsProcess')) return own ?? [];
-  if (action === 'upgrade' && upgradesAtOnce(site)) return [];
+  if (action === 'upgrade' && platformCommands(site).upgradesAtOnce) return [];
   if (component === 'etcd' && site.etcd === 'external') return site.etcdHosts;
   if (isControlPlaneComponent(component) || component === 'control-plane') return site.servers;
   if (action === 'upgrade' && isAllOfKubernetes(component)) return [...new Set([...site.servers, ...all()])];

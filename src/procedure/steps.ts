@@ -8,6 +8,7 @@ import { backup, defrag, etcdMember } from './etcd.js';
 import { removePods } from './evictions.js';
 import { add, reboot, remove, replace, shutdown, start } from './hosts.js';
 import { apply, cordon, drain, mark, rollout, scale, uncordon } from './kubectl.js';
+import { platformCommands } from './platform.js';
 import { restart } from './services.js';
 import { upgrade } from './upgrades.js';
 import { asWritten } from './user-commands.js';
@@ -58,7 +59,7 @@ const RENDERERS: Readonly<Record<Action, Renderer>> = {
 
 /** The commands for the action of a step, without its gates. `written` is the command that the plan gives for it. */
 export function commandsOfAction(step: ActionStep, site: Site, node: string, written?: WrittenCommand): Command[] {
-  if (isApiServerStop(step, site)) return site.servers.includes(node) ? stopApiServer(site.platform) : [];
+  if (isApiServerStop(step, site)) return site.servers.includes(node) ? stopApiServer(platformCommands(site)) : [];
   if (step.onlyRestarts && !written) return restart({ ...step, action: 'restart' }, site, node);
   const own =
     written ??

@@ -3,14 +3,12 @@ import { isControlPlane, type Node } from '../model/inventory.js';
 import { firstOf } from '../model/list.js';
 import { placeOf } from '../model/place.js';
 import { identified } from '../model/wording.js';
+import { isSystemNamespace } from '../platforms/detect.js';
 import type { Cluster } from './join/facts.js';
 import { evidence } from './join/remarks.js';
 
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/#initial-namespaces */
 export const INITIAL_NAMESPACES: readonly string[] = ['default', 'kube-node-lease', 'kube-public', 'kube-system'];
-
-/** OpenShift runs its system pods in namespaces of its own. */
-const isSystem = (namespace: string): boolean => namespace === 'kube-system' || namespace.startsWith('openshift-');
 
 /** Whether the dumps show that a cluster with nothing but system pods has no other applications. */
 function isEmptyCluster({ fragments }: Cluster, nodes: readonly Node[]): boolean {
@@ -32,7 +30,7 @@ export function reportPartialDump(cluster: Cluster, nodes: readonly Node[]): voi
     ...workloads.filter((workload) => workload.pods?.length),
   ]);
   const namespaces = [...new Set(pods.map(({ namespace }) => namespace ?? 'default'))].sort();
-  const lacksSystemPods = !namespaces.some(isSystem);
+  const lacksSystemPods = !namespaces.some(isSystemNamespace);
   const hasApplications = fragments.some(({ workloads }) => workloads?.some(({ namespace }) => namespace !== 'kube-system'));
   const lacksApplications = namespaces.join() === 'kube-system' && !hasApplications && !isEmptyCluster(cluster, nodes);
   if (!pods[0] || nodes.length === 0 || !(lacksSystemPods || lacksApplications)) return;

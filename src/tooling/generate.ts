@@ -1,4 +1,4 @@
-/** Writes `src/generated/` from the JSON Schemas: the TypeScript types of the documents and ajv's standalone validators. */
+/** Writes `src/generated/`: the indexes of the subjects' folders, and from the JSON Schemas the types of the documents and ajv's validators. */
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { _, Ajv } from 'ajv';
@@ -7,6 +7,7 @@ import { build } from 'esbuild';
 import { compile } from 'json-schema-to-typescript';
 import { formats } from '../read/schema/formats.js';
 import { DEFINED, LISTS, standalone, STEPS, TITLES } from '../read/schema/schemas.js';
+import { writeIndexes } from './indexes.js';
 import { dateToStart } from './paths.js';
 
 type Tree = { readonly [keyword: string]: unknown };
@@ -127,6 +128,7 @@ async function validators(): Promise<string> {
   return `/* eslint-disable */\n/* Generated from src/read/schema/*.json by src/tooling/generate.ts; do not edit by hand. */\n${bundle.outputFiles[0]!.text}`;
 }
 
+writeIndexes();
 for (const [name, text] of Object.entries({ 'documents.ts': await types(), 'validators.js': await validators() })) {
   const file = new URL(`../generated/${name}`, import.meta.url);
   writeFileSync(file, text);

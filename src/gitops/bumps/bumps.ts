@@ -50,7 +50,7 @@ function deriveRollout({ version, previous, snapshot, chained, clusterName, roll
 }
 
 const simulationComparesVersions = ({ scope, snapshot }: Bump, rollout: Rollout): boolean =>
-  !('notSimulated' in rollout) && scope !== 'talos' && snapshot?.inventory.kubernetesVersion !== undefined;
+  !('notSimulated' in rollout) && scope !== 'os' && snapshot?.inventory.kubernetesVersion !== undefined;
 
 /** Findings from the repository alone, for what the simulation does not cover. */
 function staticFindings(bump: Bump, rollout: Rollout, sides: DeclaredSides, change: RepositoryChange, rules: readonly Rule[]): Finding[] {

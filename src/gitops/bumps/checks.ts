@@ -34,7 +34,7 @@ function checkDistance(bump: Bump, { base }: DeclaredSides): Finding[] {
     tool !== bump.tool && (!cluster || !bump.cluster || cluster === bump.cluster) && other === version;
   const ahead = base.filter(coversControlPlane).find(isAlreadyThere);
   const doubt = ahead ? `, unless the cluster already runs the version in ${ahead.place.file}` : '';
-  const severity = ahead || scope === 'talos' ? 'warning' : 'error';
+  const severity = ahead || scope === 'os' ? 'warning' : 'error';
   if (minors > 1 && !bump.chained)
     return [
       bumpFinding(
@@ -44,7 +44,7 @@ function checkDistance(bump: Bump, { base }: DeclaredSides): Finding[] {
         severity,
       ),
     ];
-  if (minors < 0 && scope !== 'talos')
+  if (minors < 0 && scope !== 'os')
     return [bumpFinding(bump, 'manifest/minor-downgrade', `${subject} downgrades the control plane ${range}${doubt}`, severity)];
   return [];
 }

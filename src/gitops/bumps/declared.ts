@@ -2,7 +2,7 @@
 import type { Place } from '../../model/place.js';
 import type { Declaration, SourceDocument, VersionSource } from '../versions/declaration.js';
 import { isKubeadmConfiguration } from '../../platforms/kubeadm/versions.js';
-import { FILE_SOURCE_GROUPS, FILE_SOURCES, OBJECT_SOURCES } from '../versions/sources.js';
+import { FILE_SOURCES, mayBeFileSource, OBJECT_SOURCES } from '../versions/sources.js';
 import { keyOf } from '../desired/object.js';
 import { isRecord, type Json, textAt, valueAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
@@ -53,7 +53,7 @@ function declaredVersions(change: RepositoryChange, side: 'base' | 'head'): Decl
     (file) =>
       (isDocument(file) || isVariablesFile(file)) &&
       !isKustomization(file) &&
-      (!tree.onlyDeclaresObjects(file) || FILE_SOURCE_GROUPS.test(tree.text(file)!)) &&
+      (!tree.onlyDeclaresObjects(file) || mayBeFileSource(tree.text(file)!)) &&
       isDeclared(file) &&
       !change.settings.exclude.some((pattern) => matchesPath(file, pattern)),
   );

@@ -18,7 +18,7 @@ export interface Bump extends DeclaredVersion {
   readonly newImage: string | undefined;
 }
 
-export const productOf = ({ scope }: DeclaredVersion): string => (scope === 'talos' ? 'Talos' : 'Kubernetes');
+export const productOf = ({ product = 'Kubernetes' }: DeclaredVersion): string => product;
 export const coversControlPlane = ({ scope }: DeclaredVersion): boolean => scope === 'cluster' || scope === 'control-plane';
 export const withoutPrefix = (version: string): string => version.replace(/^v/, '');
 

@@ -30,10 +30,10 @@ export interface BumpPlan {
 
 /** Talos upgrades one after another, then the control plane, then the pools. The bumps of one stage run in parallel. */
 function stagesOf(bumps: readonly SimulatedBump[]): SimulatedBump[][] {
-  const talos = bumps.filter(({ bump }) => bump.scope === 'talos');
+  const os = bumps.filter(({ bump }) => bump.scope === 'os');
   const pools = bumps.filter(({ bump }) => bump.scope === 'nodes' && !bump.concurrent);
-  const first = bumps.filter((bump) => !talos.includes(bump) && !pools.includes(bump));
-  return [...talos.map((bump) => [bump]), first, pools].filter(({ length }) => length > 0);
+  const first = bumps.filter((bump) => !os.includes(bump) && !pools.includes(bump));
+  return [...os.map((bump) => [bump]), first, pools].filter(({ length }) => length > 0);
 }
 
 const generated = (file: string, document: Json): Parsed => parseInput({ file, text: JSON.stringify(document, undefined, 2) });

@@ -6,9 +6,9 @@ import type { RenderContext } from './context.js';
 import { renderRelease } from './helm.js';
 import { parseValues } from './helm-values.js';
 
-export const isK3sChart = (object: DesiredObject): boolean => isKind(object, 'helm.cattle.io', 'HelmChart');
+export const isHelmChart = (object: DesiredObject): boolean => isKind(object, 'helm.cattle.io', 'HelmChart');
 
-export function renderK3sChart(context: RenderContext, object: DesiredObject): DesiredObject[] {
+export function renderHelmChart(context: RenderContext, object: DesiredObject): DesiredObject[] {
   const spec = recordAt(object.value, 'spec');
   const reference = textAt(spec, 'chart') ?? nameOf(object);
   const repository = reference.startsWith('oci://') ? posix.dirname(reference) : textAt(spec, 'repo');

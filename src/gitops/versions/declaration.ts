@@ -15,8 +15,10 @@ export interface Declaration {
   readonly tool: string;
   /** Names it in messages, and pairs it with the declaration before the change. */
   readonly subject: string;
-  /** `cluster` is the control plane and then every node. `talos` is the operating system. */
-  readonly scope: 'cluster' | 'control-plane' | 'nodes' | 'talos';
+  /** `cluster` is the control plane and then every node. `os` is the operating system. */
+  readonly scope: 'cluster' | 'control-plane' | 'nodes' | 'os';
+  /** What the version is of. Default: Kubernetes. */
+  readonly product?: string;
   /** The path of the field in the document, joined with dots. */
   readonly field: string;
   /** Default: the value of the field. */
@@ -48,3 +50,31 @@ export interface SourceDocument {
 }
 
 export type VersionSource = (document: SourceDocument) => Declaration[];
+
+/** What a platform's `versions.ts` exports. */
+export interface VersionSources {
+  /** Objects that a controller acts on once they are deployed. */
+  readonly objects?: readonly VersionSource[];
+  /** Files that a command-line tool reads. */
+  readonly files?: readonly VersionSource[];
+  /** The API group of those files, if they look like manifests. */
+  readonly fileGroup?: string;
+  readonly terraform?: ProviderSchema;
+}
+
+/** The resource types and attribute names of a Terraform provider. */
+export interface ProviderSchema {
+  /** The key of its pool traits. */
+  readonly provider: string;
+  readonly cluster: { readonly type: string; readonly version: string; readonly running?: string; readonly pools?: string };
+  readonly pool: {
+    readonly type: string;
+    readonly version: string;
+    readonly name: string;
+    readonly cluster: string;
+    readonly image?: string;
+  };
+  /** The version of the cluster is only a minimum. */
+  readonly isMinimumVersion?: true;
+  readonly settings: (pool: unknown) => Json;
+}

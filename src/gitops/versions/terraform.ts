@@ -1,10 +1,10 @@
-/** EKS, AKS and GKE in a plan or state from `terraform show -json` (developer.hashicorp.com/terraform/internals/json-format). */
-import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
-import { changedValues, type ValueChange } from '../desired/values.js';
+/** Managed clusters in a plan or state from `terraform show -json` (developer.hashicorp.com/terraform/internals/json-format). */
+import { isSince } from '../../kubernetes/versions.js';
 import { type Json, listAt, textAt, textsAt, valueAt } from '../../model/values.js';
-import type { Declaration, VersionSource } from './declaration.js';
-import { eksMaxUnavailable, mayBeManagedBy, type Provider, upgradeManagedPool } from './managed.js';
-import { amountAt, durationAt, rolloutOf, upgradeControlPlane } from './steps.js';
+import { changedValues, type ValueChange } from '../desired/values.js';
+import type { Declaration, ProviderSchema, VersionSource } from './declaration.js';
+import { mayBeManagedBy, upgradeManagedPool } from './managed.js';
+import { rolloutOf, upgradeControlPlane } from './steps.js';
 
 interface Resource {
   readonly entry: unknown;
@@ -16,75 +16,15 @@ interface Resource {
   readonly isOnlyPool?: boolean;
 }
 
-/** The resource types and attribute names of a Terraform provider. */
-interface ProviderSchema {
-  readonly provider: Provider;
-  readonly cluster: { readonly type: string; readonly version: string; readonly running?: string; readonly pools?: string };
-  readonly pool: {
-    readonly type: string;
-    readonly version: string;
-    readonly name: string;
-    readonly cluster: string;
-    readonly image?: string;
+export const terraformSource =
+  (schemas: readonly ProviderSchema[]): VersionSource =>
+  ({ value }) => {
+    const resources = [...plannedResources(value), ...storedResources(valueAt(value, 'values.root_module'), 'values.root_module')];
+    const managed = resources.filter(({ entry }) => textAt(entry, 'mode') !== 'data');
+    const declarations = (isOnlyPool: boolean): Declaration[] =>
+      managed.flatMap((resource) => schemas.flatMap((schema) => declarationsOf({ ...resource, isOnlyPool }, schema)));
+    return declarations(declarations(false).filter(({ scope }) => scope === 'nodes').length === 1);
   };
-  readonly settings: (pool: unknown) => Json;
-}
-
-function upgradeSettings(pool: unknown): Json {
-  const [settings] = listAt(pool, 'upgrade_settings');
-  const minutes = (field: string): string | undefined => (valueAt(settings, field) ? durationAt(settings, field, 'm') : undefined);
-  if (textAt(settings, 'strategy') === 'BLUE_GREEN') return { strategy: 'blue-green' };
-  const maxUnavailable = amountAt(settings, 'max_unavailable');
-  return {
-    maxSurge: amountAt(settings, 'max_surge') ?? (maxUnavailable ? 0 : undefined),
-    maxUnavailable,
-    drainTimeout: minutes('drain_timeout_in_minutes'),
-    soak: minutes('node_soak_duration_in_minutes'),
-  };
-}
-
-function updateConfig(pool: unknown): Json {
-  const [config] = listAt(pool, 'update_config');
-  return {
-    maxUnavailable: eksMaxUnavailable(config, 'max_unavailable', 'max_unavailable_percentage'),
-    ...(textAt(config, 'update_strategy') === 'MINIMAL' && { maxSurge: 0 }),
-    ...(valueAt(pool, 'force_update_version') === true && { onDrainTimeout: 'continue' }),
-  };
-}
-
-const SCHEMAS: readonly ProviderSchema[] = [
-  {
-    provider: 'eks',
-    cluster: { type: 'aws_eks_cluster', version: 'version' },
-    pool: { type: 'aws_eks_node_group', version: 'version', name: 'node_group_name', cluster: 'cluster_name', image: 'release_version' },
-    settings: updateConfig,
-  },
-  {
-    provider: 'aks',
-    cluster: {
-      type: 'azurerm_kubernetes_cluster',
-      version: 'kubernetes_version',
-      running: 'current_kubernetes_version',
-      pools: 'default_node_pool',
-    },
-    pool: { type: 'azurerm_kubernetes_cluster_node_pool', version: 'orchestrator_version', name: 'name', cluster: 'kubernetes_cluster_id' },
-    settings: upgradeSettings,
-  },
-  {
-    provider: 'gke',
-    cluster: { type: 'google_container_cluster', version: 'min_master_version', running: 'master_version', pools: 'node_pool' },
-    pool: { type: 'google_container_node_pool', version: 'version', name: 'name', cluster: 'cluster' },
-    settings: upgradeSettings,
-  },
-];
-
-export const terraform: VersionSource = ({ value }) => {
-  const resources = [...plannedResources(value), ...storedResources(valueAt(value, 'values.root_module'), 'values.root_module')];
-  const managed = resources.filter(({ entry }) => textAt(entry, 'mode') !== 'data');
-  const declarations = (isOnlyPool: boolean): Declaration[] =>
-    managed.flatMap((resource) => SCHEMAS.flatMap((schema) => declarationsOf({ ...resource, isOnlyPool }, schema)));
-  return declarations(declarations(false).filter(({ scope }) => scope === 'nodes').length === 1);
-};
 
 /** A resource that is created or replaced is not upgraded. */
 const plannedResources = (plan: Json): Resource[] =>
@@ -128,7 +68,7 @@ function declarationsOf(resource: Resource, schema: ProviderSchema): Declaration
 const versionAttribute = (
   { entry, path, before, after }: Resource,
   attribute: string,
-  provider: Provider,
+  provider: string,
 ): Omit<Declaration, 'scope' | 'rollout'> => ({
   tool: 'Terraform',
   subject: textAt(entry, 'address') ?? provider,
@@ -138,11 +78,11 @@ const versionAttribute = (
   fits: ({ inventory }) => mayBeManagedBy(provider, inventory),
 });
 
-function controlPlane(resource: Resource, { provider, cluster }: ProviderSchema): Declaration {
+function controlPlane(resource: Resource, { provider, cluster, isMinimumVersion }: ProviderSchema): Declaration {
   const declared = versionAttribute(resource, cluster.version, provider);
-  // Automatic upgrades move a cluster past its configured version, which on GKE is only a minimum.
+  // Automatic upgrades move a cluster past its configured version, which may be only a minimum.
   const running = textAt(resource.before, cluster.running ?? cluster.version) ?? declared.previous;
-  const isSatisfied = declared.version === declared.previous || (provider === 'gke' && isAtLeast(running, declared.version));
+  const isSatisfied = declared.version === declared.previous || (isMinimumVersion && isSince(running, declared.version));
   return {
     ...declared,
     previous: running,
@@ -151,11 +91,6 @@ function controlPlane(resource: Resource, { provider, cluster }: ProviderSchema)
     cluster: textAt(resource.after, 'name'),
     rollout: (to) => ({ steps: [upgradeControlPlane(to)] }),
   };
-}
-
-function isAtLeast(version = '', minimum = ''): boolean {
-  const [actual, required] = [parseVersion(version), parseVersion(minimum)];
-  return actual !== undefined && required !== undefined && compareVersions(actual, required) >= 0;
 }
 
 const nodePool = (resource: Resource, { provider, pool, settings }: ProviderSchema, cluster: string | undefined): Declaration => ({

@@ -1,11 +1,12 @@
-import { installerOf } from '../../platforms/detect.js';
 import { distributionOn, isAllOfKubernetes } from '../../platforms/components.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
 import { everyMember, type Members, NodeSet, overlap, partNamed, sizeOfMembers, without } from '../../model/node-set.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { memoize } from '../../model/memoize.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
+import { compareVersions, isSince, parseVersion } from '../../kubernetes/versions.js';
+import { platformOf } from '../../platforms/detect.js';
+import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
 import { isEverywhere, ofBatch, partsOf, nodeSetOf } from './targets.js';
 import { hostNamesOf } from './control-plane.js';
 
@@ -126,13 +127,9 @@ function trackUnknownVersions(
     });
 }
 
-/**
- * Since 1.28, kubeadm upgrades kube-proxy on all nodes once every control-plane instance has the new version (kubernetes#117660,
- * kubernetes#116570). An unknown installer is assumed to be kubeadm.
- */
+/** Whether kube-proxy is upgraded on all nodes once every control-plane instance has the new version. */
 const addonsFollow = (inventory: Inventory, to: string): boolean =>
-  ['kubeadm', undefined].includes(installerOf(inventory)) && compareVersions(parseVersion(to)!, ADDONS_LAST_SINCE) >= 0;
-const ADDONS_LAST_SINCE = parseVersion('1.28.0')!;
+  isSince(to, (platformOf(inventory) ?? DEFAULT_PLATFORM).upgradesAddonsLastSince);
 
 /** The kubelet and kube-proxy of a removed node no longer run. */
 const withoutNodes = (running: readonly Running[], nodes: NodeSet): Running[] =>

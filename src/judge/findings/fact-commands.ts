@@ -1,4 +1,6 @@
-/** The facts that the host script reads, each with the field to set by hand on Talos, which has no shell. */
+import type { Platform } from '../../platforms/platform.js';
+
+/** The facts that the host script reads, each with the field to set by hand for nodes without a shell. */
 const HOST_FACTS: Readonly<Record<string, string>> = {
   certificates: 'certificates: name and notAfter of each',
   cgroupVersion: 'cgroupVersion of the node: v1 or v2',
@@ -84,15 +86,17 @@ const MANUAL_FIELDS: Readonly<Record<string, string>> = {
 };
 
 /** The field to set by hand for a missing fact. Undefined if the command's output can be read, or if no field is known. */
-export function fieldForFact(fact: string, installer?: string): string | undefined {
-  if (Object.hasOwn(HOST_FACTS, fact)) return installer === 'talos' ? HOST_FACTS[fact] : undefined;
+export function fieldForFact(fact: string, platform?: Platform): string | undefined {
+  if (Object.hasOwn(HOST_FACTS, fact)) return platform?.hasImmutableHosts ? HOST_FACTS[fact] : undefined;
   const name = nameIn(COMMANDS, fact) ?? fact;
   return Object.hasOwn(MANUAL_FIELDS, name) ? MANUAL_FIELDS[name] : undefined;
 }
 
-export function commandForFact(fact: string, installer?: string): string | undefined {
+export function commandForFact(fact: string, platform?: Platform): string | undefined {
   if (Object.hasOwn(HOST_FACTS, fact))
-    return installer === 'talos' ? '# Look up the host settings and certificates with talosctl.' : HOST_SCRIPT;
+    return platform?.hasImmutableHosts
+      ? `# Look up the host settings and certificates with ${platform.commands?.nodeApi?.program}.`
+      : HOST_SCRIPT;
   const name = nameIn(COMMANDS, fact);
   return name === undefined ? (NODE_FIELDS.includes(fact) ? 'kubectl get nodes -o json' : undefined) : COMMANDS[name];
 }

@@ -1,7 +1,7 @@
 import type { Evidence, Finding } from '../../model/finding.js';
 import { findNode, type Inventory, nodesIn } from '../../model/inventory.js';
-import { installerOf } from '../../platforms/detect.js';
 import type { Place } from '../../model/place.js';
+import { platformOf } from '../../platforms/detect.js';
 import { commandForFact, DEFAULTS, fieldForFact } from './fact-commands.js';
 import type { Fact } from '../relation.js';
 import type { UnusableFact } from '../cel/value.js';
@@ -30,7 +30,7 @@ const ruleList = (rules: ReadonlySet<string>): string => [...rules].sort().join(
 /** One `input/unknown` finding for each missing fact, with the objects that lack it, the rules that need it and how to collect it. */
 export function missingFactFindings(questions: readonly MissingFact[], inventory: Inventory, plan: string, cluster: string): Finding[] {
   const total = nodesIn(inventory);
-  const installer = inventory.nodes.some(({ osImage }) => osImage?.startsWith('Talos')) ? 'talos' : installerOf(inventory);
+  const platform = platformOf(inventory);
   const groups = new Map<string, { rules: Set<string>; facts: Map<string, Fact> }>();
   for (const { rule, fact } of questions) {
     const group = groups.get(fact.fact) ?? { rules: new Set(), facts: new Map() };
@@ -49,9 +49,9 @@ export function missingFactFindings(questions: readonly MissingFact[], inventory
     // If the cluster itself lacks the fact, the steps and nodes that also do are not counted.
     const ofCluster = all.length > 1 && all.some(({ of }) => of === inventory.name);
     const lack = ofCluster ? '' : describeOwners(first, all.length, ofNodes ? Math.min(total, counted) : counted, ofNodes);
-    const command = commandForFact(name, installer);
+    const command = commandForFact(name, platform);
     const fallback = DEFAULTS[name];
-    const field = fieldForFact(name, installer);
+    const field = fieldForFact(name, platform);
     return {
       ...unknown(plan, cluster),
       message: `missing data: ${name}${lack}${fallback === undefined ? '' : ` (${fallback})`}; needed by ${ruleList(rules)}`,

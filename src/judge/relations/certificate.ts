@@ -1,9 +1,9 @@
 import { distributionOn } from '../../platforms/components.js';
-import { installerOf } from '../../platforms/detect.js';
 import { type Certificate, findNode, isCertificateAuthority } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { instantOf } from '../../model/time-zone.js';
+import { platformOf } from '../../platforms/detect.js';
 import { coversName } from '../facts/targets.js';
 import { unknownRow, relation, type Row, type World } from '../relation.js';
 
@@ -40,13 +40,11 @@ export const certificate = relation({
   },
 });
 
-/** k3s and RKE2 renew expiring certificates, except authorities, whenever they start (https://docs.k3s.io/cli/certificate). */
 function isRenewed(one: Certificate, world: World): boolean {
   const { inventory, today } = world;
   const { name, node, notAfter = '' } = one;
   if (node === undefined || isCertificateAuthority(one)) return false;
-  const installer = installerOf(inventory);
-  if (installer === 'k3s' || installer === 'rke2')
+  if (platformOf(inventory)?.renewsCertificatesOnStart)
     return (world.whole ?? world).timeline.steps.some((execution) => startsNode(execution.step) && coversName(execution, inventory)(node));
   // With a week or less left, rotation has evidently failed.
   const hasTime = (instantOf(notAfter) ?? Number.NaN) - (instantOf(today ?? '') ?? Number.NaN) > 7 * DAY;

@@ -1,6 +1,7 @@
 import { hasTrait } from '../../model/actions.js';
 import { milliseconds } from '../../model/duration.js';
 import { findNode, type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
+import { platformOf, platformOfOs } from '../../platforms/detect.js';
 import { kubeletGates } from './component.js';
 import { nameOfPart, namesOfPart, NodeSet, partNamed, sizeOfPart } from '../../model/node-set.js';
 import { oldestBySkew } from '../../kubernetes/skew-policy.js';
@@ -12,15 +13,12 @@ import { emptiesNodes } from '../facts/empties-nodes.js';
 import { relation, type Row } from '../relation.js';
 import { partsOf } from '../facts/targets.js';
 
-/** Image-based systems without a package manager (https://www.talos.dev/, https://bottlerocket.dev/). */
-const WITHOUT_PACKAGES = /^(?:Talos|Bottlerocket)\b/;
-
-const upgradesItself = ({ unattendedUpgrades, osImage = '' }: Node): boolean | undefined =>
-  unattendedUpgrades ?? (WITHOUT_PACKAGES.test(osImage) ? false : undefined);
-
-/** These image-based systems have no editable /etc/fstab that could enable swap again. */
-const bootsWithSwap = ({ swapAtBoot, osImage = '' }: Node): boolean | undefined =>
-  swapAtBoot ?? (WITHOUT_PACKAGES.test(osImage) ? false : undefined);
+/** An image-based system has no package manager, and no editable /etc/fstab that could enable swap again (https://bottlerocket.dev/). */
+function withOsDefaults(node: Node, inventory: Inventory): Node {
+  const platform = node.osImage === undefined ? platformOf(inventory) : platformOfOs(node);
+  const isImmutable = platform?.hasImmutableHosts ?? node.osImage?.startsWith('Bottlerocket');
+  return isImmutable ? { unattendedUpgrades: false, swapAtBoot: false, ...node } : node;
+}
 
 const fields = {
   step: { type: 'string', what: "the step's id" },
@@ -82,8 +80,9 @@ export const host = relation({
       const parts = partsOf(execution, inventory);
       const allDrained = drained.hasAll(parts);
       for (const part of parts) {
-        const node = findNode(inventory, part.entry);
-        if (!node) continue;
+        const entry = findNode(inventory, part.entry);
+        if (!entry) continue;
+        const node = withOsDefaults(entry, inventory);
         const name = nameOfPart(part);
         const isDrained = allDrained || drained.has(part);
         const isBusy = busy?.hasSome(part);
@@ -117,7 +116,7 @@ export const host = relation({
 function nodeKey(node: Node): string {
   const { kubelet } = node;
   const own = kubelet && JSON.stringify([kubeletGates(node), graceOf(kubelet), kubelet.failSwapOn ?? true, kubelet.rotateCertificates]);
-  return `${isControlPlane(node)}\0${node.kubeletVersion}\0${bootsWithSwap(node)}\0${upgradesItself(node)}\0${own ?? DEFAULT_KUBELET_KEY}`;
+  return `${isControlPlane(node)}\0${node.kubeletVersion}\0${node.swapAtBoot}\0${node.unattendedUpgrades}\0${own ?? DEFAULT_KUBELET_KEY}`;
 }
 const DEFAULT_KUBELET_KEY = JSON.stringify([undefined, undefined, true, undefined]);
 
@@ -158,8 +157,8 @@ function rowOf(
       kubeletVersion: node.kubeletVersion,
       kubeletGates: kubeletGates(node),
       shutdownGracePeriod: kubelet && graceOf(kubelet),
-      swapAtBoot: bootsWithSwap(node),
-      unattendedUpgrades: upgradesItself(node),
+      swapAtBoot: node.swapAtBoot,
+      unattendedUpgrades: node.unattendedUpgrades,
       failSwapOn: kubelet?.failSwapOn ?? true,
       rotateCertificates: kubelet?.rotateCertificates,
     },

@@ -6,6 +6,7 @@ import { NodeSet, sizeOfMembers } from '../../model/node-set.js';
 import { type Place, placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { TimelineStep } from '../../model/timeline.js';
+import { platformOfVersion } from '../../platforms/detect.js';
 import { relation, type Row } from '../relation.js';
 import { isEverywhere, partsOf, nodeSetOf } from '../facts/targets.js';
 
@@ -49,7 +50,7 @@ export const kubeletUpgrade = relation({
           crossesMinor: crossesMinor(from, step.to),
           restartsContainers: restartsContainers(from, step.to),
           drained: drained || executions.every((execution) => hasNoEvictablePods(execution, inventory)),
-          bundled: /\+(k3s|rke2)/.test(from ?? ''),
+          bundled: platformOfVersion(from)?.bundlesKubelet === true,
         },
         place: placeOf(step, 'action'),
         places: { from: place, crossesMinor: place, restartsContainers: place, to: placeOf(step, 'to') },

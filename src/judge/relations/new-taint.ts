@@ -1,7 +1,7 @@
 import { installerOf } from '../../platforms/detect.js';
 import { isControlPlane } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { addedBetween } from '../../kubernetes/node-role-changes.js';
+import { addedBetween } from '../../platforms/node-role-changes.js';
 import { relation, type Row } from '../relation.js';
 import { isClusterUpgrade } from '../facts/upgrades.js';
 

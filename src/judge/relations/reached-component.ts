@@ -1,6 +1,6 @@
-import { isRemovedByKubeadm } from '../../platforms/kubeadm/kubelet-flags.js';
 import { callsOf } from '../../model/effects.js';
 import { isControlPlane } from '../../model/inventory.js';
+import { PLATFORMS } from '../../platforms/registry.js';
 import { REACH_FIELDS, type Reaching, reachFieldsOf, reaching } from '../facts/reach.js';
 import { coversName } from '../facts/targets.js';
 import { relation, type Row, type World } from '../relation.js';
@@ -27,20 +27,22 @@ export const reachedComponent = relation({
   },
 });
 
-const hasKubeadmFlag = ({ values }: Row<typeof COMPONENT_FIELDS>): boolean =>
-  (values.flags as readonly string[] | undefined)?.some(isRemovedByKubeadm) ?? false;
+const isRemovedByInstaller = (flag: string): boolean => PLATFORMS.some(({ removesKubeletFlag }) => removesKubeletFlag?.(flag));
 
-/** Leaves out the flag that kubeadm removes on the nodes where it runs. An upgrade without a command stands for the whole procedure. */
+const hasRemovedFlag = ({ values }: Row<typeof COMPONENT_FIELDS>): boolean =>
+  (values.flags as readonly string[] | undefined)?.some(isRemovedByInstaller) ?? false;
+
+/** Leaves out the flags that the installer removes on the nodes where it runs. An upgrade without a command stands for the whole procedure. */
 function nodeComponentRows({ step, reach }: Reaching, world: World): readonly Row<typeof COMPONENT_FIELDS>[] {
   const rows = componentRows(reach.entries);
-  if (step.action !== 'upgrade' || !rows.some(hasKubeadmFlag)) return rows;
+  if (step.action !== 'upgrade' || !rows.some(hasRemovedFlag)) return rows;
   const upgrades = (world.whole ?? world).timeline.steps
-    .filter(({ step: other }) => other.installer === 'kubeadm' || callsOf(other).some(({ effect }) => effect.kind === 'kubeadm-upgrade'))
+    .filter(({ step: other }) => other.installer !== undefined || callsOf(other).some(({ effect }) => effect.kind === 'installer-upgrade'))
     .map((execution) => coversName(execution, world.inventory));
   const isCommand = step.at.fields?.['action'] === 'command';
   const skipped = new Set(reach.entries.filter(({ node }) => isCommand && !upgrades.some((covers) => covers(node.name))));
   const cleaned = componentRows(reach.entries.filter((entry) => !skipped.has(entry))).map((row) => {
-    const flags = (row.values.flags as readonly string[] | undefined)?.filter((flag) => !isRemovedByKubeadm(flag));
+    const flags = (row.values.flags as readonly string[] | undefined)?.filter((flag) => !isRemovedByInstaller(flag));
     return { ...row, values: { ...row.values, flags } };
   });
   return [...cleaned, ...componentRows([...skipped])];

@@ -1,6 +1,6 @@
 import { installerOf } from '../../platforms/detect.js';
 import { placeOf } from '../../model/place.js';
-import { removedBetween } from '../../kubernetes/node-role-changes.js';
+import { removedBetween } from '../../platforms/node-role-changes.js';
 import { relation, type Row } from '../relation.js';
 import { isClusterUpgrade } from '../facts/upgrades.js';
 

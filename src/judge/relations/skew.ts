@@ -1,7 +1,9 @@
 import { placeOf } from '../../model/place.js';
-import { installerIn } from '../../platforms/plan-installer.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { compareMinors, compareVersions, parseVersion } from '../../kubernetes/versions.js';
+import { compareMinors, compareVersions, isSince, parseVersion } from '../../kubernetes/versions.js';
+import { platformInPlan } from '../../platforms/detect.js';
+import type { Platform } from '../../platforms/platform.js';
+import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
 import { relation, type Row } from '../relation.js';
 import { mayBeNewer } from '../facts/unknown-server-version.js';
 import { type Component, COMPONENTS, versionSnapshots, type Running, versionSpan } from '../facts/upgrades.js';
@@ -33,8 +35,8 @@ export const skew = relation({
     const { inventory, timeline } = whole ?? own;
     const seen = new Set<string>();
     const clusterFact = { of: inventory.name, place: placeOf(inventory, 'spec/kubernetesVersion'), count: 1 };
-    const installer = installerIn(inventory, timeline.steps);
-    const isOneProcess = ONE_PROCESS.has(installer ?? '');
+    const platform = platformInPlan(inventory, timeline.steps);
+    const isOneProcess = platform?.bundlesKubelet === true;
     /** The control plane components that lag at the start, by how far. A step that leaves this distance unchanged does not cause it. */
     const initialLags = new Set<string>();
     return versionSnapshots(inventory, timeline.steps).flatMap(({ execution, running }, index, all): Row<typeof fields>[] => {
@@ -66,7 +68,7 @@ export const skew = relation({
         const key = [component, version, api.oldest, api.newest, local, changed].join('\0');
         if (seen.has(key)) return [];
         seen.add(key);
-        const reach = reachOf(component, local, api, installer);
+        const reach = reachOf(component, local, api, platform);
         const distances = (of: Reach) => [
           compareMinors(parseVersion(version)!, parseVersion(of.oldest)!),
           compareMinors(parseVersion(of.newest)!, parseVersion(version)!),
@@ -130,32 +132,17 @@ interface Reach {
   readonly newest: string;
 }
 
-/** Since this version, kubeadm's controllers use only their local API server (kubernetes#94398). */
-const LOCAL_SINCE = parseVersion('1.20.0')!;
-/** Installers whose controllers use the local API server (for k3s and RKE2: `pkg/daemons/control/deps/deps.go`, genClientCerts). */
-const LOCAL: ReadonlySet<string> = new Set(['kubeadm', 'k3s', 'rke2']);
-
-/** Installers whose servers connect their kubelet and kube-proxy to the local API server (k3s `pkg/cli/server/server.go`). */
-const ONE_PROCESS: ReadonlySet<string> = new Set(['k3s', 'rke2']);
-
-/**
- * Since this version, a kubeadm upgrade points the kubelet at its local API server (ControlPlaneKubeletLocalMode: kubernetes#125780,
- * enabled by default in kubernetes#129956).
- */
-const KUBELET_LOCAL_SINCE = parseVersion('1.33.0')!;
-
 /** The version range of the API servers that a component certainly uses, and of those that it may use. */
-function reachOf(component: Component, local: string, api: Reach, installer: string | undefined): { surely: Reach; maybe: Reach } {
+function reachOf(component: Component, local: string, api: Reach, platform: Platform | undefined): { surely: Reach; maybe: Reach } {
   const all = { surely: api, maybe: api };
   const own = { oldest: local, newest: local };
-  const isKubeadmKubelet = component === 'kubelet' && installer === 'kubeadm' && local !== '';
-  if (local !== '' && (component === 'kubelet' || component === 'kube-proxy') && ONE_PROCESS.has(installer ?? ''))
+  if (local === '') return all;
+  const isLocalKubelet = component === 'kubelet' && isSince(local, platform?.localKubeletSince);
+  if (isLocalKubelet || (platform?.bundlesKubelet && (component === 'kubelet' || component === 'kube-proxy')))
     return { surely: own, maybe: own };
-  if (isKubeadmKubelet && compareVersions(parseVersion(local)!, KUBELET_LOCAL_SINCE) >= 0) return { surely: own, maybe: own };
-  const controller = component === 'kube-controller-manager' || component === 'kube-scheduler';
-  if (!controller || local === '' || compareVersions(parseVersion(api.oldest)!, LOCAL_SINCE) < 0) return all;
-  if (installer === undefined) return { surely: own, maybe: api };
-  return LOCAL.has(installer) ? { surely: own, maybe: own } : all;
+  const isController = component === 'kube-controller-manager' || component === 'kube-scheduler';
+  if (!isController || !isSince(api.oldest, (platform ?? DEFAULT_PLATFORM).localControllersSince)) return all;
+  return { surely: own, maybe: platform ? own : api };
 }
 
 /** Instances of a component with the same version and the same `local` API server version, which is empty if the host has none. */

@@ -3,6 +3,7 @@ import type { ApiClient, Inventory, LoadBalancer, Node } from '../../model/inven
 import type { VirtualIp } from '../../model/virtual-ip.js';
 import { memoize } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
+import { platformOf } from '../../platforms/detect.js';
 import { holdersOf, splitEndpoint, VIRTUAL_IP } from './address-index.js';
 import type { Edge } from './edge.js';
 import type { EntityId } from './entity.js';
@@ -30,16 +31,17 @@ export interface ApiEndpoint {
   readonly place: Place;
 }
 
-const JOIN: EntityId = 'Component kubeadm-join';
+/** A node that joins the cluster. */
+export const JOINING_NODE: EntityId = 'Component kubeadm-join';
 const CLIENTS: Readonly<Record<ApiClient['name'], Pick<ApiEndpoint, 'client' | 'via' | 'when'>>> = {
   kubelet: { client: 'Component kubelet', via: 'server of its kubeconfig', when: 'run' },
   'kube-proxy': { client: 'Component kube-proxy', via: 'server of its kubeconfig', when: 'run' },
   'controller-manager': { client: 'Component kube-controller-manager', via: 'server of its kubeconfig', when: 'run' },
   scheduler: { client: 'Component kube-scheduler', via: 'server of its kubeconfig', when: 'run' },
   kubectl: { client: 'Component kubectl', via: 'server of its kubeconfig', when: 'request' },
-  kubeadm: { client: JOIN, via: 'controlPlaneEndpoint in kubeadm-config', when: 'start' },
-  'cluster-info': { client: JOIN, via: 'server in cluster-info', when: 'start' },
-  discovery: { client: JOIN, via: 'apiServerEndpoint of the join configuration', when: 'start' },
+  kubeadm: { client: JOINING_NODE, via: 'controlPlaneEndpoint in kubeadm-config', when: 'start' },
+  'cluster-info': { client: JOINING_NODE, via: 'server in cluster-info', when: 'start' },
+  discovery: { client: JOINING_NODE, via: 'apiServerEndpoint of the join configuration', when: 'start' },
 };
 
 /** What an address of the API leads to. */
@@ -78,9 +80,10 @@ export const apiEndpointsOf = memoize((inventory: Inventory): readonly ApiEndpoi
   return [...stated, ...assumedKubelet(inventory), ...ofWorkloads].map((one) => ({ ...one, path: apiPathOf(inventory, one.host) }));
 });
 
-/** No object shows a kubelet's kubeconfig. Installers give it the address that kube-proxy has; k3s and RKE2 balance on each node. */
-function assumedKubelet({ apiClients = [], controlPlane, kubernetesVersion = '' }: Inventory): Omit<ApiEndpoint, 'path'>[] {
-  if (apiClients.some(({ name, nodes }) => name === 'kubelet' && !nodes) || /\+(?:k3s|rke2)/.test(kubernetesVersion)) return [];
+/** No object shows a kubelet's kubeconfig. Installers give it the address that kube-proxy has, unless each node balances itself. */
+function assumedKubelet(inventory: Inventory): Omit<ApiEndpoint, 'path'>[] {
+  const { apiClients = [], controlPlane } = inventory;
+  if (apiClients.some(({ name, nodes }) => name === 'kubelet' && !nodes) || platformOf(inventory)?.balancesOnEachNode) return [];
   const proxy = apiClients.find(({ name, nodes }) => name === 'kube-proxy' && !nodes);
   const source = proxy ?? controlPlane;
   if (source?.endpoint === undefined) return [];

@@ -7,10 +7,12 @@ import {
   clusterStep,
   defineProgram,
   type Program,
+  type ProgramGroup,
+  programGroup,
   READ_ONLY,
   type Reading,
-  UNKNOWN,
   type Subcommand,
+  UNKNOWN,
 } from '../../runbooks/commands/program.js';
 import {
   createPool,
@@ -204,8 +206,10 @@ const virtualMachines = defineProgram({
   },
 });
 
-export const az: Program = withWaitGates(
+const az: Program = withWaitGates(
   withListFlags(/^(?:-z|--(?:zones|labels|tags|machine-names|ids|instance-ids))$/, (args, command) =>
     (args[0] === 'vm' || args[0] === 'vmss' ? virtualMachines : args[1] === 'scale' ? scaleCluster : read)(args, command),
   ),
 );
+
+export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true, managesCloud: true }, { az })];

@@ -2,8 +2,14 @@
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { apiGroupOf, isKind, kindOf, nameOf, namespaceOf } from '../../gitops/desired/object.js';
-import { type Json, listAt, recordAt, recordOf, textAt, valueAt } from '../../model/values.js';
-import type { Declaration, ObservedCluster, Rollout, SourceDocument, VersionSource } from '../../gitops/versions/declaration.js';
+import type {
+  Declaration,
+  ObservedCluster,
+  Rollout,
+  SourceDocument,
+  VersionSource,
+  VersionSources,
+} from '../../gitops/versions/declaration.js';
 import {
   amountAt,
   controlPlaneOf,
@@ -14,12 +20,13 @@ import {
   upgradePool,
   workersOf,
 } from '../../gitops/versions/steps.js';
+import { type Json, listAt, recordAt, recordOf, textAt, valueAt } from '../../model/values.js';
 
 const GROUP = 'cluster.x-k8s.io';
 
 type Details = Omit<Declaration, 'tool' | 'subject'>;
 
-export const clusterApi: VersionSource = (document) => {
+const clusterApi: VersionSource = (document) => {
   const details = detailsOf(document);
   if (!details) return [];
   const fits: Declaration['fits'] = (observed, previous) => mayBeWorkloadCluster(details.cluster, observed, previous);
@@ -141,3 +148,5 @@ function topology(document: SourceDocument): Details {
   const chained = (valueAt(clusterClass, 'spec.kubernetesVersions') ?? valueAt(clusterClass, 'spec.upgrade.external')) !== undefined;
   return { scope: 'cluster', field: 'spec.topology.version', cluster: nameOf(document), chained, rollout };
 }
+
+export const versions: VersionSources = { objects: [clusterApi] };

@@ -1,5 +1,5 @@
 /** https://docs.digitalocean.com/reference/doctl/reference/kubernetes/cluster/upgrade */
-import { aliases, defineProgram, type Program, type Subcommand } from '../../runbooks/commands/program.js';
+import { aliases, defineProgram, type Program, type ProgramGroup, programGroup, type Subcommand } from '../../runbooks/commands/program.js';
 import { versionIn } from '../../runbooks/commands/versions.js';
 
 const upgrade: Subcommand = {
@@ -17,10 +17,12 @@ const upgrade: Subcommand = {
 const inBothSpellings = (subcommands: string): string =>
   subcommands.replaceAll(/[^\s,][^,]*/g, (subcommand) => `kubernetes ${subcommand}, k8s ${subcommand}`);
 
-export const doctl: Program = defineProgram({
+const doctl: Program = defineProgram({
   modelled: 'h|help',
   irrelevant: 't|access-token= u|api-url= c|config= context=',
   readOnly: inBothSpellings('cluster get, cluster list, cluster get-upgrades, cluster node-pool list, options'),
   inert: `auth, ${inBothSpellings('cluster kubeconfig')}`,
   subcommands: aliases(inBothSpellings('cluster upgrade'), upgrade),
 });
+
+export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true }, { doctl })];

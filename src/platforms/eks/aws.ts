@@ -1,7 +1,6 @@
 /** https://docs.aws.amazon.com/cli/latest/reference/eks, ec2 and autoscaling. Every change returns while it is still in progress. */
 import type { NewPool } from '../../model/rollout.js';
 import { parseAmount, type PartialOptions } from '../../read/pools/configuration.js';
-import { PLATFORMS } from '../rollouts.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import {
   clusterStep,
@@ -34,6 +33,7 @@ import {
   withWaitGates,
 } from '../../runbooks/commands/programs/node-pools.js';
 import { onMachines, POWER_ON, powerCommand, REBOOT, REQUEST_SHUTDOWN } from '../../runbooks/commands/programs/power.js';
+import { NODE_GROUPS } from './platform.js';
 
 export const DEFAULT_NODE_GROUP_SIZE = 2;
 
@@ -91,7 +91,7 @@ function createGroup(args: Arguments, parsed: FlagParser): Reading {
 function addTaint(group: string | undefined, text: string): Reading {
   const [taint, ...others] = parseTaints(text) ?? [];
   if (group === undefined || !taint || others.length > 0 || text.includes('removeTaints')) return UNKNOWN;
-  const nodes = { labels: { [PLATFORMS.eks.poolLabel!]: group } };
+  const nodes = { labels: { [NODE_GROUPS.poolLabel]: group } };
   return clusterStep({ action: 'taint', nodes, taint: `${taint.key}${taint.value ? `=${taint.value}` : ''}:${taint.effect}` });
 }
 

@@ -4,10 +4,11 @@ import { resourcesOf } from '../../model/resource.js';
 import { numericAt, scalarAt, valuesAt } from '../../model/values.js';
 import type { NewPool } from '../../model/rollout.js';
 import { matchesGlob } from '../../source/paths.js';
+import { poolLabelsOf } from '../rollouts.js';
 import { DEFAULT_NODE_GROUP_SIZE, osImageOf } from './aws.js';
 import { taintOf } from '../../runbooks/commands/programs/new-pools.js';
-import { EKSCTL_CONFIG } from '../../read/pools/configuration.js';
-import { poolLabelsOf } from '../rollouts.js';
+import { EKSCTL_CONFIG } from './configuration.js';
+import { NODE_GROUPS } from './platform.js';
 
 /** Taints are a list of objects, or a map from key to `value:Effect`. */
 function taintsOf(group: unknown): NonNullable<NewPool['taints']> {
@@ -37,7 +38,7 @@ function poolOf(group: unknown): NewPool {
 
 /** The groups that match one of the globs and have no nodes yet, by name. */
 export function configuredPools(inventory: Inventory, globs: readonly string[]): Map<string, NewPool> {
-  const existing = new Set(inventory.nodes.flatMap((node) => poolLabelsOf('eksctl').map((label) => labelOf(node, label))));
+  const existing = new Set(inventory.nodes.flatMap((node) => poolLabelsOf(NODE_GROUPS).map((label) => labelOf(node, label))));
   const groups = resourcesOf(inventory, EKSCTL_CONFIG).flatMap(({ content }) =>
     ['managedNodeGroups', 'nodeGroups'].flatMap((field) => valuesAt(content, field)),
   );

@@ -2,7 +2,6 @@
 import type { PartialOptions } from '../../read/pools/configuration.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import { clusterStep, defineProgram, type Program, READ_ONLY, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
-import { PLATFORMS } from '../rollouts.js';
 import { DEFAULT_NODE_GROUP_SIZE, osImageOf, updateAddon } from './aws.js';
 import { createPool, labelsOf, parseCount, parseList, resizePool, soleItem } from '../../runbooks/commands/programs/new-pools.js';
 import {
@@ -15,6 +14,7 @@ import {
   upgradePool,
   withParsedFlags,
 } from '../../runbooks/commands/programs/node-pools.js';
+import { NODE_GROUPS } from './platform.js';
 
 const groupOf = ({ value, operands, unknown }: Arguments): string | undefined =>
   value('name') ?? (unknown.length > 0 ? undefined : operands[0]);
@@ -73,7 +73,7 @@ const drainGroup: Subcommand = {
   read: withParsedFlags((args, parsed) => {
     const group = groupOf(args);
     if (group === undefined) return UNKNOWN;
-    if (args.has('undo')) return clusterStep({ action: 'uncordon', nodes: { labels: { [PLATFORMS.eksctl.poolLabel!]: group } } });
+    if (args.has('undo')) return clusterStep({ action: 'uncordon', nodes: { labels: { [NODE_GROUPS.poolLabel]: group } } });
     return onPool('eksctl', group, drainSettings(args, parsed), { action: 'drain', batch: parsed('parallel', parseBatch) ?? 1 });
   }),
 };

@@ -1,13 +1,12 @@
 import { type Inventory, labelOf } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
-import { PLATFORMS } from '../rollouts.js';
 import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
+import { NODE_GROUPS } from './platform.js';
 
-const MANAGED_LABEL = PLATFORMS.eks.poolLabel!;
-const EKSCTL_LABEL = PLATFORMS.eks.poolLabelAlias!;
+const { poolLabel: MANAGED_LABEL, poolLabelAlias: EKSCTL_LABEL } = NODE_GROUPS;
 
 /** A self-managed node group has only the label of eksctl, and EKS does not drain it. */
-export function withSelfManagedGroups(plan: Plan, { nodes }: Inventory): Plan {
+export function steps(plan: Plan, { nodes }: Inventory): Plan {
   return rewriteActions(plan, (step) => {
     const { action, rollout } = step;
     const group = step.nodes?.labels?.[MANAGED_LABEL];

@@ -1,7 +1,7 @@
 /** https://cloud.google.com/sdk/gcloud/reference/container/clusters/upgrade, container/node-pools and compute/instances */
 import { parseAmount, type PartialOptions } from '../../read/pools/configuration.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
-import { defineProgram, type Program, type Reading } from '../../runbooks/commands/program.js';
+import { defineProgram, type Program, type ProgramGroup, programGroup, type Reading } from '../../runbooks/commands/program.js';
 import {
   createPool,
   labelsOf,
@@ -111,6 +111,6 @@ const read = defineProgram({
   },
 });
 
-export const gcloud: Program = withWaitGates((args, command) =>
-  read(args[0] === 'alpha' || args[0] === 'beta' ? args.slice(1) : args, command),
-);
+const gcloud: Program = withWaitGates((args, command) => read(args[0] === 'alpha' || args[0] === 'beta' ? args.slice(1) : args, command));
+
+export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true, managesCloud: true }, { gcloud })];

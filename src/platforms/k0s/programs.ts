@@ -1,10 +1,19 @@
 /** k0sproject/k0s `docs/upgrade.md`; k0sproject/k0sctl `README.md`. */
-import { always, defineProgram, described, type Program, SLOW_INERT, tagged } from '../../runbooks/commands/program.js';
+import {
+  always,
+  defineProgram,
+  described,
+  type Program,
+  type ProgramGroup,
+  programGroup,
+  SLOW_INERT,
+  tagged,
+} from '../../runbooks/commands/program.js';
 import { onUnits } from '../../runbooks/commands/programs/systemctl.js';
 
 const backup = always(tagged(SLOW_INERT, { 'backs-up-etcd': true }));
 
-export const k0s: Program = defineProgram({
+const k0s: Program = defineProgram({
   modelled: 'h|help',
   irrelevant: 'd|debug v|verbose data-dir=',
   readOnly: 'status, version, sysinfo, etcd member-list, kubeconfig admin, config validate, token list',
@@ -18,7 +27,7 @@ export const k0s: Program = defineProgram({
   },
 });
 
-export const k0sctl: Program = defineProgram({
+const k0sctl: Program = defineProgram({
   modelled: 'dry-run h|help',
   irrelevant: 'c|config= d|debug',
   readOnly: 'kubeconfig, version, init',
@@ -26,8 +35,10 @@ export const k0sctl: Program = defineProgram({
     apply: {
       modelled: 'no-drain',
       irrelevant: 'kubeconfig-out= kubeconfig-api-address= kubeconfig-user= kubeconfig-cluster= disable-downgrade-check',
-      read: ({ has }) => ({ effect: { kind: 'cluster-upgrade', by: 'k0sctl', drains: !has('no-drain') } }),
+      read: ({ has }) => ({ effect: { kind: 'cluster-upgrade', by: 'installer', drains: !has('no-drain') } }),
     },
     backup,
   },
 });
+
+export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true }, { k0sctl }), programGroup({}, { k0s })];

@@ -1,15 +1,12 @@
-/**
- * k3s, RKE2 and their installers. The k3s installer restarts the service unless told not to; the RKE2 installer never does
- * (https://docs.k3s.io/upgrades/manual, https://docs.k3s.io/reference/env-variables, https://docs.rke2.io/upgrades/manual_upgrade).
- */
-import { hasUnknown, type SimpleCommand } from '../../source/shell.js';
+/** The programs of k3s. Those of RKE2 have the same subcommands. */
 import {
   defineProgram,
   INERT,
   type Program,
+  type ProgramGroup,
+  programGroup,
   QUICK_CHANGE,
   READ_ONLY,
-  type Reading,
   tagged,
   UNKNOWN,
 } from '../../runbooks/commands/program.js';
@@ -39,46 +36,6 @@ export const killAll =
 /** https://docs.k3s.io/installation/uninstall */
 export const uninstall: Program = () => ({ effect: { kind: 'uninstall-node' } });
 
-/** Undefined if no word is the URL of an installer or a release. */
-export function distributionDownload(words: readonly string[]): Reading | undefined {
-  for (const word of words) {
-    const name = /^(?:https?:\/\/)?get\.(k3s|rke2|k0s)\.(?:io|sh)\b/.exec(word)?.[1];
-    if (name !== undefined) return { effect: { kind: 'download-installer', distribution: name }, immediate: true };
-    const version = /\/(?:k3s|rke2|k0s)\/releases\/download\/(v[\w.]+\+[\w.]+)\//.exec(word.replace('%2B', '+'))?.[1];
-    if (version !== undefined) return { effect: { kind: 'install', version, starts: false, role: 'control-plane' }, immediate: true };
-  }
-  return undefined;
-}
-
-/** Settings that only say where and how a node registers, or who may read the kubeconfig. */
-const REGISTRATION =
-  /^(?:--(?:server|cluster-init|(?:agent-)?token(?:-file)?|write-kubeconfig-mode)|K3S_(?:URL|(?:AGENT_)?TOKEN(?:_FILE)?|KUBECONFIG_MODE))$/;
-
-/** The names of the options and variables that the installer passes on to the service. Their values may be credentials. */
-function serviceSettings(args: readonly string[], environment: SimpleCommand['environment']): string[] {
-  const options = args.flatMap((word) => /^--[a-z][\w-]*/.exec(word) ?? []);
-  const variables = Object.keys(environment).filter((name) => name.startsWith('K3S_'));
-  const others = args.some(
-    (word, index) => hasUnknown(word) && !/^--?[a-z][\w-]+|^-t$/.test(word.includes('=') ? word : (args[index - 1] ?? '')),
-  );
-  return [...new Set([...options, ...variables])].filter((name) => !REGISTRATION.test(name)).concat(others ? 'those in a variable' : []);
-}
-
-/** The shell that a downloaded installer is piped into. */
-export function installer(name: string, { words, environment }: SimpleCommand): Reading {
-  const setting = (suffix: string): string => environment[`${name === 'k0s' ? '' : 'INSTALL_'}${name.toUpperCase()}_${suffix}`] ?? '';
-  const args = [...words, ...setting('EXEC').split(' '), setting('TYPE')];
-  const isServer = args.some((word) => /^(?:server$|--cluster-init|--server)/.test(word));
-  const isAgent = args.includes('agent') || ('K3S_URL' in environment && !isServer);
-  const starts = name === 'k3s' && setting('SKIP_START') !== 'true' && setting('SKIP_ENABLE') !== 'true';
-  const requested = setting('VERSION');
-  const version = /^v[\w.+-]+$/.exec(requested)?.[0] ?? (requested === '' ? /^v\d+\.\d+$/.exec(setting('CHANNEL'))?.[0] : undefined);
-  const settings = name === 'k3s' ? serviceSettings(args, environment) : [];
-  return {
-    ...(settings.length > 0 && { unreadContent: `the installer's settings (${settings.join(', ')})` }),
-    effect: { kind: 'install', version, starts, role: isAgent ? 'worker' : 'control-plane' },
-    looksDisruptive: starts,
-    immediate: !starts,
-    ...(hasUnknown(requested) && { unknownVersion: requested }),
-  };
-}
+export const programs: readonly ProgramGroup[] = [
+  programGroup({}, { k3s: distribution, 'k3s-killall.sh': killAll('k3s'), 'k3s-uninstall.sh k3s-agent-uninstall.sh': uninstall }),
+];

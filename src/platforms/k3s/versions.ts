@@ -1,10 +1,10 @@
 /** The version variables of k3s and RKE2 roles. Each role has its own procedure, so only the versions are checked. */
+import type { VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
 import { textAt } from '../../model/values.js';
-import type { VersionSource } from '../../gitops/versions/declaration.js';
 
 const FIELDS = ['k3s_version', 'k3s_release_version', 'rke2_version', 'k3s_cluster.vars.k3s_version'];
 
-export const ansibleVariables: VersionSource = ({ value }) =>
+const ansibleVariables: VersionSource = ({ value }) =>
   FIELDS.filter((field) => textAt(value, field) !== undefined).map((field) => ({
     tool: 'Ansible',
     subject: field,
@@ -12,3 +12,5 @@ export const ansibleVariables: VersionSource = ({ value }) =>
     field,
     rollout: () => ({ notSimulated: 'the rollout depends on the playbook, which premortem lint can check' }),
   }));
+
+export const versions: VersionSources = { files: [ansibleVariables] };

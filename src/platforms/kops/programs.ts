@@ -1,9 +1,18 @@
 /** kubernetes/kops `cmd/kops/rolling-update_cluster.go` and `docs/operations/rolling-update.md` */
 import type { PartialOptions } from '../../read/pools/configuration.js';
-import { PLATFORMS } from '../rollouts.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
-import { clusterStep, defineProgram, type Program, READ_ONLY, type Reading, UNKNOWN } from '../../runbooks/commands/program.js';
+import {
+  clusterStep,
+  defineProgram,
+  type Program,
+  type ProgramGroup,
+  programGroup,
+  READ_ONLY,
+  type Reading,
+  UNKNOWN,
+} from '../../runbooks/commands/program.js';
 import { configurePool, type FlagParser, parseDuration, rolloutOf, withParsedFlags } from '../../runbooks/commands/programs/node-pools.js';
+import { INSTANCE_GROUPS } from './platform.js';
 
 const listOf = ({ all }: Arguments, flag: string): string[] => all(flag).flatMap((list) => list.split(','));
 
@@ -34,13 +43,13 @@ function rollingUpdate(args: Arguments, parsed: FlagParser): Reading {
   if (roles.includes(undefined)) return UNKNOWN;
   const selector = {
     ...(roles.length === 1 && { role: roles[0] }),
-    ...(groups.length === 1 && { labels: { [PLATFORMS.kops.poolLabel!]: groups[0] } }),
+    ...(groups.length === 1 && { labels: { [INSTANCE_GROUPS.poolLabel]: groups[0] } }),
   };
   const rollout = rolloutOf('kops', { pools: groups.length > 1 ? groups : undefined, ...settingsOf(args, parsed) });
   return clusterStep({ action: 'replace', nodes: Object.keys(selector).length > 0 ? selector : ['*'], rollout });
 }
 
-export const kops: Program = defineProgram({
+const kops: Program = defineProgram({
   modelled: 'h|help',
   irrelevant: 'name= state= config= v=',
   readOnly: 'get, validate, version',
@@ -66,3 +75,5 @@ export const kops: Program = defineProgram({
     'reconcile cluster': { modelled: 'y|yes', read: withParsedFlags(rollingUpdate) },
   },
 });
+
+export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true }, { kops })];

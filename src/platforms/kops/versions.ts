@@ -4,13 +4,13 @@
 import { groupBy } from '../../model/group-by.js';
 import { isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { isKind, nameOf } from '../../gitops/desired/object.js';
-import { type Json, recordAt } from '../../model/values.js';
-import type { Declaration, SourceDocument, VersionSource } from '../../gitops/versions/declaration.js';
+import type { Declaration, SourceDocument, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
 import { amountAt, controlPlaneOf, rolloutOf, upgradePool, workersOf } from '../../gitops/versions/steps.js';
+import { type Json, recordAt } from '../../model/values.js';
 
 const GROUP = 'kops.k8s.io';
 
-export const kops: VersionSource = (document) => {
+const kops: VersionSource = (document) => {
   if (!isKind(document, GROUP, 'Cluster')) return [];
   const rollout: Declaration['rollout'] = (to, { inventory }) => {
     const groups = groupBy([...controlPlaneOf(inventory), ...workersOf(inventory)], instanceGroupOf);
@@ -43,3 +43,5 @@ function upgradeGroup(cluster: SourceDocument, name: string, nodes: readonly Nod
   const maxSurge = nodes.some(isControlPlane) ? 0 : amountAt(strategy, 'maxSurge');
   return upgradePool(name, nodes, to, { platform: 'kops', maxSurge, maxUnavailable: amountAt(strategy, 'maxUnavailable') });
 }
+
+export const versions: VersionSources = { files: [kops], fileGroup: GROUP };

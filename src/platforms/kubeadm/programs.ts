@@ -8,6 +8,8 @@ import {
   hostStep,
   INERT,
   type Program,
+  type ProgramGroup,
+  programGroup,
   type Reading,
   type Subcommand,
   tagged,
@@ -20,7 +22,7 @@ const renew: Subcommand = { irrelevant: 'cert-dir= config=', read: () => tagged(
 const UPGRADE_FLAGS = 'certificate-renewal etcd-upgrade';
 const patchesOf = ({ has }: Arguments): Pick<Reading, 'unreadContent'> => (has('patches') ? { unreadContent: 'the patches' } : {});
 
-export const kubeadm: Program = defineProgram({
+const kubeadm: Program = defineProgram({
   modelled: 'dry-run h|help',
   irrelevant: 'kubeconfig= rootfs= v= vmodule= ignore-preflight-errors=',
   readOnly: 'certs check-expiration, upgrade plan, upgrade diff, version, config images list, config print, token list',
@@ -37,7 +39,7 @@ export const kubeadm: Program = defineProgram({
         if (first === undefined || first === 'phase') return UNKNOWN;
         const exact = operands.find((operand) => /^v?\d+\.\d+\.\d+/.test(operand) && !hasUnknown(operand));
         const version = exact ?? (hasUnknown(first) ? undefined : versionIn(first));
-        const effect = { kind: 'kubeadm-upgrade', applies: true } as const;
+        const effect = { kind: 'installer-upgrade', applies: true } as const;
         const unread = { unknownFlags: has('config') ? ['--config'] : [], ...patchesOf(args) };
         return version === undefined ? { effect, ...unread, unknownVersion: first } : { effect: { ...effect, version }, ...unread };
       },
@@ -47,12 +49,12 @@ export const kubeadm: Program = defineProgram({
     'upgrade node': {
       modelled: 'patches=',
       irrelevant: UPGRADE_FLAGS,
-      read: (args) => ({ effect: { kind: 'kubeadm-upgrade', applies: false }, ...patchesOf(args) }),
+      read: (args) => ({ effect: { kind: 'installer-upgrade', applies: false }, ...patchesOf(args) }),
     },
     reset: {
       irrelevant: 'f|force cert-dir= cleanup-tmp-dir cri-socket=',
       read: ({ operands }) =>
-        tagged(operands[0] === 'phase' ? UNKNOWN : { effect: { kind: 'kubeadm-reset' } }, { 'may-remove-etcd-member': true }),
+        tagged(operands[0] === 'phase' ? UNKNOWN : { effect: { kind: 'reset-node' } }, { 'may-remove-etcd-member': true }),
     },
     join: {
       modelled: 'experimental-control-plane|control-plane apiserver-advertise-address= patches=',
@@ -74,3 +76,5 @@ export const kubeadm: Program = defineProgram({
     init: { read: ({ operands }) => (operands[0] === 'phase' ? UNKNOWN : described('creates a new control plane', true)) },
   },
 });
+
+export const programs: readonly ProgramGroup[] = [programGroup({ actsOnHost: true, succeeds: true }, { kubeadm })];

@@ -24,7 +24,7 @@ function readUpgrade({ calls, flow }: CommandEffects): Upgrade | undefined {
   for (const call of flow === 'sequential' ? significantCalls(calls) : []) {
     const { effect } = call;
     const { component, operation } = hostStepOf(call);
-    if (effect.kind === 'kubeadm-upgrade') {
+    if (effect.kind === 'installer-upgrade') {
       upgrade.runsKubeadm = true;
       if (effect.applies) upgrade.applies = true;
       upgrade.applied = effect.version ?? upgrade.applied;

@@ -1,12 +1,12 @@
 /** kubeadm's ClusterConfiguration. The upgrade is a manual procedure, so only the versions are checked. */
 import { isApiObject, isKind } from '../../gitops/desired/object.js';
+import type { VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
 import { textAt } from '../../model/values.js';
-import type { VersionSource } from '../../gitops/versions/declaration.js';
 
 export const isKubeadmConfiguration = (value: unknown): boolean =>
   isApiObject(value) && isKind({ value }, 'kubeadm.k8s.io', 'ClusterConfiguration');
 
-export const kubeadm: VersionSource = ({ value }) =>
+const kubeadm: VersionSource = ({ value }) =>
   isKubeadmConfiguration(value)
     ? [
         {
@@ -19,3 +19,5 @@ export const kubeadm: VersionSource = ({ value }) =>
         },
       ]
     : [];
+
+export const versions: VersionSources = { files: [kubeadm] };

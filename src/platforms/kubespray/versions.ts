@@ -1,8 +1,8 @@
 /** Order and defaults: kubernetes-sigs/kubespray `playbooks/upgrade_cluster.yml` and `roles/upgrade/pre-upgrade`. */
 import { countOf, type Inventory, type Node } from '../../model/inventory.js';
-import { type Json, numberAt, textAt, valueAt } from '../../model/values.js';
-import type { Declaration, Rollout, SourceDocument, VersionSource } from '../../gitops/versions/declaration.js';
+import type { Declaration, Rollout, SourceDocument, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
 import { controlPlaneOf, durationAt, namesOf, rolloutOf, workersOf } from '../../gitops/versions/steps.js';
+import { type Json, numberAt, textAt, valueAt } from '../../model/values.js';
 
 const WORKER_BATCH_SHARE = 0.2;
 const DRAIN_TIMEOUT = '360s';
@@ -13,7 +13,7 @@ const PREFIXES = ['', 'all.vars.', 'k8s_cluster.vars.', 'all.children.k8s_cluste
 
 const inventoryFolderOf = (file: string): string => file.replace(/(?:^|\/)(?:group_vars\/.*|[^/]*)$/, '');
 
-export const kubespray: VersionSource = (document) =>
+const kubespray: VersionSource = (document) =>
   PREFIXES.filter((prefix) => valueAt(document.value, `${prefix}kube_version`) !== undefined).map(
     (prefix): Declaration => ({
       tool: 'kubespray',
@@ -58,3 +58,5 @@ function upgradeCluster(variables: Json, to: string, inventory: Inventory): Roll
   const batch = Math.max(1, Math.floor(workers.reduce((sum, node) => sum + countOf(node), 0) * WORKER_BATCH_SHARE));
   return rolloutOf([...play('control-plane', controlPlaneOf(inventory), 1, ['apiserver-ready']), ...play('workers', workers, batch, [])]);
 }
+
+export const versions: VersionSources = { files: [kubespray] };

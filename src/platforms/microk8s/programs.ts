@@ -6,6 +6,8 @@ import {
   hostStep,
   INERT,
   type Program,
+  type ProgramGroup,
+  programGroup,
   READ_ONLY,
   type Subcommand,
   tagged,
@@ -16,7 +18,7 @@ import { onUnits } from '../../runbooks/commands/programs/systemctl.js';
 
 const SNAP = 'microk8s';
 
-export const microk8s: Program = defineProgram({
+const microk8s: Program = defineProgram({
   modelled: 'h|help',
   readOnly: 'version, config, inspect',
   inert: 'add-node',
@@ -35,7 +37,7 @@ export const microk8s: Program = defineProgram({
       read: ({ has }) => hostStep({ action: 'add', role: has('worker') ? 'worker' : 'control-plane' }),
     },
     // `scripts/wrappers/leave.py` removes the node from dqlite and resets it; `remove_node.py` deletes its Node.
-    leave: { read: () => ({ effect: { kind: 'kubeadm-reset' } }) },
+    leave: { read: () => ({ effect: { kind: 'reset-node' } }) },
     'remove-node': {
       irrelevant: 'force',
       read: ({ operands }) => (operands.length === 1 ? { effect: { kind: 'delete-nodes', nodes: { names: operands } } } : UNKNOWN),
@@ -70,7 +72,7 @@ const service = (operation: 'start' | 'stop' | 'restart'): Subcommand => ({
         ),
 });
 
-export const snap: Program = defineProgram({
+const snap: Program = defineProgram({
   modelled: 'h|help',
   readOnly: 'list, info, find, changes, change, tasks, services, logs, version, get',
   inert: 'alias, save, switch',
@@ -88,3 +90,5 @@ export const snap: Program = defineProgram({
     restart: service('restart'),
   },
 });
+
+export const programs: readonly ProgramGroup[] = [programGroup({ actsOnHost: true }, { microk8s, snap })];

@@ -20,18 +20,18 @@ const DEFAULT_POOL: Caveat = {
  */
 function rebootPool(command: ActionStep, role: string): Step {
   const step = { ...command, id: `${command.id}/${role}` };
-  const steps = [
+  const perNode = [
     platformDrain(step, { onDrainTimeout: 'fail' }),
     derivedStep(step, 'reboot', { mode: 'graceful', gates: role === 'worker' ? ['node-ready'] : ['node-ready', 'etcd-healthy'] }),
     derivedStep(step, 'uncordon'),
   ];
   return backgroundSequence(step, [
-    { kind: 'each', id: step.id, at: step.at, gates: [], unwritten: true, nodes: { names: [], role }, batch: 1, steps },
+    { kind: 'each', id: step.id, at: step.at, gates: [], unwritten: true, nodes: { names: [], role }, batch: 1, steps: perNode },
   ]);
 }
 
 /** `oc adm reboot-machine-config-pool` only starts the reboots; `oc adm wait-for-node-reboot` waits for them. */
-export function withMachineConfigPools(plan: Plan, inventory: Inventory): Plan {
+export function steps(plan: Plan, inventory: Inventory): Plan {
   const running: BackgroundRollout[] = [];
   const awaitedAt = (step: ActionStep): ActionStep[] => waitFor(step, 'reboots', awaitedBy(step, running));
   return rewriteActions(plan, (step) => {

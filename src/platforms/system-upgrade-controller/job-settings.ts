@@ -3,9 +3,9 @@ import { UPGRADE_PLAN_FIELDS } from '../../addons/fields/nodes.js';
 import { milliseconds } from '../../model/duration.js';
 import type { Workload } from '../../model/inventory.js';
 import { unreadFields } from '../../model/resource-fields.js';
-import { PLATFORMS } from '../rollouts.js';
 import { type Cursor, integer, text } from '../../read/kubectl/cursor.js';
 import { tolerationsOf } from '../../read/kubectl/podspec.js';
+import { JOB_DEADLINE } from './platform.js';
 
 export interface UpgradeJobs {
   readonly tolerations?: Workload['tolerations'];
@@ -29,7 +29,7 @@ export function drainLimit(spec: Cursor, drain: Cursor): string | undefined {
   const limits = [
     // A number is nanoseconds.
     typeof timeout === 'number' ? `${Math.ceil(timeout / 1e9)}s` : (text(drain, 'timeout') ?? '0s'),
-    deadline === undefined ? PLATFORMS['system-upgrade-controller'].update.drainTimeout! : `${deadline}s`,
+    deadline === undefined ? JOB_DEADLINE : `${deadline}s`,
   ];
   return limits.filter((limit) => milliseconds(limit)).sort((a, b) => milliseconds(a)! - milliseconds(b)!)[0];
 }

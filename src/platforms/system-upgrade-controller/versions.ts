@@ -2,22 +2,20 @@
 import { factsOf } from '../../gitops/desired/apply.js';
 import { isKind, nameOf } from '../../gitops/desired/object.js';
 import { mergeValues } from '../../gitops/desired/values.js';
-import { numberAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
+import { recordAt, textAt, valueAt } from '../../model/values.js';
 import { imageOf } from '../../read/kubectl/image.js';
-import type { Declaration, SourceDocument, VersionSource } from '../../gitops/versions/declaration.js';
-import { hasNodeOfSelectedRole, mayTargetControlPlane, selectedNodes } from '../../gitops/versions/node-selector.js';
+import type { Declaration, SourceDocument, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
+import { hasNodeOfSelectedRole, mayTargetControlPlane } from '../../gitops/versions/node-selector.js';
 import { NO_NODES } from '../../gitops/versions/steps.js';
-import { upgradeKubernetes, upgradeTalos } from '../talos/upgrades.js';
+import { talosPlan } from '../talos/upgrades.js';
 
-export const systemUpgrade: VersionSource = (document) => {
+const systemUpgrade: VersionSource = (document) => {
   if (!isKind(document, 'upgrade.cattle.io', 'Plan')) return [];
   const details = distributionPlan(document) ?? talosPlan(document);
   return details ? [{ tool: 'system-upgrade-controller', subject: `Plan ${nameOf(document)}`, startsWhenAdded: true, ...details }] : [];
 };
 
-type Details = Omit<Declaration, 'tool' | 'subject'>;
-
-function distributionPlan({ value, file }: SourceDocument): Details | undefined {
+function distributionPlan({ value, file }: SourceDocument): Omit<Declaration, 'tool' | 'subject'> | undefined {
   const plan = factsOf({ value, place: { file, pointer: '' }, inputs: [], owners: [] })[0]?.upgradePlans?.[0];
   if (!plan) return undefined;
   const isPinnedByImage = imageOf(textAt(value, 'spec.upgrade.image') ?? '').version !== undefined;
@@ -35,16 +33,4 @@ function distributionPlan({ value, file }: SourceDocument): Details | undefined 
   };
 }
 
-function talosPlan({ value }: SourceDocument): Details | undefined {
-  const image = imageOf(textAt(value, 'spec.upgrade.image') ?? '').name;
-  const args = image === 'talosctl' ? textsAt(value, 'spec.upgrade.args') : [];
-  if (args.includes('upgrade-k8s')) return { scope: 'cluster', field: 'spec.version', rollout: upgradeKubernetes };
-  // tnu, the Talos node updater, only upgrades the operating system.
-  if (!args.includes('upgrade') && image !== 'tnu') return undefined;
-  return {
-    scope: 'talos',
-    field: 'spec.version',
-    rollout: (_, { inventory }) =>
-      upgradeTalos(selectedNodes(inventory, recordAt(value, 'spec.nodeSelector')), numberAt(value, 'spec.concurrency')),
-  };
-}
+export const versions: VersionSources = { objects: [systemUpgrade] };

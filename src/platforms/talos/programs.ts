@@ -1,4 +1,5 @@
-/** siderolabs/talos `cmd/talosctl/cmd/talos`, 1.7 to 1.14. The resulting steps depend on the cluster: see `resolve/talos.ts`. */
+/** siderolabs/talos `cmd/talosctl/cmd/talos`, 1.7 to 1.14. The resulting steps depend on the cluster: see `steps.ts`. */
+import type { NodeApiCall } from '../../model/effects.js';
 import { hasUnknown } from '../../source/shell.js';
 import {
   aliases,
@@ -6,10 +7,20 @@ import {
   described,
   INERT,
   type Program,
+  type ProgramGroup,
+  programGroup,
   READ_ONLY,
   type Subcommand,
   tagged,
 } from '../../runbooks/commands/program.js';
+
+/** As `steps.ts` simulates them. */
+const DISRUPTIONS: Readonly<Record<string, NodeApiCall['disruptions']>> = {
+  upgrade: ['upgrade', 'drain', 'reboot', 'restart'],
+  'upgrade-k8s': ['upgrade', 'restart'],
+  reboot: ['reboot', 'restart'],
+  shutdown: ['drain', 'shutdown'],
+};
 
 const call = (verb: string, modelled = '', irrelevant = ''): Subcommand => ({
   modelled,
@@ -18,8 +29,18 @@ const call = (verb: string, modelled = '', irrelevant = ''): Subcommand => ({
     const nodes = all('nodes')
       .flatMap((list) => list.split(','))
       .filter(Boolean);
+    const flags = Object.fromEntries(given.map(([name]) => [name, value(name)!]));
     return {
-      effect: { kind: 'talos', words: [verb, ...operands], nodes, flags: Object.fromEntries(given.map(([name]) => [name, value(name)!])) },
+      effect: {
+        kind: 'node-api',
+        words: [verb, ...operands],
+        nodes,
+        flags,
+        disruptions: DISRUPTIONS[verb] ?? [],
+        isClusterWide: verb === 'upgrade-k8s' || verb === 'health',
+        isCheck: verb === 'health',
+        isPlainReboot: verb === 'reboot' && !('drain' in flags) && !('mode' in flags),
+      },
       ...(verb === 'upgrade-k8s' && (value('to') === undefined || hasUnknown(value('to')!)) && { unknownVersion: value('to') ?? '' }),
       tags: verb === 'reset' ? ['may-remove-etcd-member'] : [],
     };
@@ -47,7 +68,7 @@ const configure: Subcommand = {
   },
 };
 
-export const talosctl: Program = defineProgram({
+const talosctl: Program = defineProgram({
   modelled: 'n|nodes= wait debug dry-run h|help',
   irrelevant: 'e|endpoints= talosconfig= context= cluster= timeout= insecure progress= siderov1-keys-dir=',
   readOnly: `get, version, dmesg, logs, events, containers, processes, stats, memory, disks, mounts, time, read, list, ls, dashboard,
@@ -77,3 +98,5 @@ export const talosctl: Program = defineProgram({
     'etcd remove-member': removeMember,
   },
 });
+
+export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true, namesNodes: true }, { talosctl })];

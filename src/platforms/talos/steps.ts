@@ -1,18 +1,17 @@
+import type { NodeApiCall } from '../../model/effects.js';
 import { findNode, type Inventory } from '../../model/inventory.js';
 import { type Action, type ActionStep, type Gate, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
 import { reachesControlPlane } from '../../model/targets.js';
 import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { canonical } from '../../read/join/addresses.js';
-import type { Effect } from '../../model/effects.js';
 import { hasUnknown } from '../../source/shell.js';
 import { isNodeVariable } from '../../runbooks/commands/parse.js';
 import { soleEffect } from '../../runbooks/commands/run-step.js';
 import { inferredEffects, rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
 import { selectNodes } from '../../read/pools/groups.js';
-import { PLATFORMS } from '../rollouts.js';
 import { backgroundSequence, derivedStep, platformDrain } from '../../read/pools/steps.js';
-
-type Call = Extract<Effect, { kind: 'talos' }>;
+import { TALOS_SERVICES } from './commands.js';
+import { DRAIN_TIMEOUT } from './platform.js';
 
 /**
  * Before this version, Talos drains the node itself, and refuses to upgrade a control-plane node while an etcd member is unhealthy
@@ -22,14 +21,13 @@ type Call = Extract<Effect, { kind: 'talos' }>;
 const UPGRADED_BY_CLIENT = parseVersion('1.13.0')!;
 /** Older installers wipe the EPHEMERAL partition without `--preserve` (siderolabs/talos v1.8.0 `hack/release.toml`). */
 const ALWAYS_PRESERVES = parseVersion('1.8.0')!;
-const SERVICES: ReadonlySet<string> = new Set(['etcd', 'kubelet']);
 
 /**
  * Expands `talosctl` commands into what Talos does (siderolabs/talos `internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go`). A
  * reboot stops pods without evicting them. An upgrade and a shutdown drain first, and an upgrade uncordons afterwards. A reset drains the
  * node, removes it from etcd and wipes it. Nodes are usually named by address.
  */
-export function withTalos(plan: Plan, inventory: Inventory): Plan {
+export function steps(plan: Plan, inventory: Inventory): Plan {
   const nameOf = (node: string): string => {
     if (findNode(inventory, node)) return node;
     const known = inventory.nodes.find(({ internalIP }) => internalIP !== undefined && canonical(internalIP) === canonical(node));
@@ -37,20 +35,20 @@ export function withTalos(plan: Plan, inventory: Inventory): Plan {
   };
   return rewriteActions(plan, (step, batch) => {
     const call = soleEffect(inferredEffects(step));
-    if (call?.kind !== 'talos') return undefined;
+    if (call?.kind !== 'node-api') return undefined;
     const isCurrentNode = call.nodes.length === 1 && isNodeVariable(call.nodes[0]!);
     const names = isCurrentNode ? [] : call.nodes.map(nameOf);
     const nodes = names.length > 0 ? { names } : (step.nodes ?? (batch || isCurrentNode ? undefined : soleNode(inventory)));
     const target = nodes ?? batch;
-    if ((target === undefined && !CLUSTER_WIDE.has(call.words[0]!)) || names.some(hasUnknown)) return undefined;
+    if ((target === undefined && !call.isClusterWide) || names.some(hasUnknown)) return undefined;
     const talos = talosFacts(call, inventory, target);
     if (RETURNS_BEFORE_REBOOT.has(call.words[0]!)) return stepsFor(call, { ...step, unawaited: true }, nodes, talos);
     if (waitsForNode(call, talos)) return stepsFor(call, step, nodes, talos);
     if (call.words[0] === 'reboot') return stepsFor(call, { ...step, async: true }, nodes, talos);
     const { gates, wait, ...command } = step;
-    const steps = stepsFor(call, { ...command, gates: [] }, nodes, talos);
+    const own = stepsFor(call, { ...command, gates: [] }, nodes, talos);
     const after = derivedStep(step, 'gate', { id: `${step.id}/return`, gates, ...(wait && { wait }), ...(nodes && { nodes }) });
-    return steps && [backgroundSequence(step, steps), after];
+    return own && [backgroundSequence(step, own), after];
   });
 }
 
@@ -58,7 +56,7 @@ export function withTalos(plan: Plan, inventory: Inventory): Plan {
 const soleNode = ({ nodes: [node, ...others] }: Inventory): NodeTarget | undefined =>
   node && others.length === 0 && (node.count ?? 1) === 1 ? { names: [node.name] } : undefined;
 
-function talosFacts({ flags }: Call, inventory: Inventory, target: NodeTarget | undefined): TalosFacts {
+function talosFacts({ flags }: NodeApiCall, inventory: Inventory, target: NodeTarget | undefined): TalosFacts {
   const node = (target && selectNodes(inventory, target).find(({ osImage }) => osImage)) ?? inventory.nodes[0];
   const version = parseVersion(/^Talos \((v[^)]+)\)/.exec(node?.osImage ?? '')?.[1] ?? '');
   const upgradesItself = flags['legacy'] === 'true' || (version !== undefined && compareVersions(version, UPGRADED_BY_CLIENT) < 0);
@@ -70,16 +68,13 @@ function talosFacts({ flags }: Call, inventory: Inventory, target: NodeTarget | 
 }
 
 /** `--debug` and a drain by the client override `--wait=false`. */
-function waitsForNode({ words: [verb], flags }: Call, { upgradedByClient }: TalosFacts): boolean {
+function waitsForNode({ words: [verb], flags }: NodeApiCall, { upgradedByClient }: TalosFacts): boolean {
   const clientDrains = flags['drain'] === 'true' || (verb === 'upgrade' && upgradedByClient && flags['drain'] !== 'false');
   return flags['wait'] !== 'false' || flags['debug'] === 'true' || clientDrains;
 }
 
 /** Subcommands without `--wait`. */
 const RETURNS_BEFORE_REBOOT: ReadonlySet<string> = new Set(['apply-config', 'rollback']);
-
-/** Subcommands that are sent to one node and apply to all. */
-const CLUSTER_WIDE: ReadonlySet<string> = new Set(['upgrade-k8s', 'health']);
 
 /** The facts that decide which steps Talos performs. */
 interface TalosFacts {
@@ -93,7 +88,7 @@ interface TalosFacts {
 
 /** What Talos does; undefined if it cannot be simulated. */
 function stepsFor(
-  { words, flags }: Call,
+  { words, flags }: NodeApiCall,
   step: ActionStep,
   nodes: NodeTarget | undefined,
   { onControlPlane, upgradesItself, upgradedByClient }: TalosFacts,
@@ -116,12 +111,11 @@ function stepsFor(
     ...more,
   });
   const beside = (action: Action, more: Partial<ActionStep>): ActionStep => derivedStep({ id, at: origin }, action, { ...target, ...more });
-  const defaultTimeout = PLATFORMS.talos.update.drainTimeout!;
-  const clientTimeout = /^(?:\d+[hms])+$/.exec(flags['drain-timeout'] ?? '')?.[0] ?? defaultTimeout;
+  const clientTimeout = /^(?:\d+[hms])+$/.exec(flags['drain-timeout'] ?? '')?.[0] ?? DRAIN_TIMEOUT;
   const drain = (byNode: boolean): ActionStep => ({
     ...platformDrain(
       { ...step, at: origin },
-      byNode ? { drainTimeout: defaultTimeout, onDrainTimeout: 'continue' } : { drainTimeout: clientTimeout, onDrainTimeout: 'fail' },
+      byNode ? { drainTimeout: DRAIN_TIMEOUT, onDrainTimeout: 'continue' } : { drainTimeout: clientTimeout, onDrainTimeout: 'fail' },
     ),
     ...target,
   });
@@ -147,8 +141,8 @@ function stepsFor(
       const drains = (upgradedByClient || !isOn('stage')) && (upgradesItself || flags['drain'] !== 'false');
       const installer = parseVersion(/:(v\d[\d.]*)[^:/]*(?:@.*)?$/.exec(flags['image'] ?? '')?.[1] ?? '');
       const wipes = installer !== undefined && compareVersions(installer, ALWAYS_PRESERVES) < 0 && !isOn('preserve');
-      const steps = drains ? drainedReboot(mode, upgradesItself) : [own('reboot', { mode })];
-      return [...healthCheck, ...steps.map((one) => (wipes && one.action === 'reboot' ? { ...one, wipesEphemeral: true as const } : one))];
+      const reboot = drains ? drainedReboot(mode, upgradesItself) : [own('reboot', { mode })];
+      return [...healthCheck, ...reboot.map((one) => (wipes && one.action === 'reboot' ? { ...one, wipesEphemeral: true as const } : one))];
     }
     case 'shutdown':
       return [...(isOn('force') ? [] : [drain(true)]), own('shutdown', { mode: 'graceful' })];
@@ -171,7 +165,7 @@ function stepsFor(
     }
     case 'service': {
       const [, component = '', does = ''] = words;
-      if (!SERVICES.has(component) || !/^(?:restart|stop|start)$/.test(does)) return undefined;
+      if (!TALOS_SERVICES.has(component) || !/^(?:restart|stop|start)$/.test(does)) return undefined;
       return [own('restart', { component, ...(does !== 'restart' && { operation: does }) })];
     }
     default:

@@ -4,7 +4,7 @@ import { apiGroupOf, kindOf, nameOf } from '../../gitops/desired/object.js';
 import { type Json, numberAt, recordAt, valueAt } from '../../model/values.js';
 import type { Rollout, VersionSource } from '../../gitops/versions/declaration.js';
 import { selectedNodes } from '../../gitops/versions/node-selector.js';
-import { upgradeKubernetes, upgradeTalos } from './upgrades.js';
+import { OS_VERSION, upgradeKubernetes, upgradeTalos } from './upgrades.js';
 
 export const tuppr: VersionSource = (document) => {
   if (apiGroupOf(document) !== 'tuppr.home-operations.com') return [];
@@ -12,7 +12,7 @@ export const tuppr: VersionSource = (document) => {
   const common = { tool: 'tuppr', subject: `${kindOf(document)} ${nameOf(document)}`, startsWhenAdded: true };
   return [
     { ...common, scope: 'cluster', field: 'spec.kubernetes.version', rollout: upgradeKubernetes },
-    { ...common, scope: 'talos', field: 'spec.talos.version', rollout: (_, { inventory }) => upgradeNodes(spec, inventory) },
+    { ...common, ...OS_VERSION, field: 'spec.talos.version', rollout: (_, { inventory }) => upgradeNodes(spec, inventory) },
   ];
 };
 

@@ -1,7 +1,7 @@
 /** What a report of the host script says, in the model's terms. A fact that the script could not read is left out. */
-import { SET_BY_KUBEADM } from '../../platforms/kubeadm/kubelet-flags.js';
 import type { ApiClient, Certificate, Node } from '../../model/inventory.js';
 import { MONTHS } from '../../platforms/kubeadm/certificate-table.js';
+import { SET_BY_KUBEADM } from '../../platforms/kubeadm/platform.js';
 import type { Given } from '../fragment.js';
 import { printed } from '../join/addresses.js';
 import type { HostRecord, HostReport, RecordKind } from './records.js';

@@ -2,6 +2,7 @@ import { type ControlPlane, isControlPlane, type Node } from '../../model/invent
 import { type Place, placeOf, samePlace } from '../../model/place.js';
 import { isLoopback } from '../../kubernetes/dependencies/ip-range.js';
 import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
+import { platformOfVersion } from '../../platforms/detect.js';
 import type { Given } from '../fragment.js';
 import { mergeSources } from '../merge.js';
 import { canonical, hostPort, printed } from './addresses.js';
@@ -119,9 +120,6 @@ export function joinEndpoint(cluster: Cluster): Stated<string> | undefined {
   return shared[0] && isForJoins(shared[0]) ? (ofNodes ?? shared[0]) : (shared[0] ?? found[0]);
 }
 
-/** On a k3s or RKE2 server, the kubelet and the API server have the same version. */
-const ONE_RELEASE = /\+(?:k3s|rke2)/;
-
 /**
  * The cluster's version, in order of precedence: written, reported by the API server, from its image or release, from kubeadm's
  * configuration.
@@ -134,7 +132,7 @@ export function joinVersion(cluster: Cluster, controlPlane: ControlPlane | undef
   else if (found.length === 0) {
     // During an upgrade, the oldest server determines the version.
     const [server] = nodes
-      .filter((node) => isControlPlane(node) && ONE_RELEASE.test(node.kubeletVersion ?? ''))
+      .filter((node) => isControlPlane(node) && platformOfVersion(node.kubeletVersion)?.bundlesKubelet)
       .sort((a, b) => compareVersions(parseVersion(a.kubeletVersion!)!, parseVersion(b.kubeletVersion!)!));
     if (server) found.push({ value: server.kubeletVersion!, place: placeOf(server, 'kubeletVersion'), basis: 'joined', written: false });
   }

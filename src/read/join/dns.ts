@@ -1,13 +1,12 @@
 import type { Dns, Service, Workload } from '../../model/inventory.js';
 import { type Origin, type Place, placeOf } from '../../model/place.js';
+import { DNS_NAMES, DNS_NAMESPACES, PLATFORM_DNS, runsOnEveryNode } from '../../platforms/cluster-dns.js';
 import { imageOf } from '../kubectl/image.js';
 import { mergeSources } from '../merge.js';
 import { milliseconds } from '../../model/duration.js';
 import { type Cluster, resolveFact, statements, sourcesOf } from './facts.js';
 import { some } from './remarks.js';
 
-/** Names that distributions give the workload that serves the cluster's DNS. */
-const NAMES = /^(coredns|kube-dns|rke2-coredns(-rke2-coredns)?|dns-default|cluster-dns)$/;
 const NODE_LOCAL = /^(node-?local-?dns|nodelocaldns)/;
 
 /** The cluster's DNS, merged from inventories and from its workload, Service, ConfigMap and budget in dumps. */
@@ -73,22 +72,24 @@ function dumpedDns(cluster: Cluster, workloads: readonly Workload[], services: r
 }
 
 /**
- * Why nodes prefer their local DNS pod: a setting of the Service, or OpenShift, whose network plugins use another pod only if the node has
- * none (openshift/sdn#254, openshift/ovn-kubernetes `buildPerNodeLBs`). internalTrafficPolicy Local has no fallback, so it does not count.
+ * Why nodes prefer their local DNS pod: a setting of the Service, or of the platform.
+ * internalTrafficPolicy Local has no fallback, so it does not count.
  */
 function preferringSameNode(workload: Workload | undefined, service: Service | undefined): Place | undefined {
   if (service?.trafficDistribution === 'PreferSameNode') return placeOf(service, 'trafficDistribution');
-  return workload?.namespace === 'openshift-dns' ? placeOf(workload, 'namespace') : undefined;
+  return workload && runsOnEveryNode(workload.namespace) ? placeOf(workload, 'namespace') : undefined;
 }
 
-export const isDns = ({ namespace, name, labels }: Workload): boolean => {
-  if (!/^(kube-system|openshift-dns|default|)$/.test(namespace ?? '') || /autoscaler/.test(name) || NODE_LOCAL.test(name)) return false;
-  return labels?.['k8s-app'] === 'kube-dns' || NAMES.test(name) || labels?.['dns.operator.openshift.io/daemonset-dns'] !== undefined;
-};
+export function isDns({ namespace = '', name, labels = {} }: Workload): boolean {
+  const isInNamespace = DNS_NAMESPACES.has(namespace) || namespace === 'default' || namespace === '';
+  if (!isInNamespace || /autoscaler/.test(name) || NODE_LOCAL.test(name)) return false;
+  const hasLabel = labels['k8s-app'] === 'kube-dns' || PLATFORM_DNS.some(({ label }) => label !== undefined && label in labels);
+  return hasLabel || DNS_NAMES.has(name) || name === 'cluster-dns';
+}
 
 const isDnsService = ({ namespace, name }: Service): boolean =>
-  (namespace === 'kube-system' && /^(kube-dns|coredns|rke2-coredns-rke2-coredns)$/.test(name)) ||
-  (namespace === 'openshift-dns' && name === 'dns-default');
+  (namespace === 'kube-system' && /^(kube-dns|coredns)$/.test(name)) ||
+  PLATFORM_DNS.some((dns) => dns.namespace === namespace && dns.names[0] === name);
 
 /** Whether an object may come from a dump. The DNS settings are not inferred from objects that are only handwritten. */
 const fromDump = (object: Workload | Service, cluster: Cluster): boolean =>

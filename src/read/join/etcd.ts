@@ -1,16 +1,18 @@
-import { type Etcd, isControlPlane, type Node } from '../../model/inventory.js';
+import { type ControlPlane, type Etcd, isControlPlane, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
+import { platformOf } from '../../platforms/detect.js';
+import type { Platform } from '../../platforms/platform.js';
 import { mergeSources } from '../merge.js';
 import { canonical, isAddress } from './addresses.js';
 import { type Cluster, statements, sourcesOf } from './facts.js';
 import { some } from './remarks.js';
 
 /** etcd's topology and members. Unless they are listed, stacked members follow from the control-plane nodes. */
-export function joinEtcd(cluster: Cluster, nodes: readonly Node[]): Etcd | undefined {
+export function joinEtcd(cluster: Cluster, nodes: readonly Node[], controlPlane: ControlPlane | undefined): Etcd | undefined {
   const sources = sourcesOf(cluster, (fragment) => fragment.etcd);
   const inferred = sources.some(({ value }) => value.topology ?? value.members)
     ? undefined
-    : (etcdOfServers(cluster, nodes) ?? etcdOfRoles(cluster, nodes) ?? etcdOfTalos(cluster, nodes));
+    : (etcdOfServers(cluster, nodes) ?? etcdOfRoles(cluster, nodes) ?? etcdOfPlatform(cluster, nodes, platformOf({ nodes, controlPlane })));
   if (inferred) sources.push({ value: inferred, written: false });
   if (sources.length === 0) return undefined;
   const etcd = mergeSources({ kind: 'etcd', name: '' }, sources, cluster.remarks);
@@ -71,14 +73,10 @@ function etcdOfRoles(cluster: Cluster, nodes: readonly Node[]): Etcd | undefined
   return etcdOn(cluster, [first, ...hosts.slice(1)], isStacked, 'roles', 'based on the node roles');
 }
 
-/**
- * Talos runs etcd on every control-plane node, without a pod (siderolabs/talos
- * `internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go`, StartAllServices).
- */
-function etcdOfTalos(cluster: Cluster, nodes: readonly Node[]): Etcd | undefined {
+function etcdOfPlatform(cluster: Cluster, nodes: readonly Node[], platform: Platform | undefined): Etcd | undefined {
   const [first, ...others] = nodes.filter((node) => isControlPlane(node) && node.count === undefined);
-  if (!first || ![first, ...others].every(({ osImage }) => osImage?.startsWith('Talos'))) return undefined;
-  return etcdOn(cluster, [first, ...others], true, 'osImage', 'because Talos runs it on every control-plane node');
+  if (!first || !platform?.hasEtcdInOs) return undefined;
+  return etcdOn(cluster, [first, ...others], true, 'osImage', `because ${platform.title} runs it on every control-plane node`);
 }
 
 const memberOn = (node: Node, field: string): NonNullable<Etcd['members']>[number] => ({

@@ -80,7 +80,7 @@ function joinOne(
   const services = joinServices(cluster);
   const { clients, cni } = joinClients(cluster, workloads);
   const networking = joinNetworking(cluster, cni);
-  const etcd = joinEtcd(cluster, nodes);
+  const etcd = joinEtcd(cluster, nodes, controlPlane);
   const dns = joinDns(cluster, workloads, services);
   const version = joinVersion(cluster, controlPlane, nodes);
   const first = fragments.find(({ authority }) => authority === 'written') ?? fragments[0]!;

@@ -1,5 +1,6 @@
 import type { Node } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
+import { platformOfVersion } from '../../platforms/detect.js';
 import { contradiction, same } from '../merge.js';
 import type { Given } from '../fragment.js';
 import { imageOf } from '../kubectl/image.js';
@@ -70,11 +71,11 @@ function withProcessSettings(
   return configured ? { ...configured, value: { ...value, ...configured.value }, below } : { value, place, below };
 }
 
-/** k3s runs kube-proxy and the kubelet in one binary, so they have the same version (https://docs.k3s.io/architecture). */
+/** kube-proxy has the kubelet's version if they are one binary. */
 function inOneBinary(node: Node): Given<string> | undefined {
   const { kubeletVersion, kubeProxyVersion, kubeProxyMode } = node;
-  if (kubeProxyVersion !== undefined || kubeProxyMode === 'none' || !kubeletVersion?.includes('+k3s')) return undefined;
-  return { value: kubeletVersion, place: placeOf(node, 'kubeletVersion') };
+  if (kubeProxyVersion !== undefined || kubeProxyMode === 'none' || !platformOfVersion(kubeletVersion)?.bundlesKubeProxy) return undefined;
+  return { value: kubeletVersion!, place: placeOf(node, 'kubeletVersion') };
 }
 
 /** The version of the kube-proxy pod on each node. One that equals the DaemonSet's is located at the DaemonSet. */

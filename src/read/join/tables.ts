@@ -1,6 +1,7 @@
 import type { Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
+import { isSystemNamespace } from '../../platforms/detect.js';
 import type { Fragment, ListedBudget, ListedPod } from '../fragment.js';
 import { matchesLabelSelector } from '../../kubernetes/selector.js';
 import { TABLE_FORMAT } from '../tables/tables.js';
@@ -73,7 +74,7 @@ function withOwners(pods: readonly ListedPod[], workloads: readonly Workload[]):
 
 /** A mirror pod is named after its node. Outside system namespaces that may be chance: queue-worker-1 on worker-1. */
 const isStatic = ({ name, namespace, node }: ListedPod): boolean =>
-  node !== undefined && name.endsWith(`-${node}`) && /^(?:kube-system$|openshift-)/.test(namespace);
+  node !== undefined && name.endsWith(`-${node}`) && isSystemNamespace(namespace);
 
 /** Jobs and ReplicaSets name their pods as DaemonSets do. Only a group with one pod each on most nodes counts as a DaemonSet. */
 function likelyDaemonSets(pods: readonly ListedPod[]): Set<string> {

@@ -1,6 +1,7 @@
 import type { Node } from '../../model/inventory.js';
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
+import { PLATFORMS } from '../../platforms/registry.js';
 import { isAddress } from '../join/addresses.js';
 import { evidence } from '../join/remarks.js';
 import { type Cursor, child, children, childrenWhere, flag, placeAt, pointerOf, strings, text, reportInvalidValue } from './cursor.js';
@@ -10,7 +11,9 @@ import type { KubeObject } from './objects.js';
 const ZONES = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 const ROLE = 'node-role.kubernetes.io/';
 /** Labels by which distributions mark a control plane without the usual one. */
-const OTHER_ROLES: Readonly<Record<string, string>> = { 'node.kubernetes.io/microk8s-controlplane': 'control-plane' };
+const OTHER_ROLES: Readonly<Record<string, string>> = Object.fromEntries(
+  PLATFORMS.flatMap(({ controlPlaneLabel }) => (controlPlaneLabel ? [[controlPlaneLabel, 'control-plane']] : [])),
+);
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const;
 const INFO = ['kubeletVersion', 'kernelVersion', 'containerRuntimeVersion', 'osImage', 'architecture'] as const;
 

@@ -1,3 +1,4 @@
+import { isSystemNamespace } from '../../platforms/detect.js';
 import type { ListedPod } from '../fragment.js';
 import { notePodOfOwner } from './cluster-objects.js';
 import { isAddress } from '../join/addresses.js';
@@ -112,7 +113,7 @@ function fromFile(metadata: Cursor): boolean {
  * plane. They recreate it when its node is back (openshift/library-go `pkg/operator/staticpod/controller/guard`).
  */
 const isGuard = (metadata: Cursor, labels: Readonly<Record<string, string>> | undefined): boolean =>
-  labels?.app === 'guard' && (text(metadata, 'namespace') ?? '').startsWith('openshift-');
+  labels?.app === 'guard' && isSystemNamespace(text(metadata, 'namespace') ?? '');
 
 /**
  * The controller of a pod. A ReplicaSet of a Deployment is called after it and its pod-template-hash, so that the Deployment is known

@@ -1,13 +1,16 @@
 import { type GroupKind, isSecretKind } from '../../model/resource.js';
 import { scalarAt } from '../../model/values.js';
+import { PLATFORMS } from '../../platforms/registry.js';
 import { placeAt } from './cursor.js';
 import type { Draft } from './draft.js';
 import { groupOf, type KubeObject } from './objects.js';
 import { REQUESTED_KINDS } from './requested-kinds.js';
 import { groupBy } from '../../model/group-by.js';
-import { POOL_CONFIGURATION_KINDS } from '../pools/configuration.js';
 
-const BY_KIND = groupBy([...REQUESTED_KINDS, ...POOL_CONFIGURATION_KINDS], ({ kind }) => kind);
+const BY_KIND = groupBy(
+  [...REQUESTED_KINDS, ...PLATFORMS.flatMap(({ configurationKinds = [] }) => configurationKinds)],
+  ({ kind }) => kind,
+);
 const FIELDS = { '': 'metadata/name' };
 
 /** Keeps an object if premortem or a rule requested it. Returns whether its kind is in use. */

@@ -1,6 +1,7 @@
-import { ETCD_MANAGER } from '../../platforms/detect.js';
 import type { ControlPlane } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
+import { isSystemNamespace } from '../../platforms/detect.js';
+import { PLATFORMS } from '../../platforms/registry.js';
 import type { ListedPod } from '../fragment.js';
 import { type Cursor, children, stepOf, texts } from './cursor.js';
 import type { Draft } from './draft.js';
@@ -33,18 +34,12 @@ const PER_MEMBER_FLAGS = new Set([
   'listen-metrics-urls',
   'listen-peer-urls',
 ]);
-/**
- * The program that runs etcd for kops, adds and removes its members, and backs it up every 15 minutes (kops
- * `docs/operations/etcd_backup_restore_encryption.md`).
- */
-const MANAGER = /^etcd-manager/;
-
 /** Flags whose value is a secret itself, not the name of a file. */
 const SECRET = /(?:password|token|secret|credentials?)$/;
 
 /** The component that a static pod runs, by its label or its name; only in namespaces of the system. */
 export function componentOf(pod: ListedPod): string | undefined {
-  if (!/^(kube-system|openshift-)/.test(pod.namespace)) return undefined;
+  if (!isSystemNamespace(pod.namespace)) return undefined;
   const label = pod.labels?.component;
   if (label !== undefined) return label;
   return ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy', 'etcd'].find((name) =>
@@ -63,13 +58,13 @@ export function readControlPlanePod(pod: ListedPod, spec: Cursor, draft: Draft):
   const place = (field: string): Place => ({ file, pointer: `${pointer}/${below}/${field}` });
   const flags = flagsOf(container);
   if (component === 'etcd') {
-    // The tag of etcd-manager is not the version of etcd.
-    const isManaged = image !== undefined && MANAGER.test(image.name);
-    if (isManaged) {
+    // The tag of a manager's image is not the version of etcd.
+    const manager = image && PLATFORMS.find(({ etcdManager }) => etcdManager?.image.test(image.name))?.etcdManager;
+    if (manager) {
       const by = place('image');
-      draft.once.controlPlane.push({ keeper: ETCD_MANAGER, at: { ...by, fields: { keeper: by } } });
+      draft.once.controlPlane.push({ keeper: manager.keeper, at: { ...by, fields: { keeper: by } } });
     }
-    const version = isManaged ? undefined : image?.version;
+    const version = manager ? undefined : image?.version;
     const fields = { name: `${below}/command`, node: 'spec/nodeName', address: 'status/podIP', version: `${below}/image` };
     const member = {
       name: flags.name ?? pod.node ?? pod.name,

@@ -1,11 +1,15 @@
-import { ETCD_MANAGER } from '../../platforms/detect.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep, NodeTarget, Plan, Step } from '../../model/plan.js';
+import { platformOf } from '../../platforms/detect.js';
+import { PLATFORMS } from '../../platforms/registry.js';
 import { platformDrain } from '../pools/steps.js';
 
 /** Whether a controller drains nodes before replacing them: Cluster API, or the rolling update of kops. */
-const drainsBeforeReplacing = ({ controlPlane }: Inventory): boolean =>
-  controlPlane?.keeper?.endsWith('ControlPlane') === true || controlPlane?.keeper === ETCD_MANAGER || controlPlane?.installer === 'kops';
+function drainsBeforeReplacing(inventory: Inventory): boolean {
+  const keeper = inventory.controlPlane?.keeper ?? '';
+  const platform = PLATFORMS.find(({ etcdManager }) => etcdManager?.keeper === keeper) ?? platformOf(inventory);
+  return keeper.endsWith('ControlPlane') || platform?.drainsBeforeReplacing === true;
+}
 
 /**
  * Adds the drain that Cluster API or kops performs before deleting a machine, unless the plan drains the node itself or the machine fails

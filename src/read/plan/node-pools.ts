@@ -2,16 +2,16 @@
 import type { Inventory, Node } from '../../model/inventory.js';
 import { type ActionStep, actionsOf, everyStep, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
 import type { RolloutOptions, RolloutSettings } from '../../model/rollout.js';
+import type { PoolTraits } from '../../platforms/platform.js';
+import { MANAGED_POOLS, poolTraitsOf, UNKNOWN_PROVIDER } from '../../platforms/rollouts.js';
 import { POOL_CREATION } from '../../runbooks/commands/resolve/pool-sizes.js';
 import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
 import { awaitedBy, type BackgroundRollout, waitFor } from '../pools/background.js';
-import { configuredOptions, isUpdateDisabled } from '../pools/configuration.js';
 import { groupsOf, poolOf, scaled, selectNodes, sizedGroup, sizeOf } from '../pools/groups.js';
-import { type Platform, PLATFORMS, UNKNOWN_PROVIDER } from '../../platforms/rollouts.js';
 import { backgroundSequence, deletionSteps, derivedStep, updateSteps } from '../pools/steps.js';
 
 interface Rollout {
-  readonly platform: Platform;
+  readonly platform: PoolTraits;
   readonly settings: RolloutOptions;
   readonly nodes: readonly Node[];
   readonly inventory: Inventory;
@@ -20,12 +20,12 @@ interface Rollout {
 }
 
 export function withPools(plan: Plan, inventory: Inventory): Plan {
-  const provider = providerOf(inventory);
+  const provider = managedPoolsOf(inventory);
   const manual = manuallyDrained(plan);
   const stored: RolloutSettings[] = [];
   const running: BackgroundRollout[] = [];
 
-  function expand({ rollout: given, ...step }: ActionStep, platform: Platform, target: NodeTarget): Step[] {
+  function expand({ rollout: given, ...step }: ActionStep, platform: PoolTraits, target: NodeTarget): Step[] {
     const settings: RolloutOptions = given ?? {};
     const nodes = selectNodes(inventory, target).filter((node) => settings.pools?.includes(poolOf(platform, node) ?? '') ?? true);
     const rollout = { platform, settings, nodes, inventory, stored };
@@ -50,7 +50,7 @@ export function withPools(plan: Plan, inventory: Inventory): Plan {
     if (step.action === 'configure' && step.rollout) stored.push(step.rollout);
     const target = step.nodes ?? batch;
     const implied = upgradesNodes(step) && !manual.has(step) ? provider : undefined;
-    const platform = step.rollout ? PLATFORMS[step.rollout.platform] : implied;
+    const platform = step.rollout ? poolTraitsOf(step.rollout.platform) : implied;
     const steps = platform && target && step.action !== 'configure' ? expand(step, platform, target) : undefined;
     const awaited = waitFor(step, 'await', awaitedBy(step, running));
     return awaited.length > 0 ? [...(steps ?? [step]), ...awaited] : steps;
@@ -58,10 +58,9 @@ export function withPools(plan: Plan, inventory: Inventory): Plan {
 }
 
 /** A managed service upgrades no kubelet in place, even if the step does not name the platform. */
-function providerOf({ controlPlane, nodes }: Inventory): Platform | undefined {
+function managedPoolsOf({ controlPlane, nodes }: Inventory): PoolTraits | undefined {
   if (controlPlane?.managed !== true) return undefined;
-  const { eks, aks, gke } = PLATFORMS;
-  return [eks, aks, gke].find((platform) => nodes.some((node) => poolOf(platform, node) !== undefined)) ?? UNKNOWN_PROVIDER;
+  return MANAGED_POOLS.find((platform) => nodes.some((node) => poolOf(platform, node) !== undefined)) ?? UNKNOWN_PROVIDER;
 }
 
 const upgradesNodes = ({ action, component = 'cluster' }: ActionStep): boolean =>
@@ -95,7 +94,7 @@ function controlPlaneOf({ id, nodes: _nodes, wait: _wait, ...step }: ActionStep)
 function optionsOf({ platform, settings, inventory, stored }: Rollout, node: Node | undefined): RolloutOptions {
   const pool = node && poolOf(platform, node);
   const earlier = stored.filter(({ pools }) => pools?.includes(pool ?? '') ?? true);
-  return Object.assign({}, configuredOptions(inventory, platform, pool), ...earlier, settings);
+  return Object.assign({}, platform.configured?.(inventory, pool), ...earlier, settings);
 }
 
 const withVersion = (step: ActionStep, { version }: RolloutOptions): ActionStep =>
@@ -108,7 +107,7 @@ function update(written: ActionStep, rollout: Rollout): Step[] {
   // A step that names its nodes, such as `kops delete instance`, replaces them regardless.
   const isWholeCluster = rollout.nodes.length === inventory.nodes.length;
   const isExplicit = !written.nodes || (written.nodes.names.length > 0 && !isWholeCluster && !rollout.settings.pools);
-  const nodes = rollout.nodes.filter((node) => isExplicit || !isUpdateDisabled(inventory, platform, poolOf(platform, node)));
+  const nodes = rollout.nodes.filter((node) => isExplicit || !platform.isUpdateDisabled?.(inventory, poolOf(platform, node)));
   if (nodes.length === 0 && rollout.nodes.length > 0) return [derivedStep(written, 'gate')];
   const options = optionsOf(rollout, nodes[0]);
   const step = withVersion(written, options);

@@ -4,7 +4,7 @@ import { countOf, findNode, type Inventory, isControlPlane, labelOf, type Node }
 import type { NodeTarget } from '../../model/plan.js';
 import type { NodeAmount, RolloutOptions } from '../../model/rollout.js';
 import { targetMatchesNode } from '../../model/targets.js';
-import type { Platform } from '../../platforms/rollouts.js';
+import type { PoolTraits } from '../../platforms/platform.js';
 
 export interface NodeGroup {
   readonly name: string;
@@ -19,7 +19,7 @@ export interface NodeGroup {
 
 export const sizeOf = (nodes: readonly Node[]): number => nodes.reduce((sum, node) => sum + countOf(node), 0);
 
-export const poolOf = ({ poolLabel }: Platform, node: Node): string | undefined => poolLabel && labelOf(node, poolLabel);
+export const poolOf = ({ poolLabel }: PoolTraits, node: Node): string | undefined => poolLabel && labelOf(node, poolLabel);
 
 /** A named member of a counted entry becomes an entry of its own. */
 export function selectNodes(inventory: Inventory, target: NodeTarget): Node[] {
@@ -34,7 +34,7 @@ export const scaled = (amount: NodeAmount, size: number, round: (value: number) 
   typeof amount === 'number' ? amount : round((Number.parseFloat(amount) * size) / 100);
 
 /** `batch` overrides the size that follows from the settings. */
-export function sizedGroup(platform: Platform, nodes: readonly Node[], given: RolloutOptions, batch?: number): NodeGroup {
+export function sizedGroup(platform: PoolTraits, nodes: readonly Node[], given: RolloutOptions, batch?: number): NodeGroup {
   const lacksDefaultSurge = platform.surgesByDefault && !nodes.some(platform.surgesByDefault);
   const hasControlPlane = nodes.some(isControlPlane);
   const interval = hasControlPlane ? given.controlPlaneInterval : given.workerInterval;
@@ -59,7 +59,7 @@ export function sizedGroup(platform: Platform, nodes: readonly Node[], given: Ro
 }
 
 /** One group for each pool, the control plane first. */
-export function groupsOf(platform: Platform, nodes: readonly Node[], optionsOf: (node: Node) => RolloutOptions): NodeGroup[] {
+export function groupsOf(platform: PoolTraits, nodes: readonly Node[], optionsOf: (node: Node) => RolloutOptions): NodeGroup[] {
   const ordered = nodes.toSorted((a, b) => Number(isControlPlane(b)) - Number(isControlPlane(a)));
   const pools = groupBy(ordered, (node) => (platform.inPlace ? '' : (poolOf(platform, node) ?? String(isControlPlane(node)))));
   const groups = [...pools.values()].map((members) => sizedGroup(platform, members, optionsOf(members[0]!)));

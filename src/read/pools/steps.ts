@@ -3,9 +3,9 @@ import { milliseconds, range } from '../../model/duration.js';
 import { isControlPlane } from '../../model/inventory.js';
 import type { Action, ActionStep, Step } from '../../model/plan.js';
 import type { PoolRollout, RolloutOptions } from '../../model/rollout.js';
+import type { PoolTraits } from '../../platforms/platform.js';
 import { INSTANT } from '../../runbooks/commands/resolve/rewrite.js';
 import { type NodeGroup, sizeOf } from './groups.js';
-import type { Platform } from '../../platforms/rollouts.js';
 
 export const derivedStep = ({ id, at }: Pick<Step, 'id' | 'at'>, action: Action, fields: Partial<ActionStep> = {}): ActionStep => ({
   kind: 'action',
@@ -43,7 +43,7 @@ export function platformDrain(step: ActionStep, { drainTimeout, onDrainTimeout, 
 
 const describePool = (
   id: string,
-  platform: Platform,
+  platform: PoolTraits,
   { nodes, options, batch, surge, usesDefaults, cordonsFirst }: NodeGroup,
 ): PoolRollout => ({
   id,
@@ -58,7 +58,7 @@ const describePool = (
 });
 
 /** What happens to each batch of an update. */
-export function updateSteps(step: ActionStep, platform: Platform, group: NodeGroup): ActionStep[] {
+export function updateSteps(step: ActionStep, platform: PoolTraits, group: NodeGroup): ActionStep[] {
   const { options } = group;
   const { nodes: _nodes, batch: _batch, maxUnavailable: _maxUnavailable, gates, wait, ...action } = step;
   const pool = describePool(step.id, platform, group);
@@ -86,7 +86,7 @@ function replacementSteps(step: ActionStep): ActionStep[] {
 }
 
 /** Empties a pool, and then removes it unless the step only drains. */
-export function deletionSteps(step: ActionStep, platform: Platform, group: NodeGroup): ActionStep[] {
+export function deletionSteps(step: ActionStep, platform: PoolTraits, group: NodeGroup): ActionStep[] {
   const { batch: _batch, maxUnavailable: _maxUnavailable, ...whole } = step;
   const removal: ActionStep[] = step.action !== 'drain' ? [{ mode: 'graceful', ...whole }] : [];
   if (group.options.drain === false) return removal;

@@ -1,8 +1,8 @@
 /** What is known of the nodes that a pool adds. */
 import { MANAGED_LABEL } from '../../kubernetes/node-template.js';
 import { type Inventory, labelOf, type Node } from '../../model/inventory.js';
-import type { NewPool, NodeTemplate, PlatformName } from '../../model/rollout.js';
-import { PLATFORMS, poolLabelsOf } from '../../platforms/rollouts.js';
+import type { NewPool, NodeTemplate } from '../../model/rollout.js';
+import { poolLabelsOf, poolTraitsOf } from '../../platforms/rollouts.js';
 
 const INSTANCE_TYPE = 'node.kubernetes.io/instance-type';
 
@@ -12,14 +12,14 @@ export const zonesOf = (nodes: readonly Node[]): string[] => [...new Set(nodes.f
 const zonesNamed = (names: readonly string[], known: readonly string[]): string[] =>
   names.map((name) => known.find((zone) => zone.endsWith(`-${name}`)) ?? name);
 
-export function templateOfNewPool(platform: PlatformName, name: string, pool: NewPool, { nodes }: Inventory): NodeTemplate {
+export function templateOfNewPool(platform: string, name: string, pool: NewPool, { nodes }: Inventory): NodeTemplate {
   const { size, maxSize = 0, instanceType, taints = [], hasOtherLabels = false } = pool;
   const known = zonesOf(nodes);
   const zones = pool.zones && zonesNamed(pool.zones, known);
-  const count = Math.max(size, maxSize) * (PLATFORMS[platform].sizeIsPerZone ? Math.max(1, (zones ?? known).length) : 1);
+  const count = Math.max(size, maxSize) * (poolTraitsOf(platform).sizeIsPerZone ? Math.max(1, (zones ?? known).length) : 1);
   const sameType = instanceType && nodes.find((node) => labelOf(node, INSTANCE_TYPE)?.toLowerCase() === instanceType.toLowerCase());
   const labels = {
-    ...Object.fromEntries(poolLabelsOf(platform).map((label) => [label, name])),
+    ...Object.fromEntries(poolLabelsOf(poolTraitsOf(platform)).map((label) => [label, name])),
     ...(instanceType && { [INSTANCE_TYPE]: sameType ? labelOf(sameType, INSTANCE_TYPE)! : instanceType }),
     ...pool.labels,
   };

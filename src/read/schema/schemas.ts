@@ -1,3 +1,5 @@
+import { POOL_TRAITS } from '../../platforms/rollouts.js';
+
 import baseline from './baseline.json' with { type: 'json' };
 import common from './common.json' with { type: 'json' };
 import config from './config.json' with { type: 'json' };
@@ -9,6 +11,9 @@ import steps from './steps.json' with { type: 'json' };
 import suppression from './suppression.json' with { type: 'json' };
 
 export type Schema = { readonly [keyword: string]: unknown };
+
+// The platforms declare the values of `rollout.platform`.
+Object.assign(steps.$defs.RolloutDocument.properties.platform, { enum: Object.keys(POOL_TRAITS) });
 
 /** The JSON Schema of each kind of document. Shared definitions are referenced by file. */
 export const SCHEMAS = { inventory, plan, drill, config } as const satisfies Record<string, Schema>;

@@ -98,7 +98,7 @@ function missingMode(step: ActionStep): Finding | undefined {
 
 /** `kubeadm upgrade apply` in a command that is not simulated as an upgrade: no rule sees the new version, even with `affects`. */
 function uncheckedUpgrade(step: ActionStep): Finding | undefined {
-  const [version] = callsOf(step).flatMap(({ effect }) => (effect.kind === 'kubeadm-upgrade' ? (effect.version ?? []) : []));
+  const [version] = callsOf(step).flatMap(({ effect }) => (effect.kind === 'installer-upgrade' ? (effect.version ?? []) : []));
   if (version === undefined || isSimulatedUpgrade(step, false)) return undefined;
   const message = identified(
     `${step.id} upgrades Kubernetes to ${version} with a command: the changes in that version are not checked`,

@@ -6,7 +6,9 @@ import type { ActionStep, Plan, Step } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
 import { type Command, isPerNode } from '../../procedure/command.js';
 import { commandsOfGate } from '../../procedure/gates.js';
-import { aroundReboot, hasSsh, nodeReady } from '../../procedure/hosts.js';
+import { aroundReboot, hasSsh } from '../../procedure/hosts.js';
+import { nodeReady } from '../../procedure/node-commands.js';
+import { platformCommands } from '../../procedure/platform.js';
 import { nodeNames } from '../../procedure/site.js';
 import { defaultNodes } from '../../procedure/stages.js';
 import { commandsOfAction, pause } from '../../procedure/steps.js';
@@ -97,7 +99,10 @@ export function insertionPlaces(
     const nodes = [...new Set(byLine.get(line)!.flatMap((scope) => scope.nodes))];
     const side = (node: string, isBefore: boolean): Command[] =>
       own.filter(({ kind }) => (kind === 'before') === isBefore).flatMap((need) => commandsOf(need, node));
-    const insertion: InsertionPlace['insertion'] = ({ usesSsh, isAwaited = site.platform === 'talos' && !step.async }) => {
+    const insertion: InsertionPlace['insertion'] = ({
+      usesSsh,
+      isAwaited = platformCommands(site).nodeApi !== undefined && !step.async,
+    }) => {
       const awaits = step.action === 'reboot' && nodes.length > 0 && own.some(({ kind }) => kind === 'gates' || kind === 'after');
       const reboot = (node: string): Command[] => (awaits && !isAwaited ? aroundReboot(step, site, node, usesSsh && hasSsh(site)) : []);
       const ready = (node: string): Command[] => (awaits && !site.otherHosts.includes(node) ? [nodeReady(step)] : []);

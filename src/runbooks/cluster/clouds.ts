@@ -3,6 +3,9 @@
  * The fields are those in the examples of the AWS CLI (`eks list-nodegroups`), the EKS user guide and MicrosoftDocs/azure-aks-docs.
  */
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
+import { AGENT_POOLS } from '../../platforms/aks/platform.js';
+import { NODE_GROUPS } from '../../platforms/eks/platform.js';
+import { NODE_POOLS } from '../../platforms/gke/platform.js';
 import { poolLabelsOf } from '../../platforms/rollouts.js';
 import { attempt, giveUp, joinLines, known, lookUp, type Output } from '../text/evaluation.js';
 import { asText } from '../text/fields.js';
@@ -20,11 +23,11 @@ function poolsOf({ nodes }: Inventory, labels: readonly string[]): string[] {
 const versionOf = ({ kubernetesVersion = '' }: Inventory, pattern: RegExp): string => pattern.exec(kubernetesVersion)?.[0] ?? giveUp();
 
 const QUERIES: Readonly<Record<string, (inventory: Inventory) => unknown>> = {
-  'aws eks list-nodegroups': (inventory) => ({ nodegroups: poolsOf(inventory, poolLabelsOf('eks').slice(0, 1)) }),
+  'aws eks list-nodegroups': (inventory) => ({ nodegroups: poolsOf(inventory, poolLabelsOf(NODE_GROUPS).slice(0, 1)) }),
   'aws eks describe-cluster': (inventory) => ({ cluster: { version: versionOf(inventory, /\d+\.\d+/) } }),
-  'eksctl get nodegroup': (inventory) => poolsOf(inventory, poolLabelsOf('eks')).map((Name) => ({ Name })),
-  'gcloud container node-pools list': (inventory) => poolsOf(inventory, poolLabelsOf('gke')).map((name) => ({ name })),
-  'az aks nodepool list': (inventory) => poolsOf(inventory, poolLabelsOf('aks')).map((name) => ({ name })),
+  'eksctl get nodegroup': (inventory) => poolsOf(inventory, poolLabelsOf(NODE_GROUPS)).map((Name) => ({ Name })),
+  'gcloud container node-pools list': (inventory) => poolsOf(inventory, poolLabelsOf(NODE_POOLS)).map((name) => ({ name })),
+  'az aks nodepool list': (inventory) => poolsOf(inventory, poolLabelsOf(AGENT_POOLS)).map((name) => ({ name })),
   'az aks show': (inventory) => ({ kubernetesVersion: versionOf(inventory, /\d+\.\d+\.\d+/) }),
 };
 

@@ -65,7 +65,7 @@ function replacedBy(step: StepDocument, inventory: Inventory | undefined): { nod
   if (action !== 'run' || typeof command !== 'string') return undefined;
   const { calls } = parseCommand(command);
   const effect = calls.at(-1)?.effect;
-  if (effect?.kind === 'talos' && /^(?:upgrade|reboot)$/.test(effect.words[0]!))
+  if (effect?.kind === 'node-api' && effect.disruptions.includes('reboot'))
     return { nodes: effect.nodes.flatMap((node) => resolveHost(inventory, node) ?? []), reboots: true };
   if (effect?.kind !== 'install' && !calls.some(({ looksDisruptive }) => looksDisruptive)) return undefined;
   return { nodes: named.length > 0 ? named : /\b(?:drain|delete|scale|rollout)\b/.test(command) ? [] : [ALL_NODES], reboots: false };

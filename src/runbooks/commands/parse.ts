@@ -1,5 +1,6 @@
 /** Parses a command into typed effects. Variables and control flow are not evaluated here: that is the job of `runbooks/shell/`. */
 import type { Call, CommandEffects } from '../../model/effects.js';
+import { installer } from '../../platforms/k3s/installer.js';
 import {
   isOutputFile,
   parseShell,
@@ -17,7 +18,6 @@ import { parseArguments } from './flags.js';
 import { READ_ONLY, RUNS_TEXT, UNKNOWN } from './program.js';
 import { programOf, traitsOf } from './programs.js';
 import { absolutePath } from './programs/files.js';
-import { installer } from '../../platforms/k3s/programs.js';
 import { generatedCommand } from '../../platforms/talos/talhelper.js';
 import { unwrap } from './wrappers.js';
 

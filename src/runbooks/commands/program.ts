@@ -130,3 +130,16 @@ function withUnknownFlags(reading: Reading, unknownFlags: readonly string[], def
   if (definition.simulatesDespiteUnknownFlags) return { ...reading, unknownFlags: [...(reading.unknownFlags ?? []), ...unknownFlags] };
   return { ...reading, effect: { kind: isReadOnlyCall(reading) ? 'read-only' : 'unknown' }, unknownFlags };
 }
+
+/** Programs that share traits, keyed by space-separated names. */
+export interface ProgramGroup {
+  readonly traits: Traits;
+  /** Undefined for programs whose arguments are not read. */
+  readonly programs: Readonly<Record<string, Program | undefined>>;
+}
+
+/** `others` lists the programs whose arguments are not read. */
+export const programGroup = (traits: Traits, programs: Readonly<Record<string, Program>>, others = ''): ProgramGroup => ({
+  traits,
+  programs: { ...programs, [others]: undefined },
+});

@@ -1,36 +1,39 @@
 /** The one table of programs: how each is read, and its traits. */
+import { PLATFORM_PROGRAMS } from '../../generated/platforms/programs.js';
+import { platformOfService } from '../../platforms/detect.js';
 import { baseName } from '../../source/paths.js';
 import type { SimpleCommand } from '../../source/shell.js';
-import { always, defineProgram, INERT, type Program, QUICK_CHANGE, READ_ONLY, SLOW_INERT, type Traits, UNKNOWN } from './program.js';
+import {
+  always,
+  defineProgram,
+  INERT,
+  type Program,
+  type ProgramGroup,
+  programGroup,
+  QUICK_CHANGE,
+  READ_ONLY,
+  SLOW_INERT,
+  type Traits,
+  UNKNOWN,
+} from './program.js';
 import { argocd } from './programs/argocd.js';
-import { aws } from '../../platforms/eks/aws.js';
-import { az } from '../../platforms/aks/programs.js';
 import { ceph } from './programs/ceph.js';
 import { premortem } from './programs/premortem.js';
 import { crictl, docker, kill, pkill } from './programs/containers.js';
 import { curl, wget } from './programs/curl.js';
-import { doctl } from '../../platforms/doks/programs.js';
-import { eksctl } from '../../platforms/eks/eksctl.js';
 import { etcdctl } from './programs/etcdctl.js';
 import { awk, changeAccess, copy, editor, move, remove, rsync, sed, tar, tee, touch } from './programs/files.js';
 import { flux } from './programs/flux.js';
-import { gcloud } from '../../platforms/gke/programs.js';
 import { helm } from './programs/helm.js';
 import { govc, hcloud, incus, multipass, proxmox, vagrant, virsh } from './programs/hypervisors.js';
 import { ipmitool } from './programs/ipmitool.js';
-import { k0s, k0sctl } from '../../platforms/k0s/programs.js';
-import { distribution, killAll, uninstall } from '../../platforms/k3s/programs.js';
-import { kops } from '../../platforms/kops/programs.js';
-import { kubeadm } from '../../platforms/kubeadm/programs.js';
 import { kubectl } from './programs/kubectl/kubectl.js';
-import { microk8s, snap } from '../../platforms/microk8s/programs.js';
 import { conntrack, firewallCmd, iptables, iptablesRestore, iptablesSave, ipvsadm, nft } from './programs/netfilter.js';
 import { nixosRebuild, releaseUpgrade, rpmOstree, transactionalUpdate } from './programs/os-updates.js';
 import { apk, apt, automaticUpgrade, dnf, zypper } from './programs/packages.js';
 import { init, power, shutdown } from './programs/shutdown.js';
 import { sleep } from './programs/sleep.js';
 import { service, systemctl } from './programs/systemctl.js';
-import { talosctl } from '../../platforms/talos/programs.js';
 import { terraform } from './programs/terraform.js';
 import { type Wrapper, WRAPPERS } from './programs/wrappers.js';
 
@@ -41,13 +44,13 @@ interface Entry {
   readonly unwrap?: Wrapper;
 }
 
-/** Programs that share traits, keyed by space-separated names. `others` lists those whose arguments are not read. */
-const group = (traits: Traits, programs: Readonly<Record<string, Program>>, others = ''): [string, Entry][] =>
-  [...Object.entries(programs), [others, undefined] as const].flatMap(([names, read]) =>
-    (names.match(/\S+/g) ?? []).map((name): [string, Entry] => [name, { traits, read }]),
-  );
+const entriesOf = ({ traits, programs }: ProgramGroup): [string, Entry][] =>
+  Object.entries(programs).flatMap(([names, read]) => (names.match(/\S+/g) ?? []).map((name): [string, Entry] => [name, { traits, read }]));
+
+const group = (...args: Parameters<typeof programGroup>): [string, Entry][] => entriesOf(programGroup(...args));
 
 const TABLE: ReadonlyMap<string, Entry> = new Map([
+  ...PLATFORM_PROGRAMS.flat().flatMap(entriesOf),
   ...group({ actsRemotely: true, callsApi: true, isKubectl: true, namesNodes: true }, { 'kubectl oc': kubectl }),
   ...group(
     { actsRemotely: true, callsApi: true },
@@ -67,10 +70,7 @@ const TABLE: ReadonlyMap<string, Entry> = new Map([
   ...group(
     { actsRemotely: true },
     {
-      k0sctl,
-      doctl,
       'terraform tofu terragrunt': terraform,
-      kops,
       'qm pct': proxmox,
       virsh,
       govc,
@@ -81,13 +81,10 @@ const TABLE: ReadonlyMap<string, Entry> = new Map([
     },
     'rke pvesh openstack',
   ),
-  ...group({ actsRemotely: true, namesNodes: true }, { talosctl }),
-  ...group({ actsRemotely: true, managesCloud: true }, { aws, az, eksctl, gcloud }),
   ...group({ actsRemotely: true, executesInput: true }, { vagrant, 'incus lxc': incus }, 'tmsh socat nc'),
   ...group({ executesInput: true }, { 'docker nerdctl podman': docker }, 'batch crontab expect python perl ruby node'),
   ...group({ executesInput: true, runsCommands: true }, {}, 'at'),
   ...group({ informsOperator: true }, {}, 'figlet whiptail dialog notify-send'),
-  ...group({ actsOnHost: true, succeeds: true }, { kubeadm }),
   ...group({ succeeds: true }, { 'uptime uname whoami id': () => READ_ONLY }),
   ...group(
     { changesFiles: true, succeeds: true },
@@ -106,8 +103,6 @@ const TABLE: ReadonlyMap<string, Entry> = new Map([
   ...group(
     { actsOnHost: true },
     {
-      microk8s,
-      snap,
       systemctl,
       'service rc-service': service,
       shutdown,
@@ -137,11 +132,6 @@ const TABLE: ReadonlyMap<string, Entry> = new Map([
     {},
     {
       'etcdctl etcdutl': etcdctl,
-      'k3s rke2': distribution,
-      'k3s-killall.sh': killAll('k3s'),
-      'rke2-killall.sh': killAll('rke2'),
-      'k3s-uninstall.sh k3s-agent-uninstall.sh rke2-uninstall.sh': uninstall,
-      k0s,
       'rpm-ostree': rpmOstree,
       'transactional-update': transactionalUpdate,
       'nixos-rebuild': nixosRebuild,
@@ -211,4 +201,4 @@ export const startsCommand = (word: string): boolean =>
 
 /** Whether a name can only mean one program, wherever it is installed: `kubectl` does, but a script may be named `reboot` or `cp`. */
 export const isTool = (name: string): boolean =>
-  (startsCommand(name) && !traitsOf(name).changesFiles) || PROGRAMS.get(name) === distribution;
+  (startsCommand(name) && !traitsOf(name).changesFiles) || (PROGRAMS.has(name) && platformOfService(name)?.bundlesKubelet === true);

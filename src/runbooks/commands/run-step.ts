@@ -8,8 +8,8 @@ import { isNodeVariable, parseCommand, significantCalls } from './parse.js';
 
 /** Effects on a host that `resolve/` turns into steps. */
 const NEEDS_HOST: ReadonlySet<Effect['kind']> = new Set([
-  'kubeadm-upgrade',
-  'kubeadm-reset',
+  'installer-upgrade',
+  'reset-node',
   'uninstall-node',
   'kill-all',
   'install',

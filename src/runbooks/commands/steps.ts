@@ -64,7 +64,7 @@ function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): S
   const power = effect?.kind === 'power' && inventory && powerStep(effect, inventory);
   // An operator who types a command sees the machine go down and come back.
   if (power) return [isTyped ? { ...power, async: false } : power];
-  if (effect?.kind === 'talos' || effect?.kind === 'workloads') return [run];
+  if (effect?.kind === 'node-api' || effect?.kind === 'workloads') return [run];
   // In a runbook, an unknown variable does not stand for the current node.
   if (effect?.kind === 'cluster-step' && isReadOnly({ effects }) && hasUnknown(JSON.stringify(effect.document)))
     return [{ action: 'gate', gate: { command: text } }];
@@ -84,7 +84,7 @@ export function isKnownCommand(document: StepDocument, hasNodes: boolean): boole
   const plain = plainCommand(document, hasNodes);
   if (plain['action'] !== 'run' || plain['affects'] !== document['affects'] || (plain !== document && isReadOnly({ effects }))) return true;
   if (
-    ['talos', 'workloads', 'delete-nodes', 'kubeadm-reset', 'uninstall-node', 'kill-all', 'reboot-pools', 'cluster-upgrade'].includes(
+    ['node-api', 'workloads', 'delete-nodes', 'reset-node', 'uninstall-node', 'kill-all', 'reboot-pools', 'cluster-upgrade'].includes(
       soleEffect(effects)?.kind ?? '',
     )
   )

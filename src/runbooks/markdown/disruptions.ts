@@ -30,13 +30,6 @@ const BY_ACTION: Readonly<Record<string, readonly Kind[]>> = {
   upgrade: ['upgrade', 'restart'],
   replace: ['upgrade', 'drain', 'restart'],
 };
-/** As `commands/resolve/talos.ts` simulates them. */
-const BY_TALOS_COMMAND: Readonly<Record<string, readonly Kind[]>> = {
-  upgrade: ['upgrade', 'drain', 'reboot', 'restart'],
-  'upgrade-k8s': ['upgrade', 'restart'],
-  reboot: ['reboot', 'restart'],
-  shutdown: ['drain', 'shutdown'],
-};
 
 const kindsIn = (table: typeof BY_ACTION, name: unknown): readonly Kind[] =>
   Object.hasOwn(table, String(name)) ? table[String(name)]! : [];
@@ -46,14 +39,14 @@ const kindsOfStep = ({ action, component, rollout }: StepDocument): readonly Kin
   kindsIn(BY_ACTION, component === 'kube-proxy' ? 'restart' : action === 'upgrade' && rollout !== undefined ? 'replace' : action);
 
 function kindsOfEffect(effect: Effect): readonly Kind[] {
-  if (effect.kind === 'talos') return kindsIn(BY_TALOS_COMMAND, effect.words[0]);
+  if (effect.kind === 'node-api') return effect.disruptions;
   if ('document' in effect) return kindsOfStep(effect.document);
   if (effect.kind === 'workloads') return kindsIn(BY_ACTION, effect.action);
   if (effect.kind === 'reboot-pools') return ['upgrade', 'drain', 'reboot', 'restart'];
   if (effect.kind === 'cluster-upgrade') return BY_ACTION['replace']!;
   if (effect.kind === 'kill-all') return ['restart'];
   if (effect.kind === 'install-packages') return ['upgrade'];
-  return effect.kind === 'install' || effect.kind === 'kubeadm-upgrade' ? ['upgrade', 'restart'] : [];
+  return effect.kind === 'install' || effect.kind === 'installer-upgrade' ? ['upgrade', 'restart'] : [];
 }
 
 /** Stands for a control plane that has no nodes, so that its upgrade is not taken for one of the workers. */
@@ -62,7 +55,7 @@ const upgradesHosted = ({ action, component }: StepDocument, { nodes }: Inventor
   action === 'upgrade' && component === 'control-plane' && !nodes.some(isControlPlane);
 
 function namesIn(effect: Effect): readonly string[] | undefined {
-  if (effect.kind === 'talos') return effect.nodes;
+  if (effect.kind === 'node-api') return effect.nodes;
   if (effect.kind === 'power') return effect.machines;
   return effect.kind === 'cluster-step' ? namedNodes(effect.document) : undefined;
 }
@@ -73,8 +66,8 @@ export const hasKnownDisruption = (command: string): boolean =>
 /** What a command does, as far as that is known without running it. */
 export function disruptionsOfCommand(command: string, inventory: Inventory, hosts: readonly string[] = []): Disruption[] {
   return parseCommand(command).calls.flatMap(({ effect, host, tags }) => {
-    // `upgrade-k8s` only connects to the node that it names.
-    if (effect.kind === 'talos' && effect.words[0] === 'upgrade-k8s') return kindsOfEffect(effect).map((kind) => ({ kind, nodes: [] }));
+    if (effect.kind === 'node-api' && effect.isClusterWide && !effect.isCheck)
+      return kindsOfEffect(effect).map((kind) => ({ kind, nodes: [] }));
     if ('document' in effect && upgradesHosted(effect.document, inventory)) return [{ kind: 'upgrade', nodes: HOSTED }];
     const named = namesIn(effect) ?? (host ? [host] : undefined);
     const all = nodesOf(inventory);

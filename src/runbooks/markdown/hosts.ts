@@ -24,7 +24,7 @@ const CHANGES_HOST: ReadonlySet<Effect['kind']> = new Set([
   'install',
   'manifests',
   'stop-containers',
-  'kubeadm-reset',
+  'reset-node',
   'kill-all',
   'uninstall-node',
 ]);

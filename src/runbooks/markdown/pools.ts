@@ -1,8 +1,7 @@
 /** An upgrade of `<node-pool>` is carried out for each pool of the cluster. */
 import { type Inventory, labelOf, type Node } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
-import { PLATFORMS, poolLabelsOf } from '../../platforms/rollouts.js';
-import type { PlatformName } from '../../model/rollout.js';
+import { POOL_TRAITS, poolLabelsOf } from '../../platforms/rollouts.js';
 
 export const isPoolName = (name: string): boolean =>
   /^(?:(?:YOUR|MY|MANAGED|WORKER|TARGET)_)?(?:(?:NODE_?|AGENT_?)?POOL|NODE_?GROUP|NG)(?:_?NAME)?$/.test(name);
@@ -13,7 +12,7 @@ const UPGRADES_POOL =
 /** The commands that upgrade a pool, each on one line. */
 export const poolUpgradesIn = (commands: string): string[] => commands.replaceAll(/\\\s*\n/g, ' ').match(UPGRADES_POOL) ?? [];
 
-const POOL_LABELS = (Object.keys(PLATFORMS) as PlatformName[]).flatMap(poolLabelsOf);
+const POOL_LABELS = Object.values(POOL_TRAITS).flatMap(poolLabelsOf);
 
 export const poolNameOf = (node: Node): string | undefined => POOL_LABELS.map((label) => labelOf(node, label)).find(Boolean);
 

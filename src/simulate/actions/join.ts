@@ -77,7 +77,7 @@ function unreachableArgument({ before, machines }: World, { join }: ActionStep):
 function unreachableEndpoint({ rotation, population }: World, isControlPlane: boolean): Worded | undefined {
   const path = rotation
     .ownPaths()
-    .filter(({ own }) => isSeparate(own) && own.role === 'join' && (isControlPlane || !own.via.includes('kubeadm-config')))
+    .filter(({ own }) => isSeparate(own) && own.role === 'join' && (isControlPlane || !own.via.startsWith('controlPlaneEndpoint')))
     .find((one) => rotation.servingMembers(one).length === 0);
   if (!path || hasUnknownEffects(population.steps)) return undefined;
   const { via, host, target } = path.own!;

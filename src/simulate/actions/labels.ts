@@ -1,6 +1,7 @@
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
-import { removedBetween } from '../../kubernetes/node-role-changes.js';
+import { platformOf } from '../../platforms/detect.js';
+import { removedBetween } from '../../platforms/node-role-changes.js';
 import type { World } from '../engine/world.js';
 import type { ActionHandler } from './handler.js';
 
@@ -35,7 +36,7 @@ export function removeLabelsOnUpgrade(world: World, step: ActionStep): void {
   const selector = networking?.routeReflectors?.nodeSelector;
   for (const { label: key, by, version } of removedBetween(kubernetesVersion, step.to) ?? []) {
     if (!selector || !(key in selector)) continue;
-    const installer = controlPlane?.installer;
+    const installer = platformOf(world.inventory())?.name;
     const removes =
       installer !== undefined
         ? installer === by

@@ -2,6 +2,7 @@ import { balancersBy, distributionOn, isBalancer, isDocker, isRuntime, isSameSer
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { EVERY_NODE } from '../../model/targets.js';
+import { platformOfService } from '../../platforms/detect.js';
 import { hangApiserver, shutdownDelay, startApiserver, stopApiserver } from '../control-plane/apiserver.js';
 import type { NodeClass } from '../nodes/population.js';
 import { kubeletTraits } from '../connections/clients/kubelet.js';
@@ -131,13 +132,9 @@ const assumeHarmless = (world: World, step: ActionStep, component: string): void
     place: placeOf(step, 'component'),
   });
 
-/**
- * Whether kube-apiserver and etcd keep running while a distribution's service is down. RKE2 runs them as static pods that outlive it
- * (rancher/rke2 `bundle/lib/systemd/system/rke2-server.service`: KillMode=process), and replaces them on start only if they have changed
- * (`pkg/executor/staticpod/spw.go`, reconcileStaticPods).
- */
+/** Whether kube-apiserver and etcd keep running while a distribution's service is down. A start replaces them only if they have changed. */
 function keepsStaticPods({ choices }: World, step: ActionStep): boolean {
-  if (!step.component?.startsWith('rke2') || step.action !== 'restart') return false;
+  if (!platformOfService(step.component)?.keepsStaticPods || step.action !== 'restart') return false;
   return (
     step.operation === 'stop' ||
     choices.fact({

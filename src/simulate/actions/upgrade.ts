@@ -2,6 +2,7 @@ import { distributionOn, isAllOfKubernetes } from '../../platforms/components.js
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
+import { platformOf } from '../../platforms/detect.js';
 import { shutdownDelay, stopApiserver } from '../control-plane/apiserver.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { STATIC_POD_UPGRADE_DOWNTIME } from '../engine/timing.js';
@@ -103,8 +104,7 @@ function startUpgradedApiserver(world: World, host: string, step: ActionStep): v
  * (kubernetes `cmd/kubeadm/app/constants`, SupportedEtcdVersion) unless `--etcd-upgrade=false` is given.
  */
 function upgradesEtcd({ etcd, before }: World, { component, to }: ActionStep): boolean {
-  // Talos upgrades etcd with the operating system (siderolabs/talos `pkg/machinery/constants`, DefaultEtcdVersion).
-  if (before.nodes.some(({ osImage }) => osImage?.startsWith('Talos'))) return false;
+  if (platformOf(before)?.hasEtcdInOs) return false;
   // A single member's downtime coincides with the API outage, which is reported already.
   if (!etcd?.stacked || etcd.members().length < 2) return false;
   const [from, next] = [parseVersion(before.kubernetesVersion ?? ''), parseVersion(to ?? '')];

@@ -1,6 +1,6 @@
 /** The clients that reach the API by another way than the nodes' load balancer. Each gets a path of its own. */
 import { splitEndpoint } from '../../kubernetes/dependencies/address-index.js';
-import { type ApiEndpoint, apiEndpointsOf } from '../../kubernetes/dependencies/api-endpoints.js';
+import { type ApiEndpoint, apiEndpointsOf, JOINING_NODE } from '../../kubernetes/dependencies/api-endpoints.js';
 import { type EntityId, nameOfEntity, workloadId } from '../../kubernetes/dependencies/entity.js';
 import { cniAgentsOf } from '../../kubernetes/dependencies/extractors/cni.js';
 import { hostKey } from '../../kubernetes/dependencies/ip-range.js';
@@ -48,7 +48,7 @@ const COMPONENTS: Readonly<Record<EntityId, Pick<OwnEndpoint, 'role' | 'client'>
   'Component kubelet': { role: 'kubelet', client: 'the kubelet' },
   'Component kube-proxy': { role: 'kube-proxy', client: 'kube-proxy' },
   'Component kubectl': { role: 'kubectl', client: 'kubectl' },
-  'Component kubeadm-join': { role: 'join', client: 'a joining node' },
+  [JOINING_NODE]: { role: 'join', client: 'a joining node' },
 };
 
 export const ownEndpointsOf = memoize((inventory: Inventory): readonly OwnEndpoint[] => {

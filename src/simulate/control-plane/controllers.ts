@@ -1,13 +1,9 @@
 import type { Inventory } from '../../model/inventory.js';
-import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
+import { isSince, parseVersion } from '../../kubernetes/versions.js';
+import { platformOf } from '../../platforms/detect.js';
 import type { ApiAvailability } from '../balancer/api-availability.js';
 import type { Choices } from '../engine/choices.js';
 import type { StaleEpisode } from '../connections/stale-episodes.js';
-
-/**
- * From this version on, kubeadm points kube-controller-manager at its local API server (kubernetes#94398; backported to 1.19 in #94442).
- */
-const LOCAL_SINCE = parseVersion('1.20.0')!;
 
 /**
  * Whether kube-controller-manager can write to the API. If only the load balancer is down, one that uses its local API server keeps
@@ -20,10 +16,11 @@ export function controllersReachApi(
   choices: Choices,
 ): () => boolean {
   const { controlPlane, kubernetesVersion } = inventory;
-  const version = parseVersion(controlPlane?.controllerManager?.version ?? kubernetesVersion ?? '');
-  const byKubeadm = controlPlane?.installer === 'kubeadm' && version !== undefined ? compareVersions(version, LOCAL_SINCE) >= 0 : undefined;
+  const version = controlPlane?.controllerManager?.version ?? kubernetesVersion;
+  const since = platformOf(inventory)?.localControllersSince;
+  const isKnownLocal = since !== undefined && parseVersion(version ?? '') ? isSince(version, since) : undefined;
   const isLocal = () =>
-    byKubeadm ??
+    isKnownLocal ??
     choices.fact({
       key: 'way of controllers',
       options: ['the API server on its own host', 'an API server behind the load balancer'],

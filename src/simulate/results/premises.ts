@@ -1,4 +1,5 @@
 import { describeDurationRange, describeDuration, type Range, range, formatDuration } from '../../model/duration.js';
+import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
 import { directVirtualIpAt } from '../balancer/direct-virtual-ips.js';
 import { describeOwnEndpoints } from '../balancer/endpoint-premises.js';
 import { endpointNode } from '../../kubernetes/api-endpoint.js';
@@ -168,7 +169,7 @@ function lameduck(inventory: Inventory): Assumption[] {
       fact: 'dns.lameduck',
       isNoun: true,
       assumed: formatDuration(time),
-      why: 'kubeadm',
+      why: DEFAULT_PLATFORM.title,
       place: placeOf(given, 'lameduck'),
       explored: false,
       byDefault: true,

@@ -1,6 +1,6 @@
 import { toleratesControlPlane } from '../../kubernetes/scheduler/filters/taint-toleration.js';
-import { installerOf } from '../../platforms/detect.js';
 import { memoize } from '../../model/memoize.js';
+import { platformOf } from '../../platforms/detect.js';
 import type { Choices, Dimension } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
 import { batchesOf } from '../plan/batches.js';
@@ -27,10 +27,9 @@ const scenarios = memoize((population: Population) => memoize((facts: WorkloadFa
  */
 function scenarioOf(population: Population, facts: WorkloadFacts): { dimension: Dimension; hosts: readonly string[] } | undefined {
   const { dns, pods, place, spreading } = facts;
-  const installer = installerOf(population.inventory);
-  // CoreDNS tolerates the taint with kubeadm (kubernetes `cmd/kubeadm/app/phases/addons/dns/manifests.go`) and k3s
-  // (`manifests/coredns.yaml`), but not with kops (`upup/models/cloudup/resources/addons/coredns.addons.k8s.io`).
-  const passes = staticFilter(facts, dns && (facts.tolerations?.some(toleratesControlPlane) ?? installer !== 'kops'));
+  const defaults = platformOf(population.inventory)?.dns;
+  // CoreDNS usually tolerates the taint (kubernetes `cmd/kubeadm/app/phases/addons/dns/manifests.go`, k3s `manifests/coredns.yaml`).
+  const passes = staticFilter(facts, dns && (facts.tolerations?.some(toleratesControlPlane) ?? !defaults?.avoidsControlPlane));
   const servers = disruptedControlPlane(population).filter((host) => passes(population.hosts.get(host)!.node));
   const [first] = servers;
   if (first === undefined) return undefined;
@@ -39,8 +38,7 @@ function scenarioOf(population: Population, facts: WorkloadFacts): { dimension: 
   if (groupNodes === 0 && hosts.every(({ controlPlane }) => controlPlane)) return undefined;
   const nodes = hosts.length + groupNodes;
   const perNode = Math.ceil(pods.length / nodes);
-  // RKE2's chart requires anti-affinity (rancher/rke2-charts `charts/rke2-coredns/rke2-coredns/1.29.001/values.yaml`, affinity).
-  const colocated = dns && spreading !== 'required' && !(spreading === undefined && installer === 'rke2');
+  const colocated = dns && spreading !== 'required' && !(spreading === undefined && defaults?.requiresAntiAffinity);
   const subject = dns ? 'DNS pods' : 'pods';
   const likely = !dns && pods.length * servers.length * 2 >= nodes ? 1 : 0;
   return {

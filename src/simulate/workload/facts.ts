@@ -11,6 +11,7 @@ import {
 import { conflictingHostPort } from '../../kubernetes/host-ports.js';
 import { memoize } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
+import { DNS_NAMES, DNS_NAMESPACES, runsOnEveryNode } from '../../platforms/cluster-dns.js';
 import { defaultToleration } from '../nodes/eviction-policy.js';
 import { POD_GRACE } from '../engine/timing.js';
 
@@ -134,23 +135,24 @@ export const dnsFacts = memoize((inventory: Inventory): WorkloadFacts | undefine
   return dns && pods && pods.length > 0 ? dnsFactsOf(inventory, dns, workload, pods) : undefined;
 });
 
-/** The names and namespaces that distributions use for the DNS workload. */
-const DNS_NAME = /^(?:(?:kube-system|openshift-dns)\/)?(?:[A-Za-z]+\/)?(coredns|kube-dns|rke2-coredns(?:-rke2-coredns)?|dns-default)$/;
+/** Whether a reference in a step has a name, and if any a namespace, that some platform gives its DNS workload. */
+function hasDnsName(reference: string): boolean {
+  const [, namespace = 'kube-system', name = ''] = /^(?:([a-z]+-[a-z-]+)\/)?(?:[A-Za-z]+\/)?([^/]+)$/.exec(reference) ?? [];
+  return DNS_NAMESPACES.has(namespace) && DNS_NAMES.has(name);
+}
+
 /** kubeadm's number of DNS pods (kubernetes `cmd/kubeadm/app/phases/addons/dns/manifests.go`). */
 const DEFAULT_DNS_REPLICAS = 2;
-
-/** OpenShift runs DNS on each node (openshift/cluster-dns-operator `assets/dns/daemonset.yaml`). */
-const OPENSHIFT: ReadonlySet<string> = new Set(['openshift-dns', 'dns-default']);
 
 /** Cluster DNS on unknown nodes, if the inventory or a step mentions it and its pods are not listed. */
 export function unlistedDns(inventory: Inventory, named: ReadonlySet<string>): WorkloadFacts | undefined {
   const { dns, workloads } = inventory;
   const workload = dns && workloads.find((candidate) => isDns(candidate, dns));
   const onEachNode =
-    (workload?.kind ?? dns?.workload?.split('/')[1]) === 'DaemonSet' || (dns?.replicas === undefined && OPENSHIFT.has(dns?.provider ?? ''));
+    (workload?.kind ?? dns?.workload?.split('/')[1]) === 'DaemonSet' || (dns?.replicas === undefined && runsOnEveryNode(dns?.provider));
   if (dns?.pods !== undefined || workload?.pods !== undefined || onEachNode) return undefined;
   const own = new Set([dns?.workload, dns?.workload?.split('/').pop(), dns?.provider]);
-  const reference = [...named].find((name) => own.has(name) || DNS_NAME.test(name));
+  const reference = [...named].find((name) => own.has(name) || hasDnsName(name));
   if (reference === undefined && dns === undefined) return undefined;
   const at = { file: inventory.at.file, pointer: `${inventory.at.pointer}/spec/dns` };
   const described: Dns = dns ?? { at };

@@ -1,16 +1,15 @@
 /** The fields that still hold a retired address: variables, arguments, ConfigMaps, volume sources, kubeconfigs and balancer members. */
-import { apiEndpointsOf } from '../../../kubernetes/dependencies/api-endpoints.js';
+import { apiEndpointsOf, JOINING_NODE } from '../../../kubernetes/dependencies/api-endpoints.js';
 import type { Edge } from '../../../kubernetes/dependencies/edge.js';
 import { addressId, nameOfEntity } from '../../../kubernetes/dependencies/entity.js';
 import { edgesOf } from '../../../kubernetes/dependencies/graph.js';
 import { groupBy } from '../../../model/group-by.js';
 import { placeOf } from '../../../model/place.js';
+import { DEFAULT_PLATFORM } from '../../../platforms/registry.js';
 import { nodeOfMember } from '../api-path.js';
 import { changesName, type Retirement, type Retirements, type StaleReference } from './retirements.js';
 
 type Use = Pick<Edge, 'from' | 'to' | 'via' | 'place' | 'when' | 'basis'> & { readonly isEndpoint?: true };
-
-const JOIN = 'Component kubeadm-join';
 
 /** etcd reads `--initial-cluster` only before it has a data directory, and k3s keeps CoreDNS's NodeHosts up to date itself. */
 const NEEDS_NO_UPDATE = /initial.cluster|key NodeHosts$/i;
@@ -24,27 +23,29 @@ export function staleAddresses(retirements: Retirements): StaleReference[] {
   const retirementOf = ({ to, from, isEndpoint }: Use): Retirement | undefined => {
     const found = ofAddress(nameOfEntity(to).name);
     // The simulation reports the running clients of an API server that is removed.
-    return isEndpoint && from !== JOIN && found?.change === 'removes' ? undefined : found;
+    return isEndpoint && from !== JOINING_NODE && found?.change === 'removes' ? undefined : found;
   };
-  return [...groupBy(uses, ({ from, via }) => (from === JOIN ? from : `${from} ${via}`)).values()].flatMap((group): StaleReference[] => {
-    const stale = group.filter(retirementOf);
-    if (stale.length === 0) return [];
-    const { from, basis } = stale[0]!;
-    const when = (['run', 'start', 'stop'] as const).find((one) => stale.some((use) => use.when === one)) ?? 'run';
-    return [
-      {
-        by: from === JOIN ? 'kubeadm' : from.replace(/^Component /, ''),
-        via: [...new Set(stale.map(({ via }) => via))].join(', '),
-        names: [...new Set(stale.map(({ to }) => nameOfEntity(to).name))],
-        evidence: stale.map((use) => ({ place: use.place, label: `still names ${retirementOf(use)!.name}` })),
-        retirements: stale.map((use) => retirementOf(use)!),
-        kind: 'address',
-        when: from === JOIN ? 'join' : when,
-        basis,
-        hasAlternative: from !== JOIN && stale.length < group.length,
-      },
-    ];
-  });
+  return [...groupBy(uses, ({ from, via }) => (from === JOINING_NODE ? from : `${from} ${via}`)).values()].flatMap(
+    (group): StaleReference[] => {
+      const stale = group.filter(retirementOf);
+      if (stale.length === 0) return [];
+      const { from, basis } = stale[0]!;
+      const when = (['run', 'start', 'stop'] as const).find((one) => stale.some((use) => use.when === one)) ?? 'run';
+      return [
+        {
+          by: from === JOINING_NODE ? DEFAULT_PLATFORM.name : from.replace(/^Component /, ''),
+          via: [...new Set(stale.map(({ via }) => via))].join(', '),
+          names: [...new Set(stale.map(({ to }) => nameOfEntity(to).name))],
+          evidence: stale.map((use) => ({ place: use.place, label: `still names ${retirementOf(use)!.name}` })),
+          retirements: stale.map((use) => retirementOf(use)!),
+          kind: 'address',
+          when: from === JOINING_NODE ? 'join' : when,
+          basis,
+          hasAlternative: from !== JOINING_NODE && stale.length < group.length,
+        },
+      ];
+    },
+  );
 }
 
 /** A step that sets `controlPlane/endpoint` stands for the whole procedure, which updates the components and kubeadm's ConfigMaps. */

@@ -1,8 +1,8 @@
+import { distributionDownload } from '../../../platforms/k3s/installer.js';
 import { baseName } from '../../../source/paths.js';
 import { parseArguments } from '../flags.js';
 import { INERT, type Program, READ_ONLY, type Reading, UNKNOWN } from '../program.js';
 import { changesFiles } from './files.js';
-import { distributionDownload } from '../../../platforms/k3s/programs.js';
 
 /** The options of curl(1) that send data or commands, save the response, or read more options from a file. */
 const SENDS_OR_WRITES = /^(?:-[\w#]*[XdFTOoKQ]|--(?:expand-)?(?:quote|request|data|form|upload|output|remote-name|json|config)\b)/;

@@ -1,5 +1,5 @@
 /** The steps of commands that create or resize a node pool. `resolve/pool-sizes.ts` completes them from the inventory. */
-import type { NewPool, NodeTemplate, PlatformName } from '../../../model/rollout.js';
+import type { NewPool, NodeTemplate } from '../../../model/rollout.js';
 import { hasUnknown } from '../../../source/shell.js';
 import type { Arguments } from '../flags.js';
 import { clusterStep, type Program, type Reading, UNKNOWN } from '../program.js';
@@ -60,7 +60,7 @@ export function labelsOf({ has }: Arguments, parsed: FlagParser, flag: string): 
 }
 
 export function createPool(
-  platform: PlatformName,
+  platform: string,
   name: string | undefined,
   pool: Optional<NewPool> & Pick<NewPool, 'size'>,
   returnsImmediately: boolean,
@@ -71,9 +71,5 @@ export function createPool(
   return clusterStep({ action: 'add', role: 'worker', nodes: [`${name}-1`], rollout });
 }
 
-export const resizePool = (
-  platform: PlatformName,
-  name: string | undefined,
-  size: number | undefined,
-  returnsImmediately: boolean,
-): Reading => (size === undefined ? UNKNOWN : onPool(platform, name, { size, returnsImmediately }, { action: 'remove', mode: 'graceful' }));
+export const resizePool = (platform: string, name: string | undefined, size: number | undefined, returnsImmediately: boolean): Reading =>
+  size === undefined ? UNKNOWN : onPool(platform, name, { size, returnsImmediately }, { action: 'remove', mode: 'graceful' });

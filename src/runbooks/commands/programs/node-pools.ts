@@ -1,24 +1,28 @@
 /** The steps that the command lines of node pool platforms have in common. */
-import type { PlatformName, RolloutSettings } from '../../../model/rollout.js';
+import type { RolloutSettings } from '../../../model/rollout.js';
+import { poolTraitsOf } from '../../../platforms/rollouts.js';
 import { formatCommand, hasUnknown } from '../../../source/shell.js';
 import { definedOptions, type PartialOptions } from '../../../read/pools/configuration.js';
-import { PLATFORMS } from '../../../platforms/rollouts.js';
 import type { Arguments } from '../flags.js';
 import { clusterStep, type Program, type Reading, UNKNOWN } from '../program.js';
 
-type PoolStep = (platform: PlatformName, pool: string | undefined, options: PartialOptions) => Reading;
+type PoolStep = (platform: string, pool: string | undefined, options: PartialOptions) => Reading;
 
-export const rolloutOf = (platform: PlatformName, options: PartialOptions): RolloutSettings => ({ platform, ...definedOptions(options) });
+export const rolloutOf = (platform: string, options: PartialOptions): RolloutSettings => ({ platform, ...definedOptions(options) });
 
 export const upgrade = (component: string, to: string | undefined, fields: object = {}): Reading =>
   clusterStep({ action: 'upgrade', component, ...(to !== undefined && { to }), ...fields });
 
-export function onPool(platform: PlatformName, pool: string | undefined, options: PartialOptions, fields: object): Reading {
+export function onPool(platform: string, pool: string | undefined, options: PartialOptions, fields: object): Reading {
   if (pool === undefined) return UNKNOWN;
-  return clusterStep({ ...fields, nodes: { labels: { [PLATFORMS[platform].poolLabel!]: pool } }, rollout: rolloutOf(platform, options) });
+  return clusterStep({
+    ...fields,
+    nodes: { labels: { [poolTraitsOf(platform).poolLabel!]: pool } },
+    rollout: rolloutOf(platform, options),
+  });
 }
 
-export const upgradePool = (platform: PlatformName, pool: string | undefined, to: string | undefined, options: PartialOptions): Reading =>
+export const upgradePool = (platform: string, pool: string | undefined, to: string | undefined, options: PartialOptions): Reading =>
   onPool(platform, pool, options, { action: 'upgrade', component: 'kubelet', ...(to !== undefined && { to }) });
 
 export const deletePool: PoolStep = (platform, pool, options) => onPool(platform, pool, options, { action: 'remove', mode: 'graceful' });

@@ -12,7 +12,7 @@ const isOfHost = (gate: Gate): boolean => typeof gate === 'string' && /^(?:host|
 
 /** Whether a step removes Kubernetes from its host. */
 export const resetsHost = (step: ActionStep): boolean =>
-  ['kubeadm-reset', 'uninstall-node'].includes(soleEffect(inferredEffects(step))?.kind ?? '');
+  ['reset-node', 'uninstall-node'].includes(soleEffect(inferredEffects(step))?.kind ?? '');
 
 /** Whether a step only stops what makes its host a worker. */
 export const stopsWorker = ({ action, operation, component = '' }: ActionStep): boolean =>

@@ -2,12 +2,12 @@ import { hasTrait } from '../../../model/actions.js';
 import { findNode, type Inventory } from '../../../model/inventory.js';
 import { type Action, type ActionStep, type NodeTarget, type Plan } from '../../../model/plan.js';
 import { reachesControlPlane } from '../../../model/targets.js';
+import { platformOf } from '../../../platforms/detect.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { isNodeVariable } from '../parse.js';
 import { soleEffect } from '../run-step.js';
 import { isHostCleanup, resetsHost, stopsWorker, withoutEffect } from './host-cleanup.js';
 import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from './rewrite.js';
-import { installerOf } from '../../../platforms/detect.js';
 
 /** Actions that can still target a host after it has left the cluster. */
 const AFTER_REMOVAL: ReadonlySet<Action> = new Set(['add', 'run', 'lb-member', 'etcd-member']);
@@ -97,16 +97,15 @@ export function withRemovedNodes(plan: Plan, inventory: Inventory): Plan {
   return rewriteActions(plan, (step, batch) => {
     if (leftovers.has(step)) return [withoutEffect(step)];
     const effect = soleEffect(inferredEffects(step));
-    if (resetsHost(step)) return reset(step, batch, effect?.kind === 'kubeadm-reset');
+    if (resetsHost(step)) return reset(step, batch, effect?.kind === 'reset-node');
     return effect?.kind === 'delete-nodes' ? deleteNodes(step, effect.nodes, batch) : undefined;
   });
 }
 
 const actsOnBatch = ({ action }: ActionStep): boolean => action === 'run' || action === 'restart' || hasTrait(action, 'requiresNodes');
 
-/** k3s and RKE2 remove the etcd member of a deleted Node (k3s `pkg/etcd/member_controller.go`). */
 const leavesEtcdWithNode = (inventory: Inventory, name: string): boolean =>
-  ['k3s', 'rke2'].includes(installerOf(inventory) ?? '') &&
+  platformOf(inventory)?.etcdMemberOfLostNode === 'leaves-with-node' &&
   inventory.etcd?.topology === 'stacked' &&
   reachesControlPlane(inventory, { names: [name] });
 

@@ -6,8 +6,8 @@ import { list } from '../../../model/list.js';
 import { type ActionStep, actionsOf, type Caveat, type Plan } from '../../../model/plan.js';
 import type { NodeTemplate, RolloutSettings } from '../../../model/rollout.js';
 import { configuredPools } from '../../../platforms/eks/configured-groups.js';
+import { MANAGED_POOLS, poolLabelsOf, poolTraitsOf } from '../../../platforms/rollouts.js';
 import { selectNodes } from '../../../read/pools/groups.js';
-import { PLATFORMS, poolLabelsOf } from '../../../platforms/rollouts.js';
 import { templateOfExistingPool, templateOfNewPool, zonesOf } from '../../../read/pools/templates.js';
 import { INSTANT, rewriteActions } from './rewrite.js';
 
@@ -18,7 +18,7 @@ const MAX_NAMES = 50;
  */
 export const POOL_CREATION: Range = { least: 120_000, likely: 240_000, most: 900_000 };
 
-const POOL_LABELS = (['eks', 'aks', 'gke'] as const).flatMap(poolLabelsOf);
+const POOL_LABELS = MANAGED_POOLS.flatMap(poolLabelsOf);
 
 const NO_CONFIGURATION: Caveat = {
   key: 'eksctl configuration',
@@ -94,7 +94,7 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
   }
 
   function resize(step: ActionStep, rollout: RolloutSettings, pool: string, size: number): ActionStep[] | undefined {
-    const platform = PLATFORMS[rollout.platform];
+    const platform = poolTraitsOf(rollout.platform);
     const nodes = selectNodes(inventory, step.nodes!);
     const known = pools.get(pool);
     if (!known && nodes.length === 0) return undefined;

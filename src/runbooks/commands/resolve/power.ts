@@ -1,8 +1,8 @@
+import { REPLACING_POOL_LABELS } from '../../../platforms/rollouts.js';
 import { baseName } from '../../../source/paths.js';
 import type { Effect } from '../../../model/effects.js';
 import { findNode, type Inventory } from '../../../model/inventory.js';
 import type { ActionStep, Plan } from '../../../model/plan.js';
-import { poolLabelsOf } from '../../../platforms/rollouts.js';
 import { resolveHost } from '../../hosts.js';
 import type { StepDocument } from '../../runbook.js';
 import { isNodeVariable } from '../parse.js';
@@ -12,7 +12,7 @@ import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 type Power = Extract<Effect, { kind: 'power' }>;
 
 const isInPool = (inventory: Inventory, name: string): boolean =>
-  [...poolLabelsOf('eks'), ...poolLabelsOf('kops')].some((label) => findNode(inventory, name)?.labels?.[label] !== undefined);
+  REPLACING_POOL_LABELS.some((label) => findNode(inventory, name)?.labels?.[label] !== undefined);
 
 /** The step of a power command; undefined unless every machine has the name or the address of a node. */
 export function powerStep({ machines, document, pooled }: Power, inventory: Inventory): StepDocument | undefined {

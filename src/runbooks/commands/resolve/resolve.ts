@@ -1,19 +1,17 @@
+import { PLATFORM_STEPS } from '../../../generated/platforms/steps.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { Plan } from '../../../model/plan.js';
 import { withEdits } from '../../edits/resolve.js';
 import { withAddonSettings } from './addon-commands.js';
 import { withClusterUpgrades } from './cluster-upgrades.js';
-import { withSelfManagedGroups } from '../../../platforms/eks/steps.js';
 import { withReleases } from './helm.js';
 import { withDistributions } from './distributions.js';
 import { withKubeletPackages } from '../../../platforms/kubeadm/upgrade-steps.js';
-import { withMachineConfigPools } from '../../../platforms/openshift/steps.js';
 import { withRemovedNodes } from './node-removal.js';
 import { withPoolSizes } from './pool-sizes.js';
 import { withPowerCommands } from './power.js';
 import { withScriptedReboots } from './reboots.js';
 import { withManifests, withUnsupervisedPods } from './static-pods.js';
-import { withTalos } from '../../../platforms/talos/steps.js';
 import { withSelectedWorkloads } from './workloads.js';
 import { withKarpenter } from '../../../addons/karpenter/steps.js';
 import { withRecoveryGates } from './recovery.js';
@@ -21,11 +19,9 @@ import { withRolloutTargets } from './rollout-targets.js';
 import { withRollouts } from './rollouts.js';
 
 const PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
-  withTalos,
+  ...PLATFORM_STEPS,
   withPowerCommands,
   withClusterUpgrades,
-  withMachineConfigPools,
-  withSelfManagedGroups,
   withPoolSizes,
   withRolloutTargets,
   withDistributions,

@@ -1,8 +1,8 @@
 import type { Inventory } from '../../../model/inventory.js';
 import type { Caveat, Plan } from '../../../model/plan.js';
 import { EVERY_NODE } from '../../../model/targets.js';
+import { poolTraitsOf } from '../../../platforms/rollouts.js';
 import { poolOf } from '../../../read/pools/groups.js';
-import { PLATFORMS } from '../../../platforms/rollouts.js';
 import { rewriteActions } from './rewrite.js';
 
 const missingPool = (pool: string): Caveat => ({
@@ -17,7 +17,7 @@ export function withRolloutTargets(plan: Plan, { nodes }: Inventory): Plan {
   return rewriteActions(plan, (step, batch) => {
     const { action, component, rollout, caveats = [] } = step;
     if (!rollout || action === 'add') return undefined;
-    const missing = rollout.pools?.filter((pool) => !nodes.some((node) => poolOf(PLATFORMS[rollout.platform], node) === pool)) ?? [];
+    const missing = rollout.pools?.filter((pool) => !nodes.some((node) => poolOf(poolTraitsOf(rollout.platform), node) === pool)) ?? [];
     const needsNodes = action === 'upgrade' && component !== 'control-plane' && !(step.nodes ?? batch);
     return [
       {

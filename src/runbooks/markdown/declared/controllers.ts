@@ -1,8 +1,7 @@
 /** The upgrade that tuppr or the system-upgrade-controller performs once its manifest is deployed. */
+import { OBJECT_SOURCES } from '../../../gitops/versions/sources.js';
 import { resolve } from '../../../source/paths.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
-import { systemUpgrade } from '../../../platforms/system-upgrade-controller/versions.js';
-import { tuppr } from '../../../platforms/talos/tuppr.js';
 import { upgradePlanSteps } from '../../../platforms/system-upgrade-controller/inline-plans.js';
 import { isRecord, textAt } from '../../../model/values.js';
 import { stepOf } from '../../documents.js';
@@ -16,19 +15,17 @@ import { type Excerpt, report, type Session } from '../session.js';
 import type { PlacedSteps } from './provider.js';
 import type { UpgradeRequest } from './requests.js';
 
-function talosSteps(session: Session, text: string): RunbookStep['document'][] {
+function rolloutSteps(session: Session, text: string): RunbookStep['document'][] {
   const { inventory } = session;
   return parseYaml('', text)
     .documents.filter(isRecord)
     .flatMap((value) =>
-      [tuppr, systemUpgrade]
-        .flatMap((source) => source({ value, file: '', others: () => [] }))
-        .flatMap(({ field, scope, rollout }) => {
-          const declared = textAt(value, field);
-          const version = declared && ((scope === 'talos' ? undefined : givenVersion(session)) ?? declared);
-          const result = version && rollout(version, { inventory, objects: [] });
-          return result && 'steps' in result ? result.steps : [];
-        }),
+      OBJECT_SOURCES.flatMap((source) => source({ value, file: '', others: () => [] })).flatMap(({ field, scope, rollout }) => {
+        const declared = textAt(value, field);
+        const version = declared && ((scope === 'os' ? undefined : givenVersion(session)) ?? declared);
+        const result = version && rollout(version, { inventory, objects: [] });
+        return result && 'steps' in result ? result.steps : [];
+      }),
     );
 }
 
@@ -38,7 +35,7 @@ function controllerSteps(session: Session, text: string, at: FileSpan): RunbookS
   session.context.spend(at, text.length / 20);
   const { steps, caveats } = upgradePlanSteps(text, session.inventory);
   for (const { severity, message, advice } of caveats) session.context.report({ at, severity, message, advice });
-  return (steps.length > 0 ? steps : talosSteps(session, text)).map((step) => stepOf(step, at));
+  return (steps.length > 0 ? steps : rolloutSteps(session, text)).map((step) => stepOf(step, at));
 }
 
 /** A path is relative to the runbook or to a folder above it. */

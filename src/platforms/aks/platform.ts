@@ -1,0 +1,23 @@
+import type { Platform, PoolTraits } from '../platform.js';
+
+/**
+ * https://learn.microsoft.com/javascript/api/@azure/arm-containerservice/agentpoolupgradesettings
+ * https://learn.microsoft.com/azure/aks/delete-node-pool names no timeout, so that of upgrades is assumed.
+ */
+export const AGENT_POOLS = {
+  title: 'AKS',
+  poolLabel: 'kubernetes.azure.com/agentpool',
+  poolLabelAlias: 'agentpool',
+  roundsUnavailableUp: true,
+  update: { maxSurge: '10%', drainTimeout: '30m', onDrainTimeout: 'fail' },
+  deletion: { drainTimeout: '30m', onDrainTimeout: 'fail' },
+} as const satisfies PoolTraits;
+
+export const aks: Platform = {
+  name: 'aks',
+  title: 'AKS',
+  isManaged: true,
+  // AKS reserves the prefix of these labels.
+  signs: { labels: ['kubernetes.azure.com/cluster', AGENT_POOLS.poolLabel] },
+  pools: { aks: AGENT_POOLS },
+};

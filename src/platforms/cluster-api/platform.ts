@@ -1,0 +1,18 @@
+import type { Platform } from '../platform.js';
+
+export const clusterApi: Platform = {
+  name: 'cluster-api',
+  title: 'Cluster API',
+  // kubernetes-sigs/cluster-api, MachineRollingUpdateDeployment;
+  // https://cluster-api.sigs.k8s.io/tasks/automated-machine-management/machine_deletions
+  pools: {
+    'cluster-api': {
+      title: 'Cluster API',
+      surgesControlPlane: true,
+      // The controller continues only when every machine is healthy (preflightChecks of KubeadmControlPlane).
+      controlPlaneGates: ['etcd-healthy', 'apiserver-ready'],
+      update: { maxSurge: 1, onDrainTimeout: 'continue' },
+      deletion: { onDrainTimeout: 'continue' },
+    },
+  },
+};

@@ -1,0 +1,31 @@
+import type { Platform, PoolTraits } from '../platform.js';
+import { EKSCTL_CONFIG, eksctlOptions } from './configuration.js';
+
+/** https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html and delete-managed-node-group.html */
+export const NODE_GROUPS = {
+  title: 'EKS',
+  poolLabel: 'eks.amazonaws.com/nodegroup',
+  poolLabelAlias: 'alpha.eksctl.io/nodegroup-name',
+  surgeIsSeparate: true,
+  cordonsFirst: true,
+  replacesTerminatedMachines: true,
+  maxBatch: 100,
+  update: { maxSurge: '100%', maxUnavailable: 1, drainTimeout: '15m', onDrainTimeout: 'fail', soak: '60s' },
+  deletion: { drainTimeout: '5m', onDrainTimeout: 'continue' },
+  // update-managed-node-group.html: a change of the scaling configuration does not respect budgets.
+  scaleDown: { respectBudgets: false },
+  configured: eksctlOptions,
+} as const satisfies PoolTraits;
+
+export const eks: Platform = {
+  name: 'eks',
+  title: 'EKS',
+  isManaged: true,
+  signs: { version: '-eks-', labels: [NODE_GROUPS.poolLabel, 'eks.amazonaws.com/compute-type'] },
+  pools: {
+    eks: NODE_GROUPS,
+    // eksctl-io/eksctl `pkg/ctl/delete/nodegroup.go`, and DefaultWaitTimeout. EKS carries out its upgrades.
+    eksctl: { ...NODE_GROUPS, deletion: { maxUnavailable: 1, drainTimeout: '25m', onDrainTimeout: 'fail' } },
+  },
+  configurationKinds: [EKSCTL_CONFIG],
+};

@@ -1,0 +1,10 @@
+import type { Platform } from '../platform.js';
+
+export const k0s: Platform = {
+  name: 'k0s',
+  title: 'k0s',
+  signs: { version: '+k0s' },
+  // It is simulated like k3s.
+  services: { k0s: 'both', k0scontroller: 'servers', k0sworker: 'agents' },
+  etcdMemberOfLostNode: 'stays',
+};

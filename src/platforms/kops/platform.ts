@@ -1,0 +1,36 @@
+import type { Node } from '../../model/inventory.js';
+import { kubeadmLayout } from '../kubeadm/commands.js';
+import type { Platform, PoolTraits } from '../platform.js';
+import { isUpdateDisabled, KOPS_CLUSTER, KOPS_GROUP, kopsOptions } from './configuration.js';
+
+const runsOnAws = ({ name, zone = '' }: Node): boolean =>
+  /^(?:i-[0-9a-f]{8}|ip-\d+-)/.test(name) || /^[a-z]{2}-[a-z-]+-\d[a-z]$/.test(zone);
+
+/** kubernetes/kops `docs/operations/rolling-update.md`, `pkg/instancegroups/settings.go`, `cmd/kops/rolling-update_cluster.go` */
+export const INSTANCE_GROUPS = {
+  title: 'kops',
+  poolLabel: 'kops.k8s.io/instancegroup',
+  surgesByDefault: runsOnAws,
+  replacesTerminatedMachines: true,
+  // Validation waits for every critical pod of the control plane. That this covers the etcd member is an assumption.
+  gates: ['node-ready', 'apiserver-ready', 'etcd-healthy'],
+  update: { maxSurge: 1, drainTimeout: '15m', onDrainTimeout: 'fail', soak: '5s', interval: '15s' },
+  configured: kopsOptions,
+  isUpdateDisabled,
+} as const satisfies PoolTraits;
+
+export const kops: Platform = {
+  name: 'kops',
+  title: 'kops',
+  // It adds and removes the members, and backs etcd up every 15 minutes (kubernetes/kops `docs/operations/etcd_backup_restore_encryption.md`).
+  etcdManager: { image: /^etcd-manager/, keeper: 'etcd-manager' },
+  // `docs/cli/kops_rolling-update_cluster.md`
+  drainsBeforeReplacing: true,
+  // `nodeup/pkg/model/context.go`
+  hasLocalKubelet: () => true,
+  // `upup/models/cloudup/resources/addons/coredns.addons.k8s.io`
+  dns: { avoidsControlPlane: true },
+  pools: { kops: INSTANCE_GROUPS },
+  configurationKinds: [KOPS_CLUSTER, KOPS_GROUP],
+  commands: kubeadmLayout,
+};

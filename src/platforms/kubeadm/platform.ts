@@ -1,0 +1,45 @@
+import type { Platform } from '../platform.js';
+import { kubeadmCommands } from './commands.js';
+
+const MASTER = 'node-role.kubernetes.io/master';
+const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
+
+/** Stands for the value of a kubelet flag that only /var/lib/kubelet/kubeadm-flags.env sets. */
+export const SET_BY_KUBEADM = 'kubeadm-flags.env';
+
+export const kubeadm: Platform = {
+  name: 'kubeadm',
+  title: 'kubeadm',
+  etcdMemberOfLostNode: 'stays',
+  // kubernetes#94398; backported to 1.19 in #94442
+  localControllersSince: '1.20.0',
+  // ControlPlaneKubeletLocalMode: kubernetes/enhancements#4471, kubernetes#125780; enabled by default in kubernetes#129956
+  localKubeletSince: '1.33.0',
+  // kubernetes#117660, kubernetes#116570
+  upgradesAddonsLastSince: '1.28.0',
+  // `kubeadm upgrade apply` removes the label from all nodes once the first control-plane node is upgraded (kubernetes v1.24
+  // `cmd/kubeadm/app/cmd/upgrade/apply.go`, RemoveOldControlPlaneLabel).
+  removedLabels: [
+    {
+      label: MASTER,
+      version: '1.24.0',
+      instead: CONTROL_PLANE,
+      sources: [
+        'https://github.com/kubernetes/kubernetes/pull/107533',
+        'https://github.com/kubernetes/enhancements/tree/master/keps/sig-cluster-lifecycle/kubeadm/2067-rename-master-label-taint',
+      ],
+    },
+  ],
+  // From 1.24.1 on, only nodes with the older taint get it.
+  addedTaints: [
+    {
+      taint: CONTROL_PLANE,
+      former: MASTER,
+      version: '1.24.0',
+      sources: ['https://github.com/kubernetes/kubernetes/pull/107533', 'https://github.com/kubernetes/kubernetes/pull/109840'],
+    },
+  ],
+  // https://github.com/kubernetes/kubernetes/pull/133778
+  removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${SET_BY_KUBEADM}`,
+  commands: kubeadmCommands,
+};

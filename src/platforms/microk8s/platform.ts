@@ -1,0 +1,9 @@
+import type { Platform } from '../platform.js';
+
+export const microk8s: Platform = {
+  name: 'microk8s',
+  title: 'MicroK8s',
+  controlPlaneLabel: 'node.kubernetes.io/microk8s-controlplane',
+  // It is simulated like k3s, with dqlite in place of etcd.
+  services: { microk8s: 'both' },
+};

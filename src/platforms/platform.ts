@@ -1,0 +1,136 @@
+/** What each platform declares in its `platform.ts`. Other code asks for a trait, never for a name. An absent trait does not apply. */
+import type { Inventory, Node } from '../model/inventory.js';
+import type { Gate } from '../model/plan.js';
+import type { ResourceRequest } from '../model/resource.js';
+import type { RolloutOptions } from '../model/rollout.js';
+import type { PlatformCommands } from './commands.js';
+
+export interface Platform {
+  /** As in `controlPlane.installer`. */
+  readonly name: string;
+  readonly title: string;
+  /** A provider runs the control plane. */
+  readonly isManaged?: true;
+  /** What reveals it on a node: a part of the kubelet's version, the start of the OS image, or label keys. */
+  readonly signs?: { readonly version?: string; readonly osImage?: string; readonly labels?: readonly string[] };
+  /** A label that marks a control-plane node in place of the standard ones. */
+  readonly controlPlaneLabel?: string;
+  /** Matches the namespaces of its own components, other than kube-system. */
+  readonly systemNamespaces?: RegExp;
+
+  /** The services of a distribution that runs all components of a node, and the nodes that each is for. */
+  readonly services?: Readonly<Record<string, ServiceScope>>;
+  /** The kubelet is part of the distribution. On a server it has the version of the local API server, and connects to it. */
+  readonly bundlesKubelet?: true;
+  /** kube-proxy is in the kubelet's binary. */
+  readonly bundlesKubeProxy?: true;
+  /** The API server and etcd are static Pods that outlive its service. */
+  readonly keepsStaticPods?: true;
+  /** Agents balance over all servers themselves, whichever one they registered with. */
+  readonly balancesOnEachNode?: true;
+  readonly hasUntaintedServers?: true;
+  /** A node renews its expiring certificates, except authorities, whenever it starts. */
+  readonly renewsCertificatesOnStart?: true;
+  /** Its nodes have neither a shell nor a package manager. */
+  readonly hasImmutableHosts?: true;
+
+  /** etcd runs on every control-plane node without a Pod, and is upgraded with the operating system instead of with Kubernetes. */
+  readonly hasEtcdInOs?: true;
+  /** What becomes of the etcd member of a machine that is gone: it stays registered, or is removed when the Node is deleted. */
+  readonly etcdMemberOfLostNode?: 'stays' | 'leaves-with-node';
+  /** The image and `controlPlane.keeper` of its own controller for etcd members. */
+  readonly etcdManager?: { readonly image: RegExp; readonly keeper: string };
+  readonly drainsBeforeReplacing?: true;
+
+  /** From this version on, kube-controller-manager and kube-scheduler use only the API server of their host. */
+  readonly localControllersSince?: string;
+  /** From this version on, an upgrade or a join points a control-plane kubelet at the API server of its host. */
+  readonly localKubeletSince?: string;
+  /** Whether its control-plane kubelets use only the API server of their host, whatever their version. */
+  readonly hasLocalKubelet?: (inventory: Inventory) => boolean;
+  /** From this version on, it upgrades kube-proxy on all nodes once the whole control plane has the new version. */
+  readonly upgradesAddonsLastSince?: string;
+  readonly removedLabels?: readonly RemovedLabel[];
+  readonly addedTaints?: readonly AddedTaint[];
+  /** Whether its upgrade removes a kubelet flag, given as name=value. */
+  readonly removesKubeletFlag?: (flag: string) => boolean;
+
+  readonly dns?: ClusterDns;
+  /** By the values of `rollout.platform` in a step. */
+  readonly pools?: Readonly<Record<string, PoolTraits>>;
+  /** The kinds of its configuration files. No API server serves them, so they are read but not collected. */
+  readonly configurationKinds?: readonly ResourceRequest[];
+  /** The commands for its nodes. Without them, only kubectl and ssh are used. */
+  readonly commands?: PlatformCommands;
+}
+
+export type ServiceScope = 'servers' | 'agents' | 'both';
+
+/** How its cluster DNS differs from CoreDNS in kube-system. */
+export interface ClusterDns {
+  readonly namespace?: string;
+  /** The names of the workload. Its Service and ConfigMap have the first. */
+  readonly names?: readonly string[];
+  /** A label key of its pods. */
+  readonly label?: string;
+  /** A DaemonSet runs it, and nodes use another pod only if they have none. */
+  readonly runsOnEveryNode?: true;
+  readonly avoidsControlPlane?: true;
+  readonly requiresAntiAffinity?: true;
+}
+
+interface NodeRoleChange {
+  /** The first version whose upgrade makes the change. */
+  readonly version: string;
+  readonly sources: readonly string[];
+}
+
+/** A node label that an upgrade removes, after which selectors that use it match nothing. */
+export interface RemovedLabel extends NodeRoleChange {
+  readonly label: string;
+  /** The label that replaces it. */
+  readonly instead: string;
+}
+
+/** A taint that an upgrade adds next to an older one. Pods that tolerate only the older taint can no longer be scheduled there. */
+export interface AddedTaint extends NodeRoleChange {
+  readonly taint: string;
+  readonly former: string;
+}
+
+/** How a platform updates and deletes the nodes of a pool. docs/node-pools.md shows the defaults of each. */
+export interface PoolTraits {
+  readonly title: string;
+  /** The node label that names the pool. */
+  readonly poolLabel?: string;
+  /** Nodes are updated and uncordoned instead of replaced. */
+  readonly inPlace?: true;
+  /** `maxUnavailable` alone is the batch size. Otherwise `maxSurge` adds to it. */
+  readonly surgeIsSeparate?: true;
+  /** All old nodes of a pool are cordoned before the first is drained. */
+  readonly cordonsFirst?: true;
+  readonly roundsUnavailableUp?: true;
+  /** A machine that is terminated through its cloud is replaced by a new one. */
+  readonly replacesTerminatedMachines?: true;
+  /** Whether a node surges by default. */
+  readonly surgesByDefault?: (node: Node) => boolean;
+  /** Nodes with this label are drained before their surge nodes are Ready. */
+  readonly spotLabel?: string;
+  readonly maxBatch?: number;
+  readonly surgesControlPlane?: true;
+  readonly oneZoneAtATime?: true;
+  /** What must hold before the next batch. */
+  readonly gates?: readonly Gate[];
+  readonly controlPlaneGates?: readonly Gate[];
+  readonly update: RolloutOptions;
+  readonly deletion?: RolloutOptions;
+  /** How scaling down differs from deletion. */
+  readonly scaleDown?: RolloutOptions;
+  readonly sizeIsPerZone?: true;
+  /** Another label that may name the pool. */
+  readonly poolLabelAlias?: string;
+  /** The settings of a pool in the platform's configuration files. */
+  readonly configured?: (inventory: Inventory, pool: string | undefined) => RolloutOptions;
+  /** Whether those files tell the platform to leave the nodes of a pool alone. */
+  readonly isUpdateDisabled?: (inventory: Inventory, pool: string | undefined) => boolean;
+}

@@ -1,0 +1,16 @@
+import type { Platform } from '../platform.js';
+
+/** As the controller's manifest sets it (rancher/system-upgrade-controller `pkg/upgrade/job/job.go`). */
+export const JOB_DEADLINE = '900s';
+
+export const systemUpgradeController: Platform = {
+  name: 'system-upgrade-controller',
+  title: 'system-upgrade-controller',
+  pools: {
+    'system-upgrade-controller': {
+      title: 'system-upgrade-controller',
+      inPlace: true,
+      update: { drain: false, drainTimeout: JOB_DEADLINE, onDrainTimeout: 'fail' },
+    },
+  },
+};

@@ -1,0 +1,37 @@
+import type { Site } from '../../model/site.js';
+import { addressWord, type Command } from '../../procedure/command.js';
+import type { PlatformCommands, UpgradeRequest } from '../commands.js';
+
+/** The components that `talosctl service` controls. */
+export const TALOS_SERVICES: ReadonlySet<string> = new Set(['etcd', 'kubelet']);
+
+const client = (address: string): string => `talosctl --nodes ${address}`;
+
+function upgrade({ node, title, target, version, build }: UpgradeRequest, site: Site): Command[] | undefined {
+  const [server] = site.servers;
+  if (node !== '' || build !== '' || server === undefined || !(target === 'kubernetes' || target === 'control-plane')) return undefined;
+  const kubelets = target === 'control-plane' ? ' --upgrade-kubelet=false' : '';
+  return [{ title, text: `${client(addressWord(site, server))} upgrade-k8s --to ${version}${kubelets}` }];
+}
+
+export const talosCommands: PlatformCommands = {
+  name: 'talos',
+  lacksSsh: true,
+  nodeApi: {
+    program: 'talosctl',
+    client,
+    ping: 'version',
+    reboot: 'reboot',
+    shutdown: 'shutdown --force',
+    service: (component) => (TALOS_SERVICES.has(component) ? `service ${component}` : undefined),
+    etcd: {
+      // It prints `HEALTH` and `OK`, `Fail` or `?` (siderolabs/talos `pkg/machinery/formatters/formatters.go`, RenderServicesInfo).
+      health: "service etcd | grep '^HEALTH *OK'",
+      snapshot: 'etcd snapshot etcd-before-change.db',
+      defrag: 'etcd defrag',
+      leave: 'etcd leave',
+    },
+  },
+  upgradesAtOnce: true,
+  upgrade,
+};
