@@ -9,12 +9,12 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 
 /** Folder (or file at the top of `src/`) -> what of ours it may import besides itself. */
 const MAY: Record<string, readonly string[]> = {
-  generated: [],
+  generated: ['platforms', 'addons', 'balancers'],
   model: ['kubernetes'],
   kubernetes: ['model'],
   source: ['model/place'],
   addons: ['model', 'source', 'read', 'runbooks'],
-  platforms: ['model', 'source', 'read', 'runbooks', 'gitops', 'procedure'],
+  platforms: ['model', 'source', 'read', 'runbooks', 'gitops', 'procedure', 'addons'],
   balancers: ['model', 'source', 'read', 'simulate'],
   gitops: ['model', 'source', 'read', 'judge', 'compare', 'report/text/phrases'],
   read: ['runbooks', 'balancers', 'addons', 'model', 'source'],

@@ -2,8 +2,8 @@
  * Writes `src/generated/SUBJECT/PART.ts`, which lists what `src/SUBJECT/NAME/PART.ts` exports under the name of the part, for every NAME.
  * One list for each part keeps a parser out of the bundles that only need traits, and avoids import cycles through a registry.
  */
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { root } from './paths.js';
 
 /** The optional files of a subject's folder. docs/recipes.md describes each. */
@@ -23,11 +23,12 @@ function indexOf(subject: string, part: string): string {
   ].join('\n');
 }
 
+/** An index that is up to date is left alone, so that no build looks stale. */
 export function writeIndexes(): void {
-  for (const [subject, parts] of Object.entries(PARTS)) {
-    const folder = join(root, 'src/generated', subject);
-    rmSync(folder, { recursive: true, force: true });
-    mkdirSync(folder);
-    for (const part of parts) writeFileSync(join(folder, `${part}.ts`), indexOf(subject, part));
-  }
+  for (const [subject, parts] of Object.entries(PARTS))
+    for (const part of parts) {
+      const [file, text] = [join(root, 'src/generated', subject, `${part}.ts`), indexOf(subject, part)];
+      mkdirSync(dirname(file), { recursive: true });
+      if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text);
+    }
 }

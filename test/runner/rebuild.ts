@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
+import { writeIndexes } from '../../src/tooling/indexes.js';
 import { type BundledFile, root } from './bundle.js';
 
 const GENERATOR = 'src/tooling/generate.ts';
@@ -27,6 +28,7 @@ function isStale(outputs: readonly string[], inputs: readonly string[]): boolean
 const runTool = (...args: string[]) => execFileSync(process.execPath, ['--import', 'tsx', ...args], { cwd: root, stdio: 'inherit' });
 
 export async function regenerateIfStale(): Promise<void> {
+  writeIndexes();
   const options = { bundle: true, packages: 'external', format: 'esm', write: false, metafile: true } as const;
   const { metafile } = await build({ ...options, absWorkingDir: root, entryPoints: [GENERATOR] });
   const sources = Object.keys(metafile.inputs).map((input) => input.replace(/ with \{.*$/, ''));
