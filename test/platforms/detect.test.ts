@@ -1,0 +1,68 @@
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { check } from '../../src/check.js';
+import { installerOf, platformOf, providerOf } from '../../src/platforms/detect.js';
+import { PLATFORMS } from '../../src/platforms/registry.js';
+import { parseInput } from '../../src/read/read.js';
+import { rules } from '../runbooks/helpers.js';
+
+const test = suite('platform detection');
+const document = (kind, spec) => JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'small' }, spec });
+
+function lint({ installer, osImage, build = '', etcd = { topology: 'stacked' } }, steps) {
+  const node = { kubeletVersion: `v1.32.4${build}`, osImage };
+  const nodes = [...['cp-1', 'cp-2', 'cp-3'].map((name) => ({ ...node, name, roles: ['control-plane'] })), { ...node, name: 'w-1' }];
+  const inventory = document('ClusterInventory', { kubernetesVersion: 'v1.32.4', controlPlane: { installer }, etcd, nodes });
+  const text = `${inventory}\n---\n${document('ChangePlan', { steps })}`;
+  const { report } = check([parseInput({ file: 'plan.yaml', text })], rules, { changes: false });
+  assert.not.ok(report.invalid);
+  return report.findings.map(({ severity, rule }) => `${severity} ${rule}`).sort();
+}
+
+const UPGRADE_TWO = [{ action: 'upgrade', component: 'control-plane', nodes: ['cp-1', 'cp-2'], to: 'v1.33.2' }];
+const PLANS = [
+  UPGRADE_TWO,
+  [{ action: 'reboot', node: 'cp-1' }],
+  [{ action: 'replace', node: 'cp-1', mode: 'abrupt' }],
+  [{ action: 'upgrade', component: 'cluster', to: 'v1.33.2' }],
+];
+
+for (const { name, title, signs, isManaged } of PLATFORMS)
+  if (signs && !isManaged)
+    test(`${title} gets the same findings whether it is declared or shown by its nodes`, () => {
+      const shown = { osImage: signs.osImage, build: signs.version && `${signs.version}1` };
+      for (const steps of PLANS) {
+        const declared = lint({ installer: name, build: shown.build }, steps).filter((one) => !one.includes('input/unknown'));
+        assert.equal(
+          lint(shown, steps).filter((one) => !one.includes('input/unknown')),
+          declared,
+        );
+      }
+    });
+
+test('an upgrade of two control-plane nodes loses the etcd quorum with kubeadm, but not with Talos', () => {
+  assert.ok(lint({ installer: 'kubeadm' }, UPGRADE_TWO).includes('error outage/api-unavailable'));
+  for (const cluster of [{ installer: 'talos' }, { installer: 'Talos' }, { osImage: 'Talos (v1.9.0)' }])
+    assert.not.ok(lint(cluster, UPGRADE_TWO).includes('error outage/api-unavailable'));
+});
+
+test('the operating system outweighs the configuration that a former installer left', () => {
+  const cluster = { controlPlane: { installer: 'kubeadm' }, nodes: [{ name: 'a', osImage: 'Talos (v1.9.0)' }] };
+  assert.is(platformOf(cluster).name, 'talos');
+});
+
+test('an unknown installer has no traits, and keeps its name for rules', () => {
+  const cluster = { controlPlane: { installer: 'kURL' }, nodes: [] };
+  assert.equal(Object.keys(platformOf(cluster)), ['name', 'title']);
+  assert.is(installerOf(cluster), 'kURL');
+  assert.is(platformOf({ nodes: [{ name: 'a', kubeletVersion: 'v1.32.4' }] }), undefined);
+});
+
+test('a managed service is shown by a label, or else by the version of the kubelet', () => {
+  const found = (node) => providerOf(node)?.provider.name;
+  assert.is(found({ labels: { 'kubernetes.azure.com/agentpool': 'a' }, kubeletVersion: 'v1.32.4' }), 'aks');
+  assert.is(found({ kubeletVersion: 'v1.32.4-gke.100' }), 'gke');
+  assert.is(found({ kubeletVersion: 'v1.32.4+k3s1' }), undefined);
+});
+
+test.run();
