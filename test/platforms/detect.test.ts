@@ -14,7 +14,7 @@ function lint({ installer, osImage, build = '', etcd = { topology: 'stacked' } }
   const nodes = [...['cp-1', 'cp-2', 'cp-3'].map((name) => ({ ...node, name, roles: ['control-plane'] })), { ...node, name: 'w-1' }];
   const inventory = document('ClusterInventory', { kubernetesVersion: 'v1.32.4', controlPlane: { installer }, etcd, nodes });
   const text = `${inventory}\n---\n${document('ChangePlan', { steps })}`;
-  const { report } = check([parseInput({ file: 'plan.yaml', text })], rules, { changes: false });
+  const { report } = check([parseInput({ file: 'plan.yaml', text })], rules(), { changes: false });
   assert.not.ok(report.invalid);
   return report.findings.map(({ severity, rule }) => `${severity} ${rule}`).sort();
 }
