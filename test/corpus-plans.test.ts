@@ -2,17 +2,16 @@
  * Real dumps of others, paired with plans by the book: what fires is meant to, and was read line by line. A rolling reboot and an upgrade of clusters from
  * kubectl's dumps; of balancers, a roll of the API servers behind them with clients that check their connections, and an abrupt one with clients that do not.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
 import { loadRules } from '../src/judge/rule/load.js';
 import { parseInput, read } from '../src/read/read.js';
-import { requires } from './requires.js';
+import { corpusTests, corpusUrl, hasCorpus } from './corpus.js';
 
 const test = suite('the corpus and plans by the book');
-const corpus = new URL('../../shared/corpus/', import.meta.url);
 const folder = new URL('../rules/', import.meta.url);
 const { rules } = loadRules(
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -43,7 +42,7 @@ const upgrade = (names: readonly string[], to: string) =>
     ]),
   ]);
 
-const input = (path: string) => parseInput({ file: path.split('/').at(-1)!, text: readFileSync(new URL(path, corpus), 'utf8') });
+const input = (path: string) => parseInput({ file: path.split('/').at(-1)!, text: readFileSync(new URL(path, corpusUrl), 'utf8') });
 /** What fires at warning or above, and every word on the balancer; what is said of the dump itself is another test's. */
 function fires(files: readonly ReturnType<typeof input>[], ...own: readonly string[]): string[] {
   const all = [...files, ...own.map((text, i) => parseInput({ file: `own-${i}.yaml`, text }))];
@@ -55,8 +54,7 @@ function fires(files: readonly ReturnType<typeof input>[], ...own: readonly stri
   return [...new Set(said.map(({ rule }) => rule))].sort();
 }
 
-const present = existsSync(corpus);
-const withCorpus = requires(test, 'the corpus', present);
+const withCorpus = corpusTests(test);
 
 /** A master that is alone, and CoreDNS on it: whoever reboots it loses both, and knows. */
 const ALONE = ['outage/api-unavailable', 'outage/dns-resolution', 'outage/etcd-no-quorum'];
@@ -64,8 +62,8 @@ const ALONE = ['outage/api-unavailable', 'outage/dns-resolution', 'outage/etcd-n
 const BARE_PODS = 'drain/unmanaged-pod-deleted';
 const UPGRADED = ['outage/api-unavailable', 'outage/dns-resolution'];
 const named = (kind: string, start: string) =>
-  present
-    ? readdirSync(new URL(`${kind}/`, corpus))
+  hasCorpus
+    ? readdirSync(new URL(`${kind}/`, corpusUrl))
         .filter((name) => name.startsWith(start) && !name.includes('pods-all.Table'))
         .map((name) => `${kind}/${name}`)
     : [];
@@ -161,7 +159,7 @@ const behind = (addresses: readonly string[], version: string, endpoint: string 
   controlPlane: { installer: kubeadm${endpoint === undefined ? '' : `, endpoint: "${endpoint}"`} }\n  etcd: { topology: external }\n`;
 
 const F5_FILES = ['f5-bigip-conf', 'f5-as3', 'f5-icontrol-json'].flatMap((kind) => named(kind, ''));
-for (const path of present ? F5_FILES : Object.keys(PAIRED)) {
+for (const path of hasCorpus ? F5_FILES : Object.keys(PAIRED)) {
   withCorpus(path, () => {
     const dump = input(path);
     const balancers = read([dump]).inventories.flatMap(({ loadBalancers }) => loadBalancers);

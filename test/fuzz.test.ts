@@ -9,6 +9,7 @@ import { loadRules } from '../src/judge/rule/load.js';
 import { parseInput } from '../src/read/read.js';
 import { reporters } from './report/formats.js';
 import { locator } from '../src/source/location.js';
+import { propertyTests, randomIntegers } from './property.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const names = readdirSync(join(root, 'rules'), { recursive: true, encoding: 'utf8' }).map((name) => name.split(sep).join('/'));
@@ -23,17 +24,6 @@ const seeds = [
   `${example[0]}---\n${example[1]!.replace(/^ {2}inventory: .*\n/m, '')}`,
   ...names.filter((name) => /\/bad[-\w]*\.yaml$/.test(name)).map((name) => readFileSync(join(root, 'rules', name), 'utf8')),
 ];
-
-/** mulberry32 (Tommy Ettinger, public domain): small, and the same everywhere. */
-function random(seed: number): (below: number) => number {
-  let state = seed;
-  return (below) => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) % below;
-  };
-}
 
 const VALUES: readonly unknown[] = [
   null,
@@ -169,30 +159,31 @@ function everything(text: string): { readonly findings: number; readonly timelin
   return { findings: report.findings.length, timelines: report.timelines.length };
 }
 
-function play(kind: string, count: number, make: (text: string, pick: (below: number) => number) => string): void {
-  let [findings, timelines] = [0, 0];
-  for (let number = 0; number < count; number++) {
-    const pick = random(number);
-    const text = make(seeds[number % seeds.length]!, pick);
+const CASES = 240;
+
+/** A mutation counts as checked if it is still valid enough to be simulated. */
+function play(forSeeds, make: (text: string, pick: (below: number) => number) => string): void {
+  let findings = 0;
+  forSeeds({ seed: 0, cases: CASES, minChecked: CASES / 12 }, (seed, checked) => {
+    const text = make(seeds[seed % seeds.length]!, randomIntegers(seed));
     try {
       const told = everything(text);
       findings += told.findings;
-      timelines += told.timelines;
+      if (told.timelines > 0) checked();
     } catch (error) {
-      throw new Error(`${kind} mutation ${number} throws ${(error as Error).stack}\n\n${text}`, { cause: error });
+      throw new Error(`${(error as Error).stack}\n\n${text}`, { cause: error });
     }
-  }
-  assert.ok(findings > count, `${findings} findings: the mutations hardly reach anything`);
-  assert.ok(timelines > count / 20, `${timelines} of ${count} were simulated: too few get that far`);
+  });
+  assert.ok(findings > CASES, `${findings} findings: the mutations hardly reach anything`);
 }
 
-const COUNT = Number(process.env['FUZZ'] ?? 240);
 const fuzz = suite('whatever is written');
+const property = propertyTests(fuzz);
 
-fuzz('texts that were cut, doubled and garbled', () => play('text', COUNT, mutateText));
+property('texts that were cut, doubled and garbled', ({ forSeeds }) => play(forSeeds, mutateText));
 
-fuzz('documents with values of the wrong kind, size or place', () => {
-  play('value', COUNT, (text, pick) =>
+property('documents with values of the wrong kind, size or place', ({ forSeeds }) => {
+  play(forSeeds, (text, pick) =>
     mutateValue(parseInput({ file: 'x.yaml', text }).documents, pick)
       .map((document) => JSON.stringify(document))
       .join('\n---\n'),

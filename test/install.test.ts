@@ -1,6 +1,6 @@
 /**
- * Each documented way to install from an unbuilt clone, with the real npm and a temporary prefix. These tests need a registry, so they
- * run only with TEST_INSTALL=1. NODE_24 is the folder of a second `node` to run the installed package on. `.ci/run` sets both.
+ * Each documented way to install from an unbuilt clone, with the real npm and a temporary prefix. These tests need a registry.
+ * NODE_24 is the folder of a second `node` to run the installed package on.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -13,10 +13,8 @@ import { premortem, root } from './cli/premortem.js';
 import { requires } from './requires.js';
 
 const test = suite('install');
-const enabled = process.env.TEST_INSTALL === '1';
 const node24 = process.env.NODE_24 ?? '';
-const withRegistry = requires(test, 'TEST_INSTALL=1', enabled);
-const withNode24 = requires(test, 'TEST_INSTALL=1 and NODE_24', enabled && existsSync(join(node24, 'node')));
+const withNode24 = requires(test, 'NODE_24', existsSync(join(node24, 'node')));
 
 const folder = mkdtempSync(join(tmpdir(), 'premortem-install-'));
 const example = join(folder, 'example');
@@ -66,12 +64,12 @@ function assertLints(prefix: string, nodeFolder = dirname(process.execPath)): vo
   }
 }
 
-withRegistry('npm install -g .', () => {
+test('npm install -g .', () => {
   install('linked', withCopyingBuild(unbuiltClone('linked')), '.');
   assertLints('linked');
 });
 
-withRegistry('npm install -g git+file://...', () => {
+test('npm install -g git+file://...', () => {
   const clone = unbuiltClone('git');
   repository(clone);
   install('git', folder, `git+file://${clone}`);
@@ -79,7 +77,7 @@ withRegistry('npm install -g git+file://...', () => {
   assertLints('git');
 });
 
-withRegistry('npm ci && npm pack, then a global install of the tarball', () => {
+test('npm ci && npm pack, then a global install of the tarball', () => {
   const clone = withCopyingBuild(unbuiltClone('packed'));
   npm(clone, 'ci');
   install('packed', folder, join(clone, npm(clone, 'pack').trim()));

@@ -7,8 +7,10 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { git, put, repository } from './cli/git.js';
 import { folderWith, premortem, root } from './cli/premortem.js';
+import { requires, requiresPrograms } from './requires.js';
 
 const test = suite('packaging');
+const withBash = requiresPrograms(test, 'bash');
 const example = 'examples/master-reboot';
 const text = (name: string) => readFileSync(join(root, name), 'utf8');
 const manifest = JSON.parse(text('package.json')) as { version: string; bin: Record<string, string>; files: string[] };
@@ -101,7 +103,7 @@ function act(inputs: Readonly<Record<string, string>>, actionPath = root) {
   return { status, stdout, stderr, made, left: () => readdirSync(folder).sort(), remove };
 }
 
-test('the action annotates, writes what it says it does, and fails by what was found', () => {
+withBash('the action annotates, writes what it says it does, and fails by what was found', () => {
   const bad = act({ paths: 'plans', package: packed() });
   assert.is(bad.status, 1, bad.stderr);
   assert.match(bad.stdout, /^::error file=plans\/plan\.yaml,line=14,/m);
@@ -124,7 +126,7 @@ test('the action annotates, writes what it says it does, and fails by what was f
   broken.remove();
 });
 
-test('the action installs the locked dependencies of its own checkout, and a failure of that is no finding', () => {
+withBash('the action installs the locked dependencies of its own checkout, and a failure of that is no finding', () => {
   const checkout = folderWith({ 'src/tooling/prepare.mjs': text('src/tooling/prepare.mjs'), 'rules/README.md': '', 'package.json': '{}' });
   const failed = act({ paths: 'plans' }, checkout.folder);
   assert.match(failed.made('asked')!, /^ci .*--ignore-scripts/);
@@ -133,7 +135,7 @@ test('the action installs the locked dependencies of its own checkout, and a fai
   checkout.remove();
 });
 
-test('no input of the action becomes part of its script', () => {
+withBash('no input of the action becomes part of its script', () => {
   const evil = act({ paths: '$(touch owned)\n"; touch owned; "\n--help', config: '`touch owned`' });
   assert.not.ok(evil.left().includes('owned'));
   assert.is(evil.status, 2);
@@ -259,8 +261,7 @@ function image(): { readonly root: string; readonly command: readonly string[]; 
 }
 
 const canEnter = process.getuid?.() === 0 && spawnSync('unshare', ['--mount', '--net', '--pid', '--fork', 'true']).status === 0;
-if (!canEnter) console.log('what the image holds is not run: that takes root and unshare (util-linux)');
-const inside: typeof test = canEnter ? test : Object.assign(test.skip.bind(test), test);
+const inside = requires(test, 'root and unshare (util-linux)', canEnter);
 inside('what the image holds runs as nobody, with a root that nobody can write and no network', () => {
   const { root: made, command, remove } = image();
   try {

@@ -1,5 +1,5 @@
 /**
- * Usage: tsx test/run.ts [--group GROUP] [--verbose] [--record] [PART ...]
+ * Usage: tsx test/run.ts [--group GROUP] [--verbose] [--record] [--seed N] [--count N] [PART ...]
  *
  * Runs the test files whose path contains one of the parts, or all. CONTRIBUTING.md describes the groups and options.
  * The last line is what continuous integration reads.
@@ -22,10 +22,17 @@ const MAX_WORKERS = 4;
 const LAB_WORKERS = 2;
 /** These compare with timers of the kernel, to fractions of a second. They run last, one at a time. */
 const TIMING_SENSITIVE = /^lab\/(lab|lookups|new-connections)\./;
+/** A long run has this many times the cases of `npm test`, unless `--count` is given. */
+const LONG_RUN_COUNT = 3;
 
 function stop(problem: string): never {
   console.error(problem);
   process.exit(1);
+}
+
+function integerOption(name: string, text: string | undefined): number | undefined {
+  if (text !== undefined && !/^[1-9]\d*$/.test(text)) stop(`--${name} must be a positive integer`);
+  return text === undefined ? undefined : Number(text);
 }
 
 function testFiles(parts: readonly string[]): string[] {
@@ -53,12 +60,22 @@ async function runAll(jobs: readonly Job[], script: string, folder: string): Pro
 }
 
 const { values: options, positionals: parts } = parseArgs({
-  options: { group: { type: 'string' }, verbose: { type: 'boolean', default: false }, record: { type: 'boolean', default: false } },
+  options: {
+    group: { type: 'string' },
+    verbose: { type: 'boolean', default: false },
+    record: { type: 'boolean', default: false },
+    seed: { type: 'string' },
+    count: { type: 'string' },
+  },
   allowPositionals: true,
 });
 const groups: readonly Group[] = GROUPS.filter((group) => group === (options.group ?? group));
 if (groups.length === 0) stop(`no such group: ${options.group}; the groups are ${GROUPS.join(', ')}`);
 if (options.record && groups.length > 1) stop('--record needs --group');
+if (options.group === 'properties') {
+  const longRun = { seed: integerOption('seed', options.seed), count: integerOption('count', options.count) ?? LONG_RUN_COUNT };
+  process.env.PREMORTEM_LONG_RUN = JSON.stringify(longRun);
+} else if ((options.seed ?? options.count) !== undefined) stop('--seed and --count are options of npm run test:properties');
 const names = testFiles(parts).filter((name) => groups.includes(groupOfFile(name) ?? groups[0]!));
 
 mkdirSync(join(root, '.tmp'), { recursive: true });
@@ -75,7 +92,7 @@ const results = await runAll(jobs, bundled.worker, folder);
 if (options.record) recordDurations(groups[0]!, results);
 
 const total = (key: keyof Counts) => results.reduce((sum, result) => sum + result[key], 0);
-if (parts.length > 0 && (total('otherGroups') > 0 || files.length < testFiles(parts).length))
+if (parts.length > 0 && options.group === 'node' && (total('otherGroups') > 0 || files.length < testFiles(parts).length))
   console.log(`\nTests of other groups match too: npm run test:all -- ${parts.join(' ')}`);
 for (const { name, failed } of results) if (failed > 0) console.log(`${failed} failed in ${name}`);
 console.log(`\n${Math.round(process.uptime())} s\n${total('passed')} passed, ${total('failed')} failed, ${total('skipped')} skipped`);

@@ -1,13 +1,14 @@
 /** The CPU time of `fix` against that of `lint` on the same files. */
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { corpusFolder, hasCorpus } from '../corpus.js';
 import { planOf, rollingPatch, writeDump } from './production-cluster.js';
 import { measure } from './production.js';
 
 const MOST = 5;
 const MOST_ON_TYPICAL = 3;
-const TYPICAL = fileURLToPath(new URL('../../../shared/corpus/typical-cluster', import.meta.url));
+const TYPICAL = join(corpusFolder, 'typical-cluster');
 
 export function fixing(cli: string, folder: string, workers: number): void {
   function compare(name: string, most: number, ...paths: string[]): void {
@@ -21,8 +22,8 @@ export function fixing(cli: string, folder: string, workers: number): void {
 
   compare('the example', MOST, fileURLToPath(new URL('../../examples/master-reboot', import.meta.url)));
   const typical = ['snapshot.json', 'facts.yaml', 'haproxy.cfg', 'certs.txt', 'nodrain.sh'].map((name) => join(TYPICAL, name));
-  if (existsSync(TYPICAL)) compare('typical cluster, nodrain.sh', MOST_ON_TYPICAL, ...typical);
-  else console.log('fix / lint, typical cluster: skipped, the corpus is absent');
+  if (hasCorpus) compare('typical cluster, nodrain.sh', MOST_ON_TYPICAL, ...typical);
+  else console.log('fix / lint, typical cluster: skipped, PREMORTEM_CORPUS is not set');
   writeDump(join(folder, 'cluster.json'), { workers });
   const inTwentyBatches = planOf([rollingPatch(Math.ceil(workers / 20))]);
   const plans = {

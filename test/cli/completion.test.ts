@@ -6,6 +6,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { COMMANDS } from '../../src/cli/commands.js';
 import { FORMATS } from '../../src/report/reporters.js';
+import { requiresPrograms } from '../requires.js';
 import { entry, folderWith, premortem } from './premortem.js';
 
 const test = suite('cli: completion');
@@ -17,12 +18,7 @@ test.after(remove);
 const env = { PATH: `${folder}:${process.env['PATH']}`, HOME: folder, TERM: 'xterm', LANG: 'C' };
 
 const run = (shell: string, args: readonly string[]) => spawnSync(shell, args, { cwd: folder, env, encoding: 'utf8', timeout: 20_000 });
-const has = (shell: string) => run(shell, ['--version']).error === undefined;
-const on = (shell: string): typeof test => {
-  if (has(shell)) return test;
-  console.log(`completion for ${shell} is not tried: it is not installed`);
-  return Object.assign(test.skip.bind(test), test);
-};
+const on = (program: string) => requiresPrograms(test, program);
 for (const shell of ['bash', 'zsh', 'fish']) writeFileSync(join(folder, shell), premortem(['completion', shell]).stdout);
 
 const bash = (...words: string[]): string[] => {
@@ -135,9 +131,7 @@ on('fish')('fish completes commands, options, their values, and rules', () => {
   assert.equal(fish('premortem explain kube-proxy/dead'), ['kube-proxy/dead-watch']);
 });
 
-const kubectl = run('kubectl', ['version', '--client']);
-if (kubectl.error !== undefined) console.log('the plugin of kubectl is not tried: kubectl is not installed');
-(kubectl.error === undefined ? test : Object.assign(test.skip.bind(test), test))('kubectl finds it as a plugin', () => {
+on('kubectl')('kubectl finds it as a plugin', () => {
   chmodSync(entry, 0o755);
   const { stdout, stderr } = run('kubectl', ['premortem', '--version']);
   assert.is(stdout, premortem(['--version']).stdout, stderr);

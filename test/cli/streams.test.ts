@@ -4,11 +4,12 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entry, folderWith, premortem, root } from './premortem.js';
-import { requires } from '../requires.js';
+import { requires, requiresPrograms } from '../requires.js';
 
 const test = suite('cli/streams');
 const example = join(root, 'examples/master-reboot');
-const shell = (script: string) => spawnSync('bash', ['-c', script, 'bash', process.execPath, entry, example], { encoding: 'utf8' });
+const shell = (script: string, name = 'sh') =>
+  spawnSync(name, ['-c', script, name, process.execPath, entry, example], { encoding: 'utf8' });
 
 test('a lint loads nothing of sockets, threads, subprocesses or clocks', () => {
   const { folder, remove } = folderWith({
@@ -30,8 +31,8 @@ process.on('exit', () => process.stderr.write(process.moduleLoadList.join('\\n')
   }
 });
 
-test('a reader that goes away ends the output quietly', () => {
-  const { stdout, stderr } = shell('"$1" "$2" lint "$3" -f html | head -c 5; echo " ${PIPESTATUS[0]}"');
+requiresPrograms(test, 'bash')('a reader that goes away ends the output quietly', () => {
+  const { stdout, stderr } = shell('"$1" "$2" lint "$3" -f html | head -c 5; echo " ${PIPESTATUS[0]}"', 'bash');
   assert.is(stdout, '<!doc 1\n'.replace('doc', stdout.slice(2, 5)));
   assert.is(stderr, '');
 });

@@ -2,8 +2,10 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { spotIn, touchedLines } from '../../src/compare/changed-lines.js';
+import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('compare/changed-lines');
+const property = propertyTests(test);
 const touched = (before: string | undefined, after: string) => [...touchedLines(before, after)];
 
 test('added and changed lines, and all of a new text', () => {
@@ -40,13 +42,9 @@ function common(a: readonly string[], b: readonly string[]): number {
   return row[b.length]!;
 }
 
-test('without moved lines, reports at least the minimal diff and only existing lines', () => {
-  let seed = 7;
-  const next = (most: number) => {
-    seed = (seed * 1103515245 + 12345) & 0x7fffffff;
-    return seed % most;
-  };
-  for (let round = 0; round < 300; round++) {
+property('without moved lines, reports at least the minimal diff and only existing lines', ({ forSeeds }) => {
+  forSeeds({ seed: 7, cases: 300, minChecked: 150 }, (seed, checked) => {
+    const next = randomIntegers(seed);
     const before = Array.from({ length: next(12) }, () => String(next(30)));
     const after = before.flatMap((line) => (next(4) === 0 ? [] : next(4) === 0 ? [line, `new ${next(3)}`] : [line]));
     const found = touched(before.join('\n'), after.join('\n')).map((n) => after[n - 1]!);
@@ -55,7 +53,8 @@ test('without moved lines, reports at least the minimal diff and only existing l
       after.filter((line) => line.startsWith('new')).filter((line) => !found.includes(line)),
       [],
     );
-  }
+    if (found.length > 0) checked();
+  });
 });
 
 test('annotates a changed location, or else the changed line above the first', () => {

@@ -7,6 +7,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { git, put, repository as committed } from '../cli/git.js';
 import { entry, folderWith, INVENTORY, premortem, root } from '../cli/premortem.js';
+import { requiresPrograms } from '../requires.js';
 
 const test = suite('examples/gitops: fleets');
 const ci = (name: string): unknown => load(readFileSync(join(root, 'examples/gitops/ci', name), 'utf8'));
@@ -47,7 +48,7 @@ type Workflow = {
   >;
 };
 
-test("GitHub's matrix", () => {
+requiresPrograms(test, 'bash')("GitHub's matrix", () => {
   const { run, whole, repository: folder, remove } = repository();
   try {
     const { shard, merge } = (ci('github-fleet.yml') as Workflow).jobs;

@@ -7,6 +7,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { put, repository } from '../cli/git.js';
 import { entry, folderWith, root } from '../cli/premortem.js';
+import { requiresPrograms } from '../requires.js';
 import { BLOCKS, budget, snapshot, texts } from './pull-request.js';
 
 const test = suite('gitops: CI templates');
@@ -69,7 +70,7 @@ test('the GitLab job says so if it has no premortem, and asks no registry for it
   assert.match(stderr, 'set the input package');
 });
 
-test('the action simulates it too, and leaves accepted findings out of SARIF', () => {
+requiresPrograms(test, 'bash')('the action simulates it too, and leaves accepted findings out of SARIF', () => {
   const [step] = action.runs.steps;
   const { status, stdout, stderr, read } = run('bash', step.run, step.env, action.inputs, {
     CHANGED_SINCE: 'HEAD',

@@ -7,9 +7,11 @@ import { aggregateImpacts } from '../../src/simulate/results/aggregate.js';
 import { explore, type Exploration } from '../../src/simulate/explore/explore.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { intervalWeight } from '../../src/simulate/results/worst-case.js';
+import { propertyTests } from '../property.js';
 import { cases, inventoryDocument, planDocument, readPair, type Case } from './generate.js';
 
 const test = suite('factorised exploration');
+const property = propertyTests(test);
 /** More combinations than this are not all run here. */
 const FULL = 240;
 
@@ -58,23 +60,18 @@ const told = ({ kind, class: key, from, to, fraction, pinned, certainty, worst }
   worst: worst.to === null ? null : intervalWeight(worst),
 });
 
-test('leaving out combinations that do not meet changes no certainty, no interval and no worst case', () => {
-  let compared = 0;
+property('leaving out combinations that do not meet changes no certainty, no interval and no worst case', ({ forAll }) => {
   let saved = 0;
-  fc.assert(
-    fc.property(cases, gaps, (made, gap) => {
-      const { inventory, plan } = forget({ ...made, moves: made.moves.slice(0, 4) }, gap);
-      const full = runToCompletion(explore(inventory, plan, FULL));
-      if (full.factorised || full.runs.length < 12) return;
-      const part = runToCompletion(explore(inventory, plan, 4 * FULL, { always: 'factorised' }));
-      if (!part.exhaustive) return;
-      assert.equal(answers(part).map(told), answers(full).map(told));
-      compared++;
-      if (part.runs.length * 2 <= full.runs.length) saved++;
-    }),
-    { seed: 20261124, numRuns: 42, includeErrorInReport: true, endOnFailure: true },
-  );
-  assert.ok(compared >= 15, `only ${compared} cases had enough unknowns`);
+  forAll(fc.tuple(cases, gaps), { seed: 20261124, cases: 42, minChecked: 15, shrink: false }, ([made, gap], checked) => {
+    const { inventory, plan } = forget({ ...made, moves: made.moves.slice(0, 4) }, gap);
+    const full = runToCompletion(explore(inventory, plan, FULL));
+    if (full.factorised || full.runs.length < 12) return;
+    const part = runToCompletion(explore(inventory, plan, 4 * FULL, { always: 'factorised' }));
+    if (!part.exhaustive) return;
+    assert.equal(answers(part).map(told), answers(full).map(told));
+    checked();
+    if (part.runs.length * 2 <= full.runs.length) saved++;
+  });
   assert.ok(saved > 0, 'no case needed fewer runs');
 });
 

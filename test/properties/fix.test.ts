@@ -7,9 +7,11 @@ import type { Report } from '../../src/model/report.js';
 import { executionsOf, leafExecutions } from '../../src/simulate/plan/executions.js';
 import { load } from 'js-yaml';
 import { cluster, fix, lint, plan, workload } from '../repair/fix-project.js';
-import { HOW, readPair } from './generate.js';
+import { propertyTests } from '../property.js';
+import { SAMPLE, readPair } from './generate.js';
 
 const test = suite('properties of fix');
+const property = propertyTests(test);
 
 const workloads = fc
   .array(
@@ -62,10 +64,11 @@ function rebootsOf(text: string, inventory: string): string[] {
     .sort();
 }
 
-test('a fix adds or worsens no error, keeps all maintenance and comments, and is final', () => {
-  let edited = 0;
-  fc.assert(
-    fc.property(workloads, fc.array(step, { minLength: 1, maxLength: 2 }), fc.constantFrom(undefined, '10m'), (apps, groups, window) => {
+property('a fix adds or worsens no error, keeps all maintenance and comments, and is final', ({ forAll }) => {
+  forAll(
+    fc.tuple(workloads, fc.array(step, { minLength: 1, maxLength: 2 }), fc.constantFrom(undefined, '10m')),
+    { ...SAMPLE, cases: 6, minChecked: 3, shrink: false },
+    ([apps, groups, window], checked) => {
       const steps = groups.flat();
       const inventory = cluster(apps);
       const written = plan(steps.map((one) => `\n    - ${JSON.stringify(one)} # note`).join(''), window);
@@ -73,15 +76,13 @@ test('a fix adds or worsens no error, keeps all maintenance and comments, and is
       const [before, after] = [errorsOf(lint(written, inventory)), errorsOf(lint(text, inventory))];
       assert.is(status, after.size === 0 ? 0 : 1);
       if (text === written) return;
-      edited++;
       for (const [error, length] of after) assert.ok(length <= (before.get(error) ?? -1), `${error} is new or longer`);
       assert.equal(rebootsOf(text, inventory), rebootsOf(written, inventory));
       assert.is(text.match(/# note/g)?.length, steps.length);
       assert.is(fix(text, inventory).text, text);
-    }),
-    { ...HOW, numRuns: Number(process.env.FIX_CASES ?? 6), endOnFailure: true },
+      checked();
+    },
   );
-  assert.ok(edited >= 3, `only ${edited} plans were edited`);
 });
 
 test.run();

@@ -212,5 +212,5 @@ export function likelyRun(made: Case): Run {
 export const predicted = (inventory: Inventory, plan: Plan): Impact[] =>
   aggregateImpacts(runToCompletion(explore(inventory, plan, 256)), buildPopulation(inventory, plan).total);
 
-/** One seed for all, so that a failure is the same everywhere; it prints the smallest case that fails. */
-export const HOW = { seed: 20261124, numRuns: 36, includeErrorInReport: true } as const;
+/** The usual sample of generated clusters. */
+export const SAMPLE = { seed: 20261124, cases: 36 } as const;

@@ -1,12 +1,12 @@
 /** What holds in every run, whatever the cluster and the plan: the laws of the model, over generated cases. */
-import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Impact, Timeline } from '../../src/model/timeline.js';
+import { propertyTests } from '../property.js';
 import {
   type Case,
   cases,
-  HOW,
+  SAMPLE,
   inventoryDocument,
   type Names,
   NAMES,
@@ -19,74 +19,68 @@ import {
 } from './generate.js';
 
 const test = suite('laws of the simulation');
+const property = propertyTests(test);
 
 const lane = (impact: Impact): string => `${impact.kind} ${impact.target ?? ''} ${JSON.stringify(impact.class)}`;
 
-test('time goes forward, counts add up, shares are shares, chains point somewhere', () => {
-  fc.assert(
-    fc.property(cases, (made) => {
-      const timeline = played(made);
-      const total = made.masters + made.workers + made.dns.filter((host) => host < 0).length;
-      assert.is(timeline.nodes, total);
-      for (const step of timeline.steps) assert.ok(step.from <= step.to, `${step.id} ends before it begins`);
-      for (const [index, step] of timeline.steps.entries()) {
-        const before = timeline.steps[index - 1];
-        if (before) assert.ok(step.from >= before.to, `${step.id} begins before ${before.id} has ended`);
+property('time goes forward, counts add up, shares are shares, chains point somewhere', ({ forAll }) => {
+  forAll(cases, { ...SAMPLE, minChecked: 22 }, (made, checked) => {
+    const timeline = played(made);
+    const total = made.masters + made.workers + made.dns.filter((host) => host < 0).length;
+    assert.is(timeline.nodes, total);
+    for (const step of timeline.steps) assert.ok(step.from <= step.to, `${step.id} ends before it begins`);
+    for (const [index, step] of timeline.steps.entries()) {
+      const before = timeline.steps[index - 1];
+      if (before) assert.ok(step.from >= before.to, `${step.id} begins before ${before.id} has ended`);
+    }
+    assert.ok(timeline.duration.least <= timeline.duration.likely && timeline.duration.likely <= timeline.duration.most);
+    const inLanes = timeline.lanes.reduce((sum, { nodes }) => sum + nodes, 0);
+    assert.ok(Math.abs(inLanes - total) < 1e-6, `lanes hold ${inLanes} of ${total} nodes`);
+    for (const impact of timeline.impacts) {
+      const what = `${impact.kind} ${JSON.stringify(impact.class)}`;
+      assert.ok(impact.from >= 0 && (impact.to === null || impact.to > impact.from), `${what}: ${impact.from} to ${impact.to}`);
+      assert.ok(impact.fraction >= 0 && impact.fraction <= 1, `${what}: fraction ${impact.fraction}`);
+      assert.ok(impact.nodes >= 0 && impact.nodes <= total + 1e-6, `${what}: ${impact.nodes} of ${total} nodes`);
+      assert.ok(Math.abs(impact.share - impact.nodes / total) < 1e-9, `${what}: share ${impact.share}`);
+      assert.ok(impact.worst.from <= impact.from || impact.worst.to === null || impact.worst.to >= impact.from, `${what}: worst elsewhere`);
+      assert.ok(impact.worst.fraction >= impact.fraction - 1e-9, `${what}: worst is better`);
+      assert.ok(impact.cause.length > 0, `${what}: no cause`);
+      for (const cause of impact.cause) {
+        assert.ok(cause.place.file === 'plan.json' || cause.place.file === 'inventory.json');
+        assert.ok(impact.to === null || cause.at <= impact.to, `${what}: caused by something later`);
       }
-      assert.ok(timeline.duration.least <= timeline.duration.likely && timeline.duration.likely <= timeline.duration.most);
-      const inLanes = timeline.lanes.reduce((sum, { nodes }) => sum + nodes, 0);
-      assert.ok(Math.abs(inLanes - total) < 1e-6, `lanes hold ${inLanes} of ${total} nodes`);
-      for (const impact of timeline.impacts) {
-        const what = `${impact.kind} ${JSON.stringify(impact.class)}`;
-        assert.ok(impact.from >= 0 && (impact.to === null || impact.to > impact.from), `${what}: ${impact.from} to ${impact.to}`);
-        assert.ok(impact.fraction >= 0 && impact.fraction <= 1, `${what}: fraction ${impact.fraction}`);
-        assert.ok(impact.nodes >= 0 && impact.nodes <= total + 1e-6, `${what}: ${impact.nodes} of ${total} nodes`);
-        assert.ok(Math.abs(impact.share - impact.nodes / total) < 1e-9, `${what}: share ${impact.share}`);
-        assert.ok(
-          impact.worst.from <= impact.from || impact.worst.to === null || impact.worst.to >= impact.from,
-          `${what}: worst elsewhere`,
-        );
-        assert.ok(impact.worst.fraction >= impact.fraction - 1e-9, `${what}: worst is better`);
-        assert.ok(impact.cause.length > 0, `${what}: no cause`);
-        for (const cause of impact.cause) {
-          assert.ok(cause.place.file === 'plan.json' || cause.place.file === 'inventory.json');
-          assert.ok(impact.to === null || cause.at <= impact.to, `${what}: caused by something later`);
-        }
-      }
-      for (const change of timeline.counterfactuals)
-        for (const index of [...change.removes, ...change.shortens, ...change.leaves]) assert.ok(timeline.impacts[index] !== undefined);
-      assert.not.match(JSON.stringify(timeline), /NaN|Infinity/);
-    }),
-    HOW,
-  );
+    }
+    for (const change of timeline.counterfactuals)
+      for (const index of [...change.removes, ...change.shortens, ...change.leaves]) assert.ok(timeline.impacts[index] !== undefined);
+    assert.not.match(JSON.stringify(timeline), /NaN|Infinity/);
+    if (timeline.impacts.length > 0) checked();
+  });
 });
 
-test('of the nodes behind one API member, nothing is hit twice at the same time', () => {
-  fc.assert(
-    fc.property(cases, (made) => {
-      const byLane = new Map<string, Impact[]>();
-      // What is only possible may be of different runs.
-      for (const impact of impactsOf(made))
-        if (impact.certainty !== 'possible') byLane.set(lane(impact), [...(byLane.get(lane(impact)) ?? []), impact]);
-      for (const [name, list] of byLane) {
-        if (!/service-routing-stale|dns-resolution|etcd/.test(name)) continue;
-        const total = made.masters + made.workers + made.dns.length;
-        for (const a of list) {
-          const together = list.filter((b) => b.from <= a.from && (b.to === null || b.to > a.from));
-          const nodes = together.reduce((sum, b) => sum + b.nodes, 0);
-          assert.ok(nodes <= total + 1e-6, `${name}: ${nodes} nodes at once`);
-        }
+property('of the nodes behind one API member, nothing is hit twice at the same time', ({ forAll }) => {
+  forAll(cases, { ...SAMPLE, minChecked: 20 }, (made, checked) => {
+    const byLane = new Map<string, Impact[]>();
+    // What is only possible may be of different runs.
+    for (const impact of impactsOf(made))
+      if (impact.certainty !== 'possible') byLane.set(lane(impact), [...(byLane.get(lane(impact)) ?? []), impact]);
+    for (const [name, list] of byLane) {
+      if (!/service-routing-stale|dns-resolution|etcd/.test(name)) continue;
+      const total = made.masters + made.workers + made.dns.length;
+      for (const a of list) {
+        const together = list.filter((b) => b.from <= a.from && (b.to === null || b.to > a.from));
+        const nodes = together.reduce((sum, b) => sum + b.nodes, 0);
+        assert.ok(nodes <= total + 1e-6, `${name}: ${nodes} nodes at once`);
+        checked();
       }
-    }),
-    HOW,
-  );
+    }
+  });
 });
 
-test('the same input gives the same bytes', () => {
-  fc.assert(
-    fc.property(cases, (made) => assert.is(JSON.stringify(played(made)), JSON.stringify(played(made)))),
-    { ...HOW, numRuns: 12 },
-  );
+property('the same input gives the same bytes', ({ forAll }) => {
+  forAll(cases, { ...SAMPLE, cases: 12 }, (made, checked) => {
+    assert.is(JSON.stringify(played(made)), JSON.stringify(played(made)));
+    checked();
+  });
 });
 
 /** The timeline with every generated name put back, and lists that have no order of their own sorted. */
@@ -102,7 +96,7 @@ function renamed(timeline: Timeline, from: Names, made: Case): string {
   return text;
 }
 
-test('renaming changes names only', () => {
+property('renaming changes names only', ({ forAll }) => {
   // The other names sort the other way round: nothing may hang on alphabetical order.
   const other: Names = {
     master: (i) => `m${'zyxwv'[i]}${'zyxwv'[i]}`,
@@ -110,52 +104,49 @@ test('renaming changes names only', () => {
     balancer: 'Verteiler',
     step: (i) => `schritt${'zyxwvu'[i]}`,
   };
-  fc.assert(
-    fc.property(cases, (made) => {
-      const back = JSON.parse(renamed(played(made, other, false), other, made)) as Timeline;
-      const own = played(made, NAMES, false);
-      const sorted = (timeline: Timeline) => [...timeline.impacts].map((impact) => JSON.stringify(impact)).sort();
-      assert.equal(sorted(back), sorted(own));
-      assert.equal(back.steps, own.steps);
-    }),
-    HOW,
-  );
+  forAll(cases, { ...SAMPLE, minChecked: 22 }, (made, checked) => {
+    const back = JSON.parse(renamed(played(made, other, false), other, made)) as Timeline;
+    const own = played(made, NAMES, false);
+    const sorted = (timeline: Timeline) => [...timeline.impacts].map((impact) => JSON.stringify(impact)).sort();
+    assert.equal(sorted(back), sorted(own));
+    assert.equal(back.steps, own.steps);
+    if (own.impacts.length > 0) checked();
+  });
 });
 
-test('the order of nodes, and groups or single nodes, change nothing', () => {
-  fc.assert(
-    fc.property(cases, (made) => {
-      const plan = planDocument(made);
-      const plain = inventoryDocument(made);
-      const spec = plain.spec as { nodes: { name: string; count?: number }[] };
-      const single = spec.nodes.flatMap(({ count, ...node }) =>
-        count === undefined ? [node] : Array.from({ length: count }, (_, i) => ({ ...node, name: `${node.name}-${i + 1}` })),
-      );
-      const shuffled = { ...plain, spec: { ...spec, nodes: [...single].reverse() } };
-      // The plan names the group: give it one of its nodes instead.
-      const text = JSON.stringify(plan).replaceAll(`"node":"${NAMES.worker}"`, `"node":"${NAMES.worker}-1"`);
-      const of = (inventory: unknown, document: unknown) => {
-        const pair = readPair(inventory, document);
-        return predicted(pair.inventory, pair.plan)
-          .map(({ kind, class: by, nodes, from, to, fraction, pinned, certainty, worst }) =>
-            JSON.stringify({
-              kind,
-              by,
-              nodes: Math.round(nodes * 1e6),
-              from,
-              to,
-              fraction,
-              pinned,
-              certainty,
-              worst: { ...worst, when: undefined },
-            }),
-          )
-          .sort();
-      };
-      assert.equal(of(shuffled, JSON.parse(text)), of(plain, plan));
-    }),
-    { ...HOW, numRuns: 30 },
-  );
+property('the order of nodes, and groups or single nodes, change nothing', ({ forAll }) => {
+  forAll(cases, { ...SAMPLE, cases: 30, minChecked: 20 }, (made, checked) => {
+    const plan = planDocument(made);
+    const plain = inventoryDocument(made);
+    const spec = plain.spec as { nodes: { name: string; count?: number }[] };
+    const single = spec.nodes.flatMap(({ count, ...node }) =>
+      count === undefined ? [node] : Array.from({ length: count }, (_, i) => ({ ...node, name: `${node.name}-${i + 1}` })),
+    );
+    const shuffled = { ...plain, spec: { ...spec, nodes: [...single].reverse() } };
+    // The plan names the group: give it one of its nodes instead.
+    const text = JSON.stringify(plan).replaceAll(`"node":"${NAMES.worker}"`, `"node":"${NAMES.worker}-1"`);
+    const of = (inventory: unknown, document: unknown) => {
+      const pair = readPair(inventory, document);
+      return predicted(pair.inventory, pair.plan)
+        .map(({ kind, class: by, nodes, from, to, fraction, pinned, certainty, worst }) =>
+          JSON.stringify({
+            kind,
+            by,
+            nodes: Math.round(nodes * 1e6),
+            from,
+            to,
+            fraction,
+            pinned,
+            certainty,
+            worst: { ...worst, when: undefined },
+          }),
+        )
+        .sort();
+    };
+    const expected = of(plain, plan);
+    assert.equal(of(shuffled, JSON.parse(text)), expected);
+    if (expected.length > 0) checked();
+  });
 });
 
 /**
@@ -180,56 +171,50 @@ const STALE = ['service-routing-stale', 'dns-resolution'];
 /** Which nodes are where shifts with every recovery: an improvement may cost single nodes some seconds elsewhere, never more. */
 const NOISE = 1.001;
 
-test('a fixed version never makes anything longer', () => {
-  fc.assert(
-    fc.property(slow, (made) => {
-      const broken = harm({ ...made, version: 'v1.18.6' });
-      const fixed = harm({ ...made, version: 'v1.27.3' });
-      assert.ok(fixed <= broken * NOISE, `${fixed} after, ${broken} before`);
-    }),
-    HOW,
+property('a fixed version never makes anything longer', ({ forAll }) => {
+  forAll(slow, { ...SAMPLE, minChecked: 18 }, (made, checked) => {
+    const broken = harm({ ...made, version: 'v1.18.6' });
+    const fixed = harm({ ...made, version: 'v1.27.3' });
+    assert.ok(fixed <= broken * NOISE, `${fixed} after, ${broken} before`);
+    if (broken > 0) checked();
+  });
+});
+
+property('ending connections at mark-down never makes anything longer', ({ forAll }) => {
+  forAll(
+    slow.filter(({ vendor }) => vendor !== 'ipvs'),
+    { ...SAMPLE, minChecked: 18 },
+    (made, checked) => {
+      const kept = harm({ ...made, closes: false });
+      const ended = harm({ ...made, closes: true });
+      assert.ok(ended <= kept * NOISE, `${ended} with it, ${kept} without`);
+      if (kept > 0) checked();
+    },
   );
 });
 
-test('ending connections at mark-down never makes anything longer', () => {
-  fc.assert(
-    fc.property(
-      slow.filter(({ vendor }) => vendor !== 'ipvs'),
-      (made) => {
-        const kept = harm({ ...made, closes: false });
-        const ended = harm({ ...made, closes: true });
-        assert.ok(ended <= kept * NOISE, `${ended} with it, ${kept} without`);
-      },
-    ),
-    HOW,
+property('a faster monitor never makes anything longer where mark-down ends connections', ({ forAll }) => {
+  forAll(
+    slow.filter(({ vendor }) => vendor !== 'ipvs'),
+    { ...SAMPLE, minChecked: 18 },
+    (made, checked) => {
+      const slower = harm({ ...made, closes: true });
+      const faster = harm({ ...made, closes: true, interval: 1 });
+      assert.ok(faster <= slower * NOISE, `${faster} with the faster one, ${slower} before`);
+      if (slower > 0) checked();
+    },
   );
 });
 
-test('a faster monitor never makes anything longer where mark-down ends connections', () => {
-  fc.assert(
-    fc.property(
-      slow.filter(({ vendor }) => vendor !== 'ipvs'),
-      (made) => {
-        const slower = harm({ ...made, closes: true });
-        const faster = harm({ ...made, closes: true, interval: 1 });
-        assert.ok(faster <= slower * NOISE, `${faster} with the faster one, ${slower} before`);
-      },
-    ),
-    HOW,
-  );
-});
-
-test('a plan in which every stop is graceful leaves no stale watch', () => {
-  fc.assert(
-    fc.property(cases, (made) => {
-      const moves = made.moves.map((move) => (move.do === 'reboot' ? { ...move, graceful: true } : move));
-      assert.equal(
-        impactsOf({ ...made, moves }).filter(({ kind }) => kind === 'service-routing-stale'),
-        [],
-      );
-    }),
-    HOW,
-  );
+property('a plan in which every stop is graceful leaves no stale watch', ({ forAll }) => {
+  forAll(cases, { ...SAMPLE, minChecked: 20 }, (made, checked) => {
+    const moves = made.moves.map((move) => (move.do === 'reboot' ? { ...move, graceful: true } : move));
+    assert.equal(
+      impactsOf({ ...made, moves }).filter(({ kind }) => kind === 'service-routing-stale'),
+      [],
+    );
+    if (moves.some((move) => move.do === 'reboot')) checked();
+  });
 });
 
 test.run();

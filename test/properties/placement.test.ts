@@ -6,12 +6,14 @@ import { simulateRun } from '../../src/simulate/engine/run.js';
 import { executeSteps } from '../../src/simulate/plan/executor.js';
 import type { World } from '../../src/simulate/engine/world.js';
 import { pairOf } from '../simulate/small.js';
-import { HOW } from './generate.js';
+import { propertyTests } from '../property.js';
+import { SAMPLE } from './generate.js';
 import { buildPopulation } from '../../src/simulate/nodes/build-population.js';
 import { createWorld } from '../../src/simulate/engine/create-world.js';
 import * as assert from 'uvu/assert';
 
 const test = suite('placement of pods that move');
+const property = propertyTests(test);
 
 /** A workload: what each pod asks for, in GiB, the pool that it asks for, and whether its pods stand apart; `on`: the node of each pod. */
 interface Own {
@@ -126,45 +128,41 @@ function watch({ inventory, plan }: ReturnType<typeof pairOf>, look: (world: Wor
   } while (world.clock.step());
 }
 
-test('no node holds more than it can, and none a pod that asks for another', () => {
-  fc.assert(
-    fc.property(made, (one) => {
-      watch(pair(one), ({ workloads, clock }) => {
-        const taken = new Map<string, number>();
-        for (const { facts, pods } of workloads.sets) {
-          const own = one.workloads[Number(facts.name.split('-')[1])]!;
-          const hosts = pods.flatMap(({ host, terminating }) => (host === undefined || terminating ? [] : [host]));
-          for (const host of hosts) {
-            const node = Number(host.split('-')[1]);
-            taken.set(host, (taken.get(host) ?? 0) + own.gib);
-            assert.ok(own.pool === 'any' || one.pools[node] === own.pool, `${facts.name} runs on ${host} at ${clock.now}`);
-            assert.ok(own.tolerates || !one.tainted[node], `${facts.name} does not tolerate ${host}`);
-          }
-          if (own.apart) assert.is(new Set(hosts).size, hosts.length, `${facts.name} stands beside itself`);
+property('no node holds more than it can, and none a pod that asks for another', ({ forAll }) => {
+  forAll(made, { ...SAMPLE, minChecked: 12 }, (one, checked) => {
+    watch(pair(one), ({ workloads, clock }) => {
+      const taken = new Map<string, number>();
+      for (const { facts, pods } of workloads.sets) {
+        const own = one.workloads[Number(facts.name.split('-')[1])]!;
+        const hosts = pods.flatMap(({ host, terminating }) => (host === undefined || terminating ? [] : [host]));
+        for (const host of hosts) {
+          const node = Number(host.split('-')[1]);
+          taken.set(host, (taken.get(host) ?? 0) + own.gib);
+          assert.ok(own.pool === 'any' || one.pools[node] === own.pool, `${facts.name} runs on ${host} at ${clock.now}`);
+          assert.ok(own.tolerates || !one.tainted[node], `${facts.name} does not tolerate ${host}`);
+          checked();
         }
-        for (const [host, gib] of taken) assert.ok(gib <= MOST, `${host} holds ${gib} GiB at ${clock.now}`);
-      });
-    }),
-    HOW,
-  );
+        if (own.apart) assert.is(new Set(hosts).size, hosts.length, `${facts.name} stands beside itself`);
+      }
+      for (const [host, gib] of taken) assert.ok(gib <= MOST, `${host} holds ${gib} GiB at ${clock.now}`);
+    });
+  });
 });
 
-test('a node that is free again is used: nothing waits at the end that the cluster held before', () => {
-  fc.assert(
-    fc.property(made, (one) => {
-      let waits: readonly string[] = [];
-      let [left, wanted] = [0, 0];
-      watch(pair(one), ({ pods, workloads }) => {
-        waits = pods.unschedulable().map(({ set }) => set.facts.label);
-        left = workloads.sets.reduce((sum, set) => sum + set.healthy(), 0);
-        wanted = workloads.sets.reduce((sum, { facts }) => sum + facts.pods.length, 0);
-      });
-      assert.is(left + waits.length, wanted, 'every pod runs or waits');
-      // Others may have taken its place in another order: what waits then has room on no node.
-      if (one.workloads.length === 1) assert.equal(waits, []);
-    }),
-    HOW,
-  );
+property('a node that is free again is used: nothing waits at the end that the cluster held before', ({ forAll }) => {
+  forAll(made, { ...SAMPLE, minChecked: 18 }, (one, checked) => {
+    let waits: readonly string[] = [];
+    let [left, wanted] = [0, 0];
+    watch(pair(one), ({ pods, workloads }) => {
+      waits = pods.unschedulable().map(({ set }) => set.facts.label);
+      left = workloads.sets.reduce((sum, set) => sum + set.healthy(), 0);
+      wanted = workloads.sets.reduce((sum, { facts }) => sum + facts.pods.length, 0);
+    });
+    assert.is(left + waits.length, wanted, 'every pod runs or waits');
+    // Others may have taken its place in another order: what waits then has room on no node.
+    if (one.workloads.length === 1) assert.equal(waits, []);
+    if (wanted > 0) checked();
+  });
 });
 
 const waiting = (given: ReturnType<typeof pairOf>) =>
@@ -172,32 +170,30 @@ const waiting = (given: ReturnType<typeof pairOf>) =>
     kind === 'pods-pending' ? [{ target, from, to }] : [],
   );
 
-test('no pod is Pending if every node can hold all pods, and more capacity never leaves more pods Pending', () => {
-  fc.assert(
-    fc.property(made, (one) => {
-      const roomy = simulateRun(pair(one, 1000).inventory, pair(one, 1000).plan, LIKELY_SCENARIO).intervals;
-      for (const { kind, causes } of roomy)
-        if (kind === 'pods-pending')
-          assert.not(
-            causes.some(({ event }) => /asks for .* left/.test(event)),
-            causes.at(-1)!.event,
-          );
-      const total = (found: ReturnType<typeof waiting>) => found.reduce((sum, { from, to }) => sum + (to ?? 1e9) - from, 0);
-      assert.ok(total(waiting(pair(one, 1000))) <= total(waiting(pair(one))));
-    }),
-    HOW,
-  );
+property('no pod is Pending if every node can hold all pods, and more capacity never leaves more pods Pending', ({ forAll }) => {
+  forAll(made, { ...SAMPLE, minChecked: 6 }, (one, checked) => {
+    const roomy = simulateRun(pair(one, 1000).inventory, pair(one, 1000).plan, LIKELY_SCENARIO).intervals;
+    for (const { kind, causes } of roomy)
+      if (kind === 'pods-pending')
+        assert.not(
+          causes.some(({ event }) => /asks for .* left/.test(event)),
+          causes.at(-1)!.event,
+        );
+    const total = (found: ReturnType<typeof waiting>) => found.reduce((sum, { from, to }) => sum + (to ?? 1e9) - from, 0);
+    const pending = total(waiting(pair(one)));
+    assert.ok(total(waiting(pair(one, 1000))) <= pending);
+    if (pending > 0) checked();
+  });
 });
 
-test('the same input gives the same run, in whatever order workloads and nodes are listed', () => {
-  fc.assert(
-    fc.property(made, (one) => {
-      const told = (given: ReturnType<typeof pairOf>) => JSON.stringify(waiting(given));
-      assert.is(told(pair(one)), told(pair(one)));
-      assert.is(told(pair(one, 0, true)), told(pair(one)));
-    }),
-    HOW,
-  );
+property('the same input gives the same run, in whatever order workloads and nodes are listed', ({ forAll }) => {
+  forAll(made, { ...SAMPLE, minChecked: 6 }, (one, checked) => {
+    const told = (given: ReturnType<typeof pairOf>) => JSON.stringify(waiting(given));
+    const expected = told(pair(one));
+    assert.is(told(pair(one)), expected);
+    assert.is(told(pair(one, 0, true)), expected);
+    if (expected !== '[]') checked();
+  });
 });
 
 test.run();

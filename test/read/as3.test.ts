@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { basisOf, placeOf } from '../../src/model/place.js';
@@ -6,9 +6,9 @@ import { as3 } from '../../src/balancers/f5/as3/as3.js';
 import { bigip } from '../../src/balancers/f5/bigip/bigip.js';
 import type { Fragment, Parsed, Reading } from '../../src/read/fragment.js';
 import { parseTmos } from '../../src/balancers/f5/tmos/parse.js';
-import { requires } from '../requires.js';
 import type { LoadBalancer } from '../../src/model/inventory.js';
 import type { WithUnsimulated } from '../../src/balancers/unsimulated.js';
+import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 
 const test = suite('read/as3');
 
@@ -271,17 +271,15 @@ test('rejects other documents without throwing', () => {
     fragmentOf(adc({ api: service({ virtualAddresses: [1, null, []] }), k8s: { class: 'Pool', ...odd } }));
 });
 
-const shared = new URL('../../../shared/corpus/', import.meta.url);
-const hasCorpus = existsSync(shared);
-const withCorpus = requires(test, 'the corpus', hasCorpus);
+const withCorpus = corpusTests(test);
 
-const textOf = (name: string): string => readFileSync(new URL(name, shared), 'utf8');
+const textOf = (name: string): string => readFileSync(new URL(name, corpusUrl), 'utf8');
 const declaration = (name: string): Fragment => fragmentOf(JSON.parse(textOf(`f5-as3/${name}`)));
 const configuration = (name: string): Fragment => {
   const { source, documents } = parseTmos(name, textOf(`f5-bigip-conf/${name}`));
   return bigip.read(documents[0], 0, { file: name, source, syntax: 'tmos', documents, problems: [] }).fragments[0]!;
 };
-for (const name of hasCorpus ? readdirSync(new URL('f5-as3/', shared)).filter((file) => file.endsWith('.json')) : ['each corpus file'])
+for (const name of hasCorpus ? readdirSync(new URL('f5-as3/', corpusUrl)).filter((file) => file.endsWith('.json')) : ['each corpus file'])
   withCorpus(`reads ${name}`, () => assert.ok(declaration(name).loadBalancers));
 for (const pair of ['acc.pool', 'acc.pool4', 'acc.service_tcp', 'acc.service_udp', 'acc.service_http26']) {
   withCorpus(`reads ${pair} the same as configuration and as declaration`, () => {

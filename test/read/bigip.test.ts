@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
@@ -7,7 +7,7 @@ import { bigip } from '../../src/balancers/f5/bigip/bigip.js';
 import { endpoint, monitorRule } from '../../src/balancers/f5/bigip/names.js';
 import type { Fragment, Parsed } from '../../src/read/fragment.js';
 import { parseTmos } from '../../src/balancers/f5/tmos/parse.js';
-import { requires } from '../requires.js';
+import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 
 const test = suite('read/bigip');
 
@@ -392,9 +392,8 @@ test('reads destinations and monitor rules in every form', () => {
   assert.is(monitorRule('default'), undefined);
 });
 
-const corpus = new URL('../../../shared/corpus/f5-bigip-conf/', import.meta.url);
-const hasCorpus = existsSync(corpus);
-const withCorpus = requires(test, 'the corpus', hasCorpus);
+const corpus = new URL('f5-bigip-conf/', corpusUrl);
+const withCorpus = corpusTests(test);
 
 const dump = (name: string) => read(readFileSync(new URL(name, corpus), 'utf8'));
 for (const name of hasCorpus ? readdirSync(corpus) : ['each corpus file']) {

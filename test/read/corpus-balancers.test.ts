@@ -1,14 +1,13 @@
 /** Published balancer configurations are read without errors, and give their known facts. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
 import { parseInput, read } from '../../src/read/read.js';
 import { locationOf } from '../../src/source/location.js';
-import { requires } from '../requires.js';
+import { corpusTests, corpusUrl } from '../corpus.js';
 
 const test = suite('read: balancers of the corpus');
-const corpus = new URL('../../../shared/corpus/', import.meta.url);
 
 interface Seen {
   readonly balancers: readonly LoadBalancer[];
@@ -18,7 +17,7 @@ interface Seen {
 }
 
 function see(...files: readonly string[]): Seen {
-  const parsed = files.map((file) => parseInput({ file, text: readFileSync(new URL(file, corpus), 'utf8') }));
+  const parsed = files.map((file) => parseInput({ file, text: readFileSync(new URL(file, corpusUrl), 'utf8') }));
   const all = read(parsed);
   for (const { evidence } of all.findings)
     for (const { place } of evidence) {
@@ -105,14 +104,13 @@ const FACTS: Readonly<Record<string, (seen: Seen) => void>> = {
 };
 const FOLDERS = ['aws-nlb', 'haproxy', 'keepalived', 'nginx-stream'];
 
-const hasCorpus = existsSync(corpus);
-const withCorpus = requires(test, 'the corpus', hasCorpus);
+const withCorpus = corpusTests(test);
 
 withCorpus('every file in these folders has expected facts', () => {
   const present = FOLDERS.flatMap((folder) =>
-    readdirSync(new URL(folder, corpus), { recursive: true, encoding: 'utf8', withFileTypes: true })
+    readdirSync(new URL(folder, corpusUrl), { recursive: true, encoding: 'utf8', withFileTypes: true })
       .filter((entry) => entry.isFile())
-      .map((entry) => `${entry.parentPath}/${entry.name}`.slice(corpus.pathname.length)),
+      .map((entry) => `${entry.parentPath}/${entry.name}`.slice(corpusUrl.pathname.length)),
   );
   assert.equal(Object.keys(FACTS).sort(), present.sort());
 });

@@ -1,15 +1,14 @@
 /** Real dumps of others, read as users would hand them in: every file of the kinds that are read, with the facts it is known for. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Inventory, LoadBalancer } from '../../src/model/inventory.js';
 import { basisOf } from '../../src/model/place.js';
 import { parseInput, type Read, read } from '../../src/read/read.js';
 import { locationOf } from '../../src/source/location.js';
-import { requires } from '../requires.js';
+import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 
 const test = suite('read: the corpus');
-const corpus = new URL('../../../shared/corpus/', import.meta.url);
 
 interface Seen {
   readonly all: Read;
@@ -394,10 +393,9 @@ const F5: Readonly<Record<string, (seen: Seen) => void>> = {
   ),
 };
 
-const hasCorpus = existsSync(corpus);
-const withCorpus = requires(test, 'the corpus', hasCorpus);
+const withCorpus = corpusTests(test);
 
-const textOf = (file: string): string => readFileSync(new URL(file, corpus), 'utf8');
+const textOf = (file: string): string => readFileSync(new URL(file, corpusUrl), 'utf8');
 const see = (...files: readonly string[]): Seen => {
   const all = read(files.map((file) => parseInput({ file, text: textOf(file) })));
   const [cluster] = all.inventories;
@@ -408,9 +406,9 @@ const see = (...files: readonly string[]): Seen => {
   };
 };
 const facts = { ...K8S, ...F5 };
-const present = (hasCorpus ? readdirSync(corpus, { withFileTypes: true }) : [])
+const present = (hasCorpus ? readdirSync(corpusUrl, { withFileTypes: true }) : [])
   .filter((entry) => entry.isDirectory() && /^(k8s-|f5-)/.test(entry.name))
-  .flatMap(({ name }) => readdirSync(new URL(`${name}/`, corpus)).map((file) => `${name}/${file}`))
+  .flatMap(({ name }) => readdirSync(new URL(`${name}/`, corpusUrl)).map((file) => `${name}/${file}`))
   .sort();
 
 withCorpus('every file of the kinds that are read has its facts here', () => {

@@ -4,8 +4,10 @@ import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
 import { basisOf, placeOf } from '../../src/model/place.js';
 import { looksLikeInput, parseInput, read, recognized } from '../../src/read/read.js';
+import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('read/haproxy');
+const property = propertyTests(test);
 
 function dump(files: string | Readonly<Record<string, string>>) {
   const texts = typeof files === 'string' ? { 'haproxy.cfg': files } : files;
@@ -328,17 +330,17 @@ test('the same configuration on two hosts is one balancer, and differences are r
   );
 });
 
-test('malformed input does not crash the reader', () => {
+property('malformed input does not crash the reader', ({ forSeeds }) => {
   const whole = `global\n setenv A b\n${DEFAULTS}frontend f from x\n bind :1\n use_backend b if x\nbackend b\n option httpchk GET /x\n server a 10.0.0.1:1 check inter 2s\n server-template m 1-3 h:1\n`;
   const tokens = [...whole.matchAll(/\S+|\s+/g)].map(([part]) => part);
   const strange = ['"', "'", '\\', '#', '__proto__', 'constructor', '${', '999999999999', '-1', 'from', 'server', 'listen', '\0', '[', ':'];
-  let seed = 7;
-  const pick = (below: number): number => (seed = (seed * 48_271) % 2_147_483_647) % below;
-  for (let round = 0; round < 400; round++) {
+  forSeeds({ seed: 7, cases: 400, minChecked: 300 }, (seed, checked) => {
+    const pick = randomIntegers(seed);
     const text = [...tokens];
     for (let times = 1 + pick(4); times > 0; times--) text[pick(text.length)] = pick(3) === 0 ? '' : strange[pick(strange.length)]!;
-    read([parseInput({ file: 'haproxy.cfg', text: `global\n daemon\n${text.join('')}` })]);
-  }
+    const { inventories } = read([parseInput({ file: 'haproxy.cfg', text: `global\n daemon\n${text.join('')}` })]);
+    if (inventories[0]?.loadBalancers.length) checked();
+  });
 });
 
 test('thousands of backends behind one frontend take linear time', () => {

@@ -3,8 +3,10 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseInput, read } from '../../src/read/read.js';
 import { locationOf } from '../../src/source/location.js';
+import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('read: mutated configurations of balancers');
+const property = propertyTests(test);
 
 const SEEDS: Readonly<Record<string, string>> = {
   'nginx.conf':
@@ -43,10 +45,9 @@ const STRANGE = [
   'fwmark',
 ];
 
-test('from one seed, so that a failure can be reproduced', () => {
-  let seed = 11;
-  const pick = (below: number): number => (seed = (seed * 48_271) % 2_147_483_647) % below;
-  for (let round = 0; round < 500; round++) {
+property('from one seed, so that a failure can be reproduced', ({ forSeeds }) => {
+  forSeeds({ seed: 11, cases: 500, minChecked: 400 }, (seed, checked) => {
+    const pick = randomIntegers(seed);
     const files = Object.entries(SEEDS).map(([file, text]) => {
       const parts = text.match(/[\w.]+|\s+|[^\w\s]/g)!;
       for (let times = pick(4); times > 0; times--) parts[pick(parts.length)] = pick(3) === 0 ? '' : STRANGE[pick(STRANGE.length)]!;
@@ -58,8 +59,9 @@ test('from one seed, so that a failure can be reproduced', () => {
         const source = sources.get(place.file)!;
         const { line, endLine } = locationOf(source, source.locate(place.pointer, place.key));
         assert.ok(line >= 1 && endLine >= line);
+        checked();
       }
-  }
+  });
 });
 
 test.run();

@@ -1,11 +1,11 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { basisOf, placeOf } from '../../src/model/place.js';
 import { acrossFiles } from '../../src/balancers/f5/bigip/fragment.js';
 import type { Fragment, Parsed } from '../../src/read/fragment.js';
 import { icontrol } from '../../src/balancers/f5/icontrol/icontrol.js';
-import { requires } from '../requires.js';
+import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 
 const test = suite('read/icontrol');
 
@@ -282,9 +282,8 @@ test('rejects other documents without throwing', () => {
     fragmentOf(odd);
 });
 
-const corpus = new URL('../../../shared/corpus/f5-icontrol-json/', import.meta.url);
-const hasCorpus = existsSync(corpus);
-const withCorpus = requires(test, 'the corpus', hasCorpus);
+const corpus = new URL('f5-icontrol-json/', corpusUrl);
+const withCorpus = corpusTests(test);
 
 const dump = (name: string): Fragment => fragmentOf(JSON.parse(readFileSync(new URL(name, corpus), 'utf8')), name);
 const names = hasCorpus ? readdirSync(corpus).filter((name) => name.endsWith('.json')) : ['each corpus file'];

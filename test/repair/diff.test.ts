@@ -6,13 +6,14 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { patchText, unified } from '../../src/repair/diff.js';
 import { requires } from '../requires.js';
+import { propertyTests, randomIntegers } from '../property.js';
 
 const diff = suite('diff');
+const property = propertyTests(diff);
 
 /** Texts of few different lines, so that they have much in common. */
 function texts(seed: number): [string, string] {
-  let state = seed * 7919 + 1;
-  const next = (n: number) => (state = (state * 48271) % 2147483647) % n;
+  const next = randomIntegers(seed);
   const text = () => Array.from({ length: next(12) }, () => `${'abc'[next(3)]}\n`).join('') + (next(4) === 0 ? 'end' : '');
   return [text(), text()];
 }
@@ -21,8 +22,8 @@ function texts(seed: number): [string, string] {
 const side = (before: string, after: string, not: '+' | '-') =>
   unified({ file: 'x', before, after }).filter(({ kind }) => kind === ' ' || (kind !== not && (kind === '+' || kind === '-')));
 
-diff('what is kept and put in is the new text, what is kept and taken away the old one', () => {
-  for (let seed = 0; seed < 300; seed++) {
+property('what is kept and put in is the new text, what is kept and taken away the old one', ({ forSeeds }) => {
+  forSeeds({ seed: 0, cases: 300, minChecked: 250 }, (seed, checked) => {
     const [before, after] = texts(seed);
     const lines = unified({ file: 'x', before, after });
     assert.is(lines.length === 0, before === after);
@@ -37,7 +38,8 @@ diff('what is kept and put in is the new text, what is kept and taken away the o
       `${seed}`,
     );
     assert.ok(side(before, after, '+').length >= count('-'));
-  }
+    if (lines.length > 0) checked();
+  });
 });
 
 const withPatch = requires(diff, 'patch', spawnSync('patch', ['--version']).status === 0);

@@ -7,6 +7,7 @@ import { replaceFile } from '../../src/cli/output.js';
 import { readTextFile } from '../../src/project/discovery/files.js';
 import { writeChanges } from '../../src/project/system/write-changes.js';
 import { folderWith, INVENTORY, premortem } from '../cli/premortem.js';
+import { requires } from '../requires.js';
 
 const test = suite('writing changes');
 
@@ -49,7 +50,7 @@ test('a hard link gets the new text', ({ file }) => {
 });
 
 // Only root can give a file to another owner.
-const asRoot = (name, run) => (process.getuid?.() === 0 ? test(name, run) : test.skip(name, run));
+const asRoot = requires(test, 'root', process.getuid?.() === 0);
 
 asRoot('owner and mode are kept', ({ file }) => {
   chownSync(file, 1234, 1235);

@@ -7,6 +7,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Report } from '../../src/model/report.js';
 import { folderWith } from '../cli/premortem.js';
+import { requires } from '../requires.js';
 import { plain } from './build.js';
 import { reporters } from './formats.js';
 import { incident, sources } from './incident.js';
@@ -15,8 +16,7 @@ import { NASTY, nastySources, poison } from './nasty.js';
 const executable = [process.env['CHROMIUM'] ?? '/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(existsSync);
 
 const test = suite<{ browser: Browser; folder: string; remove: () => void }>('html in Chromium');
-const it: typeof test = executable === undefined ? Object.assign(test.skip.bind(test), test) : test;
-if (executable === undefined) console.log('html in Chromium is skipped: no Chromium in /usr/bin (Debian: apt-get install chromium)');
+const it = requires(test, 'Chromium (in /usr/bin, or named by CHROMIUM)', executable !== undefined);
 
 test.before(async (context) => {
   if (executable === undefined) return;

@@ -12,10 +12,12 @@ import { begin, FINDINGS, type FindingsScreen, screenOf, type State } from '../.
 import { relative } from '../../src/review/acceptance.js';
 import { wrongWith } from '../../src/review/screens/accept.js';
 import { view } from '../../src/review/view.js';
+import { propertyTests, randomIntegers } from '../property.js';
 import { LOOK, SMALL } from './open.js';
 import { changed, many, subjectOf, written } from './subject.js';
 
 const keys = suite('keys');
+const property = propertyTests(keys);
 
 const NONE: Pressed = {
   upArrow: false,
@@ -216,20 +218,21 @@ keys('every screen says its keys, and the help all of them', () => {
   for (const [screen, own] of Object.entries(KEYS)) assert.ok(own.length > 0, screen);
 });
 
-keys('whatever is pressed, in whatever order, every screen can be shown', () => {
+property('whatever is pressed, in whatever order, every screen can be shown', ({ forSeeds }) => {
   const all =
     'A D j k J K enter esc tab shift-tab 1 2 3 4 w o a m x ? / f s n N h l H L 0 $ + d W y [ ] e i = G g pagedown pageup backspace left ctrl-s c 名'.split(
       ' ',
     );
-  for (const size of [SMALL, { columns: 34, rows: 9 }]) {
-    let seed = 11;
-    let state = begin(written, size, { ...LOOK, columns: size.columns });
-    for (let i = 0; i < 400; i++) {
-      seed = (seed * 48271) % 2147483647;
-      state = press(state, all[seed % all.length]!).state;
-      assert.is(view(state).length, size.rows);
-    }
-  }
+  for (const size of [SMALL, { columns: 34, rows: 9 }])
+    forSeeds({ seed: 11, cases: 1 }, (seed, checked) => {
+      const pick = randomIntegers(seed);
+      let state = begin(written, size, { ...LOOK, columns: size.columns });
+      for (let i = 0; i < 400; i++) {
+        state = press(state, all[pick(all.length)]!).state;
+        assert.is(view(state).length, size.rows);
+      }
+      checked();
+    });
 });
 
 keys.run();

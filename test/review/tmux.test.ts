@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entry, root } from '../cli/premortem.js';
+import { requires } from '../requires.js';
 import { hasTmux, openTmux, type Session } from './tmux.js';
 
 const real = suite<{ folder: string; session: Session | undefined }>('a session in tmux');
@@ -18,8 +19,7 @@ real.after.each(({ folder, session }) => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-if (!hasTmux) console.log('tmux is not installed: the sessions in a real terminal are skipped');
-const test: (name: string, run: Parameters<typeof real>[1]) => void = (name, run) => (hasTmux ? real(name, run) : real.skip(name, run));
+const test = requires(real, 'tmux', hasTmux);
 
 const review = `${process.execPath} ${entry} review plan.yaml --today 2026-11-24; echo left with $?`;
 

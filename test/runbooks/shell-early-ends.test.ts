@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { requires } from '../requires.js';
 import { CAREFUL } from './careful-runbooks.js';
 import { outline, problemsOf } from './shell-outline.js';
 
@@ -46,7 +47,11 @@ const SCRIPTS = [
 
 const hasBash = spawnSync('bash', ['-c', '((BASH_VERSINFO[0] >= 5))']).status === 0;
 
-(hasBash ? test : test.skip.bind(test))('reaches the nodes that Bash reaches', () => {
+requires(
+  test,
+  'Bash 5',
+  hasBash,
+)('reaches the nodes that Bash reaches', () => {
   for (const [script] of SCRIPTS) {
     const text = `${script}\n${LAST}\n`;
     const { stdout } = spawnSync('bash', ['-c', `${STUBS}\n${text}`], {

@@ -2,10 +2,12 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { read } from '../../src/read/read.js';
+import { propertyTests } from '../property.js';
 import { cluster, runbook, stepsOf } from './helpers.js';
 import { problemsOf } from './shell-outline.js';
 
 const test = suite('runbooks: limits of shell scripts');
+const property = propertyTests(test);
 
 for (const [name, script, message] of [
   ['invalid syntax', 'if true; then reboot', /invalid shell syntax/],
@@ -50,18 +52,16 @@ const damaged = fc
   .tuple(script(2), fc.nat(80), fc.string({ maxLength: 3 }))
   .map(([text, at, noise]) => text.slice(0, at) + noise + text.slice(at + 1));
 
-test('any script gives steps or an error, with places inside the file', () => {
-  fc.assert(
-    fc.property(fc.oneof(script(1), script(3), damaged), (text: string) => {
-      const { pairs, findings, sources } = read([runbook('run.sh', text), cluster]);
-      assert.ok(pairs[0]?.plan.steps.length || findings.some(({ severity }) => severity === 'error'));
-      for (const { place } of findings.flatMap(({ evidence }) => evidence)) {
-        const source = sources.get(place.file);
-        assert.ok(source.locate(place.pointer).end <= source.text.length);
-      }
-    }),
-    { seed: 25, numRuns: Number(process.env.PROPERTY_RUNS ?? 300) },
-  );
+property('any script gives steps or an error, with places inside the file', ({ forAll }) => {
+  forAll(fc.oneof(script(1), script(3), damaged), { seed: 25, cases: 300, minChecked: 75 }, (text: string, checked) => {
+    const { pairs, findings, sources } = read([runbook('run.sh', text), cluster]);
+    assert.ok(pairs[0]?.plan.steps.length || findings.some(({ severity }) => severity === 'error'));
+    for (const { place } of findings.flatMap(({ evidence }) => evidence)) {
+      const source = sources.get(place.file);
+      assert.ok(source.locate(place.pointer).end <= source.text.length);
+    }
+    if (pairs[0]?.plan.steps.length) checked();
+  });
 });
 
 const LANGUAGES = {
@@ -73,17 +73,17 @@ const LANGUAGES = {
     '{{range~.items}} {{range~$k,$v:=.}} {{if~.a}} {{with~.spec}} {{else}} {{else~if~1}} {{end}} {{ }} . $ index eq len ( ) | "a" 0 {{.}}',
 };
 
-test('any program of a filter gives output or is unknown', () => {
+property('any program of a filter gives output or is unknown', ({ forAll }) => {
   for (const [command, vocabulary] of Object.entries(LANGUAGES)) {
     const programs = fc.array(fc.constantFrom(...vocabulary.split(' ')), { maxLength: 9 });
-    const property = fc.property(programs, (tokens) => {
+    forAll(programs, { seed: 25, cases: 60 }, (tokens, checked) => {
       const text = `kubectl get no cp-1 cp-2 -o json | ${command} '${tokens
         .join(' ')
         .replaceAll('~.', ' .')
         .replaceAll(/~(?=\S)/g, ' ')}'`;
       read([runbook('run.sh', text), cluster]);
+      checked();
     });
-    fc.assert(property, { seed: 25, numRuns: Number(process.env.PROPERTY_RUNS ?? 60) });
   }
 });
 

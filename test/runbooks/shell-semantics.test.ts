@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createContext } from '../../src/runbooks/context.js';
 import { openShell } from '../../src/runbooks/shell/shell.js';
+import { requires } from '../requires.js';
 
 const test = suite('runbooks: shell semantics');
 
@@ -64,7 +65,11 @@ for (const [name, scripts, check] of [
   ['Bash', SCRIPTS, 'declare -A x && tac </dev/null && rev </dev/null'],
   ['jq', QUERIES, 'jq --version'],
 ] as const)
-  (spawnSync('bash', ['-c', check]).status === 0 ? test : test.skip.bind(test))(`prints what ${name} prints`, () => {
+  requires(
+    test,
+    name,
+    spawnSync('bash', ['-c', check]).status === 0,
+  )(`prints what ${name} prints`, () => {
     assert.equal(
       scripts.map(interpreted),
       scripts.map((text) => spawnSync('bash', ['-c', text], { encoding: 'utf8' }).stdout),

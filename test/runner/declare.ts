@@ -1,10 +1,10 @@
 /** Stands in for `uvu` in test files. It only records suites, so that the worker can select tests by group before uvu runs them. */
-import type { Callback } from 'uvu';
+import type { Callback, Test } from 'uvu';
 import type { Group } from './groups.js';
 
-export interface Needs {
-  /** Without it, the test is in the group of its file. */
-  readonly group?: Group;
+interface Needs {
+  /** `node` if left out. The group of a whole file takes precedence. */
+  readonly groups?: readonly Group[];
   /** What the test needs and this machine lacks. The test is then counted as skipped. */
   readonly missing?: string | undefined;
 }
@@ -42,3 +42,9 @@ export function suite(name = '', context = {}) {
 }
 
 export const test = suite();
+
+/** A function that registers tests with these needs in a suite. */
+export function declaring<T>(target: Test<T>, needs: Needs): (title: string, body: Callback<T>) => void {
+  const declare: (title: string, body: Callback<T>, needs: Needs) => void = target;
+  return (title, body) => declare(title, body, needs);
+}

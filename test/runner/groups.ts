@@ -1,9 +1,9 @@
-/** Every test is in one group, and each group has an npm script. `node` is `npm test`. */
-export const GROUPS = ['node', 'programs', 'corpus', 'install', 'lab'] as const;
+/** Each group of tests has an npm script, and `node` is `npm test`. `properties` repeats the property tests of `node` with more cases. */
+export const GROUPS = ['node', 'programs', 'corpus', 'properties', 'install', 'lab'] as const;
 export type Group = (typeof GROUPS)[number];
 
 /** The modules, relative to `test/`, that put single tests of a file into another group. */
-const DECLARED_BY: Partial<Record<Group, string>> = { programs: 'requires.ts', corpus: 'corpus.ts' };
+const DECLARED_BY: Partial<Record<Group, string>> = { programs: 'requires.ts', corpus: 'corpus.ts', properties: 'property.ts' };
 
 /** The group of a file whose tests all belong to one. */
 export function groupOfFile(name: string): Group | undefined {

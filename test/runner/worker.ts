@@ -79,7 +79,9 @@ async function runFile(job: Job): Promise<Counts> {
   if (declared.length === 0) return fail('registered no suite: is .run() missing?');
   if (declared.every(({ tests }) => tests.length === 0)) return fail('has no test');
   for (const suite of declared) {
-    const selected = suite.tests.filter(({ group }) => job.groups.includes(groupOfFile(job.name) ?? group ?? 'node'));
+    const selected = suite.tests.filter(({ groups = ['node'] }) =>
+      groups.some((group) => job.groups.includes(groupOfFile(job.name) ?? group)),
+    );
     const runnable = selected.filter(({ missing }) => missing === undefined);
     counts.otherGroups += suite.tests.length - selected.length;
     counts.skipped += selected.length - runnable.length;

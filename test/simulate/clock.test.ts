@@ -1,8 +1,10 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NO_EFFECT, EVENT_RANK, startClock } from '../../src/simulate/engine/clock.js';
+import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('clock');
+const property = propertyTests(test);
 
 test('runs events by time, then rank, then insertion', () => {
   const clock = startClock();
@@ -39,20 +41,22 @@ test('reports whether a step had an effect or was marked as changed', () => {
   assert.equal(stirred, [false, true, true, false]);
 });
 
-test('keeps its order over thousands of events', () => {
-  const clock = startClock();
-  let state = 7;
-  const random = () => (state = (state * 1103515245 + 12345) % 2147483648);
-  const played: [number, number, number][] = [];
-  for (let seq = 0; seq < 3000; seq++) {
-    const time = random() % 97;
-    const rank = random() % 4;
-    clock.schedule(time, rank, () => played.push([time, rank, seq]));
-  }
-  while (clock.step());
-  assert.is(played.length, 3000);
-  const sorted = [...played].sort((a, b) => a[0] - b[0] || a[1] - b[1] || a[2] - b[2]);
-  assert.equal(played, sorted);
+property('keeps its order over thousands of events', ({ forSeeds }) => {
+  forSeeds({ seed: 7, cases: 1 }, (seed, checked) => {
+    const pick = randomIntegers(seed);
+    const clock = startClock();
+    const played: [number, number, number][] = [];
+    for (let seq = 0; seq < 3000; seq++) {
+      const time = pick(97);
+      const rank = pick(4);
+      clock.schedule(time, rank, () => played.push([time, rank, seq]));
+    }
+    while (clock.step());
+    assert.is(played.length, 3000);
+    const sorted = [...played].sort((a, b) => a[0] - b[0] || a[1] - b[1] || a[2] - b[2]);
+    assert.equal(played, sorted);
+    checked();
+  });
 });
 
 test.run();

@@ -3,10 +3,12 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
 import { simulateRun } from '../../src/simulate/engine/run.js';
-import { HOW } from '../properties/generate.js';
+import { SAMPLE } from '../properties/generate.js';
+import { propertyTests } from '../property.js';
 import { hit, pairOf, played } from './small.js';
 
 const test = suite('node resources');
+const property = propertyTests(test);
 
 const flags = { ignoreDaemonsets: true };
 /** A drain, a reboot and an uncordon of one node. */
@@ -197,7 +199,7 @@ test('a shortage is certain if no packing fits, and possible if it depends on th
   assert.is(of('4Gi').length, 0);
 });
 
-test('more capacity never delays pods, and node names do not matter', () => {
+property('more capacity never delays pods, and node names do not matter', ({ forAll }) => {
   const waits = (free: readonly number[], asked: readonly number[], names: readonly string[]) => {
     const { inventory, plan } = pairOf({
       workers: names.map((name, index) => ({
@@ -216,8 +218,10 @@ test('more capacity never delays pods, and node names do not matter', () => {
   };
   const total = (found: ReturnType<typeof waits>) => found.reduce((sum, { from, to }) => sum + (to ?? Number.POSITIVE_INFINITY) - from, 0);
   const gib = (max: number) => fc.integer({ min: 0, max });
-  fc.assert(
-    fc.property(fc.tuple(gib(16), gib(16), gib(16)), fc.array(gib(12), { minLength: 1, maxLength: 5 }), gib(12), (free, asked, more) => {
+  forAll(
+    fc.tuple(fc.tuple(gib(16), gib(16), gib(16)), fc.array(gib(12), { minLength: 1, maxLength: 5 }), gib(12)),
+    { ...SAMPLE, minChecked: 10 },
+    ([free, asked, more], checked) => {
       const before = waits(free, asked, ['a', 'b', 'c']);
       assert.equal(waits(free, asked, ['x', 'y', 'z']), before);
       assert.ok(
@@ -229,8 +233,8 @@ test('more capacity never delays pods, and node names do not matter', () => {
           ),
         ) <= total(before),
       );
-    }),
-    HOW,
+      if (before.length > 0) checked();
+    },
   );
 });
 

@@ -9,8 +9,10 @@ import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { createHostRanking } from '../../src/simulate/scheduler/host-ranking.js';
 import { compareMitigations, compareWithFullExploration, inputsOf, PLANS } from '../bench/screening.js';
 import { planOf, rollingPatch } from '../bench/production-cluster.js';
+import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('large clusters');
+const property = propertyTests(test);
 
 for (const name of ['rolling patch', 'control plane, then workers'] as const)
   test(`${name}: screening reports what the full exploration reports`, () => {
@@ -54,24 +56,25 @@ test('the pods of every node are simulated, not only those of the first few hund
   assert.is(new Set(unreachable.map(({ target }) => target)).size, 400);
 });
 
-test('the host ranking chooses what a scan of all hosts chooses', () => {
-  let state = 1;
-  const random = (below: number) => (state = (state * 48_271) % 2_147_483_647) % below;
-  for (const count of [1, 2, 7, 33]) {
-    const ranking = createHostRanking(count);
-    const scores = Array.from({ length: count }, (): number | undefined => undefined);
-    for (let round = 0; round < 300; round++) {
-      const host = random(count);
-      ranking.update(host, (scores[host] = [undefined, -1, 0, 0.5, 1][random(5)]));
-      const penalties = scores.map(() => [0, 1, 1, 2, Infinity, Infinity][random(6)]!);
-      const feasible = [...scores.keys()].filter((one) => scores[one] !== undefined && penalties[one]! < Infinity);
-      const [expected] = feasible.sort((a, b) => penalties[a]! - penalties[b]! || scores[b]! - scores[a]!);
-      assert.is(
-        ranking.best((one) => penalties[one]!),
-        expected,
-      );
-    }
-  }
+property('the host ranking chooses what a scan of all hosts chooses', ({ forSeeds }) => {
+  for (const count of [1, 2, 7, 33])
+    forSeeds({ seed: 1, cases: 1 }, (seed, checked) => {
+      const pick = randomIntegers(seed);
+      const ranking = createHostRanking(count);
+      const scores = Array.from({ length: count }, (): number | undefined => undefined);
+      for (let round = 0; round < 300; round++) {
+        const host = pick(count);
+        ranking.update(host, (scores[host] = [undefined, -1, 0, 0.5, 1][pick(5)]));
+        const penalties = scores.map(() => [0, 1, 1, 2, Infinity, Infinity][pick(6)]!);
+        const feasible = [...scores.keys()].filter((one) => scores[one] !== undefined && penalties[one]! < Infinity);
+        const [expected] = feasible.sort((a, b) => penalties[a]! - penalties[b]! || scores[b]! - scores[a]!);
+        assert.is(
+          ranking.best((one) => penalties[one]!),
+          expected,
+        );
+        if (expected !== undefined) checked();
+      }
+    });
 });
 
 test.run();

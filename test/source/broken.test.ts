@@ -7,9 +7,11 @@ import { locationOf } from '../../src/source/location.js';
 import { openText } from '../../src/source/open.js';
 import type { Source } from '../../src/source/source.js';
 import { type Parsed, parseYaml } from '../../src/source/yaml/parse.js';
-import { random, writeJson, writeYaml } from './writer.js';
+import { propertyTests, random } from '../property.js';
+import { writeJson, writeYaml } from './writer.js';
 
 const broken = suite('source: broken texts');
+const property = propertyTests(broken);
 
 const PIECES = [
   '"',
@@ -91,30 +93,34 @@ function sound({ source, documents, problems }: Parsed): void {
   inside(source, source.locate(''));
 }
 
-broken('YAML with slips', () => {
-  for (let seed = 1; seed <= 200; seed++) {
+property('YAML with slips', ({ forSeeds }) => {
+  forSeeds({ seed: 1, cases: 200, minChecked: 100 }, (seed, checked) => {
     const text = mutate(writeYaml(seed).text, seed);
     try {
-      sound(parseYaml('f', text));
+      const parsed = parseYaml('f', text);
+      sound(parsed);
       sound(openText('f', text));
+      if (parsed.problems.length > 0) checked();
     } catch (error) {
-      throw new Error(`seed ${seed}: ${JSON.stringify(text)}`, { cause: error });
+      throw new Error(`${String(error)} in ${JSON.stringify(text)}`, { cause: error });
     }
-  }
+  });
 });
 
-broken('JSON with slips: read exactly where JSON.parse reads it', () => {
-  for (let seed = 1; seed <= 200; seed++) {
+property('JSON with slips: read exactly where JSON.parse reads it', ({ forSeeds }) => {
+  forSeeds({ seed: 1, cases: 200, minChecked: 150 }, (seed, checked) => {
     const text = mutate(writeJson(seed).text, seed);
     try {
       const parsed = parseJson('f.json', text);
       sound(parsed);
       sound(openText('f.json', text));
-      if (parsed.documents.length < 2) assert.is(parsed.complete, accepts(text.replace(/^\uFEFF/, '')));
+      if (parsed.documents.length > 1) return;
+      assert.is(parsed.complete, accepts(text.replace(/^\uFEFF/, '')));
+      checked();
     } catch (error) {
-      throw new Error(`seed ${seed}: ${JSON.stringify(text)}`, { cause: error });
+      throw new Error(`${String(error)} in ${JSON.stringify(text)}`, { cause: error });
     }
-  }
+  });
 });
 
 function accepts(text: string): boolean {

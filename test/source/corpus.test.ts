@@ -1,16 +1,14 @@
 /** Texts of others, as they are in the field: every one is taken apart without a crash, and what it holds has a place. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { token } from '../../src/model/place.js';
 import { locationOf } from '../../src/source/location.js';
 import { type Opened, openText } from '../../src/source/open.js';
-import { requires } from '../requires.js';
+import { corpusFolder, corpusTests, hasCorpus } from '../corpus.js';
 
 const corpus = suite('source: the corpus');
-const folder = fileURLToPath(new URL('../../../shared/corpus', import.meta.url));
 
 /** Checks that the text at each scalar's place is what its value was made of, as far as that shows. */
 function places({ source, documents }: Opened): number {
@@ -33,9 +31,8 @@ function places({ source, documents }: Opened): number {
   return scalars;
 }
 
-const hasCorpus = existsSync(folder);
-const withCorpus = requires(corpus, 'the corpus', hasCorpus);
-const files = (hasCorpus ? readdirSync(folder, { recursive: true, encoding: 'utf8', withFileTypes: true }) : [])
+const withCorpus = corpusTests(corpus);
+const files = (hasCorpus ? readdirSync(corpusFolder, { recursive: true, encoding: 'utf8', withFileTypes: true }) : [])
   .filter((entry) => entry.isFile() && !entry.name.endsWith('.md'))
   .map((entry) => join(entry.parentPath, entry.name))
   .sort();

@@ -1,16 +1,17 @@
 /** What the reader of regular YAML reads is what js-yaml reads: the same value, and the same outline, event by event. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { constructFromEvents, parseEvents } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { outlineOf, SCHEMA } from '../../src/source/yaml/outline.js';
 import { parseFastPath } from '../../src/source/yaml/fast-path.js';
 import { clusterList } from '../bench/cluster.js';
-import { random } from './writer.js';
+import { corpusFolder, corpusTests } from '../corpus.js';
+import { propertyTests, randomIntegers } from '../property.js';
 
 const regular = suite('source/fast-path');
+const property = propertyTests(regular);
 
 /** Whether a text is regular; where it is, it is held against js-yaml. */
 function agrees(text: string, what = text): boolean {
@@ -142,20 +143,17 @@ regular('what programs print is regular', () => {
   assert.ok(agrees(clusterList(50).yaml, 'a list of nodes'));
 });
 
-regular('whatever else is put into it: js-yaml reads it the same, or it is left to js-yaml', () => {
-  const next = random(20_261_124);
-  const below = (n: number) => Math.floor(next() * n);
-  let read = 0;
-  for (let round = 0; round < 12_000; round++) {
+property('whatever else is put into it: js-yaml reads it the same, or it is left to js-yaml', ({ forSeeds }) => {
+  forSeeds({ seed: 20_261_124, cases: 12_000, minChecked: 2000 }, (seed, checked) => {
+    const below = randomIntegers(seed);
     let text = PRINTED[below(PRINTED.length)]!;
     for (let changes = 1 + below(3); changes > 0; changes--) {
       const at = below(text.length + 1);
       const piece = PIECES[below(PIECES.length)]!;
-      text = text.slice(0, at) + (next() < 0.7 ? piece : '') + text.slice(at + below(3) * below(4));
+      text = text.slice(0, at) + (below(10) < 7 ? piece : '') + text.slice(at + below(3) * below(4));
     }
-    if (agrees(text)) read++;
-  }
-  assert.ok(read > 1000, `${read} of them were regular`);
+    if (agrees(text)) checked();
+  });
 });
 
 regular('what is not regular is left to js-yaml', () => {
@@ -179,16 +177,10 @@ regular('what is not regular is left to js-yaml', () => {
   assert.is(parseFastPath(`a: "${'x'.repeat(1_000_000)}`), undefined, 'a long text that is never closed');
 });
 
-const corpus = fileURLToPath(new URL('../../../shared/corpus', import.meta.url));
-if (!existsSync(corpus)) {
-  regular.skip('the corpus', () => undefined);
-  console.log('skipped: the corpus of real dumps is not here');
-} else {
-  regular('the corpus: read the same, and much of what kubectl printed is regular', () => {
-    const files = readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter((file) => /\.ya?ml$/.test(file));
-    const read = files.sort().filter((file) => agrees(readFileSync(join(corpus, file), 'utf8'), file));
-    assert.ok(read.length > 10, `${read.length} of ${files.length}`);
-  });
-}
+corpusTests(regular)('the corpus: read the same, and much of what kubectl printed is regular', () => {
+  const files = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' }).filter((file) => /\.ya?ml$/.test(file));
+  const read = files.sort().filter((file) => agrees(readFileSync(join(corpusFolder, file), 'utf8'), file));
+  assert.ok(read.length > 10, `${read.length} of ${files.length}`);
+});
 
 regular.run();

@@ -2,10 +2,12 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { matchesGlob, matchesPath } from '../../src/source/paths.js';
+import { propertyTests } from '../property.js';
 
 const test = suite('source/paths');
+const property = propertyTests(test);
 
-test('a glob means what the expression means that says the same', () => {
+property('a glob means what the expression means that says the same', ({ forAll }) => {
   const expression = (pattern: string) =>
     new RegExp(
       `^${pattern
@@ -14,16 +16,15 @@ test('a glob means what the expression means that says the same', () => {
       'u',
     );
   const words = (...letters: readonly string[]) => fc.array(fc.constantFrom(...letters), { maxLength: 9 }).map((all) => all.join(''));
-  let met = 0;
-  fc.assert(
-    fc.property(words('a', 'b', '/', '.', '😀'), words('a', 'b', '/', '.', '?', '*', '**', '**/', '😀'), (path, pattern) => {
+  forAll(
+    fc.tuple(words('a', 'b', '/', '.', '😀'), words('a', 'b', '/', '.', '?', '*', '**', '**/', '😀')),
+    { seed: 1, cases: 20_000, minChecked: 1000 },
+    ([path, pattern], checked) => {
       const expected = expression(pattern).test(path);
-      met += Number(expected);
       assert.is(matchesGlob(path, pattern), expected);
-    }),
-    { numRuns: 20_000, seed: 1 },
+      if (expected) checked();
+    },
   );
-  assert.ok(met > 500, `${met} of them match`);
 });
 
 test('a file is meant by its path, a folder above it or a glob', () => {

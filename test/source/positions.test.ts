@@ -4,9 +4,11 @@ import * as assert from 'uvu/assert';
 import { parseJson } from '../../src/source/json/parse.js';
 import { locationOf } from '../../src/source/location.js';
 import { type Parsed, parseYaml } from '../../src/source/yaml/parse.js';
+import { propertyTests } from '../property.js';
 import { type Written, writeJson, writeYaml } from './writer.js';
 
 const positions = suite('source: positions of random texts');
+const property = propertyTests(positions);
 
 function agree(seed: number, written: Written, parsed: Parsed): number {
   const { source, documents, problems } = parsed;
@@ -36,12 +38,12 @@ function offset(text: string, line: number, column: number): number {
   return before + column - 1 + (line === 1 && text.startsWith('\uFEFF') ? 1 : 0);
 }
 
-positions('YAML: every value, key and comment', () => {
-  let checked = 0;
-  for (let seed = 1; seed <= 250; seed++) {
+property('YAML: every value, key and comment', ({ forSeeds }) => {
+  let places = 0;
+  forSeeds({ seed: 1, cases: 250, minChecked: 200 }, (seed, checked) => {
     const written = writeYaml(seed);
     const parsed = parseYaml('f', written.text);
-    checked += agree(seed, written, parsed);
+    const found = agree(seed, written, parsed);
     const comments = parsed.source.comments();
     assert.equal(
       comments.map(({ text }) => text.trim()),
@@ -49,17 +51,21 @@ positions('YAML: every value, key and comment', () => {
       `seed ${seed}\n${JSON.stringify(written.text)}`,
     );
     for (const { span, text } of comments) assert.is(written.text.slice(span.start, span.end).trimEnd(), `#${text}`);
-  }
-  assert.ok(checked > 5_000, `${checked} places`);
+    places += found;
+    if (found > 0) checked();
+  });
+  assert.ok(places > 5_000, `${places} places`);
 });
 
-positions('JSON: every value and key', () => {
-  let checked = 0;
-  for (let seed = 1; seed <= 250; seed++) {
+property('JSON: every value and key', ({ forSeeds }) => {
+  let places = 0;
+  forSeeds({ seed: 1, cases: 250, minChecked: 200 }, (seed, checked) => {
     const written = writeJson(seed);
-    checked += agree(seed, written, parseJson('f', written.text));
-  }
-  assert.ok(checked > 5_000, `${checked} places`);
+    const found = agree(seed, written, parseJson('f', written.text));
+    places += found;
+    if (found > 0) checked();
+  });
+  assert.ok(places > 5_000, `${places} places`);
 });
 
 positions.run();

@@ -1,9 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { looksLikeTmos, parseTmos } from '../../src/balancers/f5/tmos/parse.js';
+import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 import { used } from './used.js';
-import { requires } from '../requires.js';
 
 const test = suite('source/tmos');
 
@@ -304,12 +304,10 @@ test('claims nothing that is YAML, JSON, haproxy, keepalived or nginx', () => {
     assert.not.ok(looksLikeTmos(text), JSON.stringify(text));
 });
 
-const corpus = new URL('../../../shared/corpus/', import.meta.url);
-const hasCorpus = existsSync(corpus);
-const withCorpus = requires(test, 'the corpus', hasCorpus);
+const withCorpus = corpusTests(test);
 
-const files = (folder: string): string[] => readdirSync(new URL(`${folder}/`, corpus)).map((name) => `${folder}/${name}`);
-const textOf = (name: string): string => readFileSync(new URL(name, corpus), 'utf8');
+const files = (folder: string): string[] => readdirSync(new URL(`${folder}/`, corpusUrl)).map((name) => `${folder}/${name}`);
+const textOf = (name: string): string => readFileSync(new URL(name, corpusUrl), 'utf8');
 for (const name of hasCorpus ? files('f5-bigip-conf') : ['each corpus file']) {
   withCorpus(`reads ${name} whole`, () => {
     const text = textOf(name);
@@ -323,10 +321,10 @@ for (const name of hasCorpus ? files('f5-bigip-conf') : ['each corpus file']) {
   });
 }
 withCorpus('claims no other file of the corpus', () => {
-  const others = readdirSync(corpus, { withFileTypes: true })
+  const others = readdirSync(corpusUrl, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && entry.name !== 'f5-bigip-conf')
     .flatMap((entry) =>
-      readdirSync(new URL(`${entry.name}/`, corpus), { withFileTypes: true })
+      readdirSync(new URL(`${entry.name}/`, corpusUrl), { withFileTypes: true })
         .filter((file) => file.isFile())
         .map((file) => `${entry.name}/${file.name}`),
     );

@@ -1,15 +1,5 @@
 /** Writes random YAML and JSON and knows, from writing it, where everything stands: what the positions of a reader are measured against. */
-
-/** A small seeded generator (mulberry32, public domain): numbers in [0, 1). */
-export function random(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let t = Math.imul(state ^ (state >>> 15), 1 | state);
-    t = (t + Math.imul(t ^ (t >>> 7), 61 | t)) ^ t;
-    return ((t ^ (t >>> 14)) >>> 0) / 4294967296;
-  };
-}
+import { random } from '../property.js';
 
 export interface Written {
   text: string;

@@ -2,7 +2,10 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { RunbookError } from '../../../src/runbooks/runbook.js';
+import { propertyTests } from '../../property.js';
 import { play, readPlaybook, timelineOf } from './helpers.js';
+
+const property = propertyTests(test);
 
 const doubling = (template) => Array.from({ length: 40 }, (_, n) => `v${n}: "${template.replaceAll('X', `v${n + 1}`)}"`).join(', ');
 
@@ -62,21 +65,22 @@ const task = fc
   .map(([module, args, keywords]) => ({ [module]: args, ...keywords }));
 const inventoryLine = word('[masters] [masters:children] [masters:vars] [all:children] masters all cp-[1:3] worker-1:22 [ x=1 n[b:a]');
 
-test('any playbook is read or refused at a place', () => {
-  let read = 0;
+property('any playbook is read or refused at a place', ({ forAll }) => {
   const header = fc.oneof(fc.constant({}), mapping('hosts serial order strategy vars vars_files roles handlers'));
-  const property = fc.property(header, task, task, fc.array(inventoryLine, { maxLength: 2 }), (keywords, first, second, lines) => {
-    const text = `- hosts: localhost\n- ${JSON.stringify({ hosts: 'all', tasks: [first, second], ...keywords })}`;
-    try {
-      readPlaybook(text, { files: { 'hosts.ini': ['[masters]', 'cp-1', ...lines].join('\n'), 'a.yml': JSON.stringify([second]) } });
-      read++;
-    } catch (error) {
-      if (!(error instanceof RunbookError)) throw error;
-      assert.ok(error.at.start >= 0 && error.at.end >= error.at.start);
-    }
-  });
-  fc.assert(property, { seed: 1, numRuns: 600, includeErrorInReport: true });
-  assert.ok(read > 100);
+  forAll(
+    fc.tuple(header, task, task, fc.array(inventoryLine, { maxLength: 2 })),
+    { seed: 1, cases: 600, minChecked: 250 },
+    ([keywords, first, second, lines], checked) => {
+      const text = `- hosts: localhost\n- ${JSON.stringify({ hosts: 'all', tasks: [first, second], ...keywords })}`;
+      try {
+        readPlaybook(text, { files: { 'hosts.ini': ['[masters]', 'cp-1', ...lines].join('\n'), 'a.yml': JSON.stringify([second]) } });
+        checked();
+      } catch (error) {
+        if (!(error instanceof RunbookError)) throw error;
+        assert.ok(error.at.start >= 0 && error.at.end >= error.at.start);
+      }
+    },
+  );
 });
 
 test.run();

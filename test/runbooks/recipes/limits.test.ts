@@ -3,7 +3,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { RunbookError } from '../../../src/runbooks/runbook.js';
 import { stepsOf } from '../helpers.js';
+import { propertyTests } from '../../property.js';
 import { JUST_FILES, TASK_FILES } from './fixtures.js';
+
+const property = propertyTests(test);
 
 const numbered = (count, line) => Array.from({ length: count }, (_, n) => line(n)).join('\n');
 const just = (justfile) => ['just go', { justfile }] as const;
@@ -71,7 +74,7 @@ const damaged = (files, calls) =>
     return { call, files: { ...files, [file]: text } };
   });
 
-test('any justfile or Taskfile gives steps or an error, with places inside the files', () => {
+property('any justfile or Taskfile gives steps or an error, with places inside the files', ({ forAll }) => {
   const inputs = fc.oneof(
     damaged(JUST_FILES, [
       'just all text',
@@ -87,17 +90,15 @@ test('any justfile or Taskfile gives steps or an error, with places inside the f
       'task templates ZONE=$A NAMES=$B',
     ]),
   );
-  fc.assert(
-    fc.property(inputs, ({ call, files }) => {
-      try {
-        for (const { at } of stepsOf('run.sh', call, { files }).problems)
-          assert.ok(at.start >= 0 && at.start <= at.end && at.end <= (files[at.file] ?? call).length);
-      } catch (error) {
-        if (!(error instanceof RunbookError)) throw error;
-      }
-    }),
-    { seed: 25, numRuns: Number(process.env.PROPERTY_RUNS ?? 200) },
-  );
+  forAll(inputs, { seed: 25, cases: 200, minChecked: 150 }, ({ call, files }, checked) => {
+    try {
+      for (const { at } of stepsOf('run.sh', call, { files }).problems)
+        assert.ok(at.start >= 0 && at.start <= at.end && at.end <= (files[at.file] ?? call).length);
+      checked();
+    } catch (error) {
+      if (!(error instanceof RunbookError)) throw error;
+    }
+  });
 });
 
 test.run();

@@ -6,6 +6,9 @@ import { disruptionsOf } from '../../../src/runbooks/markdown/disruptions.js';
 import { runbookSteps } from '../../../src/runbooks/interpret.js';
 import { tableReader } from '../../../src/runbooks/tables/reader.js';
 import { inventory, runbook } from '../helpers.js';
+import { propertyTests } from '../../property.js';
+
+const property = propertyTests(test);
 
 function answered(text, answer) {
   const context = createContext({ inventory, answerTo: () => answer });
@@ -61,7 +64,7 @@ test('each row has its status', () => {
   );
 });
 
-test('a disruption in any cell of any table has exactly one status', () => {
+property('a disruption in any cell of any table has exactly one status', ({ forAll }) => {
   const titles = fc.shuffledSubarray(['No.', 'Action', 'Node', 'Notes', 'Command', 'Check', 'Was', 'Phase', 'Time', 'Rollback'], {
     minLength: 2,
     maxLength: 4,
@@ -69,13 +72,13 @@ test('a disruption in any cell of any table has exactly one status', () => {
   const filler = fc.constantFrom('', '1', 'cp-1', 'Drain cp-1', 'Rollback', 'Kim', 'Wait 5 min', 'Total');
   const cells = fc.array(fc.array(filler, { minLength: 4, maxLength: 4 }), { minLength: 1, maxLength: 4 });
   const disruption = fc.constantFrom('Reboot worker-4', 'kubectl delete node worker-4', 'worker-4重启', 'Reiniciar worker-4');
-  const property = fc.property(titles, cells, disruption, fc.nat(), fc.nat(), (header, body, planted, y, x) => {
+  forAll(fc.tuple(titles, cells, disruption, fc.nat(), fc.nat()), { seed: 1, cases: 300 }, ([header, body, planted, y, x], checked) => {
     const rows = body.map((row) => row.slice(0, header.length));
     rows[y % rows.length][x % header.length] = planted;
     const text = [header, header.map(() => '-'), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n');
     assert.is(linesOf('a.md', text).filter(({ line }) => line === (y % rows.length) + 3).length, 1, text);
+    checked();
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
 test.run();

@@ -3,7 +3,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { RunbookError } from '../../../src/runbooks/runbook.js';
 import { stepsOf } from '../helpers.js';
+import { propertyTests } from '../../property.js';
 import { summary } from './helpers.js';
+
+const property = propertyTests(test);
 
 const PIECES =
   '\n~\n\n~\r\n~ ~    ~# ~1. ~- ~> ~`~\n```sh\n~\n```\n~|~\n|Action|Node|\n|-|-|\n~,~;~"~:~. ~<!--~-->~<details>~premortem: ~skip~$ ~\\~<node>~$NODE~ssh ~kubectl drain ~Reboot ~cp-1~worker-1..4~on each worker~0 at a time~Repeat steps 1-2 for ~wait 5m~never ~Rollback~重启~同上~except ~⌘~\0~\uFEFF~constructor'.split(
@@ -26,15 +29,15 @@ for (const [file, header] of [
   ['a.md', ''],
   ['a.csv', 'Action,Node,Command,Check\n'],
 ])
-  test(`any ${file} is read or refused, at places inside it`, () => {
-    const isInside = (text) => placesIn(file, text).every(({ start, end }) => start >= 0 && start <= end && end <= text.length);
-    fc.assert(
-      fc.property(soup, (text) => isInside(header + text)),
-      { seed: 25, numRuns: 600 },
-    );
+  property(`any ${file} is read or refused, at places inside it`, ({ forAll }) => {
+    forAll(soup, { seed: 25, cases: 600, minChecked: 450 }, (text, checked) => {
+      const places = placesIn(file, header + text);
+      for (const { start, end } of places) assert.ok(start >= 0 && start <= end && end <= (header + text).length);
+      if (places.length > 0) checked();
+    });
   });
 
-test('an instruction to stop a node is a step, a warning or an error', () => {
+property('an instruction to stop a node is a step, a warning or an error', ({ forAll }) => {
   const sentence = fc.tuple(
     fc.constantFrom('', '1. ', '- [ ] ', '> ', '# Plan\n## ', '|Action|\n|-|\n|'),
     fc.constantFrom(
@@ -52,10 +55,10 @@ test('an instruction to stop a node is a step, a warning or an error', () => {
     fc.constantFrom(' cp-1', ' the node', ' all masters', ' it'),
     fc.constantFrom('', '.', ' twice', ' to avoid trouble', ' (5 min)'),
   );
-  fc.assert(
-    fc.property(sentence, (parts) => /reboot|shutdown|warning|error/.test(summary('a.md', parts.join('')))),
-    { seed: 25, numRuns: 600 },
-  );
+  forAll(sentence, { seed: 25, cases: 600 }, (parts, checked) => {
+    assert.match(summary('a.md', parts.join('')), /reboot|shutdown|warning|error/);
+    checked();
+  });
 });
 
 test('reads pasted output of any length', () => assert.is(summary('a.md', `${'some output\n'.repeat(600)}\nReboot cp-1.`), 'reboot cp-1'));

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -6,8 +6,8 @@ import { parseInput, read } from '../../../src/read/read.js';
 import { runbookSteps } from '../../../src/runbooks/interpret.js';
 import { put } from '../../cli/git.js';
 import { folderWith, premortem, root } from '../../cli/premortem.js';
-import { requires } from '../../requires.js';
 import { CLUSTER, runbook } from '../helpers.js';
+import { corpusTests, corpusUrl } from '../../corpus.js';
 
 const textOf = (...path) => readFileSync(join(root, ...path), 'utf8');
 const OUTAGE = 'outage/etcd-no-quorum';
@@ -60,14 +60,10 @@ test('an HTML comment ignores a finding', () =>
     },
   ));
 
-const GUIDE = '../shared/corpus/plans/truong.upgrade-ha-1.14.0-to-1.15.0.md';
-requires(
-  test,
-  'the corpus',
-  existsSync(join(root, GUIDE)),
-)('a public kubeadm guide upgrades the masters and then the workers in turn', () => {
+const GUIDE = new URL('plans/truong.upgrade-ha-1.14.0-to-1.15.0.md', corpusUrl);
+corpusTests(test)('a public kubeadm guide upgrades the masters and then the workers in turn', () => {
   const text = CLUSTER.replaceAll('cp-', 'k8s-master').replaceAll('worker-', 'k8s-worker');
-  const parsed = runbook('guide.md', textOf(GUIDE));
+  const parsed = runbook('guide.md', readFileSync(GUIDE, 'utf8'));
   const { steps } = runbookSteps(parsed, parsed.runbook, read([parseInput({ file: 'cluster.yaml', text })]).inventories[0]);
   const upgrades = steps.map(({ document }) => document).filter(({ command, each }) => each ?? command?.startsWith('kubeadm upgrade'));
   assert.equal(

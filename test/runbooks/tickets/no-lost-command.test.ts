@@ -3,7 +3,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { runbookSteps } from '../../../src/runbooks/interpret.js';
 import { inventory, runbook } from '../helpers.js';
+import { propertyTests } from '../../property.js';
 import { fence } from './helpers.js';
+
+const property = propertyTests(test);
 
 const COMMANDS = [
   'ssh cp-2 sudo reboot',
@@ -98,25 +101,23 @@ function statusOf(file, text, line) {
   return statuses[0] === 'read' && !steps.some(hasStep) && !problems.some(isAtLine) ? [] : statuses;
 }
 
-for (const [{ file, start, around, places }, numRuns] of [
+for (const [{ file, start, around, places }, cases] of [
   [MARKDOWN, 500],
   [SHELL, 60],
   [PLAYBOOK, 40],
 ])
-  test(`a disruptive command anywhere in ${file} is simulated or reported at its line`, () => {
+  property(`a disruptive command anywhere in ${file} is simulated or reported at its line`, ({ forAll }) => {
     const parts = fc.array(fc.constantFrom(...around), { maxLength: 3 });
-    const property = fc.property(
-      parts,
-      fc.constantFrom(...places),
-      fc.constantFrom(...COMMANDS),
-      parts,
-      (before, place, command, after) => {
+    forAll(
+      fc.tuple(parts, fc.constantFrom(...places), fc.constantFrom(...COMMANDS), parts),
+      { seed: 34, cases },
+      ([before, place, command, after], checked) => {
         const template = [start, ...before, place, ...after].join('\n\n');
         const text = template.replace('@', command);
         assert.is(statusOf(file, text, template.split('@')[0].split('\n').length).length, 1, text);
+        checked();
       },
     );
-    return fc.assert(property, { seed: 34, numRuns, includeErrorInReport: true });
   });
 
 test.run();

@@ -1,0 +1,54 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { samplers } from '../property.js';
+
+const test = suite('the helper of property tests');
+const { forAll, forSeeds } = samplers();
+
+function seedsOf(longRun) {
+  const seen = [];
+  samplers(longRun).forSeeds({ seed: 10, cases: 2 }, (seed, checked) => {
+    seen.push(seed);
+    checked();
+  });
+  return seen;
+}
+
+test('fails if a case returns early, unless the sample allows it', () => {
+  const skipOdd = (value, checked) => {
+    if (value % 2 === 1) return;
+    checked();
+    checked();
+  };
+  assert.throws(() => forSeeds({ seed: 0, cases: 10 }, skipOdd), /only 5 of 10 cases were checked, and 10 must be/);
+  assert.throws(() => forSeeds({ seed: 0, cases: 10, minChecked: 6 }, skipOdd), /only 5 of 10/);
+  forSeeds({ seed: 0, cases: 10, minChecked: 5 }, skipOdd);
+  assert.throws(() => forAll(fc.constant(1), { seed: 0, cases: 10, minChecked: 0 }, skipOdd), /only 0 of 10/);
+});
+
+test('reports the failing case', () => {
+  const failFromSeven = (value) => {
+    if (value >= 7) throw new Error('too large');
+  };
+  assert.throws(() => forAll(fc.nat(), { seed: 1, cases: 50 }, failFromSeven), /Counterexample: \[7\]/);
+  assert.throws(() => forSeeds({ seed: 1, cases: 50 }, failFromSeven), /^case 7: /);
+});
+
+test('a long run extends the usual cases, or takes others from its seed', () => {
+  assert.equal(seedsOf(undefined), [10, 11]);
+  assert.equal(seedsOf({ count: 2 }), [10, 11, 12, 13]);
+  assert.is(new Set([...seedsOf({ count: 2 }), ...seedsOf({ seed: 1, count: 2 }), ...seedsOf({ seed: 2, count: 2 })]).size, 12);
+});
+
+test('no test runs fast-check without it', () => {
+  const folder = join(import.meta.dirname, '..');
+  const users = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.tsx?$/.test(name))
+    .filter((name) => /\bfc\.(assert|check|property|asyncProperty)\(/.test(readFileSync(join(folder, name), 'utf8')));
+  assert.equal(users, ['property.ts']);
+});
+
+test.run();
