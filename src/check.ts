@@ -8,32 +8,21 @@ import type { Plan } from './model/plan.js';
 import type { Report } from './model/report.js';
 import type { Timeline } from './model/timeline.js';
 import type { Parsed } from './read/fragment.js';
+import type { Pair } from './read/pairing.js';
 import { windowProblems } from './read/validate/window.js';
-import { type Read, read } from './read/read.js';
+import { type Read, read, type ReadOptions } from './read/read.js';
 import { isSingleDrain, podsOfSteps } from './simulate/pods/step-pods.js';
-import { simulationWork } from './simulate/simulate.js';
+import { type SimulationOptions, simulationWork } from './simulate/simulate.js';
 import { runToCompletion, type Work } from './simulate/explore/work.js';
 import type { Source } from './source/source.js';
 import { coverageOf } from './read/plan/unrecognized.js';
 import { resourceRequestsOf } from './judge/rule/requests.js';
 
-export interface Options {
-  /** Inventories (paths as in `Parsed.file`) that every plan is checked against, instead of those it names. */
-  readonly inventory?: readonly string[];
-  /** Today, as `2026-11-24`. Without it, no window is reported as past. */
-  readonly today?: string;
-  /** The most scenarios to simulate. The report states what this leaves out. */
-  readonly runs?: number;
-  /** Chooses the sample if not all scenarios are simulated. */
-  readonly seed?: number;
-  /** Also computes what `simulate` prints: one more fault, safe waits, where to stop. This takes many more runs. */
-  readonly answers?: boolean;
-  /** False skips the search for mitigations, which is most of the work. */
-  readonly changes?: boolean;
+export interface Options extends ReadOptions, SimulationOptions {
   /** Lists the pods of every step, which takes one more run. By default only a plan with a single drain has them. */
   readonly pods?: boolean;
   /** A clock in milliseconds: with one, `costs` says how long each rule took. It changes nothing else. */
-  readonly clock?: () => number;
+  readonly clock?: (() => number) | undefined;
   /** Changes a plan before it is simulated, to add its progress so far or a fault. */
   readonly adapt?: (plan: Plan, inventory: Inventory) => Plan;
 }
@@ -45,29 +34,29 @@ export interface Checked {
   /** The cost of each rule, over all plans and clusters. */
   readonly costs: readonly Cost[];
   /** The plan and inventory of each timeline. `written` is the plan before `adapt`. */
-  readonly played: readonly { readonly plan: Plan; readonly inventory: Inventory; readonly written: Plan }[];
+  readonly simulated: readonly { readonly plan: Plan; readonly inventory: Inventory; readonly written: Plan }[];
 }
 
 /**
  * Reads, simulates and judges the files. Pure and deterministic, and never throws on user input.
- * Texts become `Parsed` by `parseInput`, rules become `Rule` by `loadRules`.
+ * `parseInput` makes the files from texts, and `loadRules` the rules.
  */
 export const check = (files: readonly Parsed[], rules: readonly Rule[], options: Options = {}): Checked =>
   runToCompletion(checkIncrementally(files, rules, options));
 
 /** The same as a generator of batches of runs, which the caller may execute on other threads. */
 export function* checkIncrementally(files: readonly Parsed[], rules: readonly Rule[], options: Options = {}): Work<Checked> {
-  const known = readInputs(files, options, rules);
+  const inputs = readInputs(files, options, rules);
   const judged: JudgedPair[] = [];
-  for (const pair of known.pairs) judged.push(yield* judgePair(pair, rules, options));
-  return buildReport(known, judged, rules);
+  for (const pair of inputs.pairs) judged.push(yield* judgePair(pair, rules, options));
+  return buildReport(inputs, judged, rules);
 }
 
 /** The first step of `check`: reads the files, and pairs each plan with its inventories. */
-export function readInputs(files: readonly Parsed[], { inventory, today }: Options = {}, rules: readonly Rule[] = []): Read {
+export function readInputs(files: readonly Parsed[], options: ReadOptions = {}, rules: readonly Rule[] = []): Read {
   const ruleKinds = resourceRequestsOf(rules);
   const inputs = ruleKinds.length === 0 ? files : files.map((file) => ({ ...file, ruleKinds }));
-  return read(inputs, { ...(inventory !== undefined && { inventory }), ...(today !== undefined && { today }) });
+  return read(inputs, options);
 }
 
 /** What one plan does to one cluster. Plain data: a thread may send it to another. */
@@ -77,56 +66,61 @@ export interface JudgedPair {
   readonly judged: Judgement;
 }
 
-/** The second step, for one pair. Pairs are independent. */
-export function* judgePair(
-  { plan: written, inventory }: Read['pairs'][number],
-  rules: readonly Rule[],
-  { adapt, runs, answers, seed, changes, pods, today, clock }: Options = {},
-): Work<JudgedPair> {
+/** The second step: simulates one plan on one cluster, and applies the rules to the result. */
+export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): Work<JudgedPair> {
+  const { adapt, pods, today, clock } = options;
   const plan = adapt?.(written, inventory) ?? written;
-  const simulated = yield* simulationWork(inventory, plan, runs, answers, seed, changes);
+  const simulated = yield* simulationWork(inventory, plan, options);
   const listsPods = pods ?? isSingleDrain(simulated.steps);
   const timeline = { ...simulated, coverage: coverageOf(plan, simulated.steps), ...(listsPods && { pods: podsOfSteps(inventory, plan) }) };
   const judged = judge(rules, { inventory, plan, timeline, ...(today !== undefined && { today }) }, clock);
   // A plan that is blocked indefinitely has no duration to compare with its window.
-  const late = timeline.stuck && timeline.stuck.certainty !== 'possible' ? [] : windowProblems(plan, timeline.duration);
+  const overruns = timeline.stuck && timeline.stuck.certainty !== 'possible' ? [] : windowProblems(plan, timeline.duration);
   const about = { plan: plan.name, cluster: inventory.name };
-  return { plan, timeline, judged: { ...judged, findings: [...late.map((finding) => ({ ...finding, ...about })), ...judged.findings] } };
+  return {
+    plan,
+    timeline,
+    judged: { ...judged, findings: [...overruns.map((finding) => ({ ...finding, ...about })), ...judged.findings] },
+  };
 }
 
 /** The last step: one report for all pairs, in their order. */
 export function buildReport(
   { pairs, inventories, findings, sources, invalid, readings }: Read,
-  simulated: readonly JudgedPair[],
+  results: readonly JudgedPair[],
   rules: readonly Rule[],
 ): Checked {
   const guesses = findings.filter(({ guess }) => guess);
-  const judged = simulated.map((pair) => withReading(pair, readings, guesses));
+  const judged = results.map((pair) => withRunbookCoverage(pair, readings, guesses));
   const timelines = judged.map(({ timeline }) => timeline);
   // If no step was simulated, no rule counts as checked.
-  const idle = judged.every(({ timeline }) => timeline.steps.length === 0);
-  const unknown = judged.reduce((most, one) => Math.max(most, one.judged.unknown), 0);
-  const told = orderFindings([...findings, ...judged.flatMap((one) => one.judged.findings)], timelines);
+  const simulatedNothing = judged.every(({ timeline }) => timeline.steps.length === 0);
+  const unknown = judged.reduce((most, pair) => Math.max(most, pair.judged.unknown), 0);
+  const ordered = orderFindings([...findings, ...judged.flatMap((pair) => pair.judged.findings)], timelines);
   return {
     report: {
       version: 1,
-      findings: told,
+      findings: ordered,
       suppressed: [],
       timelines,
       believed: inventories.map(({ name, believed }) => ({ cluster: name, beliefs: believed })),
-      summary: { ...summarize(told), suppressed: 0, rules: { decided: idle ? 0 : rules.length - unknown, unknown } },
+      summary: { ...summarize(ordered), suppressed: 0, rules: { decided: simulatedNothing ? 0 : rules.length - unknown, unknown } },
       invalid,
     },
-    sources: withRules(sources, rules, told),
-    played: judged.map(({ plan }, i) => ({ plan, inventory: pairs[i]!.inventory, written: pairs[i]!.plan })),
-    costs: added(judged.flatMap((one) => one.judged.costs)),
+    sources: withRuleSources(sources, rules, ordered),
+    simulated: judged.map(({ plan }, i) => ({ plan, inventory: pairs[i]!.inventory, written: pairs[i]!.plan })),
+    costs: totalCosts(judged.flatMap((pair) => pair.judged.costs)),
   };
 }
 
 /** Adds how a runbook was read to the coverage of its timeline, and to the outages that rest on a guess. */
-function withReading({ plan, timeline, judged }: JudgedPair, readings: Read['readings'], all: readonly Finding[]): JudgedPair {
+function withRunbookCoverage(
+  { plan, timeline, judged }: JudgedPair,
+  readings: Read['readings'],
+  allGuesses: readonly Finding[],
+): JudgedPair {
   const reading = readings.find(({ file, cluster }) => file === plan.at.file && cluster === timeline.cluster);
-  const guesses = all.filter((one) => one.plan === plan.name && one.cluster === timeline.cluster);
+  const guesses = allGuesses.filter((guess) => guess.plan === plan.name && guess.cluster === timeline.cluster);
   if (!timeline.coverage || (!reading && guesses.length === 0)) return { plan, timeline, judged };
   const places = guesses.map(({ evidence }) => evidence[0].place);
   return {
@@ -137,22 +131,22 @@ function withReading({ plan, timeline, judged }: JudgedPair, readings: Read['rea
 }
 
 /** Adds the sources of custom rules that findings point into. */
-function withRules(
+function withRuleSources(
   sources: ReadonlyMap<string, Source>,
   rules: readonly Rule[],
   findings: readonly Finding[],
 ): ReadonlyMap<string, Source> {
-  const blamed = new Set(findings.filter(({ rule }) => rule === 'input/rule').map(({ evidence }) => evidence[0].place.file));
-  const own = rules.flatMap(({ source }) => (source && blamed.has(source.file) ? [[source.file, source] as const] : []));
-  return own.length === 0 ? sources : new Map([...sources, ...own]);
+  const failedFiles = new Set(findings.filter(({ rule }) => rule === 'input/rule').map(({ evidence }) => evidence[0].place.file));
+  const ruleSources = rules.flatMap(({ source }) => (source && failedFiles.has(source.file) ? [[source.file, source] as const] : []));
+  return ruleSources.length === 0 ? sources : new Map([...sources, ...ruleSources]);
 }
 
 /** Sums the costs by rule. */
-function added(costs: readonly Cost[]): readonly Cost[] {
+function totalCosts(costs: readonly Cost[]): readonly Cost[] {
   const sums = new Map<string, Cost>();
   for (const { rule, steps, ms } of costs) {
-    const there = sums.get(rule);
-    sums.set(rule, { rule, steps: steps + (there?.steps ?? 0), ...(ms !== undefined && { ms: ms + (there?.ms ?? 0) }) });
+    const sum = sums.get(rule);
+    sums.set(rule, { rule, steps: steps + (sum?.steps ?? 0), ...(ms !== undefined && { ms: ms + (sum?.ms ?? 0) }) });
   }
   return [...sums.values()];
 }

@@ -3,8 +3,8 @@ import prepared from 'premortem:rules';
 import { loadPrepared } from './judge/rule/prepared.js';
 import type { Rule } from './judge/rule/rule.js';
 
-export type { Checked, Options } from './check.js';
-export { maskedCheck as check } from './project/reporting/masked-check.js';
+export type { Options } from './check.js';
+export { type Checked, maskedCheck as check } from './project/reporting/masked-check.js';
 export { loadRules, type RuleText } from './judge/rule/load.js';
 export type { Rule, RuleProblem } from './judge/rule/rule.js';
 export type { Confidence, Evidence, Finding, Severity } from './model/finding.js';
@@ -21,7 +21,7 @@ export { formatReport, type ReportFormat } from './project/reporting/format-repo
 export type { LintOptions, ProjectOptions as DiffOptions } from './project/options.js';
 export type { DiffResult, LintResult } from './project/results.js';
 export type { Input, Parsed } from './read/fragment.js';
-export { parseInput } from './read/read.js';
+export { parseInput } from './read/parse.js';
 export { locator } from './source/location.js';
 export type { Locate, Location, Source } from './source/source.js';
 

@@ -8,7 +8,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
 import { loadRules } from '../src/judge/rule/load.js';
-import { parseInput, read } from '../src/read/read.js';
+import { read } from '../src/read/read.js';
+import { parseInput } from '../src/read/parse.js';
 import { corpusTests, corpusUrl, hasCorpus } from './corpus.js';
 
 const test = suite('the corpus and plans by the book');

@@ -11,7 +11,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
 import { loadRules } from '../src/judge/rule/load.js';
 import type { Report } from '../src/model/report.js';
-import { parseInput } from '../src/read/read.js';
+import { parseInput } from '../src/read/parse.js';
 import { compare, said } from './examples/compare.js';
 import { observed } from './examples/observed.js';
 

@@ -6,7 +6,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
 import { loadRules } from '../src/judge/rule/load.js';
-import { parseInput } from '../src/read/read.js';
+import { parseInput } from '../src/read/parse.js';
 import { reporters } from './report/formats.js';
 import { locator } from '../src/source/location.js';
 import { propertyTests, randomIntegers } from './property.js';

@@ -17,7 +17,7 @@ import type { Finding } from '../src/model/finding.js';
 import { IMPACT_KINDS } from '../src/model/timeline.js';
 import { FIXES } from '../src/kubernetes/versions.js';
 import type { Fix } from '../src/kubernetes/versions/fix.js';
-import { parseInput } from '../src/read/read.js';
+import { parseInput } from '../src/read/parse.js';
 import { locator } from '../src/source/location.js';
 
 const folder = fileURLToPath(new URL('../rules', import.meta.url));

@@ -9,7 +9,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
 import { loadRules } from '../src/judge/rule/load.js';
-import { parseInput } from '../src/read/read.js';
+import { parseInput } from '../src/read/parse.js';
 
 const test = suite('by the book');
 const rulesFolder = fileURLToPath(new URL('../rules/', import.meta.url));

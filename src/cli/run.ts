@@ -10,20 +10,20 @@ import { withoutSecrets } from '../source/secrets/find.js';
 /** The exit status after an internal error: `EX_SOFTWARE` of sysexits.h, which differs from the documented 0, 1 and 2. */
 export const BUG = 70;
 
-/** Carries out a command line and sets the exit status; never exits by itself, so that everything written arrives. */
+/** Runs a command line and sets the exit status. It does not exit by itself, so that all output is flushed. */
 export async function run(argv: readonly string[]): Promise<void> {
   process.on('uncaughtException', (error) => {
-    process.exitCode = report(error);
+    process.exitCode = reportError(error);
     process.exit();
   });
   try {
-    process.exitCode = await carryOut(parse(argv, existsSync));
+    process.exitCode = await dispatch(parse(argv, existsSync));
   } catch (error) {
-    process.exitCode = report(error);
+    process.exitCode = reportError(error);
   }
 }
 
-async function carryOut({ command, paths, values }: Request): Promise<number> {
+async function dispatch({ command, paths, values }: Request): Promise<number> {
   if (!command) {
     print(values.version ? `${VERSION}\n` : overview());
     return 0;
@@ -37,7 +37,7 @@ async function carryOut({ command, paths, values }: Request): Promise<number> {
 }
 
 /** Prints an error to standard error and returns the exit status. */
-function report(error: unknown): number {
+function reportError(error: unknown): number {
   if (error instanceof Error && error.name === 'CommandError') {
     const { hint } = error as CommandError;
     // The message can contain arguments and file names.
@@ -54,7 +54,7 @@ function report(error: unknown): number {
   writeSync(
     2,
     `premortem: this is a bug in premortem, not in your files. The output is incomplete.
-Please report it with the command line and the lines below. Only the error message can contain your data.
+Please reportError it with the command line and the lines below. Only the error message can contain your data.
 
 premortem ${VERSION}, Node ${process.version}, ${process.platform}
 ${lines}

@@ -13,13 +13,13 @@ import { RANK } from './baseline.js';
 /** One side of a comparison. */
 export interface Side {
   readonly report: Report;
-  readonly played: readonly { readonly written: Plan; readonly inventory: Inventory }[];
+  readonly simulated: readonly { readonly written: Plan; readonly inventory: Inventory }[];
   /** Files that are unreadable, invalid or refer to missing objects, with the reason. Their plans and inventories cannot be compared. */
   readonly unread: ReadonlyMap<string, string | undefined>;
   /** Whether this side declares the suppression, whether or not it matches a finding. */
   readonly declares: (suppression: Suppression) => boolean;
   /** Why this side does not simulate a plan and cluster that the other side does. */
-  readonly lacks: (played: Side['played'][number]) => NonNullable<Difference['lacks']>;
+  readonly lacks: (simulated: Side['simulated'][number]) => NonNullable<Difference['lacks']>;
 }
 
 /** A finding whose severity, count or impact differs between the sides. */
@@ -86,13 +86,13 @@ const keyOf = ({ plan, cluster }: About): string => JSON.stringify([plan ?? null
  */
 export function differencesOf(before: Side, after: Side): Difference[] {
   const plans = renamedPlans(
-    before.played.map(({ written }) => written),
-    after.played.map(({ written }) => written),
+    before.simulated.map(({ written }) => written),
+    after.simulated.map(({ written }) => written),
   );
   const rename = (plan: string) => plans.get(plan) ?? plan;
   const clusters = renamedClusters(
-    before.played.map(({ inventory }) => inventory),
-    after.played.map(({ inventory }) => inventory),
+    before.simulated.map(({ inventory }) => inventory),
+    after.simulated.map(({ inventory }) => inventory),
   );
   const renameCluster = (cluster: string) => clusters.get(cluster) ?? cluster;
   const named = (finding: Finding) => ({
@@ -110,10 +110,10 @@ export function differencesOf(before: Side, after: Side): Difference[] {
   for (const { plan, cluster } of [...after.report.timelines, ...was.timelines]) keys.set(keyOf({ plan, cluster }), { plan, cluster });
   for (const { finding } of [...now, ...old]) keys.set(keyOf(finding), aboutOf(finding));
   return [...keys].map(([key, about]): Difference => {
-    const x = before.played.find(
+    const x = before.simulated.find(
       ({ written, inventory }) => keyOf({ plan: rename(written.name), cluster: renameCluster(inventory.name) }) === key,
     );
-    const y = after.played.find(({ written, inventory }) => keyOf({ plan: written.name, cluster: inventory.name }) === key);
+    const y = after.simulated.find(({ written, inventory }) => keyOf({ plan: written.name, cluster: inventory.name }) === key);
     const own = ({ finding }: Found) => keyOf(finding) === key;
     const renames = x && y ? renamedWithin(x.inventory, y.inventory) : new Map<string, string>();
     const pairs = pair(
@@ -143,7 +143,7 @@ const aboutOf = ({ plan, cluster }: Finding): About => ({ ...(plan !== undefined
 /** All findings, the unsuppressed ones first. */
 const foundIn = ({ findings, suppressed }: Report): Found[] => [...findings.map((finding) => ({ finding })), ...suppressed];
 
-type Simulated = Side['played'][number] | undefined;
+type Simulated = Side['simulated'][number] | undefined;
 
 /** The edits to a plan and its cluster: renames first, then the other changes under the new names. */
 function changesOf(

@@ -8,8 +8,8 @@ import { samePlace } from '../model/place.js';
 import type { ActionStep, Plan, Step, StepProgress } from '../model/plan.js';
 import type { Impact, Timeline } from '../model/timeline.js';
 import { API_VERSION } from '../read/native/kind.js';
+import type { Pair } from '../read/pairing.js';
 import { coverageOf } from '../read/plan/unrecognized.js';
-import type { Read } from '../read/read.js';
 import { DURATIONS } from '../simulate/engine/timing.js';
 import type { Work } from '../simulate/explore/work.js';
 import { isOfHost, type Restart } from './restarts.js';
@@ -95,7 +95,7 @@ function stepOf(restart: PastRestart): ActionStep {
  * see only the plan and what it takes part in, with times from its start.
  */
 export function* judgeNextStep(
-  { plan, inventory }: Read['pairs'][number],
+  { plan, inventory }: Pair,
   restarts: readonly PastRestart[],
   start: number,
   rules: readonly Rule[],

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { cached } from '../kubernetes/scheduler/cached.js';
+import { cached } from '../model/cached.js';
 import type { Place } from '../model/place.js';
 import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from './desired/object.js';
 import { isEqual } from './desired/values.js';

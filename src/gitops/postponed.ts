@@ -1,5 +1,5 @@
 /** Builds that wait until a change turns out to reach them. */
-import { cached } from '../kubernetes/scheduler/cached.js';
+import { cached } from '../model/cached.js';
 import type { DesiredObject } from './desired/object.js';
 import { isEqual } from './desired/values.js';
 import type { BuildSources } from './render/build-sources.js';

@@ -44,7 +44,7 @@ export interface Cost {
 export function judge(rules: readonly Rule[], world: World, clock?: () => number): Judgement {
   const phases = phasesOf(world).map((phase) => ({ rowsOf: rowsOf(phase) }));
   /** A rule's first momentary relation ranges over the current phase. Further ones range over all phases. */
-  const bindingIn =
+  const rowsInPhase =
     (own: (typeof phases)[number], bindings: Rule['for']) =>
     (relation: Relation, depth: number): readonly Bound[] =>
       relation.momentary && phases.length > 1 && bindings.slice(0, depth).some((before) => before.relation.momentary)
@@ -58,20 +58,20 @@ export function judge(rules: readonly Rule[], world: World, clock?: () => number
   const costs: Cost[] = [];
   let unknown = 0;
   for (const rule of rules) {
-    const began = clock?.();
+    const startedAt = clock?.();
     const budget: Budget = { left: MAX_STEPS };
-    const draft = new Map<string, Draft>();
+    const drafts = new Map<string, Draft>();
     let isUndecided = false;
     const fail = (text: string, pointer: string) => {
       isUndecided = true;
       failures.push({ rule: rule.id, text, place: { file: rule.source?.file ?? `rules/${rule.id}/rule.yaml`, pointer } });
     };
-    const recordUnknown = ({ unknown: lacking, unusable: unread, errors: trouble }: Unknown, pointer: string) => {
+    const recordUnknown = ({ unknown: facts, unusable: values, errors: messages }: Unknown, pointer: string) => {
       isUndecided = true;
-      const lists = lacking.filter(({ list }) => list);
-      for (const fact of lists.length > 0 ? lists : lacking) missing.push({ rule: rule.id, fact });
-      for (const value of unread) unusableValues.push({ rule: rule.id, ...value });
-      for (const text of trouble) fail(text, pointer);
+      const lists = facts.filter(({ list }) => list);
+      for (const fact of lists.length > 0 ? lists : facts) missing.push({ rule: rule.id, fact });
+      for (const value of values) unusableValues.push({ rule: rule.id, ...value });
+      for (const text of messages) fail(text, pointer);
     };
     try {
       for (const phase of phases) {
@@ -79,7 +79,7 @@ export function judge(rules: readonly Rule[], world: World, clock?: () => number
         if (phase.rowsOf(rule.for[0]!.relation).length === 0) continue;
         const matches: Match[] = [];
         try {
-          join(rule.for, rule.when, bindingIn(phase, rule.for), budget, (match) => {
+          join(rule.for, rule.when, rowsInPhase(phase, rule.for), budget, (match) => {
             if (match.unknown) recordUnknown(match.unknown, '/0/when');
             else matches.push(match);
           });
@@ -87,7 +87,7 @@ export function judge(rules: readonly Rule[], world: World, clock?: () => number
           // Keep the matches found before an error. Templates are parsed only if there is a match.
           if (matches.length > 0)
             for (const match of mergeNodeCounts(matches, identityTemplate(rule), budget))
-              collectInto(draft, rule, match, budget, planStepIds, recordUnknown);
+              collectInto(drafts, rule, match, budget, planStepIds, recordUnknown);
         }
       }
     } catch (error) {
@@ -97,8 +97,8 @@ export function judge(rules: readonly Rule[], world: World, clock?: () => number
     }
     if (budget.left < 0) fail(`more than ${MAX_STEPS} steps`, '/0/when');
     if (isUndecided) unknown++;
-    costs.push({ rule: rule.id, steps: MAX_STEPS - budget.left, ...(clock && { ms: clock() - began! }) });
-    for (const one of mergeBatches([...draft.values()], planStepIds, world.timeline)) findings.push(finish(rule, one, world));
+    costs.push({ rule: rule.id, steps: MAX_STEPS - budget.left, ...(clock && { ms: clock() - startedAt! }) });
+    for (const one of mergeBatches([...drafts.values()], planStepIds, world.timeline)) findings.push(finish(rule, one, world));
   }
   const { plan, cluster } = world.timeline;
   return {

@@ -1,6 +1,6 @@
 import { append, groupBy } from '../model/group-by.js';
 import { memoize } from '../model/memoize.js';
-import { cached } from './scheduler/cached.js';
+import { cached } from '../model/cached.js';
 import { hasLabels } from './selector.js';
 
 type Labels = Readonly<Record<string, string>>;

@@ -1,18 +1,13 @@
 import { type Checked, buildReport, readInputs } from '../check.js';
-import { isManifestRule } from '../gitops/relations/judge.js';
 import type { Rule, RuleProblem } from '../judge/rule/rule.js';
-import { type ChangedLines, spotIn, touchedLines } from '../compare/changed-lines.js';
-import type { Finding } from '../model/finding.js';
-import type { Place } from '../model/place.js';
 import type { Report } from '../model/report.js';
-import { isUserFile } from './discovery/drills.js';
-import type { ShardResult } from '../compare/merge-shards.js';
+import type { Pair } from '../read/pairing.js';
 import type { Read } from '../read/read.js';
-import { type FleetTask, judgePairs } from './workers/fleet.js';
-import { assignClusters, selectShard, type Shard } from './workers/shard.js';
-import { type ChangeSet, changedSince, readFileAtCommit } from './changes/git.js';
-import { isAtLeast, failOnThreshold, type Touched } from './policy/fail-on.js';
-import { lostFacts } from './changes/lost-facts.js';
+import { attributeToChange } from './changes/attribution.js';
+import { judgePairs } from './workers/fleet.js';
+import { selectShard, type ShardSelection } from './workers/shard.js';
+import { type ChangeSet, changedSince } from './changes/git.js';
+import type { Touched } from './policy/fail-on.js';
 import type { Baseline } from '../compare/baseline.js';
 import type { Parsed } from '../read/fragment.js';
 import type { Sources } from '../report/reporter.js';
@@ -21,182 +16,126 @@ import { type Configuration, loadConfiguration, relativeToCwd, type Settings } f
 import { type RunSignature, runSignature } from './workers/run-signature.js';
 import { elapsed } from './system/elapsed.js';
 import type { Progress } from './progress.js';
-import { selectRules, loadRuleset } from './rules/ruleset.js';
+import { loadRuleset, planRules } from './rules/ruleset.js';
 import { today } from './system/today.js';
 import { hasAdHocPlans } from './discovery/ad-hoc-plans.js';
 import type { RunOptions } from './options.js';
 import { discoverPlans } from './discovery/plans.js';
 import type { DesiredState } from './gitops/desired-state.js';
-import { finalReport } from './policy/final-report.js';
+import { finalReport, type Project } from './policy/final-report.js';
 
 /** The result of reading, simulating, applying rules and applying policy. */
-export interface Analysis {
+export interface Analysis extends Pick<Checked, 'costs'> {
   readonly report: Report;
   readonly sources: Sources;
   readonly configuration: Configuration;
   readonly parsed: readonly Parsed[];
-  /** The rules that were applied or could have been. */
+  /** All rules that loaded, including those that `--only` left out. */
   readonly rules: readonly Rule[];
   /** Custom rules that did not load. */
   readonly ruleProblems: readonly RuleProblem[];
   /** These two are not masked, because edits of the user's files are computed from them. Never print them. */
-  readonly played: Checked['played'];
+  readonly simulated: Checked['simulated'];
   readonly timelines: Report['timelines'];
-  readonly costs: Checked['costs'];
   /** Every cluster that was read, with or without a plan. */
   readonly inventories: Read['inventories'];
-  /** What was accepted before. */
   readonly baselines: readonly Baseline[];
-  /** Files in folders that hold nothing premortem knows. */
-  readonly passedOver: readonly string[];
-  /** Documents, and folders that hold some, that were not read because git ignores them. */
+  /** Files in the given folders that have no supported format. */
+  readonly unrecognizedFiles: readonly string[];
+  /** Files and folders that were skipped because git ignores them. */
   readonly ignored: readonly string[];
-  /** With `--shard`: which part of the whole this is. */
-  readonly share?: Omit<ShardResult, 'report'> & RunSignature;
-  /** With `--changed-since`: the change, and what of the unknown is its doing. */
-  readonly since?: ChangeSet;
-  readonly touched?: Touched;
-  /** Something could not be read or loaded: exit status 2, whatever was found. */
-  readonly broken: boolean;
+  /** With `--shard`: which part of the run this is. */
+  readonly shard: (ShardSelection['position'] & RunSignature) | undefined;
+  /** The changed files, if only a change is checked. */
+  readonly since: ChangeSet | undefined;
+  /** With `--changed-since`: the findings and lines that the change caused. */
+  readonly touched: Touched | undefined;
+  /** An input, a rule or a configuration is invalid, so the exit status is 2 whatever was found. */
+  readonly isInvalid: boolean;
 }
 
-/** How documents are judged where a command wants it otherwise than `lint`. */
+/** How other commands differ from `lint`. */
 export interface AnalysisHooks {
   /** The repository's manifests, which are applied to the snapshots instead of being read as facts. */
-  readonly desired?: DesiredState;
-  /** False: do not simulate fixes, which is most of the work. */
+  readonly desired?: DesiredState | undefined;
+  /** False skips the simulation of fixes, which is most of the work. */
   readonly mitigations?: boolean;
   /** Called with the files that were read, before anything is simulated. */
   readonly onFilesRead?: (parsed: readonly Parsed[], configuration: Configuration) => void;
-  /** Whether what a baseline accepts is apart; true unless given. */
-  readonly baseline?: boolean;
-  /** The change that is judged: a baseline that accepts more by it is its fault. */
-  readonly since?: ChangeSet;
-  /** The configuration by which documents are judged, in the place of the one that they have. */
-  readonly as?: (own: Configuration) => Configuration;
+  /** False also reports the findings that baselines accept. */
+  readonly appliesBaselines?: boolean | undefined;
+  /** The change under check. A baseline that it makes accept more is reported. */
+  readonly since?: ChangeSet | undefined;
+  readonly overrideConfiguration?: (loaded: Configuration) => Configuration;
   /** The folder above which no configuration is looked for. */
-  readonly top?: string;
+  readonly root?: string | undefined;
   /** A file's settings before the change, so that a change cannot drop the drills and inventories that it is checked against. */
-  readonly before?: (file: string) => Settings;
-  /** Which of the pairs of a plan and a cluster are judged, and by which facts. */
-  readonly pairs?: (pairs: Read['pairs']) => Read['pairs'];
+  readonly baseSettings?: (file: string) => Settings;
+  /** Selects or replaces the pairs of a plan and a cluster. */
+  readonly selectPairs?: (pairs: readonly Pair[]) => readonly Pair[];
 }
 
-/** Reads what the paths mean, simulates, judges and settles it. */
+/** Discovers inputs, reads them, simulates each plan, applies the rules, and then applies policy. */
 export async function analyzeProject(
   paths: readonly string[],
   options: RunOptions,
-  waiting: Progress,
-  ways: AnalysisHooks = {},
+  progress: Progress,
+  hooks: AnalysisHooks = {},
 ): Promise<Analysis> {
-  if (hasAdHocPlans(options) && options.changedSince !== undefined)
-    throw new CommandError('--changed-since cannot be combined with --run or --drill', 'give the paths of the clusters instead');
-  const seed = options.seed === undefined ? {} : { seed: options.seed };
-  const own = loadConfiguration(options.config, ways.top);
-  const config = ways.as?.(own) ?? own;
-  const since = options.changedSince === undefined ? ways.since : changedSince(options.changedSince);
-  const gathered = discoverPlans(paths, options, config, waiting, { ...ways, ...(since && { since }) });
-  const { parsed, problems, passedOver, inventory } = gathered;
-  const known = await loadRuleset(parsed.flatMap(({ file }) => config.of(relativeToCwd(file)).rules));
-  const applied = selectRules(known, options.only).filter((rule) => !isManifestRule(rule));
-  ways.onFilesRead?.(parsed, config);
-  waiting.stage('simulating');
+  const project = await openProject(paths, options, progress, hooks);
+  const { config, inputs, ruleset, since } = project;
+  hooks.onFilesRead?.(inputs.parsed, config);
+
+  progress.stage('simulating');
   const checkOptions = {
-    changes: ways.mitigations ?? true,
-    ...seed,
+    changes: hooks.mitigations ?? true,
+    seed: options.seed,
     today: options.today ?? today(),
-    ...(inventory !== undefined && { inventory }),
-    ...(options.stats && { clock: elapsed }),
+    inventory: inputs.inventory,
+    clock: options.stats ? elapsed : undefined,
   };
-  const all = readInputs(parsed, checkOptions, known.rules);
-  const whole = ways.pairs ? { ...all, pairs: ways.pairs(all.pairs) } : all;
-  const { shard } = options;
-  const clusters = shard && assignClusters(whole, shard);
-  const mine = clusters ? selectShard(whole, clusters.own, clusters.all) : whole;
-  const task: FleetTask = {
-    folders: [...new Set(known.homes.values())],
-    ...(options.only && { only: options.only }),
-    options: { ...seed, today: checkOptions.today, changes: checkOptions.changes },
-  };
-  const checked = buildReport(mine, await judgePairs(mine.pairs, applied, task, checkOptions, waiting), applied);
-  const { report, sources, wrong, accepted, texts } = finalReport(
-    checked,
-    gathered,
-    config,
-    known,
-    paths,
-    options,
-    { ...ways, ...(since && { since }) },
-    clusters,
-  );
-  const changed =
-    options.changedSince === undefined
-      ? undefined
-      : changedLines(since!, [...parsed, ...(ways.desired?.sources ?? []), ...config.parsed()]);
-  const touched = async (lines: ChangedLines): Promise<Touched> => {
-    const isNew = (place: Place) => lines(place.file)?.has(sources.locate(place).line) ?? true;
-    const counts = (finding: Finding) =>
-      options.failOnUnknown === true ||
-      isAtLeast(
-        finding.severity,
-        options.failOn ?? failOnThreshold(config.of(relativeToCwd(finding.evidence[0].place.file)), finding.rule),
-      );
-    const open = report.findings.filter((one) => one.missing && counts(one) && !isNew(one.evidence[0].place));
-    const lost = open.length === 0 ? () => false : await lostFacts(open, mine.pairs, parsed, since!, applied, task, checkOptions, waiting);
-    return { finding: (finding) => isNew(finding.evidence[0].place) || lost(finding), place: isNew };
-  };
+  const read = readInputs(inputs.parsed, checkOptions, ruleset.rules);
+  const allInputs = { ...read, pairs: hooks.selectPairs?.(read.pairs) ?? read.pairs };
+  const shard = options.shard && selectShard(allInputs, options.shard);
+  const shardInputs = shard?.inputs ?? allInputs;
+
+  const selection = planRules(ruleset, options.only);
+  const checked = buildReport(shardInputs, await judgePairs(shardInputs.pairs, selection, checkOptions, progress), selection.rules);
+  const { report, sources, hasPolicyErrors, baselines, texts } = finalReport(checked, { ...project, reportsCluster: shard?.reports });
+
+  const judgeAgain = (pairs: readonly Pair[]) => judgePairs(pairs, selection, { ...checkOptions, changes: false }, progress);
+  const change =
+    options.changedSince === undefined ? undefined : await attributeToChange(project, report, sources, shardInputs.pairs, judgeAgain);
+  const signed = [...texts, ...ruleset.rules.flatMap(({ source }) => source ?? [])];
   return {
     report,
-    ...(shard &&
-      clusters && {
-        share: {
-          ...shareOf(shard, clusters, whole, mine),
-          ...runSignature(paths, options, { day: checkOptions.today, base: since?.base }, [
-            ...texts,
-            ...known.rules.flatMap(({ source }) => source ?? []),
-          ]),
-        },
-      }),
-    sources: changed ? { ...sources, spot: spotIn(changed, sources.locate) } : sources,
+    sources: change?.sources ?? sources,
     configuration: config,
-    parsed,
-    rules: known.rules,
-    played: checked.played,
+    parsed: inputs.parsed,
+    rules: ruleset.rules,
+    ruleProblems: ruleset.problems,
+    simulated: checked.simulated,
     timelines: checked.report.timelines,
     costs: checked.costs,
-    inventories: whole.inventories,
-    baselines: accepted,
-    passedOver,
-    ignored: gathered.ignored ?? [],
-    ...(since && { since }),
-    ...(changed && { touched: await touched(changed) }),
-    ruleProblems: known.problems,
-    broken: known.problems.length > 0 || report.invalid || problems.length > 0 || wrong,
+    inventories: allInputs.inventories,
+    baselines,
+    unrecognizedFiles: inputs.unrecognizedFiles,
+    ignored: inputs.ignored ?? [],
+    shard: shard && { ...shard.position, ...runSignature(paths, options, { day: checkOptions.today, base: since?.base }, signed) },
+    since,
+    touched: change?.touched,
+    isInvalid: ruleset.problems.length > 0 || report.invalid || inputs.problems.length > 0 || hasPolicyErrors,
   };
 }
 
-function shareOf(shard: Shard, { all, own }: ReturnType<typeof assignClusters>, whole: Read, mine: Read): Omit<ShardResult, 'report'> {
-  return {
-    shard,
-    pairs: whole.pairs.map(({ plan, inventory }) => [plan.name, inventory.name] as const),
-    clusters: all,
-    own: [...own],
-    timelines: mine.pairs.map((pair) => whole.pairs.indexOf(pair)),
-    believed: mine.inventories.map((one) => whole.inventories.indexOf(one)),
-  };
-}
-
-/** The lines that are new in each file since a commit, whatever the file was called there. */
-function changedLines({ base, was }: ChangeSet, parsed: readonly Parsed[]): ChangedLines {
-  const lines = new Map<string, ReadonlySet<number>>();
-  return (file) => {
-    const there = lines.get(file);
-    if (there) return there;
-    const text = parsed.find((one) => one.file === file)?.source.text;
-    // A built-in drill has no file.
-    if (text === undefined || !isUserFile(file)) return undefined;
-    const known = touchedLines(readFileAtCommit(base, was.get(relativeToCwd(file)) ?? file), text);
-    lines.set(file, known);
-    return known;
-  };
+/** Loads the configuration, discovers the input files, and loads the rules that their configurations name. */
+async function openProject(paths: readonly string[], options: RunOptions, progress: Progress, hooks: AnalysisHooks): Promise<Project> {
+  if (hasAdHocPlans(options) && options.changedSince !== undefined)
+    throw new CommandError('--changed-since cannot be combined with --run or --drill', 'give the paths of the clusters instead');
+  const loaded = loadConfiguration(options.config, hooks.root);
+  const config = hooks.overrideConfiguration?.(loaded) ?? loaded;
+  const since = options.changedSince === undefined ? hooks.since : changedSince(options.changedSince);
+  const inputs = discoverPlans(paths, options, config, progress, { ...hooks, since });
+  const ruleset = await loadRuleset(inputs.parsed.flatMap(({ file }) => config.of(relativeToCwd(file)).rules));
+  return { paths, options, config, inputs, ruleset, since, desired: hooks.desired, appliesBaselines: hooks.appliesBaselines };
 }

@@ -19,10 +19,10 @@ export async function lint(paths: readonly string[] = [], options: LintOptions =
     report: result.report,
     sources: withRepairs(result),
     about: toolMetadata(result.rules),
-    simulated: result.played.map(({ plan, inventory }) => ({ plan: result.sources.mask?.(plan) ?? plan, inventory })),
+    simulated: result.simulated.map(({ plan, inventory }) => ({ plan: result.sources.mask?.(plan) ?? plan, inventory })),
     inventories: result.inventories,
     ruleProblems: result.ruleProblems,
-    unrecognizedFiles: result.passedOver,
+    unrecognizedFiles: result.unrecognizedFiles,
     ignoredFiles: result.ignored,
   };
 }

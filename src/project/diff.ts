@@ -5,6 +5,7 @@ import { grownBaselines } from '../compare/baseline-growth.js';
 import { withRemovedFacts } from '../compare/removed-facts.js';
 import { type ChangedLines, spotIn, touchedLines } from '../compare/changed-lines.js';
 import type { Finding } from '../model/finding.js';
+import type { Pair } from '../read/pairing.js';
 import { withBaseConfiguration } from './config/base-config.js';
 import { isUserFile } from './discovery/drills.js';
 import { plansNoLongerRead } from './changes/hidden-plans.js';
@@ -31,7 +32,7 @@ import type { ProjectOptions } from './options.js';
 import { withIncludes } from '../runbooks/open.js';
 
 /** Compares the findings of two states of a project. Both the command and the library call this. */
-export async function diffProject(base: string, head: string, given: ProjectOptions, waiting: Progress): Promise<DiffResult> {
+export async function diffProject(base: string, head: string, given: ProjectOptions, progress: Progress): Promise<DiffResult> {
   const opened: SideLocation[] = [];
   const open = (word: string): SideLocation => {
     const where = locateSide(word, existsSync(head));
@@ -41,18 +42,18 @@ export async function diffProject(base: string, head: string, given: ProjectOpti
   try {
     const [was, is] = [open(base), open(head)];
     const options = withSharedInventory(given, [was, is]);
-    waiting.stage('rendering manifests');
+    progress.stage('rendering manifests');
     const gitops = prepareDiff(was, is, options);
-    const first = await readSide(was, options, waiting, { desired: gitops.base });
+    const first = await readSide(was, options, progress, { desired: gitops.base });
     const { settingsOf } = first;
-    const headHooks = { before: settingsOf, desired: withRolloutPlans(gitops.head, gitops.change.clusters) };
-    const hasSameFiles = unchangedPairMatcher(first, await readSide(is, options, waiting, headHooks));
+    const headHooks: AnalysisHooks = { baseSettings: settingsOf, desired: withRolloutPlans(gitops.head, gitops.change.clusters) };
+    const hasSameFiles = unchangedPairMatcher(first, await readSide(is, options, progress, headHooks));
     const isLeft: typeof hasSameFiles = (pair) =>
       hasSameFiles(pair) && !pair.inventory.files.some((file) => gitops.changedSnapshots.has(file));
     const left = first.pairs.filter(isLeft).length;
-    const pairs: AnalysisHooks['pairs'] = (all) => all.filter((pair) => !isLeft(pair));
-    const before = await analyzeSide(was, options, waiting, { desired: gitops.base, pairs });
-    const after = await analyzeSide(is, options, waiting, { ...headHooks, pairs });
+    const selectPairs = (all: readonly Pair[]) => all.filter((pair) => !isLeft(pair));
+    const before = await analyzeSide(was, options, progress, { desired: gitops.base, selectPairs });
+    const after = await analyzeSide(is, options, progress, { ...headHooks, selectPairs });
     const old: AnalyzedSide = { ...before, declares: suppressionMatcher(before, () => after) };
     const grown = grownBaselines(old.baselines, after.baselines);
     const hidden = is.paths.length > 0 ? [] : plansNoLongerRead(old.parsed, after.parsed, (file) => existsSync(resolve(is.folder, file)));
@@ -62,15 +63,18 @@ export async function diffProject(base: string, head: string, given: ProjectOpti
       unread: new Map([...after.unread, ...hidden.map(({ evidence }) => [evidence[0].place.file, undefined] as const)]),
       report: { ...after.report, findings: [...after.report.findings, ...grown, ...hidden] },
     };
-    const { pairs: poorer, facts } = findRemovedFacts(before, after.played);
+    const { pairs: poorer, facts } = findRemovedFacts(before, after.simulated);
     const rewritten = changedRulesAndDrills(before, after);
     const recalled =
       poorer.length + rewritten.length === 0
         ? undefined
-        : await analyzeSide(is, options, waiting, {
+        : await analyzeSide(is, options, progress, {
             ...headHooks,
-            pairs: (all) => (rewritten.length === 0 ? findRemovedFacts(before, all).pairs : restoreRemovedFacts(before, pairs(all))),
-            ...(rewritten.length > 0 && { as: (own) => withBaseConfiguration(own, { settingsOf, folder: was.folder }) }),
+            selectPairs: (all) =>
+              rewritten.length === 0 ? findRemovedFacts(before, all).pairs : restoreRemovedFacts(before, selectPairs(all)),
+            ...(rewritten.length > 0 && {
+              overrideConfiguration: (loaded) => withBaseConfiguration(loaded, { settingsOf, folder: was.folder }),
+            }),
           });
     const real = differencesOf(old, now);
     const differences = onlyRolloutOutages(recalled ? withRemovedFacts(real, differencesOf(old, { ...now, ...recalled })) : real);
@@ -86,7 +90,7 @@ export async function diffProject(base: string, head: string, given: ProjectOpti
     const besides = new Set([...gitops.remarks, ...lost, ...apart, ...opened.flatMap((where) => where.remarks), ...borrowed.flat()]);
     const passOrFail = failing.length > 0 ? 1 : 0;
     return {
-      status: now.broken || hidden.length > 0 ? 2 : passOrFail,
+      status: now.isInvalid || hidden.length > 0 ? 2 : passOrFail,
       differences: differences.map(gitops.attribute),
       effects: gitops.change.clusters.map(mergeOf).flatMap(({ cluster, objects }) => (objects.length > 0 ? [{ cluster, objects }] : [])),
       unjudged: gitops.unjudged,
@@ -95,7 +99,7 @@ export async function diffProject(base: string, head: string, given: ProjectOpti
       failing,
       rewritten,
       remarks: [...remarks, ...besides],
-      baseInvalid: old.broken,
+      baseInvalid: old.isInvalid,
       ruleProblems: uniqueProblems([...old.ruleProblems, ...now.ruleProblems, ...(recalled?.ruleProblems ?? [])]),
     };
   } finally {

@@ -1,5 +1,4 @@
-import { relativeToCwd } from './config/settings.js';
-import { failureReason, failOnThreshold } from './policy/fail-on.js';
+import { failureReason, thresholdOf } from './policy/fail-on.js';
 import { enforceBasePolicy } from './changes/base-policy.js';
 import { type Analysis, analyzeProject, type AnalysisHooks } from './analyze.js';
 import type { Finding } from '../model/finding.js';
@@ -14,13 +13,12 @@ export async function lintProject(
   progress: Progress,
   hooks: Pick<AnalysisHooks, 'onFilesRead'> = {},
 ): Promise<Analysis & Pick<LintResult, 'status' | 'failure'>> {
-  const manifests = options.gitops ? { desired: (await import('./gitops/gitops.js')).prepareLint(paths, options) } : {};
-  const current = await analyzeProject(paths, options, progress, { ...hooks, ...manifests });
-  const result = current.since ? await enforceBasePolicy(current, paths, options, progress, manifests) : current;
-  if (result.broken) return { ...result, status: 2, failure: undefined };
+  const desired = options.gitops ? (await import('./gitops/gitops.js')).prepareLint(paths, options) : undefined;
+  const analysis = await analyzeProject(paths, options, progress, { ...hooks, desired });
+  const result = await enforceBasePolicy(analysis, paths, options, progress, { desired });
+  if (result.isInvalid) return { ...result, status: 2, failure: undefined };
   const { report, configuration, touched } = result;
-  const limitOf = ({ rule, evidence }: Finding) =>
-    options.failOn ?? failOnThreshold(configuration.of(relativeToCwd(evidence[0].place.file)), rule);
-  const reason = failureReason(report, { limitOf, ...(touched && { touched }) }, options.failOnUnknown ?? false);
-  return { ...result, status: reason === undefined ? 0 : 1, failure: reason };
+  const limitOf = (finding: Finding) => thresholdOf({ options, config: configuration }, finding);
+  const failure = failureReason(report, { limitOf, touched }, options.failOnUnknown ?? false);
+  return { ...result, status: failure === undefined ? 0 : 1, failure };
 }

@@ -8,7 +8,9 @@ import type { Plan } from '../model/plan.js';
 import type { Timeline } from '../model/timeline.js';
 import type { Parsed } from '../read/fragment.js';
 import { DRILLS } from '../read/native/drills.js';
-import { parseInput, type Read } from '../read/read.js';
+import type { Pair } from '../read/pairing.js';
+import type { Read } from '../read/read.js';
+import { parseInput } from '../read/parse.js';
 import { explain } from '../report/rules/explain.js';
 import { fingerprintsOf } from '../report/fingerprint.js';
 import { pretty } from '../report/formats/pretty.js';
@@ -33,7 +35,7 @@ import { withHtmlAssets } from './reporting/html-assets.js';
 import { maskerFor } from './reporting/secrets.js';
 import { countPods, runWork } from './workers/run-work.js';
 import { type ReplaceFile, writeChanges } from './system/write-changes.js';
-import { selectRules, type Ruleset } from './rules/ruleset.js';
+import { planRules, type Ruleset, selectRules } from './rules/ruleset.js';
 import { today } from './system/today.js';
 import { discoverPlans } from './discovery/plans.js';
 import { finalReport } from './policy/final-report.js';
@@ -57,24 +59,21 @@ export interface ReviewOutput {
   readonly replaceFile: ReplaceFile;
 }
 
-/** Connects a review to the user's files and the simulation. `known` are the rules that the configuration selects. */
+/** Connects a review to the user's files and the simulation. `ruleset` has the rules that the configuration selects. */
 export function openReviewHost(
   paths: readonly string[],
   options: LintOptions,
-  known: Ruleset,
+  ruleset: Ruleset,
   about: ToolInfo,
   output: ReviewOutput,
 ): ProjectReviewHost {
-  const seed = options.seed === undefined ? {} : { seed: options.seed };
-  const applied = selectRules(known, options.only);
+  const { seed } = options;
+  const applied = selectRules(ruleset, options.only);
+  const selection = { ...planRules(ruleset, options.only), rules: applied };
   let config: Configuration = loadConfiguration(options.config);
-  let gathered: DiscoveredInputs = discoverPlans(paths, options, config, NO_PROGRESS);
+  let inputs: DiscoveredInputs = discoverPlans(paths, options, config, NO_PROGRESS);
   const day = options.today ?? today();
-  const task: FleetTask = {
-    folders: [...new Set(known.homes.values())],
-    ...(options.only && { only: options.only }),
-    options: { ...seed, today: day },
-  };
+  const task: FleetTask = { folders: selection.folders, only: options.only, options: { seed, today: day } };
   const fixOffers = new WeakMap<DiscoveredInputs, FixOffer>();
   let background: Background | undefined;
   const beside = (): Background => (background ??= openBackground(applied, task));
@@ -82,25 +81,27 @@ export function openReviewHost(
   /** `search` adds the fixes later. */
   function subjectOf(documents: DiscoveredInputs, read: Read, judged: readonly JudgedPair[], search?: Subject['search']): Subject {
     const checked = buildReport(read, judged.map(asLinted), applied);
-    const { report, sources } = finalReport(checked, documents, config, known, paths, options);
-    const { played } = checked;
-    const pods = played.map(({ plan, inventory }, i) => lazy(() => sources.mask(judged[i]!.timeline.pods ?? podsOfSteps(inventory, plan))));
+    const { report, sources } = finalReport(checked, { inputs: documents, config, ruleset, paths, options });
+    const { simulated } = checked;
+    const pods = simulated.map(({ plan, inventory }, i) =>
+      lazy(() => sources.mask(judged[i]!.timeline.pods ?? podsOfSteps(inventory, plan))),
+    );
     return {
       report,
       sources,
       names: fingerprintsOf(report).findings,
-      played,
+      simulated,
       readings: read.readings.map((one) => ({ ...sources.mask(one), answers: one.answers })),
       documents: documentsOf(documents.parsed),
       configFor: configsOf(config, checked, paths),
       configs: new Map(config.parsed().map(({ file, source }) => [file, source])),
       drills: Object.keys(DRILLS),
       today: day,
-      stateAt: (timeline, at) => replayOf(played[timeline]!.inventory)(played[timeline]!.written).stateAt(at),
+      stateAt: (timeline, at) => replayOf(simulated[timeline]!.inventory)(simulated[timeline]!.written).stateAt(at),
       podsOf: (timeline) => pods[timeline]?.() ?? [],
       wanted: (timeline) => {
         const one = checked.report.timelines[timeline];
-        return one ? proposedMitigations(played[timeline]!, one) : [];
+        return one ? proposedMitigations(simulated[timeline]!, one) : [];
       },
       explain: (id) => {
         const rule = about.rule(id);
@@ -113,8 +114,8 @@ export function openReviewHost(
   /** The documents as files to simulate. `first` is set before a screen is open. */
   function filesOf(documents: DiscoveredInputs, lost: readonly { host: string; step: string }[], first: boolean): Files {
     const { parsed, inventory } = documents;
-    const checkOptions = { ...seed, today: day, ...(inventory !== undefined && { inventory }) };
-    const all = readInputs(parsed, checkOptions, known.rules);
+    const checkOptions = { seed, today: day, ...(inventory !== undefined && { inventory }) };
+    const all = readInputs(parsed, checkOptions, ruleset.rules);
     const adapt = (plan: Plan, own: Inventory): Plan => lost.reduce((changed, fault) => withFault(own, changed, fault) ?? changed, plan);
     const read =
       lost.length === 0
@@ -124,7 +125,7 @@ export function openReviewHost(
     const wrong = read.findings.find(({ rule, severity }) => rule.startsWith('input/') && severity === 'error');
     const likely = new Map<string, Timeline | undefined>();
     // The pods of a small cluster are listed when they are first shown.
-    const ways = { ...seed, today: day, ...(pairs.some(isLarge) && { pods: true }) };
+    const ways = { seed, today: day, ...(pairs.some(isLarge) && { pods: true }) };
     async function search(waiting: ProgressListener): Promise<Subject> {
       const [judged] = await Promise.all([beside().judge(pairs, ways, waiting), replayAhead(pairs.find(isLarge), waiting.signal)]);
       return subjectOf(documents, read, judged);
@@ -135,14 +136,13 @@ export function openReviewHost(
         const key = JSON.stringify([plan, cluster]);
         const pair = pairs.find((one) => one.plan.name === plan && one.inventory.name === cluster);
         if (pair && !isLarge(pair) && !likely.has(key))
-          likely.set(key, runToCompletion(simulationWork(pair.inventory, pair.plan, 1, false, seed.seed, false)));
+          likely.set(key, runToCompletion(simulationWork(pair.inventory, pair.plan, { runs: 1, seed, changes: false })));
         return likely.get(key);
       },
       async simulate(waiting) {
         const progress = { stage: waiting.report, end: () => undefined };
         // Many clusters are simulated on all cores, including the search for fixes.
-        if (first && pairs.length >= FLEET)
-          return subjectOf(documents, read, await judgePairs(pairs, applied, task, checkOptions, progress));
+        if (first && pairs.length >= FLEET) return subjectOf(documents, read, await judgePairs(pairs, selection, checkOptions, progress));
         const quick = { ...ways, changes: false };
         const judged: JudgedPair[] = [];
         const onThisThread = first && !pairs.some(isLarge);
@@ -156,24 +156,24 @@ export function openReviewHost(
     // Generated input, such as a built-in drill, has no file to watch.
     texts: () =>
       new Map(
-        [...withIncludes(gathered.parsed), ...config.parsed()]
+        [...withIncludes(inputs.parsed), ...config.parsed()]
           .filter(({ file, source }) => isUserFile(file) && !source.streamed)
           .map(({ file, source }) => [file, source.text]),
       ),
-    open: () => filesOf(gathered, [], true),
+    open: () => filesOf(inputs, [], true),
     read() {
       try {
         const next = loadConfiguration(options.config);
-        gathered = discoverPlans(paths, options, next, NO_PROGRESS);
+        inputs = discoverPlans(paths, options, next, NO_PROGRESS);
         config = next;
       } catch (error) {
         if (error instanceof CommandError) return { why: error.message };
         throw error;
       }
-      return filesOf(gathered, [], false);
+      return filesOf(inputs, [], false);
     },
     withChanges(changes, lost) {
-      const parsed = gathered.parsed.map((one) => {
+      const parsed = inputs.parsed.map((one) => {
         const change = changes.find(({ file }) => file === one.file);
         if (change && one.runbook)
           return { ...one, source: runbookText({ file: one.file, text: change.after }, one.runbook.reader).source };
@@ -185,13 +185,12 @@ export function openReviewHost(
             }
           : one;
       });
-      return filesOf({ ...gathered, parsed }, lost, false);
+      return filesOf({ ...inputs, parsed }, lost, false);
     },
     async fix(waiting) {
-      const inputs = gathered;
-      const context = { paths, options: { ...options, today: day }, config, ruleset: known, inputs };
-      const offer = fixOffers.get(inputs) ?? (await (await import('./fix/offer.js')).fixOffer(context, waiting));
-      fixOffers.set(inputs, offer);
+      const context = { paths, options: { ...options, today: day }, config, ruleset, inputs };
+      const offer = fixOffers.get(context.inputs) ?? (await (await import('./fix/offer.js')).fixOffer(context, waiting));
+      fixOffers.set(context.inputs, offer);
       return offer;
     },
     close: () => background?.close(),
@@ -218,7 +217,7 @@ function asLinted(judged: JudgedPair): JudgedPair {
 const replayOf = memoize((inventory: Inventory) => memoize((plan: Plan) => createReplay(inventory, plan)));
 
 /** Simulates the likely scenario between key presses, so that moving through the timeline does not wait for it. */
-async function replayAhead(pair: Read['pairs'][number] | undefined, signal: AbortSignal): Promise<void> {
+async function replayAhead(pair: Pair | undefined, signal: AbortSignal): Promise<void> {
   if (!pair) return;
   do await setImmediate();
   while (!signal.aborted && replayOf(pair.inventory)(pair.plan).advance());
@@ -237,8 +236,9 @@ const documentsOf = memoize(
 );
 
 /** Where accepted findings of a file are written: its configuration, else a new one beside the plan, or beside a file outside that folder. */
-function configsOf(config: Configuration, { played }: Checked, paths: readonly string[]): Subject['configFor'] {
-  const plan = played.find(({ plan: { at } }) => isUserFile(at.file))?.plan.at.file ?? played[0]?.inventory.at.file ?? paths[0] ?? '.';
+function configsOf(config: Configuration, { simulated }: Checked, paths: readonly string[]): Subject['configFor'] {
+  const plan =
+    simulated.find(({ plan: { at } }) => isUserFile(at.file))?.plan.at.file ?? simulated[0]?.inventory.at.file ?? paths[0] ?? '.';
   return (input) => {
     const own = input !== '' && input !== STDIN && isUserFile(input) ? input : plan;
     const { file, locked } = config.of(relativeToCwd(own));

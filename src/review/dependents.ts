@@ -33,7 +33,7 @@ function entitiesOf({ impacts = [], steps = [] }: Finding, timeline: Timeline, i
 export function openDependents(state: State, finding: Finding): Next {
   const subject = shown(state);
   const timeline = timelineOf(subject, finding);
-  const inventory = timeline && subject.played[subject.report.timelines.indexOf(timeline)]?.inventory;
+  const inventory = timeline && subject.simulated[subject.report.timelines.indexOf(timeline)]?.inventory;
   const entities = timeline && inventory ? entitiesOf(finding, timeline, inventory) : [];
   if (!inventory || entities.length === 0) return withNotice(state, 'this finding names no node, workload or Service');
   const options = { width: state.size.columns, unicode: state.look.unicode };

@@ -35,7 +35,7 @@ export function withAnswers(state: State, items: readonly GuessItem[], answer: A
 }
 
 /** Parses `action=drain nodes=cp-1,cp-2 batch=1`. Node names must exist, unless no plan was simulated. */
-export function parseCorrection(text: string, { played }: Subject): ReturnType<typeof parseAnswer> {
+export function parseCorrection(text: string, { simulated }: Subject): ReturnType<typeof parseAnswer> {
   const fields: Record<string, unknown> = {};
   for (const word of text
     .trim()
@@ -46,7 +46,8 @@ export function parseCorrection(text: string, { played }: Subject): ReturnType<t
     fields[name] = name === 'nodes' ? value.split(',') : /^\d+$/.test(value) ? Number(value) : value;
   }
   const answer = parseAnswer(fields);
-  const exists = (name: string): boolean => played.length === 0 || played.some(({ inventory }) => findNode(inventory, name) !== undefined);
+  const exists = (name: string): boolean =>
+    simulated.length === 0 || simulated.some(({ inventory }) => findNode(inventory, name) !== undefined);
   const unknown = 'nodes' in answer ? answer.nodes?.find((name) => !exists(name)) : undefined;
   return unknown === undefined ? answer : { problem: `the cluster has no node "${unknown}"` };
 }

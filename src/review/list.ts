@@ -26,7 +26,7 @@ export function itemsOf(subject: Subject, { order, query, least }: Listing, time
 }
 
 const lists = memoize((_: Subject) => new Map<string, readonly Item[]>());
-const haystacks = memoize(({ report, played }: Subject) => report.findings.map((finding) => haystack(finding, played.length > 1)));
+const haystacks = memoize(({ report, simulated }: Subject) => report.findings.map((finding) => haystack(finding, simulated.length > 1)));
 
 function compute(subject: Subject, { order, query, least }: Listing, timeline: number | undefined): Item[] {
   const { findings, timelines } = subject.report;

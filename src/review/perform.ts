@@ -86,10 +86,10 @@ export function tried(state: State, tries: readonly WhatIf[], host: ReviewHost):
 const isMade = ({ documents }: Subject, file: string): boolean => documents.get(file)?.made === true;
 
 function repaired(subject: Subject, timeline: number, tries: readonly WhatIf[]): Repaired {
-  const played = subject.played[timeline];
-  if (!played) return { changes: [], lost: [], failures: tries.map((one) => ({ one, why: 'no plan was simulated' })) };
+  const simulated = subject.simulated[timeline];
+  if (!simulated) return { changes: [], lost: [], failures: tries.map((one) => ({ one, why: 'no plan was simulated' })) };
   const wanted = subject.wanted(timeline);
-  return repair(tries, { ...played, documents: subject.documents, proposed: (change) => wanted.find((one) => one.change === change) });
+  return repair(tries, { ...simulated, documents: subject.documents, proposed: (change) => wanted.find((one) => one.change === change) });
 }
 
 const noted = (state: State, text: string, bad = false): State => ({ ...state, notice: { text, bad } });

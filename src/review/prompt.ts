@@ -59,9 +59,9 @@ function completed(state: State, prompt: Prompt): State {
 }
 
 function namesOf({ subject, timeline }: State): Names {
-  const played = subject.played[timeline];
-  if (!played) return { steps: [], hosts: [], paths: [] };
-  const { plan, inventory } = played;
+  const simulated = subject.simulated[timeline];
+  if (!simulated) return { steps: [], hosts: [], paths: [] };
+  const { plan, inventory } = simulated;
   return {
     steps: everyStep(plan.steps).map(({ id }) => id),
     hosts: inventory.nodes.flatMap(({ name, count }) => (count === undefined ? [name] : [`${name}-1`])),

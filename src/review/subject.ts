@@ -42,7 +42,7 @@ export interface Subject {
   /** The fingerprint of each finding. */
   readonly names: readonly string[];
   /** The plan and inventory of each timeline. */
-  readonly played: readonly { readonly plan: Plan; readonly inventory: Inventory }[];
+  readonly simulated: readonly { readonly plan: Plan; readonly inventory: Inventory }[];
   /** How each runbook was read. */
   readonly readings: readonly RunbookReading[];
   readonly documents: ReadonlyMap<string, Document>;

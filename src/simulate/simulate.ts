@@ -25,19 +25,30 @@ import { buildPopulation } from './nodes/build-population.js';
 
 /**
  * The default limits of an exploration: runs, and step executions in all runs together. An ordinary plan should be explored exhaustively:
- * two replaced pods of unknown node and address, on three masters whose etcd may rejoin late, take 248 runs.
+ * two replaced pods of unknown node and address, on three control-plane nodes whose etcd may rejoin late, take 248 runs.
  */
 const MAX_RUNS = 256;
 const MAX_EXECUTIONS = 4000;
 const MIN_RUNS = 6;
 
 /** Longer plans get fewer runs. */
-const runsFor = (inventory: Inventory, plan: Plan): number =>
+const defaultRunLimit = (inventory: Inventory, plan: Plan): number =>
   Math.min(MAX_RUNS, Math.max(MIN_RUNS, Math.floor(MAX_EXECUTIONS / Math.max(1, leafExecutions(executionsOf(inventory, plan)).length))));
 
+export interface SimulationOptions {
+  /** The most scenarios to simulate. The report states what this leaves out. */
+  readonly runs?: number | undefined;
+  /** Chooses the sample if not all scenarios are simulated. */
+  readonly seed?: number | undefined;
+  /** Also computes what `simulate` prints: one more fault, safe waits, where to stop. This takes many more runs. */
+  readonly answers?: boolean | undefined;
+  /** False skips the search for mitigations, which is most of the work. */
+  readonly changes?: boolean | undefined;
+}
+
 /** Simulates on this thread. */
-export const simulate = (inventory: Inventory, plan: Plan, limit?: number, answers = false, seed?: number): Timeline =>
-  runToCompletion(simulationWork(inventory, plan, limit, answers, seed));
+export const simulate = (inventory: Inventory, plan: Plan, options?: SimulationOptions): Timeline =>
+  runToCompletion(simulationWork(inventory, plan, options));
 
 /**
  * Simulates a plan: its steps, the impacts and their causes, mitigations, the unknowns that matter, and how much was explored. Pure and
@@ -46,16 +57,13 @@ export const simulate = (inventory: Inventory, plan: Plan, limit?: number, answe
 export function* simulationWork(
   inventory: Inventory,
   plan: Plan,
-  most?: number,
-  answers = false,
-  seed?: number,
-  withMitigations = true,
+  { runs: maxRuns, answers, seed, changes: withMitigations = true }: SimulationOptions = {},
 ): Work<Timeline> {
   const population = buildPopulation(inventory, plan);
   // Bisecting durations and searching around the worst case may each add a quarter, and an explicit limit includes them.
-  const limit = most === undefined ? runsFor(inventory, plan) : Math.max(1, Math.floor((most * 2) / 3));
+  const limit = maxRuns === undefined ? defaultRunLimit(inventory, plan) : Math.max(1, Math.floor((maxRuns * 2) / 3));
   const screened =
-    most === undefined && isWorthScreening(population, plan)
+    maxRuns === undefined && isWorthScreening(population, plan)
       ? yield* screenScenarios(searchScenarios(inventory, plan, limit, { seed, always: 'factorised' }), inventory, plan, limit)
       : undefined;
   const exploration = screened ?? (yield* searchScenarios(inventory, plan, limit, { seed }));
@@ -73,7 +81,7 @@ export function* simulationWork(
     cluster: inventory.name,
     planFile: plan.at.file,
     nodes: population.total,
-    ...modeOf(inventory),
+    ...commonProxyMode(inventory),
     site: siteOf(inventory, plan),
     steps: likely.steps.map((step) => withSimulatedChecks(inventory, step)),
     duration: { least: Math.min(...ends, exploration.shortest ?? likely.end), likely: likely.end, most: Math.max(...ends) },
@@ -84,7 +92,7 @@ export function* simulationWork(
         ...(plan.window.zone !== undefined && { zone: plan.window.zone }),
       },
     }),
-    lanes: lanes(likely.shares, population),
+    lanes: lanesOf(likely.shares, population),
     impacts,
     counterfactuals: mitigations.tried,
     written: mitigations.written,
@@ -110,7 +118,7 @@ export function* simulationWork(
     },
     ...(likely.busiestApiServer && { fullest: likely.busiestApiServer }),
     ...(likely.members !== undefined && { etcdMembers: likely.members }),
-    ...stuckOf(exploration),
+    ...blockedStep(exploration),
   };
 }
 
@@ -130,17 +138,17 @@ function withSimulatedChecks(inventory: Inventory, entry: TimelineStep): Timelin
 }
 
 /** The kube-proxy mode, if all nodes have the same. */
-function modeOf({ nodes }: Inventory): Pick<Timeline, 'kubeProxyMode'> {
+function commonProxyMode({ nodes }: Inventory): Pick<Timeline, 'kubeProxyMode'> {
   const mode = nodes[0]?.kubeProxyMode;
   return mode !== undefined && nodes.every(({ kubeProxyMode }) => kubeProxyMode === mode) ? { kubeProxyMode: mode } : {};
 }
 
 /** What blocks the likely run indefinitely, or else any other run. */
-function stuckOf({ likely, runs, exhaustive }: Exploration): { readonly stuck?: Stuck } {
+function blockedStep({ likely, runs, exhaustive }: Exploration): { readonly stuck?: Stuck } {
   const run = likely.stuck ? likely : runs.find(({ stuck }) => stuck !== undefined);
   if (!run?.stuck) return {};
   const { step, gate, why, since, place, failed } = run.stuck;
-  const everywhere = exhaustive && runs.every(({ stuck }) => stuck?.step === step && stuck.gate === gate);
+  const isInEveryRun = exhaustive && runs.every(({ stuck }) => stuck?.step === step && stuck.gate === gate);
   return {
     stuck: {
       step: step.id,
@@ -148,7 +156,7 @@ function stuckOf({ likely, runs, exhaustive }: Exploration): { readonly stuck?: 
       why: worded(why).message,
       identity: identityText(worded(why)),
       since,
-      certainty: everywhere ? 'certain' : run === likely ? 'likely' : 'possible',
+      certainty: isInEveryRun ? 'certain' : run === likely ? 'likely' : 'possible',
       place,
       ...(failed && { failed }),
     },
@@ -180,7 +188,7 @@ function choicesKey({ dimensions }: Exploration, { taken }: Run, kind: 'fact' | 
 const backendsKnown = ({ classes }: Population): boolean => classes.every(({ kubeProxyBackend }) => kubeProxyBackend !== undefined);
 
 /** One lane for each API server that kube-proxies are connected to at the start. */
-function lanes(shares: ReadonlyMap<string, number>, population: Population): Lane[] {
+function lanesOf(shares: ReadonlyMap<string, number>, population: Population): Lane[] {
   return [...shares].map(([backend, nodes]) => ({
     class: { kubeProxyBackend: backend },
     label: backend,

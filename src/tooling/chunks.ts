@@ -14,9 +14,9 @@ const COMMANDS = findSource('commands.ts', 'cli');
 const REPORTERS = findSource('reporters.ts', 'report');
 /** Worker entry points, by the chunk name that `startThread` is given. */
 const WORKERS = {
-  player: findSource('simulation-worker.ts'),
-  'fleet-player': findSource('fleet-worker.ts'),
-  'background-player': findSource('background-worker.ts'),
+  'simulation-worker': findSource('simulation-worker.ts'),
+  'fleet-worker': findSource('fleet-worker.ts'),
+  'background-worker': findSource('background-worker.ts'),
 };
 
 /** Keeps commands, formats and large embedded data out of the chunk that imports them on demand. */

@@ -4,7 +4,7 @@ import { CONFIG_MAPS, RESOURCES } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import type { Finding } from '../../src/model/finding.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 
 export { budget, madeBy, pinned, pod } from '../simulate/dumps.js';
 

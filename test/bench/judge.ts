@@ -4,7 +4,8 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { judge } from '../../src/judge/judge.js';
 import { loadRules } from '../../src/judge/rule/load.js';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { simulate } from '../../src/simulate/simulate.js';
 import { clusterList, plan } from './cluster.js';
 
@@ -41,7 +42,7 @@ export function judging(): void {
       const { pairs } = read([parseInput({ file: 'nodes.yaml', text: list }), parseInput({ file: 'plan.yaml', text: steps })]);
       const reading = performance.now() - began;
       const { inventory, plan: one } = pairs[0]!;
-      const timeline = simulate(inventory, one, 16);
+      const timeline = simulate(inventory, one, { runs: 16 });
       const then = performance.now();
       judge(rules, { inventory, plan: one, timeline });
       times.push([performance.now() - then, reading]);

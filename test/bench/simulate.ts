@@ -1,7 +1,8 @@
 /** What a simulation costs inside one process: medians of runs that take turns, after warming up. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { simulate, simulationWork } from '../../src/simulate/simulate.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 
@@ -65,8 +66,7 @@ function timed(work: () => unknown): number {
 const cost = ({ inventory, plan }: Pair): number => timed(() => simulate(inventory, plan));
 
 /** What the plan does, over every timing and assignment, without what would help against it. */
-const impacts = ({ inventory, plan }: Pair): number =>
-  timed(() => runToCompletion(simulationWork(inventory, plan, undefined, false, undefined, false)));
+const impacts = ({ inventory, plan }: Pair): number => timed(() => runToCompletion(simulationWork(inventory, plan, { changes: false })));
 
 const median = (numbers: readonly number[]) => [...numbers].sort((a, b) => a - b)[Math.floor(numbers.length / 2)]!;
 const verdict = (value: number, limit: number) => (value <= limit ? 'ok' : 'TOO MUCH');

@@ -6,14 +6,14 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { judgePair, readInputs } from '../../src/check.js';
 import { openBackground } from '../../src/project/workers/background.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { NO_LISTENER } from '../review/open.js';
 import { root } from './premortem.js';
 
 const beside = suite('judging beside the screens');
 
-const player = fileURLToPath(new URL('../../dist/cli/background-player.cjs', import.meta.url));
+const chunk = fileURLToPath(new URL('../../dist/cli/background-worker.cjs', import.meta.url));
 const files = ['plan.yaml', 'inventory.yaml'].map((name) => join('examples/master-reboot', name));
 const { pairs } = readInputs(files.map((file) => parseInput({ file, text: readFileSync(join(root, file), 'utf8') })));
 const ways = { changes: false, today: '2026-11-24' };
@@ -22,8 +22,8 @@ const task = { folders: [], only: ['dns/no-lameduck'], options: { today: '2026-1
 const plain = (value: unknown) => JSON.parse(JSON.stringify(value)) as unknown;
 
 for (const [where, path] of [
-  ['on a thread of its own', player],
-  ['here, where there is no thread', '/nonexistent/player.cjs'],
+  ['on a thread of its own', chunk],
+  ['here, where there is no thread', '/nonexistent/simulation-worker.cjs'],
 ] as const) {
   beside(`${where}: the same timeline, and the newest wish after one that is dropped`, async () => {
     const background = openBackground([], task, path);
@@ -47,7 +47,7 @@ for (const [where, path] of [
 }
 
 beside('a rule that fails on the thread is a failure here, not a silence', async () => {
-  const background = openBackground([], { ...task, only: ['no/such-rule'] }, player);
+  const background = openBackground([], { ...task, only: ['no/such-rule'] }, chunk);
   try {
     await background.judge(pairs, ways, NO_LISTENER).then(
       () => assert.unreachable('it went on'),

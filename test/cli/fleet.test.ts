@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { judgePair, readInputs } from '../../src/check.js';
 import { judgePairs } from '../../src/project/workers/fleet.js';
 import type { Rule } from '../../src/judge/rule/rule.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { repository } from './git.js';
 import { folderWith, FRAGILE, INVENTORY, PLAN, premortem, root } from './premortem.js';
@@ -62,6 +62,7 @@ test('shards merged are the same bytes as one run, in every format, whatever the
     };
     assert.match(spoiled(whole.slice(0, whole.length >> 1)), /"s1\.out" is not a shard report: it is truncated or was modified/);
     assert.match(spoiled(whole.replace('"severity": "error"', '"severity": "info"')), /"s1\.out" was modified after the shard wrote it/);
+    assert.match(spoiled(whole.replace(/"version": "[^"]+"/, '"version": "0.3.0"')), /was written by premortem "0\.3\.0", and this is /);
     const released = whole.replace(/"version": "[\d.]+"/, '"version": "0.1.0"');
     assert.match(spoiled(released), /"s1\.out" was written by premortem "0\.1\.0", and this is /);
     assert.match(spoiled('{ "premortem": "partial", "version": 1 }'), /"s1\.out" was written by premortem "1", and this is /);
@@ -181,8 +182,10 @@ test('threads judge as one thread does', async () => {
   const { pairs } = readInputs([...files, plan]);
   assert.is(pairs.length, 4);
   const silent = { stage: () => undefined, end: () => undefined };
-  const task = { folders: [], only: [], options: {} };
-  const two = await judgePairs(pairs, rules, task, {}, silent, { player: join(root, 'dist/cli/fleet-player.cjs'), threads: () => 2 });
+  const two = await judgePairs(pairs, { rules, folders: [], only: [] }, {}, silent, {
+    chunk: join(root, 'dist/cli/fleet-worker.cjs'),
+    threads: () => 2,
+  });
   const one = pairs.map((pair) => runToCompletion(judgePair(pair, rules, {})));
   assert.is(JSON.stringify(two.map(({ timeline }) => timeline)), JSON.stringify(one.map(({ timeline }) => timeline)));
 });

@@ -16,7 +16,7 @@ import { readPair } from '../properties/generate.js';
 
 const test = suite('threads');
 
-const player = fileURLToPath(new URL('../../dist/cli/player.cjs', import.meta.url));
+const chunk = fileURLToPath(new URL('../../dist/cli/simulation-worker.cjs', import.meta.url));
 const masters = ['cp-1', 'cp-2', 'cp-3'];
 const { inventory, plan } = readPair(
   {
@@ -49,8 +49,12 @@ const { inventory, plan } = readPair(
 const silent = { stage: () => undefined, end: () => undefined };
 
 test('the report does not depend on which thread simulates the runs', async () => {
-  const alone = runToCompletion(simulationWork(inventory, plan, undefined, true));
-  const shared = await runWork(simulationWork(inventory, plan, undefined, true), silent, { player, beside: () => 2, worth: 0 });
+  const alone = runToCompletion(simulationWork(inventory, plan, { answers: true }));
+  const shared = await runWork(simulationWork(inventory, plan, { answers: true }), silent, {
+    chunk,
+    extraThreads: () => 2,
+    minRemaining: 0,
+  });
   assert.equal(JSON.stringify(shared), JSON.stringify(alone));
   assert.ok(alone.scope.runs! > 2);
 });
@@ -62,7 +66,7 @@ const jobs: Job[] = [0, 1, 2, 3].map((number) => ({
 }));
 
 test('a worker simulates the jobs that it receives', async () => {
-  const thread = startThread(player, undefined);
+  const thread = startThread(chunk, undefined);
   try {
     const answered = once(thread, 'message');
     for (const told of [
@@ -107,22 +111,22 @@ async function played(chunk: string): Promise<void> {
   }
 }
 
-test('runs that come back are those of the plan, each once and in their order', () => played(player));
+test('runs that come back are those of the plan, each once and in their order', () => played(chunk));
 
 test('a worker that answers late or never does not block the run', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'premortem-threads-'));
   try {
-    for (const name of ['thread.cjs', 'player.cjs'])
+    for (const name of ['thread.cjs', 'simulation-worker.cjs'])
       writeFileSync(join(folder, name), "require('node:worker_threads').parentPort.on('message', () => {});\n");
-    await played(join(folder, 'player.cjs'));
+    await played(join(folder, 'simulation-worker.cjs'));
   } finally {
     rmSync(folder, { recursive: true });
   }
 });
 
 test('without the worker chunk, everything is simulated on one thread', () => {
-  assert.is(openPool('/nowhere/player.cjs', 2), undefined);
-  assert.is(openPool(player, 0), undefined);
+  assert.is(openPool('/nowhere/simulation-worker.cjs', 2), undefined);
+  assert.is(openPool(chunk, 0), undefined);
 });
 
 test.run();

@@ -3,7 +3,7 @@ import { check } from '../../src/check.js';
 import { RESOURCES } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
 import { loadRules } from '../../src/judge/rule/load.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 
 export type Json = Readonly<Record<string, unknown>>;
 

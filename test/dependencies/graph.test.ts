@@ -9,7 +9,7 @@ import { differenceAfterRestart } from '../../src/kubernetes/dependencies/recrea
 import { inventoryOfManifests } from '../../src/gitops/desired/graph.js';
 import { objectsIn } from '../../src/gitops/desired/object.js';
 import { hostsIn } from '../../src/read/kubectl/references/hosts.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { deployment, dump, edgesOf, env, inventoryOf, NODES, object, pod, readAll, service, template } from './objects.js';
 
 const test = suite('dependency graph');

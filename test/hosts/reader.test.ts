@@ -3,7 +3,9 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { loadRules } from '../../src/judge/rule/load.js';
-import { parseInput, read, recognized } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { isRecognized } from '../../src/read/documents.js';
+import { parseInput } from '../../src/read/parse.js';
 import { SCRIPT } from './fake-node.js';
 
 const test = suite('output of the host script');
@@ -98,7 +100,7 @@ test('output that is cut anywhere, or lacks a line, is an error', () => {
 });
 
 test('neither the script nor a dump that quotes its output is taken for output', () => {
-  assert.not.ok(recognized(parseInput({ file: 'a.txt', text: readFileSync(SCRIPT, 'utf8') })));
+  assert.not.ok(isRecognized(parseInput({ file: 'a.txt', text: readFileSync(SCRIPT, 'utf8') })));
   assert.is(parseInput({ file: 'a.json', text: JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', data: { CP } }) }).syntax, 'json');
 });
 

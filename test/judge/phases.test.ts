@@ -9,7 +9,8 @@ import * as assert from 'uvu/assert';
 import { judge } from '../../src/judge/judge.js';
 import type { World } from '../../src/judge/relation.js';
 import type { TimelineStep } from '../../src/model/timeline.js';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { simulate } from '../../src/simulate/simulate.js';
 import { catalogueRules, folder } from './rules.js';
 
@@ -38,7 +39,7 @@ for (const area of readdirSync(folder, { withFileTypes: true }).filter((one) => 
         const file = join(area.name, rule, name);
         const { pairs } = read([parseInput({ file, text: readFileSync(join(folder, file), 'utf8') })]);
         for (const { inventory, plan } of pairs) {
-          const world = { inventory, plan, timeline: simulate(inventory, plan, 1) };
+          const world = { inventory, plan, timeline: simulate(inventory, plan, { runs: 1 }) };
           assert.equal(told(interrupted(world)), told(world), file);
         }
       }

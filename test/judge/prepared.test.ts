@@ -8,7 +8,7 @@ import { judge } from '../../src/judge/judge.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import { prepare } from '../../src/judge/rule/prepare.js';
 import { loadPrepared } from '../../src/judge/rule/prepared.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { simulationWork } from '../../src/simulate/simulate.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 
@@ -36,7 +36,7 @@ prepared('a serialized precompiled rule finds the same as its source', () => {
   for (const name of names.filter((one) => /\/(bad|good)[-\w]*\.yaml$/.test(one))) {
     const { pairs } = readInputs([parseInput({ file: name, text: readFileSync(join(folder, name), 'utf8') })]);
     for (const { inventory, plan } of pairs) {
-      const world = { inventory, plan, timeline: runToCompletion(simulationWork(inventory, plan, 6, false, undefined, false)) };
+      const world = { inventory, plan, timeline: runToCompletion(simulationWork(inventory, plan, { runs: 6, changes: false })) };
       const found = judge(fromData, world);
       assert.equal(found, judge(rules, world), name);
       findings += found.findings.length;

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { catalogueRules } from './rules.js';
 import { RELATIONS } from '../../src/judge/relations.js';
 import type { World } from '../../src/judge/relation.js';
@@ -29,8 +29,8 @@ const REBOOT = '[{ id: r, action: reboot, node: m-1, mode: abrupt, gate: node-re
 function badCaseOf(name: string): World {
   const { id } = catalogueRules.find((rule) => rule.for.some(({ relation }) => relation.name === name))!;
   const text = readFileSync(new URL(`../../rules/${id}/bad.yaml`, import.meta.url), 'utf8');
-  const { report, played } = check([parseInput({ file: 'bad.yaml', text })], [], { changes: false, runs: 1 });
-  return { ...played[0]!, timeline: report.timelines[0]! };
+  const { report, simulated } = check([parseInput({ file: 'bad.yaml', text })], [], { changes: false, runs: 1 });
+  return { ...simulated[0]!, timeline: report.timelines[0]! };
 }
 
 const PLAN_RELATIONS = RELATIONS.filter(({ declaredRows }) => !declaredRows);

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { installerOf, platformOf, providerOf } from '../../src/platforms/detect.js';
 import { PLATFORMS } from '../../src/platforms/registry.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { rules } from '../runbooks/helpers.js';
 
 const test = suite('platform detection');

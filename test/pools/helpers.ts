@@ -1,5 +1,6 @@
 import * as assert from 'uvu/assert';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { unaided } from '../simulate/unaided.js';
 import { WEB_SERVICE } from '../simulate/small.js';
 

@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
 import { actionsOf, type Gate } from '../../src/model/plan.js';
 import { stagesOf } from '../../src/procedure/stages.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { openRunbook } from '../../src/runbooks/open.js';
 import { readerFor } from '../../src/runbooks/readers.js';
 import { folderWith, premortem } from '../cli/premortem.js';

@@ -8,7 +8,7 @@ import { changeCommands } from '../../src/procedure/changes.js';
 import { gateCommands, rollbackCommands } from '../../src/procedure/paste.js';
 import { probeCommands, type Probed } from '../../src/procedure/probes.js';
 import { siteOf } from '../../src/procedure/site.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { folderWith } from '../cli/premortem.js';
 import { requires } from '../requires.js';
 import { clusterOf, everyAction, F5, generated, nextVersion, pairOf, PLATFORMS, rollingReboot } from './sites.js';

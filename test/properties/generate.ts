@@ -3,7 +3,8 @@ import fc from 'fast-check';
 import type { Inventory } from '../../src/model/inventory.js';
 import type { Plan } from '../../src/model/plan.js';
 import type { Impact, Timeline } from '../../src/model/timeline.js';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { aggregateImpacts } from '../../src/simulate/results/aggregate.js';
 import { LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
 import { explore } from '../../src/simulate/explore/explore.js';
@@ -193,7 +194,7 @@ export function readPair(inventory: unknown, plan: unknown): { inventory: Invent
 /** What a case does, and what would help if `changes`: that is most of the work. */
 export function played(made: Case, names: Names = NAMES, changes = true): Timeline {
   const { inventory, plan } = readPair(inventoryDocument(made, names), planDocument(made, names));
-  return runToCompletion(simulationWork(inventory, plan, undefined, false, undefined, changes));
+  return runToCompletion(simulationWork(inventory, plan, { changes }));
 }
 
 /** What a case does, without what would help: a fraction of the work. */

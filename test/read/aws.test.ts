@@ -2,7 +2,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { placeOf } from '../../src/model/place.js';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { balancerTraitsOf } from '../../src/balancers/registry.js';
 
 const test = suite('read/aws');

@@ -1,5 +1,6 @@
 import * as assert from 'uvu/assert';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { locator } from '../../src/source/location.js';
 
 export const node = (name: string) => ({

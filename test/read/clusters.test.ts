@@ -1,7 +1,8 @@
 /** Which inputs are one cluster: what is told apart, what is reported, and that nothing is mixed in silence. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 
 const test = suite('read: clusters');
 

@@ -3,7 +3,9 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
 import { basisOf, placeOf } from '../../src/model/place.js';
-import { looksLikeInput, parseInput, read, recognized } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { looksLikeInput, isRecognized } from '../../src/read/documents.js';
+import { parseInput } from '../../src/read/parse.js';
 import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('read/haproxy');
@@ -360,7 +362,7 @@ test('thousands of backends behind one frontend take linear time', () => {
 test('ignores unrelated files with similar names', () => {
   for (const text of ['[metadata]\nname = x\n', '[defaults]\ninventory = hosts\n', 'key = "value\n', 'set global x\nserver 1\n']) {
     const parsed = parseInput({ file: 'setup.cfg', text });
-    assert.equal([recognized(parsed), looksLikeInput(parsed)], [false, false], text);
+    assert.equal([isRecognized(parsed), looksLikeInput(parsed)], [false, false], text);
   }
 });
 

@@ -1,7 +1,8 @@
 /** Whatever stands in a balancer's configuration, reading it ends, and every finding has a place. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { locationOf } from '../../src/source/location.js';
 import { propertyTests, randomIntegers } from '../property.js';
 

@@ -2,7 +2,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { basisOf, placeOf } from '../../src/model/place.js';
-import { parseInput, read, recognized } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { isRecognized } from '../../src/read/documents.js';
+import { parseInput } from '../../src/read/parse.js';
 
 const test = suite('read/nginx');
 
@@ -128,7 +130,7 @@ test('ignores a configuration that only serves HTTP', () => {
     'upstream app { server 10.0.1.1:80; }\nserver { listen 80; location / { proxy_pass http://app; } }\n',
     'user nginx;\nhttp { upstream app { server a:1; } }\n',
   ])
-    assert.not.ok(recognized(parseInput({ file: 'app.conf', text })), text);
+    assert.not.ok(isRecognized(parseInput({ file: 'app.conf', text })), text);
 });
 
 test.run();

@@ -1,7 +1,8 @@
 /** Reading dumps costs what JSON.parse costs: places are pointers, and no span is looked for until something is printed. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { configMaps, nodes, workloads } from './incident-dumps.js';
 
 const test = suite('read: on demand');

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseSuppression, printSuppression } from '../../src/model/suppression.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { suppressionsOf } from '../../src/read/suppressions.js';
 import { locator } from '../../src/source/location.js';
 

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { ignoreInConfig, ignoreInDocument } from '../../src/repair/suppress.js';
 import { withoutComment, withoutEntry } from '../../src/repair/remove-suppression.js';
 import { openText } from '../../src/source/open.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { readConfig } from '../../src/read/config.js';
 import { suppressionsOf } from '../../src/read/suppressions.js';
 

@@ -5,7 +5,7 @@ import { check } from '../../src/check.js';
 import { pickFields } from '../../src/collect/fields.js';
 import { POD_SPEC } from '../../src/collect/pod-spec.js';
 import { electsLeader } from '../../src/kubernetes/leader-election.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { causeChain } from '../../src/report/findings/cause-chain.js';
 import { entriesOf } from '../../src/report/findings/category.js';
 import { groupsOf } from '../../src/report/findings/grouping.js';

@@ -7,7 +7,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { withRepairs } from '../../src/project/reporting/repairs.js';
 import type { Timeline } from '../../src/model/timeline.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import type { Sources } from '../../src/report/reporter.js';
 import { lineOf, locator } from '../../src/source/location.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';
@@ -92,12 +92,12 @@ test('they are in what shards write too, name files from the root of the reposit
 test('text of a line that is not shown whole is offered to nobody', () => {
   const read = (name: string) => parseInput({ file: name, text: readFileSync(join(root, 'examples/master-reboot', name), 'utf8') });
   const parsed = ['inventory.yaml', 'plan.yaml'].map(read);
-  const { report, played, sources } = check(parsed, []);
+  const { report, simulated, sources } = check(parsed, []);
   const [{ plan, cluster, counterfactuals }] = report.timelines as [Timeline];
   const moved = counterfactuals.find(({ kind }) => kind === 'order')!.change;
   const line = (file: string, n: number) => lineOf(sources.get(file)!, n);
   const edits = (from: Sources['line']) =>
-    withRepairs({ report, played, parsed, sources: { locate: locator(sources), line: from } }).repairs!(plan, cluster, moved);
+    withRepairs({ report, simulated, parsed, sources: { locate: locator(sources), line: from } }).repairs!(plan, cluster, moved);
   assert.ok(edits(line).some(({ text }) => text.includes('reboot-master-3')));
   assert.equal(
     edits((file, n) => line(file, n)?.replace('reboot-master-3', '***')),

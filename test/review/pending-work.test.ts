@@ -36,7 +36,7 @@ function slow(subject: Subject) {
 /** A subject from which a host can be lost: what is tried is found in its plan. */
 const playable: Subject = {
   ...written,
-  played: [
+  simulated: [
     {
       plan: { steps: [{ kind: 'action', id: 's', at: { file: 'plan.yaml', pointer: '' } }] },
       inventory: { nodes: [{ name: 'a' }, { name: 'b' }] },

@@ -11,7 +11,7 @@ export const subjectOf = (report: Report, from: Sources = sources): Subject => (
   report,
   sources: from,
   names: fingerprints(report.findings),
-  played: [],
+  simulated: [],
   readings: [],
   documents: new Map(),
   configFor: () => ({ file: 'premortem.yaml', locked: [] }),

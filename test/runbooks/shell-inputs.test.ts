@@ -1,7 +1,8 @@
 /** Scripts that are damaged, lack variables or use several clusters. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { cloudQuery } from '../../src/runbooks/cluster/clouds.js';
 import { runbookSteps } from '../../src/runbooks/interpret.js';
 import { leavesOf } from '../../src/runbooks/groups.js';

@@ -4,7 +4,8 @@ import { readdirSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { BALANCER_VENDORS, balancerTraitsOf } from '../../src/balancers/registry.js';
 import { simulate } from '../../src/simulate/simulate.js';
 

@@ -81,7 +81,7 @@ test('the worst case may be inside a range: a health check that fails just befor
 test('reports how ranges were explored, unless the plan has none', () => {
   const words = (duration: unknown, limit?: number) => {
     const { inventory, plan } = pairOf(duration, 'v1.18.6');
-    return describeScope(simulate(inventory, plan, limit).scope);
+    return describeScope(simulate(inventory, plan, { runs: limit }).scope);
   };
   assert.match(
     words({ least: '1m', likely: '2m', most: '20m' }),

@@ -141,7 +141,7 @@ test('without replacements every placement and address is simulated, and no luck
   const plan = PLAN.replace(/ +replacement:.*\n/g, '');
   const timeline = play(INVENTORY, plan);
   const { pairs } = readTexts(INVENTORY, plan);
-  const whole = simulate(pairs[0]!.inventory, pairs[0]!.plan, 100_000);
+  const whole = simulate(pairs[0]!.inventory, pairs[0]!.plan, { runs: 100_000 });
   assert.is(whole.scope.exhaustive, true);
   assert.is(timeline.scope.exhaustive, true);
   assert.is(timeline.scope.assignments, whole.scope.assignments);

@@ -1,7 +1,8 @@
 /** Labels that a plan changes, and the pod network routes that depend on them. Times are derived by hand. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { simulate } from '../../src/simulate/simulate.js';
 import { intervals, play } from './story.js';
 
@@ -95,7 +96,7 @@ test('a dedicated label, or restoring the old one, helps', () => {
 test('stopping before the label is restored is worse than continuing', () => {
   const back = '{ id: back, action: label, nodes: { role: control-plane }, label: "node-role.kubernetes.io/master=", duration: 10s }';
   const [pair] = read([parseInput({ file: 'a.yaml', text: `${cluster({})}---\n${plan(UPGRADE, back)}` })]).pairs;
-  const [stop] = simulate(pair.inventory, pair.plan, undefined, true).answers.stops;
+  const [stop] = simulate(pair.inventory, pair.plan, { answers: true }).answers.stops;
   assert.equal([stop.step, stop.worse, stop.byStopping], ['up', true, ['pod-network']]);
 });
 

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { IMPACT_KINDS } from '../../src/model/timeline.js';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { mitigationsSection } from '../../src/report/sections/mitigations.js';
 import { simulate } from '../../src/simulate/simulate.js';
 
@@ -41,7 +42,7 @@ test('a sampled worst case is not reported as a bound', () => {
 });
 
 test('a single run is reported as such', () => {
-  const { scope } = simulate(inventory, plan, 1);
+  const { scope } = simulate(inventory, plan, { runs: 1 });
   assert.match(scope.bound!, /^1 run over \d+ unknowns: the likely scenario alone$/);
   assert.is(scope.ranges, undefined);
 });

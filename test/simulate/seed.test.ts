@@ -56,10 +56,10 @@ test('chooses other combinations, the same ones each time, and leaves the fixed 
 });
 
 test('is reported in the scope if it made a selection, and gives the same bytes', () => {
-  const one = simulate(inventory, plan, 80, false, 7);
+  const one = simulate(inventory, plan, { runs: 80, seed: 7 });
   assert.is(one.scope.seed, 7);
   assert.match(one.scope.bound!, /^\d+ runs over .*, chosen with seed 7$/);
-  assert.is(JSON.stringify(simulate(inventory, plan, 80, false, 7)), JSON.stringify(one));
+  assert.is(JSON.stringify(simulate(inventory, plan, { runs: 80, seed: 7 })), JSON.stringify(one));
 });
 
 test('shuffles a list into a permutation', () => {

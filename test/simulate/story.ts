@@ -5,7 +5,8 @@ import { check } from '../../src/check.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import type { Report } from '../../src/model/report.js';
 import type { Impact, ImpactKind, Timeline } from '../../src/model/timeline.js';
-import { parseInput, type Read, read } from '../../src/read/read.js';
+import { type Read, read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { unaided } from './unaided.js';
 
 const example = (name: string) => readFileSync(new URL(`../../examples/master-reboot/${name}`, import.meta.url), 'utf8');

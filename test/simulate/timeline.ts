@@ -1,6 +1,7 @@
 /** Simulates a cluster and a plan that are written as users write them. */
 import type { Impact, ImpactKind, Timeline } from '../../src/model/timeline.js';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { unaided } from './unaided.js';
 
 const F5 = `    - { name: api, vendor: f5-bigip, fronts: kube-apiserver, members: [cp-1, cp-2, cp-3], serviceDownAction: none,

@@ -6,7 +6,7 @@ import { runToCompletion } from '../../src/simulate/explore/work.js';
 
 /** Simulates a plan. Mitigations are most of the work, so they are only simulated when a test reads them. */
 export function unaided(inventory: Inventory, plan: Plan): Timeline {
-  const played = (changes: boolean) => runToCompletion(simulationWork(inventory, plan, undefined, false, undefined, changes));
+  const played = (changes: boolean) => runToCompletion(simulationWork(inventory, plan, { changes }));
   let whole: Timeline | undefined;
   const asked = (name: 'counterfactuals' | 'written' | 'scope') => ({ enumerable: true, get: () => (whole ??= played(true))[name] });
   return Object.defineProperties(played(false), {

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Answers } from '../../src/model/answers.js';
-import { parseInput, read } from '../../src/read/read.js';
+import { read } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { simulate } from '../../src/simulate/simulate.js';
 
 const test = suite('what-if analysis');
@@ -14,7 +15,7 @@ function answers(inventory: string, plan: string): Answers {
     parseInput({ file: 'plan.yaml', text: plan }),
   ]);
   assert.ok(pairs[0], findings.map(({ message }) => message).join('; '));
-  return simulate(pairs[0].inventory, pairs[0].plan, undefined, true).answers!;
+  return simulate(pairs[0].inventory, pairs[0].plan, { answers: true }).answers!;
 }
 const example = (name: string) => readFileSync(new URL(`examples/master-reboot/${name}`, root), 'utf8');
 const incident = answers(example('inventory.yaml'), example('plan.yaml'));

@@ -11,7 +11,7 @@ import { NO_PROGRESS } from '../../src/project/progress.js';
 import { redactedLines } from '../../src/project/reporting/redact.js';
 import type { Parsed } from '../../src/read/fragment.js';
 import { kubectl } from '../../src/read/kubectl/kubectl.js';
-import { parseInput } from '../../src/read/read.js';
+import { parseInput } from '../../src/read/parse.js';
 import { locator } from '../../src/source/location.js';
 import { clusterObjects, planOf, rollingPatch } from '../bench/production-cluster.js';
 import { catalogueRules } from '../judge/rules.js';

@@ -28,17 +28,18 @@ export async function run([action = '', ...paths]: readonly string[], values: Va
       'usage: premortem baseline write|prune [PATH ...]',
     );
   const options = optionsOf(values);
-  const waiting = terminalProgress(values.quiet ?? false);
-  const analyze = (hooks: AnalysisHooks): Promise<Analysis> => analyzeProject(paths, options, waiting, { ...hooks, baseline: false });
+  const progress = terminalProgress(values.quiet ?? false);
+  const analyze = (hooks: AnalysisHooks): Promise<Analysis> =>
+    analyzeProject(paths, options, progress, { ...hooks, appliesBaselines: false });
   const desired = options.gitops || (action === 'write' && !paths.includes('-')) ? prepareLint(paths, options) : undefined;
   const rendered = desired && (options.gitops || desired.hasObjects) ? await analyze({ desired }) : undefined;
   // Without --gitops, only the findings about manifests are taken from them, unless there is nothing else that lint could check.
   const plain = options.gitops ? undefined : await analyze({});
-  const result = rendered && (plain?.broken ?? true) ? rendered : plain!;
-  waiting.end();
+  const result = rendered && (plain?.isInvalid ?? true) ? rendered : plain!;
+  progress.end();
   printRuleProblems(result.ruleProblems);
   // The findings of an unreadable input are unknown, so they could be neither pruned nor recorded.
-  if (result.broken)
+  if (result.isInvalid)
     throw new CommandError('an input could not be read, so the baseline was not changed', 'run premortem lint for details');
   if (action === 'prune') return prune(result, paths, values);
   const manifests = rendered && rendered !== result ? named(rendered).filter(({ finding }) => isManifestRule(finding.rule)) : [];

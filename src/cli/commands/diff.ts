@@ -10,9 +10,9 @@ import { optionsOf } from '../flags/options.js';
 /** Prints the differences between two versions. The exit status is 1 if a finding at or above the threshold is new or worse. */
 export async function run([base = '', head = '.']: readonly string[], values: Values): Promise<number> {
   const targets = outputTargets(values);
-  const waiting = terminalProgress(values.quiet ?? false);
-  const result = await diffProject(base, head, optionsOf(values), waiting);
-  waiting.end();
+  const progress = terminalProgress(values.quiet ?? false);
+  const result = await diffProject(base, head, optionsOf(values), progress);
+  progress.end();
   printRuleProblems(result.ruleProblems);
   for (const { format = 'pretty', output } of targets) {
     writeOutput(formatDiff(result, format as DiffFormat), output);

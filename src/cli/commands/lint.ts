@@ -16,40 +16,43 @@ import { optionsOf } from '../flags/options.js';
 
 /** Lints and prints the report. The exit status is 1 if a finding is at or above the threshold. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
-  const waiting = terminalProgress(values.quiet ?? false);
+  const progress = terminalProgress(values.quiet ?? false);
   const targets = outputTargets(values);
-  const result = await lintProject(paths, optionsOf(values), waiting, {
+  const result = await lintProject(paths, optionsOf(values), progress, {
     onFilesRead(parsed, config) {
       for (const { output } of targets) refuseOverwriting(output, inputPaths(parsed, config));
     },
   });
-  const sources = withRepairs(result);
-  const { report, passedOver, ignored } = result;
-  waiting.stage('printing');
-  const about = toolMetadata(result.rules);
-  const printed = async (format: string, output: string | undefined, room?: number) => {
+  const { report, unrecognizedFiles, ignored } = result;
+  const [sources, about] = [withRepairs(result), toolMetadata(result.rules)];
+
+  /** `room`: the most characters that the text may have. */
+  async function render(format: string, output: string | undefined, room?: number): Promise<string> {
     if (format === 'partial') return serializePartial({ ...result, sources }, about);
-    const look = outputCapabilities({ ...values, ...(output !== undefined && { output }) });
-    return formatReport({ report, sources, about: { ...about, ...(room !== undefined && { room }) } }, format as ReportFormat, look);
-  };
+    const display = outputCapabilities({ ...values, ...(output !== undefined && { output }) });
+    return formatReport({ report, sources, about: { ...about, ...(room !== undefined && { room }) } }, format as ReportFormat, display);
+  }
+
+  progress.stage('printing');
   const outputs: { readonly text: string; readonly file: string | undefined }[] = [];
-  for (const { format = result.share ? 'partial' : 'pretty', output } of targets)
-    outputs.push({ text: await printed(format, output), file: output });
-  const summary = targets.some(({ format }) => format === 'github') ? stepSummary() : undefined;
-  const summarised = summary === undefined ? '' : await printed('markdown', summary, SUMMARY_ROOM);
-  waiting.end();
+  for (const { format = result.shard ? 'partial' : 'pretty', output } of targets)
+    outputs.push({ text: await render(format, output), file: output });
+  const summaryFile = targets.some(({ format }) => format === 'github') ? stepSummary() : undefined;
+  const summary = summaryFile === undefined ? '' : await render('markdown', summaryFile, SUMMARY_ROOM);
+  progress.end();
+
   printRuleProblems(result.ruleProblems);
-  if (!values.quiet && passedOver.length > 0) note(`not read: ${listed(passedOver)}: no supported content`);
-  if (!values.quiet && ignored.length > 0) note(`git ignores ${listed(ignored)}: skipped unless passed explicitly`);
+  if (!values.quiet && unrecognizedFiles.length > 0) note(`not read: ${fileList(unrecognizedFiles)}: no supported content`);
+  if (!values.quiet && ignored.length > 0) note(`git ignores ${fileList(ignored)}: skipped unless passed explicitly`);
   for (const { text, file } of outputs) writeOutput(text, file);
   printFailureReason(result.failure, report, targets, values);
-  if (summary !== undefined) addToSummary(summary, summarised);
-  if (values.stats) printToStderr(stats(result.costs));
+  if (summaryFile !== undefined) addToSummary(summaryFile, summary);
+  if (values.stats) printToStderr(costTable(result.costs));
   return result.status;
 }
 
 /** A table of each rule's cost, slowest first. */
-function stats(costs: readonly Cost[]): string {
+function costTable(costs: readonly Cost[]): string {
   const width = Math.max(4, ...costs.map(({ rule }) => rule.length));
   const row = (name: string, steps: string, ms: string) => `${name.padEnd(width)}  ${steps.padStart(10)}  ${ms.padStart(9)}\n`;
   const rows = costs.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0) || b.steps - a.steps);
@@ -60,7 +63,7 @@ function stats(costs: readonly Cost[]): string {
   ].join('');
 }
 
-function listed(files: readonly string[]): string {
+function fileList(files: readonly string[]): string {
   const more = files.length - 3;
   return more > 1 ? `${files.slice(0, 3).join(', ')} and ${more} more` : files.join(', ');
 }

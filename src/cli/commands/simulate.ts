@@ -26,12 +26,12 @@ import { withRunbookOptions } from '../../project/discovery/runbooks.js';
 
 /** Prints the predicted timelines of the plans that are named; 0 where every one could be simulated. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
-  const waiting = terminalProgress(values.quiet ?? false);
+  const progress = terminalProgress(values.quiet ?? false);
   const { adapt, live, runs } = parseSimulateOptions(values);
   const seed = parseSeed(values);
   const config = loadConfiguration(values.config);
   const { parsed, problems, inventory } = withRunbookOptions(
-    discoverInputs(paths, values.inventory, config, waiting),
+    discoverInputs(paths, values.inventory, config, progress),
     runbookOptions(values),
   );
   // Findings of rules are not printed, but a step with an error must not look safe.
@@ -39,36 +39,36 @@ export async function run(paths: readonly string[], values: Values): Promise<num
   const rules = selectRules(known, values.only);
   refuseOverwriting(values.output, inputPaths(parsed, config));
   const printsTimeline = values.verbose === true || !(values.now !== undefined || values.at || values.cards || values.rehearse);
-  waiting.stage('simulating');
+  progress.stage('simulating');
   const work = checkIncrementally(parsed, rules, {
     adapt,
     // Of the short outputs, only --now uses the safe waits, which take many runs.
     answers: printsTimeline || values.format === 'json' || values.now !== undefined,
     ...seed,
-    ...(inventory !== undefined && { inventory }),
-    ...(runs !== undefined && { runs }),
+    inventory,
+    runs,
   });
-  const checked = await runWork(work, waiting);
-  const { sources, played } = checked;
-  waiting.end();
-  const mask = maskerFor(parsed, played);
+  const checked = await runWork(work, progress);
+  const { sources, simulated } = checked;
+  progress.end();
+  const mask = maskerFor(parsed, simulated);
   const shown = reportSources(parsed, sources, config.parsed(), mask);
   const accepted = loadBaselines(config.all());
-  const unmasked = applyPolicy(checked, [], {
+  const unmasked = applyPolicy(checked.report, [], {
     configuration: config,
     comments: withIncludes(parsed).flatMap((one) => suppressionsOf(one).suppressions),
     ignores: true,
     today: values.today ?? today(),
     baselines: accepted,
     locate: shown.locate,
-    home: (rule) => known.homes.get(rule),
+    folderOfRule: (rule) => known.homes.get(rule),
     // Only lint reports unused suppressions.
     isFullyChecked: () => false,
   });
   const report = maskReport(unmasked, mask);
   const look = outputCapabilities(values);
   if (report.timelines.length > 0) {
-    const besides = played.map(({ plan, inventory: cluster }) => mask(live(plan, cluster)));
+    const besides = simulated.map(({ plan, inventory: cluster }) => mask(live(plan, cluster)));
     const text =
       values.format === 'json'
         ? timelinesJson(

@@ -8,7 +8,7 @@ import type { StepResult } from '../../gate/verdict.js';
 import type { Gate } from '../../project/gate/gate.js';
 import { type Observation, observationOf } from '../../project/gate/inputs.js';
 import type { Progress } from '../../project/progress.js';
-import { parseInput } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import { collectDetails, type Details, formatTime, listResources } from '../collect/cluster.js';
 import type { Kubectl } from '../collect/kubectl.js';
 import { getServerVersion, listTogether } from '../collect/objects.js';

@@ -8,7 +8,7 @@ import { maskStrings, plannedValues } from '../versions/terraform.js';
 import { changedValues } from '../desired/values.js';
 import { valueAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
-import { parseInput } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import type { RepositoryChange } from '../change.js';
 import type { DerivedPlans } from './derived-plans.js';
 import type { Unjudged } from '../unjudged.js';

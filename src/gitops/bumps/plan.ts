@@ -7,7 +7,7 @@ import { nameOf } from '../desired/object.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Json } from '../../model/values.js';
 import { API_VERSION } from '../../read/native/kind.js';
-import { parseInput } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import type { Bump } from './find.js';
 
 const BUMP_PLAN = 'version-bump';

@@ -1,4 +1,4 @@
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { constraintsAmong } from '../../kubernetes/scheduler/constraints.js';
 import { NodeAffinity } from '../../kubernetes/scheduler/filters/node-affinity.js';
 import { NodeResourcesFit } from '../../kubernetes/scheduler/filters/node-resources-fit.js';

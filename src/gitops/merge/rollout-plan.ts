@@ -6,7 +6,7 @@ import { placeOf } from '../../model/place.js';
 import { workloadKey } from '../desired/workloads.js';
 import type { Parsed } from '../../read/fragment.js';
 import { API_VERSION } from '../../read/native/kind.js';
-import { parseInput } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import type { ClusterChange } from '../clusters.js';
 import { mergeOf } from './merge.js';
 import type { Restart } from './restarts.js';

@@ -5,7 +5,7 @@ import { type Audience, feltRank } from '../../model/impacts/audience.js';
 import type { Inventory, Service, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { dataEmptyDirOf } from '../pod-data.js';
-import { cached } from '../scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { dependentsOf, entryPointRank } from './dependents.js';
 import { type EntityId, entityId, serviceId, workloadId } from './entity.js';
 import { edgesOf } from './graph.js';

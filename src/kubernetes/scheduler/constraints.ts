@@ -1,6 +1,6 @@
 import type { PodAffinityTermDocument, TopologySpreadDocument } from '../../generated/documents.js';
 import { memoize } from '../../model/memoize.js';
-import { cached } from './cached.js';
+import { cached } from '../../model/cached.js';
 import type { PodTemplate } from './framework.js';
 import { isPerRevision, onlyItself, selectWorkloads } from './selection.js';
 import { HOSTNAME, ZONE } from './topology.js';

@@ -1,6 +1,6 @@
 import { labelOf } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
-import { cached } from './cached.js';
+import { cached } from '../../model/cached.js';
 import type { NamedNode } from './framework.js';
 
 export const HOSTNAME = 'kubernetes.io/hostname';

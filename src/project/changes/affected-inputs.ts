@@ -1,6 +1,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute } from 'node:path';
-import { mayBeJudgedBy, parseInput, read, recognized } from '../../read/read.js';
+import { read } from '../../read/read.js';
+import { mayUseAsInventory } from '../../read/inventory-files.js';
+import { isRecognized } from '../../read/documents.js';
+import { parseInput } from '../../read/parse.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';
 import { drillFiles, inventoriesByFolder } from '../discovery/drills.js';
 import { canonicalPath, isInputName } from '../discovery/files.js';
@@ -55,10 +58,10 @@ export function affectedInputs(gathered: DiscoveredInputs, configuration: Config
   // A runbook that a changed include has made invalid is in no pair.
   for (const document of parsed)
     if ([...(document.runbook?.included.keys() ?? [])].some(isChanged))
-      for (const { file } of parsed) if (file === document.file || mayBeJudgedBy(document, file)) touch(file);
+      for (const { file } of parsed) if (file === document.file || mayUseAsInventory(document, file)) touch(file);
   if (inventory === undefined)
-    for (const document of parsed.filter((one) => gone.some((file) => mayBeJudgedBy({ ...one, file: relativeToCwd(one.file) }, file))))
-      for (const { file } of parsed) if (file === document.file || mayBeJudgedBy(document, file)) touch(file);
+    for (const document of parsed.filter((one) => gone.some((file) => mayUseAsInventory({ ...one, file: relativeToCwd(one.file) }, file))))
+      for (const { file } of parsed) if (file === document.file || mayUseAsInventory(document, file)) touch(file);
   const kept = parsed.filter(
     ({ file, problems }) => here.has(file) || (problems.length > 0 && [...affectedFolders].some((home) => isBelow(file, home))),
   );
@@ -107,7 +110,7 @@ export function removedInputs({ parsed }: Pick<DiscoveredInputs, 'parsed'>, { ba
   const held = new Set(
     left.filter((file) => {
       const text = texts.get(was.get(file) ?? file);
-      return text !== undefined && recognized(parseInput({ file, text }));
+      return text !== undefined && isRecognized(parseInput({ file, text }));
     }),
   );
   return files.filter((file) => !here.has(file) || held.has(file));

@@ -7,7 +7,7 @@ import { withBaseConfiguration, type BaseConfiguration } from '../config/base-co
 import { baselinePath } from '../config/baselines.js';
 import { loadConfiguration, relativeToCwd, type Settings } from '../config/settings.js';
 import { drillFiles } from '../discovery/drills.js';
-import { isAtLeast, failOnThreshold, LOWERED_RULE } from '../policy/fail-on.js';
+import { isAtLeast, LOWERED_RULE, thresholdOf } from '../policy/fail-on.js';
 import { type Analysis, type AnalysisHooks, analyzeProject } from '../analyze.js';
 import type { Progress } from '../progress.js';
 import { inFolder } from './load-side.js';
@@ -24,7 +24,7 @@ export async function enforceBasePolicy(
   result: Analysis,
   paths: readonly string[],
   options: RunOptions,
-  waiting: Progress,
+  progress: Progress,
   hooks: Pick<AnalysisHooks, 'desired'>,
 ): Promise<Analysis> {
   const { since, report } = result;
@@ -32,30 +32,30 @@ export async function enforceBasePolicy(
   const isPolicyFile = policyFileMatcher(result, since.files);
   const others = since.files.filter((file) => !isPolicyFile(file));
   if (others.length === 0 || others.length === since.files.length) return result;
-  const there = checkOutRevision(since.base, true);
+  const checkout = checkOutRevision(since.base, true);
   try {
-    const former = loadBaseConfiguration(there.folder, there.root, options.config);
-    const files = others.filter((file) => !drillFiles(former.settingsOf(file)).includes(file));
+    const baseConfig = loadBaseConfiguration(checkout.folder, checkout.root, options.config);
+    const files = others.filter((file) => !drillFiles(baseConfig.settingsOf(file)).includes(file));
     if (files.length === 0) return result;
     const { changedSince: _, ...rest } = options;
     // A first baseline accepts existing findings, not those that the same change introduces.
-    const known = [...result.baselines.map(({ file }) => file), baselinePath(former.settingsOf('.'))];
-    const then = await analyzeProject(paths, rest, waiting, {
+    const baselineFiles = [...result.baselines.map(({ file }) => file), baselinePath(baseConfig.settingsOf('.'))];
+    const underBasePolicy = await analyzeProject(paths, rest, progress, {
       ...hooks,
       since: { ...since, files },
-      as: (now) => withBaseConfiguration(now, former),
-      baseline: known.some((file) => existsSync(resolve(there.folder, file))),
+      overrideConfiguration: (current) => withBaseConfiguration(current, baseConfig),
+      appliesBaselines: baselineFiles.some((file) => existsSync(resolve(checkout.folder, file))),
     });
-    const failing = (one: Analysis, as: Pick<Analysis['configuration'], 'of'>) =>
-      one.report.findings.filter((finding) => {
-        const limit = options.failOn ?? failOnThreshold(as.of(relativeToCwd(finding.evidence[0].place.file)), finding.rule);
+    const failing = ({ report: { findings }, configuration: config }: Analysis) =>
+      findings.filter((finding) => {
+        const limit = thresholdOf({ options, config }, finding);
         return (
           (!/^(?:input|suppression)\//.test(finding.rule) || finding.rule === 'suppression/grown') && isAtLeast(finding.severity, limit)
         );
       });
-    const failingNow = new Set(failing(result, result.configuration).map(keyOf));
-    const failingBefore = failing(then, then.configuration).filter((finding) => !failingNow.has(keyOf(finding)));
-    const ruleProblems = uniqueProblems([...result.ruleProblems, ...then.ruleProblems]);
+    const failingNow = new Set(failing(result).map(keyOf));
+    const failingBefore = failing(underBasePolicy).filter((finding) => !failingNow.has(keyOf(finding)));
+    const ruleProblems = uniqueProblems([...result.ruleProblems, ...underBasePolicy.ruleProblems]);
     if (failingBefore.length === 0) return { ...result, ruleProblems };
     const open = new Set(report.findings.map((finding) => `${finding.severity}${keyOf(finding)}`));
     const isOpen = (finding: Finding) => open.has(`${finding.severity}${keyOf(finding)}`);
@@ -69,12 +69,12 @@ export async function enforceBasePolicy(
       report: { ...report, findings, summary: { ...report.summary, ...summarize(findings) } },
       sources: {
         ...sources,
-        locate: (place) => (own.has(place.file) ? sources : then.sources).locate(place),
-        line: (file, n) => sources.line(file, n) ?? then.sources.line(file, n),
+        locate: (place) => (own.has(place.file) ? sources : underBasePolicy.sources).locate(place),
+        line: (file, n) => sources.line(file, n) ?? underBasePolicy.sources.line(file, n),
       },
     };
   } finally {
-    there.remove();
+    checkout.remove();
   }
 }
 
@@ -97,12 +97,12 @@ function policyFileMatcher({ configuration: config }: Analysis, files: readonly 
 function loadBaseConfiguration(folder: string, root: string, named: string | undefined): BaseConfiguration {
   // If the named configuration did not exist then, use the current one.
   const config = loadConfiguration(named === undefined || existsSync(resolve(folder, named)) ? named : resolve(named), root);
-  const known = new Map<string, Settings>();
+  const baselineFiles = new Map<string, Settings>();
   return {
     folder,
     settingsOf(file) {
-      const settings = known.get(file) ?? inFolder(folder, () => config.of(relativeToCwd(file)));
-      known.set(file, settings);
+      const settings = baselineFiles.get(file) ?? inFolder(folder, () => config.of(relativeToCwd(file)));
+      baselineFiles.set(file, settings);
       return settings;
     },
   };

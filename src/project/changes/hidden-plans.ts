@@ -4,7 +4,7 @@ import type { Finding } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
-import { parseInput } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import { matchesPath } from '../../source/paths.js';
 import { relativeToCwd } from '../config/settings.js';
 import { canonicalPath, isInputName } from '../discovery/files.js';

@@ -24,13 +24,13 @@ export interface SideLocation {
 }
 
 /** Reads one side without simulating or applying rules. */
-export async function readSide(where: SideLocation, options: ProjectOptions, waiting: Progress, ways: AnalysisHooks = {}) {
+export async function readSide(where: SideLocation, options: ProjectOptions, progress: Progress, hooks: AnalysisHooks = {}) {
   let pairs: LoadedSide['pairs'] = [];
   const read = (all: LoadedSide['pairs']) => {
     pairs = all;
     return [];
   };
-  const first = await analyzeSide(where, options, waiting, { ...ways, pairs: read });
+  const first = await analyzeSide(where, options, progress, { ...hooks, selectPairs: read });
   return { ...first, pairs };
 }
 
@@ -49,8 +49,8 @@ export function inFolder<T>(folder: string, run: () => T): T {
 export async function analyzeSide(
   where: SideLocation,
   options: ProjectOptions,
-  waiting: Progress,
-  ways: AnalysisHooks = {},
+  progress: Progress,
+  hooks: AnalysisHooks = {},
 ): Promise<Omit<AnalyzedSide, 'declares'>> {
   const here = process.cwd();
   try {
@@ -58,8 +58,8 @@ export async function analyzeSide(
     const result = await analyzeProject(
       where.paths,
       options.config === undefined ? options : { ...options, config: configFrom(options.config, where, here) },
-      waiting,
-      { ...ways, mitigations: false, ...(where.root !== undefined && { top: where.root }) },
+      progress,
+      { ...hooks, mitigations: false, root: where.root },
     );
     const settings = new Map<string, Settings>();
     const settingsOf = (file: string): Settings => {

@@ -1,12 +1,13 @@
-import type { Options } from '../../check.js';
-import type { Rule } from '../../judge/rule/rule.js';
+import type { JudgedPair } from '../../check.js';
 import type { Finding } from '../../model/finding.js';
 import type { Parsed } from '../../read/fragment.js';
-import { holdsFacts, parseInput, type Read, read, recognized } from '../../read/read.js';
+import type { Pair } from '../../read/pairing.js';
+import { read } from '../../read/read.js';
+import { holdsFacts, isRecognized } from '../../read/documents.js';
+import { parseInput } from '../../read/parse.js';
 import { relativeToCwd } from '../config/settings.js';
-import { type FleetTask, judgePairs } from '../workers/fleet.js';
+import type { DiscoveredInputs } from '../discovery/discover.js';
 import { type ChangeSet, readFileAtCommit } from './git.js';
-import type { Progress } from '../progress.js';
 import { changedFileMatcher, removedInputs } from './affected-inputs.js';
 
 /**
@@ -15,43 +16,39 @@ import { changedFileMatcher, removedInputs } from './affected-inputs.js';
  */
 export async function lostFacts(
   findings: readonly Finding[],
-  pairs: Read['pairs'],
-  parsed: readonly Parsed[],
+  pairs: readonly Pair[],
+  { parsed, inventory: override }: DiscoveredInputs,
   since: ChangeSet,
-  rules: readonly Rule[],
-  task: FleetTask,
-  options: Options,
-  waiting: Progress,
+  judge: (pairs: readonly Pair[]) => Promise<JudgedPair[]>,
 ): Promise<(finding: Finding) => boolean> {
   const isChanged = changedFileMatcher(since.files);
-  const gone = removedInputs({ parsed }, since);
-  const asked = pairs.filter(
+  const removed = removedInputs({ parsed }, since);
+  const affected = pairs.filter(
     ({ plan, inventory }) =>
-      (gone.length > 0 || inventory.files.some(isChanged)) &&
+      (removed.length > 0 || inventory.files.some(isChanged)) &&
       findings.some(
         (finding) => finding.missing && (finding.plan ?? plan.name) === plan.name && (finding.cluster ?? inventory.name) === inventory.name,
       ),
   );
-  if (asked.length === 0) return () => false;
-  const facts = before(parsed, gone, since, isChanged);
+  if (affected.length === 0) return () => false;
+  const facts = before(parsed, removed, since, isChanged);
   const plans = parsed.filter((one) => !holdsFacts(one));
-  const then = read([...plans, ...facts], options.inventory ? { inventory: options.inventory } : {});
-  const alone = read(facts.map((one) => ({ ...one, factsOnly: true as const }))).inventories;
-  const again = asked.flatMap(({ plan, inventory: { name } }) => {
+  const baseInputs = read([...plans, ...facts], { inventory: override });
+  const baseInventories = read(facts.map((one) => ({ ...one, factsOnly: true as const }))).inventories;
+  const basePairs = affected.flatMap(({ plan, inventory: { name } }) => {
     const inventory =
-      then.pairs.find((pair) => pair.plan.name === plan.name && pair.inventory.name === name)?.inventory ??
-      alone.find((one) => one.name === name);
+      baseInputs.pairs.find((pair) => pair.plan.name === plan.name && pair.inventory.name === name)?.inventory ??
+      baseInventories.find((one) => one.name === name);
     return inventory ? [{ plan, inventory }] : [];
   });
-  const few = { changes: false } as const;
-  const judged = await judgePairs(again, rules, { ...task, options: { ...task.options, ...few } }, { ...options, ...few }, waiting);
+  const judged = await judge(basePairs);
   const known = new Map<string, number>();
-  for (const one of [...then.findings, ...judged.flatMap((pair) => pair.judged.findings)])
+  for (const one of [...baseInputs.findings, ...judged.flatMap((pair) => pair.judged.findings)])
     if (one.missing) known.set(factOf(one), one.count ?? 1);
-  const played = new Set(again.map(({ plan, inventory }) => JSON.stringify([plan.name, inventory.name])));
+  const simulated = new Set(basePairs.map(({ plan, inventory }) => JSON.stringify([plan.name, inventory.name])));
   return (finding) => {
     const { plan, cluster, missing, count = 1 } = finding;
-    if (!missing || (plan !== undefined && !played.has(JSON.stringify([plan, cluster])))) return false;
+    if (!missing || (plan !== undefined && !simulated.has(JSON.stringify([plan, cluster])))) return false;
     return (known.get(factOf(finding)) ?? 0) < count;
   };
 }
@@ -62,7 +59,7 @@ const factOf = ({ plan, cluster, missing }: Finding): string => JSON.stringify([
 /** The previous content of the inventory files, including deleted ones, under their current names. */
 function before(
   parsed: readonly Parsed[],
-  gone: readonly string[],
+  removed: readonly string[],
   { base, was }: ChangeSet,
   isChanged: (file: string) => boolean,
 ): Parsed[] {
@@ -74,11 +71,11 @@ function before(
     return [{ ...parseInput({ file: one.file, text }), ...(factsOnly && { factsOnly }), ...(inventory && { inventory }) }];
   });
   const renamed = new Set(was.values());
-  const taken = gone.flatMap((file): Parsed[] => {
+  const taken = removed.flatMap((file): Parsed[] => {
     if (renamed.has(file)) return [];
     const text = readFileAtCommit(base, file);
     const one = text === undefined ? undefined : parseInput({ file, text });
-    return one && recognized(one) ? [{ ...one, factsOnly: true }] : [];
+    return one && isRecognized(one) ? [{ ...one, factsOnly: true }] : [];
   });
   return [...there, ...taken];
 }

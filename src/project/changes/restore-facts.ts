@@ -2,7 +2,7 @@ import { restoreRemovedFacts as recalled } from '../../compare/restored-facts.js
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { isNative } from '../../read/native/kind.js';
-import type { Read } from '../../read/read.js';
+import type { Pair } from '../../read/pairing.js';
 import { isUserFile } from '../discovery/drills.js';
 import type { Analysis } from '../analyze.js';
 
@@ -10,9 +10,9 @@ const MAX_NAMED = 5;
 
 /** The pairs whose inventory lost facts, with those facts restored, and the names of the facts. */
 export function findRemovedFacts(
-  before: Pick<Analysis, 'played' | 'inventories'>,
-  pairs: Read['pairs'],
-): { readonly pairs: Read['pairs']; readonly facts: readonly string[] } {
+  before: Pick<Analysis, 'simulated' | 'inventories'>,
+  pairs: readonly Pair[],
+): { readonly pairs: readonly Pair[]; readonly facts: readonly string[] } {
   const facts = new Set<string>();
   const found = pairs.flatMap(({ plan, inventory }) => {
     const was = knownBefore(before, { plan, inventory });
@@ -25,7 +25,7 @@ export function findRemovedFacts(
 }
 
 /** All pairs, with any removed facts restored. */
-export function restoreRemovedFacts(before: Pick<Analysis, 'played' | 'inventories'>, pairs: Read['pairs']): Read['pairs'] {
+export function restoreRemovedFacts(before: Pick<Analysis, 'simulated' | 'inventories'>, pairs: readonly Pair[]): readonly Pair[] {
   return pairs.map((pair) => findRemovedFacts(before, [pair]).pairs[0] ?? pair);
 }
 
@@ -52,10 +52,10 @@ export const changedRulesRemarks = (terms: readonly string[]): string[] =>
 
 /** A cluster's previous inventory: that of the same plan, or else in the same file, or else the only one with its name. */
 function knownBefore(
-  { played, inventories }: Pick<Analysis, 'played' | 'inventories'>,
-  { plan, inventory: { name, at } }: Read['pairs'][number],
+  { simulated, inventories }: Pick<Analysis, 'simulated' | 'inventories'>,
+  { plan, inventory: { name, at } }: Pair,
 ): Inventory | undefined {
-  const same = played.find(({ written, inventory }) => written.name === plan.name && inventory.name === name);
+  const same = simulated.find(({ written, inventory }) => written.name === plan.name && inventory.name === name);
   const named = inventories.filter((one) => one.name === name);
   return same?.inventory ?? named.find((one) => one.at.file === at.file) ?? (named.length === 1 ? named[0] : undefined);
 }

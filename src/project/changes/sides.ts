@@ -5,7 +5,8 @@ import type { Acceptance, Difference, Side } from '../../compare/difference.js';
 import { plural } from '../../report/text/phrases.js';
 import { firstOf } from '../../model/list.js';
 import { isNative } from '../../read/native/kind.js';
-import { holdsFacts, mayBeJudgedBy } from '../../read/read.js';
+import { mayUseAsInventory } from '../../read/inventory-files.js';
+import { holdsFacts } from '../../read/documents.js';
 import { suppressionsOf } from '../../read/suppressions.js';
 import { relativeToCwd, type Settings } from '../config/settings.js';
 import { removedDrills, isUserFile } from '../discovery/drills.js';
@@ -161,8 +162,8 @@ function droppedInventories(old: AnalyzedSide, now: AnalyzedSide): string[] {
     if (one.inventory === undefined || !one.documents.some((document) => isNative(document, 'ChangePlan'))) continue;
     const [was, is] = [old, now].map((side) => side.settingsOf(one.file).inventory?.map(({ value }) => value));
     const isJudgedBy = (inventory: readonly string[] | undefined, file: string) =>
-      mayBeJudgedBy({ ...one, inventory: inventory ?? [relativeToCwd(dirname(one.file)).replace(/^\.$/, '')] }, file);
-    for (const { written, inventory } of now.played)
+      mayUseAsInventory({ ...one, inventory: inventory ?? [relativeToCwd(dirname(one.file)).replace(/^\.$/, '')] }, file);
+    for (const { written, inventory } of now.simulated)
       if (was && written.at.file === one.file && written.inventory.length === 0)
         for (const file of inventory.files) if (isJudgedBy(was, file) && !isJudgedBy(is, file)) files.add(file);
   }

@@ -1,4 +1,4 @@
-import type { Read } from '../../read/read.js';
+import type { Pair } from '../../read/pairing.js';
 import type { Analysis } from '../analyze.js';
 
 /** Skipping fewer unchanged pairs does not pay for reading the files first. */
@@ -6,14 +6,14 @@ const MIN_UNCHANGED = 4;
 
 /** The inputs of one side, before simulation. */
 export interface LoadedSide extends Pick<Analysis, 'parsed' | 'configuration' | 'baselines' | 'rules'> {
-  readonly pairs: Read['pairs'];
+  readonly pairs: readonly Pair[];
 }
 
 /**
  * Matches the pairs whose files are identical on both sides, so that they need no analysis. Matches none if a configuration, baseline or
  * rule differs.
  */
-export function unchangedPairMatcher(before: LoadedSide, after: LoadedSide): (pair: Read['pairs'][number]) => boolean {
+export function unchangedPairMatcher(before: LoadedSide, after: LoadedSide): (pair: Pair) => boolean {
   if (policyKey(before) !== policyKey(after)) return () => false;
   const [old, now] = [before, after].map(({ parsed }) => new Map(parsed.map(({ file, source }) => [file, source.text])));
   // A runbook also depends on the files that it includes.
@@ -26,9 +26,9 @@ export function unchangedPairMatcher(before: LoadedSide, after: LoadedSide): (pa
   return unchanged.size < MIN_UNCHANGED ? () => false : (pair) => unchanged.has(keyOf(pair));
 }
 
-const filesOf = ({ plan, inventory }: Read['pairs'][number]): string[] => [plan.at.file, ...inventory.files];
+const filesOf = ({ plan, inventory }: Pair): string[] => [plan.at.file, ...inventory.files];
 
-const keyOf = (pair: Read['pairs'][number]): string => JSON.stringify([pair.plan.name, pair.inventory.name, filesOf(pair)]);
+const keyOf = (pair: Pair): string => JSON.stringify([pair.plan.name, pair.inventory.name, filesOf(pair)]);
 
 /** A key over the inputs that affect every finding. */
 const policyKey = ({ configuration, baselines, rules }: LoadedSide): string =>

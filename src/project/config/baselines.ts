@@ -5,7 +5,7 @@ import type { Finding } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
 import { readBaseline } from '../../read/baseline.js';
 import type { Parsed } from '../../read/fragment.js';
-import { parseInput } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import { readTextFile, normalizePath } from '../discovery/files.js';
 import { type ChangeSet, readFileAtCommit } from '../changes/git.js';
 import { isSymlink, firstProblemPosition } from '../discovery/unrecognized.js';

@@ -6,7 +6,7 @@ import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { readConfig } from '../../read/config.js';
 import type { Parsed } from '../../read/fragment.js';
-import { parseInput } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import { CommandError } from '../errors.js';
 import { canonicalPath, readTextFile, normalizePath } from '../discovery/files.js';
 import { isSymlink, firstProblemPosition } from '../discovery/unrecognized.js';

@@ -9,7 +9,9 @@ import type { Inventory } from '../../model/inventory.js';
 import { COMMANDS_FILE } from '../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
 import { API_VERSION, isNative } from '../../read/native/kind.js';
-import { holdsFacts, parseInput, read } from '../../read/read.js';
+import { read } from '../../read/read.js';
+import { holdsFacts } from '../../read/documents.js';
+import { parseInput } from '../../read/parse.js';
 
 /** What to simulate instead of the project's plans and configured drills. */
 export interface AdHocPlans {

@@ -1,7 +1,7 @@
 import type { Finding } from '../../model/finding.js';
 import type { Parsed } from '../../read/fragment.js';
 import { INITIAL_NAMESPACES } from '../../read/partial-dumps.js';
-import { REDACTED } from '../../read/read.js';
+import { REDACTED } from '../../read/parse.js';
 import { bundleOf, clusterFolderOf } from './bundles.js';
 import { fileProblem } from './file-problem.js';
 

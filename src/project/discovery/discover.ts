@@ -3,7 +3,8 @@ import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
-import { holdsFacts, usesSiblingFiles, references } from '../../read/read.js';
+import { usesSiblingFiles, inventoryReferences } from '../../read/inventory-files.js';
+import { holdsFacts } from '../../read/documents.js';
 import { canonicalPath, refuseTwoStdins, STDIN } from './files.js';
 import { isDocument } from '../../source/file-names.js';
 import { bundleGaps, isRedactedResource } from './bundle-gaps.js';
@@ -24,7 +25,7 @@ export interface DiscoveredInputs {
   readonly parsed: readonly Parsed[];
   readonly problems: readonly Finding[];
   /** Files in scanned folders that have no supported content. */
-  readonly passedOver: readonly string[];
+  readonly unrecognizedFiles: readonly string[];
   /** Documents, and folders with documents, that were not read because git ignores them. */
   readonly ignored?: readonly string[];
   /** The files that `--inventory` selects, if it was given. */
@@ -59,7 +60,7 @@ export function discoverInputs(
   if (override === undefined) {
     // `parsed` grows during the loop, because a referenced file may contain plans with further references.
     for (const [i, document] of parsed.entries()) {
-      for (const { value, place } of references(document)) follow(value, place);
+      for (const { value, place } of inventoryReferences(document)) follow(value, place);
       const settings = configuration.of(relativeToCwd(document.file));
       // The folder of a runbook is often full of unrelated YAML, so a cluster that is named takes its place.
       if (document.runbook && named.length > 0) parsed[i] = { ...document, inventory: named };
@@ -78,8 +79,8 @@ export function discoverInputs(
           for (const file of isGlob(one) ? glob(one) : [one]) take(file);
     }
   }
-  const { passedOver, notes } = reviewSkippedFiles(loader, configuration);
-  return { parsed, problems, passedOver, ignored: [...loader.gitIgnored], inventory: override, asked, notes };
+  const { unrecognizedFiles, notes } = reviewSkippedFiles(loader, configuration);
+  return { parsed, problems, unrecognizedFiles, ignored: [...loader.gitIgnored], inventory: override, asked, notes };
 
   function follow(reference: string, place: Place): void {
     reach(place.file === STDIN || isAbsolute(reference) ? reference : join(dirname(place.file), reference), reference, place);
@@ -100,7 +101,7 @@ export function discoverInputs(
 function reviewSkippedFiles(
   { known, parsed, problems, unrecognized, unconfigured }: Loader,
   configuration: Configuration,
-): Pick<Required<DiscoveredInputs>, 'passedOver' | 'notes'> {
+): Pick<Required<DiscoveredInputs>, 'unrecognizedFiles' | 'notes'> {
   // An unparsable file beside valid input may be a truncated plan or dump, so it must not be skipped.
   const beside = new Set(parsed.map(({ file }) => dirname(file)));
   const mayBeInput = (one: Parsed): boolean => {
@@ -133,7 +134,9 @@ function reviewSkippedFiles(
   const tables = rest.filter(({ source }) => isTable(source.text));
   const others = rest.filter((one) => !isUnfetched(one) && !tables.includes(one) && !bundleOf(one.file));
   const suspect = others.filter(({ file }) => beside.has(dirname(file)) && !isSymlink(file)).flatMap((one) => unreadFileFinding(one) ?? []);
-  const passedOver = others.map(({ file }) => file).filter((file) => !suspect.some(({ evidence }) => evidence[0].place.file === file));
+  const unrecognizedFiles = others
+    .map(({ file }) => file)
+    .filter((file) => !suspect.some(({ evidence }) => evidence[0].place.file === file));
   problems.push(...suspect.filter(({ severity }) => severity === 'error'));
   const notes = [
     ...suspect.filter(({ severity }) => severity !== 'error'),
@@ -142,7 +145,7 @@ function reviewSkippedFiles(
     ...unfetched(rest.filter(isUnfetched)),
     ...tables.map(({ file }) => ({ ...fileProblem(file, TABLE), severity: 'info' as const })),
   ];
-  return { passedOver, notes };
+  return { unrecognizedFiles, notes };
 }
 
 /** Every file that was read, including configuration. No output may overwrite one. */

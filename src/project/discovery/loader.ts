@@ -5,7 +5,9 @@ import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isObservation } from '../../read/native/kind.js';
-import { looksLikeInput, usesSiblingFiles, parseInput, recognized, invalidInput } from '../../read/read.js';
+import { usesSiblingFiles } from '../../read/inventory-files.js';
+import { looksLikeInput, isRecognized } from '../../read/documents.js';
+import { parseInput, invalidInput } from '../../read/parse.js';
 import { type Candidate, containsInputs, canonicalPath, isSkippedName, isInputName, readTextFile, normalizePath, walk } from './files.js';
 import { trackedIgnoredFiles } from '../changes/git.js';
 import { isUnrecognized, firstProblemPosition } from './unrecognized.js';
@@ -111,13 +113,13 @@ export function createLoader(configuration: Configuration, progress: Progress, b
     const runbook = factsOnly || streamed || isZip(text ?? '') ? undefined : loadRunbook(file, content, asked && !place, configuration);
     const unsupported = asked && !runbook && !streamed && text !== undefined ? unsupportedFormat(file, text) : undefined;
     if (runbook) result = workbook && 'sheets' in workbook ? withSheets(runbook, workbook) : runbook;
-    else if (unsupported && !recognized(parseInput({ file, text: text! })))
+    else if (unsupported && !isRecognized(parseInput({ file, text: text! })))
       problems.push(fileProblem(file, cannotRead(file, unsupported), place));
     else if (typeof content !== 'string' && content.spoiled) {
       const whole = parseInput({ file, text: content.spoiled.text });
       const broken = invalidInput(whole, content.spoiled.at, content.why);
       if (place && asked && isUnrecognized(whole) && !looksLikeInput(broken)) refuse(file, place, content.why);
-      else if (asked || recognized(whole) || looksLikeInput(broken)) result = broken;
+      else if (asked || isRecognized(whole) || looksLikeInput(broken)) result = broken;
       else unrecognized.push(broken);
     } else if (typeof content !== 'string') problems.push(fileProblem(file, cannotRead(file, content.why), place));
     else {

@@ -1,7 +1,7 @@
 import { dirname, relative, resolve } from 'node:path';
 import type { ChartRenderer } from '../../runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
-import { parseInput } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import { normalizePath } from './files.js';
 import renderChart from './render-chart.js';
 

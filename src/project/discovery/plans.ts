@@ -15,13 +15,13 @@ export function discoverPlans(
   paths: readonly string[],
   options: RunOptions,
   config: Configuration,
-  waiting: Progress,
-  { since, before, desired }: AnalysisHooks = {},
+  progress: Progress,
+  { since, baseSettings, desired }: AnalysisHooks = {},
 ): DiscoveredInputs {
-  if (hasAdHocPlans(options)) return discoverAdHocInputs(paths, options, config, waiting, desired);
-  const found = withRunbookOptions(discoverInputs(paths, options.inventory, config, waiting, before, desired), options);
+  if (hasAdHocPlans(options)) return discoverAdHocInputs(paths, options, config, progress, desired);
+  const found = withRunbookOptions(discoverInputs(paths, options.inventory, config, progress, baseSettings, desired), options);
   const selected = since ? withHiddenPlanFindings(affectedInputs(found, config, since), found, paths, since) : found;
-  const plans = withDrills(desired?.overlay(selected) ?? selected, config, paths, before);
+  const plans = withDrills(desired?.overlay(selected) ?? selected, config, paths, baseSettings);
   if (desired) return { ...plans, parsed: [...plans.parsed, ...desired.extraPlans(plans, config)] };
   return since ? plans : withRunbookHint(plans, paths);
 }

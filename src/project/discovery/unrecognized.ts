@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
-import { looksLikeInput, recognized } from '../../read/read.js';
+import { looksLikeInput, isRecognized } from '../../read/documents.js';
 import { locator } from '../../source/location.js';
 import { mentionsBalancer } from '../../balancers/detect.js';
 import { INCOMPLETE_OUTPUT } from '../../source/terminal.js';
@@ -14,7 +14,7 @@ import { isDocument } from '../../source/file-names.js';
  * Whether a file has no supported content. A reference or link can lead to any file (`extends: ../.netrc`), so such content is never
  * printed unless the file was named on the command line.
  */
-export const isUnrecognized = (parsed: Parsed): boolean => !recognized(parsed) && !looksLikeInput(parsed);
+export const isUnrecognized = (parsed: Parsed): boolean => !isRecognized(parsed) && !looksLikeInput(parsed);
 
 /** Whether a path is a link to something else. */
 export function isSymlink(file: string): boolean {

@@ -15,8 +15,8 @@ import { scriptOf } from '../../repair/runbook/script.js';
 import type { Work } from '../../simulate/explore/work.js';
 import { executionsOf, leafExecutions } from '../../simulate/plan/executions.js';
 import { normalizePath } from '../discovery/files.js';
-import { isAtLeast } from '../policy/fail-on.js';
-import { type Files, type FixContext, lintPairs, readFiles, reportOf, thresholdOf } from './linter.js';
+import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
+import { type Files, type FixContext, lintPairs, readFiles, reportOf } from './linter.js';
 
 const RESTORES = 'it restores what it has cordoned, stopped, moved or disabled.';
 const SCRIPT_ABORT = [`If it fails or is interrupted, ${RESTORES}`];

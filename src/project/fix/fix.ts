@@ -12,10 +12,10 @@ import type { Work } from '../../simulate/explore/work.js';
 import { hasAdHocPlans } from '../discovery/ad-hoc-plans.js';
 import { isUserFile } from '../discovery/drills.js';
 import { CommandError } from '../errors.js';
-import { failureReason } from '../policy/fail-on.js';
+import { failureReason, thresholdOf } from '../policy/fail-on.js';
 import { maskerFor, maskReport } from '../reporting/secrets.js';
 import { type Emitted, emitPlan, type Language } from './emit.js';
-import { type Files, type FixContext, lintChanges, type LintedVersion, lintPairs, readFiles, reportOf, thresholdOf } from './linter.js';
+import { type Files, type FixContext, lintChanges, type LintedVersion, lintPairs, readFiles, reportOf } from './linter.js';
 import { runbookFix } from './runbook.js';
 
 export interface ProjectFix {
@@ -62,10 +62,10 @@ function* fixPlan(context: FixContext, original: LintedVersion): Work<{ fix: Pla
 export function* fixProject(context: FixContext, language?: Language): Work<ProjectFix> {
   const isAdHoc = hasAdHocPlans(context.options);
   const written = readFiles(context, context.inputs.parsed);
-  const { report: inputReport, sources: unpaired, wrong } = reportOf(context, { files: written, pairs: [], judged: [] });
+  const { report: inputReport, sources: unpaired, hasPolicyErrors } = reportOf(context, { files: written, pairs: [], judged: [] });
   const mask = maskerFor(written.parsed, written.read.pairs);
   const sources = { ...unpaired, mask, line: (file: string, n: number) => mask(unpaired.line(file, n)) };
-  if (wrong || inputReport.invalid || context.inputs.problems.length > 0)
+  if (hasPolicyErrors || inputReport.invalid || context.inputs.problems.length > 0)
     return { plans: [], changes: [], isAdHoc, emitted: [], report: maskReport(inputReport, mask), sources, status: 2 };
 
   // The steps of a runbook differ between clusters, so each is fixed separately.

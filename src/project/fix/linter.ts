@@ -1,20 +1,20 @@
 /** Lints edited versions of a plan in memory, under the project's configuration. */
 import { buildReport, type JudgedPair, judgePair, readInputs } from '../../check.js';
-import type { Finding } from '../../model/finding.js';
 import { samePlace } from '../../model/place.js';
 import type { Plan } from '../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
-import { parseInput, type Read } from '../../read/read.js';
+import type { Read } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import { openRunbook } from '../../runbooks/open.js';
 import type { Change } from '../../repair/change.js';
 import { type EditFailure, editFailure } from '../../repair/edit.js';
 import { assess, type Pair } from '../../repair/fix/assessment.js';
 import type { Version } from '../../repair/fix/search.js';
 import type { Work } from '../../simulate/explore/work.js';
-import { type Configuration, type FailOn, relativeToCwd } from '../config/settings.js';
+import type { Configuration } from '../config/settings.js';
 import type { DiscoveredInputs } from '../discovery/discover.js';
 import type { RunOptions } from '../options.js';
-import { failOnThreshold, isAtLeast } from '../policy/fail-on.js';
+import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
 import { unmaskedReport } from '../policy/final-report.js';
 import { type Ruleset, selectRules } from '../rules/ruleset.js';
 
@@ -38,19 +38,16 @@ export interface LintedVersion extends Version {
 
 export const readFiles = ({ options, inputs: { inventory }, ruleset }: FixContext, parsed: readonly Parsed[]): Files => ({
   parsed,
-  read: readInputs(parsed, { today: options.today, ...(inventory && { inventory }) }, ruleset.rules),
+  read: readInputs(parsed, { today: options.today, inventory }, ruleset.rules),
 });
-
-export const thresholdOf = ({ options, config }: FixContext, { rule, evidence }: Finding): FailOn =>
-  options.failOn ?? failOnThreshold(config.of(relativeToCwd(evidence[0].place.file)), rule);
 
 export function reportOf(
   context: FixContext,
   { files, pairs, judged }: Omit<LintedVersion, 'assessment'>,
 ): ReturnType<typeof unmaskedReport> {
-  const { inputs, config, ruleset, paths, options } = context;
+  const { inputs, ruleset, options } = context;
   const checked = buildReport({ ...files.read, pairs }, judged, selectRules(ruleset, options.only));
-  return unmaskedReport(checked, { ...inputs, parsed: files.parsed }, config, ruleset, paths, options);
+  return unmaskedReport(checked, { ...context, inputs: { ...inputs, parsed: files.parsed } });
 }
 
 /** `runs` limits the scenarios. Mitigations are only simulated `withAdvice`. */

@@ -6,7 +6,8 @@ import type { Fragment, Parsed } from '../../read/fragment.js';
 import { Remarks } from '../../read/join/remarks.js';
 import { cursorOf } from '../../read/kubectl/cursor.js';
 import { isSnapshot, snapshotErrors } from '../../read/kubectl/snapshot.js';
-import { parseInput, readFile } from '../../read/read.js';
+import { readFile } from '../../read/documents.js';
+import { parseInput } from '../../read/parse.js';
 import type { Sources } from '../../report/reporter.js';
 import { locator } from '../../source/location.js';
 import type { Configuration } from '../config/settings.js';
@@ -69,7 +70,7 @@ export function discoverFacts(
   const named = paths.length > 0 ? paths : configuredInventories(config);
   // A container often starts in the root directory.
   if (named.length === 0 && parse(resolve()).base === '')
-    return { parsed: [], problems: [], passedOver: [], inventory: undefined, asked: new Set() };
+    return { parsed: [], problems: [], unrecognizedFiles: [], inventory: undefined, asked: new Set() };
   const own = new Set(snapshots.map(canonicalPath));
   const filter = { skips: (file: string) => own.has(canonicalPath(file)), parse: parseInput, walk, mayBeEmpty: true };
   const found = discoverInputs(named, undefined, config, progress, undefined, filter);

@@ -6,7 +6,7 @@ import type { Question, StepResult } from '../../gate/verdict.js';
 import { isManifestRule } from '../../gitops/relations/judge.js';
 import type { Finding } from '../../model/finding.js';
 import { COMMANDS_FILE } from '../../model/plan.js';
-import { parseInput } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import { simpleCommands, unknownNames } from '../../source/shell.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';
 import type { DiscoveredInputs } from '../discovery/discover.js';
@@ -61,12 +61,19 @@ export async function checkNextStep(
     });
 
   async function outcomeAfter(past: readonly PastRestart[], time: number): Promise<Outcome> {
-    const settings = { changes: false, today: day, ...(options.seed !== undefined && { seed: options.seed }) };
+    const settings = { changes: false, today: day, seed: options.seed };
     const judged = pair ? [await runWork(judgeNextStep(pair, past, time, rules, settings), progress)] : [];
     const checked = buildReport(read, judged, rules);
-    const { report, sources, wrong } = finalReport(checked, inputs, config, ruleset, [], { ...options, inventory });
+    const { report, sources, hasPolicyErrors } = finalReport(checked, {
+      inputs,
+      config,
+      ruleset,
+      paths: [],
+      options: { ...options, inventory },
+    });
     const errors = report.findings.filter(({ rule, severity }) => rule.startsWith('input/') && severity === 'error');
-    if (!pair || wrong || report.invalid || facts.problems.length > 0) throw errorWith('the input is invalid', errors, sources.locate);
+    if (!pair || hasPolicyErrors || report.invalid || facts.problems.length > 0)
+      throw errorWith('the input is invalid', errors, sources.locate);
     const remarks = checked.report.findings.filter((one) => isAboutReading(one) && one.evidence[0].place.file === file);
     if (remarks.some(({ severity }) => severity !== 'info') || judged[0]!.timeline.coverage?.unrecognized.length)
       throw notUnderstood(remarks.map(({ message }) => sources.mask(message)));

@@ -6,7 +6,7 @@ import { recordOf } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
 import { withIncludes } from '../../runbooks/open.js';
-import { readFile } from '../../read/read.js';
+import { readFile } from '../../read/documents.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';
 import { discoverInputs } from '../discovery/discover.js';
 import { inventoriesByFolder } from '../discovery/drills.js';

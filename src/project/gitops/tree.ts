@@ -8,7 +8,7 @@ import { isSkippedName, normalizePath, readTextFile } from '../discovery/files.j
 import { isDocument } from '../../source/file-names.js';
 import { type Ignores, ignoresOf, inFolder, isIgnored } from '../discovery/git-ignore.js';
 import { trackedIgnoredFiles } from '../changes/git.js';
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { memoize } from '../../model/memoize.js';
 import {
   isBelow,

@@ -1,5 +1,5 @@
-import type { Checked } from '../../check.js';
 import { compareFindings, summarize, orderFindings } from '../../judge/findings/order.js';
+import type { Report } from '../../model/report.js';
 import { isNeverHidden, suppress } from './suppress.js';
 import { accept, type Accepted, type Baseline, entryPlace } from '../../compare/baseline.js';
 import type { Finding } from '../../model/finding.js';
@@ -20,30 +20,30 @@ export interface Policy {
   /** False with `--no-ignores`. */
   readonly ignores: boolean;
   readonly today: string;
-  readonly baselines?: Baselines;
+  readonly baselines: Baselines | undefined;
   readonly locate: Locate;
   /** The folder of a custom rule. Undefined for a built-in one. */
-  readonly home: (rule: string) => string | undefined;
+  readonly folderOfRule: (rule: string) => string | undefined;
   /** Whether this run checked everything that a suppression could match. */
   readonly isFullyChecked: (suppression: Suppression) => boolean;
 }
 
 /** Applies the configuration to a report: adds problems of files, drops disabled rules, sets severities and separates accepted findings. */
-export function applyPolicy({ report }: Checked, problems: readonly Finding[], policy: Policy): Checked['report'] {
-  const { configuration, locate, today, home, isFullyChecked } = policy;
+export function applyPolicy(report: Report, problems: readonly Finding[], policy: Policy): Report {
+  const { configuration, locate, today, folderOfRule, isFullyChecked } = policy;
   const settingsOf = (file: string) => configuration.of(relativeToCwd(file));
   const enabled: Finding[] = [];
-  const off: Suppressed[] = [];
+  const disabledFindings: Suppressed[] = [];
   // An unreadable file is reported once with its reason, and not again as a missing inventory.
   const unread = problems.filter(({ rule }) => rule === 'input/file').map(({ evidence }) => evidence[0].place);
   const isAlreadyReported = ({ rule, evidence }: Finding) =>
     rule === 'input/reference' && unread.some((place) => samePlace(place, evidence[0].place));
   for (const { causeOf: _, ...finding } of [...report.findings.filter((one) => !isAlreadyReported(one)), ...problems]) {
     const settings = settingsOf(finding.evidence[0].place.file);
-    const folder = home(finding.rule);
+    const folder = folderOfRule(finding.rule);
     if (folder !== undefined && !settings.rules.includes(folder)) continue;
     const disabled = disabledBy(settings, finding.rule);
-    if (disabled && !isNeverHidden(finding.rule)) off.push({ finding, suppression: disabled });
+    if (disabled && !isNeverHidden(finding.rule)) disabledFindings.push({ finding, suppression: disabled });
     else {
       const severity = configuredSeverity(finding, settings);
       enabled.push(severity === finding.severity ? finding : { ...finding, severity, ruled: finding.severity });
@@ -59,9 +59,9 @@ export function applyPolicy({ report }: Checked, problems: readonly Finding[], p
       (one.paths === undefined || one.paths.some((path) => matchesPath(relativeToCwd(file), path))),
     isFullyChecked,
   });
-  const before = applyBaselines(kept, [...off, ...suppressed], report, policy);
-  const findings = orderFindings([...before.kept, ...about, ...before.about], report.timelines);
-  const hidden = sortSuppressed([...off, ...suppressed, ...before.suppressed]);
+  const baselined = applyBaselines(kept, [...disabledFindings, ...suppressed], report, policy);
+  const findings = orderFindings([...baselined.kept, ...about, ...baselined.about], report.timelines);
+  const hidden = sortSuppressed([...disabledFindings, ...suppressed, ...baselined.suppressed]);
   return {
     ...report,
     findings,
@@ -80,14 +80,14 @@ export function sortSuppressed(all: readonly Suppressed[]): Suppressed[] {
 function applyBaselines(
   findings: readonly Finding[],
   suppressed: readonly Suppressed[],
-  { timelines }: Checked['report'],
+  { timelines }: Report,
   { baselines, configuration, ignores, isFullyChecked }: Policy,
 ): { readonly kept: readonly Finding[]; readonly suppressed: readonly Suppressed[]; readonly about: readonly Finding[] } {
   if (!baselines || baselines.by.size === 0 || !ignores) return { kept: findings, suppressed: [], about: [] };
   const names = fingerprintsOf({ findings: orderFindings(findings, timelines), suppressed }).findings;
   const named = orderFindings(findings, timelines).map(({ causeOf: _, ...finding }, i) => ({ finding, name: names[i]! }));
   const kept: Finding[] = [];
-  const taken: Suppressed[] = [];
+  const accepted: Suppressed[] = [];
   const about: Finding[] = [];
   const baselineOf = (finding: Finding) => {
     const settings = configuration.of(relativeToCwd(finding.evidence[0].place.file));
@@ -98,13 +98,13 @@ function applyBaselines(
     const own = named.filter(({ finding }) => baselineOf(finding) === baseline);
     const result = accept(own, baseline, timelines);
     kept.push(...result.kept);
-    taken.push(...result.suppressed);
+    accepted.push(...result.suppressed);
     const unused = baseline.findings.flatMap(({ rule }, index) =>
       !result.met.has(index) && isFullyChecked({ by: 'baseline', rules: [rule], place: entryPlace(baseline, index) }) ? [index] : [],
     );
     about.push(...unusedEntries(baseline, unused), ...looseEntries(baseline, result.loose));
   }
-  return { kept, suppressed: taken, about };
+  return { kept, suppressed: accepted, about };
 }
 
 /** One finding for all baseline entries that match nothing. */

@@ -3,15 +3,16 @@ import type { Place } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
 import { opaquePlaces, opaqueSteps } from '../../report/sections/unknowns.js';
 import { matches } from '../../model/suppression.js';
-import type { FailOn, Settings } from '../config/settings.js';
+import { type Configuration, type FailOn, relativeToCwd, type Settings } from '../config/settings.js';
 import { plural } from '../../report/text/phrases.js';
+import type { RunOptions } from '../options.js';
 
 /** The thresholds that decide the exit status. */
 export interface Thresholds {
   /** The lowest severity at which a finding fails the run. */
   readonly limitOf: (finding: Finding) => FailOn;
   /** Set if only a change is checked. */
-  readonly touched?: Touched;
+  readonly touched?: Touched | undefined;
 }
 
 /** Attributes findings and locations to a change. */
@@ -39,6 +40,12 @@ export const failOnThreshold = ({ failOn, locked }: Settings, rule: string): Fai
     ? 'info'
     : locked.filter(({ value }) => matches(value.rule, rule)).reduce((limit, { value }) => stricter(limit, value.failOn), failOn);
 
+/** The same for a finding: `--fail-on`, or else the configuration of the finding's file. */
+export const thresholdOf = (
+  { options, config }: { readonly options: Pick<RunOptions, 'failOn'>; readonly config: Pick<Configuration, 'of'> },
+  { rule, evidence }: Finding,
+): FailOn => options.failOn ?? failOnThreshold(config.of(relativeToCwd(evidence[0].place.file)), rule);
+
 /** Why a run fails, or undefined if it passes. Causes count as findings. Unknown facts that a change did not introduce do not count. */
 export function failureReason(
   { findings, summary, timelines }: Report,
@@ -46,13 +53,13 @@ export function failureReason(
   failOnUnknown: boolean,
 ): string | undefined {
   const counted = touched ? findings.filter((finding) => finding.rule !== 'input/unknown' || touched.finding(finding)) : findings;
-  const reach = counted.filter((finding) => isAtLeast(finding.severity, limitOf(finding)));
-  const [mostSevere] = reach;
+  const failing = counted.filter((finding) => isAtLeast(finding.severity, limitOf(finding)));
+  const [mostSevere] = failing;
   if (mostSevere) {
     const { severity } = mostSevere;
-    const n = reach.filter((one) => one.severity === severity).length;
-    if (mostSevere.rule === LOWERED_RULE) return `${plural(n, severity)} under the configuration before this change`;
-    return `${severity === 'info' ? plural(n, 'note') : plural(n, severity)} at or above the threshold, which is ${limitOf(mostSevere)} here (--fail-on, failOn)`;
+    const count = failing.filter((one) => one.severity === severity).length;
+    if (mostSevere.rule === LOWERED_RULE) return `${plural(count, severity)} under the configuration before this change`;
+    return `${severity === 'info' ? plural(count, 'note') : plural(count, severity)} at or above the threshold, which is ${limitOf(mostSevere)} here (--fail-on, failOn)`;
   }
   if (!failOnUnknown) return undefined;
   const given = 'and --fail-on-unknown was given';

@@ -5,14 +5,13 @@ import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import { staleFacts } from '../../read/validate/stale.js';
 import { relocateDrillFinding } from '../discovery/drills.js';
-import type { assignClusters } from '../workers/shard.js';
 import type { Baseline } from '../../compare/baseline.js';
 import { grownBaselines } from '../../compare/baseline-growth.js';
 import { matches, type Suppression } from '../../model/suppression.js';
 import { suppressionsOf } from '../../read/suppressions.js';
 import type { Source } from '../../source/source.js';
 import { loadBaselines, loadBaseBaselines } from '../config/baselines.js';
-import { type Configuration, type Entry, relativeToCwd } from '../config/settings.js';
+import { type Configuration, relativeToCwd } from '../config/settings.js';
 import { lockViolations, unusedOverrides, unknownRulesInConfig, unknownRulesInComments } from '../config/validate.js';
 import type { DiscoveredInputs } from '../discovery/discover.js';
 import { knownRuleIds, type Ruleset } from '../rules/ruleset.js';
@@ -25,86 +24,86 @@ import type { RunOptions } from '../options.js';
 import type { AnalysisHooks } from '../analyze.js';
 import { withIncludes } from '../../runbooks/open.js';
 
+/** The inputs, configuration and rules of a run. */
+export interface Project extends Pick<AnalysisHooks, 'appliesBaselines' | 'since' | 'desired'> {
+  readonly paths: readonly string[];
+  readonly options: RunOptions;
+  readonly config: Configuration;
+  readonly inputs: DiscoveredInputs;
+  readonly ruleset: Ruleset;
+  /** False for a cluster that another shard reports. */
+  readonly reportsCluster?: ((cluster: string | undefined) => boolean) | undefined;
+}
+
+export interface FinalReport {
+  readonly report: Report;
+  readonly sources: ReturnType<typeof reportSources>;
+  /** A configuration or a baseline is invalid. */
+  readonly hasPolicyErrors: boolean;
+  readonly baselines: readonly Baseline[];
+  /** The inputs, configurations and baselines that were read. */
+  readonly texts: readonly Source[];
+}
+
 /** The report that may be shown: with the policy applied, and without credentials. */
-export function finalReport(...inputs: Parameters<typeof unmaskedReport>): ReturnType<typeof unmaskedReport> {
-  const result = unmaskedReport(...inputs);
+export function finalReport(checked: Checked, project: Project): FinalReport {
+  const result = unmaskedReport(checked, project);
   return { ...result, report: maskReport(result.report, result.sources.mask) };
 }
 
-/** Applies the configuration, ignore comments and baselines. `wrong`: a configuration is invalid. Never print this report. */
-export function unmaskedReport(
-  checked: Checked,
-  { parsed, problems, asked, notes }: DiscoveredInputs,
-  config: Configuration,
-  known: Ruleset,
-  paths: readonly string[],
-  options: RunOptions,
-  { baseline = true, since, desired }: AnalysisHooks = {},
-  clusters?: ReturnType<typeof assignClusters>,
-): {
-  readonly report: Report;
-  readonly sources: ReturnType<typeof reportSources>;
-  readonly wrong: boolean;
-  readonly accepted: readonly Baseline[];
-  readonly texts: readonly Source[];
-} {
-  const inputs = new Set(parsed.map(({ file }) => file));
-  const manifests = desired?.sources.filter(({ file }) => !inputs.has(file)) ?? [];
-  const hazards =
-    desired?.findings(known.rules).filter(({ rule }) => options.only?.some((pattern) => matches(pattern, rule)) ?? true) ?? [];
-  const read = [...withIncludes(parsed), ...manifests].map(suppressionsOf);
-  const comments = read.flatMap(({ suppressions }) => suppressions);
-  const names = knownRuleIds(known);
-  const accepted = baseline && !options.noIgnores ? loadBaselines(config.all()) : undefined;
-  const wrong = [...config.problems(), ...unknownRulesInConfig(config.all(), names), ...(accepted?.problems ?? [])];
+/** Applies the configuration, ignore comments and baselines. Never print this report. */
+export function unmaskedReport(checked: Checked, project: Project): FinalReport {
+  const { paths, options, config, inputs, ruleset, since, desired, appliesBaselines = true, reportsCluster } = project;
+  const { parsed } = inputs;
   const day = options.today ?? today();
-  const stale = parsed.flatMap((one) => staleFacts(one, day, config.of(relativeToCwd(one.file)).staleFactsAfter));
-  const isWhole = ({ place }: Entry) => coversSuppression({ by: 'config', rules: [], place }, paths, asked, options);
-  const amiss = [
-    ...(notes ?? []),
-    ...unusedOverrides(
-      config.idle([...[...parsed, ...manifests].map(({ file }) => relativeToCwd(file)), ...(desired?.files ?? [])]).filter(isWhole),
-    ),
-    ...stale,
-    ...read.flatMap(({ findings }) => findings),
-    ...unknownRulesInComments(comments, names),
+  const inputFiles = new Set(parsed.map(({ file }) => file));
+  const manifests = desired?.sources.filter(({ file }) => !inputFiles.has(file)) ?? [];
+  const ignoreComments = [...withIncludes(parsed), ...manifests].map(suppressionsOf);
+  const comments = ignoreComments.flatMap(({ suppressions }) => suppressions);
+  const ruleIds = knownRuleIds(ruleset);
+  const namesKnownRule = ({ rules }: Suppression): boolean => rules.some((pattern) => ruleIds.some((id) => matches(pattern, id)));
+  const isCovered = (suppression: Suppression): boolean => coversSuppression(suppression, paths, inputs.asked, options);
+  const baselines = appliesBaselines && !options.noIgnores ? loadBaselines(config.all()) : undefined;
+  const loadedBaselines = [...(baselines?.by.values() ?? [])];
+
+  const policyErrors = [...config.problems(), ...unknownRulesInConfig(config.all(), ruleIds), ...(baselines?.problems ?? [])];
+  const staleInputs = parsed.flatMap((input) => staleFacts(input, day, config.of(relativeToCwd(input.file)).staleFactsAfter));
+  const checkedFiles = [...[...parsed, ...manifests].map(({ file }) => relativeToCwd(file)), ...(desired?.files ?? [])];
+  const projectFindings = [
+    ...inputs.problems,
+    ...policyErrors,
+    ...(inputs.notes ?? []),
+    ...unusedOverrides(config.idle(checkedFiles).filter(({ place }) => isCovered({ by: 'config', rules: [], place }))),
+    ...staleInputs,
+    ...ignoreComments.flatMap(({ findings }) => findings),
+    ...unknownRulesInComments(comments, ruleIds),
     ...lockViolations(config.all()),
-    ...(accepted && since ? grownBaselines(loadBaseBaselines(since, accepted), [...accepted.by.values()]) : []),
+    ...(baselines && since ? grownBaselines(loadBaseBaselines(since, baselines), loadedBaselines) : []),
   ];
-  const configs = [...config.parsed(), ...(accepted?.parsed ?? [])];
-  const sources = reportSources(parsed, checked.sources, [...configs, ...manifests], maskerFor(parsed, checked.played));
-  // Other shards report their own clusters.
-  const isOurs = ({ cluster }: Finding) =>
-    cluster === undefined || !clusters || clusters.own.has(cluster) || !clusters.all.includes(cluster);
+
+  const policyFiles = [...config.parsed(), ...(baselines?.parsed ?? [])];
+  const sources = reportSources(parsed, checked.sources, [...policyFiles, ...manifests], maskerFor(parsed, checked.simulated));
+  const isReported = ({ cluster }: Finding): boolean => reportsCluster?.(cluster) ?? true;
+  const isSelected = ({ rule }: Finding): boolean => options.only?.some((pattern) => matches(pattern, rule)) ?? true;
   const findings = [
     ...checked.report.findings.map((finding) => relocateDrillFinding(desired?.relocate(finding) ?? finding, config)),
-    ...hazards.filter(isOurs),
-  ];
-  const own = {
-    ...checked,
-    report: { ...checked.report, findings: desired ? findings.map(desired.withCommentPlaces) : findings },
-  };
-  const report = applyPolicy(own, [...problems, ...wrong, ...amiss].filter(isOurs), {
+    ...(desired?.findings(ruleset.rules).filter(isSelected).filter(isReported) ?? []),
+  ].map((finding) => desired?.withCommentPlaces(finding) ?? finding);
+
+  const report = applyPolicy({ ...checked.report, findings }, projectFindings.filter(isReported), {
     configuration: config,
-    comments: comments.filter(({ rules }) => rules.some((rule) => names.some((name) => matches(rule, name)))),
-    ignores: !(options.noIgnores ?? false),
+    comments: comments.filter(namesKnownRule),
+    ignores: !options.noIgnores,
     today: day,
-    ...(accepted && { baselines: accepted }),
+    baselines,
     locate: sources.locate,
-    home: (rule) => known.homes.get(rule),
+    folderOfRule: (rule) => ruleset.homes.get(rule),
     // An unknown rule is already reported as such.
-    isFullyChecked: (one) =>
-      one.rules.some((rule) => names.some((name) => matches(rule, name))) &&
-      coversSuppression(one, paths, asked, options) &&
-      (desired?.isComplete || !one.rules.some(isManifestRule)),
+    isFullyChecked: (suppression) =>
+      namesKnownRule(suppression) && isCovered(suppression) && (desired?.isComplete || !suppression.rules.some(isManifestRule)),
   });
-  return {
-    report,
-    sources,
-    wrong: wrong.length > 0,
-    accepted: [...(accepted?.by.values() ?? [])],
-    texts: [...withIncludes(parsed), ...configs].map(({ source }) => source),
-  };
+  const texts = [...withIncludes(parsed), ...policyFiles].map(({ source }) => source);
+  return { report, sources, hasPolicyErrors: policyErrors.length > 0, baselines: loadedBaselines, texts };
 }
 
 /** The findings of these rules are known only if the manifests were rendered. */
@@ -112,16 +111,21 @@ export const isManifestRule = (rule: string): boolean => rule.startsWith('manife
 
 /** Whether the run covered everything that a suppression could match, so that it can be reported as unused. */
 export function coversSuppression(
-  one: Suppression,
+  suppression: Suppression,
   paths: readonly string[],
   asked: ReadonlySet<string>,
   { only, inventory, config, run, drill, changedSince: since }: RunOptions,
 ): boolean {
   if (hasAdHocPlans({ run, drill })) return false;
-  if (only !== undefined || inventory !== undefined || (since !== undefined && one.by !== 'comment') || one.rules.some(isNeverHidden))
+  if (
+    only !== undefined ||
+    inventory !== undefined ||
+    (since !== undefined && suppression.by !== 'comment') ||
+    suppression.rules.some(isNeverHidden)
+  )
     return false;
-  if (one.by === 'comment') return asked.has(one.place.file);
-  const folder = one.place.file.includes('/') ? one.place.file.slice(0, one.place.file.lastIndexOf('/')) : '';
+  if (suppression.by === 'comment') return asked.has(suppression.place.file);
+  const folder = suppression.place.file.includes('/') ? suppression.place.file.slice(0, suppression.place.file.lastIndexOf('/')) : '';
   const given = paths.length === 0 ? ['.'] : paths;
   const isBelow = (path: string) =>
     path === '.'

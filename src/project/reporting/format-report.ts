@@ -14,9 +14,9 @@ const PLAIN: DisplayOptions = { colour: false, unicode: false, columns: 100 };
 export async function formatReport(
   { report, sources, about }: Pick<LintResult, 'report' | 'sources' | 'about'>,
   format: ReportFormat = 'pretty',
-  look: Partial<DisplayOptions> = {},
+  display: Partial<DisplayOptions> = {},
 ): Promise<string> {
   if (!FORMATS.includes(format)) throw new CommandError(`unknown format ${quoted(format)}`, `one of ${FORMATS.join(', ')}`);
   const print = isFormat(format) ? await reporters[format]() : pretty;
-  return print(report, withRepositoryPaths(format, sources), { ...PLAIN, ...look }, await withHtmlAssets(about, format));
+  return print(report, withRepositoryPaths(format, sources), { ...PLAIN, ...display }, await withHtmlAssets(about, format));
 }

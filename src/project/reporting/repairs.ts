@@ -19,17 +19,19 @@ const merged = (edits: readonly Edit[]): readonly Edit[] =>
 export function withRepairs({
   report,
   timelines = report.timelines,
-  played,
+  simulated,
   parsed,
   sources,
-}: Pick<Analysis, 'report' | 'played' | 'parsed' | 'sources'> & Partial<Pick<Analysis, 'timelines'>>): Sources {
+}: Pick<Analysis, 'report' | 'simulated' | 'parsed' | 'sources'> & Partial<Pick<Analysis, 'timelines'>>): Sources {
   const documents = new Map(
     parsed.map(({ file, source, syntax }) => [
       file,
       { source, syntax: syntax === 'yaml' || syntax === 'json' ? syntax : ('other' as const) },
     ]),
   );
-  const proposed = memoize((timeline: (typeof timelines)[number]) => proposedMitigations(played[timelines.indexOf(timeline)]!, timeline));
+  const proposed = memoize((timeline: (typeof timelines)[number]) =>
+    proposedMitigations(simulated[timelines.indexOf(timeline)]!, timeline),
+  );
   const isSecret = ({ file, text }: { readonly file: string; readonly text: string }): boolean => {
     const { source } = documents.get(file)!;
     if (sources.mask && sources.mask(text) !== text) return true;
@@ -48,7 +50,7 @@ export function withRepairs({
       const wanted = proposed(timeline);
       const outcome = editsOf(
         { kind: 'proposed', change },
-        { ...played[timelines.indexOf(timeline)]!, documents, proposed: (words) => wanted.find((one) => one.change === words) },
+        { ...simulated[timelines.indexOf(timeline)]!, documents, proposed: (words) => wanted.find((one) => one.change === words) },
       );
       // Generated plans have no file to edit.
       if ('trouble' in outcome || outcome.edits.some((edit) => !isUserFile(edit.file) || isSecret(edit))) return [];

@@ -7,7 +7,7 @@ import { matchesWildcard as fitsPattern } from '../../model/pattern.js';
 import { type Impact, IMPACT_KINDS } from '../../model/timeline.js';
 import { applyAlone } from '../../gitops/desired/graph.js';
 import { objectsIn } from '../../gitops/desired/object.js';
-import { parseInput } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import { locator } from '../../source/location.js';
 import { didYouMean } from '../../source/nearest.js';
 import { manifestHazards } from '../../gitops/merge/hazards.js';
@@ -51,7 +51,7 @@ function checkCase(file: string, text: string, rule: Rule): Checked {
  * Runs one test case of a rule: compares findings with the marks, and checks unknown facts and timing comments. Never throws on bad input.
  */
 export function runCase({ rule: id, file, text }: RuleCase, rule: Rule): CaseOutcome {
-  const { report, sources, played } = checkCase(file, text, rule);
+  const { report, sources, simulated } = checkCase(file, text, rule);
   const locate = locator(sources);
   const lineOf = (place: Parameters<typeof locate>[0]) => locate(place).line;
   const marked = text.split('\n').flatMap((line, i) => (line.includes('# <-') ? [i + 1] : []));
@@ -86,7 +86,7 @@ export function runCase({ rule: id, file, text }: RuleCase, rule: Rule): CaseOut
   if (isBad(file) && marked.length === 0)
     failures.push({ line: 1, message: 'a bad case must mark the line of the first blame entry with # <-', here: false });
   const impacts = report.timelines[0]?.impacts ?? [];
-  const nodes = played[0]?.inventory.nodes ?? [];
+  const nodes = simulated[0]?.inventory.nodes ?? [];
   for (const [i, line] of text.split('\n').entries()) {
     const wanted = /^\s*# at (.+)$/.exec(line)?.[1];
     const wrong = wanted === undefined ? undefined : timingMismatch(wanted, impacts, nodes);

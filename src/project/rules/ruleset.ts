@@ -1,5 +1,6 @@
 import { readdirSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
+import { isManifestRule } from '../../gitops/relations/judge.js';
 import { INPUT_RULES } from '../../judge/rule/input-rules.js';
 import type { RuleText } from '../../judge/rule/load.js';
 import { loadPrepared } from '../../judge/rule/prepared.js';
@@ -133,3 +134,17 @@ function readRuleTexts(folder: string): RuleText[] {
     return { id: idOf(join(above, name)), file, text: content };
   });
 }
+
+/** The rules to apply, and what a worker thread needs to load the same. */
+export interface RuleSelection {
+  readonly rules: readonly Rule[];
+  readonly folders: readonly string[];
+  readonly only: readonly string[] | undefined;
+}
+
+/** The selected rules that judge plans. Manifest rules are applied to a repository instead. */
+export const planRules = (ruleset: Ruleset, only: readonly string[] | undefined): RuleSelection => ({
+  rules: selectRules(ruleset, only).filter((rule) => !isManifestRule(rule)),
+  folders: [...new Set(ruleset.homes.values())],
+  only,
+});

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { type JudgedPair, judgePair, type Options } from '../../check.js';
 import type { Rule } from '../../judge/rule/rule.js';
-import type { Read } from '../../read/read.js';
+import type { Pair } from '../../read/pairing.js';
 import type { ProgressListener } from '../../review/host.js';
 import type { FleetTask } from './fleet.js';
 import { runWork } from './run-work.js';
@@ -21,7 +21,7 @@ export type BackgroundOptions = Pick<Options, 'changes' | 'pods' | 'today' | 'se
 
 /** A pair to analyze, or the number of a cancelled request. */
 export type BackgroundRequest =
-  | { readonly number: number; readonly pair: Read['pairs'][number]; readonly ways: BackgroundOptions }
+  | { readonly number: number; readonly pair: Pair; readonly ways: BackgroundOptions }
   | { readonly drop: number };
 
 /** Progress or a result. */
@@ -31,13 +31,13 @@ export type BackgroundResponse =
 
 export interface Background {
   /** Analyzes pairs in order. Rejects if the listener's signal aborts. */
-  readonly judge: (pairs: Read['pairs'], ways: BackgroundOptions, waiting: ProgressListener) => Promise<JudgedPair[]>;
+  readonly judge: (pairs: readonly Pair[], ways: BackgroundOptions, waiting: ProgressListener) => Promise<JudgedPair[]>;
   readonly close: () => void;
 }
 
 /** Analyzes a pair in time slices. `pause` is called between them and may throw to cancel. */
 export const judgeInSlices = (
-  pair: Read['pairs'][number],
+  pair: Pair,
   rules: readonly Rule[],
   ways: BackgroundOptions,
   onProgress: (far: string) => void,
@@ -74,14 +74,14 @@ function progressOf(onProgress: (far: string) => void): Progress {
 declare const __dirname: string;
 
 /** The worker's chunk is next to this one. */
-const thread = (): string => (typeof __dirname === 'string' ? `${__dirname}/background-player.cjs` : '');
+const thread = (): string => (typeof __dirname === 'string' ? `${__dirname}/background-worker.cjs` : '');
 
 /** Starts the worker immediately, so that it is ready for the first request. */
 export function openBackground(rules: readonly Rule[], task: FleetTask, chunk: string = thread()): Background {
   const pairwise = async (
-    pairs: Read['pairs'],
+    pairs: readonly Pair[],
     { report, signal }: ProgressListener,
-    one: (pair: Read['pairs'][number], onProgress: (far: string) => void) => Promise<JudgedPair>,
+    one: (pair: Pair, onProgress: (far: string) => void) => Promise<JudgedPair>,
   ): Promise<JudgedPair[]> => {
     const judged: JudgedPair[] = [];
     for (const [index, pair] of pairs.entries()) {

@@ -4,8 +4,8 @@
  */
 import { existsSync } from 'node:fs';
 import { type JudgedPair, judgePair, type Options } from '../../check.js';
-import type { Rule } from '../../judge/rule/rule.js';
-import type { Read } from '../../read/read.js';
+import type { Pair } from '../../read/pairing.js';
+import type { RuleSelection } from '../rules/ruleset.js';
 import { runWork } from './run-work.js';
 import type { Progress } from '../progress.js';
 import { startThread } from './start.js';
@@ -18,15 +18,13 @@ const MAX_THREADS = 32;
 const AHEAD = 2;
 
 /** What a worker needs before its first pair: the rule folders and options. */
-export interface FleetTask {
-  readonly folders: readonly string[];
-  readonly only?: readonly string[];
+export interface FleetTask extends Omit<RuleSelection, 'rules'> {
   readonly options: Pick<Options, 'today' | 'seed' | 'changes'>;
 }
 
 export interface FleetPair {
   readonly number: number;
-  readonly pair: Read['pairs'][number];
+  readonly pair: Pair;
 }
 
 export interface FleetResponse {
@@ -38,47 +36,47 @@ declare const __dirname: string;
 
 /** The workers' chunk, and how many may run. */
 export interface FleetWorkers {
-  readonly player: string;
+  readonly chunk: string;
   readonly threads: () => number;
 }
 
 const defaultWorkers = (): FleetWorkers => ({
   // The library has no worker chunks.
-  player: typeof __dirname === 'string' ? `${__dirname}/fleet-player.cjs` : '',
+  chunk: typeof __dirname === 'string' ? `${__dirname}/fleet-worker.cjs` : '',
   threads: () => Math.min(MAX_THREADS, process.getBuiltinModule('node:os').availableParallelism()),
 });
 
-/** Analyzes pairs and returns the results in order. Uses only this thread for few pairs, or if rules are being timed. */
+/** Simulates and judges pairs, and returns the results in order. Uses only this thread for few pairs, or if rules are being timed. */
 export async function judgePairs(
-  pairs: Read['pairs'],
-  rules: readonly Rule[],
-  task: FleetTask,
+  pairs: readonly Pair[],
+  { rules, folders, only }: RuleSelection,
   options: Options,
-  waiting: Progress,
-  { player, threads }: FleetWorkers = defaultWorkers(),
+  progress: Progress,
+  { chunk, threads }: FleetWorkers = defaultWorkers(),
 ): Promise<JudgedPair[]> {
-  if (pairs.length < MIN_PAIRS || options.clock || !existsSync(player)) {
+  if (pairs.length < MIN_PAIRS || options.clock || !existsSync(chunk)) {
     const judged: JudgedPair[] = [];
-    for (const pair of pairs) judged.push(await runWork(judgePair(pair, rules, options), waiting));
+    for (const pair of pairs) judged.push(await runWork(judgePair(pair, rules, options), progress));
     return judged;
   }
   const results: JudgedPair[] = [];
-  const workers = Array.from({ length: Math.min(threads(), Math.floor(pairs.length / 2)) }, () => startThread(player, task));
+  const task: FleetTask = { folders, only, options: { today: options.today, seed: options.seed, changes: options.changes } };
+  const workers = Array.from({ length: Math.min(threads(), Math.floor(pairs.length / 2)) }, () => startThread(chunk, task));
   try {
     let [next, done] = [0, 0];
     await new Promise<void>((resolve, reject) => {
       for (const worker of workers) {
-        const feed = () => {
+        const sendNext = () => {
           if (next < pairs.length) worker.postMessage({ number: next, pair: pairs[next++]! } satisfies FleetPair);
         };
         worker.on('message', ({ number, result }: FleetResponse) => {
-          feed();
+          sendNext();
           results[number] = result;
-          waiting.stage(`simulating: ${++done} of ${pairs.length} clusters`);
+          progress.stage(`simulating: ${++done} of ${pairs.length} clusters`);
           if (done === pairs.length) resolve();
         });
         worker.on('error', reject);
-        for (let i = 0; i < AHEAD; i++) feed();
+        for (let i = 0; i < AHEAD; i++) sendNext();
       }
     });
     return results;

@@ -13,28 +13,28 @@ const WARM_UP = 100;
 const MAX_THREADS = 7;
 
 /** Larger inventories stay on one thread: copying and indexing one takes longer than a run, and multiplies the memory. */
-const MOST_COPIED_PODS = 10_000;
+const MAX_COPIED_PODS = 10_000;
 export const countPods = ({ workloads }: Job['inventory']): number => workloads.reduce((sum, { pods }) => sum + (pods?.length ?? 0), 0);
 
 /** The workers' chunk, their number, and the remaining milliseconds that justify them. */
 export interface WorkerSettings {
-  readonly player: string;
+  readonly chunk: string;
   /** The number of extra threads, queried when the first would start. Zero if no processor is idle. */
-  readonly beside: () => number;
-  readonly worth: number;
+  readonly extraThreads: () => number;
+  readonly minRemaining: number;
 }
 
 declare const __dirname: string;
 
 /** Uses the other cores. There is no worker chunk when the sources are run directly. */
 const defaultSettings = (): WorkerSettings => ({
-  player: typeof __dirname === 'string' ? `${__dirname}/player.cjs` : '',
-  beside() {
+  chunk: typeof __dirname === 'string' ? `${__dirname}/simulation-worker.cjs` : '',
+  extraThreads() {
     const { availableParallelism, cpus, loadavg } = process.getBuiltinModule('node:os');
     // In a container, both values describe the whole machine. Windows reports a load average of 0.
     return loadavg()[0]! < cpus().length ? Math.min(MAX_THREADS, availableParallelism() - 1) : 0;
   },
-  worth: MIN_REMAINING,
+  minRemaining: MIN_REMAINING,
 });
 
 /**
@@ -43,34 +43,35 @@ const defaultSettings = (): WorkerSettings => ({
  */
 export async function runWork<T>(
   work: Work<T>,
-  waiting: Progress,
+  progress: Progress,
   threads: WorkerSettings = defaultSettings(),
   pause: () => Promise<void> | undefined = () => undefined,
 ): Promise<T> {
   const cache = createRunCache();
   let pool: Pool | undefined;
   /** Set once threads turn out to be unavailable. */
-  let alone = false;
+  let staysOnThisThread = false;
   let [completed, spent] = [0, 0];
-  const here = (job: Job): Run => {
+  const runHere = (job: Job): Run => {
     const started = elapsed();
-    const run = cache.file(job, simulateJob(job));
+    const run = cache.set(job, simulateJob(job));
     spent += elapsed() - started;
     completed++;
     return run;
   };
   /** Whether threads would pay off for this many runs, of which this thread takes the first. */
-  const isLong = (runs: number) => !alone && ((runs - 1) * Math.max(0, spent - WARM_UP)) / Math.max(1, completed) >= threads.worth;
+  const isWorthThreads = (runs: number) =>
+    !staysOnThisThread && ((runs - 1) * Math.max(0, spent - WARM_UP)) / Math.max(1, completed) >= threads.minRemaining;
   /** Simulates the uncached jobs on all threads, if enough of them remain. */
-  async function share(jobs: readonly Job[]): Promise<void> {
-    const left = jobs.filter((job) => cache.known(job) === undefined);
-    if (left.length < 2 || !isLong(left.length)) return;
-    alone = countPods(left[0]!.inventory) > MOST_COPIED_PODS;
-    if (alone) return;
-    pool ??= (await import('./pool.js')).openPool(threads.player, Math.min(threads.beside(), left.length - 1));
-    alone = pool === undefined;
-    const made = await pool?.simulate(left, here, (done) => waiting.stage(`simulating: ${done} of ${left.length} runs`));
-    for (const [number, run] of (made ?? []).entries()) cache.file(left[number]!, run);
+  async function runOnAllThreads(jobs: readonly Job[]): Promise<void> {
+    const uncached = jobs.filter((job) => cache.get(job) === undefined);
+    if (uncached.length < 2 || !isWorthThreads(uncached.length)) return;
+    staysOnThisThread = countPods(uncached[0]!.inventory) > MAX_COPIED_PODS;
+    if (staysOnThisThread) return;
+    pool ??= (await import('./pool.js')).openPool(threads.chunk, Math.min(threads.extraThreads(), uncached.length - 1));
+    staysOnThisThread = pool === undefined;
+    const finished = await pool?.simulate(uncached, runHere, (done) => progress.stage(`simulating: ${done} of ${uncached.length} runs`));
+    for (const [number, run] of (finished ?? []).entries()) cache.set(uncached[number]!, run);
   }
   try {
     let step = work.next();
@@ -78,11 +79,11 @@ export async function runWork<T>(
       const jobs = step.value;
       const runs: Run[] = [];
       for (const [index, job] of jobs.entries()) {
-        if (isLong(jobs.length - index)) await share(jobs.slice(index));
-        waiting.stage(`simulating: ${index} of ${jobs.length} runs`);
-        const rest = pause();
-        if (rest) await rest;
-        runs.push(cache.known(job) ?? here(job));
+        if (isWorthThreads(jobs.length - index)) await runOnAllThreads(jobs.slice(index));
+        progress.stage(`simulating: ${index} of ${jobs.length} runs`);
+        const paused = pause();
+        if (paused) await paused;
+        runs.push(cache.get(job) ?? runHere(job));
       }
       step = work.next(runs);
     }

@@ -2,7 +2,8 @@ import type { ShardResult } from '../../compare/merge-shards.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { mismatches } from '../../read/explain/mismatch.js';
-import { parseInput, type Read } from '../../read/read.js';
+import type { Read } from '../../read/read.js';
+import { parseInput } from '../../read/parse.js';
 import { opaquePlaces } from '../../report/sections/unknowns.js';
 import { fnv1a } from '../../model/fnv1a.js';
 import { printJson } from '../../report/formats/json.js';
@@ -40,24 +41,34 @@ export interface PartialReport extends ShardResult, RunSignature {
   readonly broken: boolean;
 }
 
-/** All clusters of a run, and those of one shard. They are dealt out in the order of their name hashes, which separates similar names. */
-export function assignClusters(
-  { inventories }: Read,
-  { index, of }: Shard,
-): { readonly all: readonly string[]; readonly own: ReadonlySet<string> } {
-  const all = [...new Set(inventories.map(({ name }) => name))];
-  const order = (name: string) => `${fnv1a(name)}${name}`;
-  const dealt = all.toSorted((a, b) => (order(a) < order(b) ? -1 : 1));
-  return { all, own: new Set(dealt.filter((_, i) => i % of === index - 1)) };
+/** The part of a run that one shard checks. */
+export interface ShardSelection {
+  readonly inputs: Read;
+  /** Whether this shard reports the findings about a cluster. Every shard reports those that are about none. */
+  readonly reports: (cluster: string | undefined) => boolean;
+  /** Where its results belong in the whole run. */
+  readonly position: Omit<ShardResult, 'report'>;
 }
 
-/** Restricts the inputs to a shard's clusters. */
-export function selectShard(read: Read, own: ReadonlySet<string>, all: readonly string[]): Read {
+/** Assigns clusters to shards in the order of their name hashes, which separates similar names. */
+export function selectShard(allInputs: Read, shard: Shard): ShardSelection {
+  const clusters = [...new Set(allInputs.inventories.map(({ name }) => name))];
+  const sortKey = (name: string) => `${fnv1a(name)}${name}`;
+  const own = new Set(clusters.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)).filter((_, i) => i % shard.of === shard.index - 1));
+  const reports = (cluster: string | undefined): boolean => cluster === undefined || own.has(cluster) || !clusters.includes(cluster);
+  const pairs = allInputs.pairs.filter(({ inventory }) => own.has(inventory.name));
+  const inventories = allInputs.inventories.filter(({ name }) => own.has(name));
   return {
-    ...read,
-    pairs: read.pairs.filter(({ inventory }) => own.has(inventory.name)),
-    inventories: read.inventories.filter(({ name }) => own.has(name)),
-    findings: read.findings.filter(({ cluster }) => cluster === undefined || own.has(cluster) || !all.includes(cluster)),
+    inputs: { ...allInputs, pairs, inventories, findings: allInputs.findings.filter(({ cluster }) => reports(cluster)) },
+    reports,
+    position: {
+      shard,
+      pairs: allInputs.pairs.map(({ plan, inventory }) => [plan.name, inventory.name] as const),
+      clusters,
+      own: [...own],
+      timelines: pairs.map((pair) => allInputs.pairs.indexOf(pair)),
+      believed: inventories.map((inventory) => allInputs.inventories.indexOf(inventory)),
+    },
   };
 }
 
@@ -88,10 +99,10 @@ export function touchedIn(partials: readonly PartialReport[]): Touched | undefin
 export async function serializePartial(result: Analysis, about: ToolInfo): Promise<string> {
   const places = new Map<string, Location>();
   const lines = new Map<string, Map<number, string>>();
-  const { sources, report, share, touched } = result;
+  const { sources, report, shard, touched } = result;
   const repairs = new Map<string, readonly Replacement[]>();
   const spots = new Map<string, Location>();
-  const listening: Sources = {
+  const recording: Sources = {
     locate(place) {
       const at = sources.locate(place);
       places.set(keyOf(place), at);
@@ -118,14 +129,14 @@ export async function serializePartial(result: Analysis, about: ToolInfo): Promi
     }),
   };
   const look = { colour: false, unicode: false, columns: 100 };
-  pretty(report, listening, look);
-  pretty(report, listening, { ...look, verbose: true });
-  for (const load of Object.values(reporters)) (await load())(report, listening, look, about);
+  pretty(report, recording, look);
+  pretty(report, recording, { ...look, verbose: true });
+  for (const load of Object.values(reporters)) (await load())(report, recording, look, about);
   const files = new Set(report.findings.map(({ evidence }) => evidence[0].place.file));
   const partial: Omit<PartialReport, 'digest'> = {
     premortem: 'partial',
     version: VERSION,
-    ...share!,
+    ...shard!,
     report,
     places: Object.fromEntries(
       [...places]
@@ -151,7 +162,7 @@ export async function serializePartial(result: Analysis, about: ToolInfo): Promi
         ]),
       ],
     }),
-    broken: result.broken,
+    broken: result.isInvalid,
   };
   return printJson({ ...partial, digest: digestOf(partial) } satisfies PartialReport);
 }

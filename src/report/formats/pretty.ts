@@ -20,25 +20,25 @@ const MAX_GUESSES = 12;
 const MAX_PODS = 12;
 
 /** The default report: what breaks, why, what to do, and the verdict last. */
-export const pretty: Reporter = (original, given, look) => {
-  if (look.verbose) return verbose(original, given, look);
+export const pretty: Reporter = (original, allSources, look) => {
+  if (look.verbose) return verbose(original, allSources, look);
   const report = withReadableNames(original);
-  const sources = cacheLocations(given);
+  const sources = cacheLocations(allSources);
   const columns = columnsOf(look.columns);
   const groups = groupsOf(report);
-  const closing = footer(report, columns);
+  const footerLines = footer(report, columns);
   const plans = groups.map((group) => {
-    const reserved = heightOf([closing, verdict(group, report, columns)]);
+    const reserved = heightOf([footerLines, verdict(group, report, columns)]);
     const plan = summarizePlan(group, { timeline: group.timeline, sources, look, columns }, reserved);
     return { ...plan, result: group.timeline || groups.length === 1 ? verdict(group, report, columns, plan.grouped) : [] };
   });
   if (plans.length === 1) {
     const { sections, notes, result } = plans[0]!;
-    return paint(joinSections([...sections, [...notes, ...closing], result]), look.colour);
+    return paint(joinSections([...sections, [...notes, ...footerLines], result]), look.colour);
   }
   const grouped = plans.flatMap((plan) => plan.grouped);
   const body = plans.flatMap(({ sections, notes, result }) => [...sections, [...notes, ...result]]);
-  return paint(joinSections([...body, closing, overall(groups, report, columns, grouped)]), look.colour);
+  return paint(joinSections([...body, footerLines, overall(groups, report, columns, grouped)]), look.colour);
 };
 
 function summarizePlan(group: Group, context: Context, reserved: number): { sections: Line[][]; notes: Line[]; grouped: Finding[] } {

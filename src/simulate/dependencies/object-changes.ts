@@ -3,7 +3,7 @@ import { runtimeEdgesTo } from '../../kubernetes/dependencies/dependents.js';
 import { type EntityId, type EntityName, entityId, nameOfEntity, workloadId } from '../../kubernetes/dependencies/entity.js';
 import { isNamespaced, kindNamed } from '../../kubernetes/dependencies/object-name.js';
 import { isGenerated, type StartReference, startReferencesTo } from '../../kubernetes/dependencies/start-references.js';
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import type { CreatedObject } from '../../model/edits.js';
 import { type Call, callsOf, hasTag, isReadOnlyCall } from '../../model/effects.js';
 import type { Inventory } from '../../model/inventory.js';

@@ -1,4 +1,4 @@
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import type { Dimension } from '../engine/choices.js';
 
 /** The option of each dimension. Absent ones take their likely option. */

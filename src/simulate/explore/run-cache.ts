@@ -11,8 +11,9 @@ interface Question {
 
 export interface RunCache {
   /** An earlier run that made all the choices that this job would make. */
-  readonly known: (job: Job) => Run | undefined;
-  readonly file: (job: Job, run: Run) => Run;
+  readonly get: (job: Job) => Run | undefined;
+  /** Returns the run. */
+  readonly set: (job: Job, run: Run) => Run;
 }
 
 /** One tree for each variant of a job. */
@@ -24,7 +25,7 @@ export function createRunCache(): RunCache {
   const rootsOf = ({ plan, inventory }: Job): Roots => byPlan(plan)(inventory);
   const rootOf = ({ watch, subset }: Job): string => `${watch} ${String(subset)}`;
   return {
-    known(job) {
+    get(job) {
       const { scenario } = job;
       // Times between the options are not in the tree.
       if (scenario.times) return undefined;
@@ -32,7 +33,7 @@ export function createRunCache(): RunCache {
       while (at && isQuestion(at)) at = at.after.get(chosenOption(scenario, at.asks));
       return at && { ...at, scenario };
     },
-    file(job, run) {
+    set(job, run) {
       if (job.scenario.times) return run;
       const roots = rootsOf(job);
       roots[rootOf(job)] = withRun(roots[rootOf(job)], run, 0);

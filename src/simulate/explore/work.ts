@@ -30,6 +30,6 @@ export function simulateJob({ inventory, plan, scenario, watch, subset }: Job): 
 export function runToCompletion<T>(work: Work<T>): T {
   const cache = createRunCache();
   let step = work.next();
-  while (!step.done) step = work.next(step.value.map((job) => cache.known(job) ?? cache.file(job, simulateJob(job))));
+  while (!step.done) step = work.next(step.value.map((job) => cache.get(job) ?? cache.set(job, simulateJob(job))));
   return step.value;
 }

@@ -1,5 +1,5 @@
 /** Follows each pod that stops during a run until it, or its replacement, is Ready again. It only reads the world. */
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { matchesSelectorString } from '../../kubernetes/selector.js';
 import { hasTrait } from '../../model/actions.js';
 import { groupBy } from '../../model/group-by.js';

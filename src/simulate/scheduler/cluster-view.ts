@@ -1,4 +1,4 @@
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { ignoresCordons } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import type { ClusterView, NamedNode, PodTemplate, Taint } from '../../kubernetes/scheduler/framework.js';
 import { createPodCounters, type PodListener } from '../../kubernetes/scheduler/pod-counts.js';

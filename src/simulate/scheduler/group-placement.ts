@@ -1,5 +1,5 @@
 /** Places pods on group nodes. These pass the static filters; cordons, ports, spreading and resources are applied by counting. */
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { countOf, findNode, type Node } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { sizeOfMembers } from '../../model/node-set.js';

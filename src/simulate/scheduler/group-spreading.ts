@@ -1,5 +1,5 @@
 /** Applies `spreading`, `nodeSkew`, `zoneSpreading` and zonal volumes by counting, for runs in which some pods are on group nodes. */
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { matchesNodeSelection } from '../../kubernetes/scheduler/filters/node-affinity.js';
 import { countOf, findNode, type Inventory, type Node } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';

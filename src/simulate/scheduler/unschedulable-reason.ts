@@ -1,5 +1,5 @@
 import { conflictingHostPort, formatHostPort } from '../../kubernetes/host-ports.js';
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { BUILT_IN_NODE_LABELS, matchesNodeSelection } from '../../kubernetes/scheduler/filters/node-affinity.js';
 import { untoleratedTaint } from '../../kubernetes/scheduler/filters/taint-toleration.js';
 import type { Taint } from '../../kubernetes/scheduler/framework.js';

@@ -1,5 +1,5 @@
 import { findByLabels } from '../../kubernetes/label-index.js';
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { hasLabels } from '../../kubernetes/selector.js';
 import { groupBy } from '../../model/group-by.js';
 import { hostAddresses, type Inventory, type Pod, type Service } from '../../model/inventory.js';

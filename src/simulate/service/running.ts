@@ -1,4 +1,4 @@
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { groupBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';

@@ -1,5 +1,5 @@
 import { conflictingHostPort } from '../../kubernetes/host-ports.js';
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import type { Budget, Inventory, Pod } from '../../model/inventory.js';
 import type { Population } from '../nodes/population.js';
 import { createFreeResources } from '../scheduler/state/free-resources.js';

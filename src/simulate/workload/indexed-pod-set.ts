@@ -1,4 +1,4 @@
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import type { Budget } from '../../model/inventory.js';
 import type { Cause } from '../../model/timeline.js';
 import type { WorkloadFacts } from './facts.js';

@@ -1,4 +1,4 @@
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import type { Place } from '../../model/place.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { POD_START } from '../engine/timing.js';

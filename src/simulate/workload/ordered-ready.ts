@@ -1,4 +1,4 @@
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { memoize } from '../../model/memoize.js';
 import type { Clock } from '../engine/clock.js';
 import type { WorkloadFacts } from './facts.js';

@@ -1,4 +1,4 @@
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { hasVolumeAffinity } from '../scheduler/volumes.js';
 import { type DisruptionReason, reasonFromStep } from './disruption-reason.js';
 import type { LifecycleParts } from './lifecycle-parts.js';

@@ -1,4 +1,4 @@
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import type { Cause } from '../../model/timeline.js';
 import type { PodStart } from '../dependencies/dependency.js';
 import { EVENT_RANK } from '../engine/clock.js';

@@ -1,4 +1,4 @@
-import { cached } from '../../kubernetes/scheduler/cached.js';
+import { cached } from '../../model/cached.js';
 import { describeDuration, milliseconds } from '../../model/duration.js';
 import { isControlPlane, type Node } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';

@@ -1,4 +1,5 @@
-import { parseInput, read } from '../../../src/read/read.js';
+import { read } from '../../../src/read/read.js';
+import { parseInput } from '../../../src/read/parse.js';
 import { runToCompletion } from '../../../src/simulate/explore/work.js';
 import { simulationWork } from '../../../src/simulate/simulate.js';
 import type { Observation, Outcome } from './observe.js';
@@ -14,7 +15,7 @@ export function simulateDrains(items: readonly object[], drains: readonly string
   if (!pairs[0]) throw new Error(findings.map(({ message }) => message).join('; '));
   return {
     findings,
-    impacts: runToCompletion(simulationWork(pairs[0].inventory, pairs[0].plan, undefined, false, undefined, false)).impacts,
+    impacts: runToCompletion(simulationWork(pairs[0].inventory, pairs[0].plan, { changes: false })).impacts,
   };
 }
 

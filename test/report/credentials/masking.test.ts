@@ -5,7 +5,7 @@ import { check } from '../../../src/check.js';
 import type { Finding } from '../../../src/model/finding.js';
 import { maskedCheck } from '../../../src/project/reporting/masked-check.js';
 import { maskReport } from '../../../src/project/reporting/secrets.js';
-import { parseInput } from '../../../src/read/read.js';
+import { parseInput } from '../../../src/read/parse.js';
 import { openRunbook } from '../../../src/runbooks/open.js';
 import { readerFor } from '../../../src/runbooks/readers.js';
 import { fingerprintsOf } from '../../../src/report/fingerprint.js';

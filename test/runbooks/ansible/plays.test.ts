@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
-import { parseInput } from '../../../src/read/read.js';
+import { parseInput } from '../../../src/read/parse.js';
 import { planDocument } from '../../../src/runbooks/open.js';
 import { CLUSTER, lintFiles, rules, runbook } from '../helpers.js';
 import { HOSTS, lintPlaybook, play, readPlaybook, timeline, timelineOf } from './helpers.js';

@@ -1,6 +1,7 @@
 import { check } from '../../../src/check.js';
 import { actionsOf } from '../../../src/model/plan.js';
-import { parseInput, read } from '../../../src/read/read.js';
+import { read } from '../../../src/read/read.js';
+import { parseInput } from '../../../src/read/parse.js';
 import { coverageOf } from '../../../src/read/plan/unrecognized.js';
 import { rules, runbook } from '../helpers.js';
 

@@ -1,7 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
-import { parseInput, read } from '../../../src/read/read.js';
+import { read } from '../../../src/read/read.js';
+import { parseInput } from '../../../src/read/parse.js';
 import { runbookSteps } from '../../../src/runbooks/interpret.js';
 import { rules, runbook } from '../helpers.js';
 import { fence, summary } from './helpers.js';

@@ -1,4 +1,5 @@
-import { parseInput, read } from '../../../src/read/read.js';
+import { read } from '../../../src/read/read.js';
+import { parseInput } from '../../../src/read/parse.js';
 import { stepsOf } from '../helpers.js';
 
 export const fence = (code, language = 'sh') => `\n\`\`\`${language}\n${code}\n\`\`\`\n`;

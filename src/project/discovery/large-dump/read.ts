@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { recordOf } from '../../../model/values.js';
 import { withOffsets } from '../../../read/explain/problem.js';
 import type { Parsed } from '../../../read/fragment.js';
-import { invalidInput } from '../../../read/read.js';
+import { invalidInput } from '../../../read/parse.js';
 import { parseJson } from '../../../source/json/parse.js';
 import { textStart } from '../../../source/lines.js';
 import type { SyntaxProblem } from '../../../source/source.js';

@@ -1,4 +1,4 @@
-import { cached } from '../../../kubernetes/scheduler/cached.js';
+import { cached } from '../../../model/cached.js';
 import { isCordoned } from '../../../kubernetes/scheduler/filters/node-unschedulable.js';
 import type { Taint } from '../../../kubernetes/scheduler/framework.js';
 import { findNode, type Inventory, type Node } from '../../../model/inventory.js';

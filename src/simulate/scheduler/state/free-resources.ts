@@ -1,5 +1,5 @@
 import type { Amounts } from '../../../kubernetes/quantity.js';
-import { cached } from '../../../kubernetes/scheduler/cached.js';
+import { cached } from '../../../model/cached.js';
 import { insufficientResources } from '../../../kubernetes/scheduler/filters/node-resources-fit.js';
 import { increment } from '../../../kubernetes/scheduler/pod-counts.js';
 import { memoize } from '../../../model/memoize.js';

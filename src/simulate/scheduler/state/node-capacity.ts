@@ -1,5 +1,5 @@
 import { type Amounts, amountsOf } from '../../../kubernetes/quantity.js';
-import { cached } from '../../../kubernetes/scheduler/cached.js';
+import { cached } from '../../../model/cached.js';
 import { STANDARD_RESOURCES } from '../../../kubernetes/scheduler/filters/node-resources-fit.js';
 import { groupBy } from '../../../model/group-by.js';
 import { countOf, findNode, type Inventory, type Node, type Pod, type Workload } from '../../../model/inventory.js';

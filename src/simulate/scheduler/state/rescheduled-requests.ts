@@ -1,5 +1,5 @@
 import type { Amounts } from '../../../kubernetes/quantity.js';
-import { cached } from '../../../kubernetes/scheduler/cached.js';
+import { cached } from '../../../model/cached.js';
 import { increment } from '../../../kubernetes/scheduler/pod-counts.js';
 import { memoize } from '../../../model/memoize.js';
 import type { RunningPod } from '../../workload/pod-set.js';

@@ -1,0 +1,83 @@
+/** What the documents of one file are, and what they contain. */
+import { recordOf, stringOf } from '../model/values.js';
+import { identified } from '../model/wording.js';
+import { pendingPlan } from '../runbooks/expand.js';
+import { didYouMean } from '../source/nearest.js';
+import { KUBECTL_ERROR } from '../source/terminal.js';
+import { ADAPTERS } from './adapters.js';
+import { problem } from './explain/problem.js';
+import type { Adapter, Parsed, Reading } from './fragment.js';
+import { API_VERSION, isNative, isObservation, KINDS } from './native/kind.js';
+
+export const isPlan = (document: unknown): boolean => isNative(document, 'ChangePlan') || isNative(document, 'Drill');
+
+/** Whether a document has the API group or a kind of premortem's own formats, even if the other is wrong. */
+export function claimsToBeNative(document: unknown): boolean {
+  const { apiVersion, kind } = recordOf(document);
+  return stringOf(apiVersion).startsWith('premortem.dev/') || KINDS.some((known) => known === kind);
+}
+
+const adapterFor = (document: unknown, parsed: Parsed): Adapter | undefined =>
+  ADAPTERS.find((adapter) => adapter.accepts(document, parsed));
+
+/** Whether a file is input for premortem. The problems of other files in a folder are not reported. */
+export const isRecognized = (parsed: Parsed): boolean =>
+  !isObservation(parsed) && parsed.documents.some((document) => claimsToBeNative(document) || adapterFor(document, parsed));
+
+/** Whether a file describes a cluster. */
+export const holdsFacts = (parsed: Parsed): boolean =>
+  parsed.documents.some((document) => !isPlan(document) && adapterFor(document, parsed));
+
+/**
+ * Whether an unparsable file was meant as input: it names one of premortem's kinds or a kubectl list. Other files in a folder, such as
+ * templates, may be invalid.
+ */
+export const looksLikeInput = ({ source: { text }, syntax, problems }: Parsed): boolean =>
+  problems.length > 0 &&
+  (/premortem\.dev\//.test(text) ||
+    new RegExp(`\\bkind["']?\\s*:\\s*["']?(?:${KINDS.join('|')})\\b`).test(text) ||
+    ((syntax === 'json' || KUBECTL_ERROR.test(text)) && /"kind"\s*:\s*"(?:\w*List|Node|Pod|Deployment|DaemonSet|ConfigMap)"/.test(text)));
+
+/** The facts and plans of one file, before they are joined with others. */
+export function readFile(parsed: Parsed): Reading {
+  if (parsed.runbook) return pendingPlan(parsed);
+  const readings = parsed.documents.map((document, index): Reading => {
+    // kubectl skips the null documents that templates leave between manifests.
+    if ((document === null && holdsFacts(parsed)) || (parsed.factsOnly && isPlan(document)))
+      return { fragments: [], plans: [], problems: [], invalid: false };
+    return adapterFor(document, parsed)?.read(document, index, parsed) ?? unsupportedDocument(document, index, parsed);
+  });
+  return {
+    fragments: readings
+      .flatMap(({ fragments }) => fragments)
+      .map((fragment) => (parsed.overlay ? { ...fragment, overlay: parsed.overlay } : fragment)),
+    plans: readings.flatMap(({ plans }) => plans),
+    problems: [...parsed.problems, ...readings.flatMap(({ problems }) => problems)],
+    invalid: readings.some(({ invalid }) => invalid),
+  };
+}
+
+/** Reports a document that no adapter accepts. */
+function unsupportedDocument(document: unknown, index: number, parsed: Parsed): Reading {
+  const { kind } = recordOf(document);
+  const pointer = `/${index}`;
+  const hint = didYouMean(String(kind), KINDS);
+  const message =
+    kind === undefined
+      ? identified(
+          `this document has no kind: premortem reads ${KINDS.join(', ')}, Kubernetes objects and load balancer configurations`,
+          'missing-kind',
+          KINDS.join(', '),
+        )
+      : claimsToBeNative(document)
+        ? identified(`"${String(kind)}" is not a kind of ${API_VERSION}${hint}`, 'unknown-kind', String(kind), API_VERSION, hint)
+        : identified(`premortem does not read documents of kind ${String(kind)}${hint}`, 'unsupported-kind', String(kind), hint);
+  return {
+    fragments: [],
+    plans: [],
+    problems: [
+      problem('input/kind', { file: parsed.file, pointer: kind === undefined ? pointer : `${pointer}/kind` }, message, 'not known'),
+    ],
+    invalid: true,
+  };
+}
