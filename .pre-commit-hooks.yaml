@@ -1,9 +1,9 @@
-# For pre-commit (https://pre-commit.com): a commit that touches plans, inventories or dumps is checked as a whole, because they are judged together.
-# With many clusters, `args: [--changed-since, HEAD]` checks what the commit touches; `pre-commit run --all-files` then has nothing to check.
+# A hook for pre-commit (https://pre-commit.com). If a commit changes a plan, inventory or dump, all of them are checked, because they depend on each other.
+# With many clusters, `args: [--changed-since, HEAD]` checks only the changed files. `pre-commit run --all-files` then checks nothing.
 - id: premortem
   name: premortem
   description: Says what a Kubernetes change plan will break, before the maintenance
-  # Built in pre-commit's clone when it runs for the first time, which takes a minute; it needs Node and npm.
+  # The first run builds premortem in pre-commit's clone, which takes about a minute and needs Node and npm.
   entry: src/tooling/pre-commit.mjs lint --quiet --format pretty
   language: script
   files: \.(ya?ml|json|conf|cfg|txt)$

@@ -1,14 +1,14 @@
-# premortem in an image: Node and the built command line (`premortem`), nothing else; no git, so that revisions cannot be compared in it. It runs as nobody, writes nothing,
-# opens no connection:
+# An image with only Node and the built command line. It has no git, so it cannot compare revisions. It runs as an unprivileged user,
+# and needs neither a writable file system nor a network:
 #
 #   docker build -t premortem .
 #   docker run --rm --read-only --network none --cap-drop ALL -v "$PWD:/work:ro" premortem lint
 #
-# Both stages have the same Node, so that the compiled code that the build leaves beside the chunks is used.
+# Both stages use the same Node binary, because the V8 bytecode cache from the build is valid only for that version.
 FROM node:24-alpine3.22 AS build
 WORKDIR /premortem
 COPY package.json package-lock.json tsconfig.json ./
-# Building is a step of its own.
+# Skips the prepare script, because the sources are copied and built in later layers.
 RUN npm ci --ignore-scripts
 COPY src src
 COPY rules rules

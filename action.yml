@@ -1,5 +1,5 @@
-# Checks manifests, change plans and snapshots in a workflow: annotations on the changed lines, the summary of the step, a SARIF file for code
-# scanning and Markdown for a comment. It needs Node (20.19 or later, which GitHub's runners have) and builds premortem from its own checkout.
+# Checks manifests, change plans and snapshots in a GitHub workflow. It annotates the changed lines, and writes a step summary, a SARIF file
+# for code scanning and Markdown for a comment. It builds premortem from its own checkout with Node 20.19 or later, which GitHub's runners have.
 name: premortem
 description: Says what a Kubernetes change plan will break, before the maintenance
 author: premortem
@@ -7,13 +7,13 @@ branding: { icon: activity, color: red }
 
 inputs:
   paths:
-    description: Files and folders to check, one a line
+    description: Files and folders to check, one per line
     default: .
   fail-on:
-    description: 'The step fails from this severity on: error, warning, info or never'
+    description: 'The lowest severity that fails the step: error, warning, info or never'
     default: error
   changed-since:
-    description: 'Only what has changed since this revision is checked: HEAD^ is the base of a pull request that was checked out with fetch-depth: 2'
+    description: 'Check only what changed since this revision. HEAD^ is the base of a pull request that was checked out with fetch-depth: 2'
     default: ''
   diff:
     description: 'With changed-since, also run premortem diff on the whole repository: true, false, or auto (if paths is the whole repository)'
@@ -22,13 +22,13 @@ inputs:
     description: Let kustomize and helm download the bases and charts that the repository names
     default: 'false'
   config:
-    description: The configuration; found upward from the paths where it is not named
+    description: The configuration file. By default it is searched for in the folders above the paths
     default: ''
   sarif:
-    description: Where the SARIF file is written
+    description: The path of the SARIF file to write
     default: premortem.sarif
   markdown:
-    description: Where the Markdown of a pull-request comment is written
+    description: The path of the Markdown file to write, for a pull request comment
     default: premortem.md
   package:
     description: A tarball, git URL or other package for npm to install, instead of building the checkout of this action
@@ -36,16 +36,16 @@ inputs:
 
 outputs:
   status:
-    description: '0 nothing at or above fail-on, 1 something, 2 something could not be read'
+    description: 'The exit status: 0 passed, 1 a finding is at or above fail-on, 2 an input could not be read'
     value: ${{ steps.premortem.outputs.status }}
   sarif:
-    description: Where the SARIF file is
+    description: The path of the SARIF file
     value: ${{ steps.premortem.outputs.sarif }}
   markdown:
-    description: Where the Markdown is
+    description: The path of the Markdown report
     value: ${{ steps.premortem.outputs.markdown }}
   diff-markdown:
-    description: Where the Markdown of premortem diff is; empty if it did not run
+    description: The path of the Markdown report of premortem diff, or empty if it did not run
     value: ${{ steps.premortem.outputs.diff }}
 
 runs:
@@ -53,7 +53,7 @@ runs:
   steps:
     - id: premortem
       shell: bash
-      # Inputs reach the script as variables and are never made part of it.
+      # Inputs are passed as environment variables, so that they cannot inject commands into the script.
       env:
         PATHS: ${{ inputs.paths }}
         FAIL_ON: ${{ inputs.fail-on }}

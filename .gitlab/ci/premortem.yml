@@ -1,4 +1,4 @@
-# A job for GitLab: findings on the changed lines (code quality), as test cases, and as one page to open.
+# A GitLab CI job that reports findings as code quality annotations, JUnit test cases and an HTML page.
 #
 #   include:
 #     - project: PATH/OF/premortem
@@ -7,7 +7,7 @@
 spec:
   inputs:
     stage: { default: test }
-    paths: { default: ., description: 'Files and folders to check, separated by blanks' }
+    paths: { default: ., description: 'Files and folders to check, separated by spaces' }
     fail-on: { default: error, options: [error, warning, info, never] }
     diff:
       default: auto
@@ -27,7 +27,7 @@ premortem:
     PREMORTEM_DIFF: $[[ inputs.diff ]]
     PREMORTEM_ALLOW_REMOTE: $[[ inputs.allow-remote ]]
     PREMORTEM_PACKAGE: '$[[ inputs.package ]]'
-  # shellcheck disable=SC2086 # the paths are words of their own
+  # shellcheck disable=SC2086 # the paths are split into separate arguments
   script:
     - |
       if [ -n "$PREMORTEM_PACKAGE" ]; then premortem() { npm exec --yes --package "$PREMORTEM_PACKAGE" -- premortem "$@"; }; fi
@@ -37,7 +37,7 @@ premortem:
       fi
     - status=0 remote=
     - if [ "$PREMORTEM_ALLOW_REMOTE" = true ]; then remote=--allow-remote; fi
-    # A merge request fails by what it touches, held against the configuration before it too; the default branch by everything.
+    # Merge requests check changed files, with the old and the new configuration. The default branch checks all files.
     - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
     - premortem lint --gitops $remote --fail-on "$PREMORTEM_FAIL_ON" ${base:+--changed-since "$base"}
       -f pretty -f junit -o premortem.xml -f html -o premortem.html -f markdown -o premortem.md
@@ -50,7 +50,7 @@ premortem:
         cat premortem.md >> premortem-diff.md && mv premortem-diff.md premortem.md
       fi
     # GitLab compares code quality with the target branch, so this report holds every finding. It is written last, so that
-    # the other commands do not take it for input.
+    # the other commands do not read it as input.
     - premortem lint --gitops $remote --quiet --fail-on never -f gitlab -o gl-code-quality-report.json $PREMORTEM_PATHS
       || [ -s gl-code-quality-report.json ]
     - exit "$status"
