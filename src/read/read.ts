@@ -50,9 +50,10 @@ export interface ReadOptions {
 /** Reads files into inventories and plans, pairs them, and resolves each plan against its cluster. Never throws on user input. */
 export function read(files: readonly Parsed[], options: ReadOptions = {}): Read {
   const readings = files.map((parsed) => ({ parsed, ...readFile(parsed) }));
-  const sources = new Map(withIncludes(files).map(({ file, source }) => [file, source]));
   const pairing = pairPlans(readings, options.inventory);
   const runbooks = expandRunbooks(pairing.pairs, files);
+  // The files that a runbook includes are known only after it has been expanded.
+  const sources = new Map(withIncludes(files).map(({ file, source }) => [file, source]));
   const canonical = runbooks.pairs.map(({ plan, inventory }) => ({ ...canonicalPlan(plan, inventory, sources), inventory }));
   const findings = [
     ...readings.flatMap(({ problems }) => problems),
