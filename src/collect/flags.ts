@@ -1,5 +1,4 @@
-import { Remarks } from '../read/join/remarks.js';
-import { cursorOf } from '../read/kubectl/cursor.js';
+import { quietCursor } from '../read/kubectl/cursor.js';
 import { flagsOf } from '../read/kubectl/static-pods.js';
 import { isSecretKey } from '../source/secrets/names.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../model/values.js';
@@ -34,7 +33,7 @@ function flagValue(name: string, value: unknown): string {
 
 /** The flags of a container as `--name=value`. Every name is kept, because upgrades remove flags. */
 export function containerFlags(container: Json): string[] {
-  const flags = flagsOf(cursorOf(container, { file: '', pointer: '', remarks: new Remarks() }));
+  const flags = flagsOf(quietCursor(container));
   const commandLine = JSON.stringify([container.command, container.args]);
   // A bare word with one dash may be a value: `--password -abc`, `-pabc`.
   const isFlag = (name: string): boolean => commandLine.includes(`--${name}`) || commandLine.includes(`-${name}=`);

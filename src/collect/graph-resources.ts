@@ -26,7 +26,7 @@ const ROUTE: FieldMap = { spec: { hostnames: true, parentRefs: OBJECT_REFERENCE,
 const GATEWAY: FieldMap = { spec: { listeners: { tls: { certificateRefs: OBJECT_REFERENCE } } } };
 
 const ROWS: readonly Resource[] = [
-  { name: 'jobs.batch', kind: 'Job', fields: JOB, when: (value) => !isHistory({ value, pointer: '' }, 'Job') },
+  { name: 'jobs.batch', kind: 'Job', fields: JOB, when: (value) => !isHistory(value, 'Job') },
   { name: 'serviceaccounts', kind: 'ServiceAccount', fields: {} },
   { name: 'networkpolicies.networking.k8s.io', kind: 'NetworkPolicy', fields: { spec: whole('podSelector policyTypes ingress egress') } },
   { name: 'ingressclasses.networking.k8s.io', kind: 'IngressClass', fields: {} },

@@ -1,6 +1,6 @@
 import { Remarks } from '../read/join/remarks.js';
 import { noteApiUses } from '../read/kubectl/api-uses.js';
-import { cursorOf } from '../read/kubectl/cursor.js';
+import { quietCursor } from '../read/kubectl/cursor.js';
 import { newDraft } from '../read/kubectl/draft.js';
 import { DEPENDS_ON } from '../read/kubectl/references/object.js';
 import { OWNER_ANNOTATIONS } from '../read/kubectl/references/owners.js';
@@ -48,7 +48,5 @@ function appliedType(manifest: unknown): string | undefined {
 
 /** Whether an object shows the use of an API version that some release removes. */
 export function usesRemovedApi(object: Json, kind: string): boolean {
-  const remarks = new Remarks();
-  const cursor = cursorOf(object, { file: '', pointer: '', remarks });
-  return noteApiUses({ kind, apiVersion: stringOf(object.apiVersion), cursor }, newDraft(remarks));
+  return noteApiUses({ kind, apiVersion: stringOf(object.apiVersion), cursor: quietCursor(object) }, newDraft(new Remarks()));
 }

@@ -9,6 +9,7 @@ import { DRAIN_CLEANER_IMAGE, DRAIN_CLEANER_VARIABLES } from '../addons/strimzi/
 import { electsLeader } from '../kubernetes/leader-election.js';
 import { AWS_LOAD_BALANCER_CONTROLLER, AWS_VPC_FLAG } from '../kubernetes/pod-templates.js';
 import { sleepSeconds } from '../read/kubectl/pre-stop.js';
+import { KUBE_PROXY_ENV } from '../read/kubectl/static-pods.js';
 
 /** Commands, paths and headers of probes and hooks can hold credentials, so only the type of handler is kept. */
 const HANDLER: FieldMap = { exec: {}, httpGet: {}, tcpSocket: {}, grpc: {}, sleep: true };
@@ -29,7 +30,6 @@ function leadingSleep(command: unknown): string[] | undefined {
 }
 
 const CONTROL_PLANE = /^(?:kube-(?:apiserver|controller-manager|scheduler|proxy)|etcd|hyperkube)(?:-|$)/;
-const KUBE_PROXY_ENV = /^(?:HTTP2_|DISABLE_HTTP2$|KUBE_PROXY_)/;
 const KUBE_VIP_ENV =
   /^(?:(?:cp|bgp|lb|svc)_enable|address|port|config_file|vip_(?:arp|routingtable|wireguard|leaderelection|leaseduration|renewdeadline|retryperiod|address))$/;
 

@@ -1,8 +1,9 @@
 import { pickFields } from './fields.js';
-import { type Json, recordOf, recordsOf } from '../model/values.js';
+import { type Json, recordOf } from '../model/values.js';
 import { METADATA, METADATA_WITH_WRITERS, usesRemovedApi } from './metadata.js';
 import type { Resource } from './resources.js';
 import { mergeFields } from './requests.js';
+import { isOwnedByDeployment } from '../read/kubectl/owner.js';
 
 /** The allowed fields of an object; undefined if the snapshot does not need the object. */
 export function trimObject(object: Json, { kind, fields, when }: Resource): Json | undefined {
@@ -14,7 +15,5 @@ export function trimObject(object: Json, { kind, fields, when }: Resource): Json
 }
 
 /** A ReplicaSet that a Deployment keeps only for rollbacks. */
-function isOldRevision({ metadata, spec, status }: Json, kind: string): boolean {
-  if (kind !== 'ReplicaSet' || recordOf(spec).replicas !== 0 || recordOf(status).replicas) return false;
-  return recordsOf(recordOf(metadata).ownerReferences).some((owner) => owner.kind === 'Deployment');
-}
+const isOldRevision = ({ metadata, spec, status }: Json, kind: string): boolean =>
+  kind === 'ReplicaSet' && recordOf(spec).replicas === 0 && !recordOf(status).replicas && isOwnedByDeployment(metadata);

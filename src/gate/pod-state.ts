@@ -4,6 +4,8 @@ import type { Place } from '../model/place.js';
 import { TERMINAL_PHASES } from '../read/join/requested.js';
 import type { NodeState } from './node-state.js';
 import type { ListedObject } from './state.js';
+import { isStaticPod, type Owner, podOwnerOf } from '../read/kubectl/owner.js';
+import { quietCursor } from '../read/kubectl/cursor.js';
 
 export interface PodState {
   readonly name: string;
@@ -12,7 +14,7 @@ export interface PodState {
   readonly place: Place;
   readonly node: string | undefined;
   /** What keeps its identity when it is replaced: its workload, or the pod itself, as kind `Pod` or `static Pod`. */
-  readonly owner: { readonly kind: string; readonly name: string };
+  readonly owner: Owner;
   /** It runs to completion, like the pod of a Job, a workflow or a CI runner. */
   readonly isBatch: boolean;
   /** Undefined if it works. `isFailing`: a container crashes or cannot be created, as opposed to not being ready yet. */
@@ -32,7 +34,7 @@ export function podStateOf(pod: ListedObject, nodes: ReadonlyMap<string, NodeSta
   if (metadata.deletionTimestamp != null || TERMINAL_PHASES.has(stringOf(status.phase))) return undefined;
   const node = stringOf(spec.nodeName) || undefined;
   const labels = recordOf(metadata.labels) as LabelMap;
-  const owner = ownerOf(pod, labels);
+  const owner = workloadOf(pod);
   const isBatch = owner.kind === 'Job' || spec.restartPolicy === 'Never' || spec.restartPolicy === 'OnFailure';
   const starts = statesOf(status.containerStatuses, 'running').map(({ startedAt }) => Date.parse(stringOf(startedAt)));
   return {
@@ -67,15 +69,11 @@ function problemOf(status: Json, isBatch: boolean, node: string | undefined, nod
   return recordsOf(status.conditions).some((one) => one.type === 'Ready' && one.status === 'True') ? undefined : notReady('is not Ready');
 }
 
-function ownerOf({ name, metadata }: ListedObject, labels: LabelMap): PodState['owner'] {
-  const references = recordsOf(metadata.ownerReferences);
-  const reference = references.find(({ controller }) => controller === true) ?? references[0];
-  if (reference?.kind === 'Node' || recordOf(metadata.annotations)['kubernetes.io/config.source'] === 'file')
-    return { kind: 'static Pod', name };
-  if (!reference) return { kind: 'Pod', name };
-  const owner = { kind: stringOf(reference.kind), name: stringOf(reference.name) };
-  const hash = `-${labels['pod-template-hash']}`;
-  if (owner.kind === 'ReplicaSet' && owner.name.endsWith(hash)) return { kind: 'Deployment', name: owner.name.slice(0, -hash.length) };
+function workloadOf(pod: ListedObject): Owner {
+  const metadata = quietCursor(pod.metadata);
+  const owner = podOwnerOf(metadata);
+  if (isStaticPod(metadata, owner)) return { kind: 'static Pod', name: pod.name };
+  if (!owner) return { kind: 'Pod', name: pod.name };
   // The runs of a CronJob differ only by their scheduled time.
   return owner.kind === 'Job' ? { ...owner, name: owner.name.replace(/-\d{8,}$/, '') } : owner;
 }

@@ -40,3 +40,5 @@ export function known<T extends object>(fields: { [K in keyof T]: T[K] | undefin
   for (const key of Object.keys(fields) as (keyof T)[]) if (fields[key] !== undefined) result[key] = fields[key];
   return result as T;
 }
+
+export const unlessEmpty = <T>(items: T[]): T[] | undefined => (items.length > 0 ? items : undefined);

@@ -722,6 +722,14 @@ test('an item of a list that is not what the API has there is pointed at', () =>
   assert.is(wrong?.evidence[0].place.pointer, '/0/items/0/status/conditions/1');
 });
 
+test('a field of the wrong type counts once, however many readers look at it', () => {
+  const pod = (name: string, affinity: unknown) => ({ apiVersion: 'v1', kind: 'Pod', metadata: meta(name), spec: { affinity } });
+  const counts = (...objects: Objects) =>
+    of(...objects).findings.flatMap(({ message, count = 1 }) => (message.includes('spec.affinity should be') ? count : []));
+  assert.equal(counts(pod('a', 'none')), [1]);
+  assert.equal(counts(pod('a', 'none'), pod('b', 3)), [2]);
+});
+
 test('the content of a Secret is not read, and no malformed value throws', () => {
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: meta('s'), data: { password: 'aHVudGVyMg==' } };
   assert.not.match(JSON.stringify(of(secret).inventories) + of(secret).said.join(), /aHVudGVyMg/);

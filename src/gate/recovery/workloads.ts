@@ -1,10 +1,10 @@
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
-import { recordsOf } from '../../model/values.js';
 import type { PodState } from '../pod-state.js';
 import type { ClusterState } from '../state.js';
 import type { Comparison, Fault } from './fault.js';
+import { isOwnedByDeployment } from '../../read/kubectl/owner.js';
 
 /** The pods of one owner, and what its object says if the snapshot has it. */
 interface Group {
@@ -32,7 +32,7 @@ const groupsOf = memoize(({ pods, objects, nodes }: ClusterState): ReadonlyMap<s
   );
   for (const kind of ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet'])
     for (const { name, namespace = 'default', metadata, spec, status, place } of objects(`${kind}.apps`)) {
-      const isOfDeployment = kind === 'ReplicaSet' && recordsOf(metadata.ownerReferences).some((owner) => owner.kind === 'Deployment');
+      const isOfDeployment = kind === 'ReplicaSet' && isOwnedByDeployment(metadata);
       if (metadata.deletionTimestamp != null || isOfDeployment) continue;
       const id = `${kind} ${namespace}/${name}`;
       const own = byOwner.get(id) ?? [];

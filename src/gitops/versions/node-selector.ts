@@ -1,14 +1,12 @@
 import { matchesRequirement, type Requirement, requirementsOf } from '../../kubernetes/selector.js';
 import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
-import { Remarks } from '../../read/join/remarks.js';
-import { cursorOf } from '../../read/kubectl/cursor.js';
+import { quietCursor } from '../../read/kubectl/cursor.js';
 import type { Json } from '../../model/values.js';
 import { selectorOf } from '../../read/kubectl/selector.js';
 
 const CONTROL_PLANE_ROLE = /^node-role\.kubernetes\.io\/(?:control-?plane|master)$/;
 
-const requirementsIn = (selector: Json): Requirement[] =>
-  requirementsOf(selectorOf(cursorOf(selector, { file: '', pointer: '', remarks: new Remarks() })));
+const requirementsIn = (selector: Json): Requirement[] => requirementsOf(selectorOf(quietCursor(selector)));
 
 const isNegative = ({ operator }: Requirement): boolean => operator === 'DoesNotExist' || operator === 'NotIn';
 

@@ -22,7 +22,7 @@ export function readNodeup(cursor: Cursor, draft: Draft): void {
   if (cluster !== undefined) draft.once.cluster.push(given(cluster, placeAt(cursor, 'ClusterName')));
   pushKubelet(child(cursor, 'KubeletConfig')!, draft);
   const proxy = child(cursor, 'KubeProxy');
-  const image = proxy && text(proxy, 'image');
+  const image = text(proxy, 'image');
   const tag = image === undefined ? undefined : imageOf(image).version;
   if (tag !== undefined) draft.once.kubeProxyVersion.push({ ...given(tag, placeAt(proxy!, 'image')), intended: true });
 }

@@ -1,7 +1,7 @@
 import { isRecord } from '../../model/values.js';
 import type { ControlPlane, Etcd } from '../../model/inventory.js';
 import { noteApiClient } from '../../read/kubectl/api-clients.js';
-import { type Cursor, child, children, integer, placeAt, pointerOf, text, texts } from '../../read/kubectl/cursor.js';
+import { child, children, type Cursor, integer, placeAt, pointerOf, text, texts } from '../../read/kubectl/cursor.js';
 import { type Draft, given } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
 
@@ -42,8 +42,8 @@ function readCluster(cursor: Cursor, draft: Draft): void {
   if (endpoint !== undefined) noteApiClient('kubeadm', holder, 'controlPlaneEndpoint', draft);
   readEtcd(cursor, draft);
   const networking = child(cursor, 'networking');
-  const pods = networking && text(networking, 'podSubnet');
-  const services = networking && text(networking, 'serviceSubnet');
+  const pods = text(networking, 'podSubnet');
+  const services = text(networking, 'serviceSubnet');
   if (pods !== undefined || services !== undefined) {
     draft.once.networking.push({
       ...(pods !== undefined && { podCIDR: pods }),
@@ -95,7 +95,7 @@ function readFlags(cursor: Cursor, draft: Draft): void {
     const component = isRecord(cursor.value[key]) ? child(cursor, key) : undefined;
     const args = component?.value.extraArgs;
     const pairs: [string, unknown][] = Array.isArray(args)
-      ? children(component!, 'extraArgs').map((entry) => [String(entry.value.name ?? ''), entry.value.value])
+      ? children(component, 'extraArgs').map((entry) => [String(entry.value.name ?? ''), entry.value.value])
       : isRecord(args)
         ? Object.entries(args)
         : [];
@@ -117,8 +117,8 @@ function readStatus(cursor: Cursor, draft: Draft): void {
   if (!endpoints) return;
   for (const name of Object.keys(endpoints.value)) {
     const endpoint = child(endpoints, name);
-    const address = endpoint && text(endpoint, 'advertiseAddress');
-    const port = endpoint && integer(endpoint, 'bindPort');
+    const address = text(endpoint, 'advertiseAddress');
+    const port = integer(endpoint, 'bindPort');
     if (endpoint)
       draft.apiEndpoints.push({
         name,
@@ -131,8 +131,8 @@ function readStatus(cursor: Cursor, draft: Draft): void {
 
 function readJoin(cursor: Cursor, draft: Draft): void {
   const discovery = child(cursor, 'discovery');
-  const bootstrap = discovery && child(discovery, 'bootstrapToken');
-  const endpoint = bootstrap && text(bootstrap, 'apiServerEndpoint');
+  const bootstrap = child(discovery, 'bootstrapToken');
+  const endpoint = text(bootstrap, 'apiServerEndpoint');
   if (endpoint === undefined) return;
   draft.once.endpoint.push(given(endpoint, placeAt(bootstrap!, 'apiServerEndpoint')));
   noteApiClient('discovery', bootstrap!, 'apiServerEndpoint', draft);

@@ -1,6 +1,6 @@
 import { requirementsOf } from '../../kubernetes/selector.js';
 import type { UpgradePlan } from '../../read/fragment.js';
-import { child, flag, integer, pointerOf, text, texts, type Cursor } from '../../read/kubectl/cursor.js';
+import { child, type Cursor, flag, integer, originOf, text, texts } from '../../read/kubectl/cursor.js';
 import type { Draft } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
 import { selectorOf } from '../../read/kubectl/selector.js';
@@ -14,14 +14,14 @@ const IMAGE = /(?:^|\/)(k3s|rke2)-upgrade(?::([\w.-]+))?(?:@|$)/;
 /** Reads a Plan of system-upgrade-controller (`pkg/apis/upgrade.cattle.io/v1/types.go`), unless it runs another image. */
 export function readUpgradePlan({ cursor }: KubeObject, draft: Draft): void {
   const metadata = child(cursor, 'metadata');
-  const name = metadata && text(metadata, 'name');
+  const name = text(metadata, 'name');
   const spec = child(cursor, 'spec');
-  const upgrade = spec && child(spec, 'upgrade');
-  const [, distribution, tag] = IMAGE.exec((upgrade && text(upgrade, 'image')) ?? '') ?? [];
+  const upgrade = child(spec, 'upgrade');
+  const [, distribution, tag] = IMAGE.exec(text(upgrade, 'image') ?? '') ?? [];
   if (!spec || name === undefined || distribution === undefined) return;
   const version = tag ?? text(spec, 'version');
   const prepare = child(spec, 'prepare');
-  const [verb, after] = prepare ? texts(prepare, 'args') : [];
+  const [verb, after] = texts(prepare, 'args');
   const drain = child(spec, 'drain');
   const nodes = child(spec, 'nodeSelector');
   const plan: UpgradePlan & UpgradeJobs = {
@@ -34,11 +34,7 @@ export function readUpgradePlan({ cursor }: KubeObject, draft: Draft): void {
     ...(drain && { drain: flagsOf(drain, drainLimit(spec, drain)) }),
     selector: nodes ? selectorOf(nodes) : {},
     ...(verb === 'prepare' && after !== undefined && { after }),
-    at: {
-      file: cursor.base.file,
-      pointer: pointerOf(cursor),
-      fields: { version: version === undefined ? 'spec/channel' : tag === undefined ? 'spec/version' : 'spec/upgrade/image' },
-    },
+    at: originOf(cursor, { version: version === undefined ? 'spec/channel' : tag === undefined ? 'spec/version' : 'spec/upgrade/image' }),
   };
   draft.upgradePlans.push(plan);
 }

@@ -1,7 +1,7 @@
 import type { ApiUse } from '../../model/inventory.js';
 import { resourcesRemoved, WITHOUT_SUCCESSOR } from '../../kubernetes/versions/apis.js';
 import { child, type Cursor, placeAt } from './cursor.js';
-import { isRecord, type Json } from '../../model/values.js';
+import { fieldOf, isRecord, type Json, recordsOf, stringOf, valueAt } from '../../model/values.js';
 import type { Draft } from './draft.js';
 import type { KubeObject } from './objects.js';
 
@@ -62,7 +62,7 @@ const resources = new Map<string, string>();
 
 /** The `apiVersion` of the last applied manifest. */
 function appliedVersion(annotations: unknown, kind: string): string | undefined {
-  const text = isRecord(annotations) && Object.hasOwn(annotations, APPLIED) ? annotations[APPLIED] : undefined;
+  const text = fieldOf(annotations, APPLIED);
   if (typeof text !== 'string') return undefined;
   try {
     const manifest: unknown = JSON.parse(text);
@@ -78,10 +78,10 @@ function appliedVersion(annotations: unknown, kind: string): string | undefined 
  */
 function writersOf(entries: unknown): ReadonlyMap<string, string> {
   const last = new Map<string, { readonly time: string; readonly version: string }>();
-  for (const entry of Array.isArray(entries) ? (entries as readonly unknown[]) : []) {
-    if (!isRecord(entry) || typeof entry.manager !== 'string' || typeof entry.apiVersion !== 'string') continue;
+  for (const entry of recordsOf(entries)) {
+    if (typeof entry.manager !== 'string' || typeof entry.apiVersion !== 'string') continue;
     if (CURRENT_MANAGERS.test(entry.manager)) continue;
-    const time = typeof entry.time === 'string' ? entry.time : '';
+    const time = stringOf(entry.time);
     const known = last.get(entry.manager);
     if (!known || time >= known.time) last.set(entry.manager, { time, version: entry.apiVersion });
   }
@@ -89,7 +89,4 @@ function writersOf(entries: unknown): ReadonlyMap<string, string> {
 }
 
 /** A policy that forbids nothing, as EKS (`eks.privileged`) and RKE2 install by default. Its removal has no effect. */
-function permitsAll(cursor: Cursor): boolean {
-  const spec = cursor.value.spec;
-  return isRecord(spec) && spec.privileged === true;
-}
+const permitsAll = (cursor: Cursor): boolean => valueAt(cursor.value, 'spec.privileged') === true;

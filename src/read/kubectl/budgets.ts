@@ -1,18 +1,16 @@
-import { isRecord } from '../../model/values.js';
+import { fieldOf, isRecord } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import type { ListedBudget } from '../fragment.js';
 import { evidence } from '../join/remarks.js';
-import { type Cursor, child, children, placeAt, pointerOf, text, word, reportInvalidValue } from './cursor.js';
+import { child, children, type Cursor, originOf, placeAt, reportInvalidValue, text, word } from './cursor.js';
 import type { Draft } from './draft.js';
-import { reportMissingName } from './nodes.js';
-import type { KubeObject } from './objects.js';
+import { NAME_FIELDS, type NamedObject } from './objects.js';
 import { ownerOf } from './owner.js';
 import { selectorOf } from './selector.js';
+import { known } from '../draft.js';
 
 const FIELDS = {
-  '': 'metadata/name',
-  name: 'metadata/name',
-  namespace: 'metadata/namespace',
+  ...NAME_FIELDS,
   selector: 'spec/selector',
   minAvailable: 'spec/minAvailable',
   maxUnavailable: 'spec/maxUnavailable',
@@ -24,34 +22,29 @@ const FIELDS = {
  * selects nothing, an empty one everything in its namespace, but in policy/v1beta1 nothing
  * (https://kubernetes.io/docs/reference/using-api/deprecation-guide/#poddisruptionbudget-v125).
  */
-export function readBudget(object: KubeObject, draft: Draft): void {
-  const { cursor } = object;
-  const metadata = child(cursor, 'metadata');
-  const name = metadata && text(metadata, 'name');
-  if (name === undefined) return reportMissingName(cursor, 'PodDisruptionBudget');
+export function readBudget({ cursor, apiVersion, name, metadata }: NamedObject, draft: Draft): void {
   const spec = child(cursor, 'spec');
   if (!spec || !isRecord(spec.value.selector)) selectsNothing(cursor, name);
   if (spec && spec.value.minAvailable != null && spec.value.maxUnavailable != null) return both(spec, name);
-  const minAvailable = spec && amount(spec, 'minAvailable');
-  const maxUnavailable = spec && amount(spec, 'maxUnavailable');
+  const minAvailable = amount(spec, 'minAvailable');
+  const maxUnavailable = amount(spec, 'maxUnavailable');
   const hasInvalidLimit =
     (spec?.value.minAvailable ?? spec?.value.maxUnavailable) != null && (minAvailable ?? maxUnavailable) === undefined;
   if (hasInvalidLimit) return;
   const selector = spec && isRecord(spec.value.selector) ? selectorOf(child(spec, 'selector')!) : undefined;
-  const ineffective = selector && object.apiVersion === 'policy/v1beta1' && !selector.matchLabels && !selector.matchExpressions;
-  const policy = spec && word(spec, 'unhealthyPodEvictionPolicy', ['IfHealthyBudget', 'AlwaysAllow']);
-  const budget: ListedBudget = {
+  const ineffective = selector && apiVersion === 'policy/v1beta1' && !selector.matchLabels && !selector.matchExpressions;
+  const budget = known<ListedBudget>({
     name,
-    namespace: text(metadata!, 'namespace') ?? 'default',
-    ...(selector && !ineffective && { selector }),
-    ...(minAvailable !== undefined && { minAvailable }),
-    ...(maxUnavailable !== undefined && { maxUnavailable }),
-    ...(metadata!.value.uid == null && cursor.value.status == null && { declared: true as const }),
-    ...(policy && { unhealthyPodEvictionPolicy: policy }),
-    ...(hasFailed(cursor) && { syncFailed: true as const }),
-    ...(isPerNode(name, metadata!) && { perNode: true as const }),
-    at: { file: cursor.base.file, pointer: pointerOf(cursor), fields: FIELDS },
-  };
+    namespace: text(metadata, 'namespace') ?? 'default',
+    selector: ineffective ? undefined : selector,
+    minAvailable,
+    maxUnavailable,
+    declared: (metadata.value.uid == null && cursor.value.status == null) || undefined,
+    unhealthyPodEvictionPolicy: word(spec, 'unhealthyPodEvictionPolicy', ['IfHealthyBudget', 'AlwaysAllow']),
+    syncFailed: hasFailed(cursor) || undefined,
+    perNode: isPerNode(name, metadata) || undefined,
+    at: originOf(cursor, FIELDS),
+  });
   draft.budgets.push(budget);
 }
 
@@ -66,13 +59,8 @@ const isPerNode = (name: string, metadata: Cursor): boolean => name === 'rook-ce
  * Whether the disruption controller failed to compute a budget, which then allows no eviction (kubernetes `pkg/controller/disruption`,
  * failSafe).
  */
-function hasFailed(cursor: Cursor): boolean {
-  const status = child(cursor, 'status');
-  return (
-    status !== undefined &&
-    children(status, 'conditions').some(({ value }) => value.type === 'DisruptionAllowed' && value.reason === 'SyncFailed')
-  );
-}
+const hasFailed = (cursor: Cursor): boolean =>
+  children(child(cursor, 'status'), 'conditions').some(({ value }) => value.type === 'DisruptionAllowed' && value.reason === 'SyncFailed');
 
 function selectsNothing(cursor: Cursor, name: string): void {
   cursor.base.remarks.add({
@@ -115,9 +103,8 @@ function both(spec: Cursor, name: string): void {
 }
 
 /** A number of pods or a percentage. */
-function amount(spec: Cursor, key: string): number | string | undefined {
-  const value = spec.value[key];
-  if (value === undefined || value === null) return undefined;
+function amount(spec: Cursor | undefined, key: string): number | string | undefined {
+  const value = fieldOf(spec?.value, key);
   if (typeof value === 'number' && Number.isInteger(value) && value >= 0) return value;
   if (typeof value === 'string' && /^\d+%$/.test(value)) return value;
   if (typeof value === 'string' && /^\d+$/.test(value)) return Number(value);

@@ -3,14 +3,13 @@ import { openText } from '../../source/open.js';
 import { evidence } from '../join/remarks.js';
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { type Cursor, child, cursorOf, placeAt, text } from './cursor.js';
+import { child, type Cursor, cursorOf, placeAt, text } from './cursor.js';
 import { type Draft, given } from './draft.js';
 import { readKubeadm } from '../../platforms/kubeadm/configuration.js';
 import { kubeconfigOf } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';
 import { readKubeProxyConfiguration } from './kube-proxy-config.js';
-import { reportMissingName } from './nodes.js';
-import type { KubeObject } from './objects.js';
+import type { KubeObject, NamedObject } from './objects.js';
 
 type Read = (object: KubeObject, draft: Draft) => void;
 
@@ -32,12 +31,8 @@ const KNOWN: readonly { readonly name: RegExp; readonly namespace: string; reado
 ];
 
 /** Reads Corefiles and the well-known ConfigMaps of kubeadm and network plugins. The dependency graph reads the others. */
-export function readConfigMap(object: KubeObject, draft: Draft): void {
-  const { cursor } = object;
-  const metadata = child(cursor, 'metadata');
-  const name = metadata && text(metadata, 'name');
-  if (name === undefined) return reportMissingName(cursor, 'ConfigMap');
-  const namespace = text(metadata!, 'namespace') ?? 'kube-system';
+export function readConfigMap({ cursor, name, metadata }: NamedObject, draft: Draft): void {
+  const namespace = text(metadata, 'namespace') ?? 'kube-system';
   const data = child(cursor, 'data');
   if (!data) return;
   const known = KNOWN.find((candidate) => candidate.name.test(name) && candidate.namespace === namespace);

@@ -1,7 +1,9 @@
-import { fieldOf, isRecord, type Json } from '../../model/values.js';
-import { type Place, token } from '../../model/place.js';
+/** Adds positions to the accessors of model/values.ts, and reports values of the wrong type. An absent cursor has no fields. */
+import { fieldOf, isRecord, type Json, pathKeys, stringOf } from '../../model/values.js';
+import { type Place, token, type Origin } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { evidence, type Remarks } from '../join/remarks.js';
+import { memoize } from '../../model/memoize.js';
 
 /** A mapping of a dump with its position. Places are computed on demand, because a dump has hundreds of thousands of mappings. */
 export interface Cursor {
@@ -19,11 +21,16 @@ export interface Base {
   readonly pointer: string;
   /** The document is embedded in a scalar, like YAML in a ConfigMap. All of its fields are located at that scalar. */
   readonly embedded?: true;
-  readonly remarks: Remarks;
+  readonly remarks: Pick<Remarks, 'add'>;
 }
 
 /** The cursor of a whole document. */
 export const cursorOf = (value: Json, base: Base): Cursor => ({ value, parent: undefined, key: '', index: -1, base });
+
+const QUIET: Base = { file: '', pointer: '', remarks: { add: () => undefined } };
+
+/** A cursor that reports nothing, for an object whose errors another reader reports. Its pointers are relative to the object. */
+export const quietCursor = (value: Json): Cursor => cursorOf(value, QUIET);
 
 /** The JSON Pointer of a mapping, or of something below it. */
 export function pointerOf(cursor: Cursor, below?: string): string {
@@ -37,99 +44,124 @@ export const stepOf = ({ key, index }: Cursor): string => (index < 0 ? token(key
 
 export const placeAt = (cursor: Cursor, below?: string): Place => ({ file: cursor.base.file, pointer: pointerOf(cursor, below) });
 
+/** The origin of a model object that is read from a mapping. `fields` locates its fields. */
+export const originOf = (cursor: Cursor, fields: NonNullable<Origin['fields']>): Origin => ({
+  file: cursor.base.file,
+  pointer: pointerOf(cursor),
+  fields,
+});
+
 /** The value of a string field. Undefined if it is absent, null or empty, or has another type, which is reported. */
-export function text(cursor: Cursor, key: string): string | undefined {
-  const value = fieldOf(cursor.value, key);
+export function text(cursor: Cursor | undefined, key: string): string | undefined {
+  const value = fieldOf(cursor?.value, key);
   if (typeof value === 'string') return value === '' ? undefined : value;
-  return value === undefined ? undefined : reportInvalidValue(cursor, key, value, 'text');
+  return reportInvalidValue(cursor, key, value, 'text');
 }
 
-export function integer(cursor: Cursor, key: string): number | undefined {
-  const value = fieldOf(cursor.value, key);
-  if (typeof value === 'number' && Number.isInteger(value)) return value;
-  return value === undefined ? undefined : reportInvalidValue(cursor, key, value, 'a whole number');
+export function integer(cursor: Cursor | undefined, key: string): number | undefined {
+  const value = fieldOf(cursor?.value, key);
+  return typeof value === 'number' && Number.isInteger(value) ? value : reportInvalidValue(cursor, key, value, 'a whole number');
 }
 
-export function flag(cursor: Cursor, key: string): boolean | undefined {
-  const value = fieldOf(cursor.value, key);
+/** A field of the API's type IntOrString, such as a port. Other types are not reported. */
+export function intOrString(cursor: Cursor | undefined, key: string): number | string | undefined {
+  const value = fieldOf(cursor?.value, key);
+  return typeof value === 'number' ? value : stringOf(value) || undefined;
+}
+
+export function flag(cursor: Cursor | undefined, key: string): boolean | undefined {
+  const value = fieldOf(cursor?.value, key);
   if (typeof value === 'boolean') return value;
   // kubectl reads the booleans of YAML 1.1.
   if (typeof value === 'string' && /^(?:y|yes|on|n|no|off)$/i.test(value)) return /^(?:y|on)/i.test(value);
-  return value === undefined ? undefined : reportInvalidValue(cursor, key, value, 'true or false');
+  return reportInvalidValue(cursor, key, value, 'true or false');
 }
 
-export function child(cursor: Cursor, key: string): Cursor | undefined {
-  const value = fieldOf(cursor.value, key);
-  if (isRecord(value)) return { value, parent: cursor, key, index: -1, base: cursor.base };
-  return value === undefined ? undefined : reportInvalidValue(cursor, key, value, 'a mapping');
+export function child(parent: Cursor | undefined, key: string): Cursor | undefined {
+  const value = fieldOf(parent?.value, key);
+  return isRecord(value) ? { value, parent, key, index: -1, base: parent!.base } : reportInvalidValue(parent, key, value, 'a mapping');
 }
+
+export const childAt = (parent: Cursor | undefined, path: string): Cursor | undefined => pathKeys(path).reduce(child, parent);
 
 /** The items of a list field. Empty if it is absent or null. */
-export function list(cursor: Cursor, key: string): readonly unknown[] {
-  const value = fieldOf(cursor.value, key);
-  if (Array.isArray(value)) return value;
-  return value === undefined ? [] : (reportInvalidValue(cursor, key, value, 'a list') ?? []);
+export function list(cursor: Cursor | undefined, key: string): readonly unknown[] {
+  const value = fieldOf(cursor?.value, key);
+  return Array.isArray(value) ? value : (reportInvalidValue(cursor, key, value, 'a list') ?? []);
 }
 
-/** The mappings of a list; anything else in it is reported. */
-export function children(cursor: Cursor, key: string): Cursor[] {
-  const result: Cursor[] = [];
-  list(cursor, key).forEach((value, index) => {
-    if (isRecord(value)) result.push({ value, parent: cursor, key, index, base: cursor.base });
-    else if (value !== null) reportMismatch(cursor, key, `${token(key)}/${index}`, value, 'a mapping');
-  });
-  return result;
-}
-
-/** Cursors for the mappings of a list that pass the test. Items that are no mappings are reported. */
-export function childrenWhere(cursor: Cursor, key: string, passes: (value: Json) => boolean): { child: Cursor; index: number }[] {
-  const passed: { child: Cursor; index: number }[] = [];
-  const values = list(cursor, key);
+/** The mappings of a list, or those of them that pass a test. Anything else in the list is reported. */
+export function children(parent: Cursor | undefined, key: string, passes?: (value: Json) => boolean): Cursor[] {
+  const found: Cursor[] = [];
+  const values = list(parent, key);
   for (let index = 0; index < values.length; index++) {
     const value = values[index];
     if (!isRecord(value)) {
-      if (value !== null) reportMismatch(cursor, key, `${token(key)}/${index}`, value, 'a mapping');
-    } else if (passes(value)) passed.push({ child: { value, parent: cursor, key, index, base: cursor.base }, index });
+      if (value !== null) reportMismatch(parent!, key, `${token(key)}/${index}`, value, 'a mapping');
+    } else if (!passes || passes(value)) found.push({ value, parent, key, index, base: parent!.base });
   }
-  return passed;
+  return found;
+}
+
+/** All mappings at a path. As in `valuesAt`, a list contributes each of its items. */
+export function childrenAt(parent: Cursor | undefined, path: string): Cursor[] {
+  const found: Cursor[] = [];
+  descend(parent, pathKeys(path), 0, found);
+  return found;
+}
+
+function descend(cursor: Cursor | undefined, keys: readonly string[], depth: number, found: Cursor[]): void {
+  if (!cursor) return;
+  const key = keys[depth];
+  if (key === undefined) found.push(cursor);
+  else if (Array.isArray(cursor.value[key])) for (const item of children(cursor, key)) descend(item, keys, depth + 1, found);
+  else descend(child(cursor, key), keys, depth + 1, found);
 }
 
 /** The strings in a list field. Other items are reported. */
-export function texts(cursor: Cursor, key: string): string[] {
+export function texts(cursor: Cursor | undefined, key: string): string[] {
   return list(cursor, key).filter(
     (value, index): value is string =>
-      typeof value === 'string' || reportMismatch(cursor, key, `${token(key)}/${index}`, value, 'text') !== undefined,
+      typeof value === 'string' || reportMismatch(cursor!, key, `${token(key)}/${index}`, value, 'text') !== undefined,
   );
 }
 
+/** The strings in a list field, with their pointers. Other items are skipped. */
+export const locatedTexts = (cursor: Cursor | undefined, key: string): { readonly value: string; readonly pointer: string }[] =>
+  list(cursor, key).flatMap((value, index) => (typeof value === 'string' ? { value, pointer: pointerOf(cursor!, `${key}/${index}`) } : []));
+
 /** A map of strings, such as labels. It is copied only to leave out values of other types, which are reported. */
-export function strings(cursor: Cursor, key: string): Record<string, string> | undefined {
-  const value = child(cursor, key)?.value;
-  if (!value) return undefined;
+export function strings(cursor: Cursor | undefined, key: string): Record<string, string> | undefined {
+  const below = child(cursor, key);
+  if (!below) return undefined;
+  const { value } = below;
   let plain = true;
   for (const name in value) if (typeof value[name] !== 'string') plain = false;
   if (plain) return value as Record<string, string>;
-  const below = child(cursor, key)!;
-  const entries = Object.entries(value).filter(
-    ([name, entry]) => typeof entry === 'string' || (entry !== null && reportInvalidValue(below, name, entry, 'text') !== undefined),
-  );
+  const entries = Object.entries(value).filter(([name, entry]) => entry === '' || text(below, name) !== undefined);
   return Object.fromEntries(entries) as Record<string, string>;
 }
 
 /** The value of an enumerated field. Any other value is reported. */
-export function word<T extends string>(cursor: Cursor, key: string, words: readonly T[]): T | undefined {
+export function word<T extends string>(cursor: Cursor | undefined, key: string, words: readonly T[]): T | undefined {
   const value = text(cursor, key);
   if (value === undefined || words.includes(value as T)) return value as T | undefined;
   return reportInvalidValue(cursor, key, value, `one of ${words.join(', ')}`);
 }
 
-/** Reports a value of the wrong type. The field is then treated as unknown. */
-export const reportInvalidValue = (cursor: Cursor, key: string, value: unknown, expected: string): undefined =>
-  reportMismatch(cursor, key, token(key), value, expected);
+/** Reports a value of the wrong type, unless it is absent. The field is then treated as unknown. */
+export const reportInvalidValue = (cursor: Cursor | undefined, key: string, value: unknown, expected: string): undefined =>
+  value === undefined || !cursor ? undefined : reportMismatch(cursor, key, token(key), value, expected);
+
+/** Several readers may look at one field, which must count once. */
+const reportedFields = memoize((_: Base) => new Set<string>());
 
 /** `below` is the pointer of the value relative to the cursor: `key`, or an item of the list under it. */
 function reportMismatch(cursor: Cursor, key: string, below: string, value: unknown, expected: string): undefined {
-  const path = fieldPath(cursor, key);
+  if (cursor.base === QUIET) return undefined;
+  const [path, place, reported] = [fieldPath(cursor, key), placeAt(cursor, below), reportedFields(cursor.base)];
+  if (reported.has(`${place.pointer} ${path}`)) return undefined;
+  reported.add(`${place.pointer} ${path}`);
   const shown =
     typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
       ? JSON.stringify(value).slice(0, 60)
@@ -141,7 +173,7 @@ function reportMismatch(cursor: Cursor, key: string, below: string, value: unkno
     severity: 'warning',
     key: `${path} ${expected}`,
     message: identified(`${path} should be ${expected}, not ${shown}: treated as unknown`, 'wrong-field-type', path, expected, shown),
-    evidence: [evidence(placeAt(cursor, below), `expected ${expected}`)],
+    evidence: [evidence(place, `expected ${expected}`)],
   });
   return undefined;
 }

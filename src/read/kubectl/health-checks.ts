@@ -1,22 +1,18 @@
-import { type Cursor, child, children, integer, pointerOf, text } from './cursor.js';
+import { child, children, type Cursor, integer, originOf, pointerOf, text } from './cursor.js';
 import { milliseconds } from '../../model/duration.js';
 import type { Draft } from './draft.js';
-import { reportMissingName } from './nodes.js';
-import type { KubeObject } from './objects.js';
+import type { NamedObject } from './objects.js';
 
 /**
  * A MachineHealthCheck of Cluster API (v1beta1: unhealthyConditions with timeout; v1beta2: checks.unhealthyNodeConditions with
  * timeoutSeconds) or OpenShift. The shortest condition that a stopped node meets counts. Its selector matches Machines, which are not read.
  */
-export function readHealthCheck({ cursor }: KubeObject, draft: Draft): void {
-  const metadata = child(cursor, 'metadata');
-  const name = metadata && text(metadata, 'name');
-  if (name === undefined) return reportMissingName(cursor, 'MachineHealthCheck');
+export function readHealthCheck({ cursor, name }: NamedObject, draft: Draft): void {
   const spec = child(cursor, 'spec');
-  const checks = spec && (child(spec, 'checks') ?? spec);
-  const conditions = checks && [...children(checks, 'unhealthyNodeConditions'), ...children(checks, 'unhealthyConditions')];
-  const readiness = (conditions ?? []).filter(holdsWhileDown);
-  if (conditions?.length && readiness.length === 0) return;
+  const checks = child(spec, 'checks') ?? spec;
+  const conditions = [...children(checks, 'unhealthyNodeConditions'), ...children(checks, 'unhealthyConditions')];
+  const readiness = conditions.filter(holdsWhileDown);
+  if (conditions.length > 0 && readiness.length === 0) return;
   const [timeout] = readiness
     .flatMap((condition) => durationOf(condition, 'timeout') ?? [])
     .sort((a, b) => milliseconds(a.text)! - milliseconds(b.text)!);
@@ -26,11 +22,12 @@ export function readHealthCheck({ cursor }: KubeObject, draft: Draft): void {
     name,
     ...(timeout && { timeout: timeout.text }),
     ...(startup && { startupTimeout: startup.text }),
-    at: {
-      file: cursor.base.file,
-      pointer: pointerOf(cursor),
-      fields: { '': 'metadata/name', name: 'metadata/name', timeout: relativePointer(timeout), startupTimeout: relativePointer(startup) },
-    },
+    at: originOf(cursor, {
+      '': 'metadata/name',
+      name: 'metadata/name',
+      timeout: relativePointer(timeout),
+      startupTimeout: relativePointer(startup),
+    }),
   });
 }
 

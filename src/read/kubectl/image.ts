@@ -1,3 +1,5 @@
+import { memoizeRecent } from '../../model/memoize.js';
+
 /** An image reference taken apart: its path without registry and tag, and the version that its tag states. */
 export interface Image {
   /** Repository without the registry's host: `coredns/coredns`. */
@@ -8,8 +10,8 @@ export interface Image {
   readonly version?: string;
 }
 
-/** Reads `registry:5000/a/name:v1.2.3@sha256:...`. */
-export function imageOf(reference: string): Image {
+/** Reads `registry:5000/a/name:v1.2.3@sha256:...`. The replicas in a dump repeat their images. */
+export const imageOf = memoizeRecent((reference): Image => {
   const plain = reference.split('@')[0]!;
   const slash = plain.lastIndexOf('/');
   const colon = plain.indexOf(':', slash + 1);
@@ -18,4 +20,4 @@ export function imageOf(reference: string): Image {
   const [host = '', ...rest] = repository.split('/');
   const path = rest.length > 0 && /[.:]|^localhost$/.test(host) ? rest.join('/') : repository;
   return { path, name: path.slice(path.lastIndexOf('/') + 1), ...(/^v?\d+\.\d+/.test(tag) && { version: tag }) };
-}
+});

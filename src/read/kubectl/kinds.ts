@@ -9,7 +9,7 @@ import { readKubeconfig } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';
 import { readKubeProxyConfiguration } from './kube-proxy-config.js';
 import { readNode } from './nodes.js';
-import type { KubeObject } from './objects.js';
+import { type KubeObject, withName } from './objects.js';
 import { readPod } from './pods.js';
 import { readEndpoints, readService, readSlice } from './services.js';
 import { readUpgradePlan } from '../../platforms/system-upgrade-controller/plan-reader.js';
@@ -27,21 +27,21 @@ export interface KindReader {
 
 /** Every kind that is read. */
 export const KINDS: readonly KindReader[] = [
-  { kinds: ['Node'], groups: [''], read: readNode },
-  { kinds: ['Pod'], groups: [''], read: readPod },
-  { kinds: ['Deployment', 'DaemonSet', 'StatefulSet', 'ReplicaSet'], groups: ['apps', 'extensions'], read: readWorkload },
-  { kinds: ['PodDisruptionBudget'], groups: ['policy'], read: readBudget },
+  { kinds: ['Node'], groups: [''], read: withName(readNode) },
+  { kinds: ['Pod'], groups: [''], read: withName(readPod) },
+  { kinds: ['Deployment', 'DaemonSet', 'StatefulSet', 'ReplicaSet'], groups: ['apps', 'extensions'], read: withName(readWorkload) },
+  { kinds: ['PodDisruptionBudget'], groups: ['policy'], read: withName(readBudget) },
   { kinds: ['PersistentVolume'], groups: [''], read: readPersistentVolume },
-  { kinds: ['ConfigMap'], groups: [''], read: readConfigMap },
-  { kinds: ['Service'], groups: [''], read: readService },
-  { kinds: ['Endpoints'], groups: [''], read: readEndpoints },
+  { kinds: ['ConfigMap'], groups: [''], read: withName(readConfigMap) },
+  { kinds: ['Service'], groups: [''], read: withName(readService) },
+  { kinds: ['Endpoints'], groups: [''], read: withName(readEndpoints) },
   { kinds: ['EndpointSlice'], groups: ['discovery.k8s.io'], read: readSlice },
   {
     kinds: ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'],
     groups: ['admissionregistration.k8s.io'],
-    read: readWebhooks,
+    read: withName(readWebhooks),
   },
-  { kinds: ['MachineHealthCheck'], groups: ['cluster.x-k8s.io', 'machine.openshift.io'], read: readHealthCheck },
+  { kinds: ['MachineHealthCheck'], groups: ['cluster.x-k8s.io', 'machine.openshift.io'], read: withName(readHealthCheck) },
   { kinds: ['Plan'], groups: ['upgrade.cattle.io'], read: readUpgradePlan },
   { kinds: ['Namespace'], groups: [''], read: readNamespace },
   {
@@ -58,8 +58,8 @@ export const KINDS: readonly KindReader[] = [
 /** The kube-system namespace is never recreated, so its uid identifies the cluster. */
 function readNamespace(object: KubeObject, draft: Draft): void {
   const metadata = child(object.cursor, 'metadata');
-  const name = metadata && text(metadata, 'name');
-  if (name !== undefined) draft.namespaceLabels.set(name, strings(metadata!, 'labels') ?? {});
-  const uid = metadata && text(metadata, 'uid');
+  const name = text(metadata, 'name');
+  if (name !== undefined) draft.namespaceLabels.set(name, strings(metadata, 'labels') ?? {});
+  const uid = text(metadata, 'uid');
   if (uid !== undefined && metadata!.value.name === 'kube-system') draft.once.systemUid.push(given(uid, placeAt(metadata!, 'uid')));
 }

@@ -1,9 +1,10 @@
 import { evidence } from '../join/remarks.js';
 import type { ApiClient } from '../../model/inventory.js';
 import { noteApiClient } from './api-clients.js';
-import { type Cursor, child, children, placeAt, text } from './cursor.js';
+import { child, children, type Cursor, placeAt, text } from './cursor.js';
 import { type Draft, given } from './draft.js';
 import type { KubeObject } from './objects.js';
+import { baseName } from '../../source/paths.js';
 
 /** Reads the kubeconfig of a known client. */
 export const kubeconfigOf =
@@ -13,8 +14,8 @@ export const kubeconfigOf =
 
 /** The client that a kubeconfig belongs to, from its user or file name. After TLS bootstrapping, a kubelet's user is `default-auth`. */
 function clientOf(cursor: Cursor, context: Cursor | undefined): { readonly name: ApiClient['name']; readonly node?: string } {
-  const user = (context && text(context, 'user')) ?? '';
-  const file = cursor.base.file.slice(cursor.base.file.lastIndexOf('/') + 1);
+  const user = text(context, 'user') ?? '';
+  const file = baseName(cursor.base.file);
   if (user.startsWith('system:node:')) return { name: 'kubelet', node: user.slice('system:node:'.length) };
   if (user === 'default-auth') return { name: 'kubelet' };
   const named = (['kubelet', 'kube-proxy', 'controller-manager', 'scheduler'] as const).find((name) => `${user} ${file}`.includes(name));
@@ -27,12 +28,12 @@ export function readKubeconfig(object: KubeObject, draft: Draft, client?: ApiCli
   const clusters = children(cursor, 'clusters');
   const current = text(cursor, 'current-context');
   const context = children(cursor, 'contexts').find((candidate) => candidate.value.name === current);
-  const inner = context && child(context, 'context');
-  const chosen = inner && text(inner, 'cluster');
+  const inner = child(context, 'context');
+  const chosen = text(inner, 'cluster');
   const named = clusters.filter((cluster) => cluster.value.name === chosen);
   const [cluster, ...others] = named.length > 0 ? named : clusters;
-  const details = cluster && child(cluster, 'cluster');
-  const server = details && text(details, 'server');
+  const details = child(cluster, 'cluster');
+  const server = text(details, 'server');
   if (server === undefined) return;
   if (others.length > 0) {
     draft.remarks.add({

@@ -1,9 +1,10 @@
 import { isRecord } from '../../model/values.js';
 import type { Node } from '../../model/inventory.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
-import { type Cursor, child, children, flag, integer, pointerOf, text, word, reportInvalidValue } from './cursor.js';
+import { child, children, type Cursor, flag, integer, placeAt, reportInvalidValue, text, word } from './cursor.js';
 import type { Draft } from './draft.js';
 import type { KubeObject } from './objects.js';
+import { known } from '../draft.js';
 
 type Kubelet = NonNullable<Node['kubelet']>;
 
@@ -27,34 +28,23 @@ export function readConfigz(cursor: Cursor, draft: Draft): void {
 /** Records the kubelet settings that the model uses, if any is set. */
 export function pushKubelet(cursor: Cursor, draft: Draft): void {
   const value = kubeletOf(cursor);
-  if (Object.keys(value).length > 0) draft.once.kubelet.push({ value, place: { file: cursor.base.file, pointer: pointerOf(cursor) } });
+  if (Object.keys(value).length > 0) draft.once.kubelet.push({ value, place: placeAt(cursor) });
 }
 
 /** The settings of a KubeletConfiguration that the model uses. */
-export function kubeletOf(cursor: Cursor): Kubelet {
-  const rotate = flag(cursor, 'rotateCertificates');
-  const swap = flag(cursor, 'failSwapOn');
-  const cgroup = flag(cursor, 'failCgroupV1');
-  const driver = word(cursor, 'cgroupDriver', ['cgroupfs', 'systemd']);
-  const grace = gracePeriodByPriority(cursor) ?? duration(cursor, 'shutdownGracePeriod');
-  const critical = duration(cursor, 'shutdownGracePeriodCriticalPods');
-  const update = setDuration(cursor, 'nodeStatusUpdateFrequency');
-  const report = setDuration(cursor, 'nodeStatusReportFrequency');
-  const lease = integer(cursor, 'nodeLeaseDurationSeconds');
-  const gates = featureGates(cursor);
-  return {
-    ...(rotate !== undefined && { rotateCertificates: rotate }),
-    ...(swap !== undefined && { failSwapOn: swap }),
-    ...(cgroup !== undefined && { failCgroupV1: cgroup }),
-    ...(driver && { cgroupDriver: driver }),
-    ...(grace !== undefined && { shutdownGracePeriod: grace }),
-    ...(critical !== undefined && { shutdownGracePeriodCriticalPods: critical }),
-    ...(update !== undefined && { nodeStatusUpdateFrequency: update }),
-    ...(report !== undefined && { nodeStatusReportFrequency: report }),
-    ...(lease && { nodeLeaseDurationSeconds: lease }),
-    ...(gates && { featureGates: gates }),
-  };
-}
+export const kubeletOf = (cursor: Cursor): Kubelet =>
+  known<Kubelet>({
+    rotateCertificates: flag(cursor, 'rotateCertificates'),
+    failSwapOn: flag(cursor, 'failSwapOn'),
+    failCgroupV1: flag(cursor, 'failCgroupV1'),
+    cgroupDriver: word(cursor, 'cgroupDriver', ['cgroupfs', 'systemd']),
+    shutdownGracePeriod: gracePeriodByPriority(cursor) ?? duration(cursor, 'shutdownGracePeriod'),
+    shutdownGracePeriodCriticalPods: duration(cursor, 'shutdownGracePeriodCriticalPods'),
+    nodeStatusUpdateFrequency: setDuration(cursor, 'nodeStatusUpdateFrequency'),
+    nodeStatusReportFrequency: setDuration(cursor, 'nodeStatusReportFrequency'),
+    nodeLeaseDurationSeconds: integer(cursor, 'nodeLeaseDurationSeconds') || undefined,
+    featureGates: featureGates(cursor),
+  });
 
 /** The kubelet delays a shutdown by the sum of the periods of all priorities (kubernetes `pkg/kubelet/nodeshutdown`, periodRequested). */
 function gracePeriodByPriority(cursor: Cursor): string | undefined {
@@ -64,9 +54,8 @@ function gracePeriodByPriority(cursor: Cursor): string | undefined {
 }
 
 /** A duration as Go prints it (`1h0m0s`). A bare number would mean nanoseconds, so it is reported. */
-export function duration(cursor: Cursor, key: string): string | undefined {
-  const value = cursor.value[key];
-  if (value === 0) return '0s';
+export function duration(cursor: Cursor | undefined, key: string): string | undefined {
+  if (cursor?.value[key] === 0) return '0s';
   const said = text(cursor, key);
   return said === undefined || (milliseconds(said) ?? Infinity) <= MAX_DURATION
     ? said
@@ -74,7 +63,7 @@ export function duration(cursor: Cursor, key: string): string | undefined {
 }
 
 /** A duration where zero means the default, which is how kubeadm writes unset fields. */
-export function setDuration(cursor: Cursor, key: string): string | undefined {
+export function setDuration(cursor: Cursor | undefined, key: string): string | undefined {
   const said = duration(cursor, key);
   return said === undefined || milliseconds(said) === 0 ? undefined : said;
 }

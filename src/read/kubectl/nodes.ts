@@ -4,9 +4,9 @@ import { identified } from '../../model/wording.js';
 import { PLATFORMS } from '../../platforms/registry.js';
 import { isAddress } from '../join/addresses.js';
 import { evidence } from '../join/remarks.js';
-import { type Cursor, child, children, childrenWhere, flag, placeAt, pointerOf, strings, text, reportInvalidValue } from './cursor.js';
+import { child, children, type Cursor, flag, originOf, placeAt, reportInvalidValue, strings, text } from './cursor.js';
 import type { Draft } from './draft.js';
-import type { KubeObject } from './objects.js';
+import type { NamedObject } from './objects.js';
 
 const ZONES = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 const ROLE = 'node-role.kubernetes.io/';
@@ -21,23 +21,19 @@ const INFO = ['kubeletVersion', 'kernelVersion', 'containerRuntimeVersion', 'osI
  * A Node object. NodeInfo's kubeProxyVersion is not read: it is the kubelet's own version
  * (https://github.com/kubernetes/kubernetes/issues/117756) and empty on new clusters.
  */
-export function readNode(object: KubeObject, draft: Draft): void {
-  const { cursor } = object;
-  const metadata = child(cursor, 'metadata');
-  const name = metadata && text(metadata, 'name');
-  if (name === undefined) return reportMissingName(cursor, 'Node');
-  const uid = metadata!.value.uid;
+export function readNode({ cursor, name, metadata }: NamedObject, draft: Draft): void {
+  const uid = metadata.value.uid;
   if (typeof uid === 'string') draft.nodeUids.set(name, uid);
-  const labels = strings(metadata!, 'labels');
+  const labels = strings(metadata, 'labels');
   const spec = child(cursor, 'spec');
   const status = child(cursor, 'status');
   const provider = spec?.value.providerID;
   // A target group lists the instance ID at the end of `aws:///eu-west-1a/i-0123`.
   if (typeof provider === 'string' && provider.startsWith('aws:')) draft.instances.set(name, provider.slice(provider.lastIndexOf('/') + 1));
-  const info = status && child(status, 'nodeInfo');
+  const info = child(status, 'nodeInfo');
   const zone = ZONES.find((label) => labels?.[label]);
   const roles = rolesOf(labels ?? {});
-  if (roles.some((role) => role === 'control-plane' || role === 'master')) readKeeper(metadata!, draft);
+  if (roles.some((role) => role === 'control-plane' || role === 'master')) readKeeper(metadata, draft);
   const address = status && addressOf(status, name);
   const ready = status && readyOf(status);
   if (ready?.heard !== undefined && ready.heard > draft.heard) draft.heard = ready.heard;
@@ -63,12 +59,12 @@ export function readNode(object: KubeObject, draft: Draft): void {
   if (labels) node.labels = labels;
   const taints = spec ? taintsOf(spec) : status && [];
   if (taints) node.taints = taints;
-  if (spec !== undefined || status !== undefined) node.unschedulable = (spec && flag(spec, 'unschedulable')) ?? false;
+  if (spec !== undefined || status !== undefined) node.unschedulable = flag(spec, 'unschedulable') ?? false;
   if (ready) node.ready = ready.value === 'True';
   if (ready?.value === 'False') node.kubeletReports = true;
   if (swap !== undefined) node.swap = swap;
   if (allocatable) node.allocatable = allocatable;
-  node.at = { file: cursor.base.file, pointer: pointerOf(cursor), fields: fieldsFor(zone, address?.index, ready?.index) };
+  node.at = originOf(cursor, fieldsFor(zone, address?.index, ready?.index));
   draft.nodes.push(node as Node);
 }
 
@@ -80,21 +76,10 @@ const OWNER = 'cluster.x-k8s.io/owner-kind';
 /** Records the controller that replaces control-plane machines, from the first node that names it. */
 function readKeeper(metadata: Cursor, { once }: Draft): void {
   const annotations = child(metadata, 'annotations');
-  const keeper = annotations && text(annotations, OWNER);
+  const keeper = text(annotations, OWNER);
   if (keeper === undefined || !keeper.endsWith('ControlPlane') || once.controlPlane.some((entry) => entry.keeper !== undefined)) return;
   const place = placeAt(annotations!, token(OWNER));
   once.controlPlane.push({ keeper, at: { ...place, fields: { keeper: place } } });
-}
-
-export function reportMissingName(cursor: Cursor, kind: string): void {
-  cursor.base.remarks.add({
-    rule: 'input/schema',
-    severity: 'warning',
-    key: `nameless ${kind}`,
-    message: identified(`a ${kind} without metadata.name is not read`, 'unnamed-object', kind),
-    many: (count) => identified(`${count} objects of kind ${kind} without metadata.name are not read`, 'unnamed-objects', count, kind),
-    evidence: [evidence(placeAt(cursor), 'no name')],
-  });
 }
 
 interface FieldLayout {
@@ -144,10 +129,10 @@ function rolesOf(labels: Readonly<Record<string, string>>): string[] {
 
 /** The first valid InternalIP. A redacted one is reported. */
 function addressOf(status: Cursor, node: string): { value: string; index: number } | undefined {
-  for (const { child: address, index } of childrenWhere(status, 'addresses', ({ type }) => type === 'InternalIP')) {
+  for (const address of children(status, 'addresses', ({ type }) => type === 'InternalIP')) {
     const value = text(address, 'address');
     if (value === undefined) continue;
-    if (isAddress(value)) return { value, index };
+    if (isAddress(value)) return { value, index: address.index };
     status.base.remarks.add({
       rule: 'input/ignored',
       severity: 'info',
@@ -168,9 +153,9 @@ function addressOf(status: Cursor, node: string): { value: string; index: number
 }
 
 function readyOf(status: Cursor): { value: string; index: number; heard: string | undefined } | undefined {
-  const [ready] = childrenWhere(status, 'conditions', ({ type }) => type === 'Ready');
-  const value = ready && text(ready.child, 'status');
-  return value === undefined ? undefined : { value, index: ready!.index, heard: text(ready!.child, 'lastHeartbeatTime') };
+  const [ready] = children(status, 'conditions', ({ type }) => type === 'Ready');
+  const value = text(ready, 'status');
+  return value === undefined ? undefined : { value, index: ready!.index, heard: text(ready, 'lastHeartbeatTime') };
 }
 
 function taintsOf(spec: Cursor): NonNullable<Node['taints']> {

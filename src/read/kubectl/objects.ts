@@ -3,6 +3,7 @@ import { identified } from '../../model/wording.js';
 import { evidence } from '../join/remarks.js';
 import { type Base, child, children, type Cursor, cursorOf, placeAt, text } from './cursor.js';
 import { isRecord, type Json } from '../../model/values.js';
+import type { Draft } from './draft.js';
 
 /** An API object of a dump, at the top level or in a list. */
 export interface KubeObject {
@@ -11,6 +12,31 @@ export interface KubeObject {
   readonly apiVersion: string | undefined;
   readonly cursor: Cursor;
 }
+
+export interface NamedObject extends KubeObject {
+  readonly name: string;
+  readonly metadata: Cursor;
+}
+
+/** Where the model's fields for the name of an object are. */
+export const NAME_FIELDS = { '': 'metadata/name', name: 'metadata/name', namespace: 'metadata/namespace' } as const;
+
+/** Wraps a reader that needs the name of its objects. An object without one is reported instead. */
+export const withName =
+  (read: (object: NamedObject, draft: Draft) => void) =>
+  ({ kind, apiVersion, cursor }: KubeObject, draft: Draft): void => {
+    const metadata = child(cursor, 'metadata');
+    const name = text(metadata, 'name');
+    if (metadata && name !== undefined) return read({ kind, apiVersion, cursor, name, metadata }, draft);
+    cursor.base.remarks.add({
+      rule: 'input/schema',
+      severity: 'warning',
+      key: `nameless ${kind}`,
+      message: identified(`a ${kind} without metadata.name is not read`, 'unnamed-object', kind),
+      many: (count) => identified(`${count} objects of kind ${kind} without metadata.name are not read`, 'unnamed-objects', count, kind),
+      evidence: [evidence(placeAt(cursor), 'no name')],
+    });
+  };
 
 /** The limit on nested lists. `kubectl get a,b` in a support bundle has two levels. */
 const DEPTH = 4;

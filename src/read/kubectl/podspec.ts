@@ -1,10 +1,11 @@
 import { schedulingOf } from './scheduling.js';
 import type { Workload } from '../../model/inventory.js';
-import { type Cursor, child, children, integer, list, strings, text } from './cursor.js';
+import { child, childAt, children, type Cursor, integer, list, strings, text } from './cursor.js';
 import { requestsOf } from './requests.js';
 import { hostPortsOf, hasInterPodAffinity, nodeSkewOf, spreadingOf, zoneSpreadingOf } from './spreading.js';
 import { unsealedByOf } from './unsealing.js';
 import { preStopSecondsOf } from './pre-stop.js';
+import { known, unlessEmpty } from '../draft.js';
 
 /** What a pod's spec, or a workload's template, says of where its pods may run and what ties them there. */
 export type PodFacts = Pick<
@@ -34,63 +35,45 @@ export type PodFacts = Pick<
 const WEIGHTLESS = new Set(['configMap', 'secret', 'projected', 'downwardAPI', 'image']);
 
 export function podFacts(spec: Cursor, labels: Readonly<Record<string, string>> | undefined): PodFacts {
-  const images = children(spec, 'containers').flatMap((container) => text(container, 'image') ?? []);
-  const tolerations = tolerationsOf(spec);
-  const nodeSelector = strings(spec, 'nodeSelector');
-  const nodeAffinity = nodeAffinityOf(spec);
-  const requiredLabels = requiredOf(nodeAffinity);
-  const requests = requestsOf(spec);
-  const priority = priorityOf(spec);
-  const volumes = volumesOf(spec);
-  const hostPorts = hostPortsOf(spec);
-  const nodeSkew = nodeSkewOf(spec, labels);
-  const zoneSpreading = zoneSpreadingOf(spec, labels);
-  const grace = integer(spec, 'terminationGracePeriodSeconds');
-  const execProbeTimeout = execProbeTimeoutOf(spec);
-  const preStopSeconds = preStopSecondsOf(spec);
-  const minStartSeconds = minStartSecondsOf(spec);
-  const unsealedBy = unsealedByOf(spec);
-  const scheduling = schedulingOf(spec);
-  return {
-    images,
-    tolerations,
-    ...(nodeSelector && { nodeSelector }),
-    ...(requiredLabels.length > 0 && { requiredLabels }),
-    ...(nodeAffinity.length > 0 && { nodeAffinity }),
-    ...(requests && { requests }),
-    ...(priority !== undefined && { priority }),
-    volumes,
-    spreading: spreadingOf(spec, labels),
-    ...(hostPorts.length > 0 && { hostPorts }),
-    ...(nodeSkew !== undefined && { nodeSkew }),
-    ...(zoneSpreading && { zoneSpreading }),
-    ...(scheduling && { scheduling }),
-    ...(hasInterPodAffinity(spec, labels) && { mindsOthers: true }),
-    ...(grace !== undefined && { terminationGracePeriodSeconds: grace }),
-    ...(execProbeTimeout !== undefined && { execProbeTimeout }),
-    ...(preStopSeconds > 0 && { preStopSeconds }),
-    ...(minStartSeconds > 0 && { minStartSeconds }),
-    ...(unsealedBy && { unsealedBy }),
-  };
+  const nodeAffinity = nodeSelectorTermsOf(childAt(spec, 'affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution'));
+  const hostPorts = unlessEmpty(hostPortsOf(spec));
+  return known<PodFacts>({
+    images: children(spec, 'containers').flatMap((container) => text(container, 'image') ?? []),
+    tolerations: tolerationsOf(spec),
+    nodeSelector: strings(spec, 'nodeSelector'),
+    requiredLabels: unlessEmpty(requiredOf(nodeAffinity)),
+    nodeAffinity: unlessEmpty(nodeAffinity),
+    requests: requestsOf(spec),
+    priority: priorityOf(spec),
+    volumes: volumesOf(spec),
+    spreading: hostPorts ? 'required' : spreadingOf(spec, labels),
+    hostPorts,
+    nodeSkew: nodeSkewOf(spec, labels),
+    zoneSpreading: zoneSpreadingOf(spec, labels),
+    scheduling: schedulingOf(spec),
+    mindsOthers: hasInterPodAffinity(spec, labels) || undefined,
+    terminationGracePeriodSeconds: integer(spec, 'terminationGracePeriodSeconds'),
+    execProbeTimeout: execProbeTimeoutOf(spec),
+    preStopSeconds: preStopSecondsOf(spec) || undefined,
+    minStartSeconds: minStartSecondsOf(spec) || undefined,
+    unsealedBy: unsealedByOf(spec),
+  });
+}
+
+function probesOf(spec: Cursor, names: readonly string[]): Cursor[] {
+  const probes: (Cursor | undefined)[] = [];
+  for (const container of children(spec, 'containers')) for (const name of names) probes.push(child(container, name));
+  return probes.filter((probe) => probe !== undefined);
 }
 
 /** Both delays count from the start of the container. */
-function minStartSecondsOf(spec: Cursor): number {
-  const probes = children(spec, 'containers').flatMap((container) =>
-    ['readinessProbe', 'startupProbe'].flatMap((name) => child(container, name) ?? []),
-  );
-  return Math.max(0, ...probes.map((probe) => integer(probe, 'initialDelaySeconds') ?? 0));
-}
+const minStartSecondsOf = (spec: Cursor): number =>
+  Math.max(0, ...probesOf(spec, ['readinessProbe', 'startupProbe']).map((probe) => integer(probe, 'initialDelaySeconds') ?? 0));
 
-/** The shortest time that a probe gets which runs a command; 1 s where it does not say (kubernetes `pkg/apis/core/v1/defaults.go`). */
+/** The shortest timeout of the probes that run a command. The default is 1 s (kubernetes `pkg/apis/core/v1/defaults.go`). */
 function execProbeTimeoutOf(spec: Cursor): number | undefined {
-  const timeouts = children(spec, 'containers').flatMap((container) =>
-    ['livenessProbe', 'readinessProbe', 'startupProbe'].flatMap((name) => {
-      const probe = container.value[name] === undefined ? undefined : child(container, name);
-      return probe?.value['exec'] === undefined ? [] : [integer(probe, 'timeoutSeconds') ?? 1];
-    }),
-  );
-  return timeouts.length === 0 ? undefined : Math.min(...timeouts);
+  const probes = probesOf(spec, ['livenessProbe', 'readinessProbe', 'startupProbe']).filter(({ value }) => value.exec !== undefined);
+  return probes.length === 0 ? undefined : Math.min(...probes.map((probe) => integer(probe, 'timeoutSeconds') ?? 1));
 }
 
 /** The classes that every cluster has (kubernetes `pkg/apis/scheduling/types.go`); of others only a pod says the number. */
@@ -107,16 +90,9 @@ const OPERATORS: readonly string[] = ['In', 'NotIn', 'Exists', 'DoesNotExist', '
 /** Those that a node without the label does not satisfy. */
 const ASKS: ReadonlySet<string> = new Set(['Exists', 'In', 'Gt', 'Lt']);
 
-/** The terms of the required node affinity, one of which a node has to satisfy; an empty one matches no node. */
-function nodeAffinityOf(spec: Cursor): Affinity {
-  const affinity = child(spec, 'affinity');
-  const ofNodes = affinity && child(affinity, 'nodeAffinity');
-  return nodeSelectorTermsOf(ofNodes && child(ofNodes, 'requiredDuringSchedulingIgnoredDuringExecution'));
-}
-
-/** The terms of a NodeSelector of the API. */
+/** The terms of a NodeSelector of the API, one of which a node has to satisfy. An empty term matches no node. */
 export function nodeSelectorTermsOf(required: Cursor | undefined): Affinity {
-  const terms = (required ? children(required, 'nodeSelectorTerms') : []).map((term) =>
+  const terms = children(required, 'nodeSelectorTerms').map((term) =>
     [...children(term, 'matchExpressions'), ...children(term, 'matchFields')].flatMap((expression): Affinity[number] => {
       const key = text(expression, 'key');
       const operator = text(expression, 'operator');
@@ -134,22 +110,19 @@ function requiredOf(affinity: Affinity): string[] {
   return [...new Set(terms[0])].filter((key) => terms.every((keys) => keys.includes(key)));
 }
 
-export function tolerationsOf(spec: Cursor): NonNullable<Workload['tolerations']> {
-  return children(spec, 'tolerations').map((toleration) => {
-    const key = text(toleration, 'key');
+type Toleration = NonNullable<Workload['tolerations']>[number];
+
+export const tolerationsOf = (spec: Cursor): Toleration[] =>
+  children(spec, 'tolerations').map((toleration) => {
     const operator = text(toleration, 'operator');
-    const value = text(toleration, 'value');
-    const effect = text(toleration, 'effect');
-    const seconds = integer(toleration, 'tolerationSeconds');
-    return {
-      ...(key !== undefined && { key }),
-      ...((operator === 'Exists' || operator === 'Equal') && { operator }),
-      ...(value !== undefined && { value }),
-      ...(effect !== undefined && { effect }),
-      ...(seconds !== undefined && { tolerationSeconds: seconds }),
-    };
+    return known<Toleration>({
+      key: text(toleration, 'key'),
+      operator: operator === 'Exists' || operator === 'Equal' ? operator : undefined,
+      value: text(toleration, 'value'),
+      effect: text(toleration, 'effect'),
+      tolerationSeconds: integer(toleration, 'tolerationSeconds'),
+    });
   });
-}
 
 export function volumesOf(spec: Cursor): NonNullable<Workload['volumes']> {
   if (list(spec, 'volumes').length === 0) return [];

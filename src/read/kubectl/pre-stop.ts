@@ -1,4 +1,4 @@
-import { type Cursor, child, children, integer, texts } from './cursor.js';
+import { child, childAt, children, type Cursor, integer, texts } from './cursor.js';
 
 /** A command that begins with an unconditional sleep, directly or in a shell. */
 const SLEEP = /^(?:\S*sh -\w*c\s+)?(?:\S*\/)?sleep (\d+(?:\.\d+)?)([smh]?) *(?:$|[;\n]|&&)/;
@@ -8,13 +8,10 @@ const UNIT_SECONDS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 
 export const preStopSecondsOf = (spec: Cursor): number => Math.max(0, ...children(spec, 'containers').map(sleepOf));
 
 function sleepOf(container: Cursor): number {
-  const lifecycle = child(container, 'lifecycle');
-  const hook = lifecycle && child(lifecycle, 'preStop');
+  const hook = childAt(container, 'lifecycle.preStop');
   if (!hook) return 0;
   const sleep = child(hook, 'sleep');
-  if (sleep) return integer(sleep, 'seconds') ?? 0;
-  const exec = child(hook, 'exec');
-  return exec ? sleepSeconds(texts(exec, 'command')) : 0;
+  return sleep ? (integer(sleep, 'seconds') ?? 0) : sleepSeconds(texts(child(hook, 'exec'), 'command'));
 }
 
 /** How long a command is certain to sleep, in seconds. */

@@ -1,7 +1,7 @@
 import type { PodAffinityTermDocument, SelectorDocument, TopologySpreadDocument } from '../../generated/documents.js';
 import { REVISION_LABELS } from '../../kubernetes/scheduler/selection.js';
 import type { Workload } from '../../model/inventory.js';
-import { type Cursor, child, children, integer, list, text, texts, word } from './cursor.js';
+import { child, children, type Cursor, integer, list, text, texts, word } from './cursor.js';
 import { selectorOf } from './selector.js';
 
 const POLICIES = ['Honor', 'Ignore'] as const;
@@ -20,11 +20,8 @@ export function schedulingOf(spec: Cursor): Workload['scheduling'] {
   return present.length > 0 ? Object.fromEntries(present) : undefined;
 }
 
-function requiredTerms(spec: Cursor, kind: string): Cursor[] {
-  const affinity = child(spec, 'affinity');
-  const rules = affinity && child(affinity, kind);
-  return rules ? children(rules, 'requiredDuringSchedulingIgnoredDuringExecution') : [];
-}
+export const requiredTerms = (spec: Cursor, kind: 'podAffinity' | 'podAntiAffinity'): Cursor[] =>
+  children(child(child(spec, 'affinity'), kind), 'requiredDuringSchedulingIgnoredDuringExecution');
 
 function termOf(cursor: Cursor, unsimulated: string[]): PodAffinityTermDocument | undefined {
   const topologyKey = text(cursor, 'topologyKey');

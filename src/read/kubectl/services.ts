@@ -1,14 +1,12 @@
 import type { Pod, Service } from '../../model/inventory.js';
 import { isAddress } from '../join/addresses.js';
-import { type Cursor, child, children, pointerOf, strings, text, texts, word } from './cursor.js';
+import { child, children, type Cursor, intOrString, originOf, strings, text, texts, word } from './cursor.js';
 import type { Draft } from './draft.js';
-import { reportMissingName } from './nodes.js';
-import type { KubeObject } from './objects.js';
+import { type KubeObject, NAME_FIELDS, type NamedObject } from './objects.js';
+import { known, unlessEmpty } from '../draft.js';
 
 const FIELDS = {
-  '': 'metadata/name',
-  name: 'metadata/name',
-  namespace: 'metadata/namespace',
+  ...NAME_FIELDS,
   type: 'spec/type',
   clusterIP: 'spec/clusterIP',
   externalTrafficPolicy: 'spec/externalTrafficPolicy',
@@ -21,53 +19,37 @@ const FIELDS = {
 } as const;
 
 /** A Service; UDP where one of its ports is, since that is what outlives a change of endpoints. */
-export function readService(object: KubeObject, draft: Draft): void {
-  const { cursor } = object;
-  const metadata = child(cursor, 'metadata');
-  const name = metadata && text(metadata, 'name');
-  if (name === undefined) return reportMissingName(cursor, 'Service');
+export function readService({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const spec = child(cursor, 'spec');
-  const protocols = spec ? children(spec, 'ports').map((port) => text(port, 'protocol') ?? 'TCP') : [];
-  const type = spec && word(spec, 'type', ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName']);
-  const told = spec && text(spec, 'clusterIP');
-  // Blanked out in a dump it is no address: two of them would be the same Service.
-  const clusterIP = told === 'None' || (told !== undefined && isAddress(told)) ? told : undefined;
-  const external = spec && word(spec, 'externalTrafficPolicy', ['Cluster', 'Local']);
-  const internal = spec && word(spec, 'internalTrafficPolicy', ['Cluster', 'Local']);
-  const distribution = spec && word(spec, 'trafficDistribution', ['PreferClose', 'PreferSameZone', 'PreferSameNode']);
-  const selector = spec && strings(spec, 'selector');
-  const externalIPs = spec ? texts(spec, 'externalIPs') : [];
-  const ports = spec ? children(spec, 'ports') : [];
-  const port = ports.find((one) => text(one, 'protocol') === 'UDP') ?? ports[0];
-  const target = port?.value['targetPort'];
-  const protocol = protocols.includes('UDP') ? 'UDP' : protocols[0];
-  draft.services.push({
+  const ports = children(spec, 'ports');
+  const protocols = ports.map((port) => text(port, 'protocol') ?? 'TCP');
+  const mainPort = Math.max(0, protocols.indexOf('UDP'));
+  const clusterIP = text(spec, 'clusterIP') ?? '';
+  const service = known<Service>({
     name,
-    namespace: text(metadata!, 'namespace') ?? 'default',
-    ...(type && { type }),
-    ...(clusterIP !== undefined && { clusterIP }),
-    ...(external && { externalTrafficPolicy: external }),
-    ...(internal && { internalTrafficPolicy: internal }),
-    ...(distribution && { trafficDistribution: distribution }),
-    ...(protocol !== undefined && { protocol }),
-    ...(externalIPs.length > 0 && { externalIPs }),
-    ...((typeof target === 'number' || typeof target === 'string') && { targetPort: target }),
-    ...(selector && { selector }),
-    at: { file: cursor.base.file, pointer: pointerOf(cursor), fields: FIELDS },
+    namespace: text(metadata, 'namespace') ?? 'default',
+    type: word(spec, 'type', ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName']),
+    // A redacted address is left out: two Services with it would be taken for one.
+    clusterIP: clusterIP === 'None' || isAddress(clusterIP) ? clusterIP : undefined,
+    externalTrafficPolicy: word(spec, 'externalTrafficPolicy', ['Cluster', 'Local']),
+    internalTrafficPolicy: word(spec, 'internalTrafficPolicy', ['Cluster', 'Local']),
+    trafficDistribution: word(spec, 'trafficDistribution', ['PreferClose', 'PreferSameZone', 'PreferSameNode']),
+    protocol: protocols[mainPort],
+    externalIPs: unlessEmpty(texts(spec, 'externalIPs')),
+    targetPort: intOrString(ports[mainPort], 'targetPort'),
+    selector: strings(spec, 'selector'),
+    at: originOf(cursor, FIELDS),
   });
+  draft.services.push(service);
 }
 
 /** An Endpoints object: the addresses of a Service, ready ones and others. */
-export function readEndpoints(object: KubeObject, draft: Draft): void {
-  const { cursor } = object;
-  const metadata = child(cursor, 'metadata');
-  const name = metadata && text(metadata, 'name');
-  if (name === undefined) return reportMissingName(cursor, 'Endpoints');
+export function readEndpoints({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const endpoints = children(cursor, 'subsets').flatMap((subset) => [
     ...children(subset, 'addresses').flatMap((address) => addressed(address, text(address, 'ip'), true)),
     ...children(subset, 'notReadyAddresses').flatMap((address) => addressed(address, text(address, 'ip'), false)),
   ]);
-  push(cursor, name, metadata!, endpoints, 'subsets', draft);
+  push(cursor, name, metadata, endpoints, 'subsets', draft);
 }
 
 /**
@@ -77,8 +59,7 @@ export function readEndpoints(object: KubeObject, draft: Draft): void {
 export function readSlice(object: KubeObject, draft: Draft): void {
   const { cursor } = object;
   const metadata = child(cursor, 'metadata');
-  const labels = metadata && strings(metadata, 'labels');
-  const name = labels?.['kubernetes.io/service-name'];
+  const name = strings(metadata, 'labels')?.['kubernetes.io/service-name'];
   if (name === undefined) return;
   const endpoints = children(cursor, 'endpoints').flatMap((endpoint) => {
     const ready = child(endpoint, 'conditions')?.value.ready !== false;
@@ -90,17 +71,8 @@ export function readSlice(object: KubeObject, draft: Draft): void {
 }
 
 function push(cursor: Cursor, name: string, metadata: Cursor, endpoints: Pod[], field: string, draft: Draft): void {
-  const service: Service = {
-    name,
-    namespace: text(metadata, 'namespace') ?? 'default',
-    endpoints,
-    at: {
-      file: cursor.base.file,
-      pointer: pointerOf(cursor),
-      fields: { '': 'metadata/name', name: 'metadata/name', namespace: 'metadata/namespace', endpoints: field },
-    },
-  };
-  draft.services.push(service);
+  const at = originOf(cursor, { ...NAME_FIELDS, endpoints: field });
+  draft.services.push({ name, namespace: text(metadata, 'namespace') ?? 'default', endpoints, at });
 }
 
 function addressed(cursor: Cursor, ip: string | undefined, ready: boolean): Pod[] {
@@ -108,13 +80,5 @@ function addressed(cursor: Cursor, ip: string | undefined, ready: boolean): Pod[
   const node = text(cursor, 'nodeName');
   const target = child(cursor, 'targetRef');
   const name = target?.value.kind === 'Pod' ? text(target, 'name') : undefined;
-  return [
-    {
-      name: name ?? ip,
-      ip,
-      ready,
-      ...(node !== undefined && { node }),
-      at: { file: cursor.base.file, pointer: pointerOf(cursor), fields: { node: 'nodeName' } },
-    },
-  ];
+  return [{ name: name ?? ip, ip, ready, ...(node !== undefined && { node }), at: originOf(cursor, { node: 'nodeName' }) }];
 }

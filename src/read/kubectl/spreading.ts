@@ -1,30 +1,27 @@
-import { matchesLabelSelector } from '../../kubernetes/selector.js';
+import { matchesLabelSelector, type LabelMap } from '../../kubernetes/selector.js';
 import type { Workload } from '../../model/inventory.js';
-import { type Cursor, child, children, integer, text, word } from './cursor.js';
+import { child, childAt, children, type Cursor, integer, text, word } from './cursor.js';
 import { selectorOf } from './selector.js';
+import { requiredTerms } from './scheduling.js';
+
+type Labels = LabelMap | undefined;
 
 const HOST = 'kubernetes.io/hostname';
 const ZONE = /^(topology\.kubernetes\.io|failure-domain\.beta\.kubernetes\.io)\/zone$/;
 
 /**
- * Whether a workload's pods avoid sharing a node. `required`: by a required podAntiAffinity on host or zone, or by a host port. A
- * constraint counts only if it selects the pods themselves. See also `nodeSkewOf`.
+ * Whether a workload's pods avoid sharing a node. `required`: by a required podAntiAffinity on host or zone. A constraint counts
+ * only if it selects the pods themselves. See also `nodeSkewOf`.
  */
-export function spreadingOf(spec: Cursor, labels: Readonly<Record<string, string>> | undefined): NonNullable<Workload['spreading']> {
-  if (hostPortsOf(spec).length > 0) return 'required';
-  let preferred = children(spec, 'topologySpreadConstraints').some((constraint) => itself(child(constraint, 'labelSelector'), labels));
-  const affinity = child(spec, 'affinity');
-  const anti = affinity && child(affinity, 'podAntiAffinity');
-  if (!anti) return preferred ? 'preferred' : 'none';
-  for (const term of children(anti, 'requiredDuringSchedulingIgnoredDuringExecution')) {
+export function spreadingOf(spec: Cursor, labels: Labels): NonNullable<Workload['spreading']> {
+  const isSpread = children(spec, 'topologySpreadConstraints').some((constraint) => selectsOwnPods(constraint, labels));
+  for (const term of requiredTerms(spec, 'podAntiAffinity')) {
     const key = text(term, 'topologyKey') ?? '';
-    if ((key === HOST || ZONE.test(key)) && itself(child(term, 'labelSelector'), labels)) return 'required';
+    if ((key === HOST || ZONE.test(key)) && selectsOwnPods(term, labels)) return 'required';
   }
-  for (const weighted of children(anti, 'preferredDuringSchedulingIgnoredDuringExecution')) {
-    const term = child(weighted, 'podAffinityTerm');
-    if (term && itself(child(term, 'labelSelector'), labels)) preferred = true;
-  }
-  return preferred ? 'preferred' : 'none';
+  const weighted = children(childAt(spec, 'affinity.podAntiAffinity'), 'preferredDuringSchedulingIgnoredDuringExecution');
+  const preferred = weighted.filter((one) => selectsOwnPods(child(one, 'podAffinityTerm'), labels));
+  return isSpread || preferred.length > 0 ? 'preferred' : 'none';
 }
 
 /**
@@ -48,19 +45,19 @@ export function hostPortsOf(spec: Cursor): NonNullable<Workload['hostPorts']> {
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'] as const;
 
 /**
- * The maxSkew over hosts of a DoNotSchedule constraint. With nodeTaintsPolicy Honor, cordoned nodes do not count and so block no pod
- * (https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/#spread-constraint-definition).
+ * Whether a constraint keeps the pods themselves Pending during a drain. With nodeTaintsPolicy Honor, cordoned nodes do not count and so
+ * block no pod (https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/#spread-constraint-definition).
  */
-export function nodeSkewOf(spec: Cursor, labels: Readonly<Record<string, string>> | undefined): number | undefined {
+const canBlock = (constraint: Cursor, labels: Labels): boolean =>
+  text(constraint, 'whenUnsatisfiable') !== 'ScheduleAnyway' &&
+  text(constraint, 'nodeTaintsPolicy') !== 'Honor' &&
+  selectsOwnPods(constraint, labels);
+
+/** The maxSkew over hosts of a DoNotSchedule constraint. */
+export function nodeSkewOf(spec: Cursor, labels: Labels): number | undefined {
   const skews = children(spec, 'topologySpreadConstraints').flatMap((constraint) => {
-    const keeps = text(constraint, 'topologyKey') === HOST && text(constraint, 'whenUnsatisfiable') !== 'ScheduleAnyway';
     const skew = integer(constraint, 'maxSkew');
-    return keeps &&
-      skew !== undefined &&
-      text(constraint, 'nodeTaintsPolicy') !== 'Honor' &&
-      itself(child(constraint, 'labelSelector'), labels)
-      ? [skew]
-      : [];
+    return text(constraint, 'topologyKey') === HOST && skew !== undefined && canBlock(constraint, labels) ? [skew] : [];
   });
   return skews.length === 0 ? undefined : Math.min(...skews);
 }
@@ -69,32 +66,18 @@ export function nodeSkewOf(spec: Cursor, labels: Readonly<Record<string, string>
  * Whether pods must spread over zones: at most one per zone (required podAntiAffinity), or evenly (a hard constraint with maxSkew 1).
  * Undefined if neither applies.
  */
-export function zoneSpreadingOf(spec: Cursor, labels: Readonly<Record<string, string>> | undefined): Workload['zoneSpreading'] {
-  const affinity = child(spec, 'affinity');
-  const anti = affinity && child(affinity, 'podAntiAffinity');
-  for (const term of anti ? children(anti, 'requiredDuringSchedulingIgnoredDuringExecution') : [])
-    if (ZONE.test(text(term, 'topologyKey') ?? '') && itself(child(term, 'labelSelector'), labels)) return 'apart';
-  const even = children(spec, 'topologySpreadConstraints').some(
-    (constraint) =>
-      ZONE.test(text(constraint, 'topologyKey') ?? '') &&
-      constraint.value.maxSkew === 1 &&
-      text(constraint, 'whenUnsatisfiable') !== 'ScheduleAnyway' &&
-      text(constraint, 'nodeTaintsPolicy') !== 'Honor' &&
-      itself(child(constraint, 'labelSelector'), labels),
-  );
-  return even ? 'even' : undefined;
+export function zoneSpreadingOf(spec: Cursor, labels: Labels): Workload['zoneSpreading'] {
+  const isZonal = (term: Cursor): boolean => ZONE.test(text(term, 'topologyKey') ?? '');
+  if (requiredTerms(spec, 'podAntiAffinity').some((term) => isZonal(term) && selectsOwnPods(term, labels))) return 'apart';
+  const isEven = (constraint: Cursor): boolean => isZonal(constraint) && constraint.value.maxSkew === 1 && canBlock(constraint, labels);
+  return children(spec, 'topologySpreadConstraints').some(isEven) ? 'even' : undefined;
 }
 
 /** Whether pods have a required affinity or anti-affinity to pods other than their own. */
-export function hasInterPodAffinity(spec: Cursor, labels: Readonly<Record<string, string>> | undefined): boolean {
-  const affinity = child(spec, 'affinity');
-  return ['podAffinity', 'podAntiAffinity'].some((kind) => {
-    const rules = affinity && child(affinity, kind);
-    const terms = rules ? children(rules, 'requiredDuringSchedulingIgnoredDuringExecution') : [];
-    return terms.some((term) => !itself(child(term, 'labelSelector'), labels));
-  });
-}
+export const hasInterPodAffinity = (spec: Cursor, labels: Labels): boolean =>
+  [...requiredTerms(spec, 'podAffinity'), ...requiredTerms(spec, 'podAntiAffinity')].some((term) => !selectsOwnPods(term, labels));
 
-function itself(selector: Cursor | undefined, labels: Readonly<Record<string, string>> | undefined): boolean {
+function selectsOwnPods(term: Cursor | undefined, labels: Labels): boolean {
+  const selector = child(term, 'labelSelector');
   return selector !== undefined && matchesLabelSelector(labels ?? {}, selectorOf(selector));
 }

@@ -3,7 +3,7 @@ import type { Place } from '../../model/place.js';
 import { isSystemNamespace } from '../../platforms/detect.js';
 import { PLATFORMS } from '../../platforms/registry.js';
 import type { ListedPod } from '../fragment.js';
-import { type Cursor, children, stepOf, texts } from './cursor.js';
+import { children, type Cursor, stepOf, texts } from './cursor.js';
 import type { Draft } from './draft.js';
 import { imageOf } from './image.js';
 import { hostOf } from '../../platforms/kubeadm/configuration.js';
@@ -36,6 +36,9 @@ const PER_MEMBER_FLAGS = new Set([
 ]);
 /** Flags whose value is a secret itself, not the name of a file. */
 const SECRET = /(?:password|token|secret|credentials?)$/;
+
+/** The environment variables that kube-proxy or client-go reads. Others are dropped, because they may hold credentials. */
+export const KUBE_PROXY_ENV = /^(?:HTTP2_|DISABLE_HTTP2$|KUBE_PROXY_)/;
 
 /** The component that a static pod runs, by its label or its name; only in namespaces of the system. */
 export function componentOf(pod: ListedPod): string | undefined {

@@ -1,19 +1,21 @@
-import { isRecord } from '../../model/values.js';
+import { fieldOf, isRecord } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
-import { type Cursor, child, placeAt, text } from './cursor.js';
+import { child, type Cursor, placeAt, text } from './cursor.js';
 import type { Draft } from './draft.js';
 
 /** The keys that hold the server's version in `kubectl version`, `/version`, support bundles and APIServerInfo. */
 const FORMS = ['serverVersion', 'info', 'data'];
+
+const hasVersion = (value: unknown): boolean => typeof fieldOf(value, 'gitVersion') === 'string';
 
 /** Whether a document is the server's version and nothing else. */
 export function isVersion(document: unknown): boolean {
   if (!isRecord(document)) return false;
   const { kind } = document;
   if (kind !== undefined && kind !== 'APIServerInfo') return false;
-  if (isRecord(document.clientVersion) && typeof document.clientVersion.gitVersion === 'string') return true;
-  if (typeof document.gitVersion === 'string' && (document.major !== undefined || document.gitCommit !== undefined)) return true;
-  return FORMS.some((form) => isRecord(document[form]) && typeof (document[form] as Record<string, unknown>).gitVersion === 'string');
+  if (hasVersion(document.clientVersion)) return true;
+  if (hasVersion(document) && (document.major !== undefined || document.gitCommit !== undefined)) return true;
+  return FORMS.some((form) => hasVersion(document[form]));
 }
 
 /** Reads the API server's version. That of the client is ignored. */

@@ -1,7 +1,7 @@
 import { VOLUME_TOPOLOGY_LABELS, zonesInLabel } from '../../kubernetes/scheduler/filters/volume-zone.js';
 import { nodeSelectorTermsOf } from './podspec.js';
 import type { BoundVolume } from '../fragment.js';
-import { type Cursor, child, children, list, pointerOf, strings, text } from './cursor.js';
+import { child, childAt, children, type Cursor, list, placeAt, strings, text } from './cursor.js';
 import type { Draft } from './draft.js';
 import type { KubeObject } from './objects.js';
 
@@ -12,34 +12,31 @@ import type { KubeObject } from './objects.js';
  */
 export function readPersistentVolume({ cursor }: KubeObject, draft: Draft): void {
   const spec = child(cursor, 'spec');
-  const claim = spec && child(spec, 'claimRef');
-  const name = claim && text(claim, 'name');
-  if (name === undefined) return;
-  const bound = asksFor(spec!, OF_ONE_NODE);
-  const claimKey = `${text(claim!, 'namespace') ?? 'default'}/${name}`;
-  if (!bound && attachesToOneNode(spec!))
-    draft.attachedVolumes.push({ claim: claimKey, place: { file: cursor.base.file, pointer: pointerOf(spec!, 'accessModes') } });
-  const topology = topologyOf(cursor, spec!);
+  const claim = child(spec, 'claimRef');
+  const name = text(claim, 'name');
+  if (!spec || name === undefined) return;
+  const bound = asksFor(spec, OF_ONE_NODE);
+  const claimKey = `${text(claim, 'namespace') ?? 'default'}/${name}`;
+  if (!bound && attachesToOneNode(spec)) draft.attachedVolumes.push({ claim: claimKey, place: placeAt(spec, 'accessModes') });
+  const topology = topologyOf(cursor, spec);
   const hasZoneLabel = Object.entries(topology?.labels ?? {}).some(
     ([key, value]) => OF_ONE_ZONE.test(key) && zonesInLabel(value).length === 1,
   );
-  const zonal = hasZoneLabel || asksFor(spec!, OF_ONE_ZONE);
-  const field = ['nodeAffinity', 'local', 'hostPath'].find((key) => spec!.value[key] != null);
+  const zonal = hasZoneLabel || asksFor(spec, OF_ONE_ZONE);
+  const field = ['nodeAffinity', 'local', 'hostPath'].find((key) => spec.value[key] != null);
   if (!topology && field === undefined) return;
-  const otherType = spec!.value.hostPath == null ? undefined : 'hostPath';
+  const otherType = spec.value.hostPath == null ? undefined : 'hostPath';
   draft.boundVolumes.push({
     claim: claimKey,
-    type: bound || spec!.value.local != null ? 'local' : zonal ? 'zonal' : otherType,
+    type: bound || spec.value.local != null ? 'local' : zonal ? 'zonal' : otherType,
     topology,
-    place: { file: cursor.base.file, pointer: field === undefined ? pointerOf(cursor, 'metadata/labels') : pointerOf(spec!, field) },
+    place: field === undefined ? placeAt(cursor, 'metadata/labels') : placeAt(spec, field),
   });
 }
 
 function topologyOf(volume: Cursor, spec: Cursor): BoundVolume['topology'] {
-  const affinity = child(spec, 'nodeAffinity');
-  const nodeAffinity = nodeSelectorTermsOf(affinity && child(affinity, 'required'));
-  const metadata = child(volume, 'metadata');
-  const labels = Object.entries((metadata && strings(metadata, 'labels')) ?? {}).filter(
+  const nodeAffinity = nodeSelectorTermsOf(childAt(spec, 'nodeAffinity.required'));
+  const labels = Object.entries(strings(child(volume, 'metadata'), 'labels') ?? {}).filter(
     ([key, value]) => VOLUME_TOPOLOGY_LABELS.includes(key) && value !== '',
   );
   if (nodeAffinity.length + labels.length === 0) return undefined;
@@ -64,7 +61,7 @@ function attachesToOneNode(spec: Cursor): boolean {
  * Labels that identify one node: kubernetes.io/hostname, and those of local storage drivers (topology.topolvm.io/node,
  * openebs.io/nodename).
  */
-const OF_ONE_NODE = /(?:^|[./])(?:hostname|node|nodename)$/;
+export const OF_ONE_NODE = /(?:^|[./])(?:hostname|node|nodename)$/;
 
 /**
  * The zone labels of Kubernetes and of cloud disk drivers (topology.kubernetes.io/zone, topology.ebs.csi.aws.com/zone,
@@ -77,10 +74,7 @@ const OF_ONE_ZONE = /(?:^|[./])(?:k8s-)?zone$/;
  * for each. Azure writes an empty value for disks of regions without zones (kubernetes-sigs/azuredisk-csi-driver#801).
  */
 function asksFor(spec: Cursor, label: RegExp): boolean {
-  const affinity = child(spec, 'nodeAffinity');
-  const required = affinity && child(affinity, 'required');
-  const terms = required ? children(required, 'nodeSelectorTerms') : [];
-  const asked = terms.map((term) =>
+  const asked = children(childAt(spec, 'nodeAffinity.required'), 'nodeSelectorTerms').map((term) =>
     children(term, 'matchExpressions').flatMap((one) => (label.test(text(one, 'key') ?? '') ? list(one, 'values') : [])),
   );
   const [first, ...others] = new Set(asked.flat());

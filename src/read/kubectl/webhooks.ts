@@ -1,41 +1,31 @@
 import type { Webhook } from '../../model/inventory.js';
-import { type Cursor, child, children, integer, list, placeAt, pointerOf, text, texts, word } from './cursor.js';
+import { child, childAt, children, type Cursor, integer, list, originOf, placeAt, text, texts, word } from './cursor.js';
 import type { Draft } from './draft.js';
-import { reportMissingName } from './nodes.js';
-import type { KubeObject } from './objects.js';
+import type { NamedObject } from './objects.js';
 import { selectorOf } from './selector.js';
+import { known, unlessEmpty } from '../draft.js';
 
 /** The webhooks of an admission configuration, one entry each. */
-export function readWebhooks(object: KubeObject, draft: Draft): void {
-  const { cursor } = object;
-  const metadata = child(cursor, 'metadata');
-  if (!metadata || text(metadata, 'name') === undefined) return reportMissingName(cursor, object.kind);
+export function readWebhooks({ cursor, kind, name }: NamedObject, draft: Draft): void {
   for (const webhook of children(cursor, 'webhooks')) {
-    const client = child(webhook, 'clientConfig');
-    const target = client && child(client, 'service');
-    const namespace = target && text(target, 'namespace');
-    const service = target && text(target, 'name');
-    const failurePolicy = word(webhook, 'failurePolicy', ['Fail', 'Ignore']);
-    const timeout = integer(webhook, 'timeoutSeconds');
-    const conditions = children(webhook, 'matchConditions');
-    const excludes = namespace === undefined ? undefined : excludesNamespace(webhook, namespace);
-    draft.webhooks.push({
-      name: text(webhook, 'name') ?? text(metadata, 'name')!,
-      kind: object.kind === 'MutatingWebhookConfiguration' ? 'Mutating' : 'Validating',
-      ...(failurePolicy && { failurePolicy }),
-      ...(namespace !== undefined && service !== undefined && { service: `${namespace}/${service}` }),
-      ...(timeout !== undefined && { timeoutSeconds: timeout }),
-      ...(excludes !== undefined && { excludesOwnNamespace: excludes }),
-      rules: children(webhook, 'rules').map(ruleOf),
-      ...selectorIn(webhook, 'namespaceSelector'),
-      ...selectorIn(webhook, 'objectSelector'),
-      ...(conditions.length > 0 && { matchConditions: conditions.map(({ value }) => ({ ...value })) }),
-      at: {
-        file: cursor.base.file,
-        pointer: pointerOf(webhook),
-        fields: { kind: placeAt(cursor, 'kind'), service: 'clientConfig/service', excludesOwnNamespace: 'namespaceSelector' },
-      },
-    });
+    const target = childAt(webhook, 'clientConfig.service');
+    const [namespace, service] = [text(target, 'namespace'), text(target, 'name')];
+    const fields = { kind: placeAt(cursor, 'kind'), service: 'clientConfig/service', excludesOwnNamespace: 'namespaceSelector' };
+    draft.webhooks.push(
+      known<Webhook>({
+        name: text(webhook, 'name') ?? name,
+        kind: kind === 'MutatingWebhookConfiguration' ? 'Mutating' : 'Validating',
+        failurePolicy: word(webhook, 'failurePolicy', ['Fail', 'Ignore']),
+        service: namespace && service && `${namespace}/${service}`,
+        timeoutSeconds: integer(webhook, 'timeoutSeconds'),
+        excludesOwnNamespace: namespace === undefined ? undefined : excludesNamespace(webhook, namespace),
+        rules: children(webhook, 'rules').map(ruleOf),
+        namespaceSelector: selectorIn(webhook, 'namespaceSelector'),
+        objectSelector: selectorIn(webhook, 'objectSelector'),
+        matchConditions: unlessEmpty(children(webhook, 'matchConditions').map(({ value }) => ({ ...value }))),
+        at: originOf(webhook, fields),
+      }),
+    );
   }
 }
 
@@ -51,9 +41,9 @@ function ruleOf(cursor: Cursor): NonNullable<Webhook['rules']>[number] {
 }
 
 /** Reads a label selector. An absent one matches everything. */
-function selectorIn(webhook: Cursor, key: 'namespaceSelector' | 'objectSelector'): Partial<Pick<Webhook, typeof key>> {
+function selectorIn(webhook: Cursor, key: string): Webhook['objectSelector'] {
   const cursor = child(webhook, key);
-  return { [key]: cursor ? (selectorOf(cursor) as Webhook[typeof key]) : {} };
+  return cursor ? (selectorOf(cursor) as Webhook['objectSelector']) : {};
 }
 
 /**

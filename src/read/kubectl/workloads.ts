@@ -1,18 +1,16 @@
 import type { Workload } from '../../model/inventory.js';
-import { type Cursor, child, children, integer, placeAt, pointerOf, strings, text, word } from './cursor.js';
+import { child, children, type Cursor, integer, intOrString, originOf, placeAt, strings, text, word } from './cursor.js';
 import type { Draft } from './draft.js';
 import { imageOf } from './image.js';
-import { reportMissingName } from './nodes.js';
-import type { KubeObject } from './objects.js';
+import { NAME_FIELDS, type NamedObject } from './objects.js';
 import { ownerOf } from './owner.js';
 import { podFacts } from './podspec.js';
-import { flagsOf } from './static-pods.js';
+import { flagsOf, KUBE_PROXY_ENV } from './static-pods.js';
 import { readKubeVip } from '../../balancers/kube-vip/kube-vip.js';
+import { known } from '../draft.js';
 
 const FIELDS = {
-  '': 'metadata/name',
-  name: 'metadata/name',
-  namespace: 'metadata/namespace',
+  ...NAME_FIELDS,
   kind: 'kind',
   replicas: 'spec/replicas',
   labels: 'spec/template/metadata/labels',
@@ -40,23 +38,18 @@ const FIELDS = {
 const DAEMON_FIELDS = { ...FIELDS, replicas: 'status/desiredNumberScheduled' } as const;
 
 /** Reads a Deployment, DaemonSet, StatefulSet or ReplicaSet. A ReplicaSet that a Deployment owns is skipped. */
-export function readWorkload(object: KubeObject, draft: Draft): void {
-  const { cursor, kind } = object;
-  const metadata = child(cursor, 'metadata');
-  const name = metadata && text(metadata, 'name');
-  if (name === undefined) return reportMissingName(cursor, kind);
-  const owner = ownerOf(metadata!);
+export function readWorkload({ cursor, kind, name, metadata }: NamedObject, draft: Draft): void {
+  const owner = ownerOf(metadata);
   if (kind === 'ReplicaSet' && owner?.kind === 'Deployment') return;
-  const namespace = text(metadata!, 'namespace') ?? 'default';
+  const namespace = text(metadata, 'namespace') ?? 'default';
   const spec = child(cursor, 'spec');
-  const template = spec && child(spec, 'template');
-  const labelled = template && child(template, 'metadata');
-  const labels = labelled && strings(labelled, 'labels');
-  const pod = template && child(template, 'spec');
+  const template = child(spec, 'template');
+  const labels = strings(child(template, 'metadata'), 'labels');
+  const pod = child(template, 'spec');
   const replicas = replicasOf(kind, cursor, spec);
-  const strategy = spec && strategyOf(spec);
-  const policy = spec && word(spec, 'podManagementPolicy', ['OrderedReady', 'Parallel']);
-  const claims = spec && kind === 'StatefulSet' ? children(spec, 'volumeClaimTemplates') : [];
+  const strategy = strategyOf(spec);
+  const policy = word(spec, 'podManagementPolicy', ['OrderedReady', 'Parallel']);
+  const claims = kind === 'StatefulSet' ? children(spec, 'volumeClaimTemplates') : [];
   const facts = pod && podFacts(pod, labels);
   if (pod && kind === 'DaemonSet') readKubeVip(pod, draft);
   const workload: Workload = {
@@ -72,11 +65,7 @@ export function readWorkload(object: KubeObject, draft: Draft): void {
     ...(claims.length > 0 && {
       volumes: [...(facts?.volumes ?? []), { type: 'persistentVolumeClaim' }, ...(claims.some(isOnNode) ? [{ type: 'local' }] : [])],
     }),
-    at: {
-      file: cursor.base.file,
-      pointer: pointerOf(cursor),
-      fields: kind === 'DaemonSet' ? DAEMON_FIELDS : FIELDS,
-    },
+    at: originOf(cursor, kind === 'DaemonSet' ? DAEMON_FIELDS : FIELDS),
   };
   draft.workloads.push(workload);
   if (kind === 'DaemonSet' && pod && isKubeProxy(workload)) readKubeProxy(pod, draft);
@@ -88,51 +77,39 @@ export function readWorkload(object: KubeObject, draft: Draft): void {
  */
 const LOCAL_CLASSES: ReadonlySet<string> = new Set(['local-path', 'local-storage']);
 
-function isOnNode(claim: Cursor): boolean {
-  const spec = child(claim, 'spec');
-  return LOCAL_CLASSES.has((spec && text(spec, 'storageClassName')) ?? '');
-}
+const isOnNode = (claim: Cursor): boolean => LOCAL_CLASSES.has(text(child(claim, 'spec'), 'storageClassName') ?? '');
+
+type Strategy = NonNullable<Workload['strategy']>;
 
 /** How a rollout replaces pods: Deployments call it `strategy`, StatefulSets and DaemonSets `updateStrategy`. */
-function strategyOf(spec: Cursor): Workload['strategy'] {
+function strategyOf(spec: Cursor | undefined): Strategy | undefined {
   const own = child(spec, 'strategy') ?? child(spec, 'updateStrategy');
+  const rolling = child(own, 'rollingUpdate');
   // Manifests often leave out the default type.
-  const type = own && (text(own, 'type') ?? (child(own, 'rollingUpdate') && 'RollingUpdate'));
+  const type = text(own, 'type') ?? (rolling && 'RollingUpdate');
   if (type !== 'RollingUpdate' && type !== 'Recreate' && type !== 'OnDelete') return undefined;
-  const rolling = child(own!, 'rollingUpdate');
-  const amount = (key: string): number | string | undefined => {
-    const value = rolling?.value[key];
-    return typeof value === 'number' || typeof value === 'string' ? value : undefined;
-  };
-  const [maxSurge, maxUnavailable] = [amount('maxSurge'), amount('maxUnavailable')];
-  return { type, ...(maxSurge !== undefined && { maxSurge }), ...(maxUnavailable !== undefined && { maxUnavailable }) };
+  return known<Strategy>({ type, maxSurge: intOrString(rolling, 'maxSurge'), maxUnavailable: intOrString(rolling, 'maxUnavailable') });
 }
 
 /** A server always sets `replicas`. In a manifest without it, the count is unknown: an autoscaler is as likely as the default of 1. */
-function replicasOf(kind: string, cursor: Cursor, spec: Cursor | undefined): number | undefined {
-  if (kind !== 'DaemonSet') return spec && integer(spec, 'replicas');
-  const status = child(cursor, 'status');
-  return status && integer(status, 'desiredNumberScheduled');
-}
+const replicasOf = (kind: string, cursor: Cursor, spec: Cursor | undefined): number | undefined =>
+  kind === 'DaemonSet' ? integer(child(cursor, 'status'), 'desiredNumberScheduled') : integer(spec, 'replicas');
 
 /** Windows nodes have a DaemonSet of their own, which says nothing of the others. */
 const isKubeProxy = ({ name, namespace, nodeSelector }: Workload): boolean =>
   namespace === 'kube-system' && /^kube-proxy(?!-?windows)/.test(name) && nodeSelector?.['kubernetes.io/os'] !== 'windows';
 
-/** The environment variables that kube-proxy or client-go reads. Others are dropped, because they may hold credentials. */
-const ITS_OWN = /^(?:HTTP2_|DISABLE_HTTP2$|KUBE_PROXY_)/;
-
 function readKubeProxy(pod: Cursor, draft: Draft): void {
   const container = children(pod, 'containers').find((candidate) =>
     /kube-proxy/.test(String(candidate.value.image ?? candidate.value.name)),
   );
-  const image = container && text(container, 'image');
+  const image = text(container, 'image');
   const version = image === undefined ? undefined : imageOf(image).version;
   if (version !== undefined) draft.once.kubeProxyVersion.push({ value: version, place: placeAt(container!, 'image') });
   if (!container || (container.value.command == null && container.value.args == null)) return;
   const environment = children(container, 'env').flatMap((one) => {
     const [name, value] = [text(one, 'name'), text(one, 'value')];
-    return name !== undefined && value !== undefined && ITS_OWN.test(name) ? [[name, value] as const] : [];
+    return name !== undefined && value !== undefined && KUBE_PROXY_ENV.test(name) ? [[name, value] as const] : [];
   });
   draft.once.kubeProxyProcess.push({
     value: { flags: flagsOf(container), environment: Object.fromEntries(environment) },

@@ -3,8 +3,7 @@ import { RELIED_ON_FLAGS } from '../../kubernetes/relied-on-flags.js';
 import { type ApiClient, type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
 import { hostPort, printed } from '../../read/join/addresses.js';
 import { lameduckOf } from '../../read/join/dns.js';
-import { Remarks } from '../../read/join/remarks.js';
-import { cursorOf } from '../../read/kubectl/cursor.js';
+import { quietCursor } from '../../read/kubectl/cursor.js';
 import { kubeletOf, setDuration } from '../../read/kubectl/kubelet-config.js';
 import { flatten, mappingIn, type Settings } from './formats.js';
 
@@ -64,11 +63,7 @@ export function componentFlags(path: string, flagsOf: (inventory: Inventory) => 
 const onNodes = (nodes: readonly string[], path: string, value: unknown): Values | undefined =>
   value === undefined ? undefined : Object.fromEntries(nodes.map((node) => [`nodes/${node}/${path}`, value]));
 const cursorFor = (name: string, value: string | undefined) =>
-  cursorOf((value !== undefined && mappingIn(`${JSON.stringify(name)}: ${value}`)) || {}, {
-    file: '',
-    pointer: '',
-    remarks: new Remarks(),
-  });
+  quietCursor((value !== undefined && mappingIn(`${JSON.stringify(name)}: ${value}`)) || {});
 const gateValue = (value: string | undefined): boolean | undefined =>
   value === 'true' || value === 'false' ? value === 'true' : undefined;
 

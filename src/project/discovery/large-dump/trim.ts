@@ -32,7 +32,7 @@ function restoreProgramSettings(trimmed: Record<string, unknown>, original: Json
 
 /** Whether the dependency graph reads the object's pod spec: that of each template, and of the first running pod of each owner. */
 function isReadForReferences(object: Json, kind: string, owners: Set<string>): boolean {
-  if (kind !== 'Pod') return recordOf(object.spec).template !== undefined && !isHistory({ value: object, pointer: '' }, kind);
+  if (kind !== 'Pod') return recordOf(object.spec).template !== undefined && !isHistory(object, kind);
   if (TERMINAL_PHASES.has(stringOf(recordOf(object.status).phase))) return false;
   const { namespace, ownerReferences } = recordOf(object.metadata);
   const references = recordsOf(ownerReferences);

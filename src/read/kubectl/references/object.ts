@@ -4,10 +4,9 @@ import { electsLeader } from '../../../kubernetes/leader-election.js';
 import type { LabelMap } from '../../../kubernetes/selector.js';
 import type { ClusterObject } from '../../../model/cluster-object.js';
 import type { Place } from '../../../model/place.js';
-import type { Json } from '../../../model/values.js';
+import { type Json, recordsOf, valueAt } from '../../../model/values.js';
 import { apiServiceDetails, definitionDetails } from './api-extensions.js';
 import type { DetailReader, Details } from './details.js';
-import { type Field, fieldAt, fieldsAt, textOf } from './field.js';
 import { annotationMentions, configMapMentions, podMentions, STORED_MENTIONS, storedMentions } from './mentions.js';
 import { policyDetails } from './network-policy.js';
 import {
@@ -22,36 +21,38 @@ import { containerPorts, podReferences } from './pod-spec.js';
 import { gatewayDetails, gatewayRouteDetails, ingressDetails, nodeDetails, serviceDetails } from './routes.js';
 import { claimDetails, claimTemplateReferences, volumeDetails } from './storage.js';
 import { workloadState } from './workload-state.js';
+import { child, childAt, children, type Cursor, quietCursor, text } from '../cursor.js';
+import { isOwnedByDeployment, type Owner } from '../owner.js';
 
 export const DEPENDS_ON = 'premortem.dev/depends-on';
 
-function podDetails(kind: string, object: Field | undefined, template: Field | undefined, namespace: string): Details {
-  const spec = template && fieldAt(template, 'spec');
+function podDetails(kind: string, object: Cursor | undefined, template: Cursor | undefined, namespace: string): Details {
+  const spec = child(template, 'spec');
   if (!spec) return {};
   const state = workloadState(kind, object, spec);
   const { hostNetwork, dnsPolicy } = spec.value;
   const usesDns = hostNetwork === true ? dnsPolicy === 'ClusterFirstWithHostNet' : dnsPolicy !== 'Default' && dnsPolicy !== 'None';
   return {
-    references: [...podReferences(spec, namespace), ...(object ? claimTemplateReferences(object) : [])],
-    mentions: [...podMentions(spec), ...annotationMentions(fieldAt(template, 'metadata'))],
+    references: [...podReferences(spec, namespace), ...claimTemplateReferences(object)],
+    mentions: [...podMentions(spec), ...annotationMentions(child(template, 'metadata'))],
     ports: containerPorts(spec),
     ...(state && { state }),
     ...(hostNetwork === true && { hostNetwork }),
     ...(!usesDns && { withoutClusterDns: true }),
-    ...(fieldsAt(spec, 'containers').some(({ value }) => electsLeader(value)) && { electsLeader: true }),
+    ...(children(spec, 'containers').some(({ value }) => electsLeader(value)) && { electsLeader: true }),
   };
 }
 
 const workload =
   (kind: string, template = 'spec.template'): DetailReader =>
   (object, namespace) =>
-    podDetails(kind, object, fieldAt(object, template), namespace);
+    podDetails(kind, object, childAt(object, template), namespace);
 const nameOnly: DetailReader = () => ({});
 const withAnnotations =
   (read: DetailReader): DetailReader =>
   (object, namespace, name) => {
     const details = read(object, namespace, name);
-    return { ...details, mentions: [...(details.mentions ?? []), ...annotationMentions(fieldAt(object, 'metadata'))] };
+    return { ...details, mentions: [...(details.mentions ?? []), ...annotationMentions(child(object, 'metadata'))] };
   };
 
 const NAMESPACED: Readonly<Record<string, DetailReader>> = {
@@ -74,7 +75,7 @@ const NAMESPACED: Readonly<Record<string, DetailReader>> = {
 
 const CLUSTER_SCOPED: Readonly<Record<string, DetailReader>> = {
   Node: nodeDetails,
-  Namespace: (object) => ({ labels: (fieldAt(object, 'metadata.labels')?.value ?? {}) as LabelMap }),
+  Namespace: (object) => ({ labels: (childAt(object, 'metadata.labels')?.value ?? {}) as LabelMap }),
   PersistentVolume: volumeDetails,
   APIService: apiServiceDetails,
   CustomResourceDefinition: definitionDetails,
@@ -92,26 +93,26 @@ export const hasDetails = (group: string, kind: string): boolean => (READERS.get
 export function clusterObjectOf(value: Json, group: string, plainKind: string, at: () => Place): ClusterObject | undefined {
   const kind = entityKind(group, plainKind);
   const read = READERS.get(kind) ?? (isCustomGroup(group) ? nameOnly : undefined);
-  const object = { value, pointer: '' };
-  const metadata = read && fieldAt(object, 'metadata');
-  const name = textOf(metadata, 'name');
-  if (!read || !metadata || name === undefined || isHistory(object, kind)) return undefined;
+  const object = quietCursor(value);
+  const metadata = read && child(object, 'metadata');
+  const name = text(metadata, 'name');
+  if (!read || !metadata || name === undefined || isHistory(value, kind)) return undefined;
   const namespace = Object.hasOwn(CLUSTER_SCOPED, kind)
     ? undefined
-    : (textOf(metadata, 'namespace') ?? (Object.hasOwn(NAMESPACED, kind) ? 'default' : undefined));
+    : (text(metadata, 'namespace') ?? (Object.hasOwn(NAMESPACED, kind) ? 'default' : undefined));
   const details = read(object, namespace ?? 'default', name);
   const owners = ownerReferences(metadata, plainKind, namespace, name);
   return complete(object, { kind, group, namespace, name }, details, owners, at());
 }
 
 /** A pod stands for its owner, or for itself if it has none or is a static Pod. */
-export function podObjectOf(value: Json, owner: { readonly kind: string; readonly name: string }, at: Place): ClusterObject {
-  const object = { value, pointer: '' };
-  const metadata = fieldAt(object, 'metadata')!;
-  const namespace = textOf(metadata, 'namespace') ?? 'default';
+export function podObjectOf(value: Json, owner: Owner, at: Place): ClusterObject {
+  const object = quietCursor(value);
+  const metadata = child(object, 'metadata')!;
+  const namespace = text(metadata, 'namespace') ?? 'default';
   const details = podDetails(owner.kind, undefined, object, namespace);
   if (owner.kind === 'Pod') {
-    const node = textOf(fieldAt(object, 'spec'), 'nodeName');
+    const node = text(child(object, 'spec'), 'nodeName');
     const owners = ownerReferences(metadata, 'Pod', namespace, owner.name);
     return complete(object, { ...owner, group: '', namespace }, { ...details, ...(node && { node }) }, owners, at);
   }
@@ -122,9 +123,9 @@ export function podObjectOf(value: Json, owner: { readonly kind: string; readonl
 
 type Identity = Pick<ClusterObject, 'kind' | 'group' | 'name'> & { readonly namespace: string | undefined };
 
-function complete(object: Field, identity: Identity, details: Details, owners: ClusterObject['references'], at: Place): ClusterObject {
+function complete(object: Cursor, identity: Identity, details: Details, owners: ClusterObject['references'], at: Place): ClusterObject {
   const { kind, group, namespace, name } = identity;
-  const declared = textOf(fieldAt(object, 'metadata.annotations'), DEPENDS_ON);
+  const declared = text(childAt(object, 'metadata.annotations'), DEPENDS_ON);
   return {
     id: entityId(kind, namespace, name),
     kind,
@@ -140,8 +141,8 @@ function complete(object: Field, identity: Identity, details: Details, owners: C
 }
 
 /** The ReplicaSets of a Deployment, and Jobs that have finished. */
-export function isHistory(object: Field, kind: string): boolean {
-  if (kind === 'ReplicaSet') return fieldsAt(object, 'metadata.ownerReferences').some(({ value }) => value.kind === 'Deployment');
-  const isFinal = ({ value }: Field): boolean => (value.type === 'Complete' || value.type === 'Failed') && value.status === 'True';
-  return kind === 'Job' && fieldsAt(object, 'status.conditions').some(isFinal);
+export function isHistory(object: Json, kind: string): boolean {
+  if (kind === 'ReplicaSet') return isOwnedByDeployment(object.metadata);
+  const isFinal = ({ type, status }: Json): boolean => (type === 'Complete' || type === 'Failed') && status === 'True';
+  return kind === 'Job' && recordsOf(valueAt(object, 'status.conditions')).some(isFinal);
 }

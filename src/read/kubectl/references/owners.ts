@@ -4,7 +4,7 @@ import type { Reference } from '../../../model/cluster-object.js';
 import { token } from '../../../model/place.js';
 import { groupOf } from '../objects.js';
 import type { DetailReader } from './details.js';
-import { type Field, fieldAt, fieldsAt, textOf } from './field.js';
+import { child, childAt, children, type Cursor, pointerOf, text } from '../cursor.js';
 
 /** helm/helm `pkg/action/validate.go` */
 const HELM_NAME = 'meta.helm.sh/release-name';
@@ -30,42 +30,42 @@ const OWNER_LABELS: readonly (readonly [name: string, namespace: string | undefi
 
 const owner = (target: string, via: string, pointer: string): Reference => ({ target, type: 'owner', when: 'run', via, pointer });
 
-export function ownerReferences(metadata: Field, kind: string, namespace: string | undefined, name: string): Reference[] {
-  const [labels, annotations] = [fieldAt(metadata, 'labels'), fieldAt(metadata, 'annotations')];
+export function ownerReferences(metadata: Cursor, kind: string, namespace: string | undefined, name: string): Reference[] {
+  const [labels, annotations] = [child(metadata, 'labels'), child(metadata, 'annotations')];
   const labelled = (target: string, key: string): Reference => owner(target, `label ${key}`, `/metadata/labels/${token(key)}`);
   const annotated = (target: string, key: string): Reference => owner(target, `annotation ${key}`, `/metadata/annotations/${token(key)}`);
   const found: Reference[] = [];
-  for (const reference of fieldsAt(metadata, 'ownerReferences')) {
-    const [ownerKind, ownerName] = [textOf(reference, 'kind'), textOf(reference, 'name')];
+  for (const reference of children(metadata, 'ownerReferences')) {
+    const [ownerKind, ownerName] = [text(reference, 'kind'), text(reference, 'name')];
     if (!ownerKind || !ownerName || ownerKind === 'Node') continue;
-    const qualified = entityKind(groupOf(textOf(reference, 'apiVersion') ?? ''), ownerKind);
-    found.push(owner(entityId(qualified, namespace, ownerName), 'ownerReferences', reference.pointer));
+    const qualified = entityKind(groupOf(text(reference, 'apiVersion') ?? ''), ownerKind);
+    found.push(owner(entityId(qualified, namespace, ownerName), 'ownerReferences', pointerOf(reference)));
   }
   // Controllers copy labels and annotations to the objects that they create.
   if (found.length > 0) return found;
 
-  const release = textOf(annotations, HELM_NAME);
-  if (release) found.push(annotated(entityId('Release', textOf(annotations, HELM_NAMESPACE) ?? namespace, release), HELM_NAME));
-  const [application, type, path] = textOf(annotations, ARGO_TRACKING)?.split(':') ?? [];
+  const release = text(annotations, HELM_NAME);
+  if (release) found.push(annotated(entityId('Release', text(annotations, HELM_NAMESPACE) ?? namespace, release), HELM_NAME));
+  const [application, type, path] = text(annotations, ARGO_TRACKING)?.split(':') ?? [];
   if (application && type?.endsWith(`/${kind}`) && path?.endsWith(`/${name}`))
     found.push(annotated(entityId(ARGO_APPLICATION, undefined, application.replace(/^.*_/, '')), ARGO_TRACKING));
   if (!labels) return found;
 
   for (const [key, namespaceKey, ownerKind] of OWNER_LABELS) {
-    const value = textOf(labels, key);
-    if (value) found.push(labelled(entityId(ownerKind, namespaceKey && textOf(labels, namespaceKey), value), key));
+    const value = text(labels, key);
+    if (value) found.push(labelled(entityId(ownerKind, namespaceKey && text(labels, namespaceKey), value), key));
   }
-  const manager = textOf(labels, 'app.kubernetes.io/managed-by') ?? textOf(labels, 'heritage');
-  const instance = ['app.kubernetes.io/instance', 'release'].find((key) => textOf(labels, key));
+  const manager = text(labels, 'app.kubernetes.io/managed-by') ?? text(labels, 'heritage');
+  const instance = ['app.kubernetes.io/instance', 'release'].find((key) => text(labels, key));
   // `helm template` writes these labels too, so the release may not exist.
   if (!release && manager === 'Helm' && instance && namespace !== undefined)
-    found.push({ ...labelled(entityId('Release', namespace, textOf(labels, instance)!), instance), inferred: true });
+    found.push({ ...labelled(entityId('Release', namespace, text(labels, instance)!), instance), inferred: true });
   // kubernetes/kubernetes `cluster/addons/addon-manager/README.md`. The labels of EKS are those seen on its add-ons, so they only suggest it.
-  const provider = ['addonmanager.kubernetes.io/mode', 'eks.amazonaws.com/component'].find((key) => textOf(labels, key));
+  const provider = ['addonmanager.kubernetes.io/mode', 'eks.amazonaws.com/component'].find((key) => text(labels, key));
   if (provider) found.push({ ...labelled(`Addon ${EKS_ADDONS.get(name) ?? name}`, provider), inferred: true });
   else if (manager === 'EKS')
     found.push({
-      ...labelled(`Addon ${textOf(labels, 'app.kubernetes.io/name') ?? name}`, 'app.kubernetes.io/managed-by'),
+      ...labelled(`Addon ${text(labels, 'app.kubernetes.io/name') ?? name}`, 'app.kubernetes.io/managed-by'),
       inferred: true,
     });
   return found;
@@ -77,18 +77,18 @@ const generates = (target: string, via: string): Reference => ({ ...owner(target
 
 /** The release is named `[targetNamespace-]name` by default (fluxcd/helm-controller `docs/spec/v2/helmreleases.md`). */
 export const helmReleaseDetails: DetailReader = (object, namespace, name) => {
-  const spec = fieldAt(object, 'spec');
-  const target = textOf(spec, 'targetNamespace');
-  const release = textOf(spec, 'releaseName') ?? (target ? `${target}-${name}` : name);
+  const spec = child(object, 'spec');
+  const target = text(spec, 'targetNamespace');
+  const release = text(spec, 'releaseName') ?? (target ? `${target}-${name}` : name);
   return { references: [generates(entityId('Release', target ?? namespace, release), 'installed by Flux')] };
 };
 
 /** With another `creationPolicy` than Owner, the default, the Secret outlives it. */
 export const externalSecretDetails: DetailReader = (object, namespace, name) => {
-  const target = fieldAt(object, 'spec.target');
-  const policy = textOf(target, 'creationPolicy') ?? 'Owner';
+  const target = childAt(object, 'spec.target');
+  const policy = text(target, 'creationPolicy') ?? 'Owner';
   if (policy === 'Merge' || policy === 'None') return {};
-  const secret = generates(entityId('Secret', namespace, textOf(target, 'name') ?? name), 'generated Secret');
+  const secret = generates(entityId('Secret', namespace, text(target, 'name') ?? name), 'generated Secret');
   return { references: [policy === 'Owner' ? secret : { ...secret, optional: true }] };
 };
 
@@ -98,6 +98,6 @@ export const sealedSecretDetails: DetailReader = (_, namespace, name) => ({
 
 /** By default, cert-manager leaves the Secret when its Certificate is deleted. */
 export const certificateDetails: DetailReader = (object, namespace) => {
-  const name = textOf(fieldAt(object, 'spec'), 'secretName');
+  const name = text(child(object, 'spec'), 'secretName');
   return name ? { references: [{ ...generates(entityId('Secret', namespace, name), 'generated Secret'), optional: true }] } : {};
 };

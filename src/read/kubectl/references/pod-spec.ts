@@ -1,7 +1,7 @@
 /** The objects that a pod spec names (https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/). */
 import { entityId } from '../../../kubernetes/dependencies/entity.js';
 import type { Port, Reference } from '../../../model/cluster-object.js';
-import { type Field, fieldsAt, numberOf, textOf } from './field.js';
+import { children, childrenAt, type Cursor, integer, intOrString, pointerOf, text } from '../cursor.js';
 
 /** The path below a volume, a variable or an `envFrom` item; the kind that it names; and the field with the name. */
 type Source = readonly [path: string, kind: string, key: string];
@@ -28,16 +28,16 @@ const CLASSES = [
 ] as const;
 
 /** Admission adds this volume to every pod, and a controller keeps its ConfigMap in every namespace. */
-const isTokenVolume = (volume: Field): boolean => textOf(volume, 'name')?.startsWith('kube-api-access-') === true;
+const isTokenVolume = (volume: Cursor): boolean => text(volume, 'name')?.startsWith('kube-api-access-') === true;
 
-const containersOf = (spec: Field): Field[] => [...fieldsAt(spec, 'initContainers'), ...fieldsAt(spec, 'containers')];
+const containersOf = (spec: Cursor): Cursor[] => [...children(spec, 'initContainers'), ...children(spec, 'containers')];
 
-export function podReferences(spec: Field, namespace: string): Reference[] {
+export function podReferences(spec: Cursor, namespace: string): Reference[] {
   const found: Reference[] = [];
-  function add(holder: Field, sources: readonly Source[], via: string, isOptional = false): void {
+  function add(holder: Cursor, sources: readonly Source[], via: string, isOptional = false): void {
     for (const [path, kind, nameKey] of sources)
-      for (const source of fieldsAt(holder, path)) {
-        const [name, key] = [textOf(source, nameKey), textOf(source, 'key')];
+      for (const source of childrenAt(holder, path)) {
+        const [name, key] = [text(source, nameKey), text(source, 'key')];
         if (name === undefined) continue;
         const isClaim = kind === 'PersistentVolumeClaim';
         found.push({
@@ -45,22 +45,21 @@ export function podReferences(spec: Field, namespace: string): Reference[] {
           type: isClaim ? 'storage' : 'reference',
           when: isClaim ? 'run' : 'start',
           via,
-          pointer: `${source.pointer}/${nameKey}`,
+          pointer: pointerOf(source, nameKey),
           ...((isOptional || source.value.optional === true) && { optional: true }),
           ...(key !== undefined && { key }),
         });
       }
   }
   const addNamed = (key: string, kind: string, scope: string | undefined): void => {
-    const name = textOf(spec, key);
+    const name = text(spec, key);
     if (name)
-      found.push({ target: entityId(kind, scope, name), type: 'reference', when: 'start', via: key, pointer: `${spec.pointer}/${key}` });
+      found.push({ target: entityId(kind, scope, name), type: 'reference', when: 'start', via: key, pointer: pointerOf(spec, key) });
   };
-  for (const volume of fieldsAt(spec, 'volumes'))
-    if (!isTokenVolume(volume)) add(volume, VOLUMES, `volume ${textOf(volume, 'name') ?? ''}`);
+  for (const volume of children(spec, 'volumes')) if (!isTokenVolume(volume)) add(volume, VOLUMES, `volume ${text(volume, 'name') ?? ''}`);
   for (const container of containersOf(spec)) {
-    for (const variable of fieldsAt(container, 'env'))
-      if (variable.value.valueFrom) add(variable, VARIABLES, `env ${textOf(variable, 'name') ?? ''}`);
+    for (const variable of children(container, 'env'))
+      if (variable.value.valueFrom) add(variable, VARIABLES, `env ${text(variable, 'name') ?? ''}`);
     if (container.value.envFrom) add(container, WHOLE_ENVIRONMENTS, 'envFrom');
   }
   // The kubelet pulls without a pull secret that is missing, which fails only for private images.
@@ -71,18 +70,18 @@ export function podReferences(spec: Field, namespace: string): Reference[] {
 }
 
 /** The ports of a Service, or of a container. */
-export const portsOf = (holder: Field, key: 'port' | 'containerPort'): Port[] =>
-  fieldsAt(holder, 'ports').flatMap((field) => {
-    const port = numberOf(field, key);
+export const portsOf = (holder: Cursor, key: 'port' | 'containerPort'): Port[] =>
+  children(holder, 'ports').flatMap((field) => {
+    const port = integer(field, key);
     if (port === undefined) return [];
-    const targetPort = numberOf(field, 'targetPort') ?? textOf(field, 'targetPort');
+    const targetPort = intOrString(field, 'targetPort');
     return {
-      name: textOf(field, 'name'),
+      name: text(field, 'name'),
       port,
-      protocol: textOf(field, 'protocol') ?? 'TCP',
+      protocol: text(field, 'protocol') ?? 'TCP',
       targetPort,
-      nodePort: numberOf(field, 'nodePort'),
+      nodePort: integer(field, 'nodePort'),
     };
   });
 
-export const containerPorts = (spec: Field): Port[] => containersOf(spec).flatMap((container) => portsOf(container, 'containerPort'));
+export const containerPorts = (spec: Cursor): Port[] => containersOf(spec).flatMap((container) => portsOf(container, 'containerPort'));

@@ -2,27 +2,27 @@
 import { entityId } from '../../../kubernetes/dependencies/entity.js';
 import type { OwnAddress, Reference } from '../../../model/cluster-object.js';
 import type { Details } from './details.js';
-import { type Field, fieldAt, fieldsAt, portOf, textOf, textsOf } from './field.js';
 import { portsOf } from './pod-spec.js';
+import { child, childrenAt, type Cursor, intOrString, locatedTexts, pointerOf, text } from '../cursor.js';
 
-function addressesAt(object: Field, path: string, ...keys: string[]): OwnAddress[] {
-  return fieldsAt(object, path).flatMap((field) =>
+function addressesAt(object: Cursor, path: string, ...keys: string[]): OwnAddress[] {
+  return childrenAt(object, path).flatMap((field) =>
     keys.flatMap((key) => {
-      const host = textOf(field, key);
-      return host === undefined ? [] : { host: host.toLowerCase(), pointer: `${field.pointer}/${key}` };
+      const host = text(field, key);
+      return host === undefined ? [] : { host: host.toLowerCase(), pointer: pointerOf(field, key) };
     }),
   );
 }
 
-const listedAddresses = (field: Field | undefined, key: string): OwnAddress[] =>
-  textsOf(field, key).map(({ text, pointer }) => ({ host: text.toLowerCase(), pointer }));
+const listedAddresses = (field: Cursor | undefined, key: string): OwnAddress[] =>
+  locatedTexts(field, key).map(({ value, pointer }) => ({ host: value.toLowerCase(), pointer }));
 
-export const nodeDetails = (object: Field): Details => ({ addresses: addressesAt(object, 'status.addresses', 'address') });
+export const nodeDetails = (object: Cursor): Details => ({ addresses: addressesAt(object, 'status.addresses', 'address') });
 
-export function serviceDetails(object: Field): Details {
-  const spec = fieldAt(object, 'spec');
+export function serviceDetails(object: Cursor): Details {
+  const spec = child(object, 'spec');
   if (!spec) return {};
-  const alias = textOf(spec, 'externalName')?.toLowerCase().replace(/\.$/, '');
+  const alias = text(spec, 'externalName')?.toLowerCase().replace(/\.$/, '');
   const addresses = spec.value.type === 'LoadBalancer' ? addressesAt(object, 'status.loadBalancer.ingress', 'ip', 'hostname') : [];
   return {
     ports: portsOf(spec, 'port'),
@@ -32,31 +32,31 @@ export function serviceDetails(object: Field): Details {
   };
 }
 
-function routeTo(target: string, via: string, { pointer }: Field, port?: number | string): Reference {
-  return { target, type: 'route', when: 'run', via, pointer, ...(port !== undefined && { port }) };
+function routeTo(target: string, via: string, source: Cursor, port?: number | string): Reference {
+  return { target, type: 'route', when: 'run', via, pointer: pointerOf(source), ...(port !== undefined && { port }) };
 }
 
 /** Reads both `backend.service` and the `serviceName` of the beta versions. */
-export function ingressDetails(object: Field, namespace: string): Details {
-  const backendsAt = (holder: Field, path: string, via: string): Reference[] =>
-    fieldsAt(holder, path).flatMap((backend) => {
-      const service = fieldAt(backend, 'service');
-      const name = textOf(service, 'name') ?? textOf(backend, 'serviceName');
-      const ports = service && fieldAt(service, 'port');
-      const port = portOf(ports, 'number') ?? portOf(ports, 'name') ?? portOf(backend, 'servicePort');
+export function ingressDetails(object: Cursor, namespace: string): Details {
+  const backendsAt = (holder: Cursor, path: string, via: string): Reference[] =>
+    childrenAt(holder, path).flatMap((backend) => {
+      const service = child(backend, 'service');
+      const name = text(service, 'name') ?? text(backend, 'serviceName');
+      const ports = child(service, 'port');
+      const port = intOrString(ports, 'number') ?? intOrString(ports, 'name') ?? intOrString(backend, 'servicePort');
       return name === undefined ? [] : routeTo(entityId('Service', namespace, name), via, backend, port);
     });
-  const certificates = fieldsAt(object, 'spec.tls').flatMap((tls) => {
-    const name = textOf(tls, 'secretName');
+  const certificates = childrenAt(object, 'spec.tls').flatMap((tls) => {
+    const name = text(tls, 'secretName');
     return name === undefined ? [] : routeTo(entityId('Secret', namespace, name), 'TLS certificate', tls);
   });
-  const spec = fieldAt(object, 'spec');
-  const className = textOf(spec, 'ingressClassName');
+  const spec = child(object, 'spec');
+  const className = text(spec, 'ingressClassName');
   return {
     addresses: addressesAt(object, 'spec.rules', 'host'),
     references: [
-      ...fieldsAt(object, 'spec.rules').flatMap((rule) =>
-        fieldsAt(rule, 'http.paths').flatMap((path) => backendsAt(path, 'backend', `path ${textOf(path, 'path') ?? '/'}`)),
+      ...childrenAt(object, 'spec.rules').flatMap((rule) =>
+        childrenAt(rule, 'http.paths').flatMap((path) => backendsAt(path, 'backend', `path ${text(path, 'path') ?? '/'}`)),
       ),
       ...['spec.defaultBackend', 'spec.backend'].flatMap((path) => backendsAt(object, path, 'default backend')),
       ...certificates,
@@ -65,26 +65,26 @@ export function ingressDetails(object: Field, namespace: string): Details {
   };
 }
 
-function objectRef(field: Field, defaultKind: string, namespace: string, via: string): Reference[] {
-  const name = textOf(field, 'name');
-  const kind = textOf(field, 'kind') ?? defaultKind;
+function objectRef(field: Cursor, defaultKind: string, namespace: string, via: string): Reference[] {
+  const name = text(field, 'name');
+  const kind = text(field, 'kind') ?? defaultKind;
   if (name === undefined || !['Service', 'Gateway', 'Secret'].includes(kind)) return [];
-  return [routeTo(entityId(kind, textOf(field, 'namespace') ?? namespace, name), via, field, portOf(field, 'port'))];
+  return [routeTo(entityId(kind, text(field, 'namespace') ?? namespace, name), via, field, intOrString(field, 'port'))];
 }
 
 /** An HTTPRoute, GRPCRoute, TLSRoute, TCPRoute or UDPRoute (kubernetes-sigs/gateway-api `apis/v1/*route_types.go`). */
-export const gatewayRouteDetails = (object: Field, namespace: string): Details => ({
-  addresses: listedAddresses(fieldAt(object, 'spec'), 'hostnames'),
+export const gatewayRouteDetails = (object: Cursor, namespace: string): Details => ({
+  addresses: listedAddresses(child(object, 'spec'), 'hostnames'),
   references: [
-    ...fieldsAt(object, 'spec.parentRefs').flatMap((parent) => objectRef(parent, 'Gateway', namespace, 'parentRefs')),
-    ...fieldsAt(object, 'spec.rules.backendRefs')
+    ...childrenAt(object, 'spec.parentRefs').flatMap((parent) => objectRef(parent, 'Gateway', namespace, 'parentRefs')),
+    ...childrenAt(object, 'spec.rules.backendRefs')
       .filter(({ value }) => value.weight !== 0)
       .flatMap((backend) => objectRef(backend, 'Service', namespace, 'backendRefs')),
   ],
 });
 
-export const gatewayDetails = (object: Field, namespace: string): Details => ({
-  references: fieldsAt(object, 'spec.listeners.tls.certificateRefs').flatMap((one) =>
+export const gatewayDetails = (object: Cursor, namespace: string): Details => ({
+  references: childrenAt(object, 'spec.listeners.tls.certificateRefs').flatMap((one) =>
     objectRef(one, 'Secret', namespace, 'TLS certificate'),
   ),
 });
