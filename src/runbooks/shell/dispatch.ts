@@ -25,7 +25,7 @@ import { folderInRepository, pathIn, relativeTo, repositoryRoot } from './script
 import { withUsualName } from './spellings.js';
 import { print, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { addSteps } from './steps.js';
-import { withContextNodes } from '../../platforms/talos/shell-context.js';
+import { withContextNodes } from '../../platforms/talos/shell.js';
 import { timerFor } from './timers.js';
 import { TOOLS } from './tools.js';
 import { givenOutput } from './unknowns.js';

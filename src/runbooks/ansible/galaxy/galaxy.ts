@@ -7,9 +7,9 @@ import { containsUnknown, listOf, type Mapping, own } from '../jinja/values.js';
 import type { Role } from '../roles.js';
 import { report, type Run, type Scope, targetOf } from '../state.js';
 import { environmentOf, unknownConditions } from '../variables.js';
-import { K3S_PLAYBOOKS, K3S_ROLES } from '../../../platforms/k3s/k3s-ansible.js';
-import { KUBESPRAY_CHECKS, KUBESPRAY_REMOVE, KUBESPRAY_UPGRADE } from '../../../platforms/kubespray/playbooks.js';
-import { LABLABS_RKE2 } from '../../../platforms/rke2/lablabs.js';
+import { K3S_PLAYBOOKS, K3S_ROLES } from '../../../platforms/k3s/galaxy.js';
+import { KUBESPRAY_CHECKS, KUBESPRAY_REMOVE, KUBESPRAY_UPGRADE } from '../../../platforms/kubespray/galaxy.js';
+import { LABLABS_RKE2 } from '../../../platforms/rke2/galaxy.js';
 import type { PlaybookModel, RoleModel } from './model.js';
 import { XANMANNING_K3S } from '../../../platforms/k3s/xanmanning.js';
 
