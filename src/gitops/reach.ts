@@ -1,5 +1,7 @@
 /** Renders the postponed builds that a change reaches, and those whose objects may relate to a changed one. */
 import { groupBy } from '../model/group-by.js';
+import { regex } from '../model/regex.js';
+import { fromPlatforms } from '../platforms/names.js';
 import { type DesiredObject, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from './desired/object.js';
 import { isEqual } from './desired/values.js';
 import { BuildSources } from './render/build-sources.js';
@@ -7,9 +9,9 @@ import { type Deployments, isDeployer } from './deploy.js';
 import { type Relation, relationsOf } from './object-relations.js';
 import { SHARED } from './targets.js';
 
+const VERSION_GROUPS = fromPlatforms(({ controller, configurationKinds }) => controller?.group ?? configurationKinds?.[0]?.group);
 /** What any object of a cluster may depend on: custom resource definitions, admission, DNS and the version of Kubernetes. */
-const CLUSTER_WIDE =
-  /kind\W+(?:CustomResourceDefinition|\w+WebhookConfiguration)\b|coredns|kube-dns|dns\S*autoscaler|(?:upgrade\.cattle|cluster\.x-k8s|kops\.k8s)\.io|tuppr\./;
+const CLUSTER_WIDE = regex`kind\W+(?:CustomResourceDefinition|\w+WebhookConfiguration)\b|coredns|kube-dns|dns\S*autoscaler|${VERSION_GROUPS}`;
 
 /** The kinds that pass a change on: a budget selects a workload, which another budget or an autoscaler selects too. */
 const passesOn = (object: DesiredObject): boolean =>

@@ -1,3 +1,5 @@
+import { fromPlatforms } from '../platforms/names.js';
+
 export interface NetworkPlugin {
   /** Its name in an inventory. */
   readonly name: string;
@@ -8,7 +10,7 @@ export interface NetworkPlugin {
 }
 
 export const NETWORK_PLUGINS: readonly NetworkPlugin[] = [
-  { name: 'calico', agents: ['calico-node', 'canal', 'rke2-canal'], word: /calico|tigera|canal/i },
+  { name: 'calico', agents: ['calico-node', 'canal'], word: /calico|tigera|canal/i },
   { name: 'cilium', agents: ['cilium'], word: /cilium/i },
   { name: 'flannel', agents: ['kube-flannel', 'kube-flannel-ds'], word: /flannel/i },
   { name: 'weave', agents: ['weave-net'], word: /weave/i },
@@ -17,7 +19,7 @@ export const NETWORK_PLUGINS: readonly NetworkPlugin[] = [
   { name: 'amazon-vpc-cni', agents: ['aws-node'], word: /aws-node|vpc-cni/i },
   { name: 'kube-ovn', agents: ['kube-ovn-cni'], word: /kube-ovn/i },
   { name: 'ovn-kubernetes', agents: ['ovnkube-node'], word: /ovn-?kube/i },
-];
+].map((plugin) => ({ ...plugin, agents: [...plugin.agents, ...fromPlatforms(({ networkAgents }) => networkAgents?.[plugin.name])] }));
 
 export const networkPluginNamedIn = (text: string | undefined): NetworkPlugin | undefined =>
   NETWORK_PLUGINS.find(({ word }) => word.test(text ?? ''));

@@ -51,6 +51,8 @@ export const etcdCertificateFlags = (folder: string, ca: string, client: string)
 /** Commands for nodes that are managed through an API instead of a shell. Each follows `client(address)`, and returns when it is done. */
 export interface NodeApi {
   readonly program: string;
+  /** The option that names its configuration file. */
+  readonly configOption: string;
   readonly client: (address: string) => string;
   readonly ping: string;
   readonly reboot: string;

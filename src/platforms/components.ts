@@ -44,12 +44,12 @@ const coversService = (component: string, other: string): boolean =>
   distributionOn(component) === 'both' && distributionOn(other) !== undefined && other.startsWith(component);
 
 /** Component names that stand for all of Kubernetes in an upgrade step. */
-const WHOLE: ReadonlySet<string> = new Set(['cluster', 'kubernetes', DEFAULT_PLATFORM.name]);
+export const WHOLE_CLUSTER: ReadonlySet<string> = new Set(['cluster', 'kubernetes', DEFAULT_PLATFORM.name]);
 
 /** Whether upgrading this component upgrades all of Kubernetes on the step's nodes. */
 export const isAllOfKubernetes = (component: string | undefined): boolean => {
   const on = distributionOn(component);
-  return component === undefined || WHOLE.has(component) || on === 'both' || on === 'servers';
+  return component === undefined || WHOLE_CLUSTER.has(component) || on === 'both' || on === 'servers';
 };
 
 /**

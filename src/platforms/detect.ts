@@ -13,9 +13,14 @@ const PROVIDERS = PLATFORMS.filter(({ isManaged }) => isManaged);
 
 export const platformNamed = (name: string): Platform => PLATFORMS.find((platform) => platform.name === name.toLowerCase()) ?? UNKNOWN;
 
+const byVersion =
+  (platforms: readonly Platform[]) =>
+  (version = ''): Platform | undefined =>
+    platforms.find(({ signs }) => signs?.version !== undefined && version.includes(signs.version));
+
 /** The distribution with its name in a version, as in `v1.31.1+k3s1`. */
-export const platformOfVersion = (version = ''): Platform | undefined =>
-  INSTALLERS.find(({ signs }) => signs?.version !== undefined && version.includes(signs.version));
+export const platformOfVersion = byVersion(INSTALLERS);
+export const providerOfVersion = byVersion(PROVIDERS);
 
 /** The platform that is the operating system of a node. */
 export const platformOfOs = ({ osImage = '' }: Pick<Node, 'osImage'>): Platform | undefined =>
@@ -26,12 +31,12 @@ export const platformOfService = (service = ''): Platform | undefined =>
   INSTALLERS.find(({ services = {} }) => Object.hasOwn(services, service));
 
 /** The managed service of a node, and the label that shows it. Without a label, the kubelet's version does. */
-export function providerOf({ labels = {}, kubeletVersion = '' }: Node): { provider: Platform; label?: string } | undefined {
+export function providerOf({ labels = {}, kubeletVersion }: Node): { provider: Platform; label?: string } | undefined {
   for (const provider of PROVIDERS) {
     const label = provider.signs?.labels?.find((key) => Object.hasOwn(labels, key));
     if (label !== undefined) return { provider, label };
   }
-  const provider = PROVIDERS.find(({ signs }) => signs?.version !== undefined && kubeletVersion.includes(signs.version));
+  const provider = providerOfVersion(kubeletVersion);
   return provider && { provider };
 }
 
@@ -51,7 +56,13 @@ export function platformOf({ controlPlane, kubernetesVersion, nodes }: ClusterFa
   return platformOfAnyOs(nodes) ?? declared ?? platformOfVersion(kubernetesVersion) ?? platformOfVersion(nodes[0]?.kubeletVersion);
 }
 
-/** The same, or else as the upgrades of a plan show it: by their command, their version or their service. */
+/** The distribution whose service runs a node. The node's own version decides first, because a cluster may be moving to another. */
+export function distributionOf(inventory: ClusterFacts, node = inventory.nodes[0]): Platform | undefined {
+  const platform = platformOfVersion(node?.kubeletVersion ?? inventory.kubernetesVersion) ?? platformOf(inventory);
+  return platform?.services && platform;
+}
+
+/** As `platformOf`, or else as the upgrades of a plan show it: by their command, their version or their service. */
 export function platformInPlan(inventory: Inventory, executions: readonly { readonly step: ActionStep }[]): Platform | undefined {
   const shownBy = ({ installer, to, component }: ActionStep): Platform | undefined =>
     installer === undefined ? (platformOfVersion(to) ?? platformOfService(component)) : platformNamed(installer);

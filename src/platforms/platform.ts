@@ -5,7 +5,7 @@ import type { ResourceRequest } from '../model/resource.js';
 import type { RolloutOptions } from '../model/rollout.js';
 import type { PlatformCommands } from './commands.js';
 
-export interface Platform {
+export interface Platform extends HostTraits, RunbookTraits {
   /** As in `controlPlane.installer`. */
   readonly name: string;
   readonly title: string;
@@ -15,6 +15,10 @@ export interface Platform {
   readonly signs?: { readonly version?: string; readonly osImage?: string; readonly labels?: readonly string[] };
   /** A label that marks a control-plane node in place of the standard ones. */
   readonly controlPlaneLabel?: string;
+  /** A server has both standard role labels, with the value `true`. */
+  readonly hasTrueRoleLabels?: true;
+  /** The domains of the labels that it sets on nodes, other than those of Kubernetes and of the clouds. */
+  readonly labelDomains?: readonly string[];
   /** Matches the namespaces of its own components, other than kube-system. */
   readonly systemNamespaces?: RegExp;
 
@@ -56,6 +60,13 @@ export interface Platform {
   readonly removesKubeletFlag?: (flag: string) => boolean;
 
   readonly dns?: ClusterDns;
+  /** Its names for the DaemonSets of network plugins, by plugin. */
+  readonly networkAgents?: Readonly<Record<string, string>>;
+  /** The ConfigMap in kube-system that has its configuration, including the API endpoint. */
+  readonly configMap?: string;
+  readonly controller?: NodeController;
+  /** It publishes node images for each version, to which Karpenter moves its nodes after an upgrade of the control plane. */
+  readonly hasVersionedImages?: true;
   /** By the values of `rollout.platform` in a step. */
   readonly pools?: Readonly<Record<string, PoolTraits>>;
   /** The kinds of its configuration files. No API server serves them, so they are read but not collected. */
@@ -64,7 +75,50 @@ export interface Platform {
   readonly commands?: PlatformCommands;
 }
 
+/** What it installs on a node. */
+interface HostTraits {
+  /** Its program that sets up a node. It is packaged with the kubelet, and runs no service. */
+  readonly setupTool?: string;
+  readonly isSnap?: true;
+  /** The subcommands with which the program of a distribution runs kubectl. */
+  readonly kubectlSubcommands?: readonly string[];
+  /** The folders of its configuration, credentials and data. */
+  readonly folders?: readonly string[];
+  /** Matches the paths that exist on all nodes of a role, and on no other. */
+  readonly files?: Readonly<Partial<Record<ServiceScope, RegExp>>>;
+  /** Where a server has a kubeconfig that points at its own API server. */
+  readonly localKubeconfigFolder?: string;
+  /** A node has only the unit file of its role. */
+  readonly hasOneUnit?: true;
+  /** Other names and patterns for units, and the component that each stands for. */
+  readonly unitAliases?: Readonly<Record<string, string>>;
+}
+
+/** How runbooks refer to it. The patterns match a part of a command line, and capture nothing. */
+interface RunbookTraits {
+  /** Words for its nodes in the names of Ansible groups, other than those of its programs or its operating system. */
+  readonly groupWords?: readonly string[];
+  /** The name of the image that installs its operating system. Its tag is no version of Kubernetes. */
+  readonly installerImage?: string;
+  /** Any command about a managed cluster. */
+  readonly clusterCommand?: RegExp;
+  readonly poolUpgradeCommand?: RegExp;
+  /** A command that upgrades or resets one node. */
+  readonly nodeCommand?: RegExp;
+  /** A command that drains, restarts or reboots nodes as a part of its work. */
+  readonly rolloutCommand?: RegExp;
+}
+
 export type ServiceScope = 'servers' | 'agents' | 'both';
+
+/** A controller that drains, upgrades or replaces nodes, and the objects that tell it to. */
+export interface NodeController {
+  /** Absent if the kinds are of several groups. */
+  readonly group?: string;
+  readonly kinds: readonly string[];
+  /** Applying such an object starts an upgrade. */
+  readonly onlyUpgrades?: true;
+}
 
 /** How its cluster DNS differs from CoreDNS in kube-system. */
 export interface ClusterDns {

@@ -129,7 +129,7 @@ export interface ListedBudget extends Located {
 /** A Plan of Rancher's system-upgrade-controller that upgrades k3s or RKE2: what it does to nodes once it is applied. */
 export interface UpgradePlan extends Located {
   readonly name: string;
-  readonly distribution: 'k3s' | 'rke2';
+  readonly distribution: string;
   /** Undefined: the newest of a channel. */
   readonly version?: string;
   /** How many nodes at once. */

@@ -8,7 +8,7 @@ import { parseCommand } from './commands/parse.js';
 import { leavesOf } from './groups.js';
 import { addressOf, nodesOf } from './hosts.js';
 import type { RunbookContext, RunbookProblem, RunbookStep } from './runbook.js';
-import { escapeRegex } from './text/patterns.js';
+import { escapeRegex } from '../model/regex.js';
 
 const MAX_READINGS = 4;
 /** The option that sets `NAME=VALUE`, quoted for a shell. */

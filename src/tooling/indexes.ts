@@ -8,7 +8,7 @@ import { root } from './paths.js';
 
 /** The optional files of a subject's folder. docs/recipes.md describes each. */
 const PARTS: Readonly<Record<string, readonly string[]>> = {
-  platforms: ['changes', 'programs', 'steps', 'versions'],
+  platforms: ['changes', 'galaxy', 'programs', 'queries', 'shell', 'steps', 'versions'],
 };
 
 function indexOf(subject: string, part: string): string {

@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { read } from '../../src/read/read.js';
 import { parseInput } from '../../src/read/parse.js';
-import { cloudQuery } from '../../src/runbooks/cluster/clouds.js';
+import { probe } from '../../src/runbooks/cluster/probes.js';
 import { runbookSteps } from '../../src/runbooks/interpret.js';
 import { leavesOf } from '../../src/runbooks/groups.js';
 import { CLUSTER, inventory, runbook, stepsOf } from './helpers.js';
@@ -159,7 +159,7 @@ test('lists the node pools of a managed cluster', () => {
     labels: { 'eks.amazonaws.com/nodegroup': pool, agentpool: pool },
   }));
   const view = { inventory: { ...inventory, nodes }, changes: new Map() };
-  const query = (line) => cloudQuery(line.split(' ')[0], line.split(' ').slice(1), view as never)?.text;
+  const query = (line) => probe(line.split(' ')[0], line.split(' ').slice(1), view as never, undefined)?.text;
   assert.is(query('aws eks list-nodegroups --cluster-name x --query nodegroups[] --output text'), 'a\tb\n');
   assert.is(query('az aks nodepool list -g x --cluster-name x --query [].name -o tsv'), 'a\nb\n');
   assert.match(query('eksctl get nodegroup --cluster x -o json'), '"Name": "a"');
@@ -168,8 +168,8 @@ test('lists the node pools of a managed cluster', () => {
 });
 
 test('takes a progress loop for a wait', () => {
-  for (const probe of ['kill -0 $p', 'ps -p $p', '[ -d /proc/$p ]'])
-    assert.is(outline(`kubectl drain cp-1 & p=$!; while ${probe}; do sleep 1; done; ssh cp-1 reboot`), 'drain cp-1; reboot& cp-1');
+  for (const check of ['kill -0 $p', 'ps -p $p', '[ -d /proc/$p ]'])
+    assert.is(outline(`kubectl drain cp-1 & p=$!; while ${check}; do sleep 1; done; ssh cp-1 reboot`), 'drain cp-1; reboot& cp-1');
 });
 
 test('sees the effect of a step that selects its nodes by label', () => {

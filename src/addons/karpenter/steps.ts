@@ -1,4 +1,5 @@
 /** Expands the commands that make Karpenter replace nodes: drift after a patch or an EKS upgrade, and deletion of a Node or NodeClaim. */
+import { providerOfVersion } from '../../platforms/detect.js';
 import {
   driftBudget,
   exhaustedLimit,
@@ -172,8 +173,12 @@ const UNKNOWN_NODE_CLASS: Caveat = {
   advice: 'add the output of kubectl get nodepools,ec2nodeclasses -o json',
 };
 
+/** Whether Karpenter may replace a node by itself after an upgrade of the control plane. */
+export const mayDriftAfterUpgrade = (node: Node): boolean =>
+  poolNameOf(node) !== undefined && providerOfVersion(node.kubeletVersion)?.hasVersionedImages === true;
+
 function afterUpgrade(step: ActionStep, inventory: Inventory): Step[] {
-  const nodes = inventory.nodes.filter((node) => poolNameOf(node) !== undefined && node.kubeletVersion?.includes('-eks-'));
+  const nodes = inventory.nodes.filter(mayDriftAfterUpgrade);
   const follows = (node: Node): boolean | undefined => followsControlPlane(poolOf(node, inventory), inventory);
   const isUnknown = nodes.some((node) => follows(node) === undefined);
   const drift = rollPools(step, `${step.id}/drift`, nodes.filter(follows), true, inventory);

@@ -4,6 +4,7 @@ import { parseVersion } from '../../kubernetes/versions.js';
 import { groupBy } from '../../model/group-by.js';
 import type { Finding } from '../../model/finding.js';
 import type { Rollout } from '../versions/declaration.js';
+import { mayDeclareCluster } from '../versions/sources.js';
 import { maskStrings, plannedValues } from '../versions/terraform.js';
 import { changedValues } from '../desired/values.js';
 import { valueAt } from '../../model/values.js';
@@ -92,9 +93,7 @@ function driftRemarks(bump: Bump): string[] {
 const isTerraform = ({ tool }: Bump): boolean => tool === 'Terraform';
 
 function terraformRemarks({ changedFiles, head }: RepositoryChange, bumps: readonly Bump[]): string[] {
-  const declaresCluster = (file: string): boolean =>
-    /\.(?:tf|tofu)$/.test(file) &&
-    /aws_eks_|azurerm_kubernetes_|google_container_|(?:cluster|kubernetes)_version/.test(head.tree.text(file) ?? '');
+  const declaresCluster = (file: string): boolean => /\.(?:tf|tofu)$/.test(file) && mayDeclareCluster(head.tree.text(file) ?? '');
   if (bumps.some(isTerraform) || ![...changedFiles].some(declaresCluster)) return [];
   return ['To check a version bump in Terraform, save the output of terraform show -json PLAN in a .json file that git does not ignore.'];
 }

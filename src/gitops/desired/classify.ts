@@ -1,3 +1,5 @@
+import { regex } from '../../model/regex.js';
+import { KUBEADM_GROUP } from '../../platforms/kubeadm/platform.js';
 import { ADAPTERS } from '../../read/adapters.js';
 import type { Parsed } from '../../read/fragment.js';
 import { kubectl } from '../../read/kubectl/kubectl.js';
@@ -16,7 +18,7 @@ const MANIFEST_KEYS = [/(?:^|")apiVersion"?:/m, /(?:^|")kind"?:/m];
 const PLACEHOLDER = /\{\{|\{%|<%|^\s*(?:%\{|#@)/m;
 const WHOLLY_ENCRYPTED = /^(?:\$ANSIBLE_VAULT|.GITCRYPT|-----BEGIN (?:AGE|PGP))/;
 /** Component configuration, which describes the cluster and is not applied to it. */
-const CONFIGURATION_GROUP = /(?:kubeadm|(?:kubelet|kubeproxy)\.config)\.k8s\.io$/;
+const CONFIGURATION_GROUP = regex`(?:${KUBEADM_GROUP}|(?:kubelet|kubeproxy)\.config\.k8s\.io)$`;
 
 export function roleOf(parsed: Parsed): FileRole {
   const { text } = parsed.source;
@@ -36,8 +38,7 @@ export function roleOf(parsed: Parsed): FileRole {
 /** The top-level keys of common API objects. Any other, such as `status` or `items`, may belong to an input. */
 const OTHER_TOP_LEVEL =
   /^(?![ \r\n#]|$|- |---\s*$|(?:apiVersion|kind|metadata|spec|data|stringData|binaryData|type|immutable|rules|subjects|roleRef|webhooks):)/m;
-const MAY_BE_OBSERVED =
-  /\b(?:uid|resourceVersion|nodeName)\b|\bkind\W+(?:Node|Config|\w*List)\b|premortem\.|kubeadm\.|\.config\.k8s|cis\.f5/;
+const MAY_BE_OBSERVED = regex`\b(?:uid|resourceVersion|nodeName)\b|\bkind\W+(?:Node|Config|\w*List)\b|premortem\.|${KUBEADM_GROUP}|\.config\.k8s|cis\.f5`;
 const TYPED_KEYS = [/^apiVersion: +["']?[a-z][\w./-]*\d/m, /^kind: +["']?[A-Z][a-z]/m];
 
 /**

@@ -1,13 +1,23 @@
 import { PLATFORM_VERSIONS } from '../../generated/platforms/versions.js';
+import { PLAN_GROUP } from '../../platforms/system-upgrade-controller/platform.js';
+import { isUpgradePlan } from '../../platforms/system-upgrade-controller/versions.js';
+import { plainObjects } from '../render/kustomize.js';
+import type { Tree } from '../tree.js';
 import type { VersionSource } from './declaration.js';
 import { terraformSource } from './terraform.js';
 
 export const OBJECT_SOURCES: readonly VersionSource[] = PLATFORM_VERSIONS.flatMap(({ objects = [] }) => objects);
 
-export const FILE_SOURCES: readonly VersionSource[] = [
-  ...PLATFORM_VERSIONS.flatMap(({ files = [] }) => files),
-  terraformSource(PLATFORM_VERSIONS.flatMap(({ terraform }) => terraform ?? [])),
-];
+const SCHEMAS = PLATFORM_VERSIONS.flatMap(({ terraform }) => terraform ?? []);
+
+export const FILE_SOURCES: readonly VersionSource[] = [...PLATFORM_VERSIONS.flatMap(({ files = [] }) => files), terraformSource(SCHEMAS)];
 
 /** Whether a text that looks like a manifest may be one of those files. */
 export const mayBeFileSource = (text: string): boolean => PLATFORM_VERSIONS.some(({ fileGroup }) => fileGroup && text.includes(fileGroup));
+
+/** Whether a Terraform file has a resource of a managed service, or a variable for its version. */
+export const mayDeclareCluster = (text: string): boolean =>
+  /(?:cluster|kubernetes)_version/.test(text) || SCHEMAS.some(({ cluster }) => text.includes(cluster.type.replace(/cluster$/, '')));
+
+export const holdsUpgradePlan = (tree: Tree, file: string): boolean =>
+  tree.text(file)?.includes(PLAN_GROUP) === true && tree.role(file) === 'manifest' && plainObjects(tree.parsed(file)).some(isUpgradePlan);

@@ -3,6 +3,8 @@ import { type ClusterObject, type Mention, placeBelow } from '../../model/cluste
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
+import { regex } from '../../model/regex.js';
+import { fromPlatforms } from '../../platforms/names.js';
 import type { EntityId } from './entity.js';
 
 export interface UsedMention extends Mention {
@@ -12,7 +14,7 @@ export interface UsedMention extends Mention {
 }
 
 /** These hold the endpoints in `Inventory.apiClients`. */
-const API_CLIENT_CONFIGURATION = /^ConfigMap (?:kube-system\/(?:kubeadm-config|kube-proxy)|kube-public\/cluster-info)$/;
+const API_CLIENT_CONFIGURATION = regex`^ConfigMap (?:kube-system/(?:${fromPlatforms(({ configMap }) => configMap)}|kube-proxy)|kube-public/cluster-info)$`;
 
 export const mentionsOf = memoize(({ objects }: Inventory): readonly UsedMention[] => {
   if (!objects) return [];

@@ -20,4 +20,7 @@ export const aks: Platform = {
   // AKS reserves the prefix of these labels.
   signs: { labels: ['kubernetes.azure.com/cluster', AGENT_POOLS.poolLabel] },
   pools: { aks: AGENT_POOLS },
+  clusterCommand: /az aks /,
+  poolUpgradeCommand: /aks nodepool upgrade/,
+  rolloutCommand: /az .{0,100}upgrade/,
 };

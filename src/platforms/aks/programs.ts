@@ -212,4 +212,13 @@ const az: Program = withWaitGates(
   ),
 );
 
-export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true, managesCloud: true }, { az })];
+/** Whether a call of az runs its `--command` in a pod of the cluster. */
+export const runsInCluster = (operands: readonly string[]): boolean => operands.join(' ') === 'aks command invoke';
+
+export const programs: readonly ProgramGroup[] = [
+  {
+    ...programGroup({ actsRemotely: true, managesCloud: true }, { az }),
+    queries: { az: /^(?:[a-z][a-z-]* )+(?:list|show|get-upgrades|get-versions|get-instance-view)(?: |$)/ },
+    housekeeping: { az: /^(?:login|account set|aks get-credentials|aks install-cli|extension (?:add|update))(?: |$)/ },
+  },
+];

@@ -22,3 +22,6 @@ export function patchedMachines(body: string, { operands: [kind = ''] }: Argumen
     ? upgrade('kubernetes', version, { role: 'control-plane', rollout })
     : upgrade('kubelet', version, { role: 'worker', rollout });
 }
+
+export const pausesRemediation = (kind: string, sets: (field: RegExp) => boolean): boolean =>
+  /^(?:cl|clusters?|mhc|machine\w*)\b/i.test(kind) && sets(/(?:paused|skip-remediation)(?:,value)?:(?!false|null)/);

@@ -15,4 +15,5 @@ export const clusterApi: Platform = {
       deletion: { onDrainTimeout: 'continue' },
     },
   },
+  controller: { group: 'cluster.x-k8s.io', kinds: ['MachineDeployment', 'KubeadmControlPlane', 'Machine'] },
 };

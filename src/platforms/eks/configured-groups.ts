@@ -1,5 +1,6 @@
 /** The node groups that `eksctl create nodegroup --config-file` creates (eksctl-io/eksctl `pkg/apis/eksctl.io/v1alpha5/types.go`). */
 import { type Inventory, labelOf } from '../../model/inventory.js';
+import type { Caveat } from '../../model/plan.js';
 import { resourcesOf } from '../../model/resource.js';
 import { numericAt, scalarAt, valuesAt } from '../../model/values.js';
 import type { NewPool } from '../../model/rollout.js';
@@ -49,3 +50,10 @@ export function configuredPools(inventory: Inventory, globs: readonly string[]):
     }),
   );
 }
+
+export const NO_CONFIGURATION: Caveat = {
+  key: 'eksctl configuration',
+  severity: 'warning',
+  message: 'the inputs have no ClusterConfig with a new node group, so the new nodes are assumed to suit every pod',
+  advice: 'add the configuration file to the inputs',
+};

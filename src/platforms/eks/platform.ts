@@ -28,4 +28,9 @@ export const eks: Platform = {
     eksctl: { ...NODE_GROUPS, deletion: { maxUnavailable: 1, drainTimeout: '25m', onDrainTimeout: 'fail' } },
   },
   configurationKinds: [EKSCTL_CONFIG],
+  labelDomains: ['eksctl.io'],
+  hasVersionedImages: true,
+  clusterCommand: /aws .*\beks |eksctl /,
+  poolUpgradeCommand: /update-nodegroup-version|eksctl upgrade nodegroup/,
+  rolloutCommand: /update-nodegroup-version|eksctl .{0,100}upgrade/,
 };

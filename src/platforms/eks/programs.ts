@@ -2,4 +2,15 @@ import { type ProgramGroup, programGroup } from '../../runbooks/commands/program
 import { aws } from './aws.js';
 import { eksctl } from './eksctl.js';
 
-export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true, managesCloud: true }, { aws, eksctl })];
+export const programs: readonly ProgramGroup[] = [
+  {
+    ...programGroup({ actsRemotely: true, managesCloud: true }, { aws, eksctl }),
+    queries: {
+      aws: /^(?:--(?:profile|region|output)[= ]\S+ |--no-cli-pager )*(?:[a-z][\w-]* (?:describe|list|get)-[a-z-]+|configure (?:list|get)|s3 ls)(?: |$)/,
+    },
+    housekeeping: {
+      aws: /^(?:eks update-kubeconfig|sso login|configure|ec2 create-(?:snapshot|tags))(?: |$)/,
+      eksctl: /^utils write-kubeconfig(?: |$)/,
+    },
+  },
+];

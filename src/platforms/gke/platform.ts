@@ -21,4 +21,8 @@ export const gke: Platform = {
   isManaged: true,
   signs: { version: '-gke.', labels: [NODE_POOLS.poolLabel] },
   pools: { gke: NODE_POOLS },
+  labelDomains: ['gke.io'],
+  clusterCommand: /gcloud .*\bcontainer /,
+  poolUpgradeCommand: /container (?:clusters|node-pools) upgrade/,
+  rolloutCommand: /gcloud .{0,100}(?:upgrade|rolling-update)/,
 };

@@ -113,4 +113,10 @@ const read = defineProgram({
 
 const gcloud: Program = withWaitGates((args, command) => read(args[0] === 'alpha' || args[0] === 'beta' ? args.slice(1) : args, command));
 
-export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true, managesCloud: true }, { gcloud })];
+export const programs: readonly ProgramGroup[] = [
+  {
+    ...programGroup({ actsRemotely: true, managesCloud: true }, { gcloud }),
+    queries: { gcloud: /^(?:compute|projects) (?:[a-z-]+ ){0,2}(?:list|describe|list-instances)(?: |$)/ },
+    housekeeping: { gcloud: /^(?:auth|config|components|container clusters get-credentials)(?: |$)/ },
+  },
+];

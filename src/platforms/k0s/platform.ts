@@ -7,4 +7,7 @@ export const k0s: Platform = {
   // It is simulated like k3s.
   services: { k0s: 'both', k0scontroller: 'servers', k0sworker: 'agents' },
   etcdMemberOfLostNode: 'stays',
+  controller: { group: 'autopilot.k0sproject.io', kinds: ['Plan'], onlyUpgrades: true },
+  kubectlSubcommands: ['kubectl', 'kc'],
+  folders: ['/etc/k0s', '/var/lib/k0s'],
 };

@@ -1,15 +1,19 @@
 /** The collection k3s.orchestration, from https://github.com/k3s-io/k3s-ansible at 281554e. */
-import { installK3s, type PlaybookModel, type RoleModel, service } from '../../runbooks/ansible/galaxy/model.js';
+import { type GalaxyModels, type PlaybookModel, type RoleModel, service } from '../../runbooks/ansible/galaxy/model.js';
+import { own } from '../../runbooks/ansible/jinja/values.js';
+import { baseName } from '../../source/paths.js';
+import { replaceBinary } from './ansible.js';
+import { XANMANNING_K3S } from './xanmanning.js';
 
 const origin = 'k3s-ansible 1.2.2';
 const defaults = { server_group: 'server', agent_group: 'agent' };
 const UNIT = "{{ 'k3s' if server_group in group_names else 'k3s-agent' }}";
 const SERVERS = '(groups[server_group] | default(ansible_play_hosts_all))';
-const install = installK3s('k3s_version');
+const install = { shell: replaceBinary('k3s', '{{ k3s_version }}') };
 
 const role = (...tasks: RoleModel['tasks']): RoleModel => ({ origin, defaults, tasks });
 
-export const K3S_ROLES: Readonly<Record<string, RoleModel>> = {
+const ROLES: Readonly<Record<string, RoleModel>> = {
   'k3s.orchestration.k3s_upgrade': role(service(UNIT, 'stopped'), install, service(UNIT, 'restarted')),
   'k3s.orchestration.k3s_server': role(
     install,
@@ -26,7 +30,7 @@ export const K3S_ROLES: Readonly<Record<string, RoleModel>> = {
 
 const upgrade = ['k3s.orchestration.k3s_upgrade'];
 
-export const K3S_PLAYBOOKS: Readonly<Record<string, PlaybookModel>> = {
+const PLAYBOOKS: Readonly<Record<string, PlaybookModel>> = {
   'k3s.orchestration.upgrade': {
     origin,
     plays: [
@@ -49,4 +53,10 @@ export const K3S_PLAYBOOKS: Readonly<Record<string, PlaybookModel>> = {
       { hosts: 'agent', roles: ['k3s.orchestration.k3s_agent'] },
     ],
   },
+};
+
+export const galaxy: GalaxyModels = {
+  roles: { ...ROLES, 'xanmanning.k3s': XANMANNING_K3S },
+  playbook: (name) => own(PLAYBOOKS, baseName(name.replace(/k3s-ansible\/playbooks?\//, 'k3s.orchestration.'))),
+  groups: ['k3s_cluster'],
 };

@@ -48,3 +48,21 @@ export function installer(name: string, { words, environment }: SimpleCommand): 
     ...(hasUnknown(requested) && { unknownVersion: requested }),
   };
 }
+
+export const SERVER_ON_AGENT = {
+  key: 'k3s server on agent',
+  severity: 'warning',
+  message: 'without K3S_URL or "agent", the k3s installer sets up a server on this worker; it is simulated as an upgrade of the agent',
+  advice: 'repeat the variables and options of the original installation, such as K3S_URL and K3S_TOKEN',
+} as const;
+
+/** Whether a shell variable is a setting that the installer reads. */
+export const isInstallerSetting = (name: string): boolean => /^INSTALL_(?:K3S|RKE2)_|^K3S_URL$/.test(name);
+
+/** An installer that is saved first does the same as one that is piped into a shell. Undefined for any other URL. */
+export const savedInstaller = (url: string): string | undefined =>
+  /^https:\/\/get\.(?:k3s|rke2)\.io\/?$/.test(url) ? `#!/bin/sh\ncurl -sfL ${url} | sh -s - "$@"` : undefined;
+
+/** Command lines that show the role of the node on which they install. The first takes precedence. */
+export const INSTALLS_AGENT = /\bK3S_URL=(?!.* server\b)|\bINSTALL_RKE2_TYPE=["']?agent|\bget\.k3s\.io\b.* agent\b/;
+export const INSTALLS_SERVER = /\bget\.k3s\.io\b|\bINSTALL_RKE2_TYPE=["']?server/;

@@ -1,4 +1,11 @@
+import { regex } from '../../model/regex.js';
 import type { Platform } from '../platform.js';
+
+export const INSTALLER_HOST = /\bget\.(?:k3s|rke2)\.io\b/;
+/** Captures the name of the distribution that reads it (https://docs.k3s.io/cli/server). */
+export const DISTRIBUTION_CONFIG = /^\/etc\/rancher\/(k3s|rke2)\/config\.yaml(?:\.d\/[^/]+\.yaml)?$/;
+/** Servers apply the files in this folder (https://docs.k3s.io/installation/packaged-components). */
+export const AUTO_DEPLOYED = /^\/var\/lib\/rancher\/(?:k3s|rke2)\/server\/manifests\//;
 
 /** RKE2 is built on the code of k3s. */
 export const SHARED_WITH_RKE2 = {
@@ -14,7 +21,17 @@ export const SHARED_WITH_RKE2 = {
   renewsCertificatesOnStart: true,
   // `pkg/etcd/member_controller.go`
   etcdMemberOfLostNode: 'leaves-with-node',
+  // `pkg/server/server.go`
+  hasTrueRoleLabels: true,
+  folders: ['/etc/rancher', '/var/lib/rancher'],
+  // https://docs.k3s.io/cluster-access, https://docs.rke2.io/cluster_access
+  localKubeconfigFolder: '/etc/rancher/',
+  rolloutCommand: INSTALLER_HOST,
 } as const satisfies Partial<Platform>;
+
+/** Only servers write a kubeconfig. */
+export const serverFiles = (name: string): RegExp =>
+  regex`^/(?:var/lib/rancher/${name}/server(?:/(?:db|token|node-token))?/?|etc/rancher/${name}/${name}\.yaml)$`;
 
 export const k3s: Platform = {
   name: 'k3s',
@@ -24,6 +41,14 @@ export const k3s: Platform = {
   // A server runs the API server, etcd, the controllers, kubelet and kube-proxy, and an agent the last two (https://docs.k3s.io/architecture).
   services: { k3s: 'both', 'k3s-server': 'servers', 'k3s-agent': 'agents' },
   bundlesKubeProxy: true,
+  kubectlSubcommands: ['kubectl'],
+  hasOneUnit: true,
+  unitAliases: { 'k3s-node': 'k3s-agent', 'k3s*': 'k3s' },
+  files: {
+    servers: regex`${serverFiles('k3s')}|^/usr/local/bin/k3s-uninstall\.sh$`,
+    agents: /^\/usr\/local\/bin\/k3s-agent-uninstall\.sh$/,
+    both: /^\/usr\/local\/bin\/k3s$/,
+  },
   // https://docs.k3s.io/architecture, https://docs.k3s.io/cli/etcd-snapshot. The installer needs the options of the original
   // installation, so an upgrade is left to the operator.
   commands: {

@@ -1,5 +1,6 @@
 /** The role xanmanning.k3s, from https://github.com/PyratLabs/ansible-role-k3s at 9fb0cd4 (tasks/state_*.yml). */
-import { installK3s, type RoleModel, service } from '../../runbooks/ansible/galaxy/model.js';
+import { type RoleModel, service } from '../../runbooks/ansible/galaxy/model.js';
+import { replaceBinary } from './ansible.js';
 
 const CONTROL_NODES =
   "ansible_play_hosts | map('extract', hostvars) | selectattr('k3s_control_node', 'defined') | selectattr('k3s_control_node')";
@@ -16,7 +17,7 @@ export const XANMANNING_K3S: RoleModel = {
     {
       when: "k3s_state == 'installed'",
       block: [
-        installK3s("k3s_release_version or 'stable'"),
+        { shell: replaceBinary('k3s', "{{ k3s_release_version or 'stable' }}") },
         { ...restart, when: `inventory_hostname == ${PRIMARY}` },
         // The others restart in one handler.
         { ...restart, when: `inventory_hostname != ${PRIMARY}` },

@@ -32,5 +32,6 @@ export const kops: Platform = {
   dns: { avoidsControlPlane: true },
   pools: { kops: INSTANCE_GROUPS },
   configurationKinds: [KOPS_CLUSTER, KOPS_GROUP],
+  rolloutCommand: /kops .{0,100}(?:upgrade|rolling-update)/,
   commands: kubeadmLayout,
 };

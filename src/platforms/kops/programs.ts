@@ -76,4 +76,6 @@ const kops: Program = defineProgram({
   },
 });
 
-export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true }, { kops })];
+export const programs: readonly ProgramGroup[] = [
+  { ...programGroup({ actsRemotely: true }, { kops }), housekeeping: { kops: /^export kube(?:cfg|config)(?: |$)/ } },
+];

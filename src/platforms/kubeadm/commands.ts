@@ -3,6 +3,9 @@ import type { Command } from '../../procedure/command.js';
 import { nodeReady, onNode, systemctl } from '../../procedure/node-commands.js';
 import { etcdCertificateFlags, type PlatformCommands, type UpgradeRequest } from '../commands.js';
 
+export const KUBEADM_APPLY = 'kubeadm upgrade apply';
+export const KUBEADM_NODE = 'kubeadm upgrade node';
+
 type Packages = NonNullable<Site['packages']>;
 
 /** pkgs.k8s.io has a repository for each minor version. */
@@ -28,7 +31,7 @@ function upgrade({ step, node, target, version, build }: UpgradeRequest, site: S
   const { packages } = site;
   if (packages === undefined || node === '' || build !== '' || !['kubernetes', 'control-plane', 'kubelet'].includes(target))
     return undefined;
-  const command = node === site.firstUpgraded ? `kubeadm upgrade apply -y v${version}` : 'kubeadm upgrade node';
+  const command = node === site.firstUpgraded ? `${KUBEADM_APPLY} -y v${version}` : KUBEADM_NODE;
   const kubeadm = [...install(packages, 'kubeadm', version), onNode('Run kubeadm upgrade', command)];
   const restart = [onNode('Reload systemd', 'systemctl daemon-reload'), systemctl('restart', 'kubelet'), nodeReady(step)];
   return [

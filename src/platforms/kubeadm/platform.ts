@@ -4,6 +4,7 @@ import { kubeadmCommands } from './commands.js';
 const MASTER = 'node-role.kubernetes.io/master';
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
+export const KUBEADM_GROUP = 'kubeadm.k8s.io';
 /** Stands for the value of a kubelet flag that only /var/lib/kubelet/kubeadm-flags.env sets. */
 export const SET_BY_KUBEADM = 'kubeadm-flags.env';
 
@@ -41,5 +42,8 @@ export const kubeadm: Platform = {
   ],
   // https://github.com/kubernetes/kubernetes/pull/133778
   removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${SET_BY_KUBEADM}`,
+  configMap: 'kubeadm-config',
+  setupTool: 'kubeadm',
+  nodeCommand: /kubeadm\W+(?:upgrade\W+(?:apply|node)|reset)/,
   commands: kubeadmCommands,
 };

@@ -2,9 +2,10 @@
 import { isApiObject, isKind } from '../../gitops/desired/object.js';
 import type { VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
 import { textAt } from '../../model/values.js';
+import { KUBEADM_GROUP } from './platform.js';
 
 export const isKubeadmConfiguration = (value: unknown): boolean =>
-  isApiObject(value) && isKind({ value }, 'kubeadm.k8s.io', 'ClusterConfiguration');
+  isApiObject(value) && isKind({ value }, KUBEADM_GROUP, 'ClusterConfiguration');
 
 const kubeadm: VersionSource = ({ value }) =>
   isKubeadmConfiguration(value)

@@ -1,6 +1,6 @@
 /** Kubespray's playbooks/upgrade_cluster.yml, from https://github.com/kubernetes-sigs/kubespray at 46dbdd399. */
 import type { Mapping } from '../../runbooks/ansible/jinja/values.js';
-import { type PlaybookModel, service } from '../../runbooks/ansible/galaxy/model.js';
+import { type GalaxyModels, type PlaybookModel, service } from '../../runbooks/ansible/galaxy/model.js';
 
 const NODE = '{{ kube_override_hostname | default(inventory_hostname) }}';
 const VERSION = "{{ kube_version | regex_replace('^v', '') }}";
@@ -25,7 +25,7 @@ const upgradeNode = (...afterKubelet: readonly Mapping[]): Mapping[] => [
 
 const apiServerReady = { uri: { url: 'https://127.0.0.1:6443/healthz' }, register: 'health', until: 'health.status == 200' };
 
-export const KUBESPRAY_UPGRADE: PlaybookModel = {
+const UPGRADE: PlaybookModel = {
   origin: 'Kubespray of August 2026',
   omits: 'tags, and changes to DNS settings, the network plugin and add-ons',
   plays: [
@@ -58,11 +58,11 @@ export const KUBESPRAY_UPGRADE: PlaybookModel = {
 };
 
 /** boilerplate.yml and the playbooks for facts only check and collect. */
-export const KUBESPRAY_CHECKS: PlaybookModel = { origin: KUBESPRAY_UPGRADE.origin, plays: [] };
+const CHECKS: PlaybookModel = { origin: UPGRADE.origin, plays: [] };
 
 /** playbooks/remove_node.yml, with the roles remove_node/pre_remove, remove-node and reset. */
-export const KUBESPRAY_REMOVE: PlaybookModel = {
-  origin: KUBESPRAY_UPGRADE.origin,
+const REMOVE: PlaybookModel = {
+  origin: UPGRADE.origin,
   plays: [
     {
       hosts: '{{ node }}',
@@ -74,4 +74,13 @@ export const KUBESPRAY_REMOVE: PlaybookModel = {
       ],
     },
   ],
+};
+
+export const galaxy: GalaxyModels = {
+  playbook(path) {
+    const [, name = ''] = /(?:^|\/)(?:kubernetes_sigs\.kubespray\.|kubespray[\w.-]*\/(?:playbooks\/)?)([\w-]+)$/.exec(path) ?? [];
+    if (/^upgrade[-_]cluster$/.test(name)) return UPGRADE;
+    if (/^remove[-_]node$/.test(name)) return REMOVE;
+    return /^(?:boilerplate|ansible_version|(?:internal_)?facts)$/.test(name) ? CHECKS : undefined;
+  },
 };

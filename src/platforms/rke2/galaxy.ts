@@ -1,5 +1,5 @@
 /** The role lablabs.rke2, from https://github.com/lablabs/ansible-role-rke2 at 4f66066 (tasks/main.yml and rolling_restart.yml). */
-import { type RoleModel, service } from '../../runbooks/ansible/galaxy/model.js';
+import { type GalaxyModels, type RoleModel, service } from '../../runbooks/ansible/galaxy/model.js';
 
 const waitFor = (command: string, condition: string): RoleModel['defaults'] => ({
   shell: command,
@@ -22,7 +22,7 @@ const rollingRestart = [
   },
 ];
 
-export const LABLABS_RKE2: RoleModel = {
+const LABLABS: RoleModel = {
   origin: 'lablabs/ansible-role-rke2 of June 2026',
   defaults: {
     rke2_servers_group_name: 'masters',
@@ -38,3 +38,5 @@ export const LABLABS_RKE2: RoleModel = {
     tasks: rollingRestart,
   },
 };
+
+export const galaxy: GalaxyModels = { roles: { 'lablabs.rke2': LABLABS } };

@@ -1,4 +1,4 @@
-import { SHARED_WITH_RKE2 } from '../k3s/platform.js';
+import { serverFiles, SHARED_WITH_RKE2 } from '../k3s/platform.js';
 import type { Platform } from '../platform.js';
 import { rke2Commands } from './commands.js';
 
@@ -14,5 +14,9 @@ export const rke2: Platform = {
   keepsStaticPods: true,
   // rancher/rke2-charts `charts/rke2-coredns/rke2-coredns/1.29.001/values.yaml`, affinity
   dns: { names: ['rke2-coredns-rke2-coredns', 'rke2-coredns'], requiresAntiAffinity: true },
+  networkAgents: { calico: 'rke2-canal' },
+  unitAliases: { 'rke2-*': 'rke2' },
+  files: { servers: serverFiles('rke2') },
+  groupWords: ['rke'],
   commands: rke2Commands,
 };

@@ -8,6 +8,7 @@ import { readDocument } from '../../read/kubectl/kubectl.js';
 import { upgradeBy } from './applied-plans.js';
 import type { StepDocument } from '../../runbooks/runbook.js';
 import { versionIn } from '../../runbooks/commands/versions.js';
+import { PLAN_GROUP } from './platform.js';
 
 export interface UpgradePlanSteps {
   /** `each` steps, inside `parallel` where several Plans run together. Empty if no Plan is understood or selects a node. */
@@ -19,7 +20,7 @@ export interface UpgradePlanSteps {
 const NOWHERE = { file: '', pointer: '' };
 
 function plansIn(text: string): UpgradePlan[] {
-  if (!text.includes('upgrade.cattle.io')) return [];
+  if (!text.includes(PLAN_GROUP)) return [];
   // An unknown value becomes a plain scalar that is no version.
   const { documents } = parseYaml('', hasUnknown(text) ? text.replaceAll(/[\uFDD0\uFDD1]/g, '_') : text);
   return documents.flatMap((document) => readDocument(document, NOWHERE).fragments.flatMap(({ upgradePlans = [] }) => upgradePlans));

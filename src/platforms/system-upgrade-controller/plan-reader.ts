@@ -27,7 +27,7 @@ export function readUpgradePlan({ cursor }: KubeObject, draft: Draft): void {
   const plan: UpgradePlan & UpgradeJobs = {
     ...upgradeJobsOf(spec),
     name,
-    distribution: distribution as UpgradePlan['distribution'],
+    distribution,
     ...(version !== undefined && { version: version.replace(/-(?=k3s|rke2)/, '+') }),
     concurrency: Math.max(1, integer(spec, 'concurrency') ?? 1),
     cordon: flag(spec, 'cordon') === true,

@@ -1,5 +1,9 @@
 import type { Platform } from '../platform.js';
 
+export const PLAN_GROUP = 'upgrade.cattle.io';
+/** The manifest that installs the controller, which upgrades nothing until it is given a Plan. */
+export const CONTROLLER_MANIFEST = /(?:^|\/)system-upgrade-controller\.yaml$/;
+
 /** As the controller's manifest sets it (rancher/system-upgrade-controller `pkg/upgrade/job/job.go`). */
 export const JOB_DEADLINE = '900s';
 
@@ -13,4 +17,5 @@ export const systemUpgradeController: Platform = {
       update: { drain: false, drainTimeout: JOB_DEADLINE, onDrainTimeout: 'fail' },
     },
   },
+  controller: { group: PLAN_GROUP, kinds: ['Plan'], onlyUpgrades: true },
 };

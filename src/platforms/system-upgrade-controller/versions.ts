@@ -7,13 +7,17 @@ import { imageOf } from '../../read/kubectl/image.js';
 import type { Declaration, SourceDocument, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
 import { hasNodeOfSelectedRole, mayTargetControlPlane } from '../../gitops/versions/node-selector.js';
 import { NO_NODES } from '../../gitops/versions/steps.js';
-import { talosPlan } from '../talos/upgrades.js';
+import { PLAN_GROUP } from './platform.js';
 
-const systemUpgrade: VersionSource = (document) => {
-  if (!isKind(document, 'upgrade.cattle.io', 'Plan')) return [];
-  const details = distributionPlan(document) ?? talosPlan(document);
-  return details ? [{ tool: 'system-upgrade-controller', subject: `Plan ${nameOf(document)}`, startsWhenAdded: true, ...details }] : [];
-};
+export const isUpgradePlan = (document: Pick<SourceDocument, 'value'>): boolean => isKind(document, PLAN_GROUP, 'Plan');
+
+/** The source for the Plans whose job `detailsOf` understands. */
+export const planSource =
+  (detailsOf: (plan: SourceDocument) => Omit<Declaration, 'tool' | 'subject'> | undefined): VersionSource =>
+  (document) => {
+    const details = isUpgradePlan(document) && detailsOf(document);
+    return details ? [{ tool: 'system-upgrade-controller', subject: `Plan ${nameOf(document)}`, startsWhenAdded: true, ...details }] : [];
+  };
 
 function distributionPlan({ value, file }: SourceDocument): Omit<Declaration, 'tool' | 'subject'> | undefined {
   const plan = factsOf({ value, place: { file, pointer: '' }, inputs: [], owners: [] })[0]?.upgradePlans?.[0];
@@ -33,4 +37,4 @@ function distributionPlan({ value, file }: SourceDocument): Omit<Declaration, 't
   };
 }
 
-export const versions: VersionSources = { objects: [systemUpgrade] };
+export const versions: VersionSources = { objects: [planSource(distributionPlan)] };

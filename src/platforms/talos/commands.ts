@@ -19,6 +19,7 @@ export const talosCommands: PlatformCommands = {
   lacksSsh: true,
   nodeApi: {
     program: 'talosctl',
+    configOption: 'talosconfig',
     client,
     ping: 'version',
     reboot: 'reboot',

@@ -3,6 +3,7 @@ import { talosCommands } from './commands.js';
 
 /** siderolabs/talos `cmd/talosctl/cmd/talos/upgrade.go`; `pkg/kubernetes/kubernetes.go`, DrainTimeout */
 export const DRAIN_TIMEOUT = '5m';
+export const TUPPR_GROUP = 'tuppr.home-operations.com';
 
 export const talos: Platform = {
   name: 'talos',
@@ -13,5 +14,9 @@ export const talos: Platform = {
   // `pkg/machinery/constants`, DefaultEtcdVersion
   hasEtcdInOs: true,
   pools: { talos: { title: 'Talos', inPlace: true, update: { drainTimeout: DRAIN_TIMEOUT, onDrainTimeout: 'fail' } } },
+  controller: { group: TUPPR_GROUP, kinds: ['TalosUpgrade', 'KubernetesUpgrade'], onlyUpgrades: true },
+  installerImage: 'installer',
+  nodeCommand: /talosctl.*(?:upgrade|reset)/,
+  rolloutCommand: /talosctl\b.{0,300}\s(?:upgrade|shutdown)/,
   commands: talosCommands,
 };

@@ -13,6 +13,7 @@ import {
   type Subcommand,
   tagged,
 } from '../../runbooks/commands/program.js';
+import { generatedCommand } from './talhelper.js';
 
 /** As `steps.ts` simulates them. */
 const DISRUPTIONS: Readonly<Record<string, NodeApiCall['disruptions']>> = {
@@ -99,4 +100,13 @@ const talosctl: Program = defineProgram({
   },
 });
 
-export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true, namesNodes: true }, { talosctl })];
+export const programs: readonly ProgramGroup[] = [
+  {
+    ...programGroup({ actsRemotely: true, namesNodes: true }, { talosctl }),
+    queries: { talhelper: /^(?:validate|genurl)(?: |$)/ },
+    housekeeping: { talhelper: /^(?:genconfig|gensecret)(?: |$)/ },
+    // The Image Factory only returns the ID of the schematic that it is sent.
+    queryUrls: ['https://factory.talos.dev/schematics'],
+    generates: generatedCommand,
+  },
+];

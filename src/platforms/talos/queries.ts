@@ -8,7 +8,7 @@ import { parseArguments } from '../../runbooks/commands/flags.js';
 import { etcdMember } from '../../runbooks/cluster/etcd-member.js';
 import { procFile } from '../../runbooks/cluster/host.js';
 import { outcome } from '../../runbooks/cluster/outcome.js';
-import { type ClusterView, hasInitialVersions } from '../../runbooks/cluster/view.js';
+import { type ClusterView, hasInitialVersions, type Queries } from '../../runbooks/cluster/view.js';
 
 const machineType = (node: Node): string => (isControlPlane(node) ? 'controlplane' : 'worker');
 
@@ -51,7 +51,7 @@ function get(kind: string, format: string, view: ClusterView, host: string | und
   return joinLines([`NODE NAMESPACE TYPE ID VERSION ${headings}`, ...rows]);
 }
 
-export function talosctl(args: readonly string[], view: ClusterView): Output | undefined {
+function talosctl(args: readonly string[], view: ClusterView): Output | undefined {
   const options = parseArguments(args, 'n= nodes= e= endpoints= o= output= talosconfig= context= namespace= *');
   const [verb = '', operand = '', ...rest] = options.operands;
   const isStatus = verb === 'etcd' ? /^(?:status|members)$/.test(operand) : /^services?$/.test(verb) && /^(?:status)?$/.test(rest.join());
@@ -69,3 +69,5 @@ export function talosctl(args: readonly string[], view: ClusterView): Output | u
       : undefined;
   return text !== undefined || (host !== undefined && verb === 'version') ? outcome(true, text) : undefined;
 }
+
+export const queries: Queries = { talosctl };

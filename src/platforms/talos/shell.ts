@@ -8,7 +8,7 @@ import { scalarOf } from '../../runbooks/shell/variables.js';
 const CONTEXT = '<talosconfig>';
 
 /** Follows `talosctl config node`, and adds the nodes to a command of a script that needs them. */
-export function withContextNodes(state: State, command: SimpleCommand): SimpleCommand {
+export function shell(state: State, command: SimpleCommand): SimpleCommand {
   const [program, ...args] = command.words;
   if (program !== 'talosctl' || state.session.scripts.size === 0) return command;
   const { operands, has } = parseArguments(args, 'n= nodes= e= endpoints= talosconfig= context= *');

@@ -4,10 +4,11 @@ import { apiGroupOf, kindOf, nameOf } from '../../gitops/desired/object.js';
 import { type Json, numberAt, recordAt, valueAt } from '../../model/values.js';
 import type { Rollout, VersionSource } from '../../gitops/versions/declaration.js';
 import { selectedNodes } from '../../gitops/versions/node-selector.js';
+import { TUPPR_GROUP } from './platform.js';
 import { OS_VERSION, upgradeKubernetes, upgradeTalos } from './upgrades.js';
 
 export const tuppr: VersionSource = (document) => {
-  if (apiGroupOf(document) !== 'tuppr.home-operations.com') return [];
+  if (apiGroupOf(document) !== TUPPR_GROUP) return [];
   const spec = recordAt(document.value, 'spec');
   const common = { tool: 'tuppr', subject: `${kindOf(document)} ${nameOf(document)}`, startsWhenAdded: true };
   return [

@@ -3,9 +3,10 @@ import type { Declaration, ObservedCluster, SourceDocument, VersionSource, Versi
 import { textAt } from '../../model/values.js';
 import { imageOf } from '../../read/kubectl/image.js';
 import { platformOfOs } from '../detect.js';
+import { planSource } from '../system-upgrade-controller/versions.js';
 import { talos } from './platform.js';
 import { tuppr } from './tuppr.js';
-import { OS_VERSION, upgradeKubernetes, upgradeTalos } from './upgrades.js';
+import { OS_VERSION, talosPlan, upgradeKubernetes, upgradeTalos } from './upgrades.js';
 
 const fits = ({ inventory }: ObservedCluster): boolean =>
   inventory.nodes.some((node) => node.osImage === undefined || platformOfOs(node) === talos);
@@ -42,4 +43,4 @@ const machineConfig: VersionSource = ({ value }) => {
   });
 };
 
-export const versions: VersionSources = { objects: [tuppr], files: [talconfig, machineConfig] };
+export const versions: VersionSources = { objects: [planSource(talosPlan), tuppr], files: [talconfig, machineConfig] };

@@ -3,7 +3,9 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
+import { regexWith } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
+import { SETUP_TOOLS } from '../../platforms/names.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
 import { LIMITS } from '../../runbooks/context.js';
@@ -95,7 +97,7 @@ export function withRunbookOptions(
 }
 
 const RUNBOOK_NAME = /\.(?:sh|bash|md|markdown|csv|tsv|ya?ml)$/i;
-const MAINTENANCE = /\b(?:drain|cordon|reboot|kubeadm upgrade|k8s_drain)\b|重启/i;
+const MAINTENANCE = regexWith('i')`\b(?:drain|cordon|reboot|${SETUP_TOOLS} upgrade|k8s_drain)\b|重启`;
 const MAX_ENTRIES_SEARCHED = 2_000;
 
 function likelyRunbooks(folder: string): string[] {

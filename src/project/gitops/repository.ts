@@ -1,7 +1,8 @@
 import { posix } from 'node:path';
 import type { Repository, Snapshot } from '../../gitops/repository.js';
+import { holdsUpgradePlan } from '../../gitops/versions/sources.js';
 import { memoize } from '../../model/memoize.js';
-import { type DesiredObject, isKind, nameOf } from '../../gitops/desired/object.js';
+import { nameOf } from '../../gitops/desired/object.js';
 import { recordOf } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
@@ -44,10 +45,9 @@ export function openRepository(
   const observed = new Set(snapshots.flatMap((snapshot) => snapshot.inventory.files));
   if (hasPlans) {
     // Steps apply upgrade Plans by file name, and a plan without a snapshot has only the manifests as facts.
-    const isNeeded = (object: DesiredObject): boolean => snapshots.length === 0 || isKind(object, 'upgrade.cattle.io', 'Plan');
-    const mayBeNeeded = (file: string): boolean => snapshots.length === 0 || tree.text(file)?.includes('upgrade.cattle.io') === true;
-    for (const file of withheld)
-      if (mayBeNeeded(file) && tree.role(file) === 'manifest' && plainObjects(tree.parsed(file)).some(isNeeded)) withheld.delete(file);
+    const isNeeded = (file: string): boolean =>
+      snapshots.length > 0 ? holdsUpgradePlan(tree, file) : tree.role(file) === 'manifest' && plainObjects(tree.parsed(file)).length > 0;
+    for (const file of withheld) if (isNeeded(file)) withheld.delete(file);
   } else {
     for (const input of parsed.filter(({ file }) => !observed.has(file))) {
       if (isExportedManifest(input)) tree.reclassify(input.file, 'manifest');

@@ -1,5 +1,6 @@
 import { findNode, isControlPlane, type LoadBalancer, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
+import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
 import { mergeSources, type InputSource } from '../merge.js';
 import { canonical, hostPort, isAddress } from './addresses.js';
 import type { Cluster, Stated } from './facts.js';
@@ -97,7 +98,7 @@ function withApiBalancer(
           : `cannot tell which load balancer fronts the API: the candidates are ${some(candidates.map(({ name }) => name))}`,
       evidence: [evidence(placeOf(probable ?? merged[0]!), 'a balancer')],
       remediation: 'name it under loadBalancers in a ClusterInventory, with fronts: kube-apiserver and its members',
-      missing: { fact: 'controlPlane/endpoint', collect: 'kubectl -n kube-system get configmap kubeadm-config -o yaml' },
+      missing: { fact: 'controlPlane/endpoint', collect: `kubectl -n kube-system get configmap ${DEFAULT_PLATFORM.configMap} -o yaml` },
     });
     return merged;
   }

@@ -1,9 +1,13 @@
 import { type LoadBalancer, type Member, type Node } from '../../model/inventory.js';
+import { regex } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
+import { platformsWith } from '../../platforms/names.js';
 import { canonical } from './addresses.js';
 import type { ListedConnection } from '../fragment.js';
 import { type Cluster, withFacts } from './facts.js';
 import { evidence, some } from './remarks.js';
+
+const RUNS_KUBE_PROXY = regex`^(?:kube-proxy|hyperkube|${platformsWith(({ bundlesKubelet }) => bundlesKubelet)}.*)$`;
 
 /** The load balancer members that the kubelet and kube-proxy of one node are connected to. */
 interface NodeConnections {
@@ -43,7 +47,7 @@ export function joinConnections(
       counts.set(member, (counts.get(member) ?? 0) + 1);
       const own = seen.get(node.name) ?? { kubelet: new Map(), kubeProxy: new Map() };
       if (row.program === undefined || /^kubelet$/.test(row.program)) own.kubelet.set(member, row);
-      if (row.program === undefined || /^(kube-proxy|hyperkube|k3s.*|rke2.*)$/.test(row.program)) own.kubeProxy.set(member, row);
+      if (row.program === undefined || RUNS_KUBE_PROXY.test(row.program)) own.kubeProxy.set(member, row);
       seen.set(node.name, own);
     }
   }

@@ -2,6 +2,7 @@
 import { type Call, callsOf } from '../../model/effects.js';
 import type { ActionStep, Step } from '../../model/plan.js';
 import { parseCommand } from '../../runbooks/commands/parse.js';
+import { traitsOf } from '../../runbooks/commands/programs.js';
 import { derivedStep } from './steps.js';
 
 export interface BackgroundRollout {
@@ -9,14 +10,12 @@ export interface BackgroundRollout {
   readonly pools: readonly string[];
 }
 
-const PROVIDER_PROGRAM = /^(?:aws|az|gcloud|eksctl)$/;
-
 /** The rollouts that a step waits for with a provider's wait command, or with a gate that polls the provider. */
 export function awaitedBy(step: ActionStep, running: readonly BackgroundRollout[]): BackgroundRollout[] {
   if (running.length === 0) return [];
   const gateCalls = step.gates.flatMap((gate) => (typeof gate === 'object' ? parseCommand(gate.command).calls : []));
   const waits = [
-    ...gateCalls.filter(({ program, awaitedPool }) => awaitedPool !== undefined || PROVIDER_PROGRAM.test(program)),
+    ...gateCalls.filter(({ program, awaitedPool }) => awaitedPool !== undefined || traitsOf(program).managesCloud),
     ...callsOf(step).filter(({ awaitedPool }) => awaitedPool !== undefined),
   ];
   return running.filter((rollout) => waits.some((call) => covers(call, rollout)));

@@ -1,5 +1,5 @@
 import { hasTrait } from '../../model/actions.js';
-import { balancersBy, isBalancer, SIMULATED_COMPONENTS } from '../../platforms/components.js';
+import { balancersBy, isBalancer, SIMULATED_COMPONENTS, WHOLE_CLUSTER } from '../../platforms/components.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
@@ -27,9 +27,7 @@ const JUDGED: readonly string[] = [
 
 /** Further components whose upgrade a rule checks (`upgrade/runtime-too-old`, `network/plugin-changed-with-stops`). */
 const UPGRADED: readonly string[] = [
-  'cluster',
-  'kubernetes',
-  'kubeadm',
+  ...WHOLE_CLUSTER,
   'control-plane',
   'docker',
   'cni',

@@ -1,6 +1,8 @@
 import { compareText } from '../../model/compare-text.js';
 import type { Finding } from '../../model/finding.js';
+import { regex } from '../../model/regex.js';
 import type { Report } from '../../model/report.js';
+import { NODE_PROGRAMS } from '../../platforms/names.js';
 import { commandLines, hanging } from '../text/frame.js';
 import { mergeCommands } from './merge-commands.js';
 import { type Line, line } from '../text/paint.js';
@@ -76,7 +78,7 @@ export function collectAdvice(facts: readonly NonNullable<Finding['missing']>[])
 }
 
 /** Distinguishes a shell command from an instruction to the reader. */
-const RUNS = /^(?:premortem|kubectl|kubeadm|etcdctl|tmsh|aws|grep|cat|networkctl|systemctl|swapon|stat|echo|ps|k3s|rke2) /;
+const RUNS = regex`^(?:premortem|kubectl|${NODE_PROGRAMS}|etcdctl|tmsh|aws|grep|cat|networkctl|systemctl|swapon|stat|echo|ps) `;
 
 /** Tells the user whether to pass the commands' output to premortem, type it in, or both. */
 function whatToDo(commands: readonly Collecting[]): string {

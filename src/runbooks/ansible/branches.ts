@@ -1,4 +1,5 @@
 /** Chooses among tasks whose unknown conditions exclude each other, as for Debian and Red Hat. */
+import { comparableUpgrade } from '../../platforms/kubeadm/ansible.js';
 import { traitsOf } from '../commands/programs.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
@@ -23,9 +24,7 @@ const packageChange = (command: string): string | undefined =>
 function commandKind(step: RunbookStep): string | undefined {
   const command = textOf(step.document['command']);
   if (traitsOf(command.split(' ', 1)[0]!).managesPackages) return packageChange(command);
-  if (/^kubeadm upgrade (?:apply|node)\b/.test(command))
-    return command.replace(/ -(?:y|f|-yes|-force|-ignore-preflight-errors=\S+)(?= |$)/g, '');
-  return isDisruptive(step) || step.document['duration'] !== '1s' ? command : undefined;
+  return comparableUpgrade(command) ?? (isDisruptive(step) || step.document['duration'] !== '1s' ? command : undefined);
 }
 
 function kindOf(step: RunbookStep): string | undefined {

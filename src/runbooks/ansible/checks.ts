@@ -1,4 +1,6 @@
 /** Finds the variables that the operator must set, from the `assert` and `fail` tasks that they trip. */
+import { regexWith } from '../../model/regex.js';
+import { KUBELET_PACKAGES } from '../../platforms/names.js';
 import type { FileSpan } from '../runbook.js';
 import { isUnset } from './inputs.js';
 import { type Iteration, iterationsOf } from './iterations.js';
@@ -56,8 +58,8 @@ export function noteFailingCheck(task: Task, scope: Scope, first: Target): void 
   }
 }
 
-const VARIABLE = String.raw`\{\{ *(\w+) *(?:\| *default\((?:''|"")\) *)?\}\}`;
-const OPERAND = new RegExp(String.raw`(?:^|\b(?:drain|cordon|delete node|upgrade apply) +['"]?v?|\bkube(?:let|adm)[=-])${VARIABLE}`, 'g');
+const VARIABLE = /\{\{ *(\w+) *(?:\| *default\((?:''|"")\) *)?\}\}/;
+const OPERAND = regexWith('g')`(?:^|\b(?:drain|cordon|delete node|upgrade apply) +['"]?v?|\b${KUBELET_PACKAGES}[=-])${VARIABLE}`;
 
 /** A variable that stands for a node, a version or the hosts of a play cannot be empty. `template` starts with it, or is a command. */
 export function requireOperands(template: string, scope: Scope, target: Target, at: FileSpan): void {

@@ -1,4 +1,7 @@
 /** Fills Ansible groups with the nodes of the cluster, for a project whose inventory is missing, dynamic or only an example. */
+import { PLATFORM_GALAXY } from '../../generated/platforms/galaxy.js';
+import { regexWith } from '../../model/regex.js';
+import { NAMES_WITH_UNITS } from '../../platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { nodesOf } from '../hosts.js';
@@ -11,13 +14,13 @@ import { joinPath } from './paths.js';
 
 /** Defined even if no file names them, because scripts, options and well-known roles may. */
 const CONVENTIONAL = wordSet(`master masters server control_plane controlplane controllers kube_control_plane worker workers agent
-  agents cluster kubernetes k8s k8s_cluster k3s_cluster etcd`);
+  agents cluster kubernetes k8s k8s_cluster ${PLATFORM_GALAXY.flatMap(({ groups = [] }) => groups).join(' ')} etcd`);
 
 /** A group for the hosts that are to be added, removed or maintained does not stand for the cluster. */
 const FEW_HOSTS = /(?:^|[-_])(?:del|delete|remove|decom\w*|replace|add|new|old|none)(?:[-_]|$)/i;
 /** These are machines of any kind, unless the playbook speaks of node roles or of a distribution that has servers and agents. */
 const ANY_SERVERS = /^(?:all[-_])?servers$/;
-const NODE_ROLES = /agent|worker|master|control[-_ ]?plane|k3s|rke2/i;
+const NODE_ROLES = regexWith('i')`agent|worker|master|control[-_ ]?plane|${NAMES_WITH_UNITS}`;
 export const CREATES_GROUPS = /add_host|group_by/;
 const MAX_NAMES = 200;
 

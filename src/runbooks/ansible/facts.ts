@@ -1,7 +1,7 @@
 /** What the cluster data says about a host. Every other fact is unknown. */
 import { findNode, type Inventory, type Node } from '../../model/inventory.js';
 import { unknownValue } from '../../source/shell.js';
-import { type NodeRole, roleOf, runsUnit } from '../cluster/roles.js';
+import { isInstalledByRole, type NodeRole, roleOf, runsUnit } from '../cluster/roles.js';
 import { Missing, OpenMapping, partlyKnown, textOf } from './jinja/values.js';
 
 /** The start of a node's osImage, its distribution, and its family (OS_FAMILY_MAP in ansible-core's facts/system/distribution.py). */
@@ -23,10 +23,10 @@ export function runtimeOf(node: Node | undefined, variable: Variable): string | 
   return /^(?:containerd|docker|cri-?o)/.exec(written)?.[0].replace('-', '');
 }
 
-/** A node is assumed to run one container runtime. The RKE2 installer gives every node both of its units. */
+/** A node is assumed to run one container runtime. */
 function serviceFact(unit: string, node: Node, role: NodeRole | undefined, variable: Variable): unknown {
   const runs = runsUnit(role, unit);
-  if (runs === false && unit.startsWith('k3s')) return new Missing(unit);
+  if (runs === false && isInstalledByRole(unit)) return new Missing(unit);
   if (runs !== undefined) return partlyKnown('ansible_services', { state: runs ? 'running' : 'stopped' });
   const [, name] = /^(docker|crio)\.service$/.exec(unit) ?? [];
   const runtime = name && runtimeOf(node, variable);

@@ -1,10 +1,13 @@
 /** What the name of an Ansible group says about the roles of its hosts. The vocabulary is our own. */
+import { regex } from '../../model/regex.js';
+import { DISTRIBUTION_NAMES, fromPlatforms, NODE_PROGRAMS, OS_NAMES, SETUP_TOOLS } from '../../platforms/names.js';
 import { wordSet } from './jinja/values.js';
 
 /** `nodes` are the workers in some projects, and all nodes in others. */
 export type Members = 'all' | 'nodes' | 'workers' | 'etcd' | 'control-plane' | 'first-control-plane' | 'other-control-plane';
 
-const CLUSTER = wordSet('cluster kubernetes k8s k8 kube kubeadm k3s k0s rke rke2 microk8s talos openshift ocp');
+export const PLATFORM_WORDS = [...NODE_PROGRAMS, ...OS_NAMES, ...fromPlatforms(({ groupWords }) => groupWords)];
+const CLUSTER = wordSet(`cluster kubernetes k8s k8 kube ${PLATFORM_WORDS.join(' ')}`);
 const CONTROL_PLANE = wordSet('master server control controller controlplane ctlplane ctrl cp manager');
 const WORKERS = wordSet('worker agent minion slave compute dataplane');
 const FIRST = wordSet('first primary init initial bootstrap leader main');
@@ -16,8 +19,8 @@ export const OPTIONAL_GROUPS = wordSet('bastion calico_rr calico-rr');
 
 const VOCABULARY = [CLUSTER, CONTROL_PLANE, WORKERS, FIRST, OTHERS, NEUTRAL];
 
-const wordsOf = (name: string): string[] =>
-  name.split(/[-_]|(?<=[a-z])(?=[A-Z]|nodes?$)|(?<=^(?:k[038]s|kube))(?!adm|rnetes)/).map((word) => word.toLowerCase());
+const BOUNDARY = regex`[-_]|(?<=[a-z])(?=[A-Z]|nodes?$)|(?<=^(?!kubernetes|${SETUP_TOOLS})(?:k8s|kube|${DISTRIBUTION_NAMES}))`;
+const wordsOf = (name: string): string[] => name.split(BOUNDARY).map((word) => word.toLowerCase());
 const isIn = (set: ReadonlySet<string>, word: string): boolean => set.has(word) || set.has(word.replace(/s$/, ''));
 const isKnown = (word: string): boolean => word === 'etcd' || VOCABULARY.some((set) => isIn(set, word));
 

@@ -1,4 +1,6 @@
 /** Hosts of the Ansible inventory that are not part of the cluster, such as hypervisors and file servers. */
+import { regex } from '../../model/regex.js';
+import { NODE_PROGRAMS } from '../../platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { machinesOf } from '../../model/machines.js';
 import { simpleCommands } from '../../source/shell.js';
@@ -7,13 +9,14 @@ import { namedNodes } from '../groups.js';
 import { resolveHost } from '../hosts.js';
 import type { RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/steps.js';
-import { membersByName } from './group-names.js';
+import { membersByName, PLATFORM_WORDS } from './group-names.js';
 import { textOf } from './jinja/values.js';
 import type { Call } from './modules/call.js';
 import { report } from './state.js';
 import { nodeOf } from './variables.js';
 
-const NODE_SOFTWARE = /kubelet|kubeadm|k3s|rke2|k0s|k8s|etcd|kube-|\/etc\/kubernetes/;
+const NODE_SOFTWARE = regex`kubelet|${NODE_PROGRAMS}|k8s|etcd|kube-|/etc/kubernetes`;
+const NODE_GROUP = regex`k8s|kube|worker|${PLATFORM_WORDS}`;
 const ACTS_ON_HOST: ReadonlySet<unknown> = new Set(['reboot', 'shutdown', 'start', 'restart', 'run', 'gate']);
 /** Names that many inventories give to machines of any kind. */
 const GENERIC_GROUP = /^(?:(?:all_)?(?:servers?|nodes?)|cluster)$/;
@@ -25,7 +28,7 @@ function isOtherHost({ run: { inventory, context }, scope }: Call, host: string)
   const hasNode = (group: string): boolean =>
     inventory.membersOf(group).some((member) => resolveHost(cluster, nodeOf(scope.batch, member)) !== undefined);
   const namesNodes = (group: string): boolean =>
-    membersByName(group) === undefined ? /k[038]s|kube|rke|talos/.test(group) && hasNode(group) : !GENERIC_GROUP.test(group);
+    membersByName(group) === undefined ? NODE_GROUP.test(group) && hasNode(group) : !GENERIC_GROUP.test(group);
   return !inventory.groupsOf(host).some(namesNodes) && hasNode('all');
 }
 

@@ -106,7 +106,7 @@ export function withRun(
       repository: undefined,
       origins: new Map(),
       binary: undefined,
-      kubeadm: undefined,
+      setupToolVersion: undefined,
       jobs: undefined,
       hasReadEtcdVersion: false,
       tasksRun: 0,

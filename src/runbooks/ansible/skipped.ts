@@ -1,4 +1,6 @@
 /** Tracks the disruptive tasks that tags or variables skip on every host, and says which `--var` would run them. */
+import { regex } from '../../model/regex.js';
+import { DISTRIBUTION_NAMES, fromPlatforms } from '../../platforms/names.js';
 import type { FileSpan } from '../runbook.js';
 import { loopKeyOf, matchesTags } from './iterations.js';
 import { listOf, namesOf, textOf } from './jinja/values.js';
@@ -23,10 +25,10 @@ export interface SkippedTask {
 }
 
 const STOPS_WORKLOADS = /\bdrain[\s'",]|(?<![\w-])(?:reboot|shutdown|poweroff)(?![\w-])/;
-const CHANGES_NODE = /kubeadm\W+(?:upgrade\W+(?:apply|node)|reset)|delete node|member remove|talosctl.*(?:upgrade|reset)|snap refresh/;
+const CHANGES_NODE = regex`delete node|member remove|${fromPlatforms(({ nodeCommand }) => nodeCommand)}`;
 /** In the arguments of a package module: all packages, or a version of the kubelet. */
 const UPGRADES_NODE = /\bupgrade\W+(?:dist|full|safe|yes|true)|\bname\W+\*|\bkubelet[=-]/i;
-const NODE_UNIT = /\b(?:kubelet|k3s|rke2|containerd|crio)\b/;
+const NODE_UNIT = regex`\b(?:kubelet|${DISTRIBUTION_NAMES}|containerd|crio)\b`;
 /** A line of a task file that calls a disruptive module or command. */
 const DISRUPTIVE_LINE = /^[ -]*(?:\w+\.)*(?:reboot|shutdown|k8s_drain):|\b(?:kubectl|oc)\b.* drain\s|state[:=] *['"]?restarted/;
 /** Tags that undo the procedure are not proposed together with the others. */

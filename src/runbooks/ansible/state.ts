@@ -35,8 +35,8 @@ export interface HostState {
   readonly origins: Map<string, string>;
   /** The name and version of the binary of Kubernetes that was installed last. */
   binary: string | undefined;
-  /** The version of the kubeadm package that was installed last. */
-  kubeadm: string | undefined;
+  /** The version of the package of a platform's `setupTool` that was installed last. */
+  setupToolVersion: string | undefined;
   /** What the latest task with `poll: 0` has started, one list for each iteration. */
   jobs: { readonly at: FileSpan; readonly branches: (readonly RunbookStep[])[] } | undefined;
   hasReadEtcdVersion: boolean;

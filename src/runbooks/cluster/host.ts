@@ -1,9 +1,10 @@
 /** What commands and files on a node say about its role and its last boot. */
+import { unitsOf } from '../../platforms/names.js';
 import type { Output } from '../text/evaluation.js';
 import { OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
 import { parseArguments } from '../commands/flags.js';
 import { outcome } from './outcome.js';
-import { hasFile, roleOf, runsUnit } from './roles.js';
+import { distributionUnitOf, hasFile, isInstalledByRole, roleOf, runsUnit } from './roles.js';
 import { bootIdOf, bootsOf, type ClusterView, EPOCH } from './view.js';
 
 /** Longer than any uptime for which a script would skip a node. */
@@ -30,13 +31,13 @@ export const hostHasFile = (view: ClusterView, host: string, path: string): bool
 
 export const UNIT_HEADING = 'UNIT\n';
 
-/** Of a list of units, only the lines for k3s and RKE2 are known. The packages of RKE2 contain both of its unit files. */
+/** Of a list of units, only the lines for the units of distributions are known. */
 function listUnits(verb: string, view: ClusterView, host: string): Output | undefined {
   const role = roleOf(view.inventory, host);
-  if (!role?.distribution || view.changes.get(host)?.hasStopped || (verb === 'list-unit-files' && role.distribution !== 'k3s'))
+  if (!role?.distribution || view.changes.get(host)?.hasStopped || (verb === 'list-unit-files' && !role.distribution.hasOneUnit))
     return undefined;
-  const units = ['k3s', 'k3s-agent', 'rke2-server', 'rke2-agent'].filter((unit) => runsUnit(role, unit));
-  return outcome(true, UNIT_HEADING + units.map((unit) => `${unit}.service ${UNKNOWN_FIELD}\n`).join('') + OMITTED_LINES);
+  const unit = distributionUnitOf(role);
+  return outcome(true, UNIT_HEADING + (unit ? `${unit}.service ${UNKNOWN_FIELD}\n` : '') + OMITTED_LINES);
 }
 
 function systemctl(args: readonly string[], view: ClusterView, host: string): Output | undefined {
@@ -51,8 +52,7 @@ function systemctl(args: readonly string[], view: ClusterView, host: string): Ou
   if (runs === undefined) return undefined;
   if (verb === 'is-active') return has('q', 'quiet') ? outcome(runs, '') : outcome(runs, 'active\n', 'inactive\n');
   if (verb === 'is-enabled') return has('q', 'quiet') ? outcome(runs, '') : outcome(runs, 'enabled\n', 'disabled\n');
-  // The packages of RKE2 contain both units.
-  return verb === 'status' || (verb === 'cat' && unit.startsWith('k3s')) ? outcome(runs) : undefined;
+  return verb === 'status' || (verb === 'cat' && isInstalledByRole(unit)) ? outcome(runs) : undefined;
 }
 
 export function probeHost(program: string, args: readonly string[], view: ClusterView, host: string): Output | undefined {
@@ -61,7 +61,7 @@ export function probeHost(program: string, args: readonly string[], view: Cluste
   if (/^(?:pgrep|pidof) (?:-[fx] )?kube-apiserver$/.test(line)) {
     const role = roleOf(view.inventory, host);
     if (role?.isServer === false) return outcome(false);
-    return role && role.distribution !== 'k3s' && !view.changes.get(host)?.hasStopped ? outcome(true) : undefined;
+    return role && !unitsOf(role.distribution)?.embedsControlPlane && !view.changes.get(host)?.hasStopped ? outcome(true) : undefined;
   }
   if (line === 'stat -c %Y /proc/1') return outcome(true, `${bootTime(view, host)}\n`);
   if (!/^(?:uptime (?:-s|--since)|who -b)$/.test(line)) return undefined;

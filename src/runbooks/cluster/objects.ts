@@ -1,5 +1,6 @@
 /** Nodes, pods and workloads as kubectl would list them. */
 import { findNode, type Inventory, isControlPlane, isDns, type Node, type Workload } from '../../model/inventory.js';
+import { distributionOf } from '../../platforms/detect.js';
 import { addressOf, nodesOf } from '../hosts.js';
 import { giveUp } from '../text/evaluation.js';
 import { UNKNOWN_FIELD } from '../text/fields.js';
@@ -29,13 +30,11 @@ export const hasAllLabels = ({ labels }: Node): boolean => labels?.['kubernetes.
 
 function nodeLabels(name: string, node: Node, { changes, inventory, query = '', mentions }: ClusterView): Strings {
   const labels = new Map([['kubernetes.io/hostname', name]]);
-  // k3s and RKE2 set both roles of a server to "true" (k3s-io/k3s `pkg/server/server.go`).
   if (!hasAllLabels(node)) {
-    const version = node.kubeletVersion ?? inventory?.kubernetesVersion ?? '';
-    const isRancher = /\+(?:k3s|rke2)/.test(version);
+    const isTrue = inventory && distributionOf(inventory, node)?.hasTrueRoleLabels;
     for (const role of node.roles ?? [])
-      if (role !== 'worker' || !mentions?.('<none>') || mentions(`${ROLE}worker`)) labels.set(ROLE + role, isRancher ? 'true' : '');
-    if (isControlPlane(node) && (isRancher || HAS_MASTER_ROLE.test(query))) labels.set(`${ROLE}master`, isRancher ? 'true' : '');
+      if (role !== 'worker' || !mentions?.('<none>') || mentions(`${ROLE}worker`)) labels.set(ROLE + role, isTrue ? 'true' : '');
+    if (isControlPlane(node) && (isTrue || HAS_MASTER_ROLE.test(query))) labels.set(`${ROLE}master`, isTrue ? 'true' : '');
     for (const [, key = '', value = ''] of query.matchAll(isControlPlane(node) ? SERVER_LABEL : WORKER_LABEL)) labels.set(key, value);
     if (query.includes('kubernetes.io/os=linux')) labels.set('kubernetes.io/os', 'linux');
     if (node.zone !== undefined) labels.set('topology.kubernetes.io/zone', node.zone);

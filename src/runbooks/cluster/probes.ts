@@ -1,17 +1,18 @@
 /** Commands that look at the cluster or at a host, and what they print. */
+import { PLATFORM_QUERIES } from '../../generated/platforms/queries.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
+import { distributionOf } from '../../platforms/detect.js';
+import { kubectlSubcommandsOf } from '../../platforms/names.js';
 import { traitsOf } from '../commands/programs.js';
 import { nodesOf, resolveHost } from '../hosts.js';
-import { attempt, type Output } from '../text/evaluation.js';
+import { attempt, lookUp, type Output } from '../text/evaluation.js';
 import { parseArguments } from '../commands/flags.js';
-import { cloudQuery } from './clouds.js';
 import { describeNodes } from './describe.js';
 import { probeHost } from './host.js';
 import { kubectlGet, kubectlOptions } from './kubectl-get.js';
 import { outcome } from './outcome.js';
 import { etcdMember } from './etcd-member.js';
-import { talosctl } from '../../platforms/talos/queries.js';
 import type { ClusterView } from './view.js';
 
 const controlPlaneOf = memoize((inventory: Inventory) =>
@@ -22,8 +23,7 @@ const controlPlaneOf = memoize((inventory: Inventory) =>
 function soleApiServer({ inventory, changes }: ClusterView, host: string | undefined): string | undefined {
   if (!inventory || ![...changes.values()].some(({ upgrades }) => upgrades)) return undefined;
   const servers = controlPlaneOf(inventory);
-  // The kubeconfig on a server of k3s or RKE2 points at 127.0.0.1 (https://docs.k3s.io/cluster-access).
-  const isLocal = host !== undefined && servers.includes(host) && /\+(?:k3s|rke2)/.test(inventory.kubernetesVersion ?? '');
+  const isLocal = host !== undefined && servers.includes(host) && distributionOf(inventory)?.localKubeconfigFolder !== undefined;
   const server = isLocal ? host : servers.length === 1 ? servers[0]! : '';
   return changes.get(server)?.upgrades ? server : undefined;
 }
@@ -66,11 +66,11 @@ function reachability(args: readonly string[], view: ClusterView): Output | unde
 /** Undefined if the command is no probe, or if its result cannot be computed. `host` is where it runs. */
 export function probe(program: string, args: readonly string[], view: ClusterView, host: string | undefined): Output | undefined {
   if (traitsOf(program).isKubectl) return kubectl(args, { ...view, query: [program, ...args].join(' ') }, host);
-  if (/^(?:k3s|k0s|microk8s)$/.test(program) && args[0] === 'kubectl') return probe('kubectl', args.slice(1), view, host);
+  if (kubectlSubcommandsOf(program)?.includes(args[0]!)) return probe('kubectl', args.slice(1), view, host);
   if (program === 'curl') return curl(args, view, host);
   if (program === 'ping' || program === 'ssh-keyscan' || (/^(?:nc|ncat)$/.test(program) && parseArguments(args, '*').has('z')))
     return reachability(args, view);
-  if (traitsOf(program).managesCloud) return cloudQuery(program, args, view);
-  if (program === 'talosctl') return talosctl(args, view);
+  const query = PLATFORM_QUERIES.map((queries) => lookUp(queries, program)).find(Boolean);
+  if (query) return query(args, view);
   return host === undefined ? undefined : probeHost(program, args, view, host);
 }

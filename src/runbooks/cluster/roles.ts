@@ -1,35 +1,36 @@
 /** The units and files that a node has because of its role, before a runbook changes anything. */
-import { distributionOn } from '../../platforms/components.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
+import { distributionOf, platformOfService } from '../../platforms/detect.js';
+import { unitsOf } from '../../platforms/names.js';
+import type { Platform } from '../../platforms/platform.js';
 
 export interface NodeRole {
   readonly isServer: boolean;
-  /** k3s, rke2 or k0s. Any other node is taken to have been set up by kubeadm. */
-  readonly distribution: string | undefined;
+  /** A node without one is taken to have been set up by kubeadm. */
+  readonly distribution: Platform | undefined;
 }
 
 /** Undefined if the host is no node. */
 export function roleOf(inventory: Inventory | undefined, host: string): NodeRole | undefined {
   const node = inventory && findNode(inventory, host);
-  if (!node) return undefined;
-  return {
-    isServer: isControlPlane(node),
-    distribution: /\+(k3s|rke2|k0s)/.exec(node.kubeletVersion ?? inventory.kubernetesVersion ?? '')?.[1],
-  };
+  return node && { isServer: isControlPlane(node), distribution: distributionOf(inventory, node) };
 }
 
-/** The unit of k3s or RKE2 that a node runs, as their installers name it. */
-export function distributionUnitOf({ isServer, distribution }: NodeRole): string | undefined {
-  if (distribution !== 'k3s' && distribution !== 'rke2') return undefined;
-  return isServer ? distribution.replace('rke2', 'rke2-server') : `${distribution}-agent`;
-}
+/** The unit of a distribution that a node runs, as its installer names it. */
+export const distributionUnitOf = ({ isServer, distribution }: NodeRole): string | undefined =>
+  unitsOf(distribution)?.[isServer ? 'server' : 'agent'];
 
-/** Whether a node runs a unit of k3s or RKE2. Undefined for other distributions, other units, and the names of hand-written units. */
+/** Whether a node runs a unit of a distribution. Undefined if its own is not known, for other units, and for names of hand-written units. */
 export function runsUnit(role: NodeRole | undefined, unit: string): boolean | undefined {
   const own = role && distributionUnitOf(role);
   const name = unit.replace(/\.service$/, '');
-  return own && distributionOn(name) && name !== 'k3s-server' && name !== 'rke2' ? name === own : undefined;
+  const owner = platformOfService(name);
+  const { server = name, agent } = unitsOf(owner) ?? {};
+  return own && owner && (name === server || name === agent) ? name === own : undefined;
 }
+
+/** Whether only the nodes that run a unit have its file. */
+export const isInstalledByRole = (unit: string): boolean => platformOfService(unit.replace(/\.service$/, ''))?.hasOneUnit === true;
 
 /** kubeadm writes these when a node joins. */
 const JOINED_FILES = ['/etc/kubernetes/kubelet.conf', '/var/lib/kubelet/config.yaml'];
@@ -42,11 +43,10 @@ export function hasFile(role: NodeRole | undefined, path: string): boolean | und
     return isServer && distribution === undefined;
   if (!isServer && /^\/(?:var\/lib\/etcd(?:\/member)?\/?|etc\/kubernetes\/manifests\/etcd\.yaml)$/.test(path)) return false;
   if (distribution === undefined) return JOINED_FILES.includes(path) || (path === '/etc/kubernetes/admin.conf' ? isServer : undefined);
-  if (/^\/var\/lib\/rancher\/(\w+)\/server(?:\/(?:db|token|node-token))?\/?$/.exec(path)?.[1] === distribution) return isServer;
-  // Only servers write a kubeconfig.
-  if (distribution !== 'k0s' && path === `/etc/rancher/${distribution}/${distribution}.yaml`) return isServer;
-  if (distribution === 'k3s' && /^\/usr\/local\/bin\/k3s(?:-agent)?-uninstall\.sh$/.test(path)) return isServer !== path.includes('agent');
-  if (path === '/usr/local/bin/k3s' && distribution === 'k3s') return true;
-  const [, unit] = /^\/(?:etc|usr\/(?:local\/)?lib)\/systemd\/system\/(k3s(?:-agent)?)\.service(?:\.env)?$/.exec(path) ?? [];
-  return unit === undefined ? undefined : runsUnit(role, unit);
+  const { servers, agents, both } = distribution.files ?? {};
+  if (both?.test(path)) return true;
+  if (servers?.test(path)) return isServer;
+  if (agents?.test(path)) return !isServer;
+  const [, unit = ''] = /^\/(?:etc|usr\/(?:local\/)?lib)\/systemd\/system\/([\w-]+)\.service(?:\.env)?$/.exec(path) ?? [];
+  return isInstalledByRole(unit) ? runsUnit(role, unit) : undefined;
 }

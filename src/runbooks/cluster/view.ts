@@ -4,7 +4,7 @@ import { parseCommand } from '../commands/parse.js';
 import { namedNodes } from '../groups.js';
 import { resolveHost } from '../hosts.js';
 import type { StepDocument } from '../runbook.js';
-import type { Spend } from '../text/evaluation.js';
+import type { Output, Spend } from '../text/evaluation.js';
 
 /** When a script starts. Any fixed time will do: scripts use `date +%s` to measure how long they have waited. */
 export const EPOCH = 2_000_000_000;
@@ -114,3 +114,6 @@ export function hasInitialVersions(view: ClusterView, node: string): boolean {
 
 /** Whether the API may still show a node and its pods as they were before a reboot. */
 export const hasStaleStatus = (changes: ClusterView['changes'], node: string): boolean => changes.get(node)?.isStale === true;
+
+/** What a platform's `queries.ts` exports: the output of a call, by program. Undefined if it cannot be computed. */
+export type Queries = Readonly<Record<string, (args: readonly string[], view: ClusterView) => Output | undefined>>;

@@ -1,5 +1,5 @@
 /** Patterns for the arguments of programs, keyed by space-separated names. Each matches the arguments from their start. */
-type ArgumentPatterns = Readonly<Record<string, RegExp>>;
+export type ArgumentPatterns = Readonly<Record<string, RegExp>>;
 
 /** A test of whether a call matches the pattern of its program. */
 export function matcherOf(table: ArgumentPatterns): (program: string, args: readonly string[]) => boolean {

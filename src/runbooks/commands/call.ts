@@ -1,4 +1,6 @@
 /** Reads one unwrapped program call. */
+import { regexWith } from '../../model/regex.js';
+import { SETUP_TOOLS } from '../../platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { networkPluginNamedIn } from '../../kubernetes/network-plugins.js';
 import { remediesIn } from '../../kubernetes/versions/remedies.js';
@@ -32,7 +34,8 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
   const call = { ...reading, ...editOfCall(program, command), program, staticPods: line.match(STATIC_PODS) ?? [] };
   if (isReadOnlyCall(call)) {
     const follows =
-      /^(?:kubectl|oc|tail|journalctl|crictl|docker|talosctl|cilium)$/.test(program) && args.some((word) => KEEPS_RUNNING.test(word));
+      (traitsOf(program).namesNodes || /^(?:tail|journalctl|crictl|docker|cilium)$/.test(program)) &&
+      args.some((word) => KEEPS_RUNNING.test(word));
     return follows ? { ...call, immediate: false } : call;
   }
   const isChange = !['inert', 'log', 'uninstall'].includes(reading.effect.kind) && reading.subcommand !== 'delete';
@@ -71,8 +74,9 @@ function withOutputs(reading: Reading, program: string, { words, environment }: 
 }
 
 /** Words that suggest that a script or a program acts on more than its host. */
-const BEYOND_HOST =
-  /(?<![a-z])(?:cluster|etcd\w*|kubeadm|nodes|hosts|masters|workers|servers|fleet|rolling|drain|failover|ceph)(?![a-z])|^[^-].*(?<![a-z])all\b/i;
+const BEYOND_HOST = regexWith(
+  'i',
+)`(?<![a-z])(?:cluster|etcd\w*|${SETUP_TOOLS}|nodes|hosts|masters|workers|servers|fleet|rolling|drain|failover|ceph)(?![a-z])|^[^-].*(?<![a-z])all\b`;
 
 const staysOnHost = (program: string, words: readonly string[]): boolean =>
   !words.some((word) => BEYOND_HOST.test(word) || word.split(/[\s/]+/).some((name) => traitsOf(name).actsRemotely)) &&

@@ -1,29 +1,30 @@
 /** A heuristic for commands that cannot be simulated: do their words, or the names of the scripts that they call, suggest a disruption? */
+import { regex } from '../../model/regex.js';
+import { DISTRIBUTION_NAMES, PLATFORM_FOLDERS, SNAPS } from '../../platforms/names.js';
 import { baseName } from '../../source/paths.js';
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/));
 
 /** Components without which a node, its network or the API is gone. */
-const VITAL = String.raw`(?:kubelet|etcd|containerd|cri-?o|docker|k3s|rke2|haproxy|nginx|keepalived|kube-(?:apiserver|proxy|controller-manager|scheduler))`;
+const VITAL = regex`kubelet|etcd|containerd|cri-?o|docker|${DISTRIBUTION_NAMES}|haproxy|nginx|keepalived|kube-(?:apiserver|proxy|controller-manager|scheduler)`;
+const DATA_FOLDERS = PLATFORM_FOLDERS.filter((folder) => folder.startsWith('/var/'));
 /** Words of commands that stop hosts, their network, components or pods, or take away what these run on. */
-const STOPS = new RegExp(
-  [
-    String.raw`\bkexec\s+-e\b|\b(?:tel)?init\s+[016]\b|\bdo-release-upgrade\b|\brpm-ostree\s[^;&|\n]*--reboot\b`,
-    String.raw`\bipmitool\s[^;&|\n]*\bpower\s+(?:off|cycle|reset|soft)\b|\bvirsh\s+(?:destroy|shutdown|reset)\b`,
-    String.raw`\bsystemctl\s+(?:-\S+\s+)*(?:stop|(?:try-|reload-or-)?restart|kill|disable\s+--now|mask\s+--now)\s(?:[^;&|\n]*\s)?(?:${VITAL}|network|NetworkManager|systemd-networkd)`,
-    String.raw`\bsnap\s+refresh\s+(?:microk8s|k8s)\b`,
-    String.raw`\bsystemctl\s+isolate\b|/init\.d/${VITAL}\s+(?:stop|restart)\b`,
-    String.raw`\b(?:mv|rm)\s+(?:-\S+\s+)*(?:/etc/kubernetes/manifests\b|(?:\S*/)?(?:kube-apiserver|etcd)\.ya?ml)|\bsed\s+-i[^;&|\n]*/manifests/`,
-    String.raw`\b(?:mv|rm|umount)\s(?:[^;&|\n]*\s)?/(?:etc/kubernetes|var/lib/(?:etcd|kubelet|containerd|docker|rancher))(?:/(?:member|\*)?)?(?:\s|$)`,
-    String.raw`\betcdctl\s[^;&|\n]*\b(?:member\s+remove|defrag)\b|\betcd(?:ctl|utl)\s[^;&|\n]*\bsnapshot\s+restore\b`,
-    String.raw`\bip\s+link\s+set\s[^;&|\n]*\bdown\b|\bifdown\s|\bifconfig\s+\S+\s+down\b|\bnmcli\s[^;&|\n]*\b(?:down|off)\b|\bnetplan\s+apply\b`,
-    String.raw`\bip6?tables\b[^;&|\n]*(?:\s-j\s+(?:DROP|REJECT)\b|\s-F\b)|\bnft\s+flush\b|\bfirewall-cmd\s[^;&|\n]*--panic-on\b|\bufw\s+enable\b`,
-    String.raw`\b(?:crictl|docker|nerdctl|podman)\s+(?:stopp|rmp?)\b|\bipvsadm\s+(?:-[CDd]|--clear)\b|\bconntrack\s+-[FD]\b`,
-    String.raw`\b(?:terraform|tofu|terragrunt)\s(?:.*\s)?apply\b|\bpulumi\s(?:.*\s)?up\b|\b(?:rke up|kubeone apply|fwupdmgr update)\b|\bhelmfile\s(?:.*\s)?(?:apply|sync)\b`,
-    String.raw`\bvm\.power\s|\bstart-instance-refresh\b|\bupdate-(?:nodegroup|cluster)-version\b|desired-capacity\b|:NoExecute(?!-)`,
-    String.raw`\bkubectl\s.*\b(?:set\s+image|rollout\s+undo)\b|\b(?:disable\s+server|state\s+maint|user-down|user-disabled)\b`,
-  ].join('|'),
-);
+const STOPS = [
+  /\bkexec\s+-e\b|\b(?:tel)?init\s+[016]\b|\bdo-release-upgrade\b|\brpm-ostree\s[^;&|\n]*--reboot\b/,
+  /\bipmitool\s[^;&|\n]*\bpower\s+(?:off|cycle|reset|soft)\b|\bvirsh\s+(?:destroy|shutdown|reset)\b/,
+  regex`\bsystemctl\s+(?:-\S+\s+)*(?:stop|(?:try-|reload-or-)?restart|kill|disable\s+--now|mask\s+--now)\s(?:[^;&|\n]*\s)?(?:${VITAL}|network|NetworkManager|systemd-networkd)`,
+  regex`\bsnap\s+refresh\s+(?:${SNAPS}|k8s)\b`,
+  regex`\bsystemctl\s+isolate\b|/init\.d/${VITAL}\s+(?:stop|restart)\b`,
+  /\b(?:mv|rm)\s+(?:-\S+\s+)*(?:\/etc\/kubernetes\/manifests\b|(?:\S*\/)?(?:kube-apiserver|etcd)\.ya?ml)|\bsed\s+-i[^;&|\n]*\/manifests\//,
+  regex`\b(?:mv|rm|umount)\s(?:[^;&|\n]*\s)?(?:/etc/kubernetes|/var/lib/(?:etcd|kubelet|containerd|docker)|${DATA_FOLDERS})(?:/(?:member|\*)?)?(?:\s|$)`,
+  /\betcdctl\s[^;&|\n]*\b(?:member\s+remove|defrag)\b|\betcd(?:ctl|utl)\s[^;&|\n]*\bsnapshot\s+restore\b/,
+  /\bip\s+link\s+set\s[^;&|\n]*\bdown\b|\bifdown\s|\bifconfig\s+\S+\s+down\b|\bnmcli\s[^;&|\n]*\b(?:down|off)\b|\bnetplan\s+apply\b/,
+  /\bip6?tables\b[^;&|\n]*(?:\s-j\s+(?:DROP|REJECT)\b|\s-F\b)|\bnft\s+flush\b|\bfirewall-cmd\s[^;&|\n]*--panic-on\b|\bufw\s+enable\b/,
+  /\b(?:crictl|docker|nerdctl|podman)\s+(?:stopp|rmp?)\b|\bipvsadm\s+(?:-[CDd]|--clear)\b|\bconntrack\s+-[FD]\b/,
+  /\b(?:terraform|tofu|terragrunt)\s(?:.*\s)?apply\b|\bpulumi\s(?:.*\s)?up\b|\b(?:rke up|kubeone apply|fwupdmgr update)\b|\bhelmfile\s(?:.*\s)?(?:apply|sync)\b/,
+  /\bvm\.power\s|\bstart-instance-refresh\b|\bupdate-(?:nodegroup|cluster)-version\b|desired-capacity\b|:NoExecute(?!-)/,
+  /\bkubectl\s.*\b(?:set\s+image|rollout\s+undo)\b|\b(?:disable\s+server|state\s+maint|user-down|user-disabled)\b/,
+];
 
 /** Verbs that are disruptive as a program, a subcommand or a part of a name. */
 const VERBS = setOf(`halt stop stopped kill killall pkill drain evict delete destroy terminate deallocate reimage redeploy rebuild recreate
@@ -70,7 +71,7 @@ export function suggestsDisruption(words: readonly string[], isDisruptiveScript:
   const text = words.map((word) => (isScript(word) ? '_' : word)).join(' ');
   const program = baseName(words[0] ?? '');
   if (DRY_RUN.test(text) || STOPS_NOTHING.test(text)) return false;
-  if (STOPS.test(text)) return true;
+  if (STOPS.some((pattern) => pattern.test(text))) return true;
   if (isPassive(program)) return false;
   const args = words.flatMap((word) => (SETTINGS.test(word) ? word.split(' ') : word));
   for (const [index, word] of args.entries()) {

@@ -1,4 +1,6 @@
 /** Calls that are not simulated, but that can cut a node off or keep it from working. The patterns follow the manual pages. */
+import { regex } from '../../model/regex.js';
+import { NODE_PROGRAMS } from '../../platforms/names.js';
 import { matcherOf } from './argument-patterns.js';
 import { parseArguments } from './flags.js';
 import { NETWORK_SETTING } from './node-paths.js';
@@ -63,16 +65,16 @@ const hostName = matcherOf({ hostname: /^(?:-b )?(?:[^-\s]|-F|--file)/, hostname
  */
 const swap = matcherOf({ swapon: /(?:^| )(?:-a|--all|\/)/ });
 
-const PACKAGE = String.raw`(?:kubelet|kubeadm|kubernetes(?:-cni|-node)?|kube(?:rnetes)?\S?\*|containerd(?:\.io)?|cri-o|runc|docker(?:-ce|\.io)?|etcd(?:-server)?|k3s|rke2(?:-server|-agent|-common)?|microk8s|k8s)`;
+const PACKAGE = regex`kubelet|kubernetes(?:-cni|-node)?|kube(?:rnetes)?\S?\*|containerd(?:\.io)?|cri-o|runc|docker(?:-ce|\.io)?|etcd(?:-server)?|${NODE_PROGRAMS}(?:-server|-agent|-common)?|k8s`;
 /** `removal` is a verb or a flag. apt also removes a package whose name ends in a minus sign. */
-const removing = (removal: string): RegExp =>
-  new RegExp(String.raw`(?:^| )(?:${removal}) (?:.* )?${PACKAGE}(?:\*|[=:]\S+|-\d\S*|-\*)?(?: |$)|\binstall (?:.* )?${PACKAGE}-(?: |$)`);
+const removing = (removal: RegExp): RegExp =>
+  regex`(?:^| )${removal} (?:.* )?${PACKAGE}(?:\*|[=:]\S+|-\d\S*|-\*)?(?: |$)|\binstall (?:.* )?${PACKAGE}-(?: |$)`;
 const packages = matcherOf({
-  'apt apt-get aptitude dnf dnf5 yum microdnf tdnf zypper apk': removing('remove|purge|autoremove|autopurge|erase|rm|del'),
-  dpkg: removing('-[rP]|--remove|--purge'),
-  rpm: removing('-e[vh]*|--erase'),
-  pacman: removing('-R[a-z]*'),
-  snap: removing('remove(?!.*--revision)|disable'),
+  'apt apt-get aptitude dnf dnf5 yum microdnf tdnf zypper apk': removing(/remove|purge|autoremove|autopurge|erase|rm|del/),
+  dpkg: removing(/-[rP]|--remove|--purge/),
+  rpm: removing(/-e[vh]*|--erase/),
+  pacman: removing(/-R[a-z]*/),
+  snap: removing(/remove(?!.*--revision)|disable/),
 });
 
 const isUnloading = (program: string, args: readonly string[]): boolean =>

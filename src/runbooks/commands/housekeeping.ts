@@ -1,8 +1,10 @@
 /** Calls that change the operator's files and credentials, caches, free space, or what the next boot uses, but nothing that is running. */
 import { matcherOf } from './argument-patterns.js';
+import { platformPatterns } from './programs.js';
 
 /** Whether a call is known to change nothing that is running. */
 export const isHousekeeping = matcherOf({
+  ...platformPatterns('housekeeping'),
   'mktemp ssh-add ssh-copy-id ssh-keygen kubectx kubens fstrim update-grub update-grub2 grub-mkconfig grub2-mkconfig': /^/,
   'mkinitcpio dracut depmod apt-key add-apt-repository apt-add-repository yum-config-manager ansible-galaxy ansible-lint': /^/,
   // ssh-agent(1) runs its operands as a command.
@@ -12,12 +14,6 @@ export const isHousekeeping = matcherOf({
   // A push can start a deployment, and `submodule foreach` runs any command (git-submodule(1)).
   git: /^(?:-C \S+ )?(?:add|branch|checkout|clone|commit|config|fetch|pull|stash|submodule(?!.* foreach )|switch|tag)(?: |$)/,
   'terraform tofu terragrunt': /^(?:-chdir=\S+ )?(?:init|fmt|get|workspace)(?: |$)/,
-  aws: /^(?:eks update-kubeconfig|sso login|configure|ec2 create-(?:snapshot|tags))(?: |$)/,
-  az: /^(?:login|account set|aks get-credentials|aks install-cli|extension (?:add|update))(?: |$)/,
-  gcloud: /^(?:auth|config|components|container clusters get-credentials)(?: |$)/,
-  eksctl: /^utils write-kubeconfig(?: |$)/,
-  kops: /^export kube(?:cfg|config)(?: |$)/,
-  talhelper: /^(?:genconfig|gensecret)(?: |$)/,
   'pip pip3 pipx brew': /^(?:install|update|upgrade|cleanup|autoremove|tap)(?: |$)/,
   'python python3': /^-m (?:venv|pip install) /,
   gpg: /(?:^| )--dearmor(?: |$)/,

@@ -3,20 +3,21 @@
  * https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/,
  * https://kubernetes.io/docs/reference/node/kubelet-files/, https://docs.k3s.io/cli/server and hier(7).
  */
+import { regex } from '../../model/regex.js';
+import { DISTRIBUTION_NAMES, PLATFORM_FOLDERS, SETUP_TOOLS } from '../../platforms/names.js';
 import { resolve } from '../../source/paths.js';
 
 /** Each with everything below it. */
-const ROOTS = `/etc/kubernetes /etc/etcd /etc/ssl/etcd /etc/rancher /etc/k0s /etc/cni /opt/cni /etc/containerd /etc/crio /etc/docker
+const STANDARD_ROOTS = `/etc/kubernetes /etc/etcd /etc/ssl/etcd /etc/cni /opt/cni /etc/containerd /etc/crio /etc/docker
   /etc/default/kubelet /etc/sysconfig/kubelet /etc/etcd.env /etc/haproxy /etc/keepalived
-  /var/lib/etcd /var/lib/kubelet /var/lib/rancher /var/lib/k0s /var/snap/microk8s /var/lib/cni /var/lib/calico /var/lib/containerd
+  /var/lib/etcd /var/lib/kubelet /var/lib/cni /var/lib/calico /var/lib/containerd
   /var/lib/containers /var/lib/docker /run/containerd /run/flannel /var/run/containerd
   /etc/hosts /etc/hostname /etc/resolv.conf /etc/fstab /etc/netplan /etc/network /etc/NetworkManager /etc/systemd/network
-  /etc/sysconfig/network-scripts /etc/iptables /etc/nftables.conf /etc/sysconfig/iptables /boot /lib/modules /usr/lib/modules`.split(/\s+/);
+  /etc/sysconfig/network-scripts /etc/iptables /etc/nftables.conf /etc/sysconfig/iptables /boot /lib/modules /usr/lib/modules`;
+const ROOTS = [...STANDARD_ROOTS.split(/\s+/), ...PLATFORM_FOLDERS];
 
-const COMPONENT = String.raw`(?:kubelet|kube-(?:apiserver|controller-manager|scheduler|proxy)|etcd|containerd(?:-shim[\w-]*)?|crio|runc|dockerd?|k3s|rke2|k0s)`;
-const BINARY_OR_UNIT = new RegExp(
-  String.raw`^/(?:usr/(?:local/)?|opt/)?s?bin/${COMPONENT}\*?$|/systemd/system/${COMPONENT}(?:-?(?:server|agent|worker|controller))?(?:\.service|\*)`,
-);
+const COMPONENT = regex`kubelet|kube-(?:apiserver|controller-manager|scheduler|proxy)|etcd|containerd(?:-shim[\w-]*)?|crio|runc|dockerd?|${DISTRIBUTION_NAMES}`;
+const BINARY_OR_UNIT = regex`^/(?:usr/(?:local/)?|opt/)?s?bin/${COMPONENT}\*?$|/systemd/system/${COMPONENT}(?:-?(?:server|agent|worker|controller))?(?:\.service|\*)`;
 const DISK = /^\/dev\/(?:[shv]d[a-z]|xvd[a-z]|nvme\d|mmcblk\d|md\d|dm-\d|mapper\/|disk\/)/;
 /** Kernel settings without which pods have no network, also as paths below /proc/sys. */
 export const NETWORK_SETTING = /\bnet[./](?:ipv[46][./](?:ip_forward|conf[./][\w-]+[./](?:forwarding|rp_filter|disable_ipv6))|bridge[./])/;
@@ -26,8 +27,7 @@ export const IN_MANIFESTS = /^\/etc\/kubernetes\/manifests(?:\/(?!\.)[^/]*)?$/;
 const BACKUP =
   /(?<![a-z])(?:bak|backups?|bkp|old|orig|save|snapshots?|tmp)(?![a-z])|\.(?:conf|ya?ml|toml|json|crt|key)[._~-][^/]*$|\.log$/i;
 /** The files of administrators, manifests that are set aside, etcd snapshots, and images for an air-gapped upgrade. */
-const NOT_IN_USE =
-  /^\/etc\/kubernetes\/(?:(?:super-)?admin\.conf|(?:kubeadm[\w-]*|etcd|kube-(?:apiserver|controller-manager|scheduler))\.ya?ml)$|^\/var\/lib\/etcd\/[^/]+\.db$|\/agent\/images(?:\/|$)/;
+const NOT_IN_USE = regex`^/etc/kubernetes/(?:(?:super-)?admin\.conf|(?:${SETUP_TOOLS}[\w-]*|etcd|kube-(?:apiserver|controller-manager|scheduler))\.ya?ml)$|^/var/lib/etcd/[^/]+\.db$|/agent/images(?:/|$)`;
 
 /** Whether changing a path can break a node. A pattern counts if it may match such a path, and a folder if it holds one. */
 export function isNodePath(written: string): boolean {

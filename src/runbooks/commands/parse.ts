@@ -1,4 +1,5 @@
 /** Parses a command into typed effects. Variables and control flow are not evaluated here: that is the job of `runbooks/shell/`. */
+import { PLATFORM_PROGRAMS } from '../../generated/platforms/programs.js';
 import type { Call, CommandEffects } from '../../model/effects.js';
 import { installer } from '../../platforms/k3s/installer.js';
 import {
@@ -18,7 +19,6 @@ import { parseArguments } from './flags.js';
 import { READ_ONLY, RUNS_TEXT, UNKNOWN } from './program.js';
 import { programOf, traitsOf } from './programs.js';
 import { absolutePath } from './programs/files.js';
-import { generatedCommand } from '../../platforms/talos/talhelper.js';
 import { unwrap } from './wrappers.js';
 
 /** Limits the commands inside commands that are read for one text. */
@@ -119,6 +119,9 @@ const withPipedText = (text: string, commands: ReturnType<typeof simpleCommands>
       previous && /^[\s\\]*\|[\s\\]*$/.test(text.slice(previous.span.end, command.span.start)) ? printedText(previous) : undefined;
     return input === undefined ? command : { ...command, input };
   });
+
+const GENERATORS = PLATFORM_PROGRAMS.flat().flatMap(({ generates }) => generates ?? []);
+const generatedCommand = (command: SimpleCommand): SimpleCommand | undefined => GENERATORS.map((read) => read(command)).find(Boolean);
 
 /** A call that prints a command stands for that command, so the shell that it is piped into adds nothing. */
 const withGeneratedCommands = (commands: readonly SimpleCommand[]): SimpleCommand[] =>

@@ -2,6 +2,7 @@
 import { type Call, type EffectTag, isReadOnlyCall } from '../../model/effects.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import type { StepDocument } from '../runbook.js';
+import type { ArgumentPatterns } from './argument-patterns.js';
 import { type Arguments, parseArguments, withUsage } from './flags.js';
 
 export type Reading = Omit<Call, 'program' | 'host'>;
@@ -136,6 +137,13 @@ export interface ProgramGroup {
   readonly traits: Traits;
   /** Undefined for programs whose arguments are not read. */
   readonly programs: Readonly<Record<string, Program | undefined>>;
+  /** Of the calls that are otherwise unknown, queries change nothing, and housekeeping changes nothing that is running. */
+  readonly queries?: ArgumentPatterns;
+  readonly housekeeping?: ArgumentPatterns;
+  /** URLs at which curl changes nothing, whatever it sends. */
+  readonly queryUrls?: readonly string[];
+  /** The command that a call prints for a shell to run. Undefined for any other call. */
+  readonly generates?: (command: SimpleCommand) => SimpleCommand | undefined;
 }
 
 /** `others` lists the programs whose arguments are not read. */

@@ -1,8 +1,11 @@
 /** The one table of programs: how each is read, and its traits. */
 import { PLATFORM_PROGRAMS } from '../../generated/platforms/programs.js';
+import { regex } from '../../model/regex.js';
 import { platformOfService } from '../../platforms/detect.js';
+import { SETUP_TOOLS } from '../../platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import type { SimpleCommand } from '../../source/shell.js';
+import type { ArgumentPatterns } from './argument-patterns.js';
 import {
   always,
   defineProgram,
@@ -48,6 +51,9 @@ const entriesOf = ({ traits, programs }: ProgramGroup): [string, Entry][] =>
   Object.entries(programs).flatMap(([names, read]) => (names.match(/\S+/g) ?? []).map((name): [string, Entry] => [name, { traits, read }]));
 
 const group = (...args: Parameters<typeof programGroup>): [string, Entry][] => entriesOf(programGroup(...args));
+
+export const platformPatterns = (kind: 'queries' | 'housekeeping'): ArgumentPatterns =>
+  Object.assign({}, ...PLATFORM_PROGRAMS.flat().map((programs) => programs[kind]));
 
 const TABLE: ReadonlyMap<string, Entry> = new Map([
   ...PLATFORM_PROGRAMS.flat().flatMap(entriesOf),
@@ -180,10 +186,12 @@ export const traitsOf = (program: string): Traits => TABLE.get(program)?.traits 
 export const isKnownProgram = (word: string): boolean =>
   PROGRAMS.has(word) || TABLE.get(word)?.unwrap !== undefined || startsCommand(word) || traitsOf(word).fansOut === true;
 
+const INSTALLED = regex`bin/[^/]+$|/(?:\w+ctl|etcdutl|${SETUP_TOOLS})$`;
+
 /** The name under which the table lists the program of a command. A script such as `./reboot` is not the program of that name. */
 export function programOf({ words: [name = ''] }: Pick<SimpleCommand, 'words'>): string {
   const base = baseName(name).replace(/(?:-[\w.-]+)?\.exe$/, '');
-  return /bin\/[^/]+$|\/(?:\w+ctl|etcdutl|kubeadm)$/.test(name) || traitsOf(base).actsRemotely ? base : name;
+  return INSTALLED.test(name) || traitsOf(base).actsRemotely ? base : name;
 }
 
 /** Removes one wrapper that runs its command on the same host. Undefined if the command has none, or has an unknown flag. */

@@ -1,11 +1,12 @@
 /** Calls that only print something, of programs whose other calls are not understood. */
 import { matcherOf } from './argument-patterns.js';
+import { platformPatterns } from './programs.js';
 
 /** Whether a call is known to change nothing. */
 export const isQuery = matcherOf({
+  ...platformPatterns('queries'),
   'terraform tofu terragrunt':
     /^(?:-chdir=\S+ |--terragrunt-working-dir \S+ )?(?:plan|show|output|validate|version|state (?:list|show))(?: |$)/,
-  aws: /^(?:--(?:profile|region|output)[= ]\S+ |--no-cli-pager )*(?:[a-z][\w-]* (?:describe|list|get)-[a-z-]+|configure (?:list|get)|s3 ls)(?: |$)/,
   istioctl: /^(?:analyze|proxy-status|version|(?:x|experimental) precheck)(?: |$)/,
   linkerd: /^(?:check|version)(?: |$)/,
   pvecm: /^(?:status|nodes)$/,
@@ -24,12 +25,9 @@ export const isQuery = matcherOf({
   // These options take commands (junegunn/fzf `man/man1/fzf.1`).
   fzf: /^(?!.*--(?:preview[ =]|bind|info-command|listen))/,
   'Select-Object Select-String Sort-Object Format-Table Get-Date Write-Host': /^[^{(]*$/,
-  az: /^(?:[a-z][a-z-]* )+(?:list|show|get-upgrades|get-versions|get-instance-view)(?: |$)/,
-  gcloud: /^(?:compute|projects) (?:[a-z-]+ ){0,2}(?:list|describe|list-instances)(?: |$)/,
   kustomize: /^build (?!(?:.* )?(?:-o|--output|--enable-exec|--enable-alpha-plugins)\b)/,
   clusterctl: /^(?:describe|get|version|upgrade plan)(?: |$)/,
   'kind k3d minikube': /^(?:get|status|version|(?:cluster|node) list)(?: |$)/,
-  talhelper: /^(?:validate|genurl)(?: |$)/,
   git: /^(?:-C \S+ )?(?:status|log|diff|show|describe|rev-parse|ls-files|ls-remote)(?: |$)/,
   find: /^(?!(?:.* )?-(?:delete|exec|execdir|ok|okdir|fls|fprint\w*)(?: |$))/,
   hostname: /^(?:-[AdfiIs]|--(?:fqdn|short|ip-address|all-ip-addresses))?$/,

@@ -8,6 +8,12 @@ export function versionIn(text: string): string | undefined {
   return minor === undefined ? undefined : `v${minor}${patch}`;
 }
 
+/** The first version of Kubernetes in a package name or a pattern. `x` is an unknown patch version. */
+export function requestedVersion(text: string): string | undefined {
+  const [, minor, patch = 'x'] = /\b1\\?\.(\d\d)(?:\\?\.(\d+))?/.exec(text) ?? [];
+  return minor && `1.${minor}.${patch}`;
+}
+
 /** An upgrade to a version that is not known still restarts the same components. */
 export function withoutUnknownVersion(reading: Reading): Reading {
   const { effect } = reading;

@@ -1,8 +1,10 @@
 /**
  * The files and ConfigMaps that configure Kubernetes components
- * (https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/, https://docs.k3s.io/cli/server).
+ * (https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/).
  */
 import type { ApiClient } from '../../model/inventory.js';
+import { DISTRIBUTION_CONFIG } from '../../platforms/k3s/platform.js';
+import { KUBEADM_FILES } from '../../platforms/kubeadm/files.js';
 import { IN_MANIFESTS } from '../commands/node-paths.js';
 import { CONFIG_MAP, DISTRIBUTION_FILE, environmentFile, type Format, staticPod, YAML_FILE } from './formats.js';
 import {
@@ -42,7 +44,7 @@ const STATIC_PODS: ReadonlyMap<string, Section> = new Map([
 
 export const SERVER_FIELD = 'clusters/0/cluster/server';
 
-type Entry = Omit<ConfigurationFile, 'name'>;
+export type Entry = Omit<ConfigurationFile, 'name'>;
 const kubeconfig = (client: ApiClient['name'], component: string): Entry => ({
   format: YAML_FILE,
   sections: [apiEndpoint(client, SERVER_FIELD, 'https://')],
@@ -52,7 +54,7 @@ const kubeletFlags = (variable: string): Entry => ({ format: environmentFile(var
 
 const FILES: ReadonlyMap<string, Entry> = new Map<string, Entry>([
   ['/var/lib/kubelet/config.yaml', { format: YAML_FILE, sections: [KUBELET_CONFIGURATION], component: 'kubelet' }],
-  ['/var/lib/kubelet/kubeadm-flags.env', kubeletFlags('KUBELET_KUBEADM_ARGS')],
+  ...KUBEADM_FILES,
   ['/etc/default/kubelet', kubeletFlags('KUBELET_EXTRA_ARGS')],
   ['/etc/sysconfig/kubelet', kubeletFlags('KUBELET_EXTRA_ARGS')],
   ['/etc/kubernetes/kubelet.conf', kubeconfig('kubelet', 'kubelet')],
@@ -62,10 +64,6 @@ const FILES: ReadonlyMap<string, Entry> = new Map<string, Entry>([
   [
     'ConfigMap kube-public/cluster-info',
     { format: CONFIG_MAP, sections: [apiEndpoint('cluster-info', `kubeconfig/${SERVER_FIELD}`, 'https://')] },
-  ],
-  [
-    'ConfigMap kube-system/kubeadm-config',
-    { format: CONFIG_MAP, sections: [apiEndpoint('kubeadm', 'ClusterConfiguration/controlPlaneEndpoint', '')] },
   ],
   [
     'ConfigMap kube-system/kube-proxy',
@@ -81,7 +79,7 @@ const FILES: ReadonlyMap<string, Entry> = new Map<string, Entry>([
 export function configurationFile(target: string): ConfigurationFile | undefined {
   const entry = FILES.get(target);
   if (entry) return { name: target, ...entry };
-  const distribution = /^\/etc\/rancher\/(k3s|rke2)\/config\.yaml(?:\.d\/[^/]+\.yaml)?$/.exec(target)?.[1];
+  const distribution = DISTRIBUTION_CONFIG.exec(target)?.[1];
   if (distribution) return { name: target, format: DISTRIBUTION_FILE, sections: [API_SERVER], component: distribution, isOpaque: true };
   const component = /(?:^|\/)([a-z-]+)\.ya?ml$/.exec(target)?.[1] ?? '';
   const flags = STATIC_PODS.get(component);

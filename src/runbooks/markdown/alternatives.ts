@@ -1,11 +1,12 @@
 /** Keeps one of several ways to do the same thing, because simulating all of them would repeat the disruption. */
+import { PLAN_GROUP } from '../../platforms/system-upgrade-controller/platform.js';
 import type { Block } from './blocks.js';
 import { declaresVersion } from './declared/text.js';
 import { hasKnownDisruption } from './disruptions.js';
 import { redundantExamples } from './examples.js';
 import { startsUpgrade } from './declared/controllers.js';
 import { commented, leadIns, type Passage, passageOf } from './passages.js';
-import { forOtherProviders, platformNamed } from './platforms.js';
+import { forOtherProviders, platformOfTitle, runsPlatform } from './platforms.js';
 import { covers, hasTitle, outsideRollback, siblingSections, titleOf } from './sections.js';
 import { type Excerpt, report, type Session } from './session.js';
 import { runsProcedure } from './surroundings.js';
@@ -31,8 +32,8 @@ const isHeading = ({ label }: Passage): boolean => (label as Block).kind === 'he
 const isByMeans = (passage: Passage): boolean => (isHeading(passage) ? BY_MEANS : TOOL_LABEL).test(titleOf(passage.label));
 
 function isForOtherPlatform(title: string, choice: readonly Passage[]): boolean {
-  const platform = platformNamed(title);
-  return platform !== undefined && choice.every(({ label }) => ![undefined, platform].includes(platformNamed(titleOf(label))));
+  const platform = platformOfTitle(title);
+  return platform !== undefined && choice.every(({ label }) => ![undefined, platform].includes(platformOfTitle(titleOf(label))));
 }
 
 /** Whether a passage is another way to do what the nearest disruptive one above it does. */
@@ -66,7 +67,7 @@ function choicesAmong(passages: readonly Passage[]): Passage[][] {
 const canBeSimulated = (line: Excerpt): boolean =>
   runsProcedure(line) ||
   declaresVersion(line) ||
-  line.text.includes('upgrade.cattle.io/') ||
+  line.text.includes(`${PLAN_GROUP}/`) ||
   hasKnownDisruption(line.text.replaceAll(/^\s*\$ |[<>]/g, ''));
 
 type Reason = 'chosen' | 'assumed' | 'example';
@@ -95,8 +96,9 @@ export function declinedAlternatives(blocks: readonly Block[], session: Session)
     choices.flatMap((passages) => {
       const disruptive = passages.filter(disrupts);
       const named = wanted === undefined ? undefined : passages.find(({ label }) => hasTitle(label, wanted));
-      const platforms = passages.map(({ label }) => platformNamed(titleOf(label)));
-      const chosen = named ?? (platforms.includes(undefined) ? undefined : passages.find((_, index) => platforms[index]!.runs(inventory)));
+      const platforms = passages.map(({ label }) => platformOfTitle(titleOf(label)));
+      const chosen =
+        named ?? (platforms.includes(undefined) ? undefined : passages.find((_, index) => runsPlatform(inventory, platforms[index]!)));
       const preferred = disruptive.find(({ commands }) => joinContinued(commands).some(canBeSimulated)) ?? disruptive[0];
       return declining(
         disruptive.filter((passage) => passage !== (chosen ?? preferred)),

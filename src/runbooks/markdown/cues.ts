@@ -1,4 +1,7 @@
 /** What a code block says about the nodes of its commands: in a comment, in a placeholder, or by the service that it names. */
+import { regex, regexWith } from '../../model/regex.js';
+import { INSTALLS_AGENT, INSTALLS_SERVER } from '../../platforms/k3s/installer.js';
+import { AGENT_UNITS, DISTRIBUTION_NAMES, OS_NAMES, SERVER_UNITS } from '../../platforms/names.js';
 import { inEnglish } from './languages.js';
 import type { NodeRole } from './node-names.js';
 import { roleOfPlaceholders } from './placeholders.js';
@@ -22,12 +25,13 @@ export interface CuedLines {
 }
 
 /** The words of a comment that is about nothing but its nodes, as in "Upgrade the agents (one at a time)". */
-const BESIDE_NODES =
-  /\b(?:upgrad(?:e|ing)|updat(?:e|ing)|patch|reboot|restart|drain|run|do|only|last|each|k3s|rke2|talos|kubernetes|k8s|kubelet|components)\b|\bv?\d+\.[\dx.]+|\([^()]*\)/gi;
+const BESIDE_NODES = regexWith(
+  'gi',
+)`\b(?:upgrad(?:e|ing)|updat(?:e|ing)|patch|reboot|restart|drain|run|do|only|last|each|${DISTRIBUTION_NAMES}|${OS_NAMES}|kubernetes|k8s|kubelet|components)\b|\bv?\d+\.[\dx.]+|\([^()]*\)`;
 
 const SERVICES: readonly (readonly [NodeRole, RegExp])[] = [
-  ['workers', /\b(?:k3s|rke2)-agent\b|\bK3S_URL=(?!.* server\b)|\bINSTALL_RKE2_TYPE=["']?agent|\bget\.k3s\.io\b.* agent\b/],
-  ['control plane', /\bsystemctl \w+ (?:k3s|rke2-server)(?:\.service)?(?!\S)|\bget\.k3s\.io\b|\bINSTALL_RKE2_TYPE=["']?server/],
+  ['workers', regex`\b${AGENT_UNITS}\b|${INSTALLS_AGENT}`],
+  ['control plane', regex`\bsystemctl \w+ ${SERVER_UNITS}(?:\.service)?(?!\S)|${INSTALLS_SERVER}`],
 ];
 
 function cueOfComment({ inventory }: Session, comment: string, { at }: Excerpt, visited: readonly string[]): Cue | undefined {

@@ -1,5 +1,6 @@
 /** Decides on which node a command runs, where the runbook does not say so. */
 import { callsOf, type Effect } from '../../model/effects.js';
+import { KUBEADM_NODE } from '../../platforms/kubeadm/commands.js';
 import { simpleCommands } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
 import { commandSteps } from '../commands/steps.js';
@@ -62,7 +63,7 @@ export function withHost(session: Session, step: RunbookStep): readonly RunbookS
     reportMissingNode(session, at);
     return [];
   }
-  const isUpgradedTwice = command.words.join(' ').startsWith('kubeadm upgrade node') && hosts.every((host) => session.upgraded.has(host));
+  const isUpgradedTwice = command.words.join(' ').startsWith(KUBEADM_NODE) && hosts.every((host) => session.upgraded.has(host));
   const message = 'this command is assumed to run on the node of the step before it';
   if (isDisruptive(step) && all.length > 1)
     report(session, at, isUpgradedTwice ? 'warning' : 'info', message, 'name the node in the heading or lead-in');

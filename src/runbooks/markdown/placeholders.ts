@@ -1,4 +1,6 @@
 /** Fills in the placeholders of commands: `<node-name>`, `{{ node }}`, `NODE_NAME`, an unset `$NODE`, and versions such as `1.34.x`. */
+import { regex, regexWith } from '../../model/regex.js';
+import { DISTRIBUTION_NAMES, fromPlatforms, KUBELET_PACKAGES, NODE_API_CLIENTS, platformsWith } from '../../platforms/names.js';
 import { unknownValue } from '../../source/shell.js';
 import type { FileSpan } from '../runbook.js';
 import { isNodeList, isNodeName, mayBeCurrentNode, type NodeRole, numberedNode, roleOfName, variableName } from './node-names.js';
@@ -20,13 +22,17 @@ export interface Binding {
 
 const PLACEHOLDER =
   /(?<!<)<(\p{L}(?:[\p{L}\d_ ./+-]{0,60}[\p{L}\d])?)>|\{\{ ?((?!end|else)[a-zA-Z][\w-]*) ?\}\}|\$\{(\w+)\}|\$(\w+)|(?<=[ /@=])[[{]?((?:NODE|WORKER)(?:[_-]?(?:NAME|IP))?|node[_-](?:name|ip))[\]}]?(?=\s|$)/gu;
-const PARTIAL_VERSION = /(installer[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b/gi;
+const PARTIAL_VERSION = regexWith(
+  'gi',
+)`(${fromPlatforms(({ installerImage }) => installerImage)}[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b`;
 
 /** A longer line is data. Our own limit, stated in docs/inputs.md. */
 const MAX_LINE = 2_000;
 
-const isVersionName = (name: string): boolean =>
-  /^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:(?:K8S|KUBE|KUBERNETES|K3S|RKE2)_)?VERSION)$/.test(name);
+const PRODUCTS = ['k8s', 'kube', 'kubernetes', ...DISTRIBUTION_NAMES].map((name) => name.toUpperCase());
+const VERSION_NAME = regex`^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:${PRODUCTS}_)?VERSION)$`;
+const PACKAGE_VERSION_PREFIX = regexWith('g')`(?<=\b(?:${KUBELET_PACKAGES}|kubectl)[=-]['"]?)v(?=1\.\d)`;
+const TAKES_NODE_LIST = regex`\b${NODE_API_CLIENTS} |--nodes`;
 
 interface Placeholder {
   readonly whole: string;
@@ -83,7 +89,8 @@ export const givenVersion = ({ context: { variables } }: Session): string | unde
 
 /** Without a matching `--var`, `1.34.x` is the first release of that minor version. */
 function completeVersion(session: Session, { at }: Excerpt, installer: string | undefined, minor: string): string {
-  const name = installer ? 'TALOS_VERSION' : 'VERSION';
+  const [system] = platformsWith(({ installerImage }) => installerImage && installer?.toLowerCase().startsWith(installerImage));
+  const name = system ? `${system.toUpperCase()}_VERSION` : 'VERSION';
   const given = (installer ? session.context.variables.get(name) : givenVersion(session))?.replace(/^v/, '');
   if (!/\d/.test(minor) || given?.startsWith(`1.${minor}.`)) return given ?? unknownValue(name);
   if (given !== undefined) return given;
@@ -96,7 +103,7 @@ function listOf(session: Session, placeholder: Placeholder, { text, at }: Excerp
   const { whole, name } = placeholder;
   const given = givenValue(session, placeholder);
   if (given === undefined && !isNodeList(name)) return undefined;
-  const separator = /^\s*for \w+ in /.test(text) ? ' ' : /\btalosctl |--nodes/.test(text) ? ',' : undefined;
+  const separator = /^\s*for \w+ in /.test(text) ? ' ' : TAKES_NODE_LIST.test(text) ? ',' : undefined;
   const role = isNodeList(name) ? roleOfName(name) : undefined;
   if (separator === undefined || (given !== undefined && whole.startsWith('$'))) return undefined;
   if (given !== undefined) return separator === ' ' ? given.replaceAll(',', ' ') : undefined;
@@ -127,7 +134,7 @@ function valueOf(session: Session, placeholder: Placeholder, line: Excerpt, { no
     (isNode || /^NODE_?0?1$/.test(name)) && (given === undefined || (isNodeName(name) && roleOfName(name) !== 'control plane'));
   const current = isCurrent ? nodeFor(session, name, line.text, node) : given === undefined && isPoolName(name) ? pool : undefined;
   if (current !== undefined) return current;
-  const version = given === undefined && isVersionName(name) ? givenVersion(session) : undefined;
+  const version = given === undefined && VERSION_NAME.test(name) ? givenVersion(session) : undefined;
   return version ?? (whole.startsWith('$') ? whole : (given ?? unknownValue(isNode ? 'NODE' : name)));
 }
 
@@ -145,7 +152,7 @@ export function fill(session: Session, line: Excerpt, binding: Binding): string 
       valueOf(session, placeholderOf(match, text, Number(match[6])), { ...line, text }, binding),
     )
     .replaceAll(/\bvv(?=1\.\d)/g, 'v')
-    .replaceAll(/(?<=\bkube(?:adm|let|ctl)[=-]['"]?)v(?=1\.\d)/g, '')
+    .replaceAll(PACKAGE_VERSION_PREFIX, '')
     .replaceAll(
       PARTIAL_VERSION,
       (_, image: string | undefined, minor: string) => (image ?? '') + completeVersion(session, line, image, minor),

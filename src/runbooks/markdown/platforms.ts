@@ -1,41 +1,28 @@
 /** A runbook for several platforms is simulated for that of the cluster. */
 import type { Inventory } from '../../model/inventory.js';
+import { regex, regexWith } from '../../model/regex.js';
+import { distributionOf, platformOf, providerOf } from '../../platforms/detect.js';
+import type { Platform } from '../../platforms/platform.js';
+import { PLATFORMS } from '../../platforms/registry.js';
 import type { Passage } from './passages.js';
 import { isDisruptiveLine, joinContinued } from './transcript.js';
 
-export interface Platform {
-  readonly title: RegExp;
-  /** Its command-line tools, for a managed service. */
-  readonly command?: RegExp;
-  readonly runs: (inventory: Inventory) => boolean;
-}
+/** "For k3s clusters", but not "Stop k3s". A managed service may be named anywhere. */
+const titlePattern = ({ title, isManaged }: Platform): RegExp =>
+  isManaged ? regex`\b${title}\b` : regexWith('i')`^\W*(?:(?:for|on|with|upgrade|upgrading) )?${title}(?: clusters?| upgrade)?\W*$`;
 
-const hasLabel =
-  (prefix: string) =>
-  ({ nodes }: Inventory): boolean =>
-    nodes.some(({ labels = {} }) => Object.keys(labels).some((key) => key.startsWith(prefix)));
-const hasVersion =
-  (suffix: string) =>
-  ({ kubernetesVersion, nodes }: Inventory): boolean =>
-    [kubernetesVersion, nodes[0]?.kubeletVersion].some((version) => version?.includes(suffix));
+const PROVIDERS = new Map(PLATFORMS.flatMap((one) => (one.clusterCommand ? [[one, regex`^\W*${one.clusterCommand}`] as const] : [])));
+/** A cluster runs only one of these, whereas it may have a controller such as Cluster API as well. */
+const EXCLUSIVE = [...PROVIDERS.keys(), ...PLATFORMS.filter(({ services, setupTool }) => services ?? setupTool)];
+const TITLES = new Map(EXCLUSIVE.map((platform) => [platform, titlePattern(platform)]));
 
-/** "For k3s clusters", but not "Stop k3s". */
-const titleFor = (name: string): RegExp =>
-  new RegExp(String.raw`^\W*(?:(?:for|on|with|upgrade|upgrading) )?${name}(?: clusters?| upgrade)?\W*$`, 'i');
+export const platformOfTitle = (title: string): Platform | undefined => EXCLUSIVE.find((platform) => TITLES.get(platform)!.test(title));
+const providerOfCommand = (line: string): Platform | undefined => [...PROVIDERS].find(([, command]) => command.test(line))?.[0];
 
-const PLATFORMS: readonly Platform[] = [
-  { title: /\bAKS\b/, command: /^\W*az aks /, runs: hasLabel('kubernetes.azure.com/') },
-  { title: /\bEKS\b/, command: /^\W*(?:aws eks|eksctl) /, runs: hasLabel('eks.amazonaws.com/') },
-  { title: /\bGKE\b/, command: /^\W*gcloud (?:\w+ )?container /, runs: hasLabel('cloud.google.com/') },
-  { title: titleFor('k3s'), runs: hasVersion('+k3s') },
-  { title: titleFor('RKE2'), runs: hasVersion('+rke2') },
-  // Nothing in an inventory proves kubeadm.
-  { title: titleFor('kubeadm'), runs: () => false },
-];
-
-export const platformNamed = (title: string): Platform | undefined => PLATFORMS.find((platform) => platform.title.test(title));
-
-const providerOf = (line: string): Platform | undefined => PLATFORMS.find(({ command }) => command?.test(line));
+export const runsPlatform = (inventory: Inventory, platform: Platform): boolean =>
+  platform.isManaged
+    ? inventory.nodes.some((node) => providerOf(node)?.provider === platform)
+    : (distributionOf(inventory) ?? platformOf(inventory)) === platform;
 
 /** The passages with disruptive commands for another provider than the wanted one, the cluster's, or else the first. */
 export function forOtherProviders(
@@ -46,9 +33,9 @@ export function forOtherProviders(
   const providersOf = ({ commands }: Passage): Platform[] =>
     joinContinued(commands)
       .filter(isDisruptiveLine)
-      .flatMap(({ text }) => providerOf(text) ?? []);
+      .flatMap(({ text }) => providerOfCommand(text) ?? []);
   const used = [...new Set(passages.flatMap(providersOf))];
-  const chosen = used.find(({ title }) => title.test(wanted?.toUpperCase() ?? '')) ?? used.find(({ runs }) => runs(inventory));
+  const chosen = used.find((one) => TITLES.get(one)!.test(wanted?.toUpperCase() ?? '')) ?? used.find((one) => runsPlatform(inventory, one));
   const isForOther = (passage: Passage): boolean => providersOf(passage).length > 0 && !providersOf(passage).includes(chosen ?? used[0]!);
   return { others: passages.filter(isForOther), isByChoice: chosen !== undefined };
 }

@@ -1,13 +1,14 @@
 /** An upgrade of `<node-pool>` is carried out for each pool of the cluster. */
 import { type Inventory, labelOf, type Node } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
+import { regexWith } from '../../model/regex.js';
+import { fromPlatforms } from '../../platforms/names.js';
 import { POOL_TRAITS, poolLabelsOf } from '../../platforms/rollouts.js';
 
 export const isPoolName = (name: string): boolean =>
   /^(?:(?:YOUR|MY|MANAGED|WORKER|TARGET)_)?(?:(?:NODE_?|AGENT_?)?POOL|NODE_?GROUP|NG)(?:_?NAME)?$/.test(name);
 
-const UPGRADES_POOL =
-  /\b(?:update-nodegroup-version|eksctl upgrade nodegroup|aks nodepool upgrade|container (?:clusters|node-pools) upgrade)\b.*/g;
+const UPGRADES_POOL = regexWith('g')`\b${fromPlatforms(({ poolUpgradeCommand }) => poolUpgradeCommand)}\b.*`;
 
 /** The commands that upgrade a pool, each on one line. */
 export const poolUpgradesIn = (commands: string): string[] => commands.replaceAll(/\\\s*\n/g, ' ').match(UPGRADES_POOL) ?? [];

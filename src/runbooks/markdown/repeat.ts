@@ -1,4 +1,5 @@
 /** "Repeat steps 1-6 for cp-2, then cp-3." */
+import { KUBEADM_APPLY } from '../../platforms/kubeadm/commands.js';
 import { fromDrain } from './cycles.js';
 import { inEnglish } from './languages.js';
 import { applyLeadIn, frameOf, type Outline } from './outline.js';
@@ -66,7 +67,7 @@ export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sente
   const scoped = [
     ...new Set(body.flatMap(({ scope }) => (!scope || (scope.kind === 'any' && scope.nodes.length === 1) ? [] : scope.nodes))),
   ];
-  const applies = body.some(({ text }) => text.includes('kubeadm upgrade apply'));
+  const applies = body.some(({ text }) => text.includes(KUBEADM_APPLY));
   const implied = scoped.length === 0 && applies ? targetOf('first master', session.inventory)!.nodes : scoped;
   const done = named.length > 0 ? named : implied;
   const phrase = withoutPace(words.replace(RANGE, '')).replace(/\bnext\b/i, 'remaining');

@@ -13,7 +13,7 @@ import { HOST_WORD, namedTarget, nodeNamed, type Target } from './prose/targets.
 import { DISRUPTION } from './prose/vocabulary.js';
 import { remember, report, type Session } from './session.js';
 import { hasDisruptiveLine } from './transcript.js';
-import { asFurtherUpgrade, nextUpgradedNode, rememberUpgrade } from '../../platforms/kubeadm/markdown.js';
+import { asFurtherUpgrade, mentionsKubeadmUpgrade, nextUpgradedNode, rememberUpgrade } from '../../platforms/kubeadm/markdown.js';
 import { actionsOf, headOf, infer, nodesOfSteps } from './accounting/guesses.js';
 import { splitBefore } from './lists.js';
 import { keyOf } from './accounting/labels.js';
@@ -82,7 +82,7 @@ function runLoop(session: Session, instructions: readonly Instruction[], scope: 
   const nodes = kind === 'named' || isGiven(scope) ? scope.nodes : inOrder(scope.nodes, session.order);
   const iterations = withoutRepetitions(nodes.map((node) => runFor(session, instructions, scope, node)));
   const batch = scope.batch ?? (kind === 'all' ? nodes.length : 1);
-  if (instructions.some(({ text }) => text.includes('kubeadm upgrade'))) for (const node of nodes) session.upgraded.add(node);
+  if (instructions.some(mentionsKubeadmUpgrade)) for (const node of nodes) session.upgraded.add(node);
   if (nodes.length > 1) session.latest = undefined;
   session.login = undefined;
   const steps = inBatches(iterations, batch, at);

@@ -1,4 +1,6 @@
 /** The sentences of a paragraph, with their inline commands. */
+import { regex } from '../../model/regex.js';
+import { SETUP_TOOLS } from '../../platforms/names.js';
 import { isDirective } from '../directive.js';
 import { type Block, blank } from './blocks.js';
 import { withoutNumber } from './prose/vocabulary.js';
@@ -36,10 +38,12 @@ export const directiveIn = (source: Excerpt): Excerpt | undefined => matchesIn(s
 export const ignoredIn = (source: Excerpt): Excerpt[] => [...matchesIn(source, COMMENT), ...matchesIn(source, STRUCK)];
 export const withoutComments = (text: string): string => text.replaceAll(COMMENT, blank);
 
+const WITHOUT_OPERANDS = regex`^(?:kubectl \w+(?: -[fk])?|${SETUP_TOOLS} \w+(?: apply)?)$`;
+
 /** A program's name alone, or `kubectl drain` without a node, is a reference and not a command. */
 function isInlineCommand(text: string): boolean {
   if (!/\s/.test(text.trim())) return /^(?:reboot|poweroff|\.\/\S+\.sh)$/.test(text);
-  return (isCommand(text) || isUnknownDisruption(text)) && !/^(?:kubectl \w+(?: -[fk])?|kubeadm \w+(?: apply)?)$/.test(text);
+  return (isCommand(text) || isUnknownDisruption(text)) && !WITHOUT_OPERANDS.test(text);
 }
 
 export function sentenceOf(source: Excerpt, code = CODE): Sentence {

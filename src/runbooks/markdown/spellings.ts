@@ -1,10 +1,11 @@
 /** Brings the many ways to write a placeholder into the form `<name>`. */
 import type { Inventory } from '../../model/inventory.js';
+import { regex } from '../../model/regex.js';
+import { NODE_API_CLIENTS } from '../../platforms/names.js';
 import { nodeNamed } from './prose/targets.js';
 
 /** The text before an operand that can only be a node. */
-const NODE_OPERAND =
-  /(?:\b(?:(?:un)?cordon|drain|(?:delete|describe|get) nodes?)(?: --[\w-]+=\S+| --(?:force|ignore-daemonsets|delete-\w+-data))* +(?:nodes?\/)?|(?:\btalosctl\b.* -n|(?:\btalosctl\b.* |^\s*)--nodes)[ =])["']?$/;
+const NODE_OPERAND = regex`(?:\b(?:(?:un)?cordon|drain|(?:delete|describe|get) nodes?)(?: --[\w-]+=\S+| --(?:force|ignore-daemonsets|delete-\w+-data))* +(?:nodes?/)?|(?:\b${NODE_API_CLIENTS}\b.* -n|(?:\b${NODE_API_CLIENTS}\b.* |^\s*)--nodes)[ =])["']?$`;
 /** The text before a machine that is usually a node. */
 const HOST_OPERAND = /(?:\bssh |\bssh .*@|\b(?:task|just|make) .*\b(?:IP|NODE|HOST(?:NAME)?)=)["']?$/i;
 

@@ -1,4 +1,6 @@
 /** What stands around a sentence: the commands that it introduces, and the part of the document that it is in. */
+import { regex } from '../../model/regex.js';
+import { fromPlatforms } from '../../platforms/names.js';
 import type { Block } from './blocks.js';
 import type { Surroundings } from './intent.js';
 import type { Frame } from './outline.js';
@@ -65,9 +67,7 @@ function detailsOf(block: Block, inventory: Inventory): string {
 /** Such a command is either simulated or reported, so that a description of it adds nothing. */
 export const runsProcedure = (line: Excerpt): boolean =>
   /^[^#]*\bansible-playbook /.test(line.text) || (/^[^#]*\.sh\b|^\W*(?:make|just|task) /.test(line.text) && isDisruptiveLine(line));
-/** Drains, restarts or reboots as a part of its work. */
-const DOES_SEVERAL_STEPS =
-  /\btalosctl\b.{0,300}\s(?:upgrade|shutdown)|\bget\.(?:k3s|rke2)\.io|\b(?:eksctl|az|gcloud|kops) .{0,100}(?:upgrade|rolling-update)|\bupdate-nodegroup-version/;
+const DOES_SEVERAL_STEPS = regex`\b${fromPlatforms(({ rolloutCommand }) => rolloutCommand)}`;
 
 export interface Survey {
   /** All commands outside rollback sections. */

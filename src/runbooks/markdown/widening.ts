@@ -1,11 +1,14 @@
 /** Steps that are written for one node, where the document means several. */
+import { regex } from '../../model/regex.js';
+import { INSTALLER_HOST } from '../../platforms/k3s/platform.js';
+import { withoutKubeadmUpgrades } from '../../platforms/kubeadm/markdown.js';
 import { restoresNode } from './cycles.js';
 import { hasNodePlaceholder } from './placeholders.js';
 import { type Instruction, nodesIn, runsOf, type Scope } from './schedule.js';
 import type { Session } from './session.js';
 import { textOf } from './transcript.js';
 
-export const UPGRADE = /(?<![\w-])upgrade(?![\w-])|upgrade-node\b|\bget\.(?:k3s|rke2)\.io\b/;
+export const UPGRADE = regex`(?<![\w-])upgrade(?![\w-])|upgrade-node\b|${INSTALLER_HOST}`;
 
 function widened(session: Session, group: readonly Instruction[], hasOwnSteps: (node: string, scope: Scope) => boolean): Scope | undefined {
   const { scope } = group[0]!;
@@ -17,9 +20,7 @@ function widened(session: Session, group: readonly Instruction[], hasOwnSteps: (
   if (others.length === 0 || named.length > 1 || others.some((node) => hasOwnSteps(node, scope))) return undefined;
   // An upgrade of "the control plane" is one of all its nodes. With kubeadm, their steps differ.
   if (scope.peers)
-    return named.length === 0 && UPGRADE.test(commands.replaceAll(/kubeadm upgrade \w+/g, ''))
-      ? { ...scope, nodes, kind: 'plural' }
-      : undefined;
+    return named.length === 0 && UPGRADE.test(withoutKubeadmUpgrades(commands)) ? { ...scope, nodes, kind: 'plural' } : undefined;
   const isForAll = scope.kind === 'named' || (scope.kind === 'plural' && UPGRADE.test(commands));
   return named.length === 1 && isForAll ? { ...scope, kind: 'each' } : undefined;
 }

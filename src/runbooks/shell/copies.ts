@@ -1,4 +1,5 @@
 /** Follows files that a script copies or writes, so that a script which it then runs on a node can be read. */
+import { savedInstaller } from '../../platforms/k3s/installer.js';
 import { baseName } from '../../source/paths.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import { parseArguments } from '../commands/flags.js';
@@ -6,10 +7,6 @@ import { findFile, pathIn, readFile } from './script.js';
 import { type State, UNKNOWN_OUTPUT } from './state.js';
 
 const withoutHost = (path: string): string => path.replace(/^[^/:]*:(?:~(?:\/|$))?/, '');
-
-/** An installer of k3s or RKE2 that is saved first does the same as one that is piped into a shell. Undefined for any other URL. */
-export const savedInstaller = (url: string): string | undefined =>
-  /^https:\/\/get\.(?:k3s|rke2)\.io\/?$/.test(url) ? `#!/bin/sh\ncurl -sfL ${url} | sh -s - "$@"` : undefined;
 
 function rememberInstaller(state: State, words: readonly string[]): void {
   const script = words.map(savedInstaller).find(Boolean);

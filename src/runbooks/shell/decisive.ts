@@ -1,12 +1,15 @@
 /** Distinguishes the values that decide what a command disrupts from others, such as a resource group or an image. */
 import type { Inventory } from '../../model/inventory.js';
+import { regex, regexWith } from '../../model/regex.js';
+import { fromPlatforms } from '../../platforms/names.js';
 import { formatCommand, hasUnknown, replaceUnknown, type SimpleCommand, unknownNames, unknownValue } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
 import { traitsOf } from '../commands/programs.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
 
-/** Options of talosctl, whose effect lists them all. */
-const IRRELEVANT = /^(?:image|from|talosconfig|endpoints|context|cluster|timeout|wait-timeout)$/;
+const CONFIG_OPTIONS = fromPlatforms(({ commands }) => commands?.nodeApi?.configOption);
+/** Options of a node API's client, whose effect lists them all. */
+const IRRELEVANT = regex`^(?:image|from|${CONFIG_OPTIONS}|endpoints|context|cluster|timeout|wait-timeout)$`;
 
 /** The parts of a recognized command that select its targets and actions. An unknown version is reported with the plan. */
 export function decisiveValues(command: SimpleCommand): string {
@@ -39,8 +42,9 @@ export function missesAllWorkloads({ words }: SimpleCommand, inventory: Inventor
 }
 
 /** Options that say where the cluster is, and not what happens to it. */
-const ACCOUNT =
-  /(?<= )(?:-g|--(?:resource-group|cluster(?:-name)?|region|zone|location|project|profile|subscription|kubeconfig|context|talosconfig))[ =]\S+/g;
+const ACCOUNT = regexWith(
+  'g',
+)`(?<= )(?:-g|--(?:resource-group|cluster(?:-name)?|region|zone|location|project|profile|subscription|kubeconfig|context|${CONFIG_OPTIONS}))[ =]\S+`;
 
 export const withoutAccount = (line: string): string =>
   traitsOf(line.split(' ', 1)[0]!).actsRemotely && hasUnknown(line.replaceAll(ACCOUNT, '')) ? line.replaceAll(ACCOUNT, '') : line;

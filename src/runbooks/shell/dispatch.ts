@@ -1,4 +1,5 @@
 /** Decides what an expanded command is: a function, a builtin, a wrapper, another script, a query or a program with effects. */
+import { PLATFORM_SHELL } from '../../generated/platforms/shell.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { hasSideEffect } from '../commands/call.js';
 import { hostChangeOf } from '../commands/host-changes.js';
@@ -25,7 +26,6 @@ import { folderInRepository, pathIn, relativeTo, repositoryRoot } from './script
 import { withUsualName } from './spellings.js';
 import { print, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { addSteps } from './steps.js';
-import { withContextNodes } from '../../platforms/talos/shell.js';
 import { timerFor } from './timers.js';
 import { TOOLS } from './tools.js';
 import { givenOutput } from './unknowns.js';
@@ -141,5 +141,7 @@ export function dispatch(state: State, called: SimpleCommand, findsFunctions = t
   if (command.writes.length > 0) return runProgram(state, command);
   if (program === 'git' && args.slice(-2).join(' ') === 'rev-parse --show-toplevel') return print(state, `${repositoryRoot(state)}\n`);
   const builtin = hostChangeOf(program, args) ? undefined : program === 'date' ? date : lookUp(BUILTINS, program);
-  return builtin ? builtin(state, args) : runExternal(state, program, withoutAliases(state, program, withContextNodes(state, command)));
+  if (builtin) return builtin(state, args);
+  const completed = PLATFORM_SHELL.reduce((current, complete) => complete(state, current), command);
+  return runExternal(state, program, withoutAliases(state, program, completed));
 }

@@ -1,4 +1,7 @@
 /** Scripts that serve several roles or distributions try what a node has. */
+import { regexWith } from '../../model/regex.js';
+import { NODE_PROGRAMS, platformsWith, SETUP_TOOLS } from '../../platforms/names.js';
+import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import { distributionUnitOf, type NodeRole, roleOf, runsUnit } from '../cluster/roles.js';
 import { parseArguments } from '../commands/flags.js';
@@ -16,11 +19,13 @@ export function triesOtherUnit(state: State, { words: [program, ...args] }: Simp
   return new RegExp(`${verb} ${distributionUnitOf(role)}(?![\\w-])`).test(state.script.text);
 }
 
-const DISTRIBUTION_CHECK = /(?:command -v|which) (k3s|rke2|k0s|kubeadm)\b/g;
+/** A distribution that leaves no sign on its nodes may be there unnoticed. */
+const DETECTABLE = [...SETUP_TOOLS, ...platformsWith(({ services, signs }) => services && signs)];
+const DISTRIBUTION_CHECK = regexWith('g')`(?:command -v|which) (${NODE_PROGRAMS})\b`;
 
 /** Whether a script that tells distributions apart by their programs looks for one that the node does not have. */
 export function lacksDistribution(state: State, program: string): boolean {
-  const role = /^(?:k3s|rke2|k0s|kubeadm)$/.test(program) ? roleOfHost(state) : undefined;
-  const own = role?.distribution ?? 'kubeadm';
+  const role = DETECTABLE.includes(program) ? roleOfHost(state) : undefined;
+  const own = role?.distribution?.name ?? DEFAULT_PLATFORM.setupTool;
   return role !== undefined && own !== program && [...state.script.text.matchAll(DISTRIBUTION_CHECK)].some(([, name]) => name === own);
 }

@@ -1,4 +1,6 @@
 /** Adds the steps of a program call to the plan. */
+import { regex } from '../../model/regex.js';
+import { NODE_PROGRAMS } from '../../platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { findNode } from '../../model/inventory.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
@@ -27,7 +29,7 @@ const NOTIFIES =
 const succeeds = (program: string): boolean => Boolean(traitsOf(program).managesPackages ?? traitsOf(program).succeeds);
 
 /** A host on which a command mentions these is probably a node under another name. */
-const NODE_SOFTWARE = /kubelet|kubeadm|containerd|k3s|rke2|\/etc\/kubernetes/;
+const NODE_SOFTWARE = regex`kubelet|containerd|${NODE_PROGRAMS}|/etc/kubernetes`;
 /** Logging functions from a library that is not available. */
 const LOGS =
   /^(?:(?:log|print|echo)[_:]*)?(?:log|info|warn|warning|err|error|debug|success|ok|msg|note|step|header|confirm)$|^(?:log|print|echo)_\w+$/;

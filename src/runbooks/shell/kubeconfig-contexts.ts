@@ -1,4 +1,6 @@
 /** Every step is simulated on one cluster, so a script that goes on to another kubeconfig, context or cluster is reported. */
+import { regex } from '../../model/regex.js';
+import { fromPlatforms, PLATFORM_FOLDERS } from '../../platforms/names.js';
 import { hasUnknown, type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { traitsOf } from '../commands/programs.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
@@ -37,8 +39,9 @@ export function noteContext(state: State, command: SimpleCommand, hasActed: () =
 }
 
 const DEFAULT_FILE = '~/.kube/config';
-/** The files in which kubeadm, k3s, RKE2, k0s and MicroK8s keep the credentials for a node's own cluster. */
-const NODE_FILE = /^\/(?:etc\/kubernetes|etc\/rancher|var\/lib\/(?:rancher|k0s)|var\/snap\/microk8s)\//;
+/** The files in which a node keeps the credentials for its own cluster. */
+const NODE_FILE = regex`^(?:/etc/kubernetes|${PLATFORM_FOLDERS})/`;
+const PROVIDER_COMMAND = regex`^${fromPlatforms(({ clusterCommand }) => clusterCommand)}`;
 
 /** Call it for commands that change the cluster. Whatever runs on a node, or uses a node's own file, stays in that node's cluster. */
 export function noteKubeconfig(state: State, { words: [program = '', ...args] }: SimpleCommand, hasActed: () => boolean): void {
@@ -57,7 +60,7 @@ export function noteKubeconfig(state: State, { words: [program = '', ...args] }:
 /** The cluster that a provider's command names. */
 function clusterOf({ words }: SimpleCommand): string | undefined {
   const line = words.join(' ');
-  if (!/^(?:az aks|aws .*\beks|eksctl|gcloud .*\bcontainer) /.test(line)) return undefined;
+  if (!PROVIDER_COMMAND.test(line)) return undefined;
   const isAboutPool = /\bnode-?(?:pool|group)s?\b(?<!--\S*)/.test(line);
   const own = isAboutPool ? undefined : / (?:--name|-n|clusters (?:upgrade|resize))[ =]([^\s-]\S*)/.exec(line)?.[1];
   return /--cluster(?:-name)?[ =](\S+)/.exec(line)?.[1] ?? own;

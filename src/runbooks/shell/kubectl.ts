@@ -1,4 +1,5 @@
 /** kubectl commands whose meaning depends on what the script has done so far. */
+import { PLAN_GROUP } from '../../platforms/system-upgrade-controller/platform.js';
 import { baseName } from '../../source/paths.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import type { SimpleCommand } from '../../source/shell.js';
@@ -83,7 +84,7 @@ export function applyUpgradePlans(state: State, program: string, args: readonly 
   const options = parseArguments(args, 'f= filename= n= namespace= context= kubeconfig= *');
   const paths = options.all('f', 'filename');
   const text = paths.length !== 1 || options.has('dry-run') ? undefined : paths[0] === '-' ? state.stdin : readFile(state, paths[0]!);
-  if (!text?.includes('upgrade.cattle.io/') || OTHER_KIND.test(text)) return false;
+  if (!text?.includes(`${PLAN_GROUP}/`) || OTHER_KIND.test(text)) return false;
   spender(state)(text.length / 20);
   const { steps, caveats } = upgradePlanSteps(text, inventory);
   if (steps.length === 0) return false;

@@ -1,4 +1,7 @@
 /** Finds out why a command cannot be simulated as it stands. */
+import { regex } from '../../model/regex.js';
+import { KUBEADM_NODE } from '../../platforms/kubeadm/commands.js';
+import { NODE_API_CLIENTS } from '../../platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { formatCommand, hasUnknown, showUnknown, type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
@@ -38,7 +41,7 @@ function takesLocalIds(command: SimpleCommand): boolean {
   return !actsOnHost && !changesFiles && parseCommand(formatCommand(command)).calls.every((call) => call.staysOnHost);
 }
 
-const NAMES_NODE = /\b(?:drain|(?:un)?cordon|delete nodes?|talosctl|instances?|vm|qm|virsh)\b/;
+const NAMES_NODE = regex`\b(?:drain|(?:un)?cordon|delete nodes?|${NODE_API_CLIENTS}|instances?|vm|qm|virsh)\b`;
 
 /** Why the steps of a command cannot be simulated, and what to do about it. */
 export function missingInput(
@@ -71,7 +74,7 @@ export function missingInput(
     return ['the input of this command looks disruptive', variableAdvice(state, '')];
   if (state.hosts || state.session.interactive || !documents.some(({ action }) => action === 'run')) return undefined;
   const needsHost =
-    inputs.startsWith('kubeadm upgrade node') ||
+    inputs.startsWith(KUBEADM_NODE) ||
     !isSameStep(
       documents,
       commandSteps(command, { hosts: SOME_HOST, text: commandText(state, command), inventory: state.session.context.inventory }),

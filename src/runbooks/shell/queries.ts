@@ -1,4 +1,6 @@
 /** Programs that only compute output. Loops repeat them with the same input, so their results are cached. */
+import { regex } from '../../model/regex.js';
+import { NAMES_WITH_UNITS, NODE_API_CLIENTS } from '../../platforms/names.js';
 import { hasUnknown, unknownValue } from '../../source/shell.js';
 import { UNIT_HEADING } from '../cluster/host.js';
 import { hasAllLabels } from '../cluster/objects.js';
@@ -29,10 +31,12 @@ function run(state: State, program: string, args: readonly string[], text: strin
   return output;
 }
 
+const UNIT_PATTERN = regex`^[\^ ]*${NAMES_WITH_UNITS}[\w\\.-]*$`;
+
 /** Whether a pattern finds only lines that are present in partial output of `kubectl describe` or `-o yaml`. */
 const searchesKnownLines = (pattern: string, input = ''): boolean =>
   /^(?:[\w.\\/-]*(?:control-plane|master)(?:\\?\||$))+$/.test(pattern.slice(0, 200)) ||
-  (input.startsWith(UNIT_HEADING) && /^[\^ ]*(?:k3s|rke2)[\w\\.-]*$/.test(pattern)) ||
+  (input.startsWith(UNIT_HEADING) && UNIT_PATTERN.test(pattern)) ||
   (input.startsWith('Name:') && /InternalIP|\^Name:|Hostname:|Roles|Unschedulable:/i.test(pattern));
 
 function filter(state: State, program: string, args: readonly string[]): Output | undefined {
@@ -65,7 +69,7 @@ export function query(state: State, program: string, args: readonly string[]): O
     return output?.status === 1 && missesUnlisted(state, program, args) ? undefined : output;
   }
   const output = probe(program, args, viewOf(state), state.hosts?.[0]);
-  if (output && args.includes('get') && !args.some((arg) => /^(?:no|nodes?)(?:\/|$)/.test(arg)) && program !== 'talosctl')
+  if (output && args.includes('get') && !args.some((arg) => /^(?:no|nodes?)(?:\/|$)/.test(arg)) && !NODE_API_CLIENTS.includes(program))
     state.producer = WORKLOAD_LIST;
   return output;
 }

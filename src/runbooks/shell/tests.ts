@@ -3,7 +3,8 @@ import { hasUnknown, replaceUnknown, type Syntax, unknownValue } from '../../sou
 import { hostHasFile } from '../cluster/host.js';
 import { resolveHost } from '../hosts.js';
 import { attempt, compare, known, lookUp } from '../text/evaluation.js';
-import { escapeRegex, matchesShellGlob, regexFor } from '../text/patterns.js';
+import { matchesShellGlob, regexFor } from '../text/patterns.js';
+import { escapeRegex } from '../../model/regex.js';
 import { integerOf } from './arithmetic.js';
 import { expandPattern, expandText } from './expand.js';
 import { readFile } from './script.js';

@@ -1,3 +1,5 @@
+import { regex } from '../../model/regex.js';
+import { NODE_API_CLIENTS } from '../../platforms/names.js';
 import { hasUnknown, replaceUnknown, unknownValue } from '../../source/shell.js';
 import { markVariable } from '../secrets.js';
 import { inputName, listItems } from './input-names.js';
@@ -40,7 +42,7 @@ export function scalarOf(state: State, name: string): string | undefined {
   return typeof value === 'object' ? value.get('0') : value;
 }
 
-const PROGRAM = /^(KUBECTL|OC|TALOSCTL|SSH)(?:_BIN|_BINARY|_CMD|_COMMAND|_PATH)?$/;
+const PROGRAM = regex`^(KUBECTL|OC|${NODE_API_CLIENTS.map((name) => name.toUpperCase())}|SSH)(?:_BIN|_BINARY|_CMD|_COMMAND|_PATH)?$`;
 const OPTIONAL = /(?:^|_)(?:OPTS?|OPTIONS|ARGS|FLAGS|SUDO|DRY_?RUN|DEBUG|VERBOSE|TRACE)$/i;
 
 /** A variable that is not set is empty if it is the script's own, and unknown if it comes from the environment. */

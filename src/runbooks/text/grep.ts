@@ -1,10 +1,12 @@
+import { OS_NAMES } from '../../platforms/names.js';
 import { type Filter, giveUp, joinLines, splitLines, knownArguments, expressionsOf } from './evaluation.js';
 import { UNKNOWN_FIELD } from './fields.js';
-import { escapeRegex, fromBasic, regexFor } from './patterns.js';
+import { fromBasic, regexFor } from './patterns.js';
+import { escapeRegex, regexWith } from '../../model/regex.js';
 
 /** What a table of nodes may show in a cell that is unknown. */
 const VERSION = /v\d+\\?\.\d|(?<![\d.])1\\?\.\d\d(?!\d)/;
-const NODE_INFO = /ubuntu|debian|talos|flatcar|coreos|linux|containerd|docker|cri-o/i;
+const NODE_INFO = regexWith('i')`ubuntu|debian|${OS_NAMES}|flatcar|coreos|linux|containerd|docker|cri-o`;
 
 /** The matching lines and those around them. `--` separates groups. */
 function withContext(lines: readonly string[], hits: readonly number[], before: number, after: number): string[] {

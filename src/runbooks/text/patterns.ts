@@ -1,4 +1,5 @@
 /** Globs and regular expressions from a runbook. One that could backtrack for long is not evaluated. */
+import { escapeRegex } from '../../model/regex.js';
 import { giveUp, known, lookUp, type Spend } from './evaluation.js';
 
 const MAX_BACKTRACKING = 20_000_000;
@@ -14,7 +15,6 @@ const CLASSES = {
   lower: 'a-z',
 };
 
-export const escapeRegex = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 export const escapeGlob = (text: string): string => text.replaceAll(/[\\*?[\]()]/g, '\\$&');
 
 /** Converts a POSIX basic regular expression to an extended one. */

@@ -1,6 +1,7 @@
 /** The commands `s`, `d`, `p`, `h`, `H`, `g`, `a`, `i` and `c` of sed, with addresses. */
 import { type Filter, giveUp, joinLines, type Spend, splitLines, unescape, knownArguments, expressionsOf } from './evaluation.js';
-import { escapeRegex, fromBasic, regexFor } from './patterns.js';
+import { fromBasic, regexFor } from './patterns.js';
+import { escapeRegex } from '../../model/regex.js';
 
 interface Line {
   text: string | undefined;

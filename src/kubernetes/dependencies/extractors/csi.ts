@@ -4,6 +4,7 @@ import type { Inventory, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { qualifiedName, type ResourceRequest, resourcesOf } from '../../../model/resource.js';
 import { textAt } from '../../../model/values.js';
+import { isSystemNamespace } from '../../../platforms/detect.js';
 import { claimOf } from '../../host-directories.js';
 import { runsImage } from '../../pod-templates.js';
 import type { Edge } from '../edge.js';
@@ -14,11 +15,11 @@ const driverOf = (volume: unknown): string => textAt(volume, 'spec.csi.driver') 
 export const CSI_VOLUMES: ResourceRequest = { group: '', kind: 'PersistentVolume', paths: [], when: (volume) => driverOf(volume) !== '' };
 
 const ATTACHER = /csi-attacher|external-attacher/;
-const GENERIC_LABEL = /^(?:csi|driver|rook-ceph|openshift-storage)$/;
+const GENERIC_LABEL = /^(?:csi|driver|rook-ceph)$/;
 
 /** No field links a driver to its controller. Its first specific label does, such as `ebs` in `ebs.csi.aws.com`. */
 function serves(controller: Workload, driver: string): boolean {
-  const word = driver.split('.').find((label) => !GENERIC_LABEL.test(label));
+  const word = driver.split('.').find((label) => !GENERIC_LABEL.test(label) && !isSystemNamespace(label));
   return !!word && [qualifiedName(controller), ...(controller.images ?? [])].some((text) => text.includes(word));
 }
 

@@ -1,5 +1,5 @@
 /** Built-in models of well-known Galaxy roles and playbooks, for projects that do not have them installed. */
-import { baseName } from '../../../source/paths.js';
+import { PLATFORM_GALAXY } from '../../../generated/platforms/galaxy.js';
 import type { FileSpan } from '../../runbook.js';
 import type { Located } from '../documents.js';
 import { render } from '../jinja/evaluate.js';
@@ -7,13 +7,9 @@ import { containsUnknown, listOf, type Mapping, own } from '../jinja/values.js';
 import type { Role } from '../roles.js';
 import { report, type Run, type Scope, targetOf } from '../state.js';
 import { environmentOf, unknownConditions } from '../variables.js';
-import { K3S_PLAYBOOKS, K3S_ROLES } from '../../../platforms/k3s/galaxy.js';
-import { KUBESPRAY_CHECKS, KUBESPRAY_REMOVE, KUBESPRAY_UPGRADE } from '../../../platforms/kubespray/galaxy.js';
-import { LABLABS_RKE2 } from '../../../platforms/rke2/galaxy.js';
 import type { PlaybookModel, RoleModel } from './model.js';
-import { XANMANNING_K3S } from '../../../platforms/k3s/xanmanning.js';
 
-const ROLES: Readonly<Record<string, RoleModel>> = { ...K3S_ROLES, 'xanmanning.k3s': XANMANNING_K3S, 'lablabs.rke2': LABLABS_RKE2 };
+const ROLES: Readonly<Record<string, RoleModel>> = Object.assign({}, ...PLATFORM_GALAXY.map(({ roles }) => roles));
 /** Starts the folder of a modelled role, which no repository has. */
 const FOLDER = '<galaxy>/';
 
@@ -49,15 +45,8 @@ export function modelledRole(name: string, outer: Scope, at: FileSpan): Role | u
   return { folder, scope, tasks: [locatedAt([...model.tasks, ...rolling], at)], identity: undefined };
 }
 
-/** By its name in a collection, or by its path in a submodule. */
-function playbookModel(path: string): PlaybookModel | undefined {
-  const name = path.replace(/\.ya?ml$/, '');
-  const [, kubespray] = /(?:^|\/)(?:kubernetes_sigs\.kubespray\.|kubespray[\w.-]*\/(?:playbooks\/)?)([\w-]+)$/.exec(name) ?? [];
-  if (/^upgrade[-_]cluster$/.test(kubespray ?? '')) return KUBESPRAY_UPGRADE;
-  if (/^remove[-_]node$/.test(kubespray ?? '')) return KUBESPRAY_REMOVE;
-  if (/^(?:boilerplate|ansible_version|(?:internal_)?facts)$/.test(kubespray ?? '')) return KUBESPRAY_CHECKS;
-  return own(K3S_PLAYBOOKS, baseName(name.replace(/k3s-ansible\/playbooks?\//, 'k3s.orchestration.')));
-}
+const playbookModel = (path: string): PlaybookModel | undefined =>
+  PLATFORM_GALAXY.map(({ playbook }) => playbook?.(path.replace(/\.ya?ml$/, ''))).find(Boolean);
 
 export const isModelledPlaybook = (path: string): boolean => playbookModel(path) !== undefined;
 

@@ -19,9 +19,13 @@ export interface PlaybookModel {
   readonly plays: readonly Mapping[];
 }
 
-export const service = (name: string, state: string): Mapping => ({ service: { name, state } });
+/** What a platform's `galaxy.ts` exports. */
+export interface GalaxyModels {
+  readonly roles?: Readonly<Record<string, RoleModel>>;
+  /** By its name in a collection, or by its path in a submodule, without the extension. */
+  readonly playbook?: (name: string) => PlaybookModel | undefined;
+  /** Groups that its roles expect, other than the conventional ones. */
+  readonly groups?: readonly string[];
+}
 
-/** Replaces the k3s binary, and leaves the service alone. */
-export const installK3s = (version: string): Mapping => ({
-  shell: `curl -sfL https://get.k3s.io | INSTALL_K3S_SKIP_START=true INSTALL_K3S_VERSION={{ ${version} }} sh -`,
-});
+export const service = (name: string, state: string): Mapping => ({ service: { name, state } });

@@ -1,25 +1,29 @@
-/** Follows the binary of the kubelet, k3s or RKE2 from its download to the place where it is installed. */
+/** Follows the binary of the kubelet or a distribution from its download to the place where it is installed. */
+import { regex } from '../../../model/regex.js';
+import { BUILD_SUFFIX, INSTALLED_BINARY, replaceBinary } from '../../../platforms/k3s/ansible.js';
 import { baseName } from '../../../source/paths.js';
 import { simpleCommands } from '../../../source/shell.js';
 import type { RunbookStep } from '../../runbook.js';
 import type { Call } from './call.js';
 import { runEquivalent } from './shell.js';
 
+const BINARY = regex`bin/(kubelet|${INSTALLED_BINARY})$`;
+const VERSION = regex`(?<![\d.])1\.\d+\.\d+${BUILD_SUFFIX}?`;
+
 /** A download or copy to `path`. The version is in the address that the file first came from. */
 export function placeFile(call: Call, path: string, source: string): readonly RunbookStep[] {
   const [host, local] = [call.run.host(call.node === undefined ? 'localhost' : call.host), call.run.host('localhost')];
   const origin = host.origins.get(source) ?? local.origins.get(source) ?? source;
-  const [, binary] = /bin\/(kubelet|k3s|rke2)$/.exec(path) ?? [];
+  const [, binary] = BINARY.exec(path) ?? [];
   if (!binary && origin.includes('://')) host.origins.set(path, origin);
-  const [version] = /(?<![\d.])1\.\d+\.\d+(?:\+(?:k3s|rke2r)\d+)?/.exec(origin.replace('%2B', '+')) ?? [];
+  const [version] = VERSION.exec(origin.replace('%2B', '+')) ?? [];
   const isRelease = version !== undefined || (binary !== 'kubelet' && origin.includes('/releases/'));
   // Playbooks have one download for each architecture.
   const key = `${binary}@${version}`;
   if (!binary || !isRelease || call.node === undefined || host.binary === key) return [];
   host.binary = key;
-  const settings = [binary === 'k3s' && 'INSTALL_K3S_SKIP_START=true', version && `INSTALL_${binary.toUpperCase()}_VERSION=v${version}`];
-  const installer = `curl -sfL https://get.${binary}.io | ${[...settings.filter(Boolean), 'sh -'].join(' ')}`;
-  const { steps } = runEquivalent(call, binary === 'kubelet' ? `apt-get install -y kubelet=${version}` : installer);
+  const command = binary === 'kubelet' ? `apt-get install -y kubelet=${version}` : replaceBinary(binary, version && `v${version}`);
+  const { steps } = runEquivalent(call, command);
   // A copy is quick, which matters if the service is stopped meanwhile.
   return source.includes('://') ? steps : steps.map((step) => ({ ...step, document: { ...step.document, duration: '1s' } }));
 }

@@ -1,8 +1,9 @@
 /** The command, shell, raw and script modules. */
+import { asInstaller, pipedInstaller } from '../../../platforms/k3s/ansible.js';
+import { withKubeadmVersion } from '../../../platforms/kubeadm/ansible.js';
 import { hasUnknown, simpleCommands } from '../../../source/shell.js';
 import { isTool } from '../../commands/programs.js';
 import { inParallel } from '../../groups.js';
-import { savedInstaller } from '../../shell/copies.js';
 import { runtimeOf } from '../facts.js';
 import { quote } from '../jinja/filters.js';
 import { isWhollyUnknown, textOf } from '../jinja/values.js';
@@ -17,30 +18,7 @@ import { applyWrittenManifest } from './manifests.js';
 import { impliedGates } from './polls.js';
 import { isKnownToExist, kubeletProbe, memberOf, programProbe, pythonProbe } from './probes.js';
 import { noteUnrecognized, runShell, variablesOf } from './shell.js';
-import { etcdVersionProbe, versionProbe, withKubeadmVersion } from './versions.js';
-
-const INSTALLER = /^(?:(?:ba)?sh )?\S*(?:install|k3s|rke2)[\w-]*\.sh\b|\bget\.(?:k3s|rke2)\.io\b[^=]*$/;
-
-/** The installers of k3s and RKE2 are often saved under another name, and get their settings from `environment`. */
-function installer(call: Call, text: string): string | undefined {
-  const [, path = ''] = /^(?:(?:ba)?sh )?(\S+)$/.exec(text) ?? [];
-  const saved = call.run.host(call.host).scripts.get(path);
-  const isSaved = saved !== undefined && ['k3s', 'rke2'].some((name) => saved === savedInstaller(`https://get.${name}.io`));
-  if (!(isSaved || INSTALLER.test(text)) || /uninstall|killall/.test(text)) return undefined;
-  const settings = [...variablesOf(call)].filter(([name]) =>
-    /^INSTALL_(?:K3S|RKE2)_(?:VERSION|CHANNEL|TYPE|SKIP_START|SKIP_ENABLE)$/.test(name),
-  );
-  const distribution =
-    settings[0]?.[0].split('_')[1]!.toLowerCase() ?? /(k3s|rke2)[-_]install\.sh|install[-_](k3s|rke2)\.sh/.exec(text)?.slice(1).join('');
-  return (
-    distribution &&
-    `curl -sfL https://get.${distribution}.io | ${settings.map(([name, value]) => `${name}=${quote(value)}`).join(' ')} sh -`
-  );
-}
-
-/** An installer that `uri` has fetched, as the input of a shell. */
-const pipedInstaller = (text: string, stdin: unknown): string | undefined =>
-  /^https:\/\/get\.(?:k3s|rke2)\.io\/?$/.test(textOf(stdin)) ? `curl -sfL ${textOf(stdin)} | ${text}` : undefined;
+import { etcdVersionProbe, versionProbe } from './versions.js';
 
 const pipelineOf = (text: string): string[] =>
   simpleCommands(text)
@@ -125,7 +103,9 @@ export function command(call: Call): Outcome {
   const installation = movedBinaries(call, text);
   const outcome = runShell(
     call,
-    installer(call, text) ?? pipedInstaller(text, stdin) ?? (stdin === undefined ? text : `{ ${text}\n} <<< ${quote(textOf(stdin))}`),
+    asInstaller(call, text, () => variablesOf(call)) ??
+      pipedInstaller(text, textOf(stdin)) ??
+      (stdin === undefined ? text : `{ ${text}\n} <<< ${quote(textOf(stdin))}`),
   );
   const lines = outcome.result?.['stdout_lines'] ?? nodeSelection(call.run, text, textOf(call.task.fields['register']));
   return {

@@ -3,7 +3,7 @@ import { baseName } from '../../../source/paths.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { readableText } from '../../edits/apply.js';
 import { type ConfigurationFile, configurationFile } from '../../edits/files.js';
-import { escapeRegex } from '../../text/patterns.js';
+import { escapeRegex } from '../../../model/regex.js';
 import { render } from '../jinja/evaluate.js';
 import { isYes, type Mapping, textOf } from '../jinja/values.js';
 import { findFiles } from '../search.js';

@@ -1,9 +1,11 @@
 /** Modules that change a host: reboots, services and files. */
+import { regexWith } from '../../../model/regex.js';
+import { savedInstaller } from '../../../platforms/k3s/installer.js';
+import { DISTRIBUTION_NAMES, UNIT_ALIASES } from '../../../platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, parseShell, unknownValue } from '../../../source/shell.js';
 import { inParallel } from '../../groups.js';
 import { isShellFile } from '../../shell/calls.js';
-import { savedInstaller } from '../../shell/copies.js';
 import { render } from '../jinja/evaluate.js';
 import { isUnknown, own, textOf } from '../jinja/values.js';
 import { findFiles } from '../search.js';
@@ -20,8 +22,9 @@ const LONGEST_IGNORED_DELAY = 60;
 const POWERS_OFF = /\b(?:poweroff|halt|shutdown +-[hHP])\b/;
 const VERBS = { restarted: 'restart', stopped: 'stop', started: 'start', reloaded: 'reload' };
 /** Units that a node, its network, its storage or the API depends on. */
-export const VITAL_UNIT =
-  /kube|k[038]s|rke2|etcd|containerd|cri-?o|docker|haproxy|nginx|envoy|keepalived|network|firewall|tables|calico|flannel|vswitch|wg-quick|iscsi|nfs|ceph|gluster|\.target$/i;
+export const VITAL_UNIT = regexWith(
+  'i',
+)`kube|k8s|${DISTRIBUTION_NAMES}|etcd|containerd|cri-?o|docker|haproxy|nginx|envoy|keepalived|network|firewall|tables|calico|flannel|vswitch|wg-quick|iscsi|nfs|ceph|gluster|\.target$`;
 
 /** The module returns when the host has booted and `test_command` succeeds. */
 export function reboot(call: Call): Outcome {
@@ -43,7 +46,7 @@ export function reboot(call: Call): Outcome {
 export function service(call: Call): Outcome {
   const { name, service: alias, unit: other, state } = call.args();
   const written = textOf(name ?? alias ?? other).replace(/\.service$/, '');
-  const unit = (hasUnknown(written) && distributionUnit(call, written)) || written.replace(/^k3s-node$/, 'k3s-agent');
+  const unit = (hasUnknown(written) && distributionUnit(call, written)) || (UNIT_ALIASES.get(written) ?? written);
   const isPowerTarget = /^(?:reboot|poweroff|halt)\.target$/.test(unit);
   if (isPowerTarget && state !== undefined) return runEquivalent(call, `systemctl ${unit.split('.')[0]}`);
   if (state === undefined || (state === 'started' && !call.run.stopped.has(`${call.node}/${unit}`))) return NOTHING;

@@ -1,21 +1,18 @@
 /** Manifests that a playbook applies, where they make a controller drain, upgrade or replace nodes. */
+import { AUTO_DEPLOYED } from '../../../platforms/k3s/platform.js';
+import { fromPlatforms, PLAN_GROUPS } from '../../../platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, showUnknown, simpleCommands } from '../../../source/shell.js';
 import { upgradePlanSteps } from '../../../platforms/system-upgrade-controller/inline-plans.js';
 import { stepOf } from '../../documents.js';
 import { render } from '../jinja/evaluate.js';
-import { textOf, wordSet } from '../jinja/values.js';
+import { textOf } from '../jinja/values.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
 import { adviceFor, type Call, type Outcome } from './call.js';
 
-const UPGRADE_PLAN = /upgrade\.cattle\.io\//;
 const KIND = /\bkind["']?: *["']?(\w+)/g;
-const CONTROLLED = wordSet(
-  `TalosUpgrade KubernetesUpgrade NodeMaintenance ClusterVersion MachineConfig MachineDeployment KubeadmControlPlane Machine`,
-);
-/** k3s and RKE2 apply the files in this folder (https://docs.k3s.io/installation/packaged-components). */
-const AUTO_DEPLOYED = /^\/var\/lib\/rancher\/(?:k3s|rke2)\/server\/manifests\//;
+const CONTROLLED = new Set([...fromPlatforms(({ controller }) => controller?.kinds), 'NodeMaintenance']);
 
 /**
  * The first kind in a manifest whose controller disrupts nodes. Other projects have a Plan too, and a definition of a kind does nothing.
@@ -23,7 +20,7 @@ const AUTO_DEPLOYED = /^\/var\/lib\/rancher\/(?:k3s|rke2)\/server\/manifests\//;
 function controlledKind(text: string): string | undefined {
   const kinds = [...text.matchAll(KIND)].map(([, kind]) => kind!);
   if (kinds.includes('CustomResourceDefinition')) return undefined;
-  return kinds.find((kind) => CONTROLLED.has(kind) || (kind === 'Plan' && /upgrade\.cattle\.io|k0sproject\.io/.test(text)));
+  return kinds.find((kind) => (kind === 'Plan' ? PLAN_GROUPS.some((group) => text.includes(group)) : CONTROLLED.has(kind)));
 }
 
 /** The text of a file of the repository, as `copy` or `template` would write it. */
@@ -42,7 +39,7 @@ export function applyManifest(call: Call, text: string): Outcome | undefined {
   run.context.spend(at, text.length / 20);
   const isVersionUnknown = /version["']?: *["']?v?\uFDD0/.test(text);
   const { inventory } = run.context;
-  const plans = inventory && UPGRADE_PLAN.test(text) && !isVersionUnknown ? upgradePlanSteps(showUnknown(text), inventory) : undefined;
+  const plans = inventory && !isVersionUnknown ? upgradePlanSteps(showUnknown(text), inventory) : undefined;
   for (const { severity, message, advice } of plans?.caveats ?? []) report(run, severity, at, message, advice);
   if (!plans?.steps.length)
     report(run, 'error', at, `this ${kind} may make a controller disrupt nodes, and is not simulated`, adviceFor(text));

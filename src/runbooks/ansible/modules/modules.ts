@@ -1,4 +1,6 @@
 /** The table of Ansible modules. */
+import { regex } from '../../../model/regex.js';
+import { PROVIDER_NAMES } from '../../../platforms/names.js';
 import { showUnknown } from '../../../source/shell.js';
 import { looksDisruptive } from '../../commands/steps.js';
 import { containsUnknown, isYes, own, textOf, wordSet } from '../jinja/values.js';
@@ -54,8 +56,7 @@ const PASSIVE = wordSet(`debug assert fail setup find slurp fetch getent set_sta
 /** In the name or the requested state of an unknown module. */
 const DISRUPTIVE = /reboot|restart|shutdown|power|stop|reset|drain|terminate|rollback|offline|failover|\boff\b|\bdown\b/i;
 /** Modules that manage machines, load balancers or releases. */
-const INFRASTRUCTURE =
-  /^(?:ec2|elb|autoscaling|eks|azure|gcp|vmware|proxmox(?!_snap|_backup)|virt|ovirt|hcloud|os_|server|ipmi|redfish|bigip|haproxy|terraform|helm|k8s|nmcli)/;
+const INFRASTRUCTURE = regex`^(?:ec2|elb|autoscaling|${PROVIDER_NAMES}|azure|gcp|vmware|proxmox(?!_snap|_backup)|virt|ovirt|hcloud|os_|server|ipmi|redfish|bigip|haproxy|terraform|helm|k8s|nmcli)`;
 
 export const isPassive = (module: string): boolean => PASSIVE.has(module) || (/_(?:facts|info)$/.test(module) && !own(MODULES, module));
 

@@ -1,5 +1,7 @@
 /** Playbooks often look up the node name of their host at run time, and then drain that node. */
 import { findNode, isControlPlane } from '../../../model/inventory.js';
+import { regex, regexWith } from '../../../model/regex.js';
+import { NODE_API_CLIENTS } from '../../../platforms/names.js';
 import { unknownNames } from '../../../source/shell.js';
 import { containsUnknown, isYes, textOf } from '../jinja/values.js';
 import { type HostState, report } from '../state.js';
@@ -7,9 +9,11 @@ import type { Task } from '../task.js';
 import { nodeOf } from '../variables.js';
 import { adviceFor, type Call } from './call.js';
 
-const NODE_OPERAND =
-  /(\b(?:(?:drain|cordon|uncordon)(?: +--[\w-]+(?:=\S+)?){0,9} +|nodes?[ /=]|talosctl [^\n]{0,200} -n +|talosctl -n +)['"]?)(\uFDD0\w+\uFDD1)(?=['"]?(?:[\s;]|$))/g;
+const NODE_OPERAND = regexWith(
+  'g',
+)`(\b(?:(?:drain|cordon|uncordon)(?: +--[\w-]+(?:=\S+)?){0,9} +|nodes?[ /=]|${NODE_API_CLIENTS} [^\n]{0,200} -n +|${NODE_API_CLIENTS} -n +)['"]?)(\uFDD0\w+\uFDD1)(?=['"]?(?:[\s;]|$))`;
 
+const NAMES_NODES = regex`\b(?:kubectl|oc|${NODE_API_CLIENTS})\b`;
 const ABOUT_HOST = /hostname|uname -n|ansible_(?:host|nodename|fqdn)\b|ipv4|ansible_ec2/;
 
 /** Whether a task uses the name or address of its host, or a variable that derives from them. */
@@ -18,10 +22,10 @@ export function identifiesHost({ args }: Task, { identities }: HostState): boole
   return ABOUT_HOST.test(text) || (text.match(/\w+/g) ?? []).some((name) => identities.has(name));
 }
 
-/** Replaces an unknown node name in a kubectl or talosctl command by the node of the play's host, where the task suggests that. */
+/** Replaces an unknown node name in a command by the node of the play's host, where the task suggests that. */
 export function withOwnNode(call: Call, text: string): string {
   const { run, scope, target, task, at } = call;
-  if (!containsUnknown(text) || !/\b(?:kubectl|oc|talosctl)\b/.test(text)) return text;
+  if (!containsUnknown(text) || !NAMES_NODES.test(text)) return text;
   const name = nodeOf(scope.batch, target.host);
   const node = run.context.inventory && findNode(run.context.inventory, name);
   if (!node || isYes(scope.keywords['run_once']) || containsUnknown(Object.values(target.loopVariables))) return text;

@@ -3,12 +3,13 @@ import { simpleCommands } from '../../../source/shell.js';
 import { gatesOf, onlyWaits } from '../../groups.js';
 import type { RunbookStep } from '../../runbook.js';
 import { type Call, gateSteps, holdsFor } from './call.js';
-import { asksOwnApiServer, ownApiServerGates } from './probes.js';
+import { asksOwnApiServer, LOCAL_KUBECONFIGS, ownApiServerGates } from './probes.js';
 import { variablesOf } from './shell.js';
 
-/** A server of k3s or RKE2 that polls its own API. After delegation, the answer says nothing about the host of the play. */
+/** A server that polls its own API. After delegation, the answer says nothing about the host of the play. */
 function pollsOwnApiServer(call: Call, text: string): boolean {
-  const isOwnConfiguration = /^\/etc\/rancher\/|^$/.test(variablesOf(call).get('KUBECONFIG') ?? '');
+  const file = variablesOf(call).get('KUBECONFIG');
+  const isOwnConfiguration = !file || LOCAL_KUBECONFIGS.some((folder) => file.startsWith(folder));
   return call.host === call.target.host && isOwnConfiguration && asksOwnApiServer(call, text);
 }
 

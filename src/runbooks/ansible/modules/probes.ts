@@ -1,5 +1,7 @@
 /** Installers check whether a host is already set up. For a node of the cluster, the answer is known. */
 import { findNode, type Node } from '../../../model/inventory.js';
+import { regex, regexWith } from '../../../model/regex.js';
+import { AGENT_UNITS, fromPlatforms, platformsWith, SERVER_UNITS } from '../../../platforms/names.js';
 import { simpleCommands, unknownNames } from '../../../source/shell.js';
 import { isTool } from '../../commands/programs.js';
 import type { RunbookStep } from '../../runbook.js';
@@ -14,19 +16,17 @@ export const memberOf = ({ run: { context, reset }, node }: Call): Node | undefi
 
 const roleAt = (call: Call): NodeRole | undefined => memberOf(call) && roleOf(call.run.context.inventory, call.node!);
 
+export const LOCAL_KUBECONFIGS = fromPlatforms(({ localKubeconfigFolder }) => localKubeconfigFolder);
 /** One request, to the server in the default or the distribution's kubeconfig. */
-const ASKS_API =
-  /^(?!.*(?:--server(?!=https:\/\/127\.0\.0\.1:)|--context| -s |--kubeconfig[ =](?!\/etc\/rancher\/)))(?:sudo )?(?:\S*k3s )?\S*kubectl (?:--kubeconfig[ =]\S+ )?get [^|;&\n]+$/;
+const ASKS_API = regex`^(?!.*(?:--server(?!=https://127\.0\.0\.1:)|--context| -s |--kubeconfig[ =](?!${LOCAL_KUBECONFIGS})))(?:sudo )?(?:\S*${platformsWith(({ kubectlSubcommands }) => kubectlSubcommands)} )?\S*kubectl (?:--kubeconfig[ =]\S+ )?get [^|;&\n]+$`;
 
-/**
- * The kubeconfig of a k3s or RKE2 server points at 127.0.0.1 (https://docs.rke2.io/cluster_access). Elsewhere any API server may answer.
- */
+/** Without a kubeconfig that points at its own host, any API server may answer. */
 export function asksOwnApiServer(call: Call, command: string): boolean {
   const role = roleAt(call);
-  return role?.isServer === true && distributionUnitOf(role) !== undefined && ASKS_API.test(command);
+  return role?.isServer === true && role.distribution?.localKubeconfigFolder !== undefined && ASKS_API.test(command);
 }
 
-/** The API server of a k3s or RKE2 server uses only its local etcd member, so an answer shows that the member has rejoined. */
+/** The API server of such a server uses only its local etcd member, so an answer shows that the member has rejoined. */
 export const ownApiServerGates = (call: Call, node: string): RunbookStep[] => [
   ...gateSteps(call, 'apiserver-ready', node),
   ...(call.run.context.inventory?.etcd?.topology === 'stacked' ? gateSteps(call, 'etcd-healthy') : []),
@@ -36,7 +36,7 @@ export const ownApiServerGates = (call: Call, node: string): RunbookStep[] => [
 export function distributionUnit(call: Call, written: string): string | undefined {
   const role = roleAt(call);
   const unit = role && distributionUnitOf(role);
-  const distribution = role?.distribution ?? '';
+  const distribution = role?.distribution?.name ?? '';
   const lines = call.run.context.files.read(call.at.file)?.split('\n') ?? [];
   const source = textOf([call.task.args, unknownNames(written), lines.filter((line) => /systemctl (?:list-unit|is-)/.test(line))]);
   if (!unit || !source.includes(distribution)) return undefined;
@@ -44,16 +44,15 @@ export function distributionUnit(call: Call, written: string): string | undefine
   return unit;
 }
 
+const UNIT_AS_VALUE = regexWith('g')`(?<![\w/.-])${[...SERVER_UNITS, ...AGENT_UNITS]}(?=(?:\.service)?['"]? *(?:[,\]}\n]|$|state=))`;
+
 /** Playbooks try the units of both servers and agents, or choose by an unknown condition. Only the one that the node runs has an effect. */
 export function isUnitOfOtherRole(call: Call, unit: string): boolean {
   const { run, scope, task, target, at } = call;
   const role = roleAt(call);
   const mayNotApply = target.assumptions.length > 0 || isYes(scope.keywords['ignore_errors']) || task.fields['failed_when'] === false;
   if (!mayNotApply || runsUnit(role, unit) !== false) return false;
-  const units =
-    run.context.files.read(at.file)?.match(/(?<![\w/.-])(?:k3s|rke2)(?:-agent|-server)?(?=(?:\.service)?['"]? *(?:[,\]}\n]|$|state=))/g) ??
-    [];
-  return units.some((other) => runsUnit(role, other) === true);
+  return (run.context.files.read(at.file)?.match(UNIT_AS_VALUE) ?? []).some((other) => runsUnit(role, other) === true);
 }
 
 /** For the `creates` of a command. Only kubeadm's files count: an upgrade may have removed a binary to install it again. */
@@ -71,7 +70,7 @@ export function stat(call: Call): Outcome {
 export const pythonProbe = (call: Call, command: string): Outcome | undefined =>
   /^(?:which|command -v) python3?$/.test(command) && memberOf(call) ? { steps: [], result: { rc: 0, failed: false } } : undefined;
 
-/** The kubelet of a node runs unless the playbook has stopped it. k3s, RKE2 and k0s have no such unit. */
+/** The kubelet of a node runs unless the playbook has stopped it. Distributions have no such unit. */
 export function kubeletProbe(call: Call, command: string): Outcome | undefined {
   const asks = /^(?:sudo )?systemctl is-active kubelet(?:\.service)?$/.test(command) && !('until' in call.task.fields);
   if (!asks || !isKnownToExist(call, '/etc/kubernetes/kubelet.conf') || call.run.stopped.has(`${call.node}/kubelet`)) return undefined;

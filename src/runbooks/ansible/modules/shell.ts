@@ -1,5 +1,9 @@
 /** Runs the command of a task, or the command that is equivalent to its module, in the shell interpreter. */
 import { clusterGateSettleTime } from '../../../addons/recovery.js';
+import { regex } from '../../../model/regex.js';
+import { withK3sDuration } from '../../../platforms/k3s/ansible.js';
+import { noteKubeadmCommand } from '../../../platforms/kubeadm/ansible.js';
+import { DISTRIBUTION_NAMES } from '../../../platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasTag } from '../../../model/effects.js';
 import { hasUnknown, parseShell, replaceUnknown, showUnknown, simpleCommands } from '../../../source/shell.js';
@@ -19,7 +23,6 @@ import { adviceFor, type Call, NOTHING, type Outcome, withNamedExpressions } fro
 import { reliableOutput } from './outputs.js';
 import { withOwnNode } from './own-node.js';
 import { isLastAttempt, withoutVersionFilters } from './retries.js';
-import { noteKubeadmPackage } from './versions.js';
 
 /** Package commands stay in the plan: rules judge them, and they decide which version a restart starts. */
 const NODE_PACKAGES =
@@ -30,6 +33,7 @@ const SCRIPT = /^(?:(?:ba)?sh )?\S+(?<!ctl)\.sh(?: |$)/;
 export const upgradesPackages = (command: string): boolean =>
   hasTag({ effects: parseCommand(command) }, 'upgrades-packages') ||
   simpleCommands(command).some(({ words }) => NODE_PACKAGES.test(words.join(' ').replace(/^sudo /, '')));
+const READS_ENVIRONMENT = regex`\$|${DISTRIBUTION_NAMES}|\.sh\b`;
 const CHECKED_BY_RULES = /\bsnapshot save\b|\bcerts renew\b/;
 
 /** It does not matter on which host such a command runs. */
@@ -92,16 +96,6 @@ function housekeeping(call: Call, step: RunbookStep): RunbookStep[] {
   return [];
 }
 
-/**
- * Replacing the k3s or RKE2 binary and restarting k3s each get our estimate for a restart. With the defaults for commands and upgrades,
- * a service that is stopped meanwhile would be down for ten minutes.
- */
-function withK3sDuration(step: RunbookStep): RunbookStep {
-  const { command, component } = step.document;
-  const isQuick = /INSTALL_K3S_SKIP_START=true|get\.rke2\.io/.test(textOf(command)) || textOf(component).startsWith('k3s');
-  return isQuick ? { ...step, document: { duration: { least: '5s', likely: '15s', most: '60s' }, ...step.document } } : step;
-}
-
 /** A health check that neither waits nor stops the play protects nothing. */
 const isIgnoredCheck = (call: Call, { document }: RunbookStep): boolean =>
   gatesOf(document).some((gate) => gate === 'etcd-healthy' || isRecoveryGate(gate)) &&
@@ -136,7 +130,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
     isolated: true,
     files: run.host(call.host).scripts,
     hosts: node === undefined || (hasUnknown(node) && onlyCallsApi(text)) ? undefined : [node],
-    variables: /\$|k3s|rke2|\.sh\b/.test(text) || run.host(call.host).scripts.size > 0 ? variablesOf(call) : undefined,
+    variables: READS_ENVIRONMENT.test(text) || run.host(call.host).scripts.size > 0 ? variablesOf(call) : undefined,
     polled,
     ...(('until' in task.fields || 'failed_when' in task.fields) && {
       until: (attempt) => isLastAttempt(call, toResult({ ...attempt, stdout: withoutUnknownColumns(attempt.stdout) })),
@@ -145,8 +139,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
   for (const { document } of leavesOf(output.steps))
     for (const name of document['action'] === 'restart' ? namedNodes(document) : [])
       run.stopped[document['operation'] === 'stop' ? 'add' : 'delete'](`${name}/${textOf(document['component'])}`);
-  noteKubeadmPackage(call, text);
-  if (node !== undefined && /\bkubeadm\s+reset\b/.test(text)) run.reset.add(node);
+  noteKubeadmCommand(call, text);
   const steps = output.steps.flatMap((step) => (isRelevant(call, step) ? withK3sDuration(step) : housekeeping(call, step)));
   // Notes on a command that left no step would only be noise.
   for (const note of run.shellProblems.splice(0)) if (note.severity !== 'info' || steps.length > 0) run.context.report(note);

@@ -1,8 +1,8 @@
 /** Modules that wait. */
+import { savedInstaller } from '../../../platforms/k3s/installer.js';
 import { showUnknown } from '../../../source/shell.js';
 import { inParallel } from '../../groups.js';
 import { resolveHost } from '../../hosts.js';
-import { savedInstaller } from '../../shell/copies.js';
 import { isLocalhost } from '../inventory.js';
 import { listOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';

@@ -1,3 +1,4 @@
+import { PLATFORM_PROGRAMS } from '../../../generated/platforms/programs.js';
 import { distributionDownload } from '../../../platforms/k3s/installer.js';
 import { baseName } from '../../../source/paths.js';
 import { parseArguments } from '../flags.js';
@@ -7,6 +8,7 @@ import { changesFiles } from './files.js';
 /** The options of curl(1) that send data or commands, save the response, or read more options from a file. */
 const SENDS_OR_WRITES = /^(?:-[\w#]*[XdFTOoKQ]|--(?:expand-)?(?:quote|request|data|form|upload|output|remote-name|json|config)\b)/;
 
+const QUERY_URLS = PLATFORM_PROGRAMS.flat().flatMap(({ queryUrls = [] }) => queryUrls);
 const ELASTICSEARCH_WAIT = /[?&]wait_for_status=/;
 
 /** A call whose only option with an effect is the file that it downloads to. */
@@ -22,8 +24,7 @@ export const curl: Program = (words) => {
   const discardsOutput = (index: number): boolean => /^(?:-[sSfkL]*o|--output)$/.test(words[index]!) && words[index + 1] === '/dev/null';
   const waits = words.some((word) => ELASTICSEARCH_WAIT.test(word));
   const hasEffect = words.some((word, index) => SENDS_OR_WRITES.test(word) && !discardsOutput(index));
-  // The Image Factory only returns the ID of the schematic that it is sent.
-  if (words.includes('https://factory.talos.dev/schematics')) return READ_ONLY;
+  if (words.some((word) => QUERY_URLS.includes(word))) return READ_ONLY;
   // A push to the Prometheus Pushgateway.
   if (words.some((word) => word.includes('/metrics/job/'))) return INERT;
   const reading = hasEffect ? download(words, 'o|output= O|remote-name s|silent S|show-error f|fail L|location k retry=') : READ_ONLY;

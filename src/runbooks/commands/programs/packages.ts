@@ -1,39 +1,16 @@
 /** Package managers. */
-import {
-  aliases,
-  always,
-  defineProgram,
-  described,
-  INERT,
-  type Program,
-  type Reading,
-  SLOW_INERT,
-  type Subcommand,
-  tagged,
-} from '../program.js';
+import { regex } from '../../../model/regex.js';
+import { KUBELET_PACKAGES, SETUP_TOOLS } from '../../../platforms/names.js';
+import { distributionPackage } from '../../../platforms/rke2/programs.js';
+import { aliases, always, defineProgram, described, INERT, type Program, SLOW_INERT, type Subcommand, tagged } from '../program.js';
 import { versionIn } from '../versions.js';
 
 /** Packages and units that upgrade a host on a schedule. */
 export const AUTOMATIC_UPGRADES = /^(?:apt-daily|unattended-upgrades|dnf-automatic|yum-cron)/;
 /** Packages that have no service. */
-const CLIENT_TOOL =
-  /^(?:kubeadm|kubectl)(?:$|[=-])|^(?:apt-transport-https|ca-certificates|cri-tools|curl|(?:dnf|yum)-utils|etcd-client|git|gnupg2?|gpg|htop|jq|software-properties-common|unzip|vim|wget)$/;
+const CLIENT_TOOL = regex`^(?:${SETUP_TOOLS}|kubectl)(?:$|[=-])|^(?:apt-transport-https|ca-certificates|cri-tools|curl|(?:dnf|yum)-utils|etcd-client|git|gnupg2?|gpg|htop|jq|software-properties-common|unzip|vim|wget)$`;
+const WITH_VERSION = regex`^${KUBELET_PACKAGES}[=-]\d`;
 const UPGRADES = described('upgrades packages and may restart their services', false);
-
-/** The RPMs of RKE2 do not restart its service (rancher/rke2-docs `docs/upgrades/manual.md`). */
-function distributionPackage(operands: readonly string[]): Reading | undefined {
-  if (!operands.some((name) => /^rke2-(?:server|agent)/.test(name)) || !operands.every((name) => name.startsWith('rke2-')))
-    return undefined;
-  const [version] = operands.flatMap((name) => versionIn(name.replace(/^rke2-[a-z]+-/, '')) ?? []);
-  return {
-    effect: {
-      kind: 'install',
-      version,
-      starts: false,
-      role: operands.some((name) => name.startsWith('rke2-server')) ? 'control-plane' : 'worker',
-    },
-  };
-}
 
 const install: Subcommand = {
   read({ operands }) {
@@ -54,7 +31,7 @@ const install: Subcommand = {
 const upgrade: Subcommand = {
   read: (args) =>
     distributionPackage(args.operands) ??
-    tagged(args.operands.some((name) => /^kube(?:let|adm)[=-]\d/.test(name)) ? install.read(args) : UPGRADES, {
+    tagged(args.operands.some((name) => WITH_VERSION.test(name)) ? install.read(args) : UPGRADES, {
       'upgrades-packages': true,
     }),
 };

@@ -1,5 +1,6 @@
 /** systemctl and service. Flags follow `systemctl --help`. */
 import { broadestComponent, SIMULATED_COMPONENTS } from '../../../platforms/components.js';
+import { UNIT_ALIASES } from '../../../platforms/names.js';
 import {
   defineProgram,
   described,
@@ -20,15 +21,7 @@ const AUXILIARY =
   /^(?:sshd?|crond?|rsyslog|systemd-journald|avahi-daemon|fail2ban|qemu-guest-agent|promtail|(?:prometheus-)?node[-_]exporter|packagekit)$/;
 /** Units that load their own rules when they start, and may flush all rules when they stop. */
 const FIREWALL = /^(?:firewalld|nftables|ip6?tables|ufw|netfilter-persistent)$/;
-/** Other names of the units of distributions. MicroK8s: https://microk8s.io/docs/configuring-services */
-const UNIT_NAMES: ReadonlyMap<string, string> = new Map([
-  ['k3s-node', 'k3s-agent'],
-  ['k3s*', 'k3s'],
-  ['rke2-*', 'rke2'],
-  ['snap.microk8s.daemon-kubelite', 'microk8s'],
-  ['snap.microk8s.daemon-containerd', 'containerd'],
-  ['docker.socket', 'docker'],
-]);
+const UNIT_NAMES: ReadonlyMap<string, string> = new Map([...UNIT_ALIASES, ['docker.socket', 'docker']]);
 
 function effectOn(operation: Operation, units: readonly string[]): Reading {
   // Starting a timer or an automatic upgrade may run anything.

@@ -1,9 +1,11 @@
 /** https://developer.hashicorp.com/terraform/cli/commands/apply. The configuration is not evaluated. */
+import { regexWith } from '../../../model/regex.js';
+import { PROVIDER_NAMES } from '../../../platforms/names.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { INERT, type Program, UNKNOWN } from '../program.js';
 import { versionIn } from '../versions.js';
 
-const CLUSTER_VERSION = /^(?:--?var=|TF_VAR_)?(?:\w+_)?(?:cluster|kubernetes|k8s|eks|aks|gke)_version=(.+)$/i;
+const CLUSTER_VERSION = regexWith('i')`^(?:--?var=|TF_VAR_)?(?:\w+_)?(?:cluster|kubernetes|k8s|${PROVIDER_NAMES})_version=(.+)$`;
 
 export const terraform: Program = (args, { environment }) => {
   if (!args.includes('apply')) return UNKNOWN;

@@ -4,6 +4,7 @@ import { findNode, type Inventory, isControlPlane } from '../../../model/invento
 import { type Place, placeOf } from '../../../model/place.js';
 import type { ActionStep, NodeTarget, Plan } from '../../../model/plan.js';
 import { targetMatchesNode } from '../../../model/targets.js';
+import { SERVER_ON_AGENT } from '../../../platforms/k3s/installer.js';
 import { hostStepOf } from '../idioms.js';
 import { significantCalls } from '../parse.js';
 import { soleEffect } from '../run-step.js';
@@ -38,13 +39,6 @@ const reachesWorker = (inventory: Inventory, target: NodeTarget): boolean =>
   inventory.nodes.some(
     (node) => !isControlPlane(node) && (target.names.some((name) => findNode(inventory, name) === node) || targetMatchesNode(target, node)),
   );
-
-const SERVER_ON_AGENT = {
-  key: 'k3s server on agent',
-  severity: 'warning',
-  message: 'without K3S_URL or "agent", the k3s installer sets up a server on this worker; it is simulated as an upgrade of the agent',
-  advice: 'repeat the variables and options of the original installation, such as K3S_URL and K3S_TOKEN',
-} as const;
 
 interface Installed {
   readonly version: string | undefined;

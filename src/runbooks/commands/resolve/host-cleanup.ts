@@ -1,6 +1,7 @@
 /** Steps on a host that has left the cluster. */
 import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
 import type { ActionStep, Gate } from '../../../model/plan.js';
+import { fromPlatforms } from '../../../platforms/names.js';
 import { soleEffect } from '../run-step.js';
 import { inferredEffects, INSTANT, simulatedAs } from './rewrite.js';
 
@@ -14,9 +15,14 @@ const isOfHost = (gate: Gate): boolean => typeof gate === 'string' && /^(?:host|
 export const resetsHost = (step: ActionStep): boolean =>
   ['reset-node', 'uninstall-node'].includes(soleEffect(inferredEffects(step))?.kind ?? '');
 
+/** Of the distributions that tell workers apart, the services that a worker may run. */
+const WORKER_SERVICES = fromPlatforms(({ services = {} }) =>
+  Object.values(services).includes('agents') ? Object.keys(services).filter((name) => services[name] !== 'servers') : [],
+);
+
 /** Whether a step only stops what makes its host a worker. */
 export const stopsWorker = ({ action, operation, component = '' }: ActionStep): boolean =>
-  action === 'restart' && operation === 'stop' && /^(?:kubelet|k3s|k3s-agent|rke2|rke2-agent|k0s|k0sworker|containerd)$/.test(component);
+  action === 'restart' && operation === 'stop' && ['kubelet', 'containerd', ...WORKER_SERVICES].includes(component);
 
 /** Whether a step changes nothing but its own host, so that it does not matter once Kubernetes is removed from that host. */
 export function isHostCleanup(step: ActionStep): boolean {

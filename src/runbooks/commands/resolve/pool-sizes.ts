@@ -5,7 +5,7 @@ import type { Inventory, Node } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { type ActionStep, actionsOf, type Caveat, type Plan } from '../../../model/plan.js';
 import type { NodeTemplate, RolloutSettings } from '../../../model/rollout.js';
-import { configuredPools } from '../../../platforms/eks/configured-groups.js';
+import { configuredPools, NO_CONFIGURATION } from '../../../platforms/eks/configured-groups.js';
 import { MANAGED_POOLS, poolLabelsOf, poolTraitsOf } from '../../../platforms/rollouts.js';
 import { selectNodes } from '../../../read/pools/groups.js';
 import { templateOfExistingPool, templateOfNewPool, zonesOf } from '../../../read/pools/templates.js';
@@ -19,13 +19,6 @@ const MAX_NAMES = 50;
 export const POOL_CREATION: Range = { least: 120_000, likely: 240_000, most: 900_000 };
 
 const POOL_LABELS = MANAGED_POOLS.flatMap(poolLabelsOf);
-
-const NO_CONFIGURATION: Caveat = {
-  key: 'eksctl configuration',
-  severity: 'warning',
-  message: 'the inputs have no ClusterConfig with a new node group, so the new nodes are assumed to suit every pod',
-  advice: 'add the configuration file to the inputs',
-};
 
 const chosenByPlatform = (pool: string, names: readonly string[], total: number): Caveat => ({
   key: `scale ${pool}`,

@@ -1,6 +1,8 @@
 import { hasTrait } from '../../../model/actions.js';
 import { callsOf, type CommandEffects } from '../../../model/effects.js';
 import { type ActionStep, actionsOf, type Plan } from '../../../model/plan.js';
+import { distributionOn } from '../../../platforms/components.js';
+import { platformOfService } from '../../../platforms/detect.js';
 import { soleEffect } from '../run-step.js';
 import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from './rewrite.js';
 
@@ -23,7 +25,8 @@ export const withManifests = (plan: Plan): Plan =>
 
 /** Our own estimate for `systemctl stop kubelet`. The default duration is that of a whole restart, during which the node would go NotReady. */
 const UNIT_STOP = { least: 1000, likely: 1000, most: 1000 };
-const SUPERVISORS: ReadonlySet<string | undefined> = new Set(['kubelet', 'rke2', 'rke2-server']);
+const supervisesPods = (component: string | undefined): boolean =>
+  component === 'kubelet' || (platformOfService(component)?.keepsStaticPods === true && distributionOn(component) !== 'agents');
 
 const stopsOneContainer = (step: ActionStep): boolean =>
   step.action === 'run' && step.affects?.components?.length === 1 && callsOf(step).some(({ effect }) => effect.kind === 'stop-containers');
@@ -35,7 +38,7 @@ export function withUnsupervisedPods(plan: Plan): Plan {
   const actions = actionsOf(plan.steps);
   const beforeStops = new Set(actions.filter((_, index) => index + 1 < actions.length && stopsOneContainer(actions[index + 1]!)));
   return rewriteActions(plan, (step, batch) => {
-    const isSupervisor = step.action === 'restart' && SUPERVISORS.has(step.component);
+    const isSupervisor = step.action === 'restart' && supervisesPods(step.component);
     if (!isSupervisor && unsupervised.size === 0) return undefined;
     const target = JSON.stringify(step.nodes ?? batch);
     const stopped = unsupervised.get(target);

@@ -3,6 +3,8 @@ import type { Inventory } from '../../../model/inventory.js';
 import type { NodeTarget } from '../../../model/plan.js';
 import { parseCommand } from '../../commands/parse.js';
 import { selectNodes } from '../../../read/pools/groups.js';
+import { PROGRAMS } from '../../commands/programs.js';
+import { terraform } from '../../commands/programs/terraform.js';
 import { leavesOf } from '../../groups.js';
 import type { RunbookStep, StepDocument } from '../../runbook.js';
 import { disruptionsOf } from '../disruptions.js';
@@ -20,7 +22,9 @@ export interface CommandedUpgrades {
 function clusterSteps({ document }: RunbookStep): StepDocument[] {
   if (document['action'] !== 'run') return [document];
   return parseCommand(String(document['command'])).calls.flatMap(({ effect, program }) => {
-    if (effect.kind === 'cluster-upgrade' && program === 'doctl') return [{ action: 'upgrade', component: 'cluster' }];
+    // What Terraform applies is read as a declared version.
+    if (effect.kind === 'cluster-upgrade' && effect.by === 'provider' && PROGRAMS.get(program) !== terraform)
+      return [{ action: 'upgrade', component: 'cluster' }];
     return effect.kind === 'cluster-step' ? [effect.document] : [];
   });
 }

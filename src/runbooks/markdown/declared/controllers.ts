@@ -1,5 +1,7 @@
-/** The upgrade that tuppr or the system-upgrade-controller performs once its manifest is deployed. */
+/** The upgrade that a platform's controller performs once its manifest is deployed. */
 import { OBJECT_SOURCES } from '../../../gitops/versions/sources.js';
+import { regex } from '../../../model/regex.js';
+import { PLAN_GROUPS, UPGRADE_CONTROLLERS } from '../../../platforms/names.js';
 import { resolve } from '../../../source/paths.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { upgradePlanSteps } from '../../../platforms/system-upgrade-controller/inline-plans.js';
@@ -31,7 +33,7 @@ function rolloutSteps(session: Session, text: string): RunbookStep['document'][]
 
 /** None if the manifest starts no upgrade. */
 function controllerSteps(session: Session, text: string, at: FileSpan): RunbookStep[] {
-  if (!/upgrade\.cattle\.io\/|tuppr\.home-operations\.com\//.test(text)) return [];
+  if (!UPGRADE_CONTROLLERS.some(({ group }) => text.includes(`${group}/`))) return [];
   session.context.spend(at, text.length / 20);
   const { steps, caveats } = upgradePlanSteps(text, session.inventory);
   for (const { severity, message, advice } of caveats) session.context.report({ at, severity, message, advice });
@@ -56,10 +58,10 @@ export function controllerUpgrades(session: Session, requests: readonly UpgradeR
   });
 }
 
-export const startsUpgrade = ({ text }: Excerpt): boolean =>
-  /^\s*(?:apiVersion: ["']?(?:upgrade\.cattle\.io|autopilot\.k0sproject\.io)\/|kind: ["']?(?:TalosUpgrade|KubernetesUpgrade|NodeMaintenance)\b)/.test(
-    text,
-  );
+const UPGRADE_KINDS = UPGRADE_CONTROLLERS.flatMap(({ kinds }) => kinds.filter((kind) => kind !== 'Plan'));
+const STARTS_UPGRADE = regex`^\s*(?:apiVersion: ["']?${PLAN_GROUPS}/|kind: ["']?(?:${UPGRADE_KINDS}|NodeMaintenance)\b)`;
+
+export const startsUpgrade = ({ text }: Excerpt): boolean => STARTS_UPGRADE.test(text);
 
 /** A manifest in a code block counts as applied where it stands. */
 export function readManifest(outline: Outline, { lines }: Block): void {

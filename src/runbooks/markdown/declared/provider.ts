@@ -1,6 +1,6 @@
 /** The upgrade of a managed cluster. Its provider does the same whether Terraform, a pipeline or a web console starts it. */
+import { mayDriftAfterUpgrade } from '../../../addons/karpenter/steps.js';
 import { compareMinors, compareVersions, parseVersion, type Version } from '../../../kubernetes/versions.js';
-import { POOL_LABEL } from '../../../addons/karpenter/karpenter.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
 import { forEachNode } from '../../groups.js';
@@ -41,9 +41,7 @@ function targetVersion(session: Session, requests: readonly UpgradeRequest[], at
   return version;
 }
 
-/** Karpenter replaces its nodes by itself after the upgrade of an EKS control plane. */
-const pooledNodes = ({ nodes }: Inventory): string[] =>
-  nodes.filter(({ labels, kubeletVersion }) => !(labels?.[POOL_LABEL] && kubeletVersion?.includes('-eks-'))).map(({ name }) => name);
+const pooledNodes = ({ nodes }: Inventory): string[] => nodes.filter((node) => !mayDriftAfterUpgrade(node)).map(({ name }) => name);
 
 function upgradeNodes({ controlPlane }: Inventory, nodes: readonly string[], to: string, at: FileSpan): RunbookStep {
   const upgrade = { action: 'upgrade', component: 'kubelet', to };

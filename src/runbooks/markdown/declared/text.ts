@@ -1,5 +1,8 @@
 /** Recognizes a changed version, and an instruction to upgrade that has no command. */
 import { type Inventory, isControlPlane } from '../../../model/inventory.js';
+import { regex, regexWith } from '../../../model/regex.js';
+import { KUBEADM_GROUP } from '../../../platforms/kubeadm/platform.js';
+import { PROVIDER_NAMES } from '../../../platforms/names.js';
 import type { Block } from '../blocks.js';
 import type { Surroundings } from '../intent.js';
 import type { Outline } from '../outline.js';
@@ -13,10 +16,9 @@ import { setAside } from '../accounting/labels.js';
 export const isHosted = ({ controlPlane, nodes }: Inventory): boolean => controlPlane?.managed ?? !nodes.some(isControlPlane);
 
 /** A variable of Terraform or a similar tool. Names in upper case belong to the shell. */
-const SETTING =
-  /\b(?:TF_VAR_)?(?:[a-z\d]+_)*?(?:cluster|kubernetes|k8s|kube|eks|aks|gke|control_plane|master|node|node_?group|node_?pool|orchestrator)(?:_v|V)ersion\b/;
+const SETTING = regex`\b(?:TF_VAR_)?(?:[a-z\d]+_)*?(?:cluster|kubernetes|k8s|kube|${PROVIDER_NAMES}|control_plane|master|node|node_?group|node_?pool|orchestrator)(?:_v|V)ersion\b`;
 const ASSIGNMENT = new RegExp(String.raw`(${SETTING.source}|^[\s+]*version)\s*[=:]\s*\\?["']?v?(1\.\d+(?:\.\d+)?|[<$])`, 'g');
-const RESOURCE = /^\s*resource "\w*(?:eks|kubernetes|container|lke|k8s)(?:_cluster)?_(cluster|node_group|node_pool|pool)"/;
+const RESOURCE = regex`^\s*resource "\w*(?:${PROVIDER_NAMES}|kubernetes|container|k8s)(?:_cluster)?_(cluster|node_group|node_pool|pool)"`;
 const MANIFEST = /[\w./-]+\.ya?ml\b/;
 
 const scopeOf = (name: string): UpgradeRequest['scope'] => (/node|orchestrator|pool/i.test(name) ? 'nodes' : 'cluster');
@@ -45,7 +47,7 @@ export function readVersionEdits(outline: Outline, { lines }: Block): void {
   const edits = editsIn(lines);
   if (isHosted(session.inventory)) return edits.forEach((edit) => requestUpgrade(outline, edit));
   for (const line of lines) if (/^\W*(?:vim?|nano|code|EDITOR\W*|sed -i|yq -i|git add) /.test(line.text)) requestManifest(outline, line);
-  if (edits[0] && !lines.some(({ text }) => text.includes('kubeadm.k8s.io')))
+  if (edits[0] && !lines.some(({ text }) => text.includes(KUBEADM_GROUP)))
     setAside(session, edits[0].at, 'description', {
       kinds: ['upgrade'],
       problem: { severity: 'warning', message: 'the upgrade that this version starts is not simulated' },
@@ -53,7 +55,7 @@ export function readVersionEdits(outline: Outline, { lines }: Block): void {
 }
 
 const CHANGE = pattern('edit');
-const VERSION_IN_WORDS = /\b(?:kubernetes|k8s|cluster|eks|aks|gke|control[- ]plane|node ?(?:group|pool)) version\b/i;
+const VERSION_IN_WORDS = regexWith('i')`\b(?:kubernetes|k8s|cluster|${PROVIDER_NAMES}|control[- ]plane|node ?(?:group|pool)) version\b`;
 const UPGRADE = /\b(?:upgrad(?:e|ing)|updat(?:e|ing)|roll(?:out)?)\b/i;
 const PARTS = [
   ['control-plane', pattern('controlPlane')],

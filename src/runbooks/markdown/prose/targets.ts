@@ -1,6 +1,8 @@
 /** The nodes and the pace that a phrase names, in English or Chinese. */
 import { type Inventory, isControlPlane, type Node } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
+import { distributionOf } from '../../../platforms/detect.js';
+import { unitsOf } from '../../../platforms/names.js';
 import { nodesOf, resolveHost } from '../../hosts.js';
 import { expandNodeRanges } from '../../node-ranges.js';
 import { poolNameOf, poolsOf } from '../pools.js';
@@ -51,9 +53,8 @@ export function namedTarget(text: string, inventory: Inventory): Target | undefi
   return nodes.size > 0 ? { nodes: [...nodes], kind: 'named', rest } : undefined;
 }
 
-/** k3s and RKE2 call their control plane nodes servers. */
-export const hasServers = (inventory: Inventory): boolean =>
-  [inventory.kubernetesVersion, inventory.nodes[0]?.kubeletVersion].some((version) => /k3s|rke2/.test(version ?? ''));
+/** Distributions with units for servers and agents call their control plane nodes servers. */
+const hasServers = (inventory: Inventory): boolean => unitsOf(distributionOf(inventory)) !== undefined;
 
 function roleOf(
   [rest, quantity = '', role = '', suffix = '']: RegExpExecArray,

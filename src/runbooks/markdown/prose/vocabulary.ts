@@ -1,4 +1,6 @@
 /** The verbs, objects and conditions of instructions. Their words are in `../words/`. */
+import { regexWith } from '../../../model/regex.js';
+import { AGENT_UNITS, SERVER_UNITS } from '../../../platforms/names.js';
 import { en } from '../words/en.js';
 import { type Concept, says, sourceIn, sourceOf, words } from '../words/words.js';
 import { zh } from '../words/zh.js';
@@ -35,8 +37,9 @@ export const VERBS: readonly Verb[] = (Object.keys(COMMANDS) as Concept[]).map((
   command: COMMANDS[action]!,
 }));
 
-export const COMPONENT =
-  /\b(?:kubelet|containerd|container runtime|docker|cri-o|k3s(?:-agent)?|rke2-(?:server|agent)|haproxy|keepalived|etcd|kube-proxy|(?:kube-)?(?:api[- ]?server|scheduler|controller-manager))\b/gi;
+export const COMPONENT = regexWith(
+  'gi',
+)`\b(?:kubelet|containerd|container runtime|docker|cri-o|${[...SERVER_UNITS, ...AGENT_UNITS]}|haproxy|keepalived|etcd|kube-proxy|(?:kube-)?(?:api[- ]?server|scheduler|controller-manager))\b`;
 export const namesSoftware = (text: string): boolean => says(text, 'software') || text.search(COMPONENT) >= 0;
 
 const FILLER = new RegExp(words('filler'), 'gi');

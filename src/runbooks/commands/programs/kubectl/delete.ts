@@ -1,3 +1,5 @@
+import { regexWith } from '../../../../model/regex.js';
+import { PLAN_GROUP } from '../../../../platforms/system-upgrade-controller/platform.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
 import { clusterStep, described, INERT, type Reading, type Subcommand, tagged, UNKNOWN } from '../../program.js';
@@ -13,8 +15,9 @@ const ADDONS: ReadonlyMap<string | undefined, string> = new Map([
 ]);
 
 /** Kinds whose deletion stops no long-running pod and removes no route to one. */
-const WITHOUT_PODS =
-  /^(?:(?:cluster)?role(?:binding)?s?|(?:cron)?jobs?|secrets?|configmaps?|cm|events?|csr|certificatesigningrequests?|plans?\.upgrade\.cattle\.io)$/i;
+const WITHOUT_PODS = regexWith(
+  'i',
+)`^(?:(?:cluster)?role(?:binding)?s?|(?:cron)?jobs?|secrets?|configmaps?|cm|events?|csr|certificatesigningrequests?|plans?\.${PLAN_GROUP})$`;
 
 export const deleteObjects: Subcommand = {
   modelled: 'l|selector= field-selector= all A|all-namespaces cascade f|filename= k|kustomize=',

@@ -1,4 +1,5 @@
 /** kubectl and oc. Flags follow `kubectl options` and `kubectl SUBCOMMAND --help` of 1.34. */
+import { CONTROLLER_MANIFEST } from '../../../../platforms/system-upgrade-controller/platform.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
 import {
@@ -16,7 +17,7 @@ import {
 } from '../../program.js';
 import { withWaitGates } from '../node-pools.js';
 import { CNPG_COMMANDS, patchedSetting } from './addon-settings.js';
-import { patchedMachines } from '../../../../platforms/cluster-api/patches.js';
+import { patchedMachines, pausesRemediation } from '../../../../platforms/cluster-api/patches.js';
 import { deleteObjects } from './delete.js';
 import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
 import { OPENSHIFT_COMMANDS } from '../../../../platforms/openshift/oc-adm.js';
@@ -76,29 +77,25 @@ const patch: Subcommand = {
     if (/^ec2(?:nodeclass|nc)/i.test(kind) && /SelectorTerms|amiFamily|userData|blockDeviceMappings|kubelet/.test(body))
       return { ...QUICK_CHANGE, drifts: { kind: 'class', name } };
     if (/^(?:cj|cronjobs?)\b/.test(kind) && body === '{spec:{suspend:true}}') return INERT;
-    const isClusterApi = /^(?:cl|clusters?|mhc|machine\w*)\b/i.test(operands[0] ?? '');
     return tagged(
       {
         description: 'patches an object',
         ...(/^\{spec:\{template:|path:\/spec\/template\//.test(body) ? changeTemplate(operands, args, false) : QUICK_CHANGE),
       },
       {
-        'pauses-remediation': isClusterApi && sets(/(?:paused|skip-remediation)(?:,value)?:(?!false|null)/),
+        'pauses-remediation': pausesRemediation(operands[0] ?? '', sets),
         'pauses-kured': operands.some((operand) => operand.endsWith('kured')) && sets(/nodeSelector(?!:null)/),
       },
     );
   },
 };
 
-/** The controller upgrades nothing until it is given a Plan. */
-const UPGRADE_CONTROLLER = /(?:^|\/)system-upgrade-controller\.yaml$/;
-
 const apply: Subcommand = {
   modelled: 'wait f|filename=',
   read: ({ has, all }) => ({
     ...described(
       'applies a manifest',
-      has('filename') && all('filename').every((file) => UPGRADE_CONTROLLER.test(file)) ? false : undefined,
+      has('filename') && all('filename').every((file) => CONTROLLER_MANIFEST.test(file)) ? false : undefined,
     ),
     immediate: !has('wait'),
     manifest: all('filename')[0],

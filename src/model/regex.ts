@@ -1,0 +1,17 @@
+export const escapeRegex = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
+/** Alternatives: patterns, and words that stand for themselves. */
+type Choice = readonly (string | RegExp)[];
+
+const sourceOf = (choice: Choice): string =>
+  choice
+    .map((one) => (typeof one === 'string' ? escapeRegex(one) : one.source))
+    .sort((a, b) => b.length - a.length)
+    .join('|') || '(?!)';
+
+/** A template tag for patterns, in which each substitution is a group that captures nothing. The longest alternative is tried first. */
+export const regexWith =
+  (flags: string) =>
+  (text: TemplateStringsArray, ...parts: readonly (Choice | Choice[number])[]): RegExp =>
+    new RegExp(String.raw(text, ...parts.map((part) => `(?:${sourceOf([part].flat())})`)), flags);
+export const regex = regexWith('');
