@@ -53,9 +53,6 @@ export const requirementOf = (term: unknown): Requirement => ({
   values: valuesAt(term, 'values').map(String),
 });
 
-/** A name as one word of a suggested command. */
-export const shellWord = (name = 'default'): string => (/^[\w.-]+$/.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`);
-
 /** Data that is spread over failure domains. */
 export interface Redundancy {
   readonly target: string;

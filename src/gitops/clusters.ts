@@ -133,10 +133,10 @@ function withObservedNamespaces(objects: readonly DeployedObject[], snapshot: Sn
     const namespaces = new Set(group.flatMap((object) => observed.get(shortKey(object)) ?? []).map(namespaceOf));
     return namespaces.size === 1 ? [...namespaces][0] : undefined;
   };
-  const folderOf = ({ place }: DesiredObject): string => posix.dirname(place.file);
-  const byFolder = new Map([...groupBy(open, folderOf)].map(([folder, group]) => [folder, onlyNamespace(group)]));
+  const objectFolder = ({ place }: DesiredObject): string => posix.dirname(place.file);
+  const byFolder = new Map([...groupBy(open, objectFolder)].map(([folder, group]) => [folder, onlyNamespace(group)]));
   return objects.map((object) => ({
     ...object,
-    ...withDefaultNamespace(object, onlyNamespace([object]) ?? byFolder.get(folderOf(object))),
+    ...withDefaultNamespace(object, onlyNamespace([object]) ?? byFolder.get(objectFolder(object))),
   }));
 }

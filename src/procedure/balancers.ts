@@ -1,7 +1,8 @@
 /** The members of load balancers. F5 commands follow https://clouddocs.f5.com/cli/tmsh-reference/latest/modules/ltm/ltm_pool.html. */
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteBalancer, SiteMember } from '../model/site.js';
-import { byHand, type Command, shellWord } from './command.js';
+import { byHand, type Command } from './command.js';
+import { shellWord } from '../model/shell-words.js';
 
 /** A shell word. If the input does not name the pool, the command looks it up by its virtual server. */
 export const f5Pool = ({ name, pool }: SiteBalancer): string =>

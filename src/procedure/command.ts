@@ -1,6 +1,7 @@
 /** A command that carries out a part of a step, independent of the language in which it is printed. */
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
+import { shellWord } from '../model/shell-words.js';
 
 /** Noncharacters that stand for the current node's name and address, until a language replaces them by a word or a variable. */
 export const NODE = '\uFDE0';
@@ -43,14 +44,6 @@ export const timeoutOf = ({ duration }: Pick<ActionStep, 'duration'>): number =>
 
 /** The same as a flag of kubectl or talosctl. */
 export const timeoutFlag = (step: Pick<ActionStep, 'duration'>): string => `--timeout=${timeoutOf(step) / 60}m`;
-
-/** Quotes a text as one word of a shell. */
-export function shellWord(text: string): string {
-  if (/^[\w./:=,@%+-]+$/.test(text)) return text;
-  // An interactive shell expands `!` within double quotes.
-  if (text.includes("'") && !text.includes('!')) return `"${text.replace(/["$`\\]/g, '\\$&')}"`;
-  return `'${text.replaceAll("'", "'\\''")}'`;
-}
 
 /** Whether a text needs a shell: it has operators, expansions or assignments, and is not only a program with arguments. */
 export const needsShell = (text: string): boolean => /^\w+=|[;&|<>$`(*~#\n]/.test(text.replace(/'[^']*'|"[^"$`\\]*"/g, ''));

@@ -4,7 +4,8 @@ import type { Site } from '../model/site.js';
 import type { NodeApi } from '../platforms/commands.js';
 import { DEFAULT_PLATFORM } from '../platforms/registry.js';
 import { readyz } from './api-server.js';
-import { addressWord, byHand, type Command, NODE, shellWord } from './command.js';
+import { addressWord, byHand, type Command, NODE } from './command.js';
+import { shellWord } from '../model/shell-words.js';
 import { platformCommands } from './platform.js';
 
 const membersOf = ({ etcd, etcdHosts, servers }: Site): readonly string[] => (etcd === 'external' ? etcdHosts : servers);

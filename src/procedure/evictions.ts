@@ -1,8 +1,9 @@
 /** Evicting and deleting single pods. */
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteWorkload } from '../model/site.js';
-import { byHand, type Command, NODE, shellWord, timeoutOf } from './command.js';
-import { deletion, findWorkload, kubectlIn, mark, rolloutStatus } from './kubectl.js';
+import { byHand, type Command, NODE, timeoutOf } from './command.js';
+import { deletion, findWorkload, mark, rolloutStatus } from './kubectl.js';
+import { kubectlIn, shellWord } from '../model/shell-words.js';
 import { INTERVAL } from './shell.js';
 
 /** Keeps new pods off a node. Unlike a cordon, removing it cannot undo what an earlier step has done. */

@@ -2,9 +2,8 @@
 import { milliseconds } from '../model/duration.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteWorkload } from '../model/site.js';
-import { byHand, type Command, NODE, shellWord, timeoutFlag, timeoutOf } from './command.js';
-
-export const kubectlIn = (namespace: string): string => `kubectl -n ${shellWord(namespace)}`;
+import { byHand, type Command, NODE, timeoutFlag, timeoutOf } from './command.js';
+import { shellWord, kubectlIn } from '../model/shell-words.js';
 
 /** The flags of a drain step, as kubectl takes them. */
 export const drainFlags = (flags: ActionStep['flags'] = {}): string[] =>

@@ -1,6 +1,7 @@
 /** Commands as POSIX shell. */
 import type { Site } from '../model/site.js';
-import { ADDRESS, addressOf, type Command, needsShell, NODE, shellWord } from './command.js';
+import { ADDRESS, addressOf, type Command, needsShell, NODE } from './command.js';
+import { shellWord } from '../model/shell-words.js';
 
 /** The shell words for the current node and for reaching a host. */
 export interface Words {

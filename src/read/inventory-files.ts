@@ -1,7 +1,7 @@
 /** Which files describe the cluster of a plan: those that it names, or else those in its folder. */
 import type { Plan } from '../model/plan.js';
 import { valueAt } from '../model/values.js';
-import { matchesPath, resolve } from '../source/paths.js';
+import { matchesPath, resolve, folderOf } from '../source/paths.js';
 import { claimsToBeNative, isPlan } from './documents.js';
 import type { Given, Parsed } from './fragment.js';
 
@@ -20,16 +20,14 @@ export function inventoryReferences({ file, documents }: Parsed): Given<string>[
   });
 }
 
-const folderOfFile = (file: string): string => file.slice(0, Math.max(0, file.lastIndexOf('/')));
-
 /** Whether a path or glob matches a file or a folder above it. */
 const matchesReference = (file: string, reference: string): boolean =>
-  matchesPath(file, reference) || (file.includes('/') && matchesReference(folderOfFile(file), reference));
+  matchesPath(file, reference) || (file.includes('/') && matchesReference(folderOf(file), reference));
 
 /** Whether the plans of a file use another file as inventory, or would if it existed. */
 export function mayUseAsInventory(parsed: Parsed, file: string): boolean {
   if (parsed.factsOnly || !parsed.documents.some(isPlan)) return false;
-  const folder = folderOfFile(parsed.file);
+  const folder = folderOf(parsed.file);
   const implied = usesSiblingFiles(parsed) ? (parsed.inventory ?? [folder]) : [];
   const named = inventoryReferences(parsed).map(({ value }) => resolve(folder, value));
   return [...implied, ...named].some((reference) => matchesReference(file, reference) || reference.startsWith(`${file}/`));
@@ -39,7 +37,7 @@ export function mayUseAsInventory(parsed: Parsed, file: string): boolean {
 export function isInventoryOf(file: string, plan: Plan, override?: readonly string[]): boolean {
   if (override !== undefined) return override.some((reference) => matchesReference(file, reference));
   if (file === plan.at.file) return true;
-  const folder = folderOfFile(plan.at.file);
+  const folder = folderOf(plan.at.file);
   if (plan.inventory.length === 0) return matchesPath(file, folder);
   return plan.inventory.some((reference) => matchesReference(file, resolve(folder, reference)));
 }

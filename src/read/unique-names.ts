@@ -1,6 +1,7 @@
 import type { Inventory } from '../model/inventory.js';
 import type { Plan } from '../model/plan.js';
 import { groupBy } from '../model/group-by.js';
+import { folderOf } from '../source/paths.js';
 
 interface Pair {
   readonly plan: Plan;
@@ -17,9 +18,9 @@ export function withUniqueNames(pairs: readonly Pair[]): {
 } {
   const clusters = new Map<Inventory, Inventory>();
   for (const group of duplicates(pairs)) {
-    if (new Set(group.map(({ inventory }) => folderOf(inventory.at.file))).size < 2) continue;
+    if (new Set(group.map(({ inventory }) => folderLabel(inventory.at.file))).size < 2) continue;
     for (const { inventory } of group)
-      clusters.set(inventory, { ...inventory, name: `${inventory.name} (${folderOf(inventory.at.file)})` });
+      clusters.set(inventory, { ...inventory, name: `${inventory.name} (${folderLabel(inventory.at.file)})` });
   }
   const named = pairs.map(({ plan, inventory }) => ({ plan, inventory: clusters.get(inventory) ?? inventory }));
   const plans = new Map<Plan, Plan>();
@@ -39,4 +40,4 @@ function duplicates(pairs: readonly Pair[]): Pair[][] {
   return [...groups.values()].filter(({ length }) => length > 1);
 }
 
-const folderOf = (file: string): string => (file.includes('/') ? file.slice(0, file.lastIndexOf('/')) : '.');
+const folderLabel = (file: string): string => (file.includes('/') ? folderOf(file) : '.');

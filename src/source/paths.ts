@@ -44,3 +44,9 @@ export function matchesGlob(path: string, pattern: string): boolean {
 }
 
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** The folder of a file as `resolve` takes it, which is empty for a file in the working directory. */
+export const folderOf = (file: string): string => file.slice(0, Math.max(0, file.lastIndexOf('/')));
+
+/** The same as a path, like `dirname`: `.` for the working directory, and `/` for the root. */
+export const dirName = (path: string): string => folderOf(path) || (path.startsWith('/') ? '/' : '.');

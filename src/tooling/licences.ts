@@ -11,11 +11,12 @@ export interface BundledPackage {
   readonly notice: string;
 }
 
-const folderOf = (path: string): string | undefined => /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(path.replace(/^[\w-]+:/, ''))?.[0];
+const packageFolder = (path: string): string | undefined =>
+  /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(path.replace(/^[\w-]+:/, ''))?.[0];
 
 /** Paths of the metafiles are relative to `root`. */
 export function bundledPackages(metafiles: readonly Metafile[], root: string): BundledPackage[] {
-  const folders = new Set(metafiles.flatMap(({ inputs }) => Object.keys(inputs).flatMap((path) => folderOf(path) ?? [])));
+  const folders = new Set(metafiles.flatMap(({ inputs }) => Object.keys(inputs).flatMap((path) => packageFolder(path) ?? [])));
   return [...folders].sort().flatMap((folder) => {
     const place = join(root, folder);
     if (!existsSync(join(place, 'package.json'))) return [];

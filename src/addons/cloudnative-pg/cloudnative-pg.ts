@@ -8,7 +8,8 @@ import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
 import { numberAt, scalarAt } from '../../model/values.js';
 import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage, Reason } from '../addon.js';
 import { POSTGRES_CLUSTER } from '../fields/databases.js';
-import { exactly, findResource, membersOf, quorumOutages, redundancyOutages, shellWord } from '../members.js';
+import { exactly, findResource, membersOf, quorumOutages, redundancyOutages } from '../members.js';
+import { shellWord, kubectlIn } from '../../model/shell-words.js';
 
 const WINDOW = 'spec.nodeMaintenanceWindow';
 const SYNCHRONOUS = 'spec.postgresql.synchronous';
@@ -144,7 +145,7 @@ function installation(workload: Workload, inventory: Inventory): Installation {
     awaitingCordon: primaryBudget && firstPrimary ? [firstPrimary] : [],
     remedy: remedyFor(members.length, synchronous),
     recovery: {
-      command: `kubectl -n ${shellWord(namespace)} wait clusters.postgresql.cnpg.io/${shellWord(name)} --for=jsonpath='{.status.readyInstances}'=${members.length} --timeout=30m`,
+      command: `${kubectlIn(namespace)} wait clusters.postgresql.cnpg.io/${shellWord(name)} --for=jsonpath='{.status.readyInstances}'=${members.length} --timeout=30m`,
       patterns: [/\bcnpg\b|\bclusters?[/ ]/, /readyInstances.*\d|condition=Ready(?!=false)|healthy state/i],
     },
     simulate,

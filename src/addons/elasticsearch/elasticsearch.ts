@@ -17,10 +17,10 @@ import {
   quorumOutages,
   type Redundancy,
   redundancyOutages,
-  shellWord,
   mostCertain,
   type WorkloadGroup,
 } from '../members.js';
+import { shellWord, kubectlIn } from '../../model/shell-words.js';
 
 const group = 'elasticsearch.k8s.elastic.co';
 const CLUSTER_LABEL = `${group}/cluster-name`;
@@ -129,7 +129,7 @@ function installation({ name, namespace, workloads }: WorkloadGroup, inventory: 
     resyncs: true,
     remedy: `Keep the default PodDisruptionBudget of ECK, restore green health, and drain one node at a time.${soleRole && members.length > 1 ? ` Add nodes with the ${soleRole} role first.` : ''}`,
     recovery: {
-      command: `kubectl -n ${shellWord(namespace)} wait elasticsearch/${shellWord(name)} --for=jsonpath='{.status.health}'=green --timeout=30m`,
+      command: `${kubectlIn(namespace)} wait elasticsearch/${shellWord(name)} --for=jsonpath='{.status.health}'=green --timeout=30m`,
       patterns: [/elasticsearch|\bes\b|_(?:cluster|cat)\/health/, /^(?!.*yellow).*\bgreen\b/s],
     },
     simulate,

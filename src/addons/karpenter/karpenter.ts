@@ -10,7 +10,8 @@ import { qualifiedName, type Resource, type ResourceRequest, resourcesOf } from 
 import { type Json, scalarAt, textAt, valuesAt } from '../../model/values.js';
 import type { Addon } from '../addon.js';
 import { KARPENTER_POOL } from '../fields/nodes.js';
-import { findResource, shellWord } from '../members.js';
+import { findResource } from '../members.js';
+import { shellWord } from '../../model/shell-words.js';
 
 export const POOL_LABEL = 'karpenter.sh/nodepool';
 export const NODE_CLASS = 'spec.template.spec.nodeClassRef.name';

@@ -5,7 +5,8 @@ import { placeOf } from '../../model/place.js';
 import { placeOfPath, resourcesOf } from '../../model/resource.js';
 import { scalarAt } from '../../model/values.js';
 import type { Addon, Installation } from '../addon.js';
-import { findResource, groupWorkloads, membersOf, type Redundancy, redundancyOutages, shellWord, type WorkloadGroup } from '../members.js';
+import { findResource, groupWorkloads, membersOf, type Redundancy, redundancyOutages, type WorkloadGroup } from '../members.js';
+import { kubectlIn } from '../../model/shell-words.js';
 import { simulateReplicas } from './replicas.js';
 import { DRAIN_POLICY, NODE, REPLICA, SETTING, storageOf, VOLUME } from './storage.js';
 
@@ -65,7 +66,7 @@ function installation({ name, namespace, workloads }: WorkloadGroup, inventory: 
       ? 'Keep the PodDisruptionBudgets of Longhorn and drain one node at a time. Give each volume a replica on another node that is not cordoned, or set node-drain-policy to block-for-eviction-if-contains-last-replica and provide a node for the copy.'
       : 'Longhorn removes its PodDisruptionBudget once other nodes hold the data. To check that, add the output of kubectl get volumes.longhorn.io,replicas.longhorn.io,settings.longhorn.io -A -o json.',
     recovery: {
-      command: `states=$(kubectl -n ${shellWord(namespace)} get volumes.longhorn.io -o jsonpath='{.items[*].status.robustness}') && ! echo "$states" | grep -E 'degraded|faulted'`,
+      command: `states=$(${kubectlIn(namespace)} get volumes.longhorn.io -o jsonpath='{.items[*].status.robustness}') && ! echo "$states" | grep -E 'degraded|faulted'`,
       patterns: [/longhorn|\blhv\b/, /robustness.*healthy|degraded/],
     },
     simulate: (view) =>

@@ -12,7 +12,8 @@ import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
 import { valuesAt } from '../../model/values.js';
 import { OUTSIDE } from '../../model/timeline.js';
 import type { AddedNode, Addon, ClusterView, Installation, Member, Operator, Outage } from '../addon.js';
-import { findResource, hasImage, membersOf, shellWord } from '../members.js';
+import { findResource, hasImage, membersOf } from '../members.js';
+import { shellWord, kubectlIn } from '../../model/shell-words.js';
 import { ADVERTISEMENT_REQUESTS, type Selectors, selectorsOf, selects } from './advertisements.js';
 
 export const SPEAKER_IMAGE = /metallb[/-]speaker/;
@@ -112,7 +113,7 @@ function installation(speakers: readonly Workload[], inventory: Inventory): Inst
     members,
     remedy: `Keep a speaker running on a node that the advertisement selects. Remove the label ${EXCLUDE_LABEL} from such nodes, or start the speakers with --ignore-exclude-lb.`,
     recovery: {
-      command: `kubectl -n ${shellWord(namespace)} rollout status daemonset/${shellWord(name)} && arping -c 1 "$SERVICE_IP"`,
+      command: `${kubectlIn(namespace)} rollout status daemonset/${shellWord(name)} && arping -c 1 "$SERVICE_IP"`,
       patterns: [/\barping\b|rollout status \S*speaker/],
     },
     simulate,

@@ -6,16 +6,8 @@ import { placeOf } from '../../model/place.js';
 import { placeOfPath, qualifiedName } from '../../model/resource.js';
 import { scalarAt } from '../../model/values.js';
 import type { ClusterView, Installation, Member, Operator } from '../addon.js';
-import {
-  exactly,
-  majorityOf,
-  membersOf,
-  type Redundancy,
-  redundancyOutages,
-  resourcesIn,
-  shellWord,
-  type WorkloadGroup,
-} from '../members.js';
+import { exactly, majorityOf, membersOf, type Redundancy, redundancyOutages, resourcesIn, type WorkloadGroup } from '../members.js';
+import { kubectlIn } from '../../model/shell-words.js';
 import { CLUSTER, DATA_DIRECTORY, MONITOR_CHECK } from './resources.js';
 
 /** MonOutTimeout */
@@ -62,7 +54,7 @@ export function monitors({ name, namespace, workloads }: WorkloadGroup, inventor
     members,
     remedy: 'Run at least three monitors on separate nodes, and stop one of those nodes at a time.',
     recovery: {
-      command: `kubectl -n ${shellWord(namespace)} wait deployment -l app=${name} --for=condition=Available --timeout=30m`,
+      command: `${kubectlIn(namespace)} wait deployment -l app=${name} --for=condition=Available --timeout=30m`,
       patterns: [/\bwait\b.*app=rook-ceph-mon\b/],
     },
     simulate,

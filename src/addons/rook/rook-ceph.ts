@@ -11,10 +11,10 @@ import {
   membersOf,
   redundancyOutages,
   resourcesIn,
-  shellWord,
   mostCertain,
   type WorkloadGroup,
 } from '../members.js';
+import { kubectlIn } from '../../model/shell-words.js';
 import { standingWarning } from './health.js';
 import { monitors } from './monitors.js';
 import {
@@ -127,7 +127,7 @@ function installation({ name, namespace, workloads }: WorkloadGroup, inventory: 
     remedy:
       'Keep the PodDisruptionBudgets of Rook. Drain one failure domain at a time, uncordon it, and wait until all placement groups are active+clean. A flag such as noout keeps Ceph from HEALTH_OK.',
     recovery: {
-      command: `health=$(kubectl -n ${shellWord(namespace)} exec deploy/rook-ceph-tools -- ceph health detail) && ! echo "$health" | grep -E 'PG_AVAILABILITY|PG_DEGRADED|OSD_DOWN'`,
+      command: `health=$(${kubectlIn(namespace)} exec deploy/rook-ceph-tools -- ceph health detail) && ! echo "$health" | grep -E 'PG_AVAILABILITY|PG_DEGRADED|OSD_DOWN'`,
       patterns: [/ceph/i, /^(?!.*HEALTH_WARN).*HEALTH_OK|(?:!|\bwhile\b).*PG_DEGRADED/s],
     },
     simulate,

@@ -13,10 +13,10 @@ import {
   quorumOutages,
   type Redundancy,
   redundancyOutages,
-  shellWord,
   mostCertain,
   type WorkloadGroup,
 } from '../members.js';
+import { shellWord, kubectlIn } from '../../model/shell-words.js';
 import { DRAIN_CLEANER, drainCleanerMode, type DrainCleanerMode } from './drain-cleaner.js';
 import { KAFKA, RACK, TOPIC, topicsOf } from './topics.js';
 
@@ -99,7 +99,7 @@ function installation(component: WorkloadGroup, inventory: Inventory): Installat
     return isDue ? 'allow' : { text: `Strimzi rolls ${member.pod} at its next reconciliation`, place, isTemporary: true };
   }
 
-  const kubectl = `kubectl -n ${shellWord(namespace)}`;
+  const kubectl = kubectlIn(namespace);
   return {
     addon: 'Strimzi',
     name,

@@ -9,7 +9,8 @@ import { placeOf } from '../../model/place.js';
 import { placeOfPath, type ResourceRequest } from '../../model/resource.js';
 import { type Json, scalarAt, valuesAt } from '../../model/values.js';
 import type { Addon, Installation } from '../addon.js';
-import { findResource, hasImage, membersOf, shellWord } from '../members.js';
+import { findResource, hasImage, membersOf } from '../members.js';
+import { shellWord, kubectlIn } from '../../model/shell-words.js';
 
 /** The Helm chart stores the server's configuration under this key of the ConfigMap STATEFULSET-config. */
 export const VAULT_CONFIG_KEY = 'extraconfig-from-values.hcl';
@@ -82,7 +83,7 @@ function installation(workload: Workload): Installation {
         ? 'Run at least three Vault servers on separate nodes, and restart one at a time.'
         : 'Configure auto-unseal with a seal stanza, or run vault operator unseal on each restarted pod before the next node.',
     recovery: {
-      command: pods.map((pod) => `kubectl -n ${shellWord(namespace)} exec ${shellWord(pod)} -- vault status`).join(' && '),
+      command: pods.map((pod) => `${kubectlIn(namespace)} exec ${shellWord(pod)} -- vault status`).join(' && '),
       patterns: [/\b(?:vault|bao) (?:status|operator unseal)\b/],
     },
   };

@@ -8,6 +8,7 @@ import { fileOf, type HaproxyFile, type Proxy } from './config.js';
 import { remarksOn } from './remarks.js';
 import { routesOf } from './routes.js';
 import { balancerFragment } from '../reading.js';
+import { dirName } from '../../source/paths.js';
 
 /** The parsed sections of one file. */
 export interface HaproxyText {
@@ -28,7 +29,7 @@ export function fragmentOf(text: HaproxyText): Fragment {
  */
 export function haproxyTogether(fragments: readonly Fragment[]): readonly Fragment[] {
   const configurations = fragments.flatMap(({ haproxy }) => haproxy ?? []);
-  const folders = groupBy(configurations, ({ place: { file } }) => file.slice(0, file.lastIndexOf('/') + 1));
+  const folders = groupBy(configurations, ({ place }) => dirName(place.file));
   const built = new Map<HaproxyText, Fragment>();
   for (const texts of folders.values()) {
     if (texts.length < 2 || texts.filter(hasGlobal).length > 1) continue;

@@ -18,7 +18,7 @@ export function nginxTogether(fragments: readonly Fragment[]): readonly Fragment
   const mains = files.filter(({ stream }) => stream);
   if (files.length < 2 || mains.length === 0) return fragments;
   const mainOf = (file: NginxFile): NginxFile | undefined => {
-    const above = mains.filter((main) => folderOf(file).startsWith(folderOf(main)));
+    const above = mains.filter((main) => folderPrefix(file).startsWith(folderPrefix(main)));
     return file.stream ? file : above.length === 1 ? above[0] : undefined;
   };
   const groups = new Map<NginxFile, NginxFile[]>();
@@ -32,7 +32,7 @@ export function nginxTogether(fragments: readonly Fragment[]): readonly Fragment
   return fragments.map((fragment) => (fragment.nginx && built.get(fragment.nginx)) ?? fragment);
 }
 
-const folderOf = ({ place: { file } }: NginxFile): string => file.slice(0, file.lastIndexOf('/') + 1);
+const folderPrefix = ({ place: { file } }: NginxFile): string => file.slice(0, file.lastIndexOf('/') + 1);
 const directives = ({ stream, loose }: NginxFile): readonly Directive[] => [...(stream ?? []), ...loose];
 
 function build(file: NginxFile, group: readonly NginxFile[]): Fragment {

@@ -79,10 +79,10 @@ const isThisRepository = ({ tree, find }: RenderContext, source: unknown): boole
 /** Maps a path in an artifact back to the folder that an ArtifactGenerator copies there. */
 function artifactPath({ find }: RenderContext, name: unknown, path: string): string | undefined {
   const artifacts = find('ArtifactGenerator').flatMap(({ value }) => listAt(value, 'spec.artifacts'));
-  const folderOf = (copy: unknown, key: string): string => joinPath('.', (textAt(copy, key) ?? '').replace(/^@[^/]*|\*\*$/g, ''));
+  const copyPath = (copy: unknown, key: string): string => joinPath('.', (textAt(copy, key) ?? '').replace(/^@[^/]*|\*\*$/g, ''));
   const artifact = artifacts.find((candidate) => textAt(candidate, 'name') === name);
-  const copy = listAt(artifact, 'copy').findLast((candidate) => isBelow(path, folderOf(candidate, 'to')));
-  return copy === undefined ? undefined : joinPath(folderOf(copy, 'from'), posix.relative(`/${folderOf(copy, 'to')}`, `/${path}`));
+  const copy = listAt(artifact, 'copy').findLast((candidate) => isBelow(path, copyPath(candidate, 'to')));
+  return copy === undefined ? undefined : joinPath(copyPath(copy, 'from'), posix.relative(`/${copyPath(copy, 'to')}`, `/${path}`));
 }
 
 const VARIABLE = /(?<!\$)\$\{(\w+)(?::?[=-]([^}]*))?\}/g;

@@ -5,7 +5,7 @@ import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/
 import { placeOf } from '../../model/place.js';
 import { type ActionStep, type Plan, type Step } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
-import { matchesPath, resolve } from '../../source/paths.js';
+import { matchesPath, resolve, folderOf } from '../../source/paths.js';
 import { problem } from '../../read/explain/problem.js';
 import type { UpgradePlan } from '../../read/fragment.js';
 import { range } from '../../model/duration.js';
@@ -28,7 +28,7 @@ const appliedFile = (effects: CommandEffects | undefined): string | undefined =>
  */
 export function withUpgradePlans(plan: Plan, inventory: Inventory, known: readonly UpgradePlan[]): Plan {
   if (known.length === 0) return plan;
-  const folder = plan.at.file.includes('/') ? plan.at.file.slice(0, plan.at.file.lastIndexOf('/')) : '';
+  const folder = folderOf(plan.at.file);
   const appliedBy = ({ action, manifest, effects, affects, workload }: ActionStep): readonly UpgradePlan[] => {
     const named = action === 'apply' ? manifest : appliedFile(effects);
     if (named === undefined || affects !== undefined || workload !== undefined) return [];

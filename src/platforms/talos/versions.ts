@@ -7,6 +7,7 @@ import { planSource } from '../system-upgrade-controller/versions.js';
 import { talos } from './platform.js';
 import { tuppr } from './tuppr.js';
 import { OS_VERSION, talosPlan, upgradeKubernetes, upgradeTalos } from './upgrades.js';
+import { dirName } from '../../source/paths.js';
 
 const fits = ({ inventory }: ObservedCluster): boolean =>
   inventory.nodes.some((node) => node.osImage === undefined || platformOfOs(node) === talos);
@@ -17,13 +18,12 @@ const TALOS: Pick<Declaration, 'scope' | 'product' | 'fits' | 'rollout'> = {
   rollout: (_, { inventory }) => upgradeTalos(inventory.nodes),
 };
 
-const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/') + 1);
 const isTalconfig = ({ file, value }: SourceDocument): boolean =>
   /(?:^|\/)talconfig\.ya?ml$/.test(file) || ('clusterName' in value && 'endpoint' in value && 'nodes' in value);
 
 const talconfig: VersionSource = (document) => {
   const isEnvironment = /(?:^|\/)talenv\.ya?ml$/.test(document.file);
-  const candidates = isEnvironment ? document.others().filter(({ file }) => folderOf(file) === folderOf(document.file)) : [document];
+  const candidates = isEnvironment ? document.others().filter(({ file }) => dirName(file) === dirName(document.file)) : [document];
   const config = candidates.find(isTalconfig)?.value;
   if (!config) return [];
   return Object.entries({ kubernetesVersion: KUBERNETES, talosVersion: TALOS }).flatMap(([key, details]) => {

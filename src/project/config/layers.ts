@@ -109,6 +109,6 @@ export function upward(folder: string, top?: string): string[] {
 }
 
 /** The path itself if it is a folder, or else its parent. */
-export function folderOf(path: string): string {
+export function nearestFolder(path: string): string {
   return existsSync(path) && statSync(path).isDirectory() ? path : dirname(path);
 }

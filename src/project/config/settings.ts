@@ -7,7 +7,7 @@ import type { Suppression } from '../../model/suppression.js';
 import type { Parsed } from '../../read/fragment.js';
 import { matchesPath } from '../../source/paths.js';
 import { STDIN, normalizePath } from '../discovery/files.js';
-import { folderOf, type Layer, Layers, upward } from './layers.js';
+import { nearestFolder, type Layer, Layers, upward } from './layers.js';
 import { type ConfiguredPlan, plansIn } from './plans.js';
 
 export type FailOn = NonNullable<ConfigDocument['failOn']>;
@@ -97,7 +97,7 @@ export function loadConfiguration(named: string | undefined, top?: string): Conf
     of(file) {
       const known = byFile.get(file);
       if (known) return known;
-      const { layers: own, above } = layersOf(file === STDIN ? '.' : folderOf(file));
+      const { layers: own, above } = layersOf(file === STDIN ? '.' : nearestFolder(file));
       const settings = merge(own, above, file);
       // Equal settings share one object, so that `all` lists them once.
       const key = JSON.stringify(settings, (_, value: unknown) => (value instanceof Set ? [...value] : value));

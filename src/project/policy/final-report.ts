@@ -23,6 +23,7 @@ import { hasAdHocPlans } from '../discovery/ad-hoc-plans.js';
 import type { RunOptions } from '../options.js';
 import type { AnalysisHooks } from '../analyze.js';
 import { withIncludes } from '../../runbooks/open.js';
+import { folderOf } from '../../source/paths.js';
 
 /** The inputs, configuration and rules of a run. */
 export interface Project extends Pick<AnalysisHooks, 'appliesBaselines' | 'since' | 'desired'> {
@@ -125,7 +126,7 @@ export function coversSuppression(
   )
     return false;
   if (suppression.by === 'comment') return asked.has(suppression.place.file);
-  const folder = suppression.place.file.includes('/') ? suppression.place.file.slice(0, suppression.place.file.lastIndexOf('/')) : '';
+  const folder = folderOf(suppression.place.file);
   const given = paths.length === 0 ? ['.'] : paths;
   const isBelow = (path: string) =>
     path === '.'

@@ -25,19 +25,19 @@ export function clustersOf(fragments: readonly Fragment[]): Unit[] {
     claimed.add(fragment);
     const known = drafts.find(fits);
     if (known) known.own.push(fragment);
-    else drafts.push({ name: fragment.cluster?.value, folder: folderOf(fragment), own: [fragment], lent: [] });
+    else drafts.push({ name: fragment.cluster?.value, folder: folderParts(fragment), own: [fragment], lent: [] });
   };
   const written = fragments.filter(({ authority, cluster }) => authority === 'written' && cluster);
   // Inventories with nodes define the clusters. Any other document of the same name joins the nearest of them.
   for (const fragment of written.filter(({ nodes }) => nodes))
-    claim(fragment, ({ name, folder }) => name === fragment.cluster!.value && nested(folder, folderOf(fragment)));
+    claim(fragment, ({ name, folder }) => name === fragment.cluster!.value && nested(folder, folderParts(fragment)));
   for (const fragment of written.filter(({ nodes }) => !nodes))
     claim(
       fragment,
       (draft) => draft.name === fragment.cluster!.value && near(draft, fragment) === nearest(sameName(drafts, fragment), fragment),
     );
   if (drafts.length === 0)
-    for (const fragment of fragments.filter(({ nodes }) => nodes)) claim(fragment, ({ folder }) => nested(folder, folderOf(fragment)));
+    for (const fragment of fragments.filter(({ nodes }) => nodes)) claim(fragment, ({ folder }) => nested(folder, folderParts(fragment)));
   if (drafts.length < 2) return [{ fragments, beliefs: [] }];
   for (const fragment of fragments) {
     if (claimed.has(fragment)) continue;
@@ -52,7 +52,7 @@ export function clustersOf(fragments: readonly Fragment[]): Unit[] {
   }));
 }
 
-const folderOf = ({ at }: Fragment): string[] => at.file.split('/').slice(0, -1);
+const folderParts = ({ at }: Fragment): string[] => at.file.split('/').slice(0, -1);
 
 const shared = (a: readonly string[], b: readonly string[]): number => {
   let length = 0;
@@ -61,6 +61,6 @@ const shared = (a: readonly string[], b: readonly string[]): number => {
 };
 /** Whether one of two folders is the other or contains it. */
 const nested = (a: readonly string[], b: readonly string[]): boolean => shared(a, b) === Math.min(a.length, b.length);
-const near = ({ folder }: Draft, fragment: Fragment): number => shared(folder, folderOf(fragment));
+const near = ({ folder }: Draft, fragment: Fragment): number => shared(folder, folderParts(fragment));
 const nearest = (drafts: readonly Draft[], fragment: Fragment): number => Math.max(0, ...drafts.map((draft) => near(draft, fragment)));
 const sameName = (drafts: readonly Draft[], { cluster }: Fragment): Draft[] => drafts.filter(({ name }) => name === cluster!.value);

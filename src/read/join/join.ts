@@ -88,7 +88,7 @@ function joinOne(
   const uses = distinct(fragments.flatMap(({ apiUses }) => apiUses ?? []));
   const spelled = withRequested(withServingControlPlane(nodes, fragments), cluster).map(normalizeNode);
   const inventory: Inventory = {
-    name: fragments.find((fragment) => fragment.cluster)?.cluster?.value ?? folderOf(fragments.map(({ at }) => at.file)),
+    name: fragments.find((fragment) => fragment.cluster)?.cluster?.value ?? defaultName(fragments.map(({ at }) => at.file)),
     ...joinRequestedApis(fragments, first.at),
     ...(version && { kubernetesVersion: version.value }),
     nodes: spelled,
@@ -160,7 +160,7 @@ function distinct(uses: readonly ApiUse[]): ApiUse[] {
 }
 
 /** The default name of a cluster: the folder that holds all of its dumps. */
-function folderOf(files: readonly string[]): string {
+function defaultName(files: readonly string[]): string {
   const folders = files.map((file) => file.split('/').slice(0, -1));
   const [first = []] = folders;
   const shared = first.findIndex((part, depth) => folders.some((folder) => folder[depth] !== part));

@@ -1,5 +1,6 @@
 /** Commands as lines of a script, which exits when one of them fails. */
-import { type Command, isPerNode, shellWord } from '../../procedure/command.js';
+import { type Command, isPerNode } from '../../procedure/command.js';
+import { shellWord } from '../../model/shell-words.js';
 import { INTERVAL, oneLine, remoteWords, statement, withWords, type Words } from '../../procedure/shell.js';
 import { directive } from './directive.js';
 

@@ -1,6 +1,7 @@
 /** A whole plan as a new Bash script. */
 import type { Site } from '../../model/site.js';
-import { ADDRESS, isPerNode, shellWord } from '../../procedure/command.js';
+import { ADDRESS, isPerNode } from '../../procedure/command.js';
+import { shellWord } from '../../model/shell-words.js';
 import { literalWords, oneLine, SSH } from '../../procedure/shell.js';
 import type { Stage, StageTask } from '../../procedure/stages.js';
 import { PRELUDE, scriptLines, type ScriptStyle, simpleLine, trapLine } from './script-lines.js';

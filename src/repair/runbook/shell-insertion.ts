@@ -1,6 +1,6 @@
 /** The lines that are put around a command of a script, or of a document whose commands are typed. */
 import type { Site } from '../../model/site.js';
-import { shellWord } from '../../procedure/command.js';
+import { shellWord } from '../../model/shell-words.js';
 import { literalWords, terminalLines, type Words, wordsFor } from '../../procedure/shell.js';
 import type { InsertedTask, Insertion } from './insertions.js';
 import { scriptLines, type ScriptStyle, simpleLine, trapLine } from './script-lines.js';

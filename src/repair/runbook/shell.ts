@@ -1,7 +1,7 @@
 /** Writes needs as lines of a shell script. */
 import { findNode, type Inventory } from '../../model/inventory.js';
 import type { Step } from '../../model/plan.js';
-import { shellWord } from '../../procedure/command.js';
+import { shellWord } from '../../model/shell-words.js';
 import { drainFlags } from '../../procedure/kubectl.js';
 import { SSH, type Words, wordsFor } from '../../procedure/shell.js';
 import { parseShell, replaceUnknown, staticValue, type Syntax, unknownNames, visitShell } from '../../source/shell.js';

@@ -3,7 +3,7 @@ import { describeDuration } from '../../model/duration.js';
 import { groupBy } from '../../model/group-by.js';
 import { firstOf } from '../../model/list.js';
 import type { ActionStep, Plan, Step } from '../../model/plan.js';
-import { shellWord } from '../../procedure/command.js';
+import { shellWord } from '../../model/shell-words.js';
 import { drainFlags } from '../../procedure/kubectl.js';
 import { wordsFor } from '../../procedure/shell.js';
 import { siteOf } from '../../procedure/site.js';

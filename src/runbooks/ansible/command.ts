@@ -1,5 +1,4 @@
 /** `ansible` and `ansible-playbook` as commands in a script or a `run` step. */
-import { baseName } from '../../source/paths.js';
 import { hasUnknown } from '../../source/shell.js';
 import type { FileSpan, RunbookContext, RunbookStep } from '../runbook.js';
 import { playbookSecrets } from '../secrets.js';
@@ -11,7 +10,8 @@ import { selectHosts } from './host-selection.js';
 import { parseJson } from './jinja/filters.js';
 import { isModelledPlaybook, modelledPlaybook } from './galaxy/galaxy.js';
 import { parseOptions, runsNothing } from './options.js';
-import { folderOf, joinPath } from './paths.js';
+import { joinPath } from './paths.js';
+import { dirName, baseName } from '../../source/paths.js';
 import { newBatch } from './play.js';
 import { runPlaybook, withRun } from './playbook.js';
 import { openProject, projectFolders } from './project.js';
@@ -60,7 +60,7 @@ export function ansibleCommand(
   const files = isAdHoc ? [] : options.operands.map((name) => locate(name) ?? joinPath(folder, name));
   if (files.some((file) => context.files.read(file) === undefined && !isModelledPlaybook(file))) return undefined;
   context.spend(at, 100);
-  const folders = [...new Set([folder, ...files.map(folderOf), '.', ...files.flatMap((file) => projectFolders(folderOf(file)))])];
+  const folders = [...new Set([folder, ...files.map(dirName), '.', ...files.flatMap((file) => projectFolders(dirName(file)))])];
   const project = openProject({ options, directory: folder, folders, isInScript: true }, at, context);
   const steps = context.nested(at, () =>
     withRun(project, openShell, at, (run) =>

@@ -4,7 +4,8 @@ import { merge, openDocuments } from './documents.js';
 import { readInventoryFile } from './inventory-files.js';
 import { HostInventory } from './inventory.js';
 import { nodeByAlias } from './node-names.js';
-import { folderOf, joinPath } from './paths.js';
+import { joinPath } from './paths.js';
+import { dirName } from '../../source/paths.js';
 
 export const EXAMPLE = /example|sample|template|\.(?:dist|tpl|tmpl|tftpl|j2)$/i;
 const INVENTORY_FOLDER = /^(?:inventor(?:y|ies)[\w.-]*|hosts|env|envs|environments?)\/$/;
@@ -23,7 +24,7 @@ export function load(sources: readonly (readonly string[])[], context: RunbookCo
   const inventory = new HostInventory();
   for (const files of sources) {
     for (const file of files) readInventoryFile(inventory, file, context.files.read(file)!, context);
-    if (files[0]) inventory.folders.push(folderOf(files[0]));
+    if (files[0]) inventory.folders.push(dirName(files[0]));
   }
   inventory.reconcile();
   return inventory;

@@ -7,7 +7,8 @@ import { type Candidate, countNodes, EXAMPLE, filesOf, load, rank, search } from
 import { isDynamic } from './inventory-files.js';
 import type { HostInventory } from './inventory.js';
 import { namesOf } from './jinja/values.js';
-import { folderOf, joinPath } from './paths.js';
+import { joinPath } from './paths.js';
+import { dirName } from '../../source/paths.js';
 
 export interface InventorySources {
   /** From `-i`. */
@@ -35,7 +36,7 @@ function derive(
 ): HostInventory {
   const inventory = deriveInventory(context.inventory, example?.inventory);
   inventory.folders.push(...new Set([...(example?.inventory.folders ?? []), ...folders]));
-  deriveVariableGroups(inventory, [...inventory.folders, folderOf(at.file)], context);
+  deriveVariableGroups(inventory, [...inventory.folders, dirName(at.file)], context);
   context.report({
     at,
     severity: 'warning',
@@ -104,7 +105,7 @@ export function findInventory(
   if (missing !== undefined && !mayBeMissing)
     throw new RunbookError(at, `cannot find the Ansible inventory ${showUnknown(missing)} in the repository`);
   const expected = named.length > 0 ? folders.flatMap((folder) => paths.map((source) => joinPath(folder, source))) : configured;
-  const variableFolders = [...expected, ...expected.map(folderOf), ...folders.map((folder) => joinPath(folder, 'inventory'))]
+  const variableFolders = [...expected, ...expected.map(dirName), ...folders.map((folder) => joinPath(folder, 'inventory'))]
     .filter((folder) => context.files.list(folder).includes('group_vars/'))
     .slice(0, 1);
   const replace = (cause: string): HostInventory => substitute(cause, folders, variableFolders, at, context);
@@ -120,7 +121,7 @@ export function findInventory(
   if (dynamic !== undefined) {
     const cause = `the dynamic inventory ${dynamic} is not run`;
     const others = load(sources, context);
-    if (countNodes(others, at, context) === 0) return derive(cause, [folderOf(dynamic)], undefined, at, context);
+    if (countNodes(others, at, context) === 0) return derive(cause, [dirName(dynamic)], undefined, at, context);
     context.report({ at, severity: 'error', message: `${cause}, so its hosts are not simulated`, advice: SAVE_ADVICE });
     return others;
   }

@@ -11,7 +11,7 @@ import { containsUnknown, listOf, type Mapping, mappingOf, textOf, wordSet } fro
 import { ALTERNATIVE } from './lookups.js';
 import { adviceFor } from './modules/call.js';
 import { loadVariables } from './modules/variables.js';
-import { folderOf } from './paths.js';
+import { dirName } from '../../source/paths.js';
 import { addHandlers, loadReference, type Role } from './roles.js';
 import { type Batch, report, type Run, type Scope, targetOf } from './state.js';
 import { enter, KEYWORDS, shortName } from './task.js';
@@ -95,7 +95,7 @@ export function runPlay(run: Run, play: Located, imports: readonly Mapping[]): R
   if (stray !== undefined) throw new RunbookError(spanOf(child(play, stray), true), `${stray} is not a keyword of a play`);
   const placeOf = (key: string): FileSpan => spanOf(child(play, key in fields ? key : 'hosts'));
   const at = placeOf('hosts');
-  const folder = folderOf(at.file);
+  const folder = dirName(at.file);
   // The keywords of a play see no variables of any host.
   const header = openPlay(play, imports, newBatch(run, folder, [], ['']));
   const setting = (key: string): unknown => render(fields[key], environmentOf(header, targetOf(''), at));

@@ -8,7 +8,8 @@ import { modelledDefaults, modelledPlaybook } from './galaxy/galaxy.js';
 import { render } from './jinja/evaluate.js';
 import { type Mapping, mappingOf, textOf } from './jinja/values.js';
 import { machinesById } from './modules/machines.js';
-import { folderOf, joinPath } from './paths.js';
+import { joinPath } from './paths.js';
+import { dirName } from '../../source/paths.js';
 import { newBatch, runPlay } from './play.js';
 import type { Project } from './project.js';
 import { adviceToSet } from './settings.js';
@@ -27,7 +28,7 @@ function findPlaybook({ documents, collectionFolders }: Run, name: string, folde
 }
 
 export function runPlaybook(run: Run, playbook: Located, imports: readonly Mapping[] = []): RunbookStep[] {
-  const folder = folderOf(playbook.source.file);
+  const folder = dirName(playbook.source.file);
   return children(playbook, 'plays').flatMap((entry) => {
     const at = spanOf(entry);
     run.context.spend(at, 10);
@@ -85,7 +86,7 @@ export function withRun(
 ): RunbookStep[] {
   const { documents, options } = project;
   const shellProblems: RunbookProblem[] = [];
-  const machines = machinesById(project, folderOf(at.file));
+  const machines = machinesById(project, dirName(at.file));
   // The shell interpreter takes them as aliases.
   const variables = new Map([...machines, ...project.context.variables]);
   const run: Run = {

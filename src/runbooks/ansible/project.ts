@@ -11,7 +11,8 @@ import { type Mapping, mappingOf, partlyKnown } from './jinja/values.js';
 import { keyValues, unquote } from './key-values.js';
 import { hostsForNodes } from './node-names.js';
 import type { Options } from './options.js';
-import { folderOf, joinPath } from './paths.js';
+import { joinPath } from './paths.js';
+import { dirName } from '../../source/paths.js';
 
 export interface Project {
   readonly context: RunbookContext;
@@ -44,7 +45,7 @@ function withSettableNames(problem: RunbookProblem, attributePaths: ReadonlyMap<
 }
 
 /** Those above the folder of a playbook and below the working directory. */
-const foldersAbove = (file: string): string[] => ancestorsOf(folderOf(file)).filter((folder, level) => level > 0 && /^[^./]/.test(folder));
+const foldersAbove = (file: string): string[] => ancestorsOf(dirName(file)).filter((folder, level) => level > 0 && /^[^./]/.test(folder));
 
 function extraVariables(text: string, folders: readonly string[], documents: Documents, at: FileSpan): Mapping {
   if (text.startsWith('@')) {

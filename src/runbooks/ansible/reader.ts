@@ -6,7 +6,8 @@ import { CREATES_GROUPS, deriveGroupsOf, deriveSoleGroup, nodeGroupsOf } from '.
 import { type Located, parseDocument } from './documents.js';
 import { listOf, mappingOf, textOf } from './jinja/values.js';
 import { parseOptions } from './options.js';
-import { folderOf, joinPath } from './paths.js';
+import { joinPath } from './paths.js';
+import { dirName } from '../../source/paths.js';
 import { runPlaybook, withRun } from './playbook.js';
 import { openProject, type Project, projectFolders, TAGS } from './project.js';
 import { shortName } from './task.js';
@@ -33,7 +34,7 @@ function withImportedPlays(playbook: Located, { files }: RunbookContext): Locate
       plays.push(play);
       continue;
     }
-    const file = joinPath(folderOf(playbook.source.file), textOf(name));
+    const file = joinPath(dirName(playbook.source.file), textOf(name));
     const text = files.read(file);
     if (text === undefined || CREATES_GROUPS.test(text) || plays.length > MAX_PLAYS) return playbook;
     plays.push(...listOf(parseDocument(file, text).value));
@@ -70,7 +71,7 @@ export const ansibleReader: RunbookReader = {
     if (options.operands.length > 0)
       throw new RunbookError(at, `expected options of ansible-playbook after --, but found ${options.operands[0]}`);
     const whole = withImportedPlays(playbook, context);
-    const folders = projectFolders(folderOf(file));
+    const folders = projectFolders(dirName(file));
     const project = openProject({ options, directory: '.', folders, isInScript: false, nodeGroups: nodeGroupsOf(whole) }, at, context);
     if (project.inventory.isDerived) completeGroups(project, whole, at);
     return withRun(project, openShell, at, (run) => runPlaybook(run, playbook));

@@ -1,18 +1,18 @@
 /** Finds included files and roles. */
-import { baseName, matchesGlob } from '../../source/paths.js';
 import { hasUnknown, replaceUnknown } from '../../source/shell.js';
 import type { FileSpan } from '../runbook.js';
 import { type Environment, render } from './jinja/evaluate.js';
 import { textOf } from './jinja/values.js';
 import { ALTERNATIVE } from './lookups.js';
-import { folderOf, joinPath } from './paths.js';
+import { joinPath } from './paths.js';
+import { dirName, baseName, matchesGlob } from '../../source/paths.js';
 import type { Scope } from './state.js';
 
 /** The file that a name refers to. For a name with an unknown part, every file that it may refer to. */
 export function findFiles(name: string, kind: 'tasks' | 'vars' | 'files' | 'templates', { batch, roles }: Scope, at: FileSpan): string[] {
   const { files } = batch.run.context;
   const inRoles = roles.toReversed().flatMap((role) => [joinPath(role, kind), role]);
-  const beside = [folderOf(at.file)];
+  const beside = [dirName(at.file)];
   const folders = [
     ...(kind === 'tasks' ? [...beside, ...inRoles] : [...inRoles, ...beside]),
     joinPath(batch.folder, kind),
@@ -23,15 +23,15 @@ export function findFiles(name: string, kind: 'tasks' | 'vars' | 'files' | 'temp
     if (!hasUnknown(path)) return files.read(path) === undefined ? [] : [path];
     const pattern = replaceUnknown(baseName(path), () => '*');
     // Files that the including file or the role's main file names elsewhere have another purpose.
-    const including = [at.file, joinPath(folderOf(path), 'main.yml'), joinPath(folderOf(path), 'main.yaml')]
+    const including = [at.file, joinPath(dirName(path), 'main.yml'), joinPath(dirName(path), 'main.yaml')]
       .map((file) => files.read(file) ?? '')
       .join('\n');
     const names = files
-      .list(folderOf(path))
+      .list(dirName(path))
       .filter(
         (entry) => /[^*]/.test(pattern) && matchesGlob(entry, pattern) && !entry.startsWith('main.') && !including.includes(`: ${entry}`),
       );
-    return names.map((entry) => joinPath(folderOf(path), entry)).filter((file) => file !== at.file);
+    return names.map((entry) => joinPath(dirName(path), entry)).filter((file) => file !== at.file);
   };
   const found = new Set<string>();
   for (const candidate of name.split(ALTERNATIVE)) {
@@ -51,7 +51,7 @@ export function fileLookup(plugin: 'file' | 'fileglob', terms: readonly string[]
     const parents = [...scope.roles.slice(-1), scope.batch.folder].flatMap((parent) => [joinPath(parent, 'files'), parent]);
     const inFolder = (folder: string): string[] =>
       files.list(folder).flatMap((name) => (!name.endsWith('/') && matchesGlob(name, baseName(term)) ? joinPath(folder, name) : []));
-    return [...parents, '.'].map((parent) => inFolder(joinPath(parent, folderOf(term)))).find((found) => found.length > 0) ?? [];
+    return [...parents, '.'].map((parent) => inFolder(joinPath(parent, dirName(term)))).find((found) => found.length > 0) ?? [];
   };
   const found = terms.map(matching);
   return found.some((matches) => matches.length === 0) ? undefined : found.flat();
@@ -61,7 +61,7 @@ export function findRole(name: string, { batch, roles }: Scope): string | undefi
   const folders = [
     joinPath(batch.folder, 'roles'),
     ...batch.run.roleFolders,
-    ...roles.map(folderOf),
+    ...roles.map(dirName),
     batch.folder,
     '.',
     joinPath(batch.folder, '../roles'),

@@ -4,7 +4,8 @@ import { DISTRIBUTION_NAMES, fromPlatforms } from '../../platforms/names.js';
 import type { FileSpan } from '../runbook.js';
 import { loopKeyOf, matchesTags } from './iterations.js';
 import { listOf, namesOf, textOf } from './jinja/values.js';
-import { folderOf, joinPath } from './paths.js';
+import { joinPath } from './paths.js';
+import { dirName } from '../../source/paths.js';
 import { findFiles, findRole } from './search.js';
 import { emptyGroupsOf, failsForLackOfInventory, settingFor, settingsFor } from './settings.js';
 import { asking, report, type Run, type Scope, type Target } from './state.js';
@@ -65,7 +66,7 @@ function includesDisruption(task: Task, scope: Scope, target: Target): boolean {
     scope.batch.run.context.spend(task.at, lines.length / 20);
     if (lines.some((line) => DISRUPTIVE_LINE.test(line) || CHANGES_NODE.test(line))) return true;
     for (const name of lines.flatMap((line) => /(?:_tasks|file|include): *['"]?([\w./-]+\.ya?ml)/.exec(line)?.[1] ?? []))
-      if (pending.size < MAX_FILES) pending.add(joinPath(folderOf(file), name));
+      if (pending.size < MAX_FILES) pending.add(joinPath(dirName(file), name));
   }
   return false;
 }

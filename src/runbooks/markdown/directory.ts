@@ -1,8 +1,8 @@
 /** A runbook seldom says from which folder its commands are run. The files that they name show it. */
-import { resolve } from '../../source/paths.js';
 import { quoteWord } from '../../source/shell.js';
 import { ancestorsOf } from '../folders.js';
-import { absolutePath, folderOf, pathIn } from '../shell/script.js';
+import { absolutePath, pathIn } from '../shell/script.js';
+import { folderOf, resolve } from '../../source/paths.js';
 import type { Excerpt, Session } from './session.js';
 
 /** A relative path of a playbook or a script that a line runs. */

@@ -7,7 +7,6 @@ import type { Host } from './host.js';
 /** The result of an operation that is not evaluated. It is named after the first unknown input, which `--var` can supply. */
 export const unknownFrom = (...inputs: readonly string[]): string => unknownValue(unknownNames(inputs.join(''))[0] ?? 'output');
 
-export const singleQuoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 export const withoutPrefix = (text: string, prefix: string): string => (text.startsWith(prefix) ? text.slice(prefix.length) : text);
 export const withoutSuffix = (text: string, suffix: string): string =>
   text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text;

@@ -1,5 +1,4 @@
 /** Shell builtins, and small utilities whose result can be computed. */
-import { baseName } from '../../source/paths.js';
 import { findNode } from '../../model/inventory.js';
 import { hasUnknown, showUnknown } from '../../source/shell.js';
 import { looksDisruptive } from '../commands/steps.js';
@@ -16,7 +15,8 @@ import { mapfile, read } from './input.js';
 import { keyOf } from './parameters.js';
 import { logOut } from './pasted-lines.js';
 import { runText } from './processes.js';
-import { absolutePath, folderOf, pathIn, readFile } from './script.js';
+import { absolutePath, pathIn, readFile } from './script.js';
+import { baseName, dirName } from '../../source/paths.js';
 import { type Builtin, hostName, print, report, spender, type State, statusOf, succeeded, UNKNOWN_OUTPUT } from './state.js';
 import { not, testWords } from './tests.js';
 import { emptyInputs } from './unknowns.js';
@@ -152,7 +152,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   '[': (state, args) => statusOf(testWords(state, args.slice(0, -1))),
   let: (state, args) => statusOf(not(succeeded(args.map((arg) => calculateText(state, arg)).at(-1)))),
   pwd: printing((_, { directory }) => absolutePath(directory)),
-  dirname: printing(([path = '']) => folderOf(path) || '.'),
+  dirname: printing(([path = '']) => dirName(path)),
   basename: printing(([path = '', suffix]) =>
     baseName(suffix && path.endsWith(suffix) ? path.slice(0, -suffix.length) : path.replace(/\/$/, '')),
   ),

@@ -4,7 +4,8 @@ import { parseArguments } from '../commands/flags.js';
 import { ignoresFailure } from './effects.js';
 import { expandMake, type MakeEnvironment, type Makefile, readMakefile, type RecipeLine } from './makefile.js';
 import { inSubshell, runScript } from './processes.js';
-import { absolutePath, findFile, folderOf, loadScript, pathIn } from './script.js';
+import { absolutePath, findFile, loadScript, pathIn } from './script.js';
+import { folderOf } from '../../source/paths.js';
 import type { State } from './state.js';
 import { scalarOf } from './variables.js';
 

@@ -1,5 +1,5 @@
 /** Parses scripts, finds those that a script refers to, and attaches `premortem:` comments to statements. */
-import { resolve } from '../../source/paths.js';
+import { resolve, folderOf } from '../../source/paths.js';
 import { hasUnknown, parseShell, shellComments, type Syntax, visitShell } from '../../source/shell.js';
 import type { Comment } from '../../source/source.js';
 import { procFile } from '../cluster/host.js';
@@ -7,8 +7,6 @@ import { isDirective } from '../directive.js';
 import { RunbookError } from '../runbook.js';
 import { type Script, type State, hostName, report, viewOf } from './state.js';
 import { syntaxErrorOf, validLength } from './syntax-errors.js';
-
-export const folderOf = (file: string): string => file.slice(0, Math.max(0, file.lastIndexOf('/')));
 
 /** Scripts see relative paths below this folder, so that `$(pwd)` and `$0` stay valid after `cd`. */
 const WORKING_DIRECTORY = '/proc/self/cwd/';

@@ -6,7 +6,8 @@ import { reportEarlyEnd } from './early-ends.js';
 import { execute } from './execute.js';
 import { analyzePoll } from './polling.js';
 import { awaitJobs, runExitTrap, runScript } from './processes.js';
-import { folderOf, loadScript } from './script.js';
+import { loadScript } from './script.js';
+import { folderOf } from '../../source/paths.js';
 import { fork, type Script, type Session, type State, type Status, succeeded } from './state.js';
 
 export interface ShellOptions {

@@ -1,6 +1,5 @@
 /** Filters and Python methods on text. Undefined stands for an unknown result. */
-import { baseName } from '../../../source/paths.js';
-import { folderOf } from '../paths.js';
+import { dirName, baseName } from '../../../source/paths.js';
 import { boundedRegex } from './regex.js';
 import { checkSize, type Mapping, textOf } from './values.js';
 
@@ -58,7 +57,7 @@ export const ON_TEXT: Filters<string, string> = {
   endswith: (text, [end = '']) => text.endsWith(end),
   find: (text, [part = '']) => text.indexOf(part),
   basename: baseName,
-  dirname: folderOf,
+  dirname: dirName,
 
   ipwrap: (text) => (text.includes(':') ? `[${text}]` : text),
   regex_search(text, [pattern = '', ...groups], { ignorecase, multiline }) {

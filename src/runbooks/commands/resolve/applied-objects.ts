@@ -5,7 +5,7 @@ import { type Call, callsOf } from '../../../model/effects.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { actionsOf, type Plan } from '../../../model/plan.js';
 import { openText } from '../../../source/open.js';
-import { resolve } from '../../../source/paths.js';
+import { resolve, folderOf } from '../../../source/paths.js';
 import { hasUnknown, simpleCommands } from '../../../source/shell.js';
 import { apiGroupOf, isWorkload, kindOf, nameOf, objectsIn } from '../../../gitops/desired/object.js';
 import { type Json, listAt, numberAt, textAt } from '../../../model/values.js';
@@ -77,7 +77,7 @@ export function withAppliedObjects(plan: Plan, inventory: Inventory, inputs: rea
   const parsed = inputs.find(({ file }) => file === plan.at.file);
   const files = parsed?.runbook?.files ?? parsed?.repository;
   if (!parsed || !files || !actionsOf(plan.steps).some((step) => callsOf(step).some(appliesFiles))) return plan;
-  const context = { ...parsed, files, inventory, folders: [plan.at.file.slice(0, Math.max(0, plan.at.file.lastIndexOf('/'))), ''] };
+  const context = { ...parsed, files, inventory, folders: [folderOf(plan.at.file), ''] };
   return rewriteActions(plan, (step, batch) => {
     const [call, other] = callsOf(step);
     if (!call || other || !appliesFiles(call) || step.command === undefined || (step.nodes ?? batch)) return undefined;

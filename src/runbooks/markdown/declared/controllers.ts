@@ -2,14 +2,13 @@
 import { OBJECT_SOURCES } from '../../../gitops/versions/sources.js';
 import { regex } from '../../../model/regex.js';
 import { PLAN_GROUPS, UPGRADE_CONTROLLERS } from '../../../platforms/names.js';
-import { resolve } from '../../../source/paths.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { upgradePlanSteps } from '../../../platforms/system-upgrade-controller/inline-plans.js';
 import { isRecord, textAt } from '../../../model/values.js';
 import { stepOf } from '../../documents.js';
 import { ancestorsOf } from '../../folders.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
-import { folderOf } from '../../shell/script.js';
+import { folderOf, resolve } from '../../../source/paths.js';
 import { fill, givenVersion } from '../placeholders.js';
 import type { Block } from '../blocks.js';
 import { addInstruction, type Outline } from '../outline.js';

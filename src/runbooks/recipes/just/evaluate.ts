@@ -4,17 +4,8 @@ import type { FileSpan } from '../../runbook.js';
 import { lookUp } from '../../text/evaluation.js';
 import { firstFile, parentOf, readDotenv } from '../files.js';
 import type { Command, Host } from '../host.js';
-import {
-  lastSegment,
-  matches,
-  mayHideCommand,
-  replaced,
-  replacedMatches,
-  singleQuoted,
-  unknownFrom,
-  withoutPrefix,
-  withoutSuffix,
-} from '../values.js';
+import { lastSegment, matches, mayHideCommand, replaced, replacedMatches, unknownFrom, withoutPrefix, withoutSuffix } from '../values.js';
+import { singleQuoted } from '../../../model/shell-words.js';
 import { isSet, type Module } from './modules.js';
 import type { Expression } from './syntax.js';
 
@@ -33,7 +24,7 @@ const STYLE =
   /^(?:CLEAR|NORMAL|BOLD|ITALIC|UNDERLINE|INVERT|HIDE|STRIKETHROUGH|(?:BG_)?(?:BLACK|RED|GREEN|YELLOW|BLUE|MAGENTA|CYAN|WHITE))$/;
 
 const rootOf = (module: Module): Module => (module.parent ? rootOf(module.parent) : module);
-const folderOf = ({ host }: Scope, file: string): string => host.absolutePath(parentOf(host, file));
+const absoluteFolder = ({ host }: Scope, file: string): string => host.absolutePath(parentOf(host, file));
 
 const environmentVariable: Implementation = ([name = '', fallback], scope) =>
   dotenvOf(scope).get(name) ?? scope.host.inherited(name) ?? fallback ?? unknownValue(name);
@@ -60,11 +51,11 @@ const FUNCTIONS: Readonly<Record<string, Implementation>> = {
   require: ([program]) => program,
   which: ([program]) => program,
   justfile: (_, { host, module }) => host.absolutePath(rootOf(module).file),
-  justfile_directory: (_, scope) => folderOf(scope, rootOf(scope.module).file),
+  justfile_directory: (_, scope) => absoluteFolder(scope, rootOf(scope.module).file),
   module_file: (_, { host, module }) => host.absolutePath(module.file),
-  module_directory: (_, scope) => folderOf(scope, scope.module.file),
+  module_directory: (_, scope) => absoluteFolder(scope, scope.module.file),
   source_file: (_, { host }, at) => host.absolutePath(at.file),
-  source_directory: (_, scope, at) => folderOf(scope, at.file),
+  source_directory: (_, scope, at) => absoluteFolder(scope, at.file),
   invocation_directory: (_, { host }) => host.absolutePath(host.directory),
   home_directory: () => '~',
   absolute_path: ([path = ''], scope) => scope.host.absolutePath(scope.host.pathIn(directoryOf(scope), path)),

@@ -3,7 +3,8 @@ import { hasUnknown, unknownValue } from '../../../source/shell.js';
 import { compare, lookUp, splitWords } from '../../text/evaluation.js';
 import { isUnknown } from '../../text/go-template/evaluate.js';
 import type { Host } from '../host.js';
-import { lastSegment, matches, replaced, replacedMatches, singleQuoted, unknownFrom, withoutPrefix, withoutSuffix } from '../values.js';
+import { lastSegment, matches, replaced, replacedMatches, unknownFrom, withoutPrefix, withoutSuffix } from '../values.js';
+import { singleQuoted } from '../../../model/shell-words.js';
 
 /** A variable that nothing sets. It is empty in conditions and defaults. Printed, it is unknown, because the environment may set it. */
 export class Unset {

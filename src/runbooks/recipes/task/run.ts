@@ -2,7 +2,7 @@
 import { parseArguments } from '../../commands/flags.js';
 import { filesAbove, folderFor, parentOf } from '../files.js';
 import type { Runner } from '../host.js';
-import { singleQuoted } from '../values.js';
+import { singleQuoted } from '../../../model/shell-words.js';
 import { callTask } from './task.js';
 import { loadTaskfile, TASKFILES } from './taskfile.js';
 import type { Run } from './variables.js';
