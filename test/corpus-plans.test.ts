@@ -3,22 +3,15 @@
  * kubectl's dumps; of balancers, a roll of the API servers behind them with clients that check their connections, and an abrupt one with clients that do not.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
-import { loadRules } from '../src/judge/rule/load.js';
 import { read } from '../src/read/read.js';
 import { parseInput } from '../src/read/parse.js';
 import { corpusTests, corpusUrl, hasCorpus } from './corpus.js';
+import { catalogueRules as rules } from './judge/rules.js';
 
 const test = suite('the corpus and plans by the book');
-const folder = new URL('../rules/', import.meta.url);
-const { rules } = loadRules(
-  readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('rule.yaml'))
-    .map((name) => ({ id: dirname(name), file: name, text: readFileSync(new URL(name, folder), 'utf8') })),
-);
 
 const HEAD = 'apiVersion: premortem.dev/v1alpha1\nmetadata: { name: a }\n';
 const DRAIN = 'flags: { ignoreDaemonsets: true, deleteEmptydirData: true, force: true, timeout: 10m }';

@@ -9,11 +9,11 @@ import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
-import { loadRules } from '../src/judge/rule/load.js';
 import type { Report } from '../src/model/report.js';
 import { parseInput } from '../src/read/parse.js';
 import { compare, said } from './examples/compare.js';
 import { observed } from './examples/observed.js';
+import { catalogueRules as rules } from './judge/rules.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const names = readdirSync(join(root, 'examples'))
@@ -21,16 +21,6 @@ const names = readdirSync(join(root, 'examples'))
   .sort();
 const readme = readFileSync(join(root, 'README.md'), 'utf8');
 const model = readFileSync(join(root, 'docs/results.md'), 'utf8');
-const { rules } = loadRules(
-  readdirSync(join(root, 'rules'), { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('rule.yaml'))
-    .sort()
-    .map((name) => ({
-      id: name.slice(0, -'/rule.yaml'.length),
-      file: `rules/${name}`,
-      text: readFileSync(join(root, 'rules', name), 'utf8'),
-    })),
-);
 
 function replay(name: string): Report {
   const parsed = ['inventory.yaml', 'plan.yaml'].map((file) =>

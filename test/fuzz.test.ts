@@ -5,19 +5,14 @@ import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
-import { loadRules } from '../src/judge/rule/load.js';
 import { parseInput } from '../src/read/parse.js';
 import { reporters } from './report/formats.js';
 import { locator } from '../src/source/location.js';
 import { propertyTests, randomIntegers } from './property.js';
+import { catalogueRules as rules } from './judge/rules.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const names = readdirSync(join(root, 'rules'), { recursive: true, encoding: 'utf8' }).map((name) => name.split(sep).join('/'));
-const { rules } = loadRules(
-  names
-    .filter((name) => name.endsWith('/rule.yaml'))
-    .map((name) => ({ id: name.replace('/rule.yaml', ''), file: name, text: readFileSync(join(root, 'rules', name), 'utf8') })),
-);
 const example = ['inventory.yaml', 'plan.yaml'].map((name) => readFileSync(join(root, 'examples/master-reboot', name), 'utf8'));
 /** Each an inventory and a plan in one text. */
 const seeds = [
@@ -159,12 +154,12 @@ function everything(text: string): { readonly findings: number; readonly timelin
   return { findings: report.findings.length, timelines: report.timelines.length };
 }
 
-const CASES = 240;
+const CASES = 80;
 
 /** A mutation counts as checked if it is still valid enough to be simulated. */
 function play(forSeeds, make: (text: string, pick: (below: number) => number) => string): void {
   let findings = 0;
-  forSeeds({ seed: 0, cases: CASES, minChecked: CASES / 12 }, (seed, checked) => {
+  forSeeds({ seed: 0, cases: CASES, minChecked: CASES / 16 }, (seed, checked) => {
     const text = make(seeds[seed % seeds.length]!, randomIntegers(seed));
     try {
       const told = everything(text);

@@ -175,7 +175,11 @@ test('the package holds what its commands need, and not the single file', () => 
   assert.not.ok(inside.includes('dist/premortem.mjs'));
 });
 
-test("GitLab's job writes every report that it hands over", () => {
+requiresPrograms(
+  test,
+  'sh',
+  'npx',
+)("GitLab's job writes every report that it hands over", () => {
   const [spec, { premortem: job }] = loadAll(text('.gitlab/ci/premortem.yml')) as [
     { spec: { inputs: Record<string, { default: string }> } },
     {

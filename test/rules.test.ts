@@ -8,10 +8,10 @@ import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
+import { judge } from '../src/judge/judge.js';
 import { describe } from '../src/judge/rule/describe.js';
 import { isManifestRule } from '../src/gitops/relations/judge.js';
 import { runCase } from '../src/project/rules/cases.js';
-import { loadRules } from '../src/judge/rule/load.js';
 import type { Rule } from '../src/judge/rule/rule.js';
 import type { Finding } from '../src/model/finding.js';
 import { IMPACT_KINDS } from '../src/model/timeline.js';
@@ -19,6 +19,7 @@ import { FIXES } from '../src/kubernetes/versions.js';
 import type { Fix } from '../src/kubernetes/versions/fix.js';
 import { parseInput } from '../src/read/parse.js';
 import { locator } from '../src/source/location.js';
+import { catalogueProblems as problems, catalogueRules as rules } from './judge/rules.js';
 
 const folder = fileURLToPath(new URL('../rules', import.meta.url));
 const found = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.split(sep).join('/'));
@@ -26,18 +27,17 @@ const ids = found
   .filter((name) => name.endsWith('/rule.yaml'))
   .map(dirname)
   .sort();
-const { rules, problems } = loadRules(
-  ids.map((id) => ({ id, file: `rules/${id}/rule.yaml`, text: readFileSync(join(folder, id, 'rule.yaml'), 'utf8') })),
-);
 
 interface Case {
   readonly findings: readonly Finding[];
+  /** The findings of one of the rules by itself, without simulating again. */
+  readonly findingsOf: (rule: Rule) => readonly Finding[];
   /** The line of a finding's primary evidence. */
   readonly lineOf: (finding: Finding) => number;
 }
 
 function run(name: string, text: string, applied: readonly Rule[]): Case {
-  const { report, sources } = check([parseInput({ file: name, text })], applied, { changes: false });
+  const { report, sources, simulated } = check([parseInput({ file: name, text })], applied, { changes: false });
   const broken = report.findings.filter(({ rule }) => rule.startsWith('input/') && rule !== 'input/unknown');
   assert.equal(
     broken.map(({ message }) => message),
@@ -46,7 +46,12 @@ function run(name: string, text: string, applied: readonly Rule[]): Case {
   );
   assert.is(report.timelines.length, 1, 'a case is one inventory and one plan');
   const locate = locator(sources);
-  return { findings: report.findings, lineOf: ({ evidence }) => locate(evidence[0].place).line };
+  const { inventory, plan } = simulated[0]!;
+  return {
+    findings: report.findings,
+    findingsOf: (rule) => judge([rule], { inventory, plan, timeline: report.timelines[0]! }).findings,
+    lineOf: ({ evidence }) => locate(evidence[0].place).line,
+  };
 }
 
 const marks = (text: string): number[] => text.split('\n').flatMap((line, i) => (line.includes('# <-') ? [i + 1] : []));
@@ -114,7 +119,8 @@ for (const id of ids) {
       const bad = name.split('/').at(-1)!.startsWith('bad');
       if (isManifestRule(rule))
         return assert.equal(runCase({ rule: id, file: name, text }, rule), { failures: [], marked, blamed: marked });
-      const all = run(name, text, [rule]);
+      const result = run(name, text, bad ? [rule] : rules);
+      const all = bad ? result : { ...result, findings: result.findingsOf(rule) };
       // A predicted impact that is over in seconds or covered by retries stays worth knowing: it is calm enough for a good case.
       const own = bad || !id.startsWith('outage/') ? all : { ...all, findings: all.findings.filter(({ severity }) => severity !== 'info') };
       assert.equal(blamed(own, id), marked);
@@ -129,7 +135,7 @@ for (const id of ids) {
         return;
       }
       const allowed = /^# ok: (.+)$/m.exec(text)?.[1]?.split(/,\s*/) ?? [];
-      const others = run(name, text, rules).findings.filter(({ severity, rule: by }) => severity !== 'info' && !allowed.includes(by));
+      const others = result.findings.filter(({ severity, rule: by }) => severity !== 'info' && !allowed.includes(by));
       assert.equal(
         others.map(({ rule: by, message }) => `${by}: ${message}`),
         [],

@@ -12,7 +12,7 @@ import { bundleTests, root } from './runner/bundle.js';
 import { expectedSeconds, recordDurations } from './runner/durations.js';
 import { GROUPS, type Group, groupOfFile, mayHaveTests } from './runner/groups.js';
 import { type Result, runJobs } from './runner/pool.js';
-import { rebuildIfStale, regenerateIfStale } from './runner/rebuild.js';
+import { buildNeededBy, rebuildIfStale, regenerateIfStale } from './runner/rebuild.js';
 import type { Counts, Job } from './runner/worker.js';
 
 /** A worker costs some seconds until its code is optimised, so a run gets one for each so many seconds of tests. */
@@ -87,7 +87,9 @@ await regenerateIfStale();
 const bundled = await bundleTests(names, folder).catch(() => stop('the tests could not be bundled'));
 const files = bundled.files.filter(({ name, imports }) => groups.some((group) => mayHaveTests(name, imports, group)));
 rebuildIfStale(files);
-const jobs = files.map(({ name, bundle }): Job => ({ name, bundle, groups, verbose: options.verbose }));
+const jobs = files.map(
+  (file): Job => ({ name: file.name, bundle: file.bundle, groups, usesBuild: buildNeededBy(file) !== undefined, verbose: options.verbose }),
+);
 const results = await runAll(jobs, bundled.worker, folder);
 if (options.record) recordDurations(groups[0]!, results);
 

@@ -2,23 +2,17 @@
  * The way it is done by the book, on a cluster of which everything is said: no rule may mind it, and none may be left undecided. What fires here is a
  * false alarm on every careful team; a fact that is missing here has to be written into the inventory, so that somebody sees what a new rule asks for.
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
-import { loadRules } from '../src/judge/rule/load.js';
 import { parseInput } from '../src/read/parse.js';
+import { catalogueRules as rules } from './judge/rules.js';
 
 const test = suite('by the book');
-const rulesFolder = fileURLToPath(new URL('../rules/', import.meta.url));
 const own = fileURLToPath(new URL('./textbook/', import.meta.url));
-const { rules } = loadRules(
-  readdirSync(rulesFolder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('rule.yaml'))
-    .map((name) => ({ id: dirname(name), file: name, text: readFileSync(join(rulesFolder, name), 'utf8') })),
-);
 const file = (name: string) => parseInput({ file: name, text: readFileSync(join(own, name), 'utf8') });
 
 for (const [name, inventory] of [

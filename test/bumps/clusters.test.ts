@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { IDLE_DRILL } from '../gitops/pull-request.js';
 import { diffOf } from './diff.js';
 import { clusterApi, kubespray, upgradePlan } from './repositories.js';
 
@@ -10,7 +11,7 @@ const inventory = (name: string, version: string) => ({
   spec: { kubernetesVersion: version, nodes: [{ name: `${name}-cp`, count: 3, roles: ['control-plane'], kubeletVersion: version }] },
 });
 
-const clusters = { 'clusters.yaml': [inventory('east', 'v1.30.4'), inventory('west', 'v1.28.4')] };
+const clusters = { ...IDLE_DRILL, 'clusters.yaml': [inventory('east', 'v1.30.4'), inventory('west', 'v1.28.4')] };
 
 test('a bump is simulated only on its own cluster of an inventory file', async () => {
   const { rules, remarks } = await diffOf({ ...clusters, ...kubespray('1.30.4') }, kubespray('1.31.4'));

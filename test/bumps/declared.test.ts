@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { budget, object, snapshot } from '../gitops/pull-request.js';
+import { budget, IDLE_DRILL, object, snapshot } from '../gitops/pull-request.js';
 import { diffOf } from './diff.js';
 import { cluster, clusterApi, kubespray, SOURCES, talconfig, terraformPlan, update } from './repositories.js';
 
@@ -35,7 +35,12 @@ test('pools must stay within the supported skew', async () => {
 
 test('Cluster API takes the only snapshot at its version, unless that is of the management cluster', async () => {
   const remarks = async (...more: object[]) =>
-    (await diffOf({ 'cluster.json': snapshot(...more), ...clusterApi('v1.30.4', 'v1.30.4') }, clusterApi('v1.30.5', 'v1.30.5'))).remarks;
+    (
+      await diffOf(
+        { ...IDLE_DRILL, 'cluster.json': snapshot(...more), ...clusterApi('v1.30.4', 'v1.30.4') },
+        clusterApi('v1.30.5', 'v1.30.5'),
+      )
+    ).remarks;
   assert.match(await remarks(), 'was simulated');
   assert.match(
     await remarks(object('apps/v1', 'Deployment', 'capi-controller-manager', { replicas: 1 }, 'capi-system')),

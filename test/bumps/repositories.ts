@@ -1,5 +1,5 @@
 /** For each source of version bumps, a repository at a given version and a snapshot of its cluster at 1.30.4. */
-import { budget, CONTROL_PLANE, type Files, node, object, running } from '../gitops/pull-request.js';
+import { budget, CONTROL_PLANE, type Files, IDLE_DRILL, node, object, running } from '../gitops/pull-request.js';
 
 export function cluster({ poolLabel = '', suffix = '', minAvailable = 1 } = {}): Files {
   const workers = ['east-md-1', 'east-md-2', 'east-md-3'];
@@ -15,7 +15,7 @@ export function cluster({ poolLabel = '', suffix = '', minAvailable = 1 } = {}):
   return {
     'cluster.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
     'version.json': JSON.stringify({ serverVersion: { major: '1', minor: '30', gitVersion: `v1.30.4${suffix}` } }),
-    'premortem.yaml': 'drills: [dns-restarted]\n',
+    ...IDLE_DRILL,
   };
 }
 

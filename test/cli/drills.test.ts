@@ -8,6 +8,11 @@ import { folderWith, FRAGILE, INVENTORY, PLAN, premortem } from './premortem.js'
 const test = suite('cli/drills');
 
 const ALL = `drills: [${Object.keys(DRILLS).join(', ')}]\n`;
+/** The least to which every built-in drill applies. Drills set no durations, so each node and DNS pod multiplies their runs. */
+const TINY = INVENTORY.replace(/^.*(name: cp-[23]|coredns-b).*\n/gm, '')
+  .replace('cp-1, cp-2, cp-3', 'cp-1')
+  .replace('count: 4', 'count: 2');
+const TINY_FRAGILE = TINY.replace('node: worker-1', 'node: cp-1');
 
 interface Report {
   readonly timelines: readonly { readonly plan: string; readonly cluster: string }[];
@@ -27,8 +32,8 @@ const lint = (cwd: string, ...args: string[]) => {
 test('built-in drills run against every inventory below the configuration, and what they find stands in the files', () => {
   const { folder, remove } = folderWith({
     'premortem.yaml': ALL,
-    'clusters/a/inventory.yaml': FRAGILE,
-    'clusters/b/inventory.yaml': FRAGILE.replace('small', 'other'),
+    'clusters/a/inventory.yaml': TINY_FRAGILE,
+    'clusters/b/inventory.yaml': TINY_FRAGILE.replace('small', 'other'),
     'docs/notes.txt': 'nothing',
   });
   const { report, status } = lint(folder);
@@ -78,7 +83,7 @@ test('manifests are not a cluster, and one note says that no drill runs on them'
     `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: ${name}, namespace: shop }\nspec: { replicas: 1, selector: { matchLabels: { app: ${name} } }, template: { metadata: { labels: { app: ${name} } }, spec: { containers: [{ name: a, image: a }] } } }\n`;
   const { folder, remove } = folderWith({
     'premortem.yaml': 'drills: [control-plane-reboots, balancer-lost]\n',
-    'clusters/small/inventory.yaml': INVENTORY,
+    'clusters/small/inventory.yaml': TINY,
     ...Object.fromEntries(['a', 'b', 'c', 'd', 'e'].map((name) => [`apps/${name}/deployment.yaml`, manifest(name)])),
   });
   try {
@@ -141,7 +146,7 @@ test('facts that were observed long ago are notes at their line, and how long is
 test('a line that several drills speak of says which one, in every format that shows lines alone', () => {
   const { folder, remove } = folderWith({
     'premortem.yaml': 'drills: [control-plane-reboots, dns-restarted]\n',
-    'inventory.yaml': INVENTORY,
+    'inventory.yaml': TINY,
   });
   const run = (...args: string[]) => premortem(['lint', '-q', ...args], { cwd: folder }).stdout;
   const told = ['concise', 'github', 'gitlab', 'sarif'].map((format) => [format, run('-f', format)] as const);
@@ -164,7 +169,7 @@ test('init names the drills, also in a configuration that is there and says noth
     if (first.length > 0) premortem(first, { cwd: folder });
     premortem(['init'], { cwd: folder });
     premortem(['init'], { cwd: folder });
-    put(folder, { 'c/inventory.yaml': INVENTORY });
+    put(folder, { 'c/inventory.yaml': TINY });
     const { report } = lint(folder, 'c');
     remove();
     return report.timelines.map(({ plan }) => plan).sort();

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,6 @@ import { type Command, type Ended, openResident } from './resident.js';
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The built command line: what users run, not the sources. */
 export const entry = join(root, 'dist/cli.cjs');
-if (!existsSync(entry)) throw new Error('dist/cli.cjs is not there: npm run build');
 
 /** Nothing of the environment in which the tests run reaches the command, so that they say the same everywhere. */
 const CLEAN = { PATH: process.env.PATH, LANG: 'C' };

@@ -1,4 +1,4 @@
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -36,11 +36,13 @@ test('the ticket of the incident predicts its DNS outage', () => {
 });
 
 test('findings in a workbook name the sheet and the row', () => {
-  assert.match(lint('-f', 'concise').stdout, 'change.xlsx#变更 步骤:9:1: error');
-  assert.match(lint('-f', 'github').stdout, /file=change\.xlsx,line=9,.*change\.xlsx#变更 步骤:9/);
-  const entry = JSON.parse(lint('-f', 'gitlab').stdout).find(({ description }) => description.includes('(sheet 变更 步骤, row 9)'));
+  lint(...['concise', 'github', 'gitlab', 'sarif'].flatMap((format) => ['-f', format, '-o', `out.${format}`]));
+  const printed = (format) => readFileSync(join(scratch.folder, `out.${format}`), 'utf8');
+  assert.match(printed('concise'), 'change.xlsx#变更 步骤:9:1: error');
+  assert.match(printed('github'), /file=change\.xlsx,line=9,.*change\.xlsx#变更 步骤:9/);
+  const entry = JSON.parse(printed('gitlab')).find(({ description }) => description.includes('(sheet 变更 步骤, row 9)'));
   assert.is(entry.location.path, 'change.xlsx');
-  const locations = JSON.parse(lint('-f', 'sarif').stdout).runs[0].results.map((result) => result.locations[0]);
+  const locations = JSON.parse(printed('sarif')).runs[0].results.map((result) => result.locations[0]);
   const { physicalLocation, logicalLocations } = locations.find(
     (one) => one.physicalLocation.region.startLine === 9 && one.logicalLocations,
   );

@@ -10,6 +10,7 @@ import { entry, folderWith, INVENTORY, premortem, root } from '../cli/premortem.
 import { requiresPrograms } from '../requires.js';
 
 const test = suite('examples/gitops: fleets');
+const withShell = requiresPrograms(test, 'sh');
 const ci = (name: string): unknown => load(readFileSync(join(root, 'examples/gitops/ci', name), 'utf8'));
 
 /** The sample repository with two more clusters, one of them changed in its last commit, and a PATH in which `npx` and `premortem` start the built command line. */
@@ -26,7 +27,7 @@ function repository() {
   const repository = join(folder, 'data/repository');
   cpSync(join(root, 'examples/gitops'), repository, { recursive: true });
   // One drill that plays fast: it is the scripts that are tried here.
-  writeFileSync(join(repository, 'premortem.yaml'), 'inventory: clusters/prod\ndrills: [dns-restarted]\n');
+  writeFileSync(join(repository, 'premortem.yaml'), 'inventory: clusters/prod\ndrills: [balancer-lost]\n');
   committed(repository);
   put(repository, { 'clusters/b/inventory.yaml': `${INVENTORY.replace('small', 'b')}# changed\n` });
   git(repository, 'commit', '-qam', 'the change');
@@ -83,7 +84,7 @@ requiresPrograms(test, 'bash')("GitHub's matrix", () => {
   }
 });
 
-test("GitLab's parallel: a merge request by what it touches, the default branch by everything", () => {
+withShell("GitLab's parallel: a merge request by what it touches, the default branch by everything", () => {
   const { run, whole, repository: folder, remove } = repository();
   try {
     const jobs = ci('gitlab-fleet.yml') as Record<string, { readonly parallel?: number; readonly script: readonly string[] }>;
@@ -98,8 +99,9 @@ test("GitLab's parallel: a merge request by what it touches, the default branch 
         assert.is(status, 0, stderr);
       }
       const merged = run(jobs['premortem']!.script.join('\n'), {});
-      assert.is(merged.status, whole(...since).status, merged.stderr);
-      assert.is(merged.stdout, whole(...since).stdout);
+      const expected = whole(...since);
+      assert.is(merged.status, expected.status, merged.stderr);
+      assert.is(merged.stdout, expected.stdout);
       assert.is(readFileSync(join(folder, 'premortem.xml'), 'utf8'), whole(...since, '-f', 'junit').stdout);
     }
   } finally {
@@ -124,7 +126,7 @@ interface Job {
   };
 }
 
-test('the Indexed Job: every pod writes its report, a pod that cannot fails, and a restarted one starts over', () => {
+withShell('the Indexed Job: every pod writes its report, a pod that cannot fails, and a restarted one starts over', () => {
   const { folder, run, whole, remove } = repository();
   try {
     const { kind, spec } = ci('indexed-job.yaml') as Job;

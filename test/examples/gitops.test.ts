@@ -5,10 +5,12 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { git, repository } from '../cli/git.js';
 import { entry, folderWith, root } from '../cli/premortem.js';
+import { requiresPrograms } from '../requires.js';
 
 const test = suite('examples/gitops');
+const withShell = requiresPrograms(test, 'sh');
 
-test('a branch that makes the plan worse is red and says why in its comment; mended, it is green', () => {
+withShell('a branch that makes the plan worse is red and says why in its comment; mended, it is green', () => {
   const { folder, remove } = folderWith({ '.gitignore': 'bin/\ncomment.md\n' });
   try {
     cpSync(join(root, 'examples/gitops'), folder, { recursive: true });
@@ -67,7 +69,7 @@ test('a branch that makes the plan worse is red and says why in its comment; men
   }
 });
 
-test('the comment is renewed by its mark and its author, and where it may not be posted nothing fails', () => {
+withShell('the comment is renewed by its mark and its author, and where it may not be posted nothing fails', () => {
   const { folder, remove } = folderWith({ 'comment.md': '<!-- premortem diff -->\n\n### Nothing\n', 'other.md': 'hello\n' });
   try {
     const gh = `#!/bin/sh\necho "$@" >> calls\n[ -z "$FORK" ] || exit 1\ncase $* in *--jq*) echo "$FOUND" ;; esac\n`;

@@ -110,11 +110,22 @@ export function running(name: string, namespace: string, nodes: string[]) {
   return [deployment(nodes.length, {}, name, namespace), ...pods];
 }
 
+/** A configuration whose only drill has these steps. */
+export const drill = (...steps: object[]): Files => ({
+  'premortem.yaml': 'drills: [drill.yaml]\n',
+  'drill.yaml': { apiVersion: 'premortem.dev/v1alpha1', kind: 'Drill', metadata: { name: 'own' }, spec: { steps } },
+});
+
+/** Without a drill or a plan, `diff` simulates the default drills on both sides. This one costs a single run. */
+export const IDLE_DRILL = drill({ action: 'wait', duration: '1m' });
+
 /** One control-plane node and two workers, which run CoreDNS and shop/web. */
-export function snapshot(...more: object[]) {
+export const snapshot = (...more: object[]) => snapshotWithDnsOn(['w-1', 'w-2'], ...more);
+
+export function snapshotWithDnsOn(dnsNodes: string[], ...more: object[]) {
   const workers = ['w-1', 'w-2'];
   const workloads = [
-    ...running('coredns', 'kube-system', workers),
+    ...running('coredns', 'kube-system', dnsNodes),
     ...running('web', 'shop', workers),
     { ...budget({ minAvailable: 1 }), status: { expectedPods: 2 } },
   ];

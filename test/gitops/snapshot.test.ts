@@ -2,11 +2,38 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { put, repository as commitAll } from '../cli/git.js';
 import { folderWith, premortem } from '../cli/premortem.js';
-import { texts, BLOCKS, budget, CONTROL_PLANE, deployment, diffOf, node, object, snapshot } from './pull-request.js';
+import {
+  texts,
+  BLOCKS,
+  budget,
+  CONTROL_PLANE,
+  deployment,
+  diffOf,
+  drill,
+  node,
+  object,
+  snapshot,
+  snapshotWithDnsOn,
+} from './pull-request.js';
 
 const test = suite('gitops: manifests over a snapshot');
 const cluster = { 'cluster.json': snapshot(), 'premortem.yaml': 'drills: [patch-in-batches]' };
-const repository = { ...cluster, 'apps/web.yaml': deployment(2), 'apps/pdb.yaml': budget({ minAvailable: 1 }) };
+const manifests = { 'apps/web.yaml': deployment(2), 'apps/pdb.yaml': budget({ minAvailable: 1 }) };
+
+/** For tests of shop/web alone. With exact durations, and no DNS pod to move, a side takes a dozen runs instead of 270. */
+const quickSnapshot = (...more: object[]) => snapshotWithDnsOn(['cp-1', 'cp-1'], ...more);
+const quickCluster = {
+  'cluster.json': quickSnapshot(),
+  ...drill({
+    each: { role: 'worker', batch: 1 },
+    steps: [
+      { action: 'drain', flags: { ignoreDaemonsets: true } },
+      { action: 'reboot', mode: 'graceful', duration: '5m', gate: 'node-ready' },
+      { action: 'uncordon', duration: '1s' },
+    ],
+  }),
+};
+const repository = { ...quickCluster, ...manifests };
 const UNSCHEDULABLE = 'manifest/pods-unschedulable';
 const hpa = object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', {
   scaleTargetRef: { kind: 'Deployment', name: 'web' },
@@ -16,21 +43,21 @@ const hpa = object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', {
 
 test('a budget of zero fails at its line, whatever its file is called', () => {
   for (const file of ['budget.yaml', 'pdb.yaml', 'apps/web-pdb.yaml']) {
-    const result = diffOf({ ...cluster, [file]: budget({ minAvailable: 1 }) }, { [file]: budget({ maxUnavailable: 0 }) });
+    const result = diffOf({ ...quickCluster, [file]: budget({ minAvailable: 1 }) }, { [file]: budget({ maxUnavailable: 0 }) });
     assert.is(result.status, 1);
     assert.is(result.lineOf('outage/drain-blocked'), `${file}: maxUnavailable: 0`);
   }
 });
 
 test('scaling down to the budget fails at the replica count, also without configuration', () => {
-  const result = diffOf({ ...repository, 'premortem.yaml': undefined }, { 'apps/web.yaml': deployment(1) });
+  const result = diffOf({ 'cluster.json': snapshot(), ...manifests }, { 'apps/web.yaml': deployment(1) });
   assert.is(result.lineOf('outage/drain-blocked'), 'apps/web.yaml: replicas: 1');
   assert.is(result.lineOf(BLOCKS), 'apps/web.yaml: replicas: 1');
 });
 
 test('replicas are left to an HPA, and fall back to one without it', () => {
   assert.equal(diffOf(repository, { 'apps/web.yaml': [deployment(undefined), hpa] }).rules, []);
-  assert.equal(diffOf({ ...repository, 'cluster.json': snapshot(hpa) }, { 'apps/web.yaml': deployment(1) }).rules, []);
+  assert.equal(diffOf({ ...repository, 'cluster.json': quickSnapshot(hpa) }, { 'apps/web.yaml': deployment(1) }).rules, []);
   assert.ok(diffOf(repository, { 'apps/web.yaml': deployment(undefined) }).rules.includes(BLOCKS));
 });
 
@@ -41,7 +68,7 @@ test('a deleted budget leaves the cluster, so a renamed one does not overlap wit
 });
 
 test('moving to a tainted pool needs the toleration', () => {
-  const pool = { ...repository, 'cluster.json': snapshot(node('infra-1', 'infra'), node('infra-2', 'infra')) };
+  const pool = { ...repository, 'cluster.json': quickSnapshot(node('infra-1', 'infra'), node('infra-2', 'infra')) };
   const nodeSelector = { infra: '' };
   assert.equal(
     diffOf(pool, { 'apps/web.yaml': deployment(2, { nodeSelector, tolerations: [{ key: 'infra', operator: 'Exists' }] }) }).rules,
@@ -73,7 +100,7 @@ test('harmless changes report nothing', () => {
     { 'apps/dns.yaml': deployment(3, {}, 'coredns', 'kube-system') },
     { 'apps/agent.yaml': { ...deployment(undefined, {}, 'agent'), kind: 'DaemonSet' } },
   ]) {
-    const { status, findings, remarks } = diffOf(repository, change);
+    const { status, findings, remarks } = diffOf({ ...cluster, ...manifests }, change);
     assert.equal([status, findings, remarks], [0, [], ''], JSON.stringify(change));
   }
 });
@@ -122,7 +149,12 @@ test('a comment at the reported line accepts the finding', () => {
 test('manifests go to the snapshot that their folder or the configuration names', () => {
   const clustersOf = (result: ReturnType<typeof diffOf>) =>
     result.json.differences.filter((one) => one.plan && one.new.length > 0).map((one) => one.cluster);
-  const base = { ...cluster, 'cluster.json': undefined, 'live/east/cluster.json': snapshot(), 'live/west/cluster.json': snapshot() };
+  const base = {
+    ...cluster,
+    'cluster.json': undefined,
+    'live/east/cluster.json': quickSnapshot(),
+    'live/west/cluster.json': quickSnapshot(),
+  };
   assert.equal(clustersOf(diffOf(base, { 'apps/west/pdb.yaml': budget({ maxUnavailable: 0 }) })), ['west']);
   const config = { drills: ['patch-in-batches'], gitops: { clusters: [{ name: 'a', paths: 'apps', inventory: 'live/east' }] } };
   assert.equal(clustersOf(diffOf({ ...base, 'premortem.yaml': config }, { 'apps/pdb.yaml': budget({ maxUnavailable: 0 }) })), ['east']);
@@ -174,7 +206,7 @@ test('a new image or replica is not assumed to land on the control plane', () =>
 
 test('the only snapshot goes to the environment that it resembles most, and the verdict says so', () => {
   const run = (dev: number, prod: number, changed: string) => {
-    const files = { 'cluster.json': snapshot(), 'envs/dev/web.yaml': deployment(dev), 'envs/prod/web.yaml': deployment(prod) };
+    const files = { ...quickCluster, 'envs/dev/web.yaml': deployment(dev), 'envs/prod/web.yaml': deployment(prod) };
     return diffOf(files, { [`envs/${changed}/web.yaml`]: deployment(2, { nodeSelector: { pool: 'absent' } }) });
   };
   const tie = run(2, 2, 'prod');

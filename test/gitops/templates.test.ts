@@ -11,6 +11,7 @@ import { requiresPrograms } from '../requires.js';
 import { BLOCKS, budget, snapshot, texts } from './pull-request.js';
 
 const test = suite('gitops: CI templates');
+const withShell = requiresPrograms(test, 'sh');
 type Inputs = Record<string, { default: string; type?: 'string' | 'boolean'; options?: string[] }>;
 type Variables = Record<string, unknown>;
 const documents = (file: string) => loadAll(readFileSync(join(root, file), 'utf8'));
@@ -55,7 +56,7 @@ test('the inputs of the GitLab template follow the rules of GitLab', () => {
   for (const line of job.script) assert.type(line, 'string');
 });
 
-test('the GitLab job simulates a change of manifests', () => {
+withShell('the GitLab job simulates a change of manifests', () => {
   const { status, stdout, stderr, read } = run('sh', job.script.join('\n'), job.variables, spec.inputs, {
     CI_MERGE_REQUEST_DIFF_BASE_SHA: 'HEAD',
   });
@@ -64,7 +65,7 @@ test('the GitLab job simulates a change of manifests', () => {
   assert.match(read('gl-code-quality-report.json'), BLOCKS);
 });
 
-test('the GitLab job says so if it has no premortem, and asks no registry for it', () => {
+withShell('the GitLab job says so if it has no premortem, and asks no registry for it', () => {
   const { status, stderr } = run('/bin/sh', job.script.join('\n'), job.variables, spec.inputs, { PATH: '/nonexistent' });
   assert.is(status, 2);
   assert.match(stderr, 'set the input package');

@@ -1,20 +1,9 @@
 /** Relations know the individual nodes of batches that are simulated together, in groups or not. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { loadRules } from '../../src/judge/rule/load.js';
 import { parseInput } from '../../src/read/parse.js';
-
-const folder = fileURLToPath(new URL('../../rules', import.meta.url));
-const { rules } = loadRules(
-  readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('rule.yaml'))
-    .sort()
-    .map((name) => ({ id: dirname(name), file: `rules/${name}`, text: readFileSync(join(folder, name), 'utf8') })),
-);
+import { catalogueRules as rules } from './rules.js';
 
 interface Given {
   readonly nodes: readonly object[];

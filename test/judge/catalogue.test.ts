@@ -1,5 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { references } from '../../src/judge/rule/reference.js';
@@ -10,16 +8,12 @@ import { loadRules } from '../../src/judge/rule/load.js';
 import { RELATIONS } from '../../src/judge/relations.js';
 import { FIXES } from '../../src/kubernetes/versions.js';
 import type { Fix } from '../../src/kubernetes/versions/fix.js';
-
-const folder = new URL('../../rules/', import.meta.url);
-const texts = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('rule.yaml'))
-  .map((name) => ({ id: dirname(name), file: name, text: readFileSync(new URL(name, folder), 'utf8') }));
+import { platformNamed } from '../../src/platforms/detect.js';
+import { catalogueProblems as problems, catalogueRules as rules, catalogueTexts as texts } from './rules.js';
 
 const catalogue = suite('catalogue');
 
 catalogue('every built-in rule has an explanation and sources', () => {
-  const { rules, problems } = loadRules(texts);
   assert.equal(problems, []);
   assert.ok(rules.length >= 11);
   for (const { id, grade, what, why, fix, sources } of rules.map(describe)) {
@@ -32,7 +26,6 @@ catalogue('every built-in rule has an explanation and sources', () => {
 });
 
 catalogue('exactly the rules with an inference have low confidence', () => {
-  const { rules } = loadRules(texts);
   for (const { id, confidence, inferred, unless } of rules) {
     assert.is(confidence === 'low', inferred !== undefined, `${id}: confidence ${confidence}`);
     if (inferred !== undefined) assert.ok(inferred.length > 40, id);
@@ -47,7 +40,6 @@ catalogue('exactly the rules with an inference have low confidence', () => {
 });
 
 catalogue('no rule has higher confidence than the defects that it tests', () => {
-  const { rules } = loadRules(texts);
   const asked = texts.flatMap(({ id, text }) =>
     [...text.matchAll(/affected\("(\w+)"/g)].map(([, entry]) => ({ id, fix: FIXES[entry as keyof typeof FIXES] })),
   );
@@ -100,7 +92,7 @@ catalogue('a command whose output cannot be read names the field to set', () => 
     if (command !== undefined && !read.test(command)) assert.ok(fieldForFact(fact), `${fact}: ${command}`);
   }
   assert.match(commandForFact('cgroupVersion')!, /^premortem collect --host-script/);
-  assert.match(fieldForFact('cgroupVersion', 'talos')!, /v1 or v2/);
+  assert.match(fieldForFact('cgroupVersion', platformNamed('talos'))!, /v1 or v2/);
   assert.is(fieldForFact('etcd/members'), undefined);
 });
 

@@ -39,7 +39,7 @@ for (const area of readdirSync(folder, { withFileTypes: true }).filter((one) => 
         const file = join(area.name, rule, name);
         const { pairs } = read([parseInput({ file, text: readFileSync(join(folder, file), 'utf8') })]);
         for (const { inventory, plan } of pairs) {
-          const world = { inventory, plan, timeline: simulate(inventory, plan, { runs: 1 }) };
+          const world = { inventory, plan, timeline: simulate(inventory, plan, { runs: 1, changes: false }) };
           assert.equal(told(interrupted(world)), told(world), file);
         }
       }

@@ -1,22 +1,17 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join, sep } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
 import { judge } from '../../src/judge/judge.js';
-import { loadRules } from '../../src/judge/rule/load.js';
 import { prepare } from '../../src/judge/rule/prepare.js';
 import { loadPrepared } from '../../src/judge/rule/prepared.js';
 import { parseInput } from '../../src/read/parse.js';
 import { simulationWork } from '../../src/simulate/simulate.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { catalogueRules as rules, catalogueTexts as texts, folder } from './rules.js';
 
-const folder = fileURLToPath(new URL('../../rules', import.meta.url));
 const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.split(sep).join('/'));
-const texts = names
-  .filter((name) => name.endsWith('/rule.yaml'))
-  .map((name) => ({ id: dirname(name), file: `rules/${name}`, text: readFileSync(join(folder, name), 'utf8') }));
 
 const prepared = suite('judge/prepared');
 
@@ -27,7 +22,6 @@ prepared('a serialized precompiled rule finds the same as its source', () => {
   const back = (_: string, value: unknown) =>
     typeof value === 'object' && value !== null && 'bigint' in value ? BigInt(String(value.bigint)) : value;
   const fromData = loadPrepared(JSON.parse(JSON.stringify(made, bigint), back));
-  const { rules } = loadRules(texts);
   assert.equal(
     fromData.map(({ id }) => id),
     rules.map(({ id }) => id),

@@ -1,4 +1,4 @@
-/** Loads the built-in rules from their folder. */
+/** The built-in rules, loaded from their folder once for all the test files of a process. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -6,10 +6,10 @@ import { loadRules } from '../../src/judge/rule/load.js';
 
 export const folder = fileURLToPath(new URL('../../rules', import.meta.url));
 
-export const catalogueRules = loadRules(
-  readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .map((name) => name.split(sep).join('/'))
-    .filter((name) => name.endsWith('/rule.yaml'))
-    .sort()
-    .map((name) => ({ id: dirname(name), file: `rules/${name}`, text: readFileSync(join(folder, name), 'utf8') })),
-).rules;
+export const catalogueTexts = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  .map((name) => name.split(sep).join('/'))
+  .filter((name) => name.endsWith('/rule.yaml'))
+  .sort()
+  .map((name) => ({ id: dirname(name), file: `rules/${name}`, text: readFileSync(join(folder, name), 'utf8') }));
+
+export const { rules: catalogueRules, problems: catalogueProblems } = loadRules(catalogueTexts);

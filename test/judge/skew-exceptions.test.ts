@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { parseInput } from '../../src/read/parse.js';
-import { rules } from '../runbooks/helpers.js';
+import { catalogueRules } from './rules.js';
 
 const test = suite('exceptions of the version skew rules');
 const SKEW = /outside-skew|controllers-newer|newer-than-apiserver|too-old-for-apiserver/;
@@ -21,7 +21,7 @@ function skews(steps, { version = 'v1.33.4', worker = {}, ...more } = {}) {
   const inputs = [input('ClusterInventory', { kubernetesVersion: version, nodes, ...more }), input('ChangePlan', { steps })];
   const { findings } = check(
     inputs,
-    rules().filter(({ id }) => SKEW.test(id)),
+    catalogueRules.filter(({ id }) => SKEW.test(id)),
     { changes: false },
   ).report;
   assert.equal(

@@ -4,7 +4,7 @@ import { check } from '../../src/check.js';
 import { installerOf, platformOf, providerOf } from '../../src/platforms/detect.js';
 import { PLATFORMS } from '../../src/platforms/registry.js';
 import { parseInput } from '../../src/read/parse.js';
-import { rules } from '../runbooks/helpers.js';
+import { catalogueRules } from '../judge/rules.js';
 
 const test = suite('platform detection');
 const document = (kind, spec) => JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'small' }, spec });
@@ -14,7 +14,7 @@ function lint({ installer, osImage, build = '', etcd = { topology: 'stacked' } }
   const nodes = [...['cp-1', 'cp-2', 'cp-3'].map((name) => ({ ...node, name, roles: ['control-plane'] })), { ...node, name: 'w-1' }];
   const inventory = document('ClusterInventory', { kubernetesVersion: 'v1.32.4', controlPlane: { installer }, etcd, nodes });
   const text = `${inventory}\n---\n${document('ChangePlan', { steps })}`;
-  const { report } = check([parseInput({ file: 'plan.yaml', text })], rules(), { changes: false });
+  const { report } = check([parseInput({ file: 'plan.yaml', text })], catalogueRules, { changes: false });
   assert.not.ok(report.invalid);
   return report.findings.map(({ severity, rule }) => `${severity} ${rule}`).sort();
 }

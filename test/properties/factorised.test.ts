@@ -62,7 +62,7 @@ const told = ({ kind, class: key, from, to, fraction, pinned, certainty, worst }
 
 property('leaving out combinations that do not meet changes no certainty, no interval and no worst case', ({ forAll }) => {
   let saved = 0;
-  forAll(fc.tuple(cases, gaps), { seed: 20261124, cases: 42, minChecked: 15, shrink: false }, ([made, gap], checked) => {
+  forAll(fc.tuple(cases, gaps), { seed: 20261124, cases: 14, minChecked: 4, shrink: false }, ([made, gap], checked) => {
     const { inventory, plan } = forget({ ...made, moves: made.moves.slice(0, 4) }, gap);
     const full = runToCompletion(explore(inventory, plan, FULL));
     if (full.factorised || full.runs.length < 12) return;

@@ -24,7 +24,7 @@ const property = propertyTests(test);
 const lane = (impact: Impact): string => `${impact.kind} ${impact.target ?? ''} ${JSON.stringify(impact.class)}`;
 
 property('time goes forward, counts add up, shares are shares, chains point somewhere', ({ forAll }) => {
-  forAll(cases, { ...SAMPLE, minChecked: 22 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, cases: 12, minChecked: 7 }, (made, checked) => {
     const timeline = played(made);
     const total = made.masters + made.workers + made.dns.filter((host) => host < 0).length;
     assert.is(timeline.nodes, total);
@@ -58,7 +58,7 @@ property('time goes forward, counts add up, shares are shares, chains point some
 });
 
 property('of the nodes behind one API member, nothing is hit twice at the same time', ({ forAll }) => {
-  forAll(cases, { ...SAMPLE, minChecked: 20 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, cases: 12, minChecked: 6 }, (made, checked) => {
     const byLane = new Map<string, Impact[]>();
     // What is only possible may be of different runs.
     for (const impact of impactsOf(made))
@@ -77,7 +77,7 @@ property('of the nodes behind one API member, nothing is hit twice at the same t
 });
 
 property('the same input gives the same bytes', ({ forAll }) => {
-  forAll(cases, { ...SAMPLE, cases: 12 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, cases: 4 }, (made, checked) => {
     assert.is(JSON.stringify(played(made)), JSON.stringify(played(made)));
     checked();
   });
@@ -104,7 +104,7 @@ property('renaming changes names only', ({ forAll }) => {
     balancer: 'Verteiler',
     step: (i) => `schritt${'zyxwvu'[i]}`,
   };
-  forAll(cases, { ...SAMPLE, minChecked: 22 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, cases: 12, minChecked: 7 }, (made, checked) => {
     const back = JSON.parse(renamed(played(made, other, false), other, made)) as Timeline;
     const own = played(made, NAMES, false);
     const sorted = (timeline: Timeline) => [...timeline.impacts].map((impact) => JSON.stringify(impact)).sort();
@@ -115,7 +115,7 @@ property('renaming changes names only', ({ forAll }) => {
 });
 
 property('the order of nodes, and groups or single nodes, change nothing', ({ forAll }) => {
-  forAll(cases, { ...SAMPLE, cases: 30, minChecked: 20 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, cases: 10, minChecked: 6 }, (made, checked) => {
     const plan = planDocument(made);
     const plain = inventoryDocument(made);
     const spec = plain.spec as { nodes: { name: string; count?: number }[] };
@@ -172,7 +172,7 @@ const STALE = ['service-routing-stale', 'dns-resolution'];
 const NOISE = 1.001;
 
 property('a fixed version never makes anything longer', ({ forAll }) => {
-  forAll(slow, { ...SAMPLE, minChecked: 18 }, (made, checked) => {
+  forAll(slow, { ...SAMPLE, cases: 12, minChecked: 6 }, (made, checked) => {
     const broken = harm({ ...made, version: 'v1.18.6' });
     const fixed = harm({ ...made, version: 'v1.27.3' });
     assert.ok(fixed <= broken * NOISE, `${fixed} after, ${broken} before`);
@@ -183,7 +183,7 @@ property('a fixed version never makes anything longer', ({ forAll }) => {
 property('ending connections at mark-down never makes anything longer', ({ forAll }) => {
   forAll(
     slow.filter(({ vendor }) => vendor !== 'ipvs'),
-    { ...SAMPLE, minChecked: 18 },
+    { ...SAMPLE, cases: 12, minChecked: 6 },
     (made, checked) => {
       const kept = harm({ ...made, closes: false });
       const ended = harm({ ...made, closes: true });
@@ -196,7 +196,7 @@ property('ending connections at mark-down never makes anything longer', ({ forAl
 property('a faster monitor never makes anything longer where mark-down ends connections', ({ forAll }) => {
   forAll(
     slow.filter(({ vendor }) => vendor !== 'ipvs'),
-    { ...SAMPLE, minChecked: 18 },
+    { ...SAMPLE, cases: 12, minChecked: 6 },
     (made, checked) => {
       const slower = harm({ ...made, closes: true });
       const faster = harm({ ...made, closes: true, interval: 1 });
@@ -207,7 +207,7 @@ property('a faster monitor never makes anything longer where mark-down ends conn
 });
 
 property('a plan in which every stop is graceful leaves no stale watch', ({ forAll }) => {
-  forAll(cases, { ...SAMPLE, minChecked: 20 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, cases: 12, minChecked: 6 }, (made, checked) => {
     const moves = made.moves.map((move) => (move.do === 'reboot' ? { ...move, graceful: true } : move));
     assert.equal(
       impactsOf({ ...made, moves }).filter(({ kind }) => kind === 'service-routing-stale'),

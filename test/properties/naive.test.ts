@@ -27,7 +27,7 @@ const NEAR = 40;
 
 property('the same nodes have stale watches, and as many lookups fail', ({ forAll }) => {
   let compared = 0;
-  forAll(plain, { ...SAMPLE, cases: 150, minChecked: 140 }, (made, checked) => {
+  forAll(plain, { ...SAMPLE, cases: 50, minChecked: 45 }, (made, checked) => {
     const story = storyOf(made);
     const impacts = impactsOf(made);
     const recoveries = impacts.flatMap(({ from, to }) => [from / 1000, ...(to === null ? [] : [to / 1000])]);

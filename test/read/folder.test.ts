@@ -1,14 +1,14 @@
 /** A folder with dumps and a plan is enough: the incident's cluster as its tools print it gives what the hand-written inventory gives. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
 import { dump, load } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { loadRules } from '../../src/judge/rule/load.js';
 import type { Report } from '../../src/model/report.js';
 import { parseInput } from '../../src/read/parse.js';
+import { catalogueRules as rules } from '../judge/rules.js';
 import { BIGIP, configMaps, HAPROXY, nodes, workloads } from './incident-dumps.js';
 
 const test = suite('read: a whole folder');
@@ -20,11 +20,6 @@ const PLAN = example('plan.yaml');
 const INVENTORY = example('inventory.yaml')
   .replace('topology: stacked ', 'version: 3.4.3\n    topology: stacked ')
   .replace(/^ *keepAlivesRefreshIdle: .*\n/m, '');
-const rules = loadRules(
-  readdirSync(join(root, 'rules'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('rule.yaml'))
-    .map((file) => ({ id: file.replace(/\/rule\.yaml$/, ''), file, text: readFileSync(join(root, 'rules', file), 'utf8') })),
-).rules;
 
 const cache = new Map<string, Report>();
 function lint(files: Readonly<Record<string, string>>): Report {

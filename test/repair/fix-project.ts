@@ -1,8 +1,6 @@
 /** Runs `fix` in this process on files in a temporary folder. */
-import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { check } from '../../src/check.js';
-import { loadRules } from '../../src/judge/rule/load.js';
 import { loadConfiguration } from '../../src/project/config/settings.js';
 import { discoverPlans } from '../../src/project/discovery/plans.js';
 import type { Language } from '../../src/project/fix/emit.js';
@@ -12,13 +10,7 @@ import { NO_PROGRESS } from '../../src/project/progress.js';
 import { parseInput } from '../../src/read/parse.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { folderWith } from '../cli/premortem.js';
-
-const { rules } = loadRules(
-  readdirSync('rules', { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('/rule.yaml'))
-    .sort()
-    .map((name) => ({ id: name.replace('/rule.yaml', ''), file: name, text: readFileSync(`rules/${name}`, 'utf8') })),
-);
+import { catalogueRules as rules } from '../judge/rules.js';
 
 export const workload = (name: string, workers: readonly number[], more: object = {}) => ({
   name,

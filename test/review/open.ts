@@ -1,7 +1,4 @@
 /** A review of real files, as the command line opens it, but without a terminal. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { loadRules } from '../../src/judge/rule/load.js';
-import type { Rule } from '../../src/judge/rule/rule.js';
 import type { Line } from '../../src/report/text/paint.js';
 import { paint } from '../../src/report/text/paint.js';
 import type { DisplayOptions } from '../../src/report/reporter.js';
@@ -15,31 +12,19 @@ import { perform } from '../../src/review/perform.js';
 import { press } from '../../src/review/press.js';
 import { begin, type Size, type State } from '../../src/review/state.js';
 import { view } from '../../src/review/view.js';
+import { catalogueRules } from '../judge/rules.js';
 
 export const EXAMPLE = 'examples/master-reboot';
 export const SMALL: Size = { columns: 80, rows: 24 };
 export const LARGE: Size = { columns: 120, rows: 40 };
 export const LOOK: DisplayOptions = { colour: false, unicode: true, columns: 80 };
 
-let rules: readonly Rule[] | undefined;
-
-/** The bundled rules, read from their sources. */
-function bundled(): readonly Rule[] {
-  const files = readdirSync('rules', { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('/rule.yaml'));
-  rules ??= loadRules(
-    files
-      .sort()
-      .map((name) => ({ id: name.replace(/\/rule\.yaml$/, ''), file: `rules/${name}`, text: readFileSync(`rules/${name}`, 'utf8') })),
-  ).rules;
-  return rules;
-}
-
 /** A host over this path; the day is fixed. What helps is looked for in what was read, not besides what is tried: that is most of the work. */
 export function hostOf(path: string, values: LintOptions = {}): ReturnType<typeof openReviewHost> {
   const host = openReviewHost(
     [path],
     { today: '2026-11-24', ...values },
-    { rules: bundled(), problems: [], homes: new Map() },
+    { rules: catalogueRules, problems: [], homes: new Map() },
     { version: '0', rule: () => undefined },
     { copy: copyToClipboard, replaceFile: replaceFile },
   );

@@ -1,14 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { check } from '../../src/check.js';
-import { loadRules } from '../../src/judge/rule/load.js';
-import { lazy } from '../../src/model/memoize.js';
 import { read } from '../../src/read/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { documentsOf } from '../../src/runbooks/documents.js';
 import { runbookSteps } from '../../src/runbooks/interpret.js';
 import { openRunbook } from '../../src/runbooks/open.js';
 import { readerFor } from '../../src/runbooks/readers.js';
+import { catalogueRules } from '../judge/rules.js';
 
 export const CLUSTER = `apiVersion: premortem.dev/v1alpha1
 kind: ClusterInventory
@@ -32,16 +29,6 @@ ${[1, 2, 3, 4].map((n) => `    - { name: worker-${n}, roles: [worker], internalI
 export const cluster = parseInput({ file: 'cluster.yaml', text: CLUSTER });
 export const [inventory] = read([cluster]).inventories;
 
-export const rules = lazy(() => {
-  const folder = fileURLToPath(new URL('../../rules/', import.meta.url));
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('rule.yaml'));
-  return loadRules(
-    names
-      .sort()
-      .map((name) => ({ id: name.slice(0, name.lastIndexOf('/')), file: `rules/${name}`, text: readFileSync(folder + name, 'utf8') })),
-  ).rules;
-});
-
 function inMemory(files) {
   const list = (folder) => {
     const prefix = /^\.?$/.test(folder) ? '' : folder.replace(/\/?$/, '/');
@@ -63,5 +50,5 @@ export function stepsOf(file, text, options = {}) {
   return { steps: JSON.parse(JSON.stringify(documentsOf(steps), (key, value) => (key === 'id' ? undefined : value))), problems };
 }
 
-export const lintFiles = (...files) => check([...files, cluster], rules(), { changes: false }).report;
+export const lintFiles = (...files) => check([...files, cluster], catalogueRules, { changes: false }).report;
 export const lintRunbook = (file, text, options = {}) => lintFiles(runbook(file, text, options));

@@ -25,12 +25,12 @@ function ask(worker: ChildProcess, job: Job): Promise<Counts | undefined> {
   });
 }
 
-/** Takes jobs from the shared queue until it is empty. A file's output is printed when it ends, so that files do not interleave. */
-async function drain(queue: Job[], script: string, logFile: string): Promise<Result[]> {
+/** Runs jobs until there are none. A file's output is printed when it ends, so that files do not interleave. */
+async function drain(take: () => Job | undefined, script: string, logFile: string): Promise<Result[]> {
   const results: Result[] = [];
   const log = openSync(logFile, 'a');
   let worker: ChildProcess | undefined;
-  for (let job = queue.shift(); job !== undefined; job = queue.shift()) {
+  for (let job = take(); job !== undefined; job = take()) {
     // An empty `execArgv` keeps tsx out of the worker.
     worker ??= fork(script, { execArgv: [], stdio: ['ignore', log, log, 'ipc'] });
     const started = performance.now();
@@ -50,9 +50,19 @@ async function drain(queue: Job[], script: string, logFile: string): Promise<Res
   return results;
 }
 
-/** Starts the jobs in their order, on `workers` processes that run `script`. Their logs are kept in `folder`. */
+/**
+ * Starts the jobs in their order, on `workers` processes that run `script`. Their logs are kept in `folder`.
+ * V8 spends about as much time optimising the simulation as running it, and does so again for every copy of the code. So half of the
+ * workers prefer the files that use the build, and the others those that import the sources.
+ */
 export async function runJobs(jobs: readonly Job[], workers: number, script: string, folder: string): Promise<Result[]> {
   const queue = [...jobs];
-  const lanes = Array.from({ length: workers }, () => drain(queue, script, join(folder, `${crypto.randomUUID()}.log`)));
+  function take(prefersBuild: boolean): Job | undefined {
+    const preferred = workers === 1 ? 0 : queue.findIndex(({ usesBuild }) => usesBuild === prefersBuild);
+    return queue.splice(Math.max(preferred, 0), 1)[0];
+  }
+  const lanes = Array.from({ length: workers }, (_, index) =>
+    drain(() => take(index % 2 === 0), script, join(folder, `${crypto.randomUUID()}.log`)),
+  );
   return (await Promise.all(lanes)).flat();
 }

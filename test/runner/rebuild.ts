@@ -1,7 +1,7 @@
 /** Brings `src/generated/` and `dist/` up to date for the tests. Both builds date their output to the moment at which they started. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { writeIndexes } from '../../src/tooling/indexes.js';
 import { type BundledFile, root } from './bundle.js';
@@ -11,7 +11,7 @@ const MANIFESTS = ['package.json', 'package-lock.json', 'tsconfig.json'];
 /** The helper that runs the command line, and needs no more of `dist/`. */
 const COMMAND_LINE = 'cli/premortem.ts';
 
-const stat = (path: string) => statSync(join(root, path), { throwIfNoEntry: false });
+const stat = (path: string) => statSync(resolve(root, path), { throwIfNoEntry: false });
 
 /** A folder and everything in it. Folders count, because deleting a file changes only its folder. */
 const tree = (folder: string): string[] => [
@@ -20,7 +20,7 @@ const tree = (folder: string): string[] => [
 ];
 
 /** Inputs are judged by their status change time, which also moves when a file is replaced by an older one. */
-function isStale(outputs: readonly string[], inputs: readonly string[]): boolean {
+export function isStale(outputs: readonly string[], inputs: readonly string[]): boolean {
   const builtAt = Math.min(...outputs.map((path) => stat(path)?.mtimeMs ?? 0));
   return inputs.some((path) => (stat(path)?.ctimeMs ?? Infinity) >= builtAt);
 }
@@ -35,13 +35,19 @@ export async function regenerateIfStale(): Promise<void> {
   if (isStale(['src/generated/documents.ts', 'src/generated/validators.js'], [...MANIFESTS, ...sources])) runTool(GENERATOR);
 }
 
-/** Builds everything if one of the files, or a helper of theirs, names `dist`. Builds only the command line if they just run it. */
+const textOf = (name: string) => readFileSync(join(root, 'test', name), 'utf8');
+
+/** What of `dist/` a file needs: all, if it or one of its helpers names the folder; the command line, if they run it. */
+export function buildNeededBy({ imports }: BundledFile): 'all' | 'cli' | undefined {
+  const texts = [...imports].filter((name) => name !== COMMAND_LINE).map(textOf);
+  if (texts.some((text) => /(?<!ajv\/)\bdist['"`/]/.test(text))) return 'all';
+  return texts.some((text) => /^import [^;]*(\*|\bpremortem\b|\bentry\b)[^;]* from '.*\/premortem\.js'/m.test(text)) ? 'cli' : undefined;
+}
+
 export function rebuildIfStale(files: readonly BundledFile[]): void {
-  const modules = new Set(files.flatMap(({ imports }) => [...imports]));
-  const runsCommandLine = modules.delete(COMMAND_LINE);
-  const namesDist = [...modules].some((name) => /(?<!ajv\/)\bdist['"`/]/.test(readFileSync(join(root, 'test', name), 'utf8')));
-  if (!runsCommandLine && !namesDist) return;
-  const outputs = namesDist ? ['dist/cli.cjs', 'dist/library.mjs'] : ['dist/cli.cjs'];
+  const needs = new Set(files.map(buildNeededBy));
+  if (!needs.has('all') && !needs.has('cli')) return;
+  const outputs = needs.has('all') ? ['dist/cli.cjs', 'dist/library.mjs'] : ['dist/cli.cjs'];
   if (isStale(outputs, [...MANIFESTS, ...tree('src'), ...tree('rules')]))
-    runTool('src/tooling/build.ts', ...(namesDist ? [] : ['--cli-only']));
+    runTool('src/tooling/build.ts', ...(needs.has('all') ? [] : ['--cli-only']));
 }

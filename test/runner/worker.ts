@@ -9,6 +9,8 @@ export interface Job {
   readonly name: string;
   readonly bundle: string;
   readonly groups: readonly Group[];
+  /** Whether it runs the code in `dist/`. */
+  readonly usesBuild: boolean;
   /** Prints the title and time of every test. */
   readonly verbose: boolean;
 }

@@ -1,12 +1,11 @@
 /** Helpers that simulate the published incident and its variants, and summarize the results for assertions. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { check } from '../../src/check.js';
-import { loadRules } from '../../src/judge/rule/load.js';
 import type { Report } from '../../src/model/report.js';
 import type { Impact, ImpactKind, Timeline } from '../../src/model/timeline.js';
 import { type Read, read } from '../../src/read/read.js';
 import { parseInput } from '../../src/read/parse.js';
+import { catalogueRules as rules } from '../judge/rules.js';
 import { unaided } from './unaided.js';
 
 const example = (name: string) => readFileSync(new URL(`../../examples/master-reboot/${name}`, import.meta.url), 'utf8');
@@ -73,14 +72,6 @@ function share(fraction: number): string {
 
 /** The end of the plan in the likely run. */
 export const clockedEnd = (timeline: Timeline): string => clock(timeline.duration.likely);
-
-const folder = new URL('../../rules/', import.meta.url);
-const { rules } = loadRules(
-  readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /rule\.ya?ml$/.test(file))
-    .sort()
-    .map((file) => ({ id: dirname(file), file, text: readFileSync(new URL(file, folder), 'utf8') })),
-);
 
 /** The result of `lint` with all bundled rules. */
 export const lint = (inventory: string = INVENTORY, plan: string = PLAN): Report =>

@@ -2,11 +2,19 @@ import type { Inventory } from '../../src/model/inventory.js';
 import type { Plan } from '../../src/model/plan.js';
 import type { Timeline } from '../../src/model/timeline.js';
 import { simulationWork } from '../../src/simulate/simulate.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { createRunCache } from '../../src/simulate/explore/run-cache.js';
+import { simulateJob } from '../../src/simulate/explore/work.js';
 
 /** Simulates a plan. Mitigations are most of the work, so they are only simulated when a test reads them. */
 export function unaided(inventory: Inventory, plan: Plan): Timeline {
-  const played = (changes: boolean) => runToCompletion(simulationWork(inventory, plan, { changes }));
+  // Shared by both passes, so that the second repeats few runs of the exploration.
+  const cache = createRunCache();
+  function played(changes: boolean): Timeline {
+    const work = simulationWork(inventory, plan, { changes });
+    let step = work.next();
+    while (!step.done) step = work.next(step.value.map((job) => cache.get(job) ?? cache.set(job, simulateJob(job))));
+    return step.value;
+  }
   let whole: Timeline | undefined;
   const asked = (name: 'counterfactuals' | 'written' | 'scope') => ({ enumerable: true, get: () => (whole ??= played(true))[name] });
   return Object.defineProperties(played(false), {

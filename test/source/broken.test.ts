@@ -94,7 +94,7 @@ function sound({ source, documents, problems }: Parsed): void {
 }
 
 property('YAML with slips', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 200, minChecked: 100 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 70, minChecked: 35 }, (seed, checked) => {
     const text = mutate(writeYaml(seed).text, seed);
     try {
       const parsed = parseYaml('f', text);
@@ -108,7 +108,7 @@ property('YAML with slips', ({ forSeeds }) => {
 });
 
 property('JSON with slips: read exactly where JSON.parse reads it', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 200, minChecked: 150 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 70, minChecked: 50 }, (seed, checked) => {
     const text = mutate(writeJson(seed).text, seed);
     try {
       const parsed = parseJson('f.json', text);

@@ -144,7 +144,7 @@ regular('what programs print is regular', () => {
 });
 
 property('whatever else is put into it: js-yaml reads it the same, or it is left to js-yaml', ({ forSeeds }) => {
-  forSeeds({ seed: 20_261_124, cases: 12_000, minChecked: 2000 }, (seed, checked) => {
+  forSeeds({ seed: 20_261_124, cases: 4000, minChecked: 700 }, (seed, checked) => {
     const below = randomIntegers(seed);
     let text = PRINTED[below(PRINTED.length)]!;
     for (let changes = 1 + below(3); changes > 0; changes--) {

@@ -97,6 +97,8 @@ spec:
       action: reboot
       nodes: [cp-1, cp-2, cp-3]
       batch: 3
+      mode: abrupt
+      duration: 3m
       gate: { command: './healthy.sh --password «g4tecommand»' }
 `,
 };

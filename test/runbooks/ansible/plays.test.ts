@@ -4,7 +4,8 @@ import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { planDocument } from '../../../src/runbooks/open.js';
-import { CLUSTER, lintFiles, rules, runbook } from '../helpers.js';
+import { CLUSTER, lintFiles, runbook } from '../helpers.js';
+import { catalogueRules } from '../../judge/rules.js';
 import { HOSTS, lintPlaybook, play, readPlaybook, timeline, timelineOf } from './helpers.js';
 
 const REBOOT = 'reboot: {}';
@@ -242,7 +243,7 @@ test('a kubeadm upgrade upgrades the control plane and the kubelet', () => {
     ) + play('worker-1', DRAIN, `apt: name=kubelet=${version}-1.1`, 'systemd: name=kubelet state=restarted');
   const cluster = parseInput({ file: 'cluster.yaml', text: CLUSTER.replaceAll('roles:', 'kubeletVersion: v1.34.2, roles:') });
   const skews = (version) =>
-    check([runbook('site.yml', upgrade(version), { files: { 'hosts.ini': HOSTS } }), cluster], rules(), {
+    check([runbook('site.yml', upgrade(version), { files: { 'hosts.ini': HOSTS } }), cluster], catalogueRules, {
       changes: false,
     }).report.findings.some(({ rule }) => rule.endsWith('/newer-than-apiserver'));
   assert.equal([skews('1.34.3'), skews('1.35.0')], [false, true]);

@@ -45,4 +45,5 @@ export function readSteps(...steps: object[]) {
   return { lines, findings: findings.map(({ severity, message }) => `${severity}: ${message}`) };
 }
 
-export const simulateSteps = (...steps: object[]) => check([inventory, input('ChangePlan', { steps })], []).report.timelines[0]!;
+export const simulateSteps = (...steps: object[]) =>
+  check([inventory, input('ChangePlan', { steps })], [], { changes: false }).report.timelines[0]!;

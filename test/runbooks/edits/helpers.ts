@@ -3,7 +3,8 @@ import { actionsOf } from '../../../src/model/plan.js';
 import { read } from '../../../src/read/read.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { coverageOf } from '../../../src/read/plan/unrecognized.js';
-import { rules, runbook } from '../helpers.js';
+import { runbook } from '../helpers.js';
+import { catalogueRules } from '../../judge/rules.js';
 
 const input = (kind: string, spec: object) =>
   parseInput({
@@ -83,7 +84,7 @@ export function resolve(file) {
 export const lint = (file, ids: RegExp) =>
   check(
     [cluster, file],
-    rules().filter(({ id }) => ids.test(id)),
+    catalogueRules.filter(({ id }) => ids.test(id)),
     { changes: false },
   ).report.findings.filter(({ rule }) => ids.test(rule));
 

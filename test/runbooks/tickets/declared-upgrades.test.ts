@@ -4,7 +4,8 @@ import { check } from '../../../src/check.js';
 import { read } from '../../../src/read/read.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { runbookSteps } from '../../../src/runbooks/interpret.js';
-import { rules, runbook } from '../helpers.js';
+import { runbook } from '../helpers.js';
+import { catalogueRules } from '../../judge/rules.js';
 import { fence, summary } from './helpers.js';
 
 const clusterWith = (label, more = '') =>
@@ -94,7 +95,7 @@ test('a budget that allows no eviction blocks the rollout that a version starts'
   const workloads = `  workloads:
     - { name: db, namespace: shop, kind: Deployment, replicas: 1, budget: { minAvailable: 1 }, pods: [{ name: db-a, node: a2 }] }`;
   const files = [runbook('plan.md', `${EDIT}${APPLY}`), clusterWith('eks.amazonaws.com/nodegroup', workloads)];
-  const { findings } = check(files, rules(), { changes: false }).report;
+  const { findings } = check(files, catalogueRules, { changes: false }).report;
   assert.match(
     findings
       .filter(({ severity }) => severity === 'error')

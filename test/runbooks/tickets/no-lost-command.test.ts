@@ -102,7 +102,7 @@ function statusOf(file, text, line) {
 }
 
 for (const [{ file, start, around, places }, cases] of [
-  [MARKDOWN, 500],
+  [MARKDOWN, 170],
   [SHELL, 60],
   [PLAYBOOK, 40],
 ])

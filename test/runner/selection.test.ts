@@ -1,0 +1,47 @@
+import { mkdtempSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { GROUPS, mayHaveTests } from './groups.js';
+import { buildNeededBy, isStale } from './rebuild.js';
+
+const test = suite('the test runner');
+
+test('an output is stale if it or an input is missing, or an input was replaced, even by an older file', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'premortem-'));
+  const [input, output, old] = ['input', 'output', 'old'].map((name) => join(folder, name));
+  const writeDated = (file, secondsFromNow) => {
+    writeFileSync(file, '');
+    utimesSync(file, new Date(), new Date(Date.now() + secondsFromNow * 1000));
+  };
+  try {
+    writeDated(input, 0);
+    assert.ok(isStale([output], [input]));
+    writeDated(output, 60);
+    assert.not.ok(isStale([output], [input]));
+    assert.ok(isStale([output], [input, old]));
+    writeDated(output, -60);
+    writeDated(old, -120);
+    renameSync(old, input);
+    assert.ok(isStale([output], [input]));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});
+
+test('a file gets as much of the build as it or its helpers use', () => {
+  const needed = (...imports) => buildNeededBy({ imports: new Set([...imports, 'cli/premortem.ts']) });
+  assert.is(needed('repair/fix-project.ts'), undefined);
+  assert.is(needed('repair/fix-project.ts', 'gitops/pull-request.ts'), 'cli');
+  assert.is(needed('gitops/pull-request.ts', 'bumps/diff.ts'), 'all');
+});
+
+test('a file is loaded for the groups of the helpers that it imports, or for that of its folder', () => {
+  const groupsOf = (name, ...imports) => GROUPS.filter((group) => mayHaveTests(name, new Set(imports), group));
+  assert.equal(groupsOf('a.test.ts'), ['node']);
+  assert.equal(groupsOf('a.test.ts', 'requires.ts', 'corpus.ts', 'property.ts'), ['node', 'programs', 'corpus', 'properties']);
+  assert.equal(groupsOf('lab/a.test.ts', 'requires.ts'), ['lab']);
+});
+
+test.run();
