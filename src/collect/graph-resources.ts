@@ -1,9 +1,9 @@
 /** The resources that only the dependency graph uses. The role of earlier versions does not cover them, so none is required. */
 import { isHistory } from '../read/kubectl/references/object.js';
-import { type FieldMap, whole } from './fields.js';
+import { type FieldMap, whole } from '../read/kubectl/allow-lists/fields.js';
 import { recordOf } from '../model/values.js';
-import { TEMPLATE_METADATA } from './metadata.js';
-import { POD_SPEC } from './pod-spec.js';
+import { TEMPLATE_METADATA } from '../read/kubectl/allow-lists/metadata.js';
+import { POD_SPEC } from '../read/kubectl/allow-lists/pod-spec.js';
 import type { Resource } from './resources.js';
 
 const SERVICE_REFERENCE = whole('namespace name port');

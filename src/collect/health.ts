@@ -1,5 +1,5 @@
 import { HEALTH_REPORTS } from '../addons/health.js';
-import { type FieldMap, whole } from './fields.js';
+import { type FieldMap, whole } from '../read/kubectl/allow-lists/fields.js';
 import { mergeFields, withRequests } from './requests.js';
 import type { Resource } from './resources.js';
 

@@ -1,9 +1,9 @@
-import { CONFIG_MAP_DATA } from './config-maps.js';
-import { type FieldMap, whole } from './fields.js';
-import { REDACTED, withoutUrlCredentials } from './flags.js';
+import { CONFIG_MAP_DATA } from '../read/kubectl/allow-lists/config-maps.js';
+import { type FieldMap, whole } from '../read/kubectl/allow-lists/fields.js';
+import { REDACTED, withoutUrlCredentials } from '../read/kubectl/allow-lists/flags.js';
 import { GRAPH_RESOURCES, JOB_SPEC } from './graph-resources.js';
-import { TEMPLATE_METADATA } from './metadata.js';
-import { CLAIM_SPEC, POD_SPEC } from './pod-spec.js';
+import { TEMPLATE_METADATA } from '../read/kubectl/allow-lists/metadata.js';
+import { CLAIM_SPEC, POD_SPEC } from '../read/kubectl/allow-lists/pod-spec.js';
 import type { ResourceRequest } from '../model/resource.js';
 import { REQUESTED_KINDS } from '../read/kubectl/requested-kinds.js';
 import { UPGRADE_PLAN_FIELDS } from '../addons/fields/nodes.js';

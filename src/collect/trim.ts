@@ -1,6 +1,6 @@
-import { pickFields } from './fields.js';
+import { pickFields } from '../read/kubectl/allow-lists/fields.js';
 import { type Json, recordOf } from '../model/values.js';
-import { METADATA, METADATA_WITH_WRITERS, usesRemovedApi } from './metadata.js';
+import { METADATA, METADATA_WITH_WRITERS, usesRemovedApi } from '../read/kubectl/allow-lists/metadata.js';
 import type { Resource } from './resources.js';
 import { mergeFields } from './requests.js';
 import { isOwnedByDeployment } from '../read/kubectl/owner.js';

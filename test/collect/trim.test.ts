@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { configMapsFor } from '../../src/collect/config-maps.js';
+import { configMapsFor } from '../../src/read/kubectl/allow-lists/config-maps.js';
 import { ListParser } from '../../src/collect/list-parser.js';
 import { CONFIG_MAPS, RESOURCES } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';

@@ -2,8 +2,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { pickFields } from '../../src/collect/fields.js';
-import { POD_SPEC } from '../../src/collect/pod-spec.js';
+import { pickFields } from '../../src/read/kubectl/allow-lists/fields.js';
+import { POD_SPEC } from '../../src/read/kubectl/allow-lists/pod-spec.js';
 import { electsLeader } from '../../src/kubernetes/leader-election.js';
 import { parseInput } from '../../src/read/parse.js';
 import { causeChain } from '../../src/report/findings/cause-chain.js';

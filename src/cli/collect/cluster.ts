@@ -1,5 +1,5 @@
 /** The requests that make up a snapshot. */
-import { configMapsFor } from '../../collect/config-maps.js';
+import { configMapsFor } from '../../read/kubectl/allow-lists/config-maps.js';
 import { withReferences } from '../../collect/references.js';
 import type { Resource } from '../../collect/resources.js';
 import type { Snapshot, Source } from '../../collect/snapshot.js';

@@ -1,7 +1,7 @@
-import { type FieldMap, pickFields } from '../../../collect/fields.js';
+import { type FieldMap, pickFields } from '../../../read/kubectl/allow-lists/fields.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
-import { METADATA_WITH_WRITERS } from '../../../collect/metadata.js';
-import { hasProgramSettings } from '../../../collect/pod-spec.js';
+import { METADATA_WITH_WRITERS } from '../../../read/kubectl/allow-lists/metadata.js';
+import { hasProgramSettings } from '../../../read/kubectl/allow-lists/pod-spec.js';
 import { TERMINAL_PHASES } from '../../../read/join/requested.js';
 import { STORED_MENTIONS } from '../../../read/kubectl/references/mentions.js';
 import { isHistory } from '../../../read/kubectl/references/object.js';

@@ -1,4 +1,4 @@
-import { stringOf } from '../model/values.js';
+import { stringOf } from '../../../model/values.js';
 import { REDACTED, withoutUrlCredentials } from './flags.js';
 
 /** Directives whose arguments are kept. Others, such as `credentials` of the etcd plugin, keep only their name. */

@@ -1,14 +1,14 @@
-import { Remarks } from '../read/join/remarks.js';
-import { noteApiUses } from '../read/kubectl/api-uses.js';
-import { quietCursor } from '../read/kubectl/cursor.js';
-import { newDraft } from '../read/kubectl/draft.js';
-import { DEPENDS_ON } from '../read/kubectl/references/object.js';
-import { OWNER_ANNOTATIONS } from '../read/kubectl/references/owners.js';
-import { parseDeclaration } from '../kubernetes/dependencies/object-name.js';
+import { Remarks } from '../../join/remarks.js';
+import { noteApiUses } from '../api-uses.js';
+import { quietCursor } from '../cursor.js';
+import { newDraft } from '../draft.js';
+import { DEPENDS_ON } from '../references/object.js';
+import { OWNER_ANNOTATIONS } from '../references/owners.js';
+import { parseDeclaration } from '../../../kubernetes/dependencies/object-name.js';
 import { REDACTED } from './flags.js';
-import { openText } from '../source/open.js';
+import { openText } from '../../../source/open.js';
 import { type FieldMap, pick, whole } from './fields.js';
-import { type Json, stringOf } from '../model/values.js';
+import { type Json, stringOf } from '../../../model/values.js';
 
 const SETTINGS = whole(`kubernetes.io/config.source kubernetes.io/config.mirror cluster.x-k8s.io/owner-kind
   cluster-autoscaler.kubernetes.io/safe-to-evict karpenter.sh/do-not-disrupt controller.kubernetes.io/pod-deletion-cost

@@ -1,7 +1,7 @@
-import { quietCursor } from '../read/kubectl/cursor.js';
-import { flagsOf } from '../read/kubectl/static-pods.js';
-import { isSecretKey } from '../source/secrets/names.js';
-import { type Json, recordOf, recordsOf, stringOf } from '../model/values.js';
+import { quietCursor } from '../cursor.js';
+import { flagsOf } from '../static-pods.js';
+import { isSecretKey } from '../../../source/secrets/names.js';
+import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 
 /** Replaces a value whose presence matters but whose content is not allowed in a snapshot. */
 export const REDACTED = 'REDACTED';

@@ -1,15 +1,15 @@
-import { imageOf } from '../read/kubectl/image.js';
-import { isUnrecognized } from '../balancers/kube-vip/settings.js';
-import { isSecretName } from '../source/secrets/names.js';
+import { imageOf } from '../image.js';
+import { isUnrecognized } from '../../../balancers/kube-vip/settings.js';
+import { isSecretName } from '../../../source/secrets/names.js';
 import { type FieldMap, pick, pickFields, whole } from './fields.js';
-import { type Json, recordOf, recordsOf, stringOf } from '../model/values.js';
+import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 import { containerFlags, REDACTED } from './flags.js';
-import { IGNORE_EXCLUSION_FLAG, SPEAKER_IMAGE } from '../addons/metallb/metallb.js';
-import { DRAIN_CLEANER_IMAGE, DRAIN_CLEANER_VARIABLES } from '../addons/strimzi/drain-cleaner.js';
-import { electsLeader } from '../kubernetes/leader-election.js';
-import { AWS_LOAD_BALANCER_CONTROLLER, AWS_VPC_FLAG } from '../kubernetes/pod-templates.js';
-import { sleepSeconds } from '../read/kubectl/pre-stop.js';
-import { KUBE_PROXY_ENV } from '../read/kubectl/static-pods.js';
+import { IGNORE_EXCLUSION_FLAG, SPEAKER_IMAGE } from '../../../addons/metallb/metallb.js';
+import { DRAIN_CLEANER_IMAGE, DRAIN_CLEANER_VARIABLES } from '../../../addons/strimzi/drain-cleaner.js';
+import { electsLeader } from '../../../kubernetes/leader-election.js';
+import { AWS_LOAD_BALANCER_CONTROLLER, AWS_VPC_FLAG } from '../../../kubernetes/pod-templates.js';
+import { sleepSeconds } from '../pre-stop.js';
+import { KUBE_PROXY_ENV } from '../static-pods.js';
 
 /** Commands, paths and headers of probes and hooks can hold credentials, so only the type of handler is kept. */
 const HANDLER: FieldMap = { exec: {}, httpGet: {}, tcpSocket: {}, grpc: {}, sleep: true };

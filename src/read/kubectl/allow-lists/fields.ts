@@ -1,4 +1,4 @@
-import { isRecord, type Json, recordOf } from '../model/values.js';
+import { isRecord, type Json, recordOf } from '../../../model/values.js';
 
 /** An allow-list. `true` keeps a value whole, a function rewrites it (undefined drops it), a mapping keeps the named fields. */
 export type Fields = true | ((value: unknown) => unknown) | FieldMap;

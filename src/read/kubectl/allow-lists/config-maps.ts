@@ -1,9 +1,9 @@
-import { openText } from '../source/open.js';
+import { openText } from '../../../source/open.js';
 import { trimCorefile } from './corefile.js';
 import { type FieldMap, type Fields, pickFields, whole } from './fields.js';
-import { recordsOf, stringOf } from '../model/values.js';
+import { recordsOf, stringOf } from '../../../model/values.js';
 import { trimExtraArgs, withoutUrlCredentials } from './flags.js';
-import { sealTypeOf, VAULT_CONFIG_KEY } from '../addons/vault/vault.js';
+import { sealTypeOf, VAULT_CONFIG_KEY } from '../../../addons/vault/vault.js';
 
 /** Replaces a document with a syntax error. It is invalid too, so `lint` reports the key without the text being copied. */
 const INVALID_DOCUMENT = '[ not valid YAML in the cluster';
