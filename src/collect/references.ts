@@ -11,6 +11,7 @@ import { formatMention, STORED_MENTIONS } from '../read/kubectl/references/menti
 import { clusterObjectOf, podObjectOf } from '../read/kubectl/references/object.js';
 import { type Json, recordOf, stringOf } from '../model/values.js';
 import type { Item, Source } from './snapshot.js';
+import { LISTED_KINDS } from '../read/kubectl/kinds.js';
 
 const NOWHERE = { file: '', pointer: '' };
 
@@ -28,12 +29,12 @@ export function candidatesOf(object: Json, kind: string): readonly Mention[] {
   return shared(JSON.stringify(read?.mentions ?? []));
 }
 
-/** The sources whose objects have addresses. */
-const ADDRESSED = /^(?:nodes$|services$|ingresses\.|\w+routes\.gateway|configmaps\/)/;
+const hasAddresses = (source: string): boolean =>
+  source.startsWith('configmaps/') || LISTED_KINDS.some((kind) => kind.name === source && kind.hasAddresses);
 
 /** Adds to each object the references that its candidates resolve to, and drops the candidates. */
 export function withReferences(sources: readonly Source[]): Source[] {
-  const items = sources.flatMap(({ name, items: own }) => (ADDRESSED.test(name) ? own.map(({ json }): unknown => JSON.parse(json)) : []));
+  const items = sources.flatMap(({ name, items: own }) => (hasAddresses(name) ? own.map(({ json }): unknown => JSON.parse(json)) : []));
   const [known] = joinFragments(readDocument({ apiVersion: 'v1', kind: 'List', items }, NOWHERE).fragments).inventories;
   return sources.map((source) => ({ ...source, items: source.items.map((item) => resolved(item, known!)) }));
 }

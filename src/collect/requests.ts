@@ -48,11 +48,11 @@ export function mergeFields(base: FieldMap, added: FieldMap): FieldMap {
 
 /** Adds requested kinds and fields to the resources that are listed. */
 export function withRequests(resources: readonly Resource[], requests: readonly ResourceRequest[]): Resource[] {
-  const byKind = new Map(resources.map((resource) => [resource.name.replace(/^[^.]+/, resource.kind), resource]));
+  const byKind = new Map(resources.map((resource) => [qualifiedKind(resource), resource]));
   for (const request of requests) {
     if (isSecretKind(request)) continue;
     const { group, kind, plural = kind.toLowerCase(), paths, wholePaths = [], when } = request;
-    const added: Resource = { name: qualifiedKind({ group, kind: plural }), kind, optional: true, when };
+    const added: Resource = { name: qualifiedKind({ group, kind: plural }), group, kind, optional: true, when };
     const known = byKind.get(qualifiedKind(request)) ?? added;
     const fields = [
       ...paths.map((path) => fieldsOfPath(path)),

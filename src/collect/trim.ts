@@ -1,9 +1,11 @@
 import { pickFields } from '../read/kubectl/allow-lists/fields.js';
-import { type Json, recordOf } from '../model/values.js';
-import { METADATA, METADATA_WITH_WRITERS, usesRemovedApi } from '../read/kubectl/allow-lists/metadata.js';
+import { type Json, recordOf, stringOf } from '../model/values.js';
+import { METADATA, METADATA_WITH_WRITERS } from '../read/kubectl/allow-lists/metadata.js';
 import type { Resource } from './resources.js';
 import { mergeFields } from './requests.js';
 import { isOwnedByDeployment } from '../read/kubectl/owner.js';
+import { noteApiUses } from '../read/kubectl/api-uses.js';
+import { quietCursor } from '../read/kubectl/cursor.js';
 
 /** The allowed fields of an object; undefined if the snapshot does not need the object. */
 export function trimObject(object: Json, { kind, fields, when }: Resource): Json | undefined {
@@ -17,3 +19,8 @@ export function trimObject(object: Json, { kind, fields, when }: Resource): Json
 /** A ReplicaSet that a Deployment keeps only for rollbacks. */
 const isOldRevision = ({ metadata, spec, status }: Json, kind: string): boolean =>
   kind === 'ReplicaSet' && recordOf(spec).replicas === 0 && !recordOf(status).replicas && isOwnedByDeployment(metadata);
+
+/** Whether an object shows the use of an API version that some release removes. */
+function usesRemovedApi(object: Json, kind: string): boolean {
+  return noteApiUses({ kind, apiVersion: stringOf(object.apiVersion), cursor: quietCursor(object) }, { apiUses: [] });
+}

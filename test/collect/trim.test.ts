@@ -1,11 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { configMapsFor } from '../../src/read/kubectl/allow-lists/config-maps.js';
 import { ListParser } from '../../src/collect/list-parser.js';
 import { CONFIG_MAPS, RESOURCES } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
-import { KINDS } from '../../src/read/kubectl/kinds.js';
 import { COREDNS, POD, SECRET } from './cluster.js';
 
 const test = suite('collect: allow-lists');
@@ -95,17 +92,6 @@ test('a List is parsed wherever it is split, and rejected wherever it is cut off
     assert.equal([...first, ...parser.write(text.slice(cut))], items);
     parser.end();
   }
-});
-
-test('every API kind that is read is collected, and the documented role covers it', () => {
-  const served = KINDS.filter(({ groups, kinds }) => !/kubeadm|\.config\./.test(groups[0]!) && kinds[0] !== 'Config');
-  for (const kind of served.flatMap(({ kinds }) => kinds))
-    assert.ok(
-      ALL.some((row) => row.kind === kind && row.fields),
-      kind,
-    );
-  const role = readFileSync(new URL('../../docs/collect.md', import.meta.url), 'utf8').split('kind: ClusterRole')[1]!;
-  for (const { name } of [...ALL, ...configMapsFor('v1.34.0')]) assert.match(role, name.split('.')[0]!);
 });
 
 test.run();

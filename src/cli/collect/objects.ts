@@ -68,9 +68,7 @@ export async function listResource(kubectl: Kubectl, resource: Resource, flags =
 export async function listTogether(kubectl: Kubectl, resources: readonly Resource[]): Promise<Source[] | undefined> {
   const names = resources.map(({ name }) => name).join();
   const parser = new ListParser();
-  const lists = new Map(
-    resources.map((resource) => [resource.name.replace(/^[^.]*/, resource.kind), { resource, items: [] as Item[], listed: 0 }]),
-  );
+  const lists = new Map(resources.map((resource) => [qualifiedKind(resource), { resource, items: [] as Item[], listed: 0 }]));
   let isAttributed = lists.size === resources.length;
   const failure = await kubectl(['get', names, '--all-namespaces', '-o', 'json', '--show-managed-fields'], (chunk) => {
     for (const object of parsing(names, () => parser.write(chunk))) {

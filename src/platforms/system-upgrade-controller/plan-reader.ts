@@ -5,6 +5,10 @@ import type { Draft } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
 import { selectorOf } from '../../read/kubectl/selector.js';
 import { drainLimit, type UpgradeJobs, upgradeJobsOf } from './job-settings.js';
+import { withoutUrlCredentials } from '../../read/kubectl/allow-lists/flags.js';
+import { UPGRADE_PLAN_FIELDS } from '../../addons/fields/nodes.js';
+import type { Kind } from '../../read/kubectl/kind.js';
+import { whole } from '../../read/kubectl/allow-lists/fields.js';
 
 /**
  * Images that install k3s or RKE2 on a host (k3s-io/k3s-upgrade, rancher/rke2-upgrade). Their tag is the version, with a dash for the plus.
@@ -12,7 +16,7 @@ import { drainLimit, type UpgradeJobs, upgradeJobsOf } from './job-settings.js';
 const IMAGE = /(?:^|\/)(k3s|rke2)-upgrade(?::([\w.-]+))?(?:@|$)/;
 
 /** Reads a Plan of system-upgrade-controller (`pkg/apis/upgrade.cattle.io/v1/types.go`), unless it runs another image. */
-export function readUpgradePlan({ cursor }: KubeObject, draft: Draft): void {
+function readUpgradePlan({ cursor }: KubeObject, draft: Draft): void {
   const metadata = child(cursor, 'metadata');
   const name = text(metadata, 'name');
   const spec = child(cursor, 'spec');
@@ -64,3 +68,21 @@ function flagsOf(drain: Cursor, timeout: string | undefined): Readonly<Record<st
     ...(timeout !== undefined && { timeout }),
   };
 }
+
+export const UPGRADE_PLANS: Kind = {
+  group: 'upgrade.cattle.io',
+  kind: 'Plan',
+  plural: 'plans',
+  fields: {
+    spec: {
+      ...whole('version concurrency cordon drain nodeSelector tolerations jobActiveDeadlineSecs postCompleteDelay window'),
+      channel: withoutUrlCredentials,
+      upgrade: whole('image'),
+      // `prepare NAME` waits for another Plan.
+      prepare: { args: (args) => (Array.isArray(args) && args[0] === 'prepare' ? args.slice(0, 2) : undefined) },
+    },
+  },
+  declaredFields: UPGRADE_PLAN_FIELDS,
+  optional: true,
+  read: readUpgradePlan,
+};

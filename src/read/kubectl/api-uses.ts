@@ -16,7 +16,7 @@ const CURRENT_MANAGERS =
  * Records an object's uses of API versions that some release removes, and returns whether there were any. A server prints objects in the
  * requested version, so the `apiVersion` of a manifest counts, but not that of a dump.
  */
-export function noteApiUses({ kind, apiVersion, cursor }: KubeObject, draft: Draft): boolean {
+export function noteApiUses({ kind, apiVersion, cursor }: KubeObject, draft: Pick<Draft, 'apiUses'>): boolean {
   const resource = resourceOf(kind);
   if (!resourcesRemoved().has(resource)) return false;
   const metadata = child(cursor, 'metadata');

@@ -4,10 +4,12 @@ import type { ListedBudget } from '../fragment.js';
 import { evidence } from '../join/remarks.js';
 import { child, children, type Cursor, originOf, placeAt, reportInvalidValue, text, word } from './cursor.js';
 import type { Draft } from './draft.js';
-import { NAME_FIELDS, type NamedObject } from './objects.js';
+import { NAME_FIELDS, type NamedObject, withName } from './objects.js';
 import { ownerOf } from './owner.js';
 import { selectorOf } from './selector.js';
 import { known } from '../draft.js';
+import type { Kind } from './kind.js';
+import { whole } from './allow-lists/fields.js';
 
 const FIELDS = {
   ...NAME_FIELDS,
@@ -22,7 +24,7 @@ const FIELDS = {
  * selects nothing, an empty one everything in its namespace, but in policy/v1beta1 nothing
  * (https://kubernetes.io/docs/reference/using-api/deprecation-guide/#poddisruptionbudget-v125).
  */
-export function readBudget({ cursor, apiVersion, name, metadata }: NamedObject, draft: Draft): void {
+function readBudget({ cursor, apiVersion, name, metadata }: NamedObject, draft: Draft): void {
   const spec = child(cursor, 'spec');
   if (!spec || !isRecord(spec.value.selector)) selectsNothing(cursor, name);
   if (spec && spec.value.minAvailable != null && spec.value.maxUnavailable != null) return both(spec, name);
@@ -110,3 +112,12 @@ function amount(spec: Cursor | undefined, key: string): number | string | undefi
   if (typeof value === 'string' && /^\d+$/.test(value)) return Number(value);
   return reportInvalidValue(spec, key, value, 'a number of pods or a percentage');
 }
+
+export const BUDGETS: Kind = {
+  group: 'policy',
+  kind: 'PodDisruptionBudget',
+  plural: 'poddisruptionbudgets',
+  fields: whole('spec status'),
+  read: withName(readBudget),
+  list: 'budgets',
+};

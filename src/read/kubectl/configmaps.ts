@@ -9,7 +9,10 @@ import { readKubeadm } from '../../platforms/kubeadm/configuration.js';
 import { kubeconfigOf } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';
 import { readKubeProxyConfiguration } from './kube-proxy-config.js';
-import type { KubeObject, NamedObject } from './objects.js';
+import { type KubeObject, type NamedObject, withName } from './objects.js';
+import { CONFIG_MAP_DATA } from './allow-lists/config-maps.js';
+import { configMapMentions } from './references/mentions.js';
+import type { Kind } from './kind.js';
 
 type Read = (object: KubeObject, draft: Draft) => void;
 
@@ -31,7 +34,7 @@ const KNOWN: readonly { readonly name: RegExp; readonly namespace: string; reado
 ];
 
 /** Reads Corefiles and the well-known ConfigMaps of kubeadm and network plugins. The dependency graph reads the others. */
-export function readConfigMap({ cursor, name, metadata }: NamedObject, draft: Draft): void {
+function readConfigMap({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const namespace = text(metadata, 'namespace') ?? 'kube-system';
   const data = child(cursor, 'data');
   if (!data) return;
@@ -72,3 +75,12 @@ function readCilium(data: Cursor, draft: Draft): void {
   const value = data.value[key];
   if (value === 'true' || value === true || value === 'strict') draft.once.kubeProxyMode.push(given('none', placeAt(data, key)));
 }
+
+/** ConfigMaps are not listed; `configMapsFor` names them. */
+export const CONFIG_MAP: Kind = {
+  group: '',
+  kind: 'ConfigMap',
+  fields: { data: CONFIG_MAP_DATA },
+  read: withName(readConfigMap),
+  details: (object) => ({ mentions: configMapMentions(object) }),
+};

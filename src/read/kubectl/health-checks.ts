@@ -1,13 +1,15 @@
 import { child, children, type Cursor, integer, originOf, pointerOf, text } from './cursor.js';
 import { milliseconds } from '../../model/duration.js';
 import type { Draft } from './draft.js';
-import type { NamedObject } from './objects.js';
+import { type NamedObject, withName } from './objects.js';
+import type { Kind } from './kind.js';
+import { whole } from './allow-lists/fields.js';
 
 /**
  * A MachineHealthCheck of Cluster API (v1beta1: unhealthyConditions with timeout; v1beta2: checks.unhealthyNodeConditions with
  * timeoutSeconds) or OpenShift. The shortest condition that a stopped node meets counts. Its selector matches Machines, which are not read.
  */
-export function readHealthCheck({ cursor, name }: NamedObject, draft: Draft): void {
+function readHealthCheck({ cursor, name }: NamedObject, draft: Draft): void {
   const spec = child(cursor, 'spec');
   const checks = child(spec, 'checks') ?? spec;
   const conditions = [...children(checks, 'unhealthyNodeConditions'), ...children(checks, 'unhealthyConditions')];
@@ -49,3 +51,14 @@ function durationOf(cursor: Cursor, key: string): DurationField | undefined {
   const field = text(cursor, key);
   return field !== undefined && milliseconds(field) !== undefined ? { text: field, pointer: `${pointerOf(cursor)}/${key}` } : undefined;
 }
+
+export const HEALTH_CHECKS = ['cluster.x-k8s.io', 'machine.openshift.io'].map(
+  (group): Kind => ({
+    group,
+    kind: 'MachineHealthCheck',
+    plural: 'machinehealthchecks',
+    fields: { spec: whole('selector checks unhealthyConditions nodeStartupTimeout maxUnhealthy unhealthyRange remediation') },
+    optional: true,
+    read: withName(readHealthCheck),
+  }),
+);

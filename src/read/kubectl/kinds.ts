@@ -1,65 +1,87 @@
-import { readBudget } from './budgets.js';
+import { BUDGETS } from './budgets.js';
 import { readCertificateList } from '../../platforms/kubeadm/certificate-list.js';
-import { readConfigMap } from './configmaps.js';
-import { child, placeAt, strings, text } from './cursor.js';
-import { type Draft, given } from './draft.js';
-import { readHealthCheck } from './health-checks.js';
+import { CONFIG_MAP } from './configmaps.js';
+import { HEALTH_CHECKS } from './health-checks.js';
 import { readKubeadm } from '../../platforms/kubeadm/configuration.js';
 import { readKubeconfig } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';
 import { readKubeProxyConfiguration } from './kube-proxy-config.js';
-import { readNode } from './nodes.js';
-import { type KubeObject, withName } from './objects.js';
-import { readPod } from './pods.js';
-import { readEndpoints, readService, readSlice } from './services.js';
-import { readUpgradePlan } from '../../platforms/system-upgrade-controller/plan-reader.js';
-import { readPersistentVolume } from './volumes.js';
-import { readWebhooks } from './webhooks.js';
-import { readWorkload } from './workloads.js';
+import { NODES } from './nodes.js';
+import { PODS } from './pods.js';
+import { ENDPOINT_SLICES, ENDPOINTS, SERVICES } from './services.js';
+import { UPGRADE_PLANS } from '../../platforms/system-upgrade-controller/plan-reader.js';
+import { CLAIMS, VOLUMES } from './volumes.js';
+import { WEBHOOKS } from './webhooks.js';
+import { CRON_JOBS, JOBS, WORKLOADS } from './workloads.js';
+import type { Kind } from './kind.js';
+import { whole } from './allow-lists/fields.js';
+import { nameOnly } from './references/details.js';
+import { NAMESPACES } from './namespaces.js';
+import { GATEWAYS, INGRESSES, ROUTES } from './references/routes.js';
+import { NETWORK_POLICIES } from './references/network-policy.js';
+import { API_SERVICES, DEFINITIONS } from './references/api-extensions.js';
+import { GENERATORS } from './references/owners.js';
+import { qualifiedKind } from '../../model/resource.js';
 
-/** Reads the objects of some kinds. */
-export interface KindReader {
-  readonly kinds: readonly string[];
-  /** The API groups of these kinds, with '' for the core group. Other groups reuse names: Longhorn has a kind Node. */
-  readonly groups: readonly string[];
-  readonly read: (object: KubeObject, draft: Draft) => void;
-}
+/** A kind that pods refer to by name, and that only has to exist. */
+const REFERENCED = { fields: {}, details: nameOnly, provesAbsence: true } as const;
+const CLASS = { ...REFERENCED, clusterScoped: true } as const;
 
-/** Every kind that is read. */
-export const KINDS: readonly KindReader[] = [
-  { kinds: ['Node'], groups: [''], read: withName(readNode) },
-  { kinds: ['Pod'], groups: [''], read: withName(readPod) },
-  { kinds: ['Deployment', 'DaemonSet', 'StatefulSet', 'ReplicaSet'], groups: ['apps', 'extensions'], read: withName(readWorkload) },
-  { kinds: ['PodDisruptionBudget'], groups: ['policy'], read: withName(readBudget) },
-  { kinds: ['PersistentVolume'], groups: [''], read: readPersistentVolume },
-  { kinds: ['ConfigMap'], groups: [''], read: withName(readConfigMap) },
-  { kinds: ['Service'], groups: [''], read: withName(readService) },
-  { kinds: ['Endpoints'], groups: [''], read: withName(readEndpoints) },
-  { kinds: ['EndpointSlice'], groups: ['discovery.k8s.io'], read: readSlice },
+/** Every kind that is collected or read, in the order of a snapshot. */
+export const KINDS: readonly Kind[] = [
+  NODES,
+  NAMESPACES,
+  PODS,
+  ...WORKLOADS,
+  BUDGETS,
   {
-    kinds: ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'],
-    groups: ['admissionregistration.k8s.io'],
-    read: withName(readWebhooks),
+    ...CLASS,
+    group: 'scheduling.k8s.io',
+    kind: 'PriorityClass',
+    plural: 'priorityclasses',
+    fields: whole('value globalDefault preemptionPolicy'),
   },
-  { kinds: ['MachineHealthCheck'], groups: ['cluster.x-k8s.io', 'machine.openshift.io'], read: withName(readHealthCheck) },
-  { kinds: ['Plan'], groups: ['upgrade.cattle.io'], read: readUpgradePlan },
-  { kinds: ['Namespace'], groups: [''], read: readNamespace },
-  {
-    kinds: ['ClusterConfiguration', 'MasterConfiguration', 'ClusterStatus', 'InitConfiguration', 'JoinConfiguration'],
-    groups: ['kubeadm.k8s.io'],
+  SERVICES,
+  ENDPOINTS,
+  ENDPOINT_SLICES,
+  VOLUMES,
+  CLAIMS,
+  ...WEBHOOKS,
+  CRON_JOBS,
+  INGRESSES,
+  JOBS,
+  { ...REFERENCED, group: '', kind: 'ServiceAccount', plural: 'serviceaccounts', supplementary: true },
+  NETWORK_POLICIES,
+  { ...CLASS, group: 'networking.k8s.io', kind: 'IngressClass', plural: 'ingressclasses', supplementary: true },
+  { ...CLASS, group: 'storage.k8s.io', kind: 'StorageClass', plural: 'storageclasses', supplementary: true },
+  { ...CLASS, group: 'node.k8s.io', kind: 'RuntimeClass', plural: 'runtimeclasses', supplementary: true },
+  API_SERVICES,
+  DEFINITIONS,
+  GATEWAYS,
+  ...ROUTES,
+  ...GENERATORS,
+  ...HEALTH_CHECKS,
+  UPGRADE_PLANS,
+
+  // Evidence that a removed API version is in use
+  { group: 'policy', kind: 'PodSecurityPolicy', plural: 'podsecuritypolicies', fields: { spec: whole('privileged') }, optional: true },
+  { group: 'autoscaling', kind: 'HorizontalPodAutoscaler', plural: 'horizontalpodautoscalers', optional: true },
+  { group: 'flowcontrol.apiserver.k8s.io', kind: 'FlowSchema', plural: 'flowschemas', optional: true },
+  { group: 'flowcontrol.apiserver.k8s.io', kind: 'PriorityLevelConfiguration', plural: 'prioritylevelconfigurations', optional: true },
+
+  // Read, but not listed
+  CONFIG_MAP,
+  { group: '', kind: 'Secret', details: nameOnly },
+  ...['ClusterConfiguration', 'MasterConfiguration', 'ClusterStatus', 'InitConfiguration', 'JoinConfiguration'].map((kind) => ({
+    group: 'kubeadm.k8s.io',
+    kind,
     read: readKubeadm,
-  },
-  { kinds: ['CertificateExpirationInfo'], groups: ['output.kubeadm.k8s.io'], read: readCertificateList },
-  { kinds: ['KubeletConfiguration'], groups: ['kubelet.config.k8s.io'], read: readKubeletConfiguration },
-  { kinds: ['KubeProxyConfiguration'], groups: ['kubeproxy.config.k8s.io'], read: readKubeProxyConfiguration },
-  { kinds: ['Config'], groups: [''], read: readKubeconfig },
+  })),
+  { group: 'output.kubeadm.k8s.io', kind: 'CertificateExpirationInfo', read: readCertificateList },
+  { group: 'kubelet.config.k8s.io', kind: 'KubeletConfiguration', read: readKubeletConfiguration },
+  { group: 'kubeproxy.config.k8s.io', kind: 'KubeProxyConfiguration', read: readKubeProxyConfiguration },
+  { group: '', kind: 'Config', read: readKubeconfig },
 ];
 
-/** The kube-system namespace is never recreated, so its uid identifies the cluster. */
-function readNamespace(object: KubeObject, draft: Draft): void {
-  const metadata = child(object.cursor, 'metadata');
-  const name = text(metadata, 'name');
-  if (name !== undefined) draft.namespaceLabels.set(name, strings(metadata, 'labels') ?? {});
-  const uid = text(metadata, 'uid');
-  if (uid !== undefined && metadata!.value.name === 'kube-system') draft.once.systemUid.push(given(uid, placeAt(metadata!, 'uid')));
-}
+/** The kinds that `collect` lists, by the name of their source in a snapshot: `plural` or `plural.group`, as kubectl takes it. */
+export const LISTED_KINDS = KINDS.flatMap((kind) => (kind.plural ? { ...kind, name: qualifiedKind({ ...kind, kind: kind.plural }) } : []));

@@ -1,13 +1,13 @@
-import { isRecord } from '../../model/values.js';
+import { isRecord, textAt } from '../../model/values.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { Adapter, Reading } from '../fragment.js';
 import { evidence, Remarks, some } from '../join/remarks.js';
 import { noteApiUses } from './api-uses.js';
-import { type Base, type Cursor, cursorOf, placeAt, text } from './cursor.js';
+import { type Base, type Cursor, cursorOf, placeAt } from './cursor.js';
 import { type Draft, fragmentsOf, newDraft } from './draft.js';
 import { isMemberList, readMemberList } from './etcd-members.js';
-import { KINDS, type KindReader } from './kinds.js';
+import { KINDS } from './kinds.js';
 import { isConfigz, readConfigz } from './kubelet-config.js';
 import { isNodeup, readNodeup } from '../../platforms/kops/nodeup.js';
 import { groupOf, type KubeObject, looksLikeObject, objectsOf } from './objects.js';
@@ -16,6 +16,7 @@ import { withWholeResources } from './whole-resources.js';
 import { isVersion, readVersion } from './version.js';
 import { keepClusterObject, keepOwnersOfPods } from './cluster-objects.js';
 import { keepResource } from './resources.js';
+import { groupBy } from '../../model/group-by.js';
 
 /**
  * Kubernetes API objects as kubectl, the API server and support bundles print them, and the configuration documents of kubeadm, kubelet,
@@ -63,45 +64,50 @@ function readSnapshotDocument(snapshot: Cursor, draft: Draft): Reading {
   return { fragments: [{ ...facts, ...first! }, ...others], plans: [], problems: [], invalid: false };
 }
 
-const BY_KIND = new Map<string, KindReader>(KINDS.flatMap((reader) => reader.kinds.map((kind) => [kind, reader])));
+const READERS = groupBy(
+  KINDS.filter(({ read }) => read),
+  ({ kind }) => kind,
+);
 
 function readObject(object: KubeObject, draft: Draft): void {
   const { kind, apiVersion, cursor } = object;
   const isInGraph = keepClusterObject(object, draft);
   const kept = keepResource(object, draft) || isInGraph;
   const usesRemovedApi = noteApiUses(object, draft);
-  const reader = BY_KIND.get(kind);
   const group = apiVersion === undefined ? undefined : groupOf(apiVersion);
-  if (reader && (group === undefined || reader.groups.includes(group))) return reader.read(object, draft);
+  const readers = READERS.get(kind) ?? [];
+  const matching = readers.find((one) => group === undefined || group === one.group || group === one.formerGroup);
+  if (matching) return matching.read!(object, draft);
+  const [reader] = readers;
   if (!reader || group !== '') return usesRemovedApi || kept ? undefined : unread(kind, object, draft);
-  const name = (isRecord(cursor.value.metadata) && text(cursorOf(cursor.value.metadata, cursor.base), 'name')) || kind;
+  const name = textAt(cursor.value, 'metadata.name') ?? kind;
   draft.remarks.add({
     rule: 'input/schema',
     severity: 'warning',
     key: `group of ${kind}`,
     subject: name,
     message: identified(
-      `apiVersion ${apiVersion} has no ${kind} (it is in ${reader.groups[0]}): the API server rejects ${name}, so it is ignored`,
+      `apiVersion ${apiVersion} has no ${kind} (it is in ${reader.group}): the API server rejects ${name}, so it is ignored`,
       'object-in-wrong-group',
       apiVersion,
       kind,
-      reader.groups[0],
+      reader.group,
       name,
     ),
     many: (count, names) =>
       identified(
-        `apiVersion ${apiVersion} has no ${kind} (it is in ${reader.groups[0]}): the API server rejects ${count} objects (${names}), so they are ignored`,
+        `apiVersion ${apiVersion} has no ${kind} (it is in ${reader.group}): the API server rejects ${count} objects (${names}), so they are ignored`,
         'objects-in-wrong-group',
         apiVersion,
         kind,
-        reader.groups[0],
+        reader.group,
         count,
         names,
       ),
-    evidence: [evidence(placeAt(cursor, 'apiVersion'), `not ${reader.groups[0]}/...`)],
+    evidence: [evidence(placeAt(cursor, 'apiVersion'), `not ${reader.group}/...`)],
   });
   // Reads the object into a discarded draft, so that its other problems are reported too.
-  reader.read(object, newDraft(draft.remarks));
+  reader.read!(object, newDraft(draft.remarks));
 }
 
 /** Kinds that are not reported as unread: their content does not affect a maintenance. */

@@ -6,7 +6,10 @@ import { isAddress } from '../join/addresses.js';
 import { evidence } from '../join/remarks.js';
 import { child, children, type Cursor, flag, originOf, placeAt, reportInvalidValue, strings, text } from './cursor.js';
 import type { Draft } from './draft.js';
-import type { NamedObject } from './objects.js';
+import { type NamedObject, withName } from './objects.js';
+import { nodeDetails } from './references/routes.js';
+import type { Kind } from './kind.js';
+import { whole } from './allow-lists/fields.js';
 
 const ZONES = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 const ROLE = 'node-role.kubernetes.io/';
@@ -21,7 +24,7 @@ const INFO = ['kubeletVersion', 'kernelVersion', 'containerRuntimeVersion', 'osI
  * A Node object. NodeInfo's kubeProxyVersion is not read: it is the kubelet's own version
  * (https://github.com/kubernetes/kubernetes/issues/117756) and empty on new clusters.
  */
-export function readNode({ cursor, name, metadata }: NamedObject, draft: Draft): void {
+function readNode({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const uid = metadata.value.uid;
   if (typeof uid === 'string') draft.nodeUids.set(name, uid);
   const labels = strings(metadata, 'labels');
@@ -184,3 +187,22 @@ function swapOf(info: Cursor): boolean | undefined {
   const swap = child(info, 'swap');
   return swap && typeof swap.value.capacity === 'number' ? swap.value.capacity > 0 : undefined;
 }
+
+export const NODES: Kind = {
+  group: '',
+  kind: 'Node',
+  plural: 'nodes',
+  fields: {
+    spec: whole('providerID taints unschedulable'),
+    status: {
+      ...whole('addresses allocatable capacity'),
+      conditions: whole('type status reason lastHeartbeatTime lastTransitionTime'),
+      nodeInfo: whole('architecture bootID containerRuntimeVersion kernelVersion kubeletVersion operatingSystem osImage swap'),
+    },
+  },
+  read: withName(readNode),
+  details: nodeDetails,
+  clusterScoped: true,
+  provesAbsence: true,
+  hasAddresses: true,
+};

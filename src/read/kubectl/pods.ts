@@ -1,13 +1,17 @@
 import { isSystemNamespace } from '../../platforms/detect.js';
 import type { ListedPod } from '../fragment.js';
-import { notePodOfOwner } from './cluster-objects.js';
 import { isAddress } from '../join/addresses.js';
 import { child, children, type Cursor, originOf, strings, text } from './cursor.js';
 import type { Draft } from './draft.js';
-import { NAME_FIELDS, type NamedObject } from './objects.js';
+import { NAME_FIELDS, type NamedObject, withName } from './objects.js';
 import { isStaticPod, podOwnerOf } from './owner.js';
 import { readControlPlanePod } from './static-pods.js';
 import { readKubeVip } from '../../balancers/kube-vip/kube-vip.js';
+import { entityId } from '../../kubernetes/dependencies/entity.js';
+import { TERMINAL_PHASES } from '../join/requested.js';
+import { POD_SPEC } from './allow-lists/pod-spec.js';
+import type { Kind } from './kind.js';
+import { whole } from './allow-lists/fields.js';
 
 const FIELDS = {
   ...NAME_FIELDS,
@@ -37,7 +41,7 @@ const FIELDS = {
 } as const;
 
 /** A Pod: where it runs, whose it is, and what ties it there. A static pod of the control plane says more (`static-pods.ts`). */
-export function readPod({ cursor, name, metadata }: NamedObject, draft: Draft): void {
+function readPod({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const labels = strings(metadata, 'labels');
   const spec = child(cursor, 'spec');
   const status = child(cursor, 'status');
@@ -72,6 +76,14 @@ export function readPod({ cursor, name, metadata }: NamedObject, draft: Draft): 
   if (own && spec) readControlPlanePod(pod, spec, draft);
 }
 
+/** Remembers the first pod of each owner. Replicas have the same references, so the others need not be read. */
+function notePodOfOwner(pod: ListedPod, cursor: Cursor, { firstPods }: Draft): void {
+  if (TERMINAL_PHASES.has(pod.phase ?? '')) return;
+  const owner = pod.owner && !pod.static ? pod.owner : { kind: 'Pod', name: pod.name };
+  const id = entityId(owner.kind, pod.namespace, owner.name);
+  if (!firstPods.has(id)) firstPods.set(id, { owner, cursor });
+}
+
 const claimsOf = (spec: Cursor): string[] =>
   children(spec, 'volumes').flatMap((volume) => text(child(volume, 'persistentVolumeClaim'), 'claimName') ?? []);
 
@@ -91,3 +103,12 @@ function readyOf(status: Cursor, phase: string | undefined, node: string | undef
  */
 const isGuard = (metadata: Cursor, labels: Readonly<Record<string, string>> | undefined): boolean =>
   labels?.app === 'guard' && isSystemNamespace(text(metadata, 'namespace') ?? '');
+
+export const PODS: Kind = {
+  group: '',
+  kind: 'Pod',
+  plural: 'pods',
+  fields: { spec: POD_SPEC, status: { ...whole('phase podIP nominatedNodeName'), conditions: whole('type status reason') } },
+  read: withName(readPod),
+  list: 'workloads',
+};

@@ -2,8 +2,11 @@ import type { Pod, Service } from '../../model/inventory.js';
 import { isAddress } from '../join/addresses.js';
 import { child, children, type Cursor, intOrString, originOf, strings, text, texts, word } from './cursor.js';
 import type { Draft } from './draft.js';
-import { type KubeObject, NAME_FIELDS, type NamedObject } from './objects.js';
+import { type KubeObject, NAME_FIELDS, type NamedObject, withName } from './objects.js';
 import { known, unlessEmpty } from '../draft.js';
+import { serviceDetails } from './references/routes.js';
+import type { Kind } from './kind.js';
+import { type FieldMap, whole } from './allow-lists/fields.js';
 
 const FIELDS = {
   ...NAME_FIELDS,
@@ -19,7 +22,7 @@ const FIELDS = {
 } as const;
 
 /** A Service; UDP where one of its ports is, since that is what outlives a change of endpoints. */
-export function readService({ cursor, name, metadata }: NamedObject, draft: Draft): void {
+function readService({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const spec = child(cursor, 'spec');
   const ports = children(spec, 'ports');
   const protocols = ports.map((port) => text(port, 'protocol') ?? 'TCP');
@@ -44,7 +47,7 @@ export function readService({ cursor, name, metadata }: NamedObject, draft: Draf
 }
 
 /** An Endpoints object: the addresses of a Service, ready ones and others. */
-export function readEndpoints({ cursor, name, metadata }: NamedObject, draft: Draft): void {
+function readEndpoints({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const endpoints = children(cursor, 'subsets').flatMap((subset) => [
     ...children(subset, 'addresses').flatMap((address) => addressed(address, text(address, 'ip'), true)),
     ...children(subset, 'notReadyAddresses').flatMap((address) => addressed(address, text(address, 'ip'), false)),
@@ -56,7 +59,7 @@ export function readEndpoints({ cursor, name, metadata }: NamedObject, draft: Dr
  * An EndpointSlice; a condition that is not given counts as ready, as the API says
  * (https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/#ready).
  */
-export function readSlice(object: KubeObject, draft: Draft): void {
+function readSlice(object: KubeObject, draft: Draft): void {
   const { cursor } = object;
   const metadata = child(cursor, 'metadata');
   const name = strings(metadata, 'labels')?.['kubernetes.io/service-name'];
@@ -82,3 +85,40 @@ function addressed(cursor: Cursor, ip: string | undefined, ready: boolean): Pod[
   const name = target?.value.kind === 'Pod' ? text(target, 'name') : undefined;
   return [{ name: name ?? ip, ip, ready, ...(node !== undefined && { node }), at: originOf(cursor, { node: 'nodeName' }) }];
 }
+
+export const SERVICES: Kind = {
+  group: '',
+  kind: 'Service',
+  plural: 'services',
+  fields: {
+    spec: whole(`type selector ports clusterIP externalIPs externalTrafficPolicy internalTrafficPolicy trafficDistribution
+    publishNotReadyAddresses sessionAffinity externalName`),
+    status: { loadBalancer: { ingress: whole('ip hostname') } },
+  },
+  read: withName(readService),
+  list: 'services',
+  details: serviceDetails,
+  provesAbsence: true,
+  hasAddresses: true,
+};
+
+const TARGET = whole('kind name');
+const ADDRESS: FieldMap = { ...whole('ip nodeName'), targetRef: TARGET };
+
+export const ENDPOINTS: Kind = {
+  group: '',
+  kind: 'Endpoints',
+  plural: 'endpoints',
+  fields: { subsets: { addresses: ADDRESS, notReadyAddresses: ADDRESS, ports: true } },
+  optional: true,
+  read: withName(readEndpoints),
+};
+
+export const ENDPOINT_SLICES: Kind = {
+  group: 'discovery.k8s.io',
+  kind: 'EndpointSlice',
+  plural: 'endpointslices',
+  fields: { ...whole('addressType ports'), endpoints: { ...whole('addresses conditions nodeName zone hints'), targetRef: TARGET } },
+  optional: true,
+  read: readSlice,
+};

@@ -1,50 +1,25 @@
 /** What the sources of a snapshot mean for the dependency graph. */
-import { entityId } from '../../kubernetes/dependencies/entity.js';
+import { entityId, entityKind } from '../../kubernetes/dependencies/entity.js';
 import type { Fragment } from '../fragment.js';
 import { evidence } from '../join/remarks.js';
-import { type Cursor, child, placeAt, texts } from './cursor.js';
+import { child, type Cursor, placeAt, texts } from './cursor.js';
 import type { Draft } from './draft.js';
+import { LISTED_KINDS } from './kinds.js';
 
 /** Sources of which a snapshot holds only the names, under `names`. */
 export const NAME_SOURCES = { ConfigMap: 'configmap-names', Secret: 'secret-names' } as const;
 
-const OLDER_KINDS: Readonly<Record<string, string>> = {
-  nodes: 'Node',
-  namespaces: 'Namespace',
-  services: 'Service',
-  'deployments.apps': 'Deployment',
-  'daemonsets.apps': 'DaemonSet',
-  'statefulsets.apps': 'StatefulSet',
-  'priorityclasses.scheduling.k8s.io': 'PriorityClass',
-  persistentvolumes: 'PersistentVolume',
-  persistentvolumeclaims: 'PersistentVolumeClaim',
-  'ingresses.networking.k8s.io': 'Ingress',
-};
-
-const GRAPH_KINDS: Readonly<Record<string, string>> = {
-  'jobs.batch': 'Job',
-  serviceaccounts: 'ServiceAccount',
-  'networkpolicies.networking.k8s.io': 'NetworkPolicy',
-  'ingressclasses.networking.k8s.io': 'IngressClass',
-  'storageclasses.storage.k8s.io': 'StorageClass',
-  'runtimeclasses.node.k8s.io': 'RuntimeClass',
-  'apiservices.apiregistration.k8s.io': 'APIService',
-  'customresourcedefinitions.apiextensions.k8s.io': 'CustomResourceDefinition',
-  'gateways.gateway.networking.k8s.io': 'Gateway',
-  'httproutes.gateway.networking.k8s.io': 'HTTPRoute',
-};
-
 /** Whether a source only adds dependencies or details of an add-on. Earlier roles forbid these, which must not fail a pipeline. */
 export const isGraphSource = (name: string): boolean =>
-  Object.hasOwn(GRAPH_KINDS, name) ||
-  /routes\.gateway\.networking\.k8s\.io$|^helmreleases\.|^nodes\.longhorn\.io$|^(?:ipaddresspools|bgppeers)\.metallb\.io$|\/kubernetes-services-endpoint$/.test(
-    name,
-  );
+  LISTED_KINDS.some((kind) => kind.name === name && kind.supplementary) ||
+  /^nodes\.longhorn\.io$|^(?:ipaddresspools|bgppeers)\.metallb\.io$|\/kubernetes-services-endpoint$/.test(name);
 
 export function readGraphSources(snapshot: Cursor, sources: Cursor, draft: Draft): Pick<Fragment, 'listedKinds' | 'lacksReferences'> {
-  const kinds = { ...OLDER_KINDS, ...GRAPH_KINDS, [NAME_SOURCES.ConfigMap]: 'ConfigMap', [NAME_SOURCES.Secret]: 'Secret' };
   const isComplete = (name: string): boolean => ['collected', 'empty', 'not-served'].includes(String(sources.value[name]));
-  const listedKinds = Object.entries(kinds).flatMap(([name, kind]) => (isComplete(name) ? kind : []));
+  const listedKinds = [
+    ...LISTED_KINDS.flatMap(({ name, group, kind, provesAbsence }) => (provesAbsence && isComplete(name) ? entityKind(group, kind) : [])),
+    ...Object.entries(NAME_SOURCES).flatMap(([kind, name]) => (isComplete(name) ? kind : [])),
+  ];
   readNames(snapshot, draft);
   if (Object.hasOwn(sources.value, 'jobs.batch')) return { listedKinds };
   draft.remarks.add({

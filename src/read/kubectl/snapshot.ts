@@ -12,6 +12,8 @@ import type { Draft } from './draft.js';
 import { kubeletOf } from './kubelet-config.js';
 import { isGraphSource, NAME_SOURCES, readGraphSources } from './snapshot-sources.js';
 import { readVersion } from './version.js';
+import { LISTED_KINDS } from './kinds.js';
+import { groupBy } from '../../model/group-by.js';
 
 export const SNAPSHOT_KIND = 'ClusterSnapshot';
 
@@ -19,14 +21,6 @@ const COMPLETE = ['collected', 'empty', 'not-served'] as const;
 const INCOMPLETE = ['forbidden', 'failed', 'partial', 'skipped'] as const;
 /** The outcome of one request. */
 export type SourceStatus = (typeof COMPLETE | typeof INCOMPLETE)[number];
-
-/** A list is known to be empty only if all of its sources are. */
-const LIST_SOURCES = {
-  services: ['services'],
-  workloads: ['pods', 'deployments.apps', 'daemonsets.apps', 'statefulsets.apps', 'replicasets.apps'],
-  budgets: ['poddisruptionbudgets.policy'],
-  webhooks: ['mutatingwebhookconfigurations.admissionregistration.k8s.io', 'validatingwebhookconfigurations.admissionregistration.k8s.io'],
-} as const;
 
 /** Sources that many clusters do not expose. Rules that need them report the missing fact themselves. */
 const SUPPLEMENTARY = new Set(['metrics', 'kubelets', ...Object.values(NAME_SOURCES)]);
@@ -59,7 +53,8 @@ export function readSnapshot(snapshot: Cursor, draft: Draft): Partial<Fragment> 
   if (isRecord(snapshot.value.serverVersion)) readVersion(snapshot, draft);
   readKubelets(snapshot, draft);
   reportIncomplete(sources, draft);
-  const empty = Object.entries(LIST_SOURCES).filter(([, names]) => names.every((name) => sources.value[name] === 'empty'));
+  const lists = groupBy(LISTED_KINDS, ({ list }) => list);
+  const empty = [...lists].filter(([list, kinds]) => list && kinds.every(({ name }) => sources.value[name] === 'empty'));
   return {
     ...readGraphSources(snapshot, sources, draft),
     emptySources: Object.keys(sources.value).filter((name) => sources.value[name] === 'empty' || sources.value[name] === 'not-served'),

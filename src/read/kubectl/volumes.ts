@@ -4,13 +4,17 @@ import type { BoundVolume } from '../fragment.js';
 import { child, childAt, children, type Cursor, list, placeAt, strings, text } from './cursor.js';
 import type { Draft } from './draft.js';
 import type { KubeObject } from './objects.js';
+import { claimDetails, OF_ONE_NODE, volumeDetails } from './references/storage.js';
+import { CLAIM_SPEC } from './allow-lists/pod-spec.js';
+import type { Kind } from './kind.js';
+import { whole } from './allow-lists/fields.js';
 
 /**
  * A PersistentVolume on one host or in one zone. Its node affinity confines a pod that claims it
  * (https://kubernetes.io/docs/concepts/storage/persistent-volumes/#node-affinity). A hostPath without affinity starts empty on another
  * node.
  */
-export function readPersistentVolume({ cursor }: KubeObject, draft: Draft): void {
+function readPersistentVolume({ cursor }: KubeObject, draft: Draft): void {
   const spec = child(cursor, 'spec');
   const claim = child(spec, 'claimRef');
   const name = text(claim, 'name');
@@ -58,12 +62,6 @@ function attachesToOneNode(spec: Cursor): boolean {
 }
 
 /**
- * Labels that identify one node: kubernetes.io/hostname, and those of local storage drivers (topology.topolvm.io/node,
- * openebs.io/nodename).
- */
-export const OF_ONE_NODE = /(?:^|[./])(?:hostname|node|nodename)$/;
-
-/**
  * The zone labels of Kubernetes and of cloud disk drivers (topology.kubernetes.io/zone, topology.ebs.csi.aws.com/zone,
  * topology.gke.io/zone, topology.csi.vmware.com/k8s-zone).
  */
@@ -80,3 +78,30 @@ function asksFor(spec: Cursor, label: RegExp): boolean {
   const [first, ...others] = new Set(asked.flat());
   return asked.every(({ length }) => length > 0) && first !== undefined && first !== '' && others.length === 0;
 }
+
+export const VOLUMES: Kind = {
+  group: '',
+  kind: 'PersistentVolume',
+  plural: 'persistentvolumes',
+  fields: {
+    spec: {
+      ...whole('accessModes capacity nodeAffinity local hostPath storageClassName persistentVolumeReclaimPolicy'),
+      claimRef: whole('namespace name'),
+      csi: whole('driver'),
+    },
+    status: whole('phase'),
+  },
+  read: readPersistentVolume,
+  details: volumeDetails,
+  clusterScoped: true,
+  provesAbsence: true,
+};
+
+export const CLAIMS: Kind = {
+  group: '',
+  kind: 'PersistentVolumeClaim',
+  plural: 'persistentvolumeclaims',
+  fields: { spec: CLAIM_SPEC, status: whole('phase') },
+  details: claimDetails,
+  provesAbsence: true,
+};

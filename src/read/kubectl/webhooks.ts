@@ -1,12 +1,15 @@
 import type { Webhook } from '../../model/inventory.js';
 import { child, childAt, children, type Cursor, integer, list, originOf, placeAt, text, texts, word } from './cursor.js';
 import type { Draft } from './draft.js';
-import type { NamedObject } from './objects.js';
+import { type NamedObject, withName } from './objects.js';
 import { selectorOf } from './selector.js';
 import { known, unlessEmpty } from '../draft.js';
+import { REDACTED } from './allow-lists/flags.js';
+import type { Kind } from './kind.js';
+import { whole } from './allow-lists/fields.js';
 
 /** The webhooks of an admission configuration, one entry each. */
-export function readWebhooks({ cursor, kind, name }: NamedObject, draft: Draft): void {
+function readWebhooks({ cursor, kind, name }: NamedObject, draft: Draft): void {
   for (const webhook of children(cursor, 'webhooks')) {
     const target = childAt(webhook, 'clientConfig.service');
     const [namespace, service] = [text(target, 'namespace'), text(target, 'name')];
@@ -61,3 +64,20 @@ function excludesNamespace(webhook: Cursor, namespace: string): boolean | undefi
   if (byName.value.operator === 'In' && !named) return true;
   return expressions.length === 1 && selector.value.matchLabels === undefined ? false : undefined;
 }
+
+export const WEBHOOKS = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'].map(
+  (kind): Kind => ({
+    group: 'admissionregistration.k8s.io',
+    kind,
+    plural: `${kind.toLowerCase()}s`,
+    fields: {
+      webhooks: {
+        ...whole('name failurePolicy matchPolicy timeoutSeconds rules namespaceSelector objectSelector'),
+        matchConditions: { name: true, expression: () => REDACTED },
+        clientConfig: { service: whole('namespace name port'), url: () => REDACTED },
+      },
+    },
+    read: withName(readWebhooks),
+    list: 'webhooks',
+  }),
+);

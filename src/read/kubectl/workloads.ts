@@ -2,12 +2,17 @@ import type { Workload } from '../../model/inventory.js';
 import { child, children, type Cursor, integer, intOrString, originOf, placeAt, strings, text, word } from './cursor.js';
 import type { Draft } from './draft.js';
 import { imageOf } from './image.js';
-import { NAME_FIELDS, type NamedObject } from './objects.js';
+import { NAME_FIELDS, type NamedObject, withName } from './objects.js';
 import { ownerOf } from './owner.js';
 import { podFacts } from './podspec.js';
 import { flagsOf, KUBE_PROXY_ENV } from './static-pods.js';
 import { readKubeVip } from '../../balancers/kube-vip/kube-vip.js';
 import { known } from '../draft.js';
+import { CLAIM_SPEC, POD_SPEC } from './allow-lists/pod-spec.js';
+import { TEMPLATE_METADATA } from './allow-lists/metadata.js';
+import { isHistory, templateDetails } from './references/workload-state.js';
+import type { Kind } from './kind.js';
+import { type FieldMap, whole } from './allow-lists/fields.js';
 
 const FIELDS = {
   ...NAME_FIELDS,
@@ -38,7 +43,7 @@ const FIELDS = {
 const DAEMON_FIELDS = { ...FIELDS, replicas: 'status/desiredNumberScheduled' } as const;
 
 /** Reads a Deployment, DaemonSet, StatefulSet or ReplicaSet. A ReplicaSet that a Deployment owns is skipped. */
-export function readWorkload({ cursor, kind, name, metadata }: NamedObject, draft: Draft): void {
+function readWorkload({ cursor, kind, name, metadata }: NamedObject, draft: Draft): void {
   const owner = ownerOf(metadata);
   if (kind === 'ReplicaSet' && owner?.kind === 'Deployment') return;
   const namespace = text(metadata, 'namespace') ?? 'default';
@@ -117,3 +122,49 @@ function readKubeProxy(pod: Cursor, draft: Draft): void {
     below: { environment: placeAt(container, 'env') },
   });
 }
+
+const TEMPLATE: FieldMap = { metadata: TEMPLATE_METADATA, spec: POD_SPEC };
+
+export const WORKLOADS = ['Deployment', 'DaemonSet', 'StatefulSet', 'ReplicaSet'].map(
+  (kind): Kind => ({
+    group: 'apps',
+    formerGroup: 'extensions',
+    kind,
+    plural: `${kind.toLowerCase()}s`,
+    fields: {
+      spec: {
+        ...whole('replicas selector strategy updateStrategy podManagementPolicy minReadySeconds ordinals paused'),
+        template: TEMPLATE,
+        volumeClaimTemplates: { metadata: whole('name'), spec: CLAIM_SPEC },
+      },
+      status: whole('replicas readyReplicas desiredNumberScheduled numberReady updateRevision'),
+    },
+    read: withName(readWorkload),
+    list: 'workloads',
+    details: templateDetails(kind),
+    // The graph leaves out the ReplicaSets of Deployments.
+    provesAbsence: kind !== 'ReplicaSet',
+  }),
+);
+
+const JOB_SPEC: FieldMap = { ...whole('backoffLimit backoffLimitPerIndex podFailurePolicy activeDeadlineSeconds'), template: TEMPLATE };
+
+export const JOBS: Kind = {
+  group: 'batch',
+  kind: 'Job',
+  plural: 'jobs',
+  fields: { spec: JOB_SPEC, status: whole('active failed startTime') },
+  when: (job) => !isHistory(job, 'Job'),
+  supplementary: true,
+  details: templateDetails('Job'),
+  provesAbsence: true,
+};
+
+export const CRON_JOBS: Kind = {
+  group: 'batch',
+  kind: 'CronJob',
+  plural: 'cronjobs',
+  fields: { spec: { jobTemplate: { spec: JOB_SPEC } } },
+  optional: true,
+  details: templateDetails('CronJob', 'spec.jobTemplate.spec.template'),
+};

@@ -4,7 +4,7 @@ import { METADATA_WITH_WRITERS } from '../../../read/kubectl/allow-lists/metadat
 import { hasProgramSettings } from '../../../read/kubectl/allow-lists/pod-spec.js';
 import { TERMINAL_PHASES } from '../../../read/join/requested.js';
 import { STORED_MENTIONS } from '../../../read/kubectl/references/mentions.js';
-import { isHistory } from '../../../read/kubectl/references/object.js';
+import { isHistory } from '../../../read/kubectl/references/workload-state.js';
 import { RESOURCES } from '../../../collect/resources.js';
 import { mergeFields } from '../../../collect/requests.js';
 

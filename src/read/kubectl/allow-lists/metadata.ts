@@ -1,14 +1,9 @@
-import { Remarks } from '../../join/remarks.js';
-import { noteApiUses } from '../api-uses.js';
-import { quietCursor } from '../cursor.js';
-import { newDraft } from '../draft.js';
-import { DEPENDS_ON } from '../references/object.js';
-import { OWNER_ANNOTATIONS } from '../references/owners.js';
+import { OWNER_ANNOTATIONS, DEPENDS_ON } from '../references/owners.js';
 import { parseDeclaration } from '../../../kubernetes/dependencies/object-name.js';
 import { REDACTED } from './flags.js';
 import { openText } from '../../../source/open.js';
 import { type FieldMap, pick, whole } from './fields.js';
-import { type Json, stringOf } from '../../../model/values.js';
+import { stringOf } from '../../../model/values.js';
 
 const SETTINGS = whole(`kubernetes.io/config.source kubernetes.io/config.mirror cluster.x-k8s.io/owner-kind
   cluster-autoscaler.kubernetes.io/safe-to-evict karpenter.sh/do-not-disrupt controller.kubernetes.io/pod-deletion-cost
@@ -44,9 +39,4 @@ export const METADATA_WITH_WRITERS: FieldMap = {
 function appliedType(manifest: unknown): string | undefined {
   const [document] = openText('applied.json', stringOf(manifest)).documents;
   return JSON.stringify(pick(document, whole('apiVersion kind')));
-}
-
-/** Whether an object shows the use of an API version that some release removes. */
-export function usesRemovedApi(object: Json, kind: string): boolean {
-  return noteApiUses({ kind, apiVersion: stringOf(object.apiVersion), cursor: quietCursor(object) }, newDraft(new Remarks()));
 }

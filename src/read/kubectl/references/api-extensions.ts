@@ -3,6 +3,9 @@ import { entityId } from '../../../kubernetes/dependencies/entity.js';
 import type { Reference } from '../../../model/cluster-object.js';
 import type { Details } from './details.js';
 import { child, childAt, type Cursor, integer, pointerOf, text } from '../cursor.js';
+import { valueAt } from '../../../model/values.js';
+import type { Kind } from '../kind.js';
+import { whole } from '../allow-lists/fields.js';
 
 /** The port defaults to 443 in a ServiceReference of both APIs. */
 function backend(service: Cursor | undefined, via: string): Reference[] {
@@ -14,9 +17,7 @@ function backend(service: Cursor | undefined, via: string): Reference[] {
   ];
 }
 
-export const apiServiceDetails = (object: Cursor): Details => ({ references: backend(childAt(object, 'spec.service'), 'aggregated API') });
-
-export function definitionDetails(object: Cursor): Details {
+function definitionDetails(object: Cursor): Details {
   const [group, kind] = [text(child(object, 'spec'), 'group'), text(childAt(object, 'spec.names'), 'kind')];
   const conversion = childAt(object, 'spec.conversion');
   const service =
@@ -25,3 +26,30 @@ export function definitionDetails(object: Cursor): Details {
       : undefined;
   return { ...(group && kind && { defines: `${kind}.${group}` }), references: backend(service, 'conversion webhook') };
 }
+
+const SERVICE_REFERENCE = whole('namespace name port');
+
+export const API_SERVICES: Kind = {
+  group: 'apiregistration.k8s.io',
+  kind: 'APIService',
+  plural: 'apiservices',
+  fields: { spec: { service: SERVICE_REFERENCE } },
+  when: (object) => valueAt(object, 'spec.service') !== undefined,
+  supplementary: true,
+  details: (object) => ({ references: backend(childAt(object, 'spec.service'), 'aggregated API') }),
+  clusterScoped: true,
+  provesAbsence: true,
+};
+
+export const DEFINITIONS: Kind = {
+  group: 'apiextensions.k8s.io',
+  kind: 'CustomResourceDefinition',
+  plural: 'customresourcedefinitions',
+  fields: {
+    spec: { group: true, names: whole('kind'), conversion: { strategy: true, webhook: { clientConfig: { service: SERVICE_REFERENCE } } } },
+  },
+  supplementary: true,
+  details: definitionDetails,
+  clusterScoped: true,
+  provesAbsence: true,
+};

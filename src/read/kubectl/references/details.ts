@@ -5,3 +5,6 @@ import type { Cursor } from '../cursor.js';
 export type Details = Partial<Omit<ClusterObject, 'id' | 'kind' | 'group' | 'namespace' | 'name' | 'at'>>;
 
 export type DetailReader = (object: Cursor, namespace: string, name: string) => Details;
+
+/** For objects that only have to exist. */
+export const nameOnly: DetailReader = () => ({});

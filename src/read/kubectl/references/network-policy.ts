@@ -3,8 +3,10 @@ import type { LabelSelector } from '../../../kubernetes/selector.js';
 import type { PolicyPeer, PolicyRule } from '../../../model/cluster-object.js';
 import type { Details } from './details.js';
 import { child, children, type Cursor, integer, intOrString, pointerOf, text, texts } from '../cursor.js';
+import type { Kind } from '../kind.js';
+import { whole } from '../allow-lists/fields.js';
 
-export function policyDetails(object: Cursor): Details {
+function policyDetails(object: Cursor): Details {
   const spec = child(object, 'spec');
   if (!spec) return {};
   const [ingress, egress] = [rulesOf(spec, 'ingress', 'from'), rulesOf(spec, 'egress', 'to')];
@@ -50,3 +52,13 @@ function selectorAt(holder: Cursor, key: string): LabelSelector | undefined {
     })),
   };
 }
+
+export const NETWORK_POLICIES: Kind = {
+  group: 'networking.k8s.io',
+  kind: 'NetworkPolicy',
+  plural: 'networkpolicies',
+  fields: { spec: whole('podSelector policyTypes ingress egress') },
+  supplementary: true,
+  details: policyDetails,
+  provesAbsence: true,
+};

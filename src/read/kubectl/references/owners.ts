@@ -3,8 +3,12 @@ import { entityId, entityKind } from '../../../kubernetes/dependencies/entity.js
 import type { Reference } from '../../../model/cluster-object.js';
 import { token } from '../../../model/place.js';
 import { groupOf } from '../objects.js';
-import type { DetailReader } from './details.js';
+import { type DetailReader, nameOnly } from './details.js';
 import { child, childAt, children, type Cursor, pointerOf, text } from '../cursor.js';
+import type { Kind } from '../kind.js';
+import { whole } from '../allow-lists/fields.js';
+
+export const DEPENDS_ON = 'premortem.dev/depends-on';
 
 /** helm/helm `pkg/action/validate.go` */
 const HELM_NAME = 'meta.helm.sh/release-name';
@@ -15,7 +19,7 @@ const ARGO_TRACKING = 'argocd.argoproj.io/tracking-id';
 export const OWNER_ANNOTATIONS = [HELM_NAME, HELM_NAMESPACE, ARGO_TRACKING];
 
 /** Applications are named without a namespace, because the tracking id has none for those beside Argo CD itself. */
-export const ARGO_APPLICATION = 'Application.argoproj.io';
+const ARGO_APPLICATION = 'Application.argoproj.io';
 
 /**
  * The label that names the owner, the label with its namespace, and its kind. Flux always sets its labels (fluxcd/helm-controller,
@@ -76,7 +80,7 @@ const EKS_ADDONS: ReadonlyMap<string, string> = new Map([['aws-node', 'vpc-cni']
 const generates = (target: string, via: string): Reference => ({ ...owner(target, via, '/spec'), reverse: true });
 
 /** The release is named `[targetNamespace-]name` by default (fluxcd/helm-controller `docs/spec/v2/helmreleases.md`). */
-export const helmReleaseDetails: DetailReader = (object, namespace, name) => {
+const helmReleaseDetails: DetailReader = (object, namespace, name) => {
   const spec = child(object, 'spec');
   const target = text(spec, 'targetNamespace');
   const release = text(spec, 'releaseName') ?? (target ? `${target}-${name}` : name);
@@ -84,7 +88,7 @@ export const helmReleaseDetails: DetailReader = (object, namespace, name) => {
 };
 
 /** With another `creationPolicy` than Owner, the default, the Secret outlives it. */
-export const externalSecretDetails: DetailReader = (object, namespace, name) => {
+const externalSecretDetails: DetailReader = (object, namespace, name) => {
   const target = childAt(object, 'spec.target');
   const policy = text(target, 'creationPolicy') ?? 'Owner';
   if (policy === 'Merge' || policy === 'None') return {};
@@ -92,12 +96,28 @@ export const externalSecretDetails: DetailReader = (object, namespace, name) => 
   return { references: [policy === 'Owner' ? secret : { ...secret, optional: true }] };
 };
 
-export const sealedSecretDetails: DetailReader = (_, namespace, name) => ({
+const sealedSecretDetails: DetailReader = (_, namespace, name) => ({
   references: [generates(entityId('Secret', namespace, name), 'generated Secret')],
 });
 
 /** By default, cert-manager leaves the Secret when its Certificate is deleted. */
-export const certificateDetails: DetailReader = (object, namespace) => {
+const certificateDetails: DetailReader = (object, namespace) => {
   const name = text(child(object, 'spec'), 'secretName');
   return name ? { references: [{ ...generates(entityId('Secret', namespace, name), 'generated Secret'), optional: true }] } : {};
 };
+
+/** The custom resources that deploy or generate other objects. */
+export const GENERATORS: readonly Kind[] = [
+  {
+    group: 'helm.toolkit.fluxcd.io',
+    kind: 'HelmRelease',
+    plural: 'helmreleases',
+    fields: { spec: whole('releaseName targetNamespace') },
+    supplementary: true,
+    details: helmReleaseDetails,
+  },
+  { group: 'argoproj.io', kind: 'Application', details: nameOnly, clusterScoped: true },
+  { group: 'external-secrets.io', kind: 'ExternalSecret', details: externalSecretDetails },
+  { group: 'bitnami.com', kind: 'SealedSecret', details: sealedSecretDetails },
+  { group: 'cert-manager.io', kind: 'Certificate', details: certificateDetails },
+];

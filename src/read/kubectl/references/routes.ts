@@ -4,6 +4,9 @@ import type { OwnAddress, Reference } from '../../../model/cluster-object.js';
 import type { Details } from './details.js';
 import { portsOf } from './pod-spec.js';
 import { child, childrenAt, type Cursor, intOrString, locatedTexts, pointerOf, text } from '../cursor.js';
+import { annotationMentions } from './mentions.js';
+import type { Kind } from '../kind.js';
+import { type FieldMap, whole } from '../allow-lists/fields.js';
 
 function addressesAt(object: Cursor, path: string, ...keys: string[]): OwnAddress[] {
   return childrenAt(object, path).flatMap((field) =>
@@ -37,7 +40,7 @@ function routeTo(target: string, via: string, source: Cursor, port?: number | st
 }
 
 /** Reads both `backend.service` and the `serviceName` of the beta versions. */
-export function ingressDetails(object: Cursor, namespace: string): Details {
+function ingressDetails(object: Cursor, namespace: string): Details {
   const backendsAt = (holder: Cursor, path: string, via: string): Reference[] =>
     childrenAt(holder, path).flatMap((backend) => {
       const service = child(backend, 'service');
@@ -62,6 +65,7 @@ export function ingressDetails(object: Cursor, namespace: string): Details {
       ...certificates,
       ...(className ? [{ ...routeTo(`IngressClass ${className}`, 'ingressClassName', spec!), pointer: '/spec/ingressClassName' }] : []),
     ],
+    mentions: annotationMentions(child(object, 'metadata')),
   };
 }
 
@@ -73,7 +77,7 @@ function objectRef(field: Cursor, defaultKind: string, namespace: string, via: s
 }
 
 /** An HTTPRoute, GRPCRoute, TLSRoute, TCPRoute or UDPRoute (kubernetes-sigs/gateway-api `apis/v1/*route_types.go`). */
-export const gatewayRouteDetails = (object: Cursor, namespace: string): Details => ({
+const gatewayRouteDetails = (object: Cursor, namespace: string): Details => ({
   addresses: listedAddresses(child(object, 'spec'), 'hostnames'),
   references: [
     ...childrenAt(object, 'spec.parentRefs').flatMap((parent) => objectRef(parent, 'Gateway', namespace, 'parentRefs')),
@@ -83,8 +87,48 @@ export const gatewayRouteDetails = (object: Cursor, namespace: string): Details 
   ],
 });
 
-export const gatewayDetails = (object: Cursor, namespace: string): Details => ({
+const gatewayDetails = (object: Cursor, namespace: string): Details => ({
   references: childrenAt(object, 'spec.listeners.tls.certificateRefs').flatMap((one) =>
     objectRef(one, 'Secret', namespace, 'TLS certificate'),
   ),
 });
+
+const BACKEND: FieldMap = { service: whole('name port') };
+
+export const INGRESSES: Kind = {
+  group: 'networking.k8s.io',
+  kind: 'Ingress',
+  plural: 'ingresses',
+  fields: {
+    spec: { ingressClassName: true, defaultBackend: BACKEND, tls: whole('secretName'), rules: { http: { paths: { backend: BACKEND } } } },
+  },
+  optional: true,
+  details: ingressDetails,
+  provesAbsence: true,
+  hasAddresses: true,
+};
+
+const GATEWAY_API = { group: 'gateway.networking.k8s.io', supplementary: true } as const;
+const OBJECT_REFERENCE = whole('kind namespace name port weight');
+
+export const GATEWAYS: Kind = {
+  ...GATEWAY_API,
+  kind: 'Gateway',
+  plural: 'gateways',
+  fields: { spec: { listeners: { tls: { certificateRefs: OBJECT_REFERENCE } } } },
+  details: gatewayDetails,
+  provesAbsence: true,
+};
+
+export const ROUTES = ['HTTP', 'GRPC', 'TLS', 'TCP', 'UDP'].map(
+  (protocol): Kind => ({
+    ...GATEWAY_API,
+    kind: `${protocol}Route`,
+    plural: `${protocol.toLowerCase()}routes`,
+    // Matches and filters are left out: headers can hold credentials.
+    fields: { spec: { hostnames: true, parentRefs: OBJECT_REFERENCE, rules: { backendRefs: OBJECT_REFERENCE } } },
+    details: gatewayRouteDetails,
+    provesAbsence: protocol === 'HTTP',
+    hasAddresses: true,
+  }),
+);

@@ -4,7 +4,6 @@ import type { Reference } from '../../../model/cluster-object.js';
 import type { Details } from './details.js';
 import { volumeMentions } from './mentions.js';
 import { child, childrenAt, type Cursor, locatedTexts, pointerOf, text } from '../cursor.js';
-import { OF_ONE_NODE } from '../volumes.js';
 
 const BOUND = { type: 'storage', when: 'run', via: 'bound volume' } as const;
 
@@ -26,6 +25,12 @@ export const claimTemplateReferences = (object: Cursor | undefined): Reference[]
   childrenAt(object, 'spec.volumeClaimTemplates.spec')
     .flatMap(classOf)
     .map((reference) => ({ ...reference, optional: true }));
+
+/**
+ * Labels that identify one node: kubernetes.io/hostname, and those of local storage drivers (topology.topolvm.io/node,
+ * openebs.io/nodename).
+ */
+export const OF_ONE_NODE = /(?:^|[./])(?:hostname|node|nodename)$/;
 
 export function volumeDetails(object: Cursor): Details {
   const spec = child(object, 'spec');

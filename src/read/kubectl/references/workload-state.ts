@@ -1,14 +1,51 @@
-/** The facts that decide whether a workload's pods come back as they were. */
+/** What the pods of a workload refer to, and the facts that decide whether they come back as they were. */
 import { DEFAULT_BACKOFF_LIMIT, type Job } from '../../../kubernetes/job-failure.js';
 import type { WorkloadState } from '../../../model/cluster-object.js';
 import type { Workload } from '../../../model/inventory.js';
 import { known } from '../../draft.js';
 import { child, childAt, children, childrenAt, type Cursor, integer, text } from '../cursor.js';
+import { electsLeader } from '../../../kubernetes/leader-election.js';
+import { type Json, recordsOf, valueAt } from '../../../model/values.js';
+import { isOwnedByDeployment } from '../owner.js';
+import type { DetailReader, Details } from './details.js';
+import { annotationMentions, podMentions } from './mentions.js';
+import { containerPorts, podReferences } from './pod-spec.js';
+import { claimTemplateReferences } from './storage.js';
 
 type Mount = NonNullable<Workload['mounts']>[number];
 
+export function podDetails(kind: string, object: Cursor | undefined, template: Cursor | undefined, namespace: string): Details {
+  const spec = child(template, 'spec');
+  if (!spec) return {};
+  const state = workloadState(kind, object, spec);
+  const { hostNetwork, dnsPolicy } = spec.value;
+  const usesDns = hostNetwork === true ? dnsPolicy === 'ClusterFirstWithHostNet' : dnsPolicy !== 'Default' && dnsPolicy !== 'None';
+  return {
+    references: [...podReferences(spec, namespace), ...claimTemplateReferences(object)],
+    mentions: [...podMentions(spec), ...annotationMentions(child(template, 'metadata'))],
+    ports: containerPorts(spec),
+    ...(state && { state }),
+    ...(hostNetwork === true && { hostNetwork }),
+    ...(!usesDns && { withoutClusterDns: true }),
+    ...(children(spec, 'containers').some(({ value }) => electsLeader(value)) && { electsLeader: true }),
+  };
+}
+
+/** Reads the pod template of a workload. */
+export const templateDetails =
+  (kind: string, template = 'spec.template'): DetailReader =>
+  (object, namespace) =>
+    podDetails(kind, object, childAt(object, template), namespace);
+
+/** The ReplicaSets of a Deployment, and Jobs that have finished. */
+export function isHistory(object: Json, kind: string): boolean {
+  if (kind === 'ReplicaSet') return isOwnedByDeployment(object.metadata);
+  const isFinal = ({ type, status }: Json): boolean => (type === 'Complete' || type === 'Failed') && status === 'True';
+  return kind === 'Job' && recordsOf(valueAt(object, 'status.conditions')).some(isFinal);
+}
+
 /** `object` is the workload, or undefined if only a pod of it is known. */
-export function workloadState(kind: string, object: Cursor | undefined, podSpec: Cursor): WorkloadState | undefined {
+function workloadState(kind: string, object: Cursor | undefined, podSpec: Cursor): WorkloadState | undefined {
   const mounts = mountsOf(podSpec, object);
   const spec = child(object, 'spec');
   const state = known<WorkloadState>({

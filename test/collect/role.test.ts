@@ -1,0 +1,49 @@
+import { readFileSync } from 'node:fs';
+import { load } from 'js-yaml';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { withHealthFields } from '../../src/collect/health.js';
+import { RESOURCES } from '../../src/collect/resources.js';
+import { configMapsFor } from '../../src/read/kubectl/allow-lists/config-maps.js';
+import { KINDS, LISTED_KINDS } from '../../src/read/kubectl/kinds.js';
+
+const test = suite('collect: the documented role');
+
+const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
+const documented = load(/```yaml\r?\n([^`]+)/.exec(read('../../docs/collect.md'))![1]).rules;
+const firstRelease = load(read('released-role.yaml')).rules;
+
+/** Each permission as `verb resource.group` or `verb resource/name`. */
+const permissionsOf = (rules): string[] =>
+  rules.flatMap(({ verbs, apiGroups = [''], resources, nonResourceURLs, resourceNames = [''] }) =>
+    apiGroups.flatMap((group) =>
+      (resources ?? nonResourceURLs).flatMap((resource) =>
+        resourceNames.map((name) => `${verbs.join()} ${resource}${group && `.${group}`}${name && `/${name}`}`),
+      ),
+    ),
+  );
+
+test('allows exactly what collect requests', () => {
+  const requested = new Set([
+    ...withHealthFields(RESOURCES).map(({ name }) => `list ${name}`),
+    ...configMapsFor('v1.34.0').map(({ name }) => `get configmaps/${name}`),
+    'get /metrics',
+  ]);
+  assert.equal(permissionsOf(documented).sort(), [...requested].sort());
+});
+
+test('a kind that the first released role forbids is supplementary', () => {
+  const allowed = permissionsOf(firstRelease);
+  assert.equal(
+    LISTED_KINDS.filter(({ name, supplementary }) => !supplementary && !allowed.includes(`list ${name}`)).map(({ name }) => name),
+    [],
+  );
+});
+
+test('every kind with a reader is collected with fields, unless no API server serves it', () => {
+  const isServed = ({ group, kind }) => !/kubeadm|\.config\./.test(group) && kind !== 'Config';
+  const uncollected = KINDS.filter((one) => one.read && isServed(one) && !(one.fields && (one.plural || one.kind === 'ConfigMap')));
+  assert.equal(uncollected, []);
+});
+
+test.run();
