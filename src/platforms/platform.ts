@@ -65,6 +65,8 @@ export interface Platform extends HostTraits, RunbookTraits {
   /** The ConfigMap in kube-system that has its configuration, including the API endpoint. */
   readonly configMap?: string;
   readonly controller?: NodeController;
+  /** The API group of its MachineHealthChecks. */
+  readonly healthCheckGroup?: string;
   /** It publishes node images for each version, to which Karpenter moves its nodes after an upgrade of the control plane. */
   readonly hasVersionedImages?: true;
   /** By the values of `rollout.platform` in a step. */

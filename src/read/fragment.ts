@@ -256,7 +256,7 @@ export interface Fragment {
   readonly f5?: { readonly objects: F5Objects; readonly remarks: Notes };
   /** The text behind `loadBalancers`, for `haproxyTogether` (haproxy/fragment.ts): several files may be one configuration. */
   readonly haproxy?: HaproxyText;
-  /** The same for `awsTogether` (aws/fragment.ts): one balancer stands in several answers. */
+  /** The same for `awsTogether` (balancers/aws-nlb/fragment.ts): one balancer stands in several answers. */
   readonly aws?: Answer;
   /** The same for `nginxTogether` (nginx/fragment.ts): nginx includes files. */
   readonly nginx?: NginxFile;

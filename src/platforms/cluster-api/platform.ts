@@ -15,5 +15,6 @@ export const clusterApi: Platform = {
       deletion: { onDrainTimeout: 'continue' },
     },
   },
+  healthCheckGroup: 'cluster.x-k8s.io',
   controller: { group: 'cluster.x-k8s.io', kinds: ['MachineDeployment', 'KubeadmControlPlane', 'Machine'] },
 };

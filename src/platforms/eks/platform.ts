@@ -17,6 +17,9 @@ export const NODE_GROUPS = {
   configured: eksctlOptions,
 } as const satisfies PoolTraits;
 
+/** The labels that are seen on its add-ons, and the add-ons that are not named after their workload. */
+export const EKS_ADDONS = { label: 'eks.amazonaws.com/component', manager: 'EKS', names: new Map([['aws-node', 'vpc-cni']]) };
+
 export const eks: Platform = {
   name: 'eks',
   title: 'EKS',

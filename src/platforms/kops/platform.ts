@@ -3,6 +3,8 @@ import { kubeadmLayout } from '../kubeadm/commands.js';
 import type { Platform, PoolTraits } from '../platform.js';
 import { isUpdateDisabled, KOPS_CLUSTER, KOPS_GROUP, kopsOptions } from './configuration.js';
 
+export const KOPS_ADDON_LABEL = 'addon.kops.k8s.io/name';
+
 const runsOnAws = ({ name, zone = '' }: Node): boolean =>
   /^(?:i-[0-9a-f]{8}|ip-\d+-)/.test(name) || /^[a-z]{2}-[a-z-]+-\d[a-z]$/.test(zone);
 

@@ -5,6 +5,7 @@ const MASTER = 'node-role.kubernetes.io/master';
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
 export const KUBEADM_GROUP = 'kubeadm.k8s.io';
+export const KUBEADM_CONFIG_MAP = 'kubeadm-config';
 /** Stands for the value of a kubelet flag that only /var/lib/kubelet/kubeadm-flags.env sets. */
 export const SET_BY_KUBEADM = 'kubeadm-flags.env';
 
@@ -42,7 +43,7 @@ export const kubeadm: Platform = {
   ],
   // https://github.com/kubernetes/kubernetes/pull/133778
   removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${SET_BY_KUBEADM}`,
-  configMap: 'kubeadm-config',
+  configMap: KUBEADM_CONFIG_MAP,
   setupTool: 'kubeadm',
   nodeCommand: /kubeadm\W+(?:upgrade\W+(?:apply|node)|reset)/,
   commands: kubeadmCommands,

@@ -9,6 +9,7 @@ import { withoutUrlCredentials } from '../../read/kubectl/allow-lists/flags.js';
 import { UPGRADE_PLAN_FIELDS } from '../../addons/fields/nodes.js';
 import type { Kind } from '../../read/kubectl/kind.js';
 import { whole } from '../../read/kubectl/allow-lists/fields.js';
+import { PLAN_GROUP } from './platform.js';
 
 /**
  * Images that install k3s or RKE2 on a host (k3s-io/k3s-upgrade, rancher/rke2-upgrade). Their tag is the version, with a dash for the plus.
@@ -70,7 +71,7 @@ function flagsOf(drain: Cursor, timeout: string | undefined): Readonly<Record<st
 }
 
 export const UPGRADE_PLANS: Kind = {
-  group: 'upgrade.cattle.io',
+  group: PLAN_GROUP,
   kind: 'Plan',
   plural: 'plans',
   fields: {

@@ -1,4 +1,6 @@
+import { regex } from '../../model/regex.js';
 import { isRecord } from '../../model/values.js';
+import { KUBEADM_CONFIG_MAP } from '../../platforms/kubeadm/platform.js';
 import { openText } from '../../source/open.js';
 import { evidence } from '../join/remarks.js';
 import { token } from '../../model/place.js';
@@ -19,7 +21,7 @@ type Read = (object: KubeObject, draft: Draft) => void;
 /** The ConfigMaps with settings of the cluster itself, and the reader of each of their keys. */
 const KNOWN: readonly { readonly name: RegExp; readonly namespace: string; readonly keys: Readonly<Record<string, Read>> }[] = [
   {
-    name: /^kubeadm-config$/,
+    name: regex`^${KUBEADM_CONFIG_MAP}$`,
     namespace: 'kube-system',
     keys: { ClusterConfiguration: readKubeadm, MasterConfiguration: readKubeadm, ClusterStatus: readKubeadm },
   },

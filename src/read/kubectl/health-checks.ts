@@ -1,3 +1,4 @@
+import { fromPlatforms } from '../../platforms/names.js';
 import { child, children, type Cursor, integer, originOf, pointerOf, text } from './cursor.js';
 import { milliseconds } from '../../model/duration.js';
 import type { Draft } from './draft.js';
@@ -52,7 +53,7 @@ function durationOf(cursor: Cursor, key: string): DurationField | undefined {
   return field !== undefined && milliseconds(field) !== undefined ? { text: field, pointer: `${pointerOf(cursor)}/${key}` } : undefined;
 }
 
-export const HEALTH_CHECKS = ['cluster.x-k8s.io', 'machine.openshift.io'].map(
+export const HEALTH_CHECKS = fromPlatforms(({ healthCheckGroup }) => healthCheckGroup).map(
   (group): Kind => ({
     group,
     kind: 'MachineHealthCheck',

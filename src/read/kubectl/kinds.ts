@@ -1,3 +1,4 @@
+import { KUBEADM_GROUP } from '../../platforms/kubeadm/platform.js';
 import { BUDGETS } from './budgets.js';
 import { readCertificateList } from '../../platforms/kubeadm/certificate-list.js';
 import { CONFIG_MAP } from './configmaps.js';
@@ -73,11 +74,11 @@ export const KINDS: readonly Kind[] = [
   CONFIG_MAP,
   { group: '', kind: 'Secret', details: nameOnly },
   ...['ClusterConfiguration', 'MasterConfiguration', 'ClusterStatus', 'InitConfiguration', 'JoinConfiguration'].map((kind) => ({
-    group: 'kubeadm.k8s.io',
+    group: KUBEADM_GROUP,
     kind,
     read: readKubeadm,
   })),
-  { group: 'output.kubeadm.k8s.io', kind: 'CertificateExpirationInfo', read: readCertificateList },
+  { group: `output.${KUBEADM_GROUP}`, kind: 'CertificateExpirationInfo', read: readCertificateList },
   { group: 'kubelet.config.k8s.io', kind: 'KubeletConfiguration', read: readKubeletConfiguration },
   { group: 'kubeproxy.config.k8s.io', kind: 'KubeProxyConfiguration', read: readKubeProxyConfiguration },
   { group: '', kind: 'Config', read: readKubeconfig },

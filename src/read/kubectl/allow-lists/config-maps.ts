@@ -1,3 +1,5 @@
+import { PLATFORM_DNS } from '../../../platforms/cluster-dns.js';
+import { fromPlatforms } from '../../../platforms/names.js';
 import { openText } from '../../../source/open.js';
 import { trimCorefile } from './corefile.js';
 import { type FieldMap, type Fields, pickFields, whole } from './fields.js';
@@ -25,7 +27,7 @@ export const KUBELET: FieldMap = whole(`cgroupDriver failCgroupV1 failSwapOn fea
 
 const endpoints: Fields = (urls) => (Array.isArray(urls) ? urls.map(withoutUrlCredentials) : undefined);
 const COMPONENT: FieldMap = { extraArgs: trimExtraArgs };
-const KUBEADM = embedded({
+const CLUSTER_CONFIGURATION = embedded({
   ...whole('clusterName kubernetesVersion controlPlaneEndpoint networking apiEndpoints'),
   api: whole('controlPlaneEndpoint'),
   etcd: { local: {}, external: { endpoints }, endpoints },
@@ -43,9 +45,9 @@ const KUBECONFIG = embedded({
 /** The keys that are kept of the collected ConfigMaps. */
 export const CONFIG_MAP_DATA: FieldMap = {
   Corefile: trimCorefile,
-  ClusterConfiguration: KUBEADM,
-  MasterConfiguration: KUBEADM,
-  ClusterStatus: KUBEADM,
+  ClusterConfiguration: CLUSTER_CONFIGURATION,
+  MasterConfiguration: CLUSTER_CONFIGURATION,
+  ClusterStatus: CLUSTER_CONFIGURATION,
   config: KUBE_PROXY,
   'config.conf': KUBE_PROXY,
   kubeconfig: KUBECONFIG,
@@ -61,13 +63,20 @@ export function configMapsFor(serverVersion: string): { readonly namespace: stri
   // kubeadm's UnversionedKubeletConfigMap is GA from 1.25:
   // https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init/#feature-gates
   const kubelet = ['kubelet-config', ...(minor < 25 ? [`kubelet-config-1.${minor}`] : [])];
-  const system = ['cilium-config', 'coredns', 'kube-proxy', 'kube-proxy-config', 'kubeadm-config', ...kubelet, 'rke2-coredns-rke2-coredns'];
+  const system = [
+    'cilium-config',
+    'coredns',
+    'kube-proxy',
+    'kube-proxy-config',
+    ...fromPlatforms(({ configMap }) => configMap),
+    ...kubelet,
+  ];
   return [
     { namespace: 'cilium', name: 'cilium-config' },
     { namespace: 'kube-public', name: 'cluster-info' },
     ...system.map((name) => ({ namespace: 'kube-system', name })),
     // Calico's own address of the API.
     ...['kube-system', 'tigera-operator'].map((namespace) => ({ namespace, name: 'kubernetes-services-endpoint' })),
-    { namespace: 'openshift-dns', name: 'dns-default' },
+    ...PLATFORM_DNS.map(({ namespace, names }) => ({ namespace, name: names[0]! })),
   ];
 }

@@ -2,6 +2,8 @@
 import { entityId, entityKind } from '../../../kubernetes/dependencies/entity.js';
 import type { Reference } from '../../../model/cluster-object.js';
 import { token } from '../../../model/place.js';
+import { EKS_ADDONS } from '../../../platforms/eks/platform.js';
+import { KOPS_ADDON_LABEL } from '../../../platforms/kops/platform.js';
 import { groupOf } from '../objects.js';
 import { type DetailReader, nameOnly } from './details.js';
 import { child, childAt, children, type Cursor, pointerOf, text } from '../cursor.js';
@@ -29,7 +31,7 @@ const OWNER_LABELS: readonly (readonly [name: string, namespace: string | undefi
   ['kustomize.toolkit.fluxcd.io/name', 'kustomize.toolkit.fluxcd.io/namespace', 'Kustomization.kustomize.toolkit.fluxcd.io'],
   ['helm.toolkit.fluxcd.io/name', 'helm.toolkit.fluxcd.io/namespace', 'HelmRelease.helm.toolkit.fluxcd.io'],
   ['argocd.argoproj.io/instance', undefined, ARGO_APPLICATION],
-  ['addon.kops.k8s.io/name', undefined, 'Addon'],
+  [KOPS_ADDON_LABEL, undefined, 'Addon'],
 ];
 
 const owner = (target: string, via: string, pointer: string): Reference => ({ target, type: 'owner', when: 'run', via, pointer });
@@ -64,18 +66,16 @@ export function ownerReferences(metadata: Cursor, kind: string, namespace: strin
   // `helm template` writes these labels too, so the release may not exist.
   if (!release && manager === 'Helm' && instance && namespace !== undefined)
     found.push({ ...labelled(entityId('Release', namespace, text(labels, instance)!), instance), inferred: true });
-  // kubernetes/kubernetes `cluster/addons/addon-manager/README.md`. The labels of EKS are those seen on its add-ons, so they only suggest it.
-  const provider = ['addonmanager.kubernetes.io/mode', 'eks.amazonaws.com/component'].find((key) => text(labels, key));
-  if (provider) found.push({ ...labelled(`Addon ${EKS_ADDONS.get(name) ?? name}`, provider), inferred: true });
-  else if (manager === 'EKS')
+  // kubernetes/kubernetes `cluster/addons/addon-manager/README.md`. These labels only suggest an add-on.
+  const provider = ['addonmanager.kubernetes.io/mode', EKS_ADDONS.label].find((key) => text(labels, key));
+  if (provider) found.push({ ...labelled(`Addon ${EKS_ADDONS.names.get(name) ?? name}`, provider), inferred: true });
+  else if (manager === EKS_ADDONS.manager)
     found.push({
       ...labelled(`Addon ${text(labels, 'app.kubernetes.io/name') ?? name}`, 'app.kubernetes.io/managed-by'),
       inferred: true,
     });
   return found;
 }
-
-const EKS_ADDONS: ReadonlyMap<string, string> = new Map([['aws-node', 'vpc-cni']]);
 
 const generates = (target: string, via: string): Reference => ({ ...owner(target, via, '/spec'), reverse: true });
 
