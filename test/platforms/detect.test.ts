@@ -3,8 +3,10 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { installerOf, platformOf, providerOf } from '../../src/platforms/detect.js';
 import { PLATFORMS } from '../../src/platforms/registry.js';
+import { read } from '../../src/read/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { catalogueRules } from '../judge/rules.js';
+import { stepsOf } from '../runbooks/helpers.js';
 
 const test = suite('platform detection');
 const document = (kind, spec) => JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'small' }, spec });
@@ -63,6 +65,18 @@ test('a managed service is shown by a label, or else by the version of the kubel
   assert.is(found({ labels: { 'kubernetes.azure.com/agentpool': 'a' }, kubeletVersion: 'v1.32.4' }), 'aks');
   assert.is(found({ kubeletVersion: 'v1.32.4-gke.100' }), 'gke');
   assert.is(found({ kubeletVersion: 'v1.32.4+k3s1' }), undefined);
+});
+
+test('runbooks are read for a declared distribution as for one that its version shows', () => {
+  const script = "ssh a 'systemctl restart k3s || systemctl restart k3s-agent'";
+  const restarted = (facts) => {
+    const text = document('ClusterInventory', { nodes: [{ name: 'a' }], ...facts });
+    const [inventory] = read([parseInput({ file: 'cluster.yaml', text })]).inventories;
+    return stepsOf('run.sh', script, { inventory }).steps.map(({ component }) => component);
+  };
+  assert.equal(restarted({ kubernetesVersion: 'v1.32.4+k3s1' }), ['k3s-agent']);
+  assert.equal(restarted({ kubernetesVersion: 'v1.32.4', controlPlane: { installer: 'k3s' } }), ['k3s-agent']);
+  assert.equal(restarted({ kubernetesVersion: 'v1.32.4' }), ['k3s']);
 });
 
 test.run();

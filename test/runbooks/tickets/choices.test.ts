@@ -20,6 +20,12 @@ const CASES = {
       {},
       K3S,
     ],
+    [
+      `# Plan\n## For k3s clusters${fence('systemctl restart k3s')}## kubeadm${fence('systemctl restart kubelet')}`,
+      'restart kubelet s',
+      {},
+      { ...inventoryOf('v1.33.4', 'name: s, roles: [control-plane]'), controlPlane: { installer: 'kubeadm' } },
+    ],
   ],
   tools: [
     [`# Plan\n## Steps${reboot('cp-1')}## With a script (alternative)${reboot('cp-1')}`, 'reboot cp-1; warning@6'],

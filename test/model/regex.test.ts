@@ -1,0 +1,21 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { regex, regexWith } from '../../src/model/regex.js';
+
+test('a word stands for itself, and a pattern is grouped', () => {
+  const pattern = regex`^${['a.b', /c|d/]}\d$`;
+  assert.equal(
+    ['a.b1', 'axb1', 'c1', 'c', 'd1'].filter((text) => pattern.test(text)),
+    ['a.b1', 'c1', 'd1'],
+  );
+});
+
+test('the longest word is tried first', () => {
+  assert.equal('K3s-agent k3s'.match(regexWith('gi')`${['k3s', 'k3s-agent']}`), ['K3s-agent', 'k3s']);
+});
+
+test('an empty list matches nothing', () => {
+  assert.not.ok(regex`a|${[]}`.test('b'));
+});
+
+test.run();
