@@ -2,13 +2,13 @@
 import { type Inventory, type Workload, workloadPath } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { type ResourceRequest, resourcesOf } from '../model/resource.js';
-import { type Json, valuesAt } from '../model/values.js';
+import { type Json, valueAt, valuesAt } from '../model/values.js';
 
 export const AWS_LOAD_BALANCER_CONTROLLER = /\/aws-load-balancer-controller(?:[:@]|$)/;
 /** Its flags that replace a query of the instance metadata. */
 export const AWS_VPC_FLAG = /^--aws-vpc-(?:id|tags)\b/;
 
-const specValues = (content: unknown, path: string): unknown[] => valuesAt(content, `spec.template.spec.${path}`);
+const specValues = (content: unknown, path: string): unknown[] => valuesAt(valueAt(content, 'spec.template.spec'), path);
 const isLatest = (image: string): boolean => /(?:(?:^|\/)[^/:@]+|:latest)$/.test(image);
 
 const isNeeded = (content: Json): boolean =>

@@ -1,4 +1,5 @@
 import type { Resources } from '../generated/documents.js';
+import { memoizeRecent } from '../model/memoize.js';
 
 /** Amounts by resource, as whole numbers that add up exactly: `cpu` in thousandths, everything else in its own unit. */
 export type Amounts = Readonly<Record<string, number>>;
@@ -14,9 +15,17 @@ const BINARY = ['Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 export function amountOf(resource: string, quantity: unknown): number | undefined {
   if (typeof quantity !== 'string' && typeof quantity !== 'number') return undefined;
   if (Number.isSafeInteger(quantity) && resource !== 'cpu' && (quantity as number) > 0) return quantity as number;
-  const [, digits, suffix = ''] = /^(\d+\.?\d*|\.\d+)([numkMGTPE]|[KMGTPE]i|[eE][-+]?\d+)?$/.exec(String(quantity)) ?? [];
+  return (resource === 'cpu' ? parseThousandths : parseUnits)(String(quantity));
+}
+
+/** A dump repeats a few quantities for thousands of containers. */
+const parseThousandths = memoizeRecent((text) => parseQuantity(text, 3));
+const parseUnits = memoizeRecent((text) => parseQuantity(text, 0));
+
+/** The quantity times ten to the power of `finer`. */
+function parseQuantity(text: string, finer: number): number | undefined {
+  const [, digits, suffix = ''] = /^(\d+\.?\d*|\.\d+)([numkMGTPE]|[KMGTPE]i|[eE][-+]?\d+)?$/.exec(text) ?? [];
   if (digits === undefined) return undefined;
-  const finer = resource === 'cpu' ? 3 : 0;
   const power = BINARY.indexOf(suffix) + 1;
   // Scale in the exponent, because 0.57 * 1000 exceeds 570 in floating point.
   if (power > 0) return Math.ceil(Number(`${digits}e${finer}`) * 1024 ** power);

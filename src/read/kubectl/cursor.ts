@@ -1,5 +1,5 @@
 /** Adds positions to the accessors of model/values.ts, and reports values of the wrong type. An absent cursor has no fields. */
-import { fieldOf, isRecord, type Json, pathKeys, stringOf } from '../../model/values.js';
+import { isRecord, type Json, pathKeys, stringOf } from '../../model/values.js';
 import { type Place, token, type Origin } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { evidence, type Remarks } from '../join/remarks.js';
@@ -51,26 +51,29 @@ export const originOf = (cursor: Cursor, fields: NonNullable<Origin['fields']>):
   fields,
 });
 
+/** Unlike `fieldOf`, this needs no checks on the hot path: the value is a mapping, and keys are constants or its own. */
+const field = (cursor: Cursor | undefined, key: string): unknown => cursor?.value[key] ?? undefined;
+
 /** The value of a string field. Undefined if it is absent, null or empty, or has another type, which is reported. */
 export function text(cursor: Cursor | undefined, key: string): string | undefined {
-  const value = fieldOf(cursor?.value, key);
+  const value = field(cursor, key);
   if (typeof value === 'string') return value === '' ? undefined : value;
   return reportInvalidValue(cursor, key, value, 'text');
 }
 
 export function integer(cursor: Cursor | undefined, key: string): number | undefined {
-  const value = fieldOf(cursor?.value, key);
+  const value = field(cursor, key);
   return typeof value === 'number' && Number.isInteger(value) ? value : reportInvalidValue(cursor, key, value, 'a whole number');
 }
 
 /** A field of the API's type IntOrString, such as a port. Other types are not reported. */
 export function intOrString(cursor: Cursor | undefined, key: string): number | string | undefined {
-  const value = fieldOf(cursor?.value, key);
+  const value = field(cursor, key);
   return typeof value === 'number' ? value : stringOf(value) || undefined;
 }
 
 export function flag(cursor: Cursor | undefined, key: string): boolean | undefined {
-  const value = fieldOf(cursor?.value, key);
+  const value = field(cursor, key);
   if (typeof value === 'boolean') return value;
   // kubectl reads the booleans of YAML 1.1.
   if (typeof value === 'string' && /^(?:y|yes|on|n|no|off)$/i.test(value)) return /^(?:y|on)/i.test(value);
@@ -78,7 +81,7 @@ export function flag(cursor: Cursor | undefined, key: string): boolean | undefin
 }
 
 export function child(parent: Cursor | undefined, key: string): Cursor | undefined {
-  const value = fieldOf(parent?.value, key);
+  const value = field(parent, key);
   return isRecord(value) ? { value, parent, key, index: -1, base: parent!.base } : reportInvalidValue(parent, key, value, 'a mapping');
 }
 
@@ -86,7 +89,7 @@ export const childAt = (parent: Cursor | undefined, path: string): Cursor | unde
 
 /** The items of a list field. Empty if it is absent or null. */
 export function list(cursor: Cursor | undefined, key: string): readonly unknown[] {
-  const value = fieldOf(cursor?.value, key);
+  const value = field(cursor, key);
   return Array.isArray(value) ? value : (reportInvalidValue(cursor, key, value, 'a list') ?? []);
 }
 
