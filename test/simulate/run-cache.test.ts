@@ -50,10 +50,10 @@ test('only scenarios with the same choices share a run', () => {
   let plays = 0;
   const run = (picks: Scenario['picks'], watch?: true) => {
     const job: Job = { ...pair, scenario: { picks, bias: 'likely' }, ...(watch && { watch }) };
-    const known = recall.known(job);
+    const known = recall.get(job);
     if (known) return known;
     plays++;
-    return recall.file(job, simulateJob(job));
+    return recall.set(job, simulateJob(job));
   };
   const first = run(new Map());
   const same = run(new Map([['nobody asks this', 1]]));
