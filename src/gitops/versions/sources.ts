@@ -1,7 +1,7 @@
 import { PLATFORM_VERSIONS } from '../../generated/platforms/versions.js';
 import { PLAN_GROUP } from '../../platforms/system-upgrade-controller/platform.js';
 import { isUpgradePlan } from '../../platforms/system-upgrade-controller/versions.js';
-import { plainObjects } from '../render/kustomize.js';
+import { objectsIn } from '../desired/object.js';
 import type { Tree } from '../tree.js';
 import type { VersionSource } from './declaration.js';
 import { terraformSource } from './terraform.js';
@@ -20,4 +20,4 @@ export const mayDeclareCluster = (text: string): boolean =>
   /(?:cluster|kubernetes)_version/.test(text) || SCHEMAS.some(({ cluster }) => text.includes(cluster.type.replace(/cluster$/, '')));
 
 export const holdsUpgradePlan = (tree: Tree, file: string): boolean =>
-  tree.text(file)?.includes(PLAN_GROUP) === true && tree.role(file) === 'manifest' && plainObjects(tree.parsed(file)).some(isUpgradePlan);
+  tree.text(file)?.includes(PLAN_GROUP) === true && tree.role(file) === 'manifest' && objectsIn(tree.parsed(file)).some(isUpgradePlan);
