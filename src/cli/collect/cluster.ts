@@ -3,7 +3,7 @@ import { configMapsFor } from '../../read/kubectl/allow-lists/config-maps.js';
 import { withReferences } from '../../collect/references.js';
 import type { Resource } from '../../collect/resources.js';
 import type { Snapshot, Source } from '../../collect/snapshot.js';
-import { vaultConfigMaps } from '../../collect/vault.js';
+import { vaultConfigMaps } from '../../collect/addon-config-maps.js';
 import type { Progress } from '../../project/progress.js';
 import { CommandError } from '../command.js';
 import { getKubelets, getPathPrefix, getRequestedApis } from './endpoints.js';

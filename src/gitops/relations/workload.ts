@@ -1,4 +1,4 @@
-import { isAutoscaler } from '../../kubernetes/autoscaler.js';
+import { isAutoscaler } from '../../addons/autoscaler.js';
 import { placeOf } from '../../model/place.js';
 import { relation } from '../../judge/relation.js';
 import { selects } from './budget.js';

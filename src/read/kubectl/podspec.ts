@@ -3,7 +3,7 @@ import type { Workload } from '../../model/inventory.js';
 import { child, childAt, children, type Cursor, integer, list, strings, text } from './cursor.js';
 import { requestsOf } from './requests.js';
 import { hostPortsOf, hasInterPodAffinity, nodeSkewOf, spreadingOf, zoneSpreadingOf } from './spreading.js';
-import { unsealedByOf } from './unsealing.js';
+import { unsealedByOf } from '../../addons/vault/unsealing.js';
 import { preStopSecondsOf } from './pre-stop.js';
 import { known, unlessEmpty } from '../draft.js';
 

@@ -20,7 +20,7 @@ import {
   UNKNOWN,
 } from './program.js';
 import { argocd } from './programs/argocd.js';
-import { ceph } from './programs/ceph.js';
+import { ceph } from '../../addons/rook/commands.js';
 import { premortem } from './programs/premortem.js';
 import { crictl, docker, kill, pkill } from './programs/containers.js';
 import { curl, wget } from './programs/curl.js';

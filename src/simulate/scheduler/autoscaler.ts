@@ -1,4 +1,4 @@
-import { isAutoscaler } from '../../kubernetes/autoscaler.js';
+import { isAutoscaler } from '../../addons/autoscaler.js';
 import type { Range } from '../../model/duration.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';

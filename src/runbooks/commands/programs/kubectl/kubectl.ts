@@ -16,7 +16,7 @@ import {
   tagged,
 } from '../../program.js';
 import { withWaitGates } from '../node-pools.js';
-import { CNPG_COMMANDS, patchedSetting } from './addon-settings.js';
+import { CNPG_COMMANDS, patchedSetting } from '../../../../addons/cloudnative-pg/commands.js';
 import { patchedMachines, pausesRemediation } from '../../../../platforms/cluster-api/patches.js';
 import { deleteObjects } from './delete.js';
 import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';

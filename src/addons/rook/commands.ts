@@ -1,5 +1,5 @@
 /** The command line of Ceph. */
-import { aliases, always, defineProgram, INERT, type Program, type Reading, type Subcommand, UNKNOWN } from '../program.js';
+import { aliases, always, defineProgram, INERT, type Program, type Reading, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
 
 /** These flags only postpone the movement and scrubbing of data, and raise a health warning. */
 const MAINTENANCE_FLAG = /^(?:noout|norebalance|noscrub|nodeep-scrub)$/;

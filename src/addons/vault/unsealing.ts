@@ -1,5 +1,5 @@
-import { type Cursor, children, text } from './cursor.js';
-import { imageOf } from './image.js';
+import { type Cursor, children, text } from '../../read/kubectl/cursor.js';
+import { imageOf } from '../../read/kubectl/image.js';
 
 /** HashiCorp's Vault and what was forked from it. */
 const VAULTS: ReadonlySet<string> = new Set(['vault', 'vault-enterprise', 'openbao', 'openbao-ubi', 'openbao-hsm-ubi']);

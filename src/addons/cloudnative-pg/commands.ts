@@ -1,8 +1,8 @@
 /** kubectl calls that change a setting which an add-on models. */
-import type { AddonSetting } from '../../../../model/effects.js';
-import type { Arguments } from '../../flags.js';
-import { always, described, INERT, READ_ONLY, type Reading, SLOW_INERT, type Subcommand, UNKNOWN } from '../../program.js';
-import { objectsOf } from './objects.js';
+import type { AddonSetting } from '../../model/effects.js';
+import type { Arguments } from '../../runbooks/commands/flags.js';
+import { always, described, INERT, READ_ONLY, type Reading, SLOW_INERT, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
+import { objectsOf } from '../../runbooks/commands/programs/kubectl/objects.js';
 
 const DRAIN_POLICY =
   /value:(always-allow|allow-if-replica-is-stopped|block-for-eviction(?:-if-contains-last-replica)?|block-if-contains-last-replica)[,}]/;
