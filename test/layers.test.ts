@@ -16,7 +16,7 @@ const MAY: Record<string, readonly string[]> = {
   addons: ['model', 'source', 'read', 'runbooks'],
   platforms: ['model', 'source', 'read', 'runbooks', 'gitops', 'procedure', 'addons'],
   balancers: ['model', 'source', 'read', 'simulate'],
-  gitops: ['model', 'source', 'read', 'judge', 'compare', 'report/text/phrases'],
+  gitops: ['addons/autoscaler', 'model', 'source', 'read', 'judge', 'compare', 'report/text/phrases'],
   read: ['runbooks', 'balancers', 'addons', 'model', 'source'],
   runbooks: ['gitops', 'read', 'addons', 'model', 'source'],
   procedure: ['model'],

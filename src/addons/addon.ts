@@ -1,19 +1,59 @@
-/** The interface between add-ons and the simulation. docs/recipes.md shows how to add one. */
+/** What each add-on declares, and its interface to the simulation. Other code asks for a trait, never for a name. */
+import type { HostDirectory } from '../kubernetes/host-directories.js';
+import type { AddonSupport } from '../kubernetes/versions/addons.js';
 import type { Range } from '../model/duration.js';
-import type { AddonSetting } from '../model/effects.js';
-import type { Inventory, Workload } from '../model/inventory.js';
+import type { Inventory, Node, Workload } from '../model/inventory.js';
 import type { Place } from '../model/place.js';
 import type { ResourceRequest } from '../model/resource.js';
 import type { NodeTemplate } from '../model/rollout.js';
+import type { Json } from '../model/values.js';
+import type { FieldMap } from '../read/kubectl/allow-lists/fields.js';
+import type { Cursor } from '../read/kubectl/cursor.js';
+import type { HealthReport } from './health.js';
 
 export interface Addon {
   /** The product's name, as in `Installation.addon`. */
   readonly name: string;
   /** The objects that it reads. Budgets owned by one of these API groups belong to it. */
   readonly requests: readonly ResourceRequest[];
+  readonly support: AddonSupport;
+  readonly health?: HealthReport;
+  /** The image of its controller, which watches the API, and its `role` among the inventory's clients. */
+  readonly apiClient?: { readonly image: RegExp; readonly role: string };
+  /** The programs with which a script checks its recovery, besides kubectl and curl. */
+  readonly clients?: readonly string[];
+  /** Matches a URL that answers only once it has recovered. */
+  readonly waitingUrl?: RegExp;
+  /** A program that acts on all its nodes, and that scripts run in a container, with `kubectl exec` or this plugin of kubectl. */
+  readonly toolbox?: { readonly program: string; readonly plugin: string };
+  /** The `args` and `env` that a snapshot keeps of its containers, given the last part of the image's path. Undefined for others. */
+  readonly containerSettings?: (container: Json, image: string) => Json | undefined;
+  /** The ConfigMap to collect for a StatefulSet, and what to keep of it. */
+  readonly configMap?: { readonly nameFor: (name: string, statefulSet: Json) => string | undefined; readonly data: FieldMap };
+  /** Set if its pods start sealed. `unsealedBy` is undefined for the spec of any other pod. */
+  readonly seal?: { readonly unsealedBy: (spec: Cursor) => Workload['unsealedBy']; readonly statusCommand: string };
+  /** A PodDisruptionBudget that counts failure domains instead of pods. */
+  readonly perNodeBudget?: { readonly name: string; readonly ownerKind: string };
+  readonly provisioner?: Provisioner;
+  /** Where it keeps data on the disks of nodes. */
+  readonly hostDirectories?: (inventory: Inventory) => HostDirectory[];
   /** Facts about a workload that only knowledge of the add-on reveals. */
   readonly refine?: (workload: Workload, inventory: Inventory) => Partial<Workload> | undefined;
   readonly detect: (inventory: Inventory) => readonly Installation[];
+}
+
+/** An add-on that adds and removes nodes. */
+export interface Provisioner {
+  /** The node label that names the pool, which is one of its cluster-scoped resources. */
+  readonly poolLabel: string;
+  /** The key of the taint on a node that it is removing. */
+  readonly leavingTaint: string;
+  /** The annotation that protects a pod or a node from it. */
+  readonly annotation: string;
+  /** The name of its workload, and a part of that image. */
+  readonly controller: { readonly name: string; readonly image: string };
+  /** Whether it may replace a node by itself after an upgrade of the control plane. */
+  readonly mayReplaceAfterUpgrade: (node: Node) => boolean;
 }
 
 /** A pod of an add-on. It keeps its identity when the pod is replaced. */
@@ -40,8 +80,12 @@ export interface Installation {
   readonly budgetsOnlyHoldDrains?: boolean;
   /** The members whose budget allows no disruption until their node is cordoned. Karpenter replaces no drifted node that has one. */
   readonly awaitingCordon?: readonly Member[];
-  /** The kind of `AddonSetting` that applies to it. */
-  readonly settings?: AddonSetting['addon'];
+  /** The `AddonSetting.addon` of the commands that apply to it. */
+  readonly settings?: string;
+  /** It announces the addresses of LoadBalancer Services, in place of a cloud load balancer. */
+  readonly announcesServices?: true;
+  /** Its operator reacts to `ClusterView.upgradedTo`. */
+  readonly simulatesUpgrade?: true;
   readonly remedy: string;
   /** A command that succeeds only after recovery, and the patterns that equivalent commands all match. */
   readonly recovery: { readonly command: string; readonly patterns: readonly RegExp[] };

@@ -4,8 +4,9 @@ import { groupBy } from '../model/group-by.js';
 import type { Inventory, Pod, Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { type GroupKind, qualifiedName, type Resource, resourcesOf } from '../model/resource.js';
-import { textAt, valuesAt } from '../model/values.js';
+import { type Json, scalarAt, textAt, valuesAt } from '../model/values.js';
 import type { ClusterView, Member, Outage, Reason } from './addon.js';
+import type { Symptom } from './health.js';
 
 /** From Ready to in sync. It depends on the amount of data, so this is the project's own estimate. */
 export const RESYNC: Range = { least: 10_000, likely: 60_000, most: 30 * 60_000 };
@@ -91,3 +92,9 @@ export function redundancyOutages({ outOfSync }: ClusterView, { target, tolerate
   if (down === 0 || new Set(members.map(domainOf)).size <= tolerates) return [];
   return [{ kind: 'data-unavailable', target, reason, members, isPossible: isAssumed === true || down <= tolerates }];
 }
+
+/** A status field whose bad values are listed from the mildest to the worst. */
+export const graded = (object: Json, path: string, bad: readonly string[], verb: string): Symptom[] => {
+  const value = scalarAt(object, path) ?? '';
+  return bad.includes(value) ? [{ key: path, degree: bad.indexOf(value) + 1, text: `${verb} ${value}` }] : [];
+};

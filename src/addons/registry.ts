@@ -1,3 +1,4 @@
+import { type AddonSupport, OTHER_ADDON_SUPPORT } from '../kubernetes/versions/addons.js';
 import type { Inventory } from '../model/inventory.js';
 import { workloadPath } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
@@ -12,6 +13,18 @@ import { strimzi } from './strimzi/strimzi.js';
 import { vault } from './vault/vault.js';
 
 export const ADDONS: readonly Addon[] = [cloudNativePg, elasticsearch, karpenter, longhorn, metalLb, rookCeph, strimzi, vault];
+
+/** The values of a trait on all add-ons. */
+export const fromAddons = <T>(trait: (addon: Addon) => T | readonly T[] | undefined): T[] => ADDONS.flatMap((addon) => trait(addon) ?? []);
+
+export const PROVISIONERS = fromAddons(({ provisioner }) => provisioner);
+export const SEALS = fromAddons(({ seal }) => seal);
+export const TOOLBOXES = fromAddons(({ toolbox }) => toolbox);
+const byName = (a: AddonSupport, b: AddonSupport): number => (a.name.toLowerCase() < b.name.toLowerCase() ? -1 : 1);
+export const ADDON_SUPPORT: readonly AddonSupport[] = [...OTHER_ADDON_SUPPORT, ...fromAddons(({ support }) => support)].sort(byName);
+
+export const addonNamed = (component = ''): AddonSupport | undefined =>
+  ADDON_SUPPORT.find(({ components }) => components.includes(component));
 
 export const installationsOf = memoize((inventory: Inventory): readonly Installation[] =>
   ADDONS.flatMap(({ detect }) => detect(inventory)),

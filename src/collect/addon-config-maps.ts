@@ -1,12 +1,13 @@
-import { isVaultServer } from '../addons/vault/vault.js';
+import { fromAddons } from '../addons/registry.js';
 import { recordOf, textAt } from '../model/values.js';
 import type { Source } from './snapshot.js';
 
-/** The ConfigMaps that show whether the collected Vault servers unseal themselves. */
-export function vaultConfigMaps(lists: readonly Source[]): { readonly namespace: string; readonly name: string }[] {
+/** The ConfigMaps that configure the collected StatefulSets of add-ons. */
+export function addonConfigMaps(lists: readonly Source[]): { readonly namespace: string; readonly name: string }[] {
   const statefulSets = lists.find(({ name }) => name === 'statefulsets.apps')?.items ?? [];
   return statefulSets.flatMap(({ name, json }) => {
     const object = recordOf(JSON.parse(json));
-    return isVaultServer(object) ? [{ namespace: textAt(object, 'metadata.namespace') ?? 'default', name: `${name}-config` }] : [];
+    const namespace = textAt(object, 'metadata.namespace') ?? 'default';
+    return fromAddons(({ configMap }) => configMap?.nameFor(name, object)).map((found) => ({ namespace, name: found }));
   });
 }

@@ -3,8 +3,8 @@ import { type FieldDeclarations, isSecretKind, qualifiedKind, type ResourceReque
 import { pathKeys } from '../model/values.js';
 import { withoutSecrets } from '../source/secrets/find.js';
 import { isSecretKey } from '../source/secrets/names.js';
-import { type FieldMap, type Fields, OTHER_FIELDS } from '../read/kubectl/allow-lists/fields.js';
-import { REDACTED, withoutUrlCredentials } from '../read/kubectl/allow-lists/flags.js';
+import { withoutUrlCredentials } from '../read/kubectl/allow-lists/flags.js';
+import { REDACTED, type FieldMap, type Fields, OTHER_FIELDS } from '../read/kubectl/allow-lists/fields.js';
 import type { Resource } from './resources.js';
 
 /** Fields that often hold credentials, whatever the keys below them are called. */

@@ -1,3 +1,4 @@
+import { PROVISIONERS } from '../addons/registry.js';
 import { recordOf, recordsOf, stringOf } from '../model/values.js';
 import { isControlPlane } from '../model/inventory.js';
 import type { Place } from '../model/place.js';
@@ -28,8 +29,8 @@ export interface NodeState {
   readonly transitionTime: number;
 }
 
-/** kubernetes/autoscaler `cluster-autoscaler/utils/taints/taints.go`; kubernetes-sigs/karpenter `pkg/apis/v1/taints.go`. */
-const LEAVING_TAINTS: readonly unknown[] = ['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted'];
+/** kubernetes/autoscaler `cluster-autoscaler/utils/taints/taints.go`. */
+const LEAVING_TAINTS: readonly unknown[] = ['ToBeDeletedByClusterAutoscaler', ...PROVISIONERS.map(({ leavingTaint }) => leavingTaint)];
 const PROBLEMS: readonly unknown[] = ['MemoryPressure', 'DiskPressure', 'PIDPressure', 'NetworkUnavailable'];
 /** kubernetes/api `core/v1/well_known_taints.go`. */
 const IMPLIED_TAINT = /^node\.kubernetes\.io\/(?:not-ready|unreachable|unschedulable|\w+-pressure|network-unavailable)$|^node-role\./;

@@ -1,7 +1,7 @@
 import type { Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { compareMinors, parseVersion, reachesVersion, type Version } from './versions.js';
-import { ADDON_SUPPORT, ADDON_TABLE, type AddonSupport } from './versions/addons.js';
+import { ADDON_TABLE, type AddonSupport } from './versions/addons.js';
 
 export const SUPPORT_STATUSES = ['supported', 'unsupported', 'unknown'] as const;
 
@@ -20,9 +20,6 @@ export const releasesOf = memoize(({ releases }: AddonSupport): readonly Release
     return { first: parseVersion(first)!, last: parseVersion(last)!, oldest, newest };
   }),
 );
-
-export const addonNamed = (component = ''): AddonSupport | undefined =>
-  ADDON_SUPPORT.find(({ components }) => components.includes(component));
 
 /** The tag of a workload's image from a repository: empty if it has none, undefined if there is no such image. */
 export function imageTag({ images = [] }: Workload, repository: RegExp): string | undefined {

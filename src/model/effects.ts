@@ -30,7 +30,8 @@ export type Remedy = 'probe-path' | 'vpc-cni' | 'vpc-id' | 'ebs-csi' | 'cgroup-l
 
 /** A new value for the setting that an add-on models. */
 export interface AddonSetting {
-  readonly addon: 'ceph' | 'longhorn' | 'cloudnative-pg';
+  /** As in `Installation.settings`. */
+  readonly addon: string;
   readonly value: string;
   /** Undefined for the namespace of the kubeconfig context. */
   readonly namespace?: string | undefined;

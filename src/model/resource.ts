@@ -37,6 +37,8 @@ export interface ResourceRequest extends GroupKind {
   readonly wholePaths?: readonly string[];
   /** `collect` keeps the names of the other fields that are set, without their values. */
   readonly fields?: FieldDeclarations;
+  /** The role of an earlier version forbids it, so failing to list it is only a note. */
+  readonly supplementary?: true;
   /** Limits the request to some objects. */
   readonly when?: (content: Json) => boolean;
 }

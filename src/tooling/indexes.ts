@@ -8,6 +8,7 @@ import { root } from './paths.js';
 
 /** The optional files of a subject's folder. docs/recipes.md describes each. */
 const PARTS: Readonly<Record<string, readonly string[]>> = {
+  addons: ['commands', 'steps'],
   platforms: ['changes', 'galaxy', 'programs', 'queries', 'shell', 'steps', 'versions'],
 };
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { UPGRADE_PLAN_FIELDS } from '../../src/addons/fields/nodes.js';
+import { UPGRADE_PLAN_FIELDS } from '../../src/platforms/system-upgrade-controller/job-settings.js';
 import { ADDONS } from '../../src/addons/registry.js';
 import { namesIn } from '../../src/model/resource-fields.js';
 import { qualifiedKind } from '../../src/model/resource.js';

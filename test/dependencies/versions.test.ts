@@ -1,8 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { addonNamed, releasesOf, supportOf } from '../../src/kubernetes/addon-support.js';
+import { releasesOf, supportOf } from '../../src/kubernetes/addon-support.js';
 import { compareVersions, parseVersion } from '../../src/kubernetes/versions.js';
-import { ADDON_SUPPORT } from '../../src/kubernetes/versions/addons.js';
+import { ADDON_SUPPORT, addonNamed } from '../../src/addons/registry.js';
 import { findingsOf, type Json, nodes, run, service, workload } from './cluster.js';
 
 const test = suite('platform and add-on versions');

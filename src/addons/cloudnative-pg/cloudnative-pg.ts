@@ -5,9 +5,9 @@
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
-import { numberAt, scalarAt } from '../../model/values.js';
+import { type Json, numberAt, scalarAt } from '../../model/values.js';
 import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage, Reason } from '../addon.js';
-import { POSTGRES_CLUSTER } from '../fields/databases.js';
+import type { Symptom } from '../health.js';
 import { exactly, findResource, membersOf, quorumOutages, redundancyOutages } from '../members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 
@@ -21,7 +21,28 @@ const CLUSTER: ResourceRequest = {
     ...['enablePDB', 'failoverDelay', 'smartShutdownTimeout', 'stopDelay'].map((field) => `spec.${field}`),
     ...[`${WINDOW}.inProgress`, `${WINDOW}.reusePVC`, `${SYNCHRONOUS}.number`, `${SYNCHRONOUS}.dataDurability`, 'status.currentPrimary'],
   ],
-  fields: POSTGRES_CLUSTER,
+  fields: {
+    spec: {
+      modelled: `affinity enablePDB ephemeralVolumeSource failoverDelay instances nodeMaintenanceWindow postgresql priorityClassName probes
+        resources schedulerName smartShutdownTimeout stopDelay storage tablespaces topologySpreadConstraints walStorage`,
+      // The operator lowers minSyncReplicas and maxSyncReplicas to the replicas that are Ready (getSyncReplicasData).
+      irrelevant: `backup bootstrap certificates description enableSuperuserAccess env envFrom ephemeralVolumesSizeLimit externalClusters
+        imageCatalogRef imageName imagePullPolicy imagePullSecrets inheritedMetadata livenessProbeTimeout logLevel managed maxSyncReplicas
+        minSyncReplicas monitoring plugins podSecurityContext podSelectorRefs postgresGID postgresUID primaryLease primaryUpdateMethod
+        primaryUpdateStrategy projectedVolumeTemplate replica replicationSlots seccompProfile securityContext serviceAccountName
+        serviceAccountTemplate startDelay superuserSecret switchoverDelay`,
+    },
+    'spec.postgresql': {
+      modelled: 'synchronous',
+      irrelevant: `enableAlterSystem extensions ldap parameters pg_hba pg_ident promotionTimeout shared_preload_libraries
+        syncReplicaElectionConstraint`,
+    },
+    'spec.postgresql.synchronous': {
+      modelled: 'dataDurability number',
+      irrelevant: 'method',
+      unsimulated: 'failoverQuorum maxStandbyNamesFromCluster standbyNamesPost standbyNamesPre',
+    },
+  },
 };
 const SMART_SHUTDOWN_SECONDS = 180;
 /** For the fast shutdown that follows. The project's own estimate. */
@@ -29,9 +50,32 @@ const FAST_SHUTDOWN_SECONDS = 30;
 
 const isDatabase = ({ kind, labels }: Workload): boolean => kind === 'Cluster' && labels?.['cnpg.io/cluster'] !== undefined;
 
+/** `readyInstances` is omitted at zero (cloudnative-pg/cloudnative-pg `api/v1/cluster_types.go`). */
+function postgresSymptoms(cluster: Json): Symptom[] {
+  const [wanted = 0, ready = 0] = ['spec.instances', 'status.readyInstances'].map((path) => numberAt(cluster, path));
+  return ready < wanted ? [{ key: 'instances', degree: wanted - ready, text: `has ${ready} of ${wanted} instances ready` }] : [];
+}
+
 export const cloudNativePg: Addon = {
   name: 'CloudNativePG',
   requests: [CLUSTER],
+  support: {
+    name: 'CloudNativePG',
+    components: ['cloudnative-pg'],
+    image: /\/cloudnative-pg$/,
+    versionOfChart: () => undefined,
+    releases: `1.15: 1.21-1.23, 1.16..1.17: 1.22-1.24, 1.18: 1.23-1.27, 1.19: 1.23-1.26, 1.20: 1.24-1.27, 1.21: 1.25-1.28, 1.22: 1.26-1.28,
+      1.23: 1.27-1.29, 1.24: 1.28-1.31, 1.25: 1.29-1.32, 1.26: 1.30-1.33, 1.27: 1.31-1.33, 1.28: 1.32-1.35, 1.29: 1.33-1.35, 1.30: 1.34-1.36`,
+    source: 'https://github.com/cloudnative-pg/cloudnative-pg/blob/main/docs/src/supported_releases.md',
+  },
+  health: {
+    addon: 'CloudNativePG',
+    group: 'postgresql.cnpg.io',
+    kind: 'Cluster',
+    plural: 'clusters',
+    paths: ['spec.instances', 'status.readyInstances'],
+    symptoms: postgresSymptoms,
+  },
   refine(workload, inventory) {
     if (!isDatabase(workload)) return undefined;
     const cluster = findResource(inventory, CLUSTER, workload.namespace, workload.name);

@@ -1,15 +1,15 @@
 /**
  * Follows kubernetes-sigs/karpenter v1.14.1: isDrifted (`pkg/controllers/nodeclaim/disruption/drift.go`), NewCandidate and
- * BuildDisruptionBudgetMapping (`pkg/controllers/disruption`). `runbooks/commands/resolve/karpenter.ts` makes steps of this.
+ * BuildDisruptionBudgetMapping (`pkg/controllers/disruption`). `steps.ts` makes steps of this.
  */
 import { amountOf } from '../../kubernetes/quantity.js';
 import { milliseconds } from '../../model/duration.js';
-import type { Inventory } from '../../model/inventory.js';
+import type { Inventory, Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName, type Resource, type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import { type Json, scalarAt, textAt, valuesAt } from '../../model/values.js';
+import { providerOfVersion } from '../../platforms/detect.js';
 import type { Addon } from '../addon.js';
-import { KARPENTER_POOL } from '../fields/nodes.js';
 import { findResource } from '../members.js';
 import { shellWord } from '../../model/shell-words.js';
 
@@ -19,6 +19,9 @@ export const TERMINATION_GRACE = 'spec.template.spec.terminationGracePeriod';
 export const REQUIREMENTS = 'spec.template.spec.requirements';
 /** The value that the Terminator gives the label that excludes a node from load balancers. It taints the node, and never cordons it. */
 export const TERMINATING = 'karpenter';
+/** From `pkg/apis/v1/taints.go`. */
+export const DISRUPTED = 'karpenter.sh/disrupted';
+const DO_NOT_DISRUPT = 'karpenter.sh/do-not-disrupt';
 const LIMITED = ['cpu', 'memory', 'nodes'];
 const BUDGETS = 'spec.disruption.budgets';
 const DEFAULT_BUDGET = { nodes: '10%' };
@@ -35,7 +38,13 @@ export const NODE_POOL: ResourceRequest = {
     ...LIMITED.flatMap((name) => [`spec.limits.${name}`, `status.resources.${name}`]),
   ],
   wholePaths: [REQUIREMENTS],
-  fields: KARPENTER_POOL,
+  // Consolidation and expiry happen with or without the plan.
+  fields: {
+    spec: { modelled: 'disruption limits template', irrelevant: 'weight', unsimulated: 'replicas' },
+    'spec.disruption': { modelled: 'budgets', irrelevant: 'consolidateAfter consolidationPolicy' },
+    'spec.disruption.budgets': { modelled: 'nodes reasons schedule', irrelevant: 'duration' },
+    'spec.template.spec': { modelled: 'nodeClassRef requirements taints terminationGracePeriod', irrelevant: 'expireAfter startupTaints' },
+  },
 };
 export const NODE_CLAIM: ResourceRequest = { group, kind: 'NodeClaim', plural: 'nodeclaims', paths: ['status.nodeName'] };
 
@@ -47,8 +56,7 @@ const EC2_NODE_CLASS: ResourceRequest = {
 };
 
 /** Called for every pod, so it does not parse a path. */
-const protectionOf = ({ metadata }: Json): unknown =>
-  (metadata as { annotations?: Json } | undefined)?.annotations?.['karpenter.sh/do-not-disrupt'];
+const protectionOf = ({ metadata }: Json): unknown => (metadata as { annotations?: Json } | undefined)?.annotations?.[DO_NOT_DISRUPT];
 
 /** A pod may give a duration. Its age during the plan is unknown, so the protection is taken to last (IsDoNotDisruptActive). */
 function isProtected(content: Json): boolean {
@@ -58,9 +66,29 @@ function isProtected(content: Json): boolean {
 const PROTECTED_PODS: ResourceRequest = { group: '', kind: 'Pod', paths: [], when: isProtected };
 const PROTECTED_NODES: ResourceRequest = { group: '', kind: 'Node', paths: [], when: isProtected };
 
+/** Whether Karpenter may replace a node by itself after an upgrade of the control plane. */
+export const mayDriftAfterUpgrade = (node: Node): boolean =>
+  node.labels?.[POOL_LABEL] !== undefined && providerOfVersion(node.kubeletVersion)?.hasVersionedImages === true;
+
 export const karpenter: Addon = {
   name: 'Karpenter',
   requests: [NODE_POOL, NODE_CLAIM, EC2_NODE_CLASS, PROTECTED_PODS, PROTECTED_NODES],
+  support: {
+    name: 'Karpenter',
+    components: ['karpenter'],
+    image: /(?<!aks\/)karpenter\/controller$/,
+    releases: `0.21..0.24: 1.21-1.24, 0.25..0.27: 1.21-1.25, 0.28..0.30: 1.23-1.27, 0.31..0.33: 1.23-1.28, 0.34..0.36: 1.23-1.29,
+      0.37: 1.23-1.30, 1.0: 1.25-1.30, 1.0.5..1.1: 1.25-1.31, 1.2..1.4: 1.25-1.32, 1.5: 1.26-1.33, 1.6..1.8: 1.26-1.34,
+      1.9..1.12: 1.26-1.35, 1.13..1.14: 1.26-1.36`,
+    source: 'https://github.com/aws/karpenter-provider-aws/blob/main/hack/docs/compatibilitymatrix_gen/compatibility.yaml',
+  },
+  provisioner: {
+    poolLabel: POOL_LABEL,
+    leavingTaint: DISRUPTED,
+    annotation: DO_NOT_DISRUPT,
+    controller: { name: 'karpenter', image: '/karpenter/controller' },
+    mayReplaceAfterUpgrade: mayDriftAfterUpgrade,
+  },
   detect: (inventory) =>
     resourcesOf(inventory, NODE_POOL).map((pool) => ({
       addon: 'Karpenter',

@@ -1,18 +1,4 @@
 /** Expands the commands that make Karpenter replace nodes: drift after a patch or an EKS upgrade, and deletion of a Node or NodeClaim. */
-import { providerOfVersion } from '../../platforms/detect.js';
-import {
-  driftBudget,
-  exhaustedLimit,
-  followsControlPlane,
-  NODE_CLAIM,
-  NODE_CLASS,
-  NODE_POOL,
-  POOL_LABEL,
-  protectedNodes,
-  protectedPods,
-  TERMINATING,
-  TERMINATION_GRACE,
-} from './karpenter.js';
 import { driftsAfter } from './drift.js';
 import { installationsOf } from '../registry.js';
 import { findResource } from '../members.js';
@@ -30,6 +16,21 @@ import { backgroundSequence } from '../../read/pools/steps.js';
 import { templateOfExistingPool } from '../../read/pools/templates.js';
 import { soleEffect } from '../../runbooks/commands/run-step.js';
 import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
+import {
+  DISRUPTED,
+  driftBudget,
+  exhaustedLimit,
+  followsControlPlane,
+  mayDriftAfterUpgrade,
+  NODE_CLAIM,
+  NODE_CLASS,
+  NODE_POOL,
+  POOL_LABEL,
+  protectedNodes,
+  protectedPods,
+  TERMINATING,
+  TERMINATION_GRACE,
+} from './karpenter.js';
 
 const poolNameOf = ({ labels }: Node): string | undefined => labels?.[POOL_LABEL];
 const poolOf = (node: Node, inventory: Inventory): Resource | undefined =>
@@ -90,7 +91,7 @@ function replacement(
     ...more,
   });
   const timeout = textAt(pool?.content, TERMINATION_GRACE);
-  const taint = action('taint', { operation: 'karpenter.sh/disrupted:NoSchedule' });
+  const taint = action('taint', { operation: `${DISRUPTED}:NoSchedule` });
   // Karpenter chooses the size, the zone and the other labels of a replacement to suit the pods.
   const { taints } = templateOfExistingPool(nodes, 1);
   const labels = { [POOL_LABEL]: poolNameOf(nodes[0]!)! };
@@ -120,9 +121,9 @@ function rollPool(step: ActionStep, nodes: readonly Node[], isDrift: boolean, in
   // A deleted node is drained even if a pod then keeps it from terminating.
   const replaced = isDrift ? nodes.filter((node) => !isKept(node.name)) : nodes;
   const size = isDrift ? driftBudget(pool, inventory.nodes.filter((node) => poolNameOf(node) === name).length) : all.length;
-  const steps: Step[] = [];
+  const batches: Step[] = [];
   for (let first = 0; size > 0 && first < replaced.length; first += size)
-    steps.push(...replacement(step, `${step.id}/${name}-${first / size + 1}`, replaced.slice(first, first + size), pool, isDrift));
+    batches.push(...replacement(step, `${step.id}/${name}-${first / size + 1}`, replaced.slice(first, first + size), pool, isDrift));
 
   const caveats: Caveat[] = [];
   const warn = (key: string, message: string, advice: string): void =>
@@ -156,7 +157,7 @@ function rollPool(step: ActionStep, nodes: readonly Node[], isDrift: boolean, in
       `NodePool ${name} is not in the input, so its default disruption budget is assumed`,
       'add the output of kubectl get nodepools -o json',
     );
-  return { step: { kind: 'sequence', id: `${step.id}/${name}`, at: step.at, gates: [], unwritten: true, steps }, caveats };
+  return { step: { kind: 'sequence', id: `${step.id}/${name}`, at: step.at, gates: [], unwritten: true, steps: batches }, caveats };
 }
 
 function rollPools(step: ActionStep, id: string, nodes: readonly Node[], isDrift: boolean, inventory: Inventory): Step | undefined {
@@ -173,10 +174,6 @@ const UNKNOWN_NODE_CLASS: Caveat = {
   advice: 'add the output of kubectl get nodepools,ec2nodeclasses -o json',
 };
 
-/** Whether Karpenter may replace a node by itself after an upgrade of the control plane. */
-export const mayDriftAfterUpgrade = (node: Node): boolean =>
-  poolNameOf(node) !== undefined && providerOfVersion(node.kubeletVersion)?.hasVersionedImages === true;
-
 function afterUpgrade(step: ActionStep, inventory: Inventory): Step[] {
   const nodes = inventory.nodes.filter(mayDriftAfterUpgrade);
   const follows = (node: Node): boolean | undefined => followsControlPlane(poolOf(node, inventory), inventory);
@@ -188,7 +185,7 @@ function afterUpgrade(step: ActionStep, inventory: Inventory): Step[] {
   ];
 }
 
-export function withKarpenter(plan: Plan, inventory: Inventory): Plan {
+export function steps(plan: Plan, inventory: Inventory): Plan {
   if (!inventory.nodes.some(poolNameOf)) return plan;
   const isUpgrade = ({ action, component }: ActionStep): boolean => action === 'upgrade' && component === 'control-plane';
   const actions = actionsOf(plan.steps);

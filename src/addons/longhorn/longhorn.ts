@@ -5,7 +5,7 @@ import { placeOf } from '../../model/place.js';
 import { placeOfPath, resourcesOf } from '../../model/resource.js';
 import { scalarAt } from '../../model/values.js';
 import type { Addon, Installation } from '../addon.js';
-import { findResource, groupWorkloads, membersOf, type Redundancy, redundancyOutages, type WorkloadGroup } from '../members.js';
+import { findResource, graded, groupWorkloads, membersOf, type Redundancy, redundancyOutages, type WorkloadGroup } from '../members.js';
 import { kubectlIn } from '../../model/shell-words.js';
 import { simulateReplicas } from './replicas.js';
 import { DRAIN_POLICY, NODE, REPLICA, SETTING, storageOf, VOLUME } from './storage.js';
@@ -17,9 +17,33 @@ const knowsReplicasIn = (inventory: Inventory, namespace: string | undefined): b
   resourcesOf(inventory, REPLICA).some((replica) => replica.namespace === namespace) ||
   inventory.emptySources?.includes(`replicas.${REPLICA.group}`) === true;
 
+const replicaDirectories = (inventory: Inventory): HostDirectory[] =>
+  resourcesOf(inventory, REPLICA).flatMap((replica) => {
+    const [node, path] = ['spec.nodeID', 'spec.diskPath'].map((field) => scalarAt(replica.content, field));
+    return node && path ? { owner: 'Longhorn', node, path, place: placeOfPath(replica, 'spec.diskPath') } : [];
+  });
+
 export const longhorn: Addon = {
   name: 'Longhorn',
   requests: [SETTING, VOLUME, REPLICA, NODE],
+  support: {
+    name: 'Longhorn',
+    components: ['longhorn'],
+    image: /longhorn-manager$/,
+    releases: '1.2..1.3: 1.18-1.24, 1.4..1.7: 1.21-, 1.8..1.12: 1.25-',
+    source: 'https://github.com/longhorn/website/tree/master/content/docs',
+  },
+  health: {
+    addon: 'Longhorn',
+    group: 'longhorn.io',
+    kind: 'Volume',
+    plural: 'volumes',
+    paths: ['status.robustness'],
+    // A detached volume is `unknown` (VolumeRobustness in the API types of longhorn/longhorn-manager).
+    symptoms: (volume) => graded(volume, 'status.robustness', ['degraded', 'faulted'], 'is'),
+  },
+  apiClient: { image: /longhorn-manager$/, role: 'storage' },
+  hostDirectories: replicaDirectories,
   refine(workload, inventory) {
     // An instance manager is only ever recreated on its own node.
     const node = isInstanceManager(workload) ? workload.pods?.[0]?.node : undefined;
@@ -33,12 +57,6 @@ export const longhorn: Addon = {
       installation(managers, inventory),
     ),
 };
-
-export const replicaDirectories = (inventory: Inventory): HostDirectory[] =>
-  resourcesOf(inventory, REPLICA).flatMap((replica) => {
-    const [node, path] = ['spec.nodeID', 'spec.diskPath'].map((field) => scalarAt(replica.content, field));
-    return node && path ? { owner: 'Longhorn', node, path, place: placeOfPath(replica, 'spec.diskPath') } : [];
-  });
 
 function installation({ name, namespace, workloads }: WorkloadGroup, inventory: Inventory): Installation {
   const knowsReplicas = knowsReplicasIn(inventory, namespace);

@@ -5,7 +5,6 @@ import { type Place, placeOf } from '../../model/place.js';
 import { qualifiedName, type Resource, type ResourceRequest } from '../../model/resource.js';
 import { numberAt, scalarAt, textAt, valuesAt } from '../../model/values.js';
 import type { Member } from '../addon.js';
-import { LONGHORN_NODE, LONGHORN_REPLICA, LONGHORN_VOLUME } from '../fields/storage.js';
 import { findResource, resourcesIn } from '../members.js';
 
 export const DRAIN_POLICY = 'node-drain-policy';
@@ -47,22 +46,45 @@ export const VOLUME: ResourceRequest = {
     ...within('status', 'state robustness currentNodeID'),
     ...within(CLAIM, 'namespace pvcName lastPodRefAt workloadsStatus.podName'),
   ],
-  fields: LONGHORN_VOLUME,
+  fields: {
+    spec: {
+      modelled: `accessMode dataLayout dataLocality diskSelector nodeSelector numberOfReplicas replicaSoftAntiAffinity replicaZoneSoftAntiAffinity`,
+      irrelevant: `Standby backendStoreDriver backingImage backupBlockSize backupCompressionMethod backupTargetName cloneMode dataEngine
+        dataSource disableFrontend encrypted engineImage engineNodeID freezeFilesystemForSnapshot fromBackup frontend image lastAttachedBy
+        migratable nodeID offlineRebuilding offlineReplicaRebuilding rebuildConcurrentSyncLimit replicaAutoBalance replicaDiskSoftAntiAffinity
+        replicaRebuildingBandwidthLimit restoreVolumeRecurringJob revisionCounterDisabled size snapshotDataIntegrity
+        snapshotHashingRequestedAt snapshotMaxCount snapshotMaxSize staleReplicaTimeout ublkNumberOfQueue ublkQueueDepth
+        unmapMarkSnapChainRemoved`,
+      unsimulated: 'migrationNodeID',
+    },
+    'spec.dataLayout': { irrelevant: 'dataChunks mode stripSizeKB type', unsimulated: 'parityChunks' },
+  },
 };
 export const REPLICA: ResourceRequest = {
   group,
   kind: 'Replica',
   plural: 'replicas',
   paths: within('spec', 'volumeName nodeID healthyAt failedAt diskPath'),
-  fields: LONGHORN_REPLICA,
+  fields: {
+    spec: {
+      modelled: 'diskPath failedAt healthyAt nodeID volumeName',
+      irrelevant: `active backendStoreDriver backingImage dataDirectoryName dataEngine desireState diskID engineImage engineName
+        hardNodeAffinity image lastFailedAt lastHealthyAt logRequested migrationEngineName rebuildRetryCount revisionCounterDisabled
+        salvageRequested snapshotMaxCount snapshotMaxSize unmapMarkDiskChainRemovedEnabled volumeSize`,
+      unsimulated: 'evictionRequested linkedCloneSrcReplicaName',
+    },
+  },
 };
 export const NODE: ResourceRequest = {
   group,
   kind: 'Node',
   plural: 'nodes',
+  supplementary: true,
   paths: within('spec', 'allowScheduling tags'),
   wholePaths: ['spec.disks'],
-  fields: LONGHORN_NODE,
+  fields: {
+    spec: { modelled: 'allowScheduling disks tags', irrelevant: 'instanceManagerCPURequest name', unsimulated: 'evictionRequested' },
+  },
 };
 
 export interface Volume {

@@ -2,9 +2,8 @@
 import { LOAD_BALANCER_SERVICES } from '../../kubernetes/external-load-balancers.js';
 import { matchesRequirement, type Requirement } from '../../kubernetes/selector.js';
 import type { Inventory, Service } from '../../model/inventory.js';
-import { type FieldDeclarations, type ResourceRequest, resourcesOf } from '../../model/resource.js';
+import { type DeclaredFields, type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import { scalarAt, valuesAt } from '../../model/values.js';
-import { ADDRESS_POOL, BGP_ADVERTISEMENT, BGP_PEER, L2_ADVERTISEMENT } from '../fields/nodes.js';
 import { findResource, requirementOf } from '../members.js';
 
 const POOL_ANNOTATIONS = ['ip-allocated-from-pool', 'address-pool'].flatMap((name) =>
@@ -12,19 +11,33 @@ const POOL_ANNOTATIONS = ['ip-allocated-from-pool', 'address-pool'].flatMap((nam
 );
 const SERVICES: ResourceRequest = { ...LOAD_BALANCER_SERVICES, paths: [...POOL_ANNOTATIONS, 'spec.loadBalancerClass'] };
 const SELECTORS = ['spec.nodeSelectors', 'spec.ipAddressPoolSelectors', 'spec.serviceSelectors'];
+const POOLS = 'spec.ipAddressPools';
+const SELECTION = 'ipAddressPoolSelectors ipAddressPools nodeSelectors serviceSelectors';
 
-const request = (kind: string, fields: FieldDeclarations, paths: readonly string[], wholePaths: readonly string[]): ResourceRequest => ({
+const request = (kind: string, spec: DeclaredFields, more: Partial<ResourceRequest>): ResourceRequest => ({
   group: 'metallb.io',
   kind,
   plural: `${kind.toLowerCase()}s`,
-  paths,
-  wholePaths,
-  fields,
+  paths: [],
+  fields: { spec },
+  ...more,
 });
-const L2 = request('L2Advertisement', L2_ADVERTISEMENT, ['spec.ipAddressPools'], SELECTORS);
-const BGP = request('BGPAdvertisement', BGP_ADVERTISEMENT, ['spec.ipAddressPools', 'spec.peers'], SELECTORS);
-const POOL = request('IPAddressPool', ADDRESS_POOL, [], []);
-const PEER = request('BGPPeer', BGP_PEER, [], ['spec.nodeSelectors']);
+const L2 = request('L2Advertisement', { modelled: SELECTION, irrelevant: 'interfaces' }, { paths: [POOLS], wholePaths: SELECTORS });
+const BGP = request(
+  'BGPAdvertisement',
+  { modelled: `${SELECTION} peers`, irrelevant: 'aggregationLength aggregationLengthV6 communities localPref' },
+  { paths: [POOLS, 'spec.peers'], wholePaths: SELECTORS },
+);
+const POOL = request('IPAddressPool', { irrelevant: 'addresses autoAssign avoidBuggyIPs serviceAllocation' }, { supplementary: true });
+const PEER = request(
+  'BGPPeer',
+  {
+    modelled: 'nodeSelectors',
+    irrelevant: `bfdProfile connectTime disableMP dualStackAddressFamily dynamicASN ebgpMultiHop enableGracefulRestart holdTime interface
+      keepaliveTime localASN myASN password passwordSecret peerASN peerAddress peerPort routerID sourceAddress vrf`,
+  },
+  { wholePaths: ['spec.nodeSelectors'], supplementary: true },
+);
 
 export const ADVERTISEMENT_REQUESTS: readonly ResourceRequest[] = [SERVICES, L2, BGP, POOL, PEER];
 
@@ -48,7 +61,7 @@ const selectsObject = (advertisement: unknown, path: string, object: unknown): b
 
 /** Undefined if the input does not show it. */
 function coversPool(advertisement: unknown, pool: string | undefined, inventory: Inventory): boolean | undefined {
-  const names = valuesAt(advertisement, 'spec.ipAddressPools');
+  const names = valuesAt(advertisement, POOLS);
   const hasSelectors = valuesAt(advertisement, 'spec.ipAddressPoolSelectors').length > 0;
   if ((names.length === 0 && !hasSelectors) || names.includes(pool)) return true;
   if (pool === undefined) return undefined;

@@ -9,15 +9,15 @@ import { groupBy } from '../../model/group-by.js';
 import { findNode, type Inventory, type Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
-import { valuesAt } from '../../model/values.js';
+import { stringOf, valuesAt } from '../../model/values.js';
 import { OUTSIDE } from '../../model/timeline.js';
 import type { AddedNode, Addon, ClusterView, Installation, Member, Operator, Outage } from '../addon.js';
 import { findResource, hasImage, membersOf } from '../members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 import { ADVERTISEMENT_REQUESTS, type Selectors, selectorsOf, selects } from './advertisements.js';
 
-export const SPEAKER_IMAGE = /metallb[/-]speaker/;
-export const IGNORE_EXCLUSION_FLAG = /^--?ignore-exclude-lb(?:=true)?$/;
+const SPEAKER_IMAGE = /metallb[/-]speaker/;
+const IGNORE_EXCLUSION_FLAG = /^--?ignore-exclude-lb(?:=true)?$/;
 
 const CONTAINERS = 'spec.template.spec.containers';
 const SPEAKER: ResourceRequest = {
@@ -30,6 +30,16 @@ const SPEAKER: ResourceRequest = {
 export const metalLb: Addon = {
   name: 'MetalLB',
   requests: [SPEAKER, ...ADVERTISEMENT_REQUESTS],
+  support: {
+    name: 'MetalLB',
+    components: ['metallb'],
+    image: /metallb[/-]controller$/,
+    releases: '0.13.8..0.16: 1.19-',
+    source: 'https://github.com/metallb/metallb/blob/v0.16.1/charts/metallb/Chart.yaml',
+  },
+  apiClient: { image: /metallb\/(speaker|controller)$/, role: 'balancer' },
+  containerSettings: ({ image, args }) =>
+    SPEAKER_IMAGE.test(stringOf(image)) ? { args: [args].flat().filter((arg) => IGNORE_EXCLUSION_FLAG.test(stringOf(arg))) } : undefined,
   detect(inventory) {
     const speakers = inventory.workloads.filter((workload) => workload.kind === 'DaemonSet' && hasImage(workload, SPEAKER_IMAGE));
     return speakers.length > 0 ? [installation(speakers, inventory)] : [];
@@ -111,6 +121,8 @@ function installation(speakers: readonly Workload[], inventory: Inventory): Inst
     namespace,
     place,
     members,
+    announcesServices: true,
+    simulatesUpgrade: true,
     remedy: `Keep a speaker running on a node that the advertisement selects. Remove the label ${EXCLUDE_LABEL} from such nodes, or start the speakers with --ignore-exclude-lb.`,
     recovery: {
       command: `${kubectlIn(namespace)} rollout status daemonset/${shellWord(name)} && arping -c 1 "$SERVICE_IP"`,

@@ -1,10 +1,11 @@
 /** The command line of Ceph. */
-import { aliases, always, defineProgram, INERT, type Program, type Reading, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
+import { aliases, always, defineProgram, type Reading, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
+import { type AddonCommands, addonSetting } from '../commands.js';
 
 /** These flags only postpone the movement and scrubbing of data, and raise a health warning. */
 const MAINTENANCE_FLAG = /^(?:noout|norebalance|noscrub|nodeep-scrub)$/;
 
-const setting = (value: string): Reading => ({ ...INERT, addonSetting: { addon: 'ceph', value } });
+const setting = (value: string): Reading => addonSetting({ addon: 'ceph', value });
 
 const changeFlag = (verb: 'set' | 'unset'): Subcommand => ({
   read: ({ operands: [flag = ''] }) => (MAINTENANCE_FLAG.test(flag) ? setting(`${verb} ${flag}`) : UNKNOWN),
@@ -28,4 +29,6 @@ const read = defineProgram({
   },
 });
 
-export const ceph: Program = (args, command) => read(args[0] === '-s' ? ['status', ...args.slice(1)] : args, command);
+export const commands: AddonCommands = {
+  programs: { ceph: (args, command) => read(args[0] === '-s' ? ['status', ...args.slice(1)] : args, command) },
+};

@@ -1,5 +1,7 @@
 import type { Resource } from '../../model/resource.js';
-import { scalarAt } from '../../model/values.js';
+import { type Json, scalarAt } from '../../model/values.js';
+import type { HealthReport, Symptom } from '../health.js';
+import { graded } from '../members.js';
 import { FLAGS_POLICY, FLAGS_WARNING, HEALTH } from './resources.js';
 
 /**
@@ -22,3 +24,25 @@ export function standingWarning(cluster: Resource | undefined, settings: readonl
   const health = scalarAt(cluster?.content, HEALTH) ?? 'HEALTH_OK';
   return health === 'HEALTH_OK' || initial !== undefined || muted.size > 0 ? undefined : `Ceph reported ${health} before the plan`;
 }
+
+/** The health checks that follow the loss of a host (ceph/ceph `doc/rados/operations/health-checks.rst`). */
+const CEPH_CHECKS = ['MON_DOWN', 'MON_CLOCK_SKEW', 'MGR_DOWN', 'OSD_DOWN', 'PG_AVAILABILITY', 'PG_DEGRADED'];
+const cephCheck = (name: string): string => `status.ceph.details.${name}.severity`;
+/** `noout` is set for the whole maintenance, so a warning counts only without such flags, or with one of the checks above. */
+const CEPH_FLAGS = [FLAGS_WARNING, cephCheck('OSD_FLAGS')];
+
+function cephSymptoms(cluster: Json): Symptom[] {
+  const has = (path: string): boolean => scalarAt(cluster, path) !== undefined;
+  const checks = CEPH_CHECKS.filter((name) => has(cephCheck(name))).map((key) => ({ key, degree: 1, text: `reports ${key}` }));
+  const overall = graded(cluster, HEALTH, ['HEALTH_WARN', 'HEALTH_ERR'], 'reports');
+  return [...checks, ...overall.filter(({ degree }) => degree > 1 || !CEPH_FLAGS.some(has))];
+}
+
+export const CEPH_HEALTH: HealthReport = {
+  addon: 'Rook-Ceph',
+  group: 'ceph.rook.io',
+  kind: 'CephCluster',
+  plural: 'cephclusters',
+  paths: [HEALTH, ...CEPH_FLAGS, ...CEPH_CHECKS.map(cephCheck)],
+  symptoms: cephSymptoms,
+};

@@ -1,10 +1,9 @@
 /** What is read from the custom resources of Rook. */
 import { findNode, type Inventory, labelOf } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
-import { placeOfPath, type Resource, type ResourceRequest } from '../../model/resource.js';
+import { type DeclaredFields, type FieldDeclarations, placeOfPath, type Resource, type ResourceRequest } from '../../model/resource.js';
 import { numberAt, numericAt, textAt, valuesAt } from '../../model/values.js';
 import type { Member } from '../addon.js';
-import { CEPH_CLUSTER, CEPH_FILESYSTEM, CEPH_OBJECT_STORE, cephPool } from '../fields/storage.js';
 import { resourcesIn } from '../members.js';
 
 const group = 'ceph.rook.io';
@@ -25,23 +24,68 @@ export const CLUSTER: ResourceRequest = {
     ...[...UNCLEAN, HEALTH, FLAGS_WARNING, FLAGS_POLICY, MAINTENANCE_TIMEOUT, DATA_DIRECTORY, DEFAULT_MIN_SIZE],
     ...[`${MONITOR_CHECK}.disabled`, `${MONITOR_CHECK}.timeout`],
   ],
-  fields: CEPH_CLUSTER,
+  fields: {
+    spec: {
+      modelled: 'cephConfig dataDirHostPath disruptionManagement healthCheck mgr mon placement priorityClassNames resources storage',
+      irrelevant: `annotations cephVersion cleanupPolicy continueUpgradeAfterChecksEvenIfNotHealthy crashCollector csi dashboard external labels
+        logCollector monitoring network security skipUpgradeChecks upgradeOSDRequiresHealthyPGs waitTimeoutForHealthyOSDInMinutes`,
+      unsimulated: 'cephConfigFromSecret removeOSDsIfOutAndSafeToRemove',
+    },
+    'spec.disruptionManagement': {
+      modelled: 'managePodBudgets osdMaintenanceTimeout',
+      irrelevant: 'machineDisruptionBudgetNamespace manageMachineDisruptionBudgets pgHealthCheckTimeout',
+      unsimulated: 'pgHealthyRegex',
+    },
+    'spec.mon': {
+      modelled: 'count volumeClaimTemplate',
+      irrelevant: 'allowMultiplePerNode failureDomainLabel',
+      unsimulated: 'externalMonIDs floatingMon stretchCluster zones',
+    },
+  },
 };
 
 const POOL_PATHS = `failureDomain deviceClass replicated.size replicated.replicasPerFailureDomain erasureCoded.dataChunks
   erasureCoded.codingChunks parameters.min_size`.split(/\s+/);
 
+const poolFields = (path: string): FieldDeclarations => ({
+  [path]: {
+    modelled: 'deviceClass erasureCoded failureDomain parameters replicated',
+    irrelevant: 'application compressionMode enableCrushUpdates enableRBDStats mirroring name quotas statusCheck',
+    unsimulated: 'crushRoot',
+  },
+  [`${path}.replicated`]: {
+    modelled: 'replicasPerFailureDomain size',
+    irrelevant: 'requireSafeReplicaSize subFailureDomain targetSizeRatio',
+    unsimulated: 'hybridStorage',
+  },
+  [`${path}.erasureCoded`]: {
+    modelled: 'codingChunks dataChunks',
+    irrelevant: 'algorithm stripeUnit',
+    unsimulated: 'crushNumFailureDomains crushOSDsPerFailureDomain',
+  },
+});
+
+const FILESYSTEM: DeclaredFields = {
+  modelled: 'dataPools metadataPool metadataServer',
+  irrelevant: 'mirroring preserveFilesystemOnDelete preservePoolNames preservePoolsOnDelete statusCheck',
+};
+const OBJECT_STORE: DeclaredFields = {
+  modelled: 'dataPool gateway healthCheck metadataPool',
+  irrelevant: 'allowUsersInNamespaces auth defaultRealm hosting preservePoolsOnDelete protocols security sharedPools',
+  unsimulated: 'zone',
+};
+
 export const POOL_KINDS = [
   { kind: 'CephBlockPool', specs: ['spec'], own: {} },
-  { kind: 'CephFilesystem', specs: ['spec.metadataPool', 'spec.dataPools'], own: CEPH_FILESYSTEM },
-  { kind: 'CephObjectStore', specs: ['spec.metadataPool', 'spec.dataPool'], own: CEPH_OBJECT_STORE },
+  { kind: 'CephFilesystem', specs: ['spec.metadataPool', 'spec.dataPools'], own: { spec: FILESYSTEM } },
+  { kind: 'CephObjectStore', specs: ['spec.metadataPool', 'spec.dataPool'], own: { spec: OBJECT_STORE } },
 ].map(({ kind, specs, own }): ResourceRequest & { readonly specs: readonly string[] } => ({
   group,
   kind,
   specs,
   plural: `${kind.toLowerCase()}s`,
   paths: specs.flatMap((spec) => POOL_PATHS.map((field) => `${spec}.${field}`)),
-  fields: Object.assign({}, own, ...specs.map(cephPool)),
+  fields: Object.assign({}, own, ...specs.map(poolFields)),
 }));
 
 export interface Pool {

@@ -1,11 +1,12 @@
 /** Follows ValidatingWebhook.webhook and `application.properties` of strimzi/drain-cleaner 1.6.0. */
 import type { Inventory } from '../../model/inventory.js';
 import { type ResourceRequest, resourcesOf } from '../../model/resource.js';
-import { scalarAt, valuesAt } from '../../model/values.js';
+import { type Json, scalarAt, valuesAt } from '../../model/values.js';
+import { containerVariables } from '../../read/kubectl/allow-lists/fields.js';
 import { hasImage, type WorkloadGroup } from '../members.js';
 
-export const DRAIN_CLEANER_IMAGE = /drain-cleaner/;
-export const DRAIN_CLEANER_VARIABLES = /^STRIMZI_(?:DENY_EVICTION|DRAIN_(?:KAFKA|ZOOKEEPER|NAMESPACES))$/;
+const DRAIN_CLEANER_IMAGE = /drain-cleaner/;
+const DRAIN_CLEANER_VARIABLES = /^STRIMZI_(?:DENY_EVICTION|DRAIN_(?:KAFKA|ZOOKEEPER|NAMESPACES))$/;
 const CONTAINERS = 'spec.template.spec.containers';
 
 export const DRAIN_CLEANER: ResourceRequest = {
@@ -14,6 +15,9 @@ export const DRAIN_CLEANER: ResourceRequest = {
   paths: [],
   when: (content) => DRAIN_CLEANER_IMAGE.test(valuesAt(content, `${CONTAINERS}.image`).join()),
 };
+
+export const drainCleanerSettings = (container: Json, image: string): Json | undefined =>
+  DRAIN_CLEANER_IMAGE.test(image) ? { env: containerVariables(container, DRAIN_CLEANER_VARIABLES) } : undefined;
 
 /** Both `denies` and `legacy` ask the operator to roll the pod. The legacy mode leaves the eviction to the budget. */
 export type DrainCleanerMode = 'absent' | 'unknown' | 'denies' | 'legacy';

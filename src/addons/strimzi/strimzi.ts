@@ -3,7 +3,7 @@ import type { Range } from '../../model/duration.js';
 import { findNode, type Inventory, labelOf, type Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
-import { scalarAt } from '../../model/values.js';
+import { scalarAt, valuesAt } from '../../model/values.js';
 import type { Addon, ClusterView, EvictionVerdict, Installation, Member } from '../addon.js';
 import {
   findResource,
@@ -17,7 +17,7 @@ import {
   type WorkloadGroup,
 } from '../members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
-import { DRAIN_CLEANER, drainCleanerMode, type DrainCleanerMode } from './drain-cleaner.js';
+import { DRAIN_CLEANER, drainCleanerMode, type DrainCleanerMode, drainCleanerSettings } from './drain-cleaner.js';
 import { KAFKA, RACK, TOPIC, topicsOf } from './topics.js';
 
 /** The operator rolls a pod at its next reconciliation. STRIMZI_FULL_RECONCILIATION_INTERVAL_MS defaults to 120000. */
@@ -38,6 +38,27 @@ const isVoter = ({ workload }: Member): boolean =>
 export const strimzi: Addon = {
   name: 'Strimzi',
   requests: [KAFKA, TOPIC, DRAIN_CLEANER],
+  support: {
+    name: 'Strimzi',
+    components: ['strimzi', 'strimzi-kafka-operator'],
+    image: /strimzi\/operator$/,
+    releases: '0.32..0.35: 1.19-, 0.36..0.39: 1.21-, 0.40..0.43: 1.23-, 0.44..0.47: 1.25-, 0.48..0.50: 1.27-, 0.51..1.2: 1.30-',
+    source: 'https://github.com/strimzi/strimzi-kafka-operator/blob/main/CHANGELOG.md',
+  },
+  health: {
+    addon: 'Strimzi',
+    group: 'kafka.strimzi.io',
+    kind: 'Kafka',
+    plural: 'kafkas',
+    paths: ['status.conditions.type'],
+    omitsResync: (labels) => labels['strimzi.io/name']?.endsWith('-kafka') === true,
+    // setStatusConditionAndObservedGeneration in `StatusUtils.java` of strimzi/strimzi-kafka-operator.
+    symptoms: (kafka) =>
+      valuesAt(kafka, 'status.conditions.type').includes('NotReady') ? [{ key: 'ready', degree: 1, text: 'is NotReady' }] : [],
+  },
+  apiClient: { image: /strimzi.*operator$/, role: 'operator' },
+  clients: ['kafka-topics', 'kafka-topics.sh'],
+  containerSettings: drainCleanerSettings,
   detect: (inventory) => groupWorkloads(inventory, componentOf).map((component) => installation(component, inventory)),
 };
 

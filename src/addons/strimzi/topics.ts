@@ -3,7 +3,6 @@ import type { Inventory } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { placeOfPath, type Resource, type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import { numberAt, numericAt, scalarAt } from '../../model/values.js';
-import { KAFKA_CLUSTER, KAFKA_TOPIC } from '../fields/databases.js';
 
 const setting = (name: string): string => `spec.kafka.config[${name}]`;
 const REPLICATION = setting('default.replication.factor');
@@ -24,14 +23,25 @@ export const KAFKA: ResourceRequest = {
   kind: 'Kafka',
   plural: 'kafkas',
   paths: [REPLICATION, MIN_IN_SYNC, OFFSETS, TRANSACTIONS, TRANSACTIONS_IN_SYNC, RACK],
-  fields: KAFKA_CLUSTER,
+  fields: {
+    spec: {
+      modelled: 'kafka zookeeper',
+      irrelevant: 'clientsCa clusterCa cruiseControl entityOperator jmxTrans kafkaExporter maintenanceTimeWindows',
+    },
+    'spec.kafka': {
+      modelled: 'config livenessProbe rack readinessProbe replicas resources storage template',
+      irrelevant: `authorization brokerRackInitImage image jmxOptions jvmOptions listeners logging metadataVersion metricsConfig quotas
+        tieredStorage version`,
+    },
+    'spec.kafka.rack': { modelled: 'topologyKey', irrelevant: 'type', unsimulated: 'envVarName' },
+  },
 };
 export const TOPIC: ResourceRequest = {
   group,
   kind: 'KafkaTopic',
   plural: 'kafkatopics',
   paths: ['spec.replicas', TOPIC_MIN_IN_SYNC],
-  fields: KAFKA_TOPIC,
+  fields: { spec: { modelled: 'config replicas', irrelevant: 'partitions topicName' } },
 };
 
 export interface Topic {

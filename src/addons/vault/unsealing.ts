@@ -1,12 +1,14 @@
+import { type Json, recordsOf, stringOf } from '../../model/values.js';
+import { REDACTED } from '../../read/kubectl/allow-lists/fields.js';
 import { type Cursor, children, text } from '../../read/kubectl/cursor.js';
 import { imageOf } from '../../read/kubectl/image.js';
 
-/** HashiCorp's Vault and what was forked from it. */
+/** The image names of Vault and of its fork, OpenBao. */
 const VAULTS: ReadonlySet<string> = new Set(['vault', 'vault-enterprise', 'openbao', 'openbao-ubi', 'openbao-hsm-ubi']);
 
 const isVault = (image: string): boolean => /vault|openbao/.test(image) && VAULTS.has(imageOf(image).name);
 
-/** Programs that unseal it from a container beside it (https://bank-vaults.dev/docs/operator/). */
+/** Sidecars that unseal a server (https://bank-vaults.dev/docs/operator/). */
 const UNSEALS = /unseal|bank-vaults/;
 
 /**
@@ -29,4 +31,15 @@ export function unsealedByOf(spec: Cursor): 'itself' | 'unknown' | undefined {
     containers.some((one) => UNSEALS.test(text(one, 'image') ?? '')) ||
     children(server, 'env').some(({ value: { name, value } }) => OWN_KEY.test(String(name)) && value !== 'shamir');
   return opens ? 'itself' : 'unknown';
+}
+
+/** What a snapshot keeps of a server. The names of its variables show whether it unseals itself, and their values are secret keys. */
+export function sealSettings(container: Json): Json {
+  const variables = recordsOf(container.env).filter(({ name }) => /^(?:VAULT|BAO)_/.test(stringOf(name)));
+  const configFlags = JSON.stringify(container.args ?? []).match(/-config[= ]/g) ?? [];
+  return {
+    ...(configFlags.length > 1 && { args: configFlags.map(() => `-config=${REDACTED}`) }),
+    ...(JSON.stringify(container.args ?? []).includes('agent') && { args: ['agent'] }),
+    env: variables.map(({ name, value }) => ({ name, value: value === 'shamir' ? value : REDACTED })),
+  };
 }

@@ -7,17 +7,18 @@ import type { Inventory, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { placeOfPath, type ResourceRequest } from '../../model/resource.js';
-import { type Json, scalarAt, valuesAt } from '../../model/values.js';
+import { type Json, scalarAt, stringOf, valuesAt } from '../../model/values.js';
 import type { Addon, Installation } from '../addon.js';
 import { findResource, hasImage, membersOf } from '../members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
+import { sealSettings, unsealedByOf } from './unsealing.js';
 
 /** The Helm chart stores the server's configuration under this key of the ConfigMap STATEFULSET-config. */
-export const VAULT_CONFIG_KEY = 'extraconfig-from-values.hcl';
-const CONFIG_PATH = `data[${VAULT_CONFIG_KEY}]`;
+const CONFIG_KEY = 'extraconfig-from-values.hcl';
+const CONFIG_PATH = `data[${CONFIG_KEY}]`;
 const CONTAINERS = 'spec.template.spec.containers';
 
-export const isVaultServer = (statefulSet: Json): boolean =>
+const isVaultServer = (statefulSet: Json): boolean =>
   valuesAt(statefulSet, `${CONTAINERS}.image`).some((image) =>
     /(?:^|\/)(?:vault(?:-enterprise)?|openbao[\w-]*)(?:[:@]|$)/.test(String(image)),
   );
@@ -54,6 +55,21 @@ function hasOtherConfig({ namespace, name }: Workload, inventory: Inventory): bo
 export const vault: Addon = {
   name: 'Vault',
   requests: [CONFIG, SERVER],
+  support: {
+    name: 'Vault',
+    components: ['vault'],
+    image: /hashicorp\/vault(?:-enterprise)?$/,
+    versionOfChart: () => undefined,
+    releases: '1.14..2.0: 1.20-',
+    source: 'https://github.com/hashicorp/vault-helm/blob/main/Chart.yaml',
+  },
+  clients: ['vault', 'bao'],
+  containerSettings: (container, image) => (/^(?:vault|openbao)/.test(image) ? sealSettings(container) : undefined),
+  seal: { unsealedBy: unsealedByOf, statusCommand: 'kubectl exec <pod> -- vault status' },
+  configMap: {
+    nameFor: (name, statefulSet) => (isVaultServer(statefulSet) ? `${name}-config` : undefined),
+    data: { [CONFIG_KEY]: (config) => `seal "${sealTypeOf(stringOf(config))}" {}` },
+  },
   refine(workload, inventory) {
     if (workload.unsealedBy !== 'unknown') return undefined;
     const config = findResource(inventory, CONFIG, workload.namespace, `${workload.name}-config`);

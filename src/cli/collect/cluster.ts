@@ -3,7 +3,7 @@ import { configMapsFor } from '../../read/kubectl/allow-lists/config-maps.js';
 import { withReferences } from '../../collect/references.js';
 import type { Resource } from '../../collect/resources.js';
 import type { Snapshot, Source } from '../../collect/snapshot.js';
-import { vaultConfigMaps } from '../../collect/addon-config-maps.js';
+import { addonConfigMaps } from '../../collect/addon-config-maps.js';
 import type { Progress } from '../../project/progress.js';
 import { CommandError } from '../command.js';
 import { getKubelets, getPathPrefix, getRequestedApis } from './endpoints.js';
@@ -40,7 +40,7 @@ export async function collectDetails(
 ): Promise<Details> {
   progress.stage('collecting ConfigMaps and metrics');
   const wanted = configMapsFor(serverVersion).filter(({ namespace, name }) => !scope.isAbsent?.(`configmaps/${namespace}/${name}`));
-  const configMaps = await mapConcurrently([...wanted, ...vaultConfigMaps(lists)], ({ namespace, name }) =>
+  const configMaps = await mapConcurrently([...wanted, ...addonConfigMaps(lists)], ({ namespace, name }) =>
     getConfigMap(kubectl, namespace, name),
   );
   const configMapNames = await listNames(kubectl, 'ConfigMap');

@@ -1,5 +1,6 @@
-import { addonNamed, imageTag, SUPPORT_STATUSES, supportOf } from '../../kubernetes/addon-support.js';
-import { ADDON_SUPPORT, ADDON_TABLE, type AddonSupport } from '../../kubernetes/versions/addons.js';
+import { ADDON_SUPPORT, addonNamed } from '../../addons/registry.js';
+import { imageTag, SUPPORT_STATUSES, supportOf } from '../../kubernetes/addon-support.js';
+import { ADDON_TABLE, type AddonSupport } from '../../kubernetes/versions/addons.js';
 import { callsOf } from '../../model/effects.js';
 import { type Place, placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';

@@ -59,8 +59,8 @@ export const emptiedBalancer = relation({
       externalTrafficPolicy !== 'Local' &&
       !targetsPods(findResource(inventory, LOAD_BALANCER_SERVICES, namespace, name)?.content);
     const services = inventory.services.filter(usesNodes);
-    // MetalLB and the Local policy are simulated.
-    if (services.length === 0 || installationsOf(inventory).some(({ addon }) => addon === 'MetalLB')) return [];
+    // Such add-ons and the Local policy are simulated.
+    if (services.length === 0 || installationsOf(inventory).some(({ announcesServices }) => announcesServices)) return [];
     const execution = emptyingStep(inventory, timeline.steps);
     if (!execution || !world.timeline.steps.includes(execution)) return [];
     return services.map((service) => ({

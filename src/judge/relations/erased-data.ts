@@ -1,5 +1,4 @@
-import { replicaDirectories } from '../../addons/longhorn/longhorn.js';
-import { monitorDirectories } from '../../addons/rook/monitors.js';
+import { fromAddons } from '../../addons/registry.js';
 import { type HostDirectory, volumeDirectories } from '../../kubernetes/host-directories.js';
 import { placeOf } from '../../model/place.js';
 import { coversName } from '../facts/targets.js';
@@ -24,7 +23,7 @@ export const erasedData = relation({
       .filter(({ step }) => step.wipesEphemeral)
       .map((execution) => ({ execution, covers: coversName(execution, inventory) }));
     if (wipes.length === 0) return [];
-    const directories = [volumeDirectories, replicaDirectories, monitorDirectories].flatMap((find) => find(inventory));
+    const directories = [...volumeDirectories(inventory), ...fromAddons(({ hostDirectories }) => hostDirectories?.(inventory))];
     const isWiped = (directory: HostDirectory): boolean => isEphemeral(directory) && wipes.some(({ covers }) => covers(directory.node));
     const kept = new Set(directories.filter((directory) => !isWiped(directory)).map(({ owner }) => owner));
     const seen = new Set<string>();

@@ -19,7 +19,8 @@ export interface AddonSupport {
   readonly source: string;
 }
 
-export const ADDON_SUPPORT: readonly AddonSupport[] = [
+/** Products that have no folder in `addons/`, because nothing else about them is modelled. */
+export const OTHER_ADDON_SUPPORT: readonly AddonSupport[] = [
   {
     name: 'Calico',
     components: ['calico', 'calico-node', 'tigera-operator'],
@@ -47,24 +48,6 @@ export const ADDON_SUPPORT: readonly AddonSupport[] = [
     source: 'https://docs.cilium.io/en/stable/network/kubernetes/compatibility/',
   },
   {
-    name: 'CloudNativePG',
-    components: ['cloudnative-pg'],
-    image: /\/cloudnative-pg$/,
-    versionOfChart: () => undefined,
-    releases: `1.15: 1.21-1.23, 1.16..1.17: 1.22-1.24, 1.18: 1.23-1.27, 1.19: 1.23-1.26, 1.20: 1.24-1.27, 1.21: 1.25-1.28, 1.22: 1.26-1.28,
-      1.23: 1.27-1.29, 1.24: 1.28-1.31, 1.25: 1.29-1.32, 1.26: 1.30-1.33, 1.27: 1.31-1.33, 1.28: 1.32-1.35, 1.29: 1.33-1.35, 1.30: 1.34-1.36`,
-    source: 'https://github.com/cloudnative-pg/cloudnative-pg/blob/main/docs/src/supported_releases.md',
-  },
-  {
-    name: 'ECK',
-    components: ['eck', 'eck-operator'],
-    image: /\/eck-operator(?:-ubi8?|-fips)*$/,
-    releases: `2.0..2.2: 1.19-1.23, 2.3..2.4: 1.20-1.24, 2.5..2.6: 1.21-1.25, 2.7: 1.22-1.26, 2.8: 1.24-1.27, 2.9..2.10: 1.24-1.28,
-      2.11..2.12: 1.25-1.29, 2.13..2.14: 1.26-1.30, 2.15: 1.27-1.31, 2.16: 1.27-1.32, 3.0: 1.28-1.32, 3.1: 1.29-1.33, 3.2: 1.30-1.34,
-      3.3: 1.31-1.35, 3.4: 1.31-1.36, 3.5: 1.32-1.36`,
-    source: 'https://github.com/elastic/cloud-on-k8s/blob/3.5/README.md',
-  },
-  {
     name: 'ingress-nginx',
     components: ['ingress-nginx'],
     image: /ingress-nginx\/controller(?:-chroot)?$/,
@@ -82,51 +65,5 @@ export const ADDON_SUPPORT: readonly AddonSupport[] = [
       1.18: 1.24-1.27, 1.19: 1.25-1.28, 1.20: 1.25-1.29, 1.21: 1.26-1.29, 1.22..1.23: 1.27-1.30, 1.24: 1.28-1.31, 1.25: 1.29-1.32,
       1.26..1.27: 1.29-1.33, 1.28: 1.30-1.34, 1.29: 1.31-1.35, 1.30: 1.32-1.36`,
     source: 'https://github.com/endoflife-date/endoflife.date/blob/master/products/istio.md',
-  },
-  {
-    name: 'Karpenter',
-    components: ['karpenter'],
-    image: /(?<!aks\/)karpenter\/controller$/,
-    releases: `0.21..0.24: 1.21-1.24, 0.25..0.27: 1.21-1.25, 0.28..0.30: 1.23-1.27, 0.31..0.33: 1.23-1.28, 0.34..0.36: 1.23-1.29,
-      0.37: 1.23-1.30, 1.0: 1.25-1.30, 1.0.5..1.1: 1.25-1.31, 1.2..1.4: 1.25-1.32, 1.5: 1.26-1.33, 1.6..1.8: 1.26-1.34,
-      1.9..1.12: 1.26-1.35, 1.13..1.14: 1.26-1.36`,
-    source: 'https://github.com/aws/karpenter-provider-aws/blob/main/hack/docs/compatibilitymatrix_gen/compatibility.yaml',
-  },
-  {
-    name: 'Longhorn',
-    components: ['longhorn'],
-    image: /longhorn-manager$/,
-    releases: '1.2..1.3: 1.18-1.24, 1.4..1.7: 1.21-, 1.8..1.12: 1.25-',
-    source: 'https://github.com/longhorn/website/tree/master/content/docs',
-  },
-  {
-    name: 'MetalLB',
-    components: ['metallb'],
-    image: /metallb[/-]controller$/,
-    releases: '0.13.8..0.16: 1.19-',
-    source: 'https://github.com/metallb/metallb/blob/v0.16.1/charts/metallb/Chart.yaml',
-  },
-  {
-    name: 'Rook',
-    components: ['rook', 'rook-ceph'],
-    image: /rook\/ceph$/,
-    releases: `1.12: 1.22-1.28, 1.13: 1.23-1.29, 1.14: 1.25-1.30, 1.15: 1.26-1.31, 1.16: 1.27-1.32, 1.17: 1.28-1.33, 1.18: 1.29-1.34,
-      1.19: 1.30-1.35, 1.20: 1.31-1.36`,
-    source: 'https://github.com/rook/rook/blob/release-1.20/Documentation/Getting-Started/Prerequisites/prerequisites.md',
-  },
-  {
-    name: 'Strimzi',
-    components: ['strimzi', 'strimzi-kafka-operator'],
-    image: /strimzi\/operator$/,
-    releases: '0.32..0.35: 1.19-, 0.36..0.39: 1.21-, 0.40..0.43: 1.23-, 0.44..0.47: 1.25-, 0.48..0.50: 1.27-, 0.51..1.2: 1.30-',
-    source: 'https://github.com/strimzi/strimzi-kafka-operator/blob/main/CHANGELOG.md',
-  },
-  {
-    name: 'Vault',
-    components: ['vault'],
-    image: /hashicorp\/vault(?:-enterprise)?$/,
-    versionOfChart: () => undefined,
-    releases: '1.14..2.0: 1.20-',
-    source: 'https://github.com/hashicorp/vault-helm/blob/main/Chart.yaml',
   },
 ];

@@ -1,11 +1,23 @@
 /** The fields of a system-upgrade-controller Plan that decide whether and when its Jobs run. */
-import { UPGRADE_PLAN_FIELDS } from '../../addons/fields/nodes.js';
 import { milliseconds } from '../../model/duration.js';
 import type { Workload } from '../../model/inventory.js';
 import { unreadFields } from '../../model/resource-fields.js';
+import type { FieldDeclarations } from '../../model/resource.js';
 import { type Cursor, integer, text } from '../../read/kubectl/cursor.js';
 import { tolerationsOf } from '../../read/kubectl/podspec.js';
 import { JOB_DEADLINE } from './platform.js';
+
+export const UPGRADE_PLAN_FIELDS: FieldDeclarations = {
+  spec: {
+    modelled: 'channel concurrency cordon drain jobActiveDeadlineSecs nodeSelector postCompleteDelay prepare tolerations upgrade version',
+    irrelevant: 'exclusive imagePullSecrets priorityClassName secrets serviceAccountName',
+    unsimulated: 'postCompleteLabels window',
+  },
+  'spec.drain': {
+    modelled:
+      'deleteEmptydirData deleteLocalData disableEviction force gracePeriod ignoreDaemonSets podSelector skipWaitForDeleteTimeout timeout',
+  },
+};
 
 export interface UpgradeJobs {
   readonly tolerations?: Workload['tolerations'];

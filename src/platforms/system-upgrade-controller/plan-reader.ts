@@ -4,9 +4,8 @@ import { child, type Cursor, flag, integer, originOf, text, texts } from '../../
 import type { Draft } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
 import { selectorOf } from '../../read/kubectl/selector.js';
-import { drainLimit, type UpgradeJobs, upgradeJobsOf } from './job-settings.js';
+import { drainLimit, UPGRADE_PLAN_FIELDS, type UpgradeJobs, upgradeJobsOf } from './job-settings.js';
 import { withoutUrlCredentials } from '../../read/kubectl/allow-lists/flags.js';
-import { UPGRADE_PLAN_FIELDS } from '../../addons/fields/nodes.js';
 import type { Kind } from '../../read/kubectl/kind.js';
 import { whole } from '../../read/kubectl/allow-lists/fields.js';
 import { PLAN_GROUP } from './platform.js';

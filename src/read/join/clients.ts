@@ -1,3 +1,4 @@
+import { fromAddons } from '../../addons/registry.js';
 import type { Client, Networking, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { imageOf } from '../kubectl/image.js';
@@ -24,18 +25,15 @@ const KNOWN: readonly { readonly image: RegExp; readonly role: string; readonly 
     role: 'ingress',
   },
   { image: /(istio\/pilot|istiod|pilot|linkerd.*\/controller|linkerd-controller)$/, role: 'mesh' },
-  { image: /metallb\/(speaker|controller)$/, role: 'balancer' },
   { image: /(^|\/)kube-vip$/, role: 'balancer' },
   { image: /(metrics-server|kube-state-metrics)(-amd64|-arm64)?$/, role: 'metrics' },
   {
     image:
-      /(prometheus-operator|cert-manager-controller|cluster-autoscaler|external-dns|argocd|argo-cd|argoexec|application-controller|source-controller|kustomize-controller|helm-controller|strimzi.*operator)$/,
+      /(prometheus-operator|cert-manager-controller|cluster-autoscaler|external-dns|argocd|argo-cd|argoexec|application-controller|source-controller|kustomize-controller|helm-controller)$/,
     role: 'operator',
   },
-  {
-    image: /(longhorn-manager|csi-(attacher|provisioner|resizer|snapshotter)|snapshot-controller|rook\/ceph|local-path-provisioner)$/,
-    role: 'storage',
-  },
+  { image: /(csi-(attacher|provisioner|resizer|snapshotter)|snapshot-controller|local-path-provisioner)$/, role: 'storage' },
+  ...fromAddons(({ apiClient }) => apiClient),
 ];
 
 /** Other API clients, recognized by their images. Their client-go version is unknown unless an inventory states it. */

@@ -1,3 +1,4 @@
+import { ADDONS } from '../../addons/registry.js';
 import { fieldOf, isRecord } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import type { ListedBudget } from '../fragment.js';
@@ -50,12 +51,8 @@ function readBudget({ cursor, apiVersion, name, metadata }: NamedObject, draft: 
   draft.budgets.push(budget);
 }
 
-/**
- * Whether an operator's budget stands for failure domains instead of pods. When an OSD is down, Rook replaces its budget for all OSDs by
- * one for each other failure domain, by default a node
- * (https://github.com/rook/rook/blob/master/design/ceph/ceph-managed-disruptionbudgets.md).
- */
-const isPerNode = (name: string, metadata: Cursor): boolean => name === 'rook-ceph-osd' && ownerOf(metadata)?.kind === 'CephCluster';
+const isPerNode = (name: string, metadata: Cursor): boolean =>
+  ADDONS.some(({ perNodeBudget }) => perNodeBudget?.name === name && perNodeBudget.ownerKind === ownerOf(metadata)?.kind);
 
 /**
  * Whether the disruption controller failed to compute a budget, which then allows no eviction (kubernetes `pkg/controller/disruption`,

@@ -1,9 +1,9 @@
+import { SEALS } from '../../addons/registry.js';
 import { schedulingOf } from './scheduling.js';
 import type { Workload } from '../../model/inventory.js';
 import { child, childAt, children, type Cursor, integer, list, strings, text } from './cursor.js';
 import { requestsOf } from './requests.js';
 import { hostPortsOf, hasInterPodAffinity, nodeSkewOf, spreadingOf, zoneSpreadingOf } from './spreading.js';
-import { unsealedByOf } from '../../addons/vault/unsealing.js';
 import { preStopSecondsOf } from './pre-stop.js';
 import { known, unlessEmpty } from '../draft.js';
 
@@ -56,7 +56,7 @@ export function podFacts(spec: Cursor, labels: Readonly<Record<string, string>> 
     execProbeTimeout: execProbeTimeoutOf(spec),
     preStopSeconds: preStopSecondsOf(spec) || undefined,
     minStartSeconds: minStartSecondsOf(spec) || undefined,
-    unsealedBy: unsealedByOf(spec),
+    unsealedBy: SEALS.map(({ unsealedBy }) => unsealedBy(spec)).find(Boolean),
   });
 }
 

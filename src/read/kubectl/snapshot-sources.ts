@@ -5,6 +5,7 @@ import { evidence } from '../join/remarks.js';
 import { child, type Cursor, placeAt, texts } from './cursor.js';
 import type { Draft } from './draft.js';
 import { LISTED_KINDS } from './kinds.js';
+import { REQUESTED_KINDS } from './requested-kinds.js';
 
 /** Sources of which a snapshot holds only the names, under `names`. */
 export const NAME_SOURCES = { ConfigMap: 'configmap-names', Secret: 'secret-names' } as const;
@@ -12,7 +13,8 @@ export const NAME_SOURCES = { ConfigMap: 'configmap-names', Secret: 'secret-name
 /** Whether a source only adds dependencies or details of an add-on. Earlier roles forbid these, which must not fail a pipeline. */
 export const isGraphSource = (name: string): boolean =>
   LISTED_KINDS.some((kind) => kind.name === name && kind.supplementary) ||
-  /^nodes\.longhorn\.io$|^(?:ipaddresspools|bgppeers)\.metallb\.io$|\/kubernetes-services-endpoint$/.test(name);
+  REQUESTED_KINDS.some(({ plural, group, supplementary }) => supplementary && `${plural}.${group}` === name) ||
+  name.endsWith('/kubernetes-services-endpoint');
 
 export function readGraphSources(snapshot: Cursor, sources: Cursor, draft: Draft): Pick<Fragment, 'listedKinds' | 'lacksReferences'> {
   const isComplete = (name: string): boolean => ['collected', 'empty', 'not-served'].includes(String(sources.value[name]));

@@ -4,9 +4,8 @@ import type { Draft } from './draft.js';
 import { type NamedObject, withName } from './objects.js';
 import { selectorOf } from './selector.js';
 import { known, unlessEmpty } from '../draft.js';
-import { REDACTED } from './allow-lists/flags.js';
+import { REDACTED, whole } from './allow-lists/fields.js';
 import type { Kind } from './kind.js';
-import { whole } from './allow-lists/fields.js';
 
 /** The webhooks of an admission configuration, one entry each. */
 function readWebhooks({ cursor, kind, name }: NamedObject, draft: Draft): void {

@@ -1,5 +1,4 @@
 import { ADDONS, installationsOf } from '../../addons/registry.js';
-import { POOL_LABEL } from '../../addons/karpenter/karpenter.js';
 import type { Addon } from '../../addons/addon.js';
 import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/group-by.js';
@@ -23,7 +22,8 @@ function disruptedNodes({ steps }: Plan, inventory: Inventory): ReadonlySet<stri
 
 /** Whether one of the nodes has a pod of the resource's installation, or belongs to the node pool that the resource is. */
 function isAffected({ name, namespace }: Resource, addon: Addon, nodes: ReadonlySet<string>, inventory: Inventory): boolean {
-  if (namespace === undefined) return inventory.nodes.some((node) => nodes.has(node.name) && node.labels?.[POOL_LABEL] === name);
+  const poolLabel = addon.provisioner?.poolLabel ?? '';
+  if (namespace === undefined) return inventory.nodes.some((node) => nodes.has(node.name) && node.labels?.[poolLabel] === name);
   const nearby = installationsOf(inventory).filter((one) => one.addon === addon.name && one.namespace === namespace);
   const own = nearby.filter((one) => one.name === name);
   return (own.length > 0 ? own : nearby).some(({ members }) => members.some(({ node }) => node !== undefined && nodes.has(node)));

@@ -1,3 +1,4 @@
+import type { Installation } from '../../addons/addon.js';
 import { hasTrait } from '../../model/actions.js';
 import { balancersBy, isBalancer, SIMULATED_COMPONENTS, WHOLE_CLUSTER } from '../../platforms/components.js';
 import type { Finding } from '../../model/finding.js';
@@ -44,7 +45,8 @@ export function componentProblems(plan: Plan, inventory: Inventory): Finding[] {
   return actionsOf(plan.steps).flatMap((step) => {
     const { id, action, component } = step;
     if (!hasTrait(action, 'restartsProcess') || component === undefined) return [];
-    if (action === 'upgrade' && component === 'metallb' && installationsOf(inventory).some(({ addon }) => addon === 'MetalLB')) return [];
+    const isSimulated = ({ addon, simulatesUpgrade }: Installation) => simulatesUpgrade && addon.toLowerCase() === component;
+    if (action === 'upgrade' && installationsOf(inventory).some(isSimulated)) return [];
     const known = action === 'restart' ? restarted : [...restarted, ...UPGRADED];
     const why = known.includes(component) ? unmatchedBalancerReason(step, component, inventory) : 'which is not a known component';
     if (why === undefined) return [];

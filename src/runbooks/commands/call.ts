@@ -1,4 +1,5 @@
 /** Reads one unwrapped program call. */
+import { TOOLBOXES } from '../../addons/registry.js';
 import { regexWith } from '../../model/regex.js';
 import { SETUP_TOOLS } from '../../platforms/names.js';
 import { baseName } from '../../source/paths.js';
@@ -24,6 +25,7 @@ export type NestedReader = (command: string | SimpleCommand) => readonly Call[];
 
 const STATIC_PODS = /\b(?:kube-apiserver|kube-controller-manager|kube-scheduler|etcd)\b/g;
 const CHANGING_VERB = /\b(?:apply|create|replace|patch|delete|install|upgrade|uninstall|restart|set image)\b/;
+const TOOLBOX_PROGRAMS = TOOLBOXES.map(({ program }) => program);
 const KEEPS_RUNNING = /^(?:-f|-w|--follow|--watch|--wait)$/;
 
 export function readCall(command: SimpleCommand, readNested: NestedReader): Call {
@@ -76,7 +78,7 @@ function withOutputs(reading: Reading, program: string, { words, environment }: 
 /** Words that suggest that a script or a program acts on more than its host. */
 const BEYOND_HOST = regexWith(
   'i',
-)`(?<![a-z])(?:cluster|etcd\w*|${SETUP_TOOLS}|nodes|hosts|masters|workers|servers|fleet|rolling|drain|failover|ceph)(?![a-z])|^[^-].*(?<![a-z])all\b`;
+)`(?<![a-z])(?:cluster|etcd\w*|${SETUP_TOOLS}|nodes|hosts|masters|workers|servers|fleet|rolling|drain|failover|${TOOLBOX_PROGRAMS})(?![a-z])|^[^-].*(?<![a-z])all\b`;
 
 const staysOnHost = (program: string, words: readonly string[]): boolean =>
   !words.some((word) => BEYOND_HOST.test(word) || word.split(/[\s/]+/).some((name) => traitsOf(name).actsRemotely)) &&
@@ -88,7 +90,7 @@ function inContainer(calls: readonly Call[], namespace: string | undefined): Rea
   const [change, ...others] = calls.filter(({ effect, immediate }) => effect.kind !== 'read-only' || !immediate);
   if (!change) return { ...(calls.length > 0 ? READ_ONLY : UNKNOWN), waits };
   const { addonSetting, effect, program } = change;
-  if (others.length > 0 || program !== 'ceph' || effect.kind !== 'inert') return { ...UNKNOWN, waits };
+  if (others.length > 0 || !TOOLBOX_PROGRAMS.includes(program) || effect.kind !== 'inert') return { ...UNKNOWN, waits };
   return { ...INERT, ...(addonSetting && { addonSetting: { ...addonSetting, namespace } }) };
 }
 

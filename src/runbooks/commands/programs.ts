@@ -1,4 +1,5 @@
 /** The one table of programs: how each is read, and its traits. */
+import { ADDON_COMMANDS } from '../../generated/addons/commands.js';
 import { PLATFORM_PROGRAMS } from '../../generated/platforms/programs.js';
 import { regex } from '../../model/regex.js';
 import { platformOfService } from '../../platforms/detect.js';
@@ -17,10 +18,8 @@ import {
   READ_ONLY,
   SLOW_INERT,
   type Traits,
-  UNKNOWN,
 } from './program.js';
 import { argocd } from './programs/argocd.js';
-import { ceph } from '../../addons/rook/commands.js';
 import { premortem } from './programs/premortem.js';
 import { crictl, docker, kill, pkill } from './programs/containers.js';
 import { curl, wget } from './programs/curl.js';
@@ -57,6 +56,7 @@ export const platformPatterns = (kind: 'queries' | 'housekeeping'): ArgumentPatt
 
 const TABLE: ReadonlyMap<string, Entry> = new Map([
   ...PLATFORM_PROGRAMS.flat().flatMap(entriesOf),
+  ...ADDON_COMMANDS.flatMap(({ programs = {} }) => group({}, programs)),
   ...group({ actsRemotely: true, callsApi: true, isKubectl: true, namesNodes: true }, { 'kubectl oc': kubectl }),
   ...group(
     { actsRemotely: true, callsApi: true },
@@ -155,12 +155,7 @@ const TABLE: ReadonlyMap<string, Entry> = new Map([
       ipvsadm,
       tee,
       sleep,
-      ceph,
       premortem,
-      'vault bao': defineProgram({
-        readOnly: 'status, operator raft list-peers',
-        subcommands: { 'operator unseal': always({ ...UNKNOWN, waits: true }) },
-      }),
       openssl: defineProgram({ readOnly: 'x509, s_client, verify, version' }),
       'awk gawk': awk,
       journalctl: (words) =>

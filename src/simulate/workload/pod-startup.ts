@@ -1,3 +1,4 @@
+import { SEALS } from '../../addons/registry.js';
 import { cached } from '../../model/cached.js';
 import type { Cause } from '../../model/timeline.js';
 import type { PodStart } from '../dependencies/dependency.js';
@@ -57,7 +58,7 @@ const needsUnsealing = ({ choices }: RunContext, { facts: { unsealedBy, key, lab
       what: `whether ${label} unseals itself after each start`,
       clauses: [`${label} unseals itself after each start`, `${label} does not unseal itself after each start`],
       place: unsealedAt,
-      collect: 'kubectl exec <pod> -- vault status',
+      collect: SEALS.map(({ statusCommand }) => statusCommand).join(' || '),
     }) === 1);
 
 export function createPodStarts(run: RunContext): PodStarts {

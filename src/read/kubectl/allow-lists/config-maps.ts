@@ -1,3 +1,4 @@
+import { fromAddons } from '../../../addons/registry.js';
 import { PLATFORM_DNS } from '../../../platforms/cluster-dns.js';
 import { fromPlatforms } from '../../../platforms/names.js';
 import { openText } from '../../../source/open.js';
@@ -5,7 +6,6 @@ import { trimCorefile } from './corefile.js';
 import { type FieldMap, type Fields, pickFields, whole } from './fields.js';
 import { recordsOf, stringOf } from '../../../model/values.js';
 import { trimExtraArgs, withoutUrlCredentials } from './flags.js';
-import { sealTypeOf, VAULT_CONFIG_KEY } from '../../../addons/vault/vault.js';
 
 /** Replaces a document with a syntax error. It is invalid too, so `lint` reports the key without the text being copied. */
 const INVALID_DOCUMENT = '[ not valid YAML in the cluster';
@@ -54,7 +54,7 @@ export const CONFIG_MAP_DATA: FieldMap = {
   'kubeconfig.conf': KUBECONFIG,
   kubelet: embedded(KUBELET),
   'kube-proxy-replacement': true,
-  [VAULT_CONFIG_KEY]: (config) => `seal "${sealTypeOf(stringOf(config))}" {}`,
+  ...Object.assign({}, ...fromAddons(({ configMap }) => configMap?.data)),
 };
 
 /** ConfigMaps are requested by name, so that the content of those of applications is never read. */

@@ -1,5 +1,6 @@
 import { stringOf } from '../../../model/values.js';
-import { REDACTED, withoutUrlCredentials } from './flags.js';
+import { withoutUrlCredentials } from './flags.js';
+import { REDACTED } from './fields.js';
 
 /** Directives whose arguments are kept. Others, such as `credentials` of the etcd plugin, keep only their name. */
 const KEEPS_ARGUMENTS = new Set(

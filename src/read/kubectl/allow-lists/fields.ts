@@ -1,4 +1,5 @@
-import { isRecord, type Json, recordOf } from '../../../model/values.js';
+import { isRecord, type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
+import { isSecretName } from '../../../source/secrets/names.js';
 
 /** An allow-list. `true` keeps a value whole, a function rewrites it (undefined drops it), a mapping keeps the named fields. */
 export type Fields = true | ((value: unknown) => unknown) | FieldMap;
@@ -8,6 +9,9 @@ export interface FieldMap {
 
 /** The key of a function that takes the whole mapping, and returns more fields to keep. No Kubernetes field has this name. */
 export const OTHER_FIELDS = '*';
+
+/** Replaces a value whose presence matters but whose content is not allowed in a snapshot. */
+export const REDACTED = 'REDACTED';
 
 /** Allows each of the space-separated fields with everything below it. */
 export const whole = (names: string): FieldMap => Object.fromEntries(names.split(/\s+/).map((name) => [name, true]));
@@ -30,4 +34,11 @@ export function pickFields(object: Json, fields: FieldMap): Json {
   }
   const others = fields[OTHER_FIELDS];
   return typeof others === 'function' ? { ...recordOf(others(object)), ...kept } : kept;
+}
+
+/** The variables of a container that a pattern allows, except those that are named like credentials. */
+export function containerVariables(container: Json, allowed: RegExp): Json[] {
+  return recordsOf(container.env)
+    .filter(({ name }) => allowed.test(stringOf(name)) && !isSecretName(stringOf(name)))
+    .map((variable) => pickFields(variable, { name: true, value: true, valueFrom: {} }));
 }

@@ -2,9 +2,7 @@ import { quietCursor } from '../cursor.js';
 import { flagsOf } from '../static-pods.js';
 import { isSecretKey } from '../../../source/secrets/names.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
-
-/** Replaces a value whose presence matters but whose content is not allowed in a snapshot. */
-export const REDACTED = 'REDACTED';
+import { REDACTED } from './fields.js';
 
 /** Flags whose text values are kept. */
 const TEXT_FLAGS = new Set(

@@ -1,13 +1,13 @@
+import { PROVISIONERS } from '../../../addons/registry.js';
 import { OWNER_ANNOTATIONS, DEPENDS_ON } from '../references/owners.js';
 import { parseDeclaration } from '../../../kubernetes/dependencies/object-name.js';
-import { REDACTED } from './flags.js';
+import { REDACTED, type FieldMap, pick, whole } from './fields.js';
 import { openText } from '../../../source/open.js';
-import { type FieldMap, pick, whole } from './fields.js';
 import { stringOf } from '../../../model/values.js';
 
 const SETTINGS = whole(`kubernetes.io/config.source kubernetes.io/config.mirror cluster.x-k8s.io/owner-kind
-  cluster-autoscaler.kubernetes.io/safe-to-evict karpenter.sh/do-not-disrupt controller.kubernetes.io/pod-deletion-cost
-  volume.kubernetes.io/selected-node cluster.x-k8s.io/owner-name`);
+  cluster-autoscaler.kubernetes.io/safe-to-evict ${PROVISIONERS.map(({ annotation }) => annotation).join(' ')}
+  controller.kubernetes.io/pod-deletion-cost volume.kubernetes.io/selected-node cluster.x-k8s.io/owner-name`);
 const ANNOTATIONS: FieldMap = { ...SETTINGS, ...whole(OWNER_ANNOTATIONS.join(' ')), [DEPENDS_ON]: declaredDependencies };
 
 /** Keeps the items that name an object or an address. */

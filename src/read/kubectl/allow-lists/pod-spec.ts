@@ -1,11 +1,10 @@
+import { ADDONS } from '../../../addons/registry.js';
 import { imageOf } from '../image.js';
 import { isUnrecognized } from '../../../balancers/kube-vip/settings.js';
 import { isSecretName } from '../../../source/secrets/names.js';
-import { type FieldMap, pick, pickFields, whole } from './fields.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
-import { containerFlags, REDACTED } from './flags.js';
-import { IGNORE_EXCLUSION_FLAG, SPEAKER_IMAGE } from '../../../addons/metallb/metallb.js';
-import { DRAIN_CLEANER_IMAGE, DRAIN_CLEANER_VARIABLES } from '../../../addons/strimzi/drain-cleaner.js';
+import { containerFlags } from './flags.js';
+import { containerVariables, REDACTED, type FieldMap, pick, pickFields, whole } from './fields.js';
 import { electsLeader } from '../../../kubernetes/leader-election.js';
 import { AWS_LOAD_BALANCER_CONTROLLER, AWS_VPC_FLAG } from '../../../kubernetes/pod-templates.js';
 import { sleepSeconds } from '../pre-stop.js';
@@ -33,12 +32,6 @@ const CONTROL_PLANE = /^(?:kube-(?:apiserver|controller-manager|scheduler|proxy)
 const KUBE_VIP_ENV =
   /^(?:(?:cp|bgp|lb|svc)_enable|address|port|config_file|vip_(?:arp|routingtable|wireguard|leaderelection|leaseduration|renewdeadline|retryperiod|address))$/;
 
-function environment(container: Json, allowed: RegExp): Json[] {
-  return recordsOf(container.env)
-    .filter(({ name }) => allowed.test(stringOf(name)) && !isSecretName(stringOf(name)))
-    .map((variable) => pickFields(variable, { name: true, value: true, valueFrom: {} }));
-}
-
 function kubeVipSettings(container: Json): Json {
   // The names of unrecognized variables are kept, so that they are still reported.
   const unrecognized = recordsOf(container.env)
@@ -47,18 +40,7 @@ function kubeVipSettings(container: Json): Json {
   const isManager = [container.command, container.args].flat().includes('manager');
   return {
     args: [...(isManager ? ['manager'] : []), ...containerFlags(container)],
-    env: [...environment(container, KUBE_VIP_ENV), ...unrecognized.map((name) => ({ name, value: REDACTED }))],
-  };
-}
-
-/** The names of Vault's variables show whether it unseals itself. Their values are keys. */
-function vaultSettings(container: Json): Json {
-  const variables = recordsOf(container.env).filter(({ name }) => /^(?:VAULT|BAO)_/.test(stringOf(name)));
-  const configFlags = JSON.stringify(container.args ?? []).match(/-config[= ]/g) ?? [];
-  return {
-    ...(configFlags.length > 1 && { args: configFlags.map(() => `-config=${REDACTED}`) }),
-    ...(JSON.stringify(container.args ?? []).includes('agent') && { args: ['agent'] }),
-    env: variables.map(({ name, value }) => ({ name, value: value === 'shamir' ? value : REDACTED })),
+    env: [...containerVariables(container, KUBE_VIP_ENV), ...unrecognized.map((name) => ({ name, value: REDACTED }))],
   };
 }
 
@@ -66,16 +48,14 @@ function vaultSettings(container: Json): Json {
 function programSettings(container: Json): Json {
   const image = imageOf(stringOf(container.image)).name;
   if (/(?:^|-)kube-vip(?:-iptables)?$/.test(image)) return kubeVipSettings(container);
-  if (/^(?:vault|openbao)/.test(image)) return vaultSettings(container);
-  if (DRAIN_CLEANER_IMAGE.test(image)) return { env: environment(container, DRAIN_CLEANER_VARIABLES) };
-  if (SPEAKER_IMAGE.test(stringOf(container.image)))
-    return { args: [container.args].flat().filter((arg) => IGNORE_EXCLUSION_FLAG.test(stringOf(arg))) };
+  const settings = ADDONS.map(({ containerSettings }) => containerSettings?.(container, image)).find(Boolean);
+  if (settings) return settings;
   if (AWS_LOAD_BALANCER_CONTROLLER.test(stringOf(container.image)))
     return { args: [container.command, container.args].flat().flatMap((arg) => AWS_VPC_FLAG.exec(stringOf(arg))?.[0] ?? []) };
   const isControlPlane = CONTROL_PLANE.test(image) || CONTROL_PLANE.test(stringOf(container.name));
   if (!isControlPlane) return electsLeader(container) ? { args: ['--leader-elect'] } : {};
   if (!(container.command || container.args)) return {};
-  return { command: containerFlags(container), env: environment(container, KUBE_PROXY_ENV) };
+  return { command: containerFlags(container), env: containerVariables(container, KUBE_PROXY_ENV) };
 }
 
 /** Whether arguments or variables of a container are read by premortem. */

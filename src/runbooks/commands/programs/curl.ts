@@ -1,3 +1,4 @@
+import { ADDONS } from '../../../addons/registry.js';
 import { PLATFORM_PROGRAMS } from '../../../generated/platforms/programs.js';
 import { distributionDownload } from '../../../platforms/k3s/installer.js';
 import { baseName } from '../../../source/paths.js';
@@ -9,7 +10,6 @@ import { changesFiles } from './files.js';
 const SENDS_OR_WRITES = /^(?:-[\w#]*[XdFTOoKQ]|--(?:expand-)?(?:quote|request|data|form|upload|output|remote-name|json|config)\b)/;
 
 const QUERY_URLS = PLATFORM_PROGRAMS.flat().flatMap(({ queryUrls = [] }) => queryUrls);
-const ELASTICSEARCH_WAIT = /[?&]wait_for_status=/;
 
 /** A call whose only option with an effect is the file that it downloads to. */
 function download(words: readonly string[], flags: string): Reading {
@@ -22,7 +22,7 @@ function download(words: readonly string[], flags: string): Reading {
 
 export const curl: Program = (words) => {
   const discardsOutput = (index: number): boolean => /^(?:-[sSfkL]*o|--output)$/.test(words[index]!) && words[index + 1] === '/dev/null';
-  const waits = words.some((word) => ELASTICSEARCH_WAIT.test(word));
+  const waits = words.some((word) => ADDONS.some(({ waitingUrl }) => waitingUrl?.test(word)));
   const hasEffect = words.some((word, index) => SENDS_OR_WRITES.test(word) && !discardsOutput(index));
   if (words.some((word) => QUERY_URLS.includes(word))) return READ_ONLY;
   // A push to the Prometheus Pushgateway.

@@ -1,10 +1,11 @@
 import { installationsCheckedBy } from '../../../addons/recovery.js';
+import { fromAddons } from '../../../addons/registry.js';
 import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { Plan } from '../../../model/plan.js';
 import { rewriteActions, simulatedAs } from './rewrite.js';
 
-const CLIENTS = /^(?:kubectl|oc|ceph|vault|bao|curl|kafka-topics(?:\.sh)?)$/;
+const CLIENTS = new Set(['kubectl', 'oc', 'curl', ...fromAddons(({ clients }) => clients)]);
 
 /** Turns commands that wait for the recovery of an add-on into gates. */
 export function withRecoveryGates(plan: Plan, inventory: Inventory): Plan {
@@ -17,7 +18,7 @@ export function withRecoveryGates(plan: Plan, inventory: Inventory): Plan {
     const [check, ...others] = callsOf(step).filter((call) => !isReadOnlyCall(call));
     const onlyChecks =
       !check ||
-      (others.length === 0 && check.effect.kind === 'unknown' && !check.looksDisruptive && !check.manifest && CLIENTS.test(check.program));
+      (others.length === 0 && check.effect.kind === 'unknown' && !check.looksDisruptive && !check.manifest && CLIENTS.has(check.program));
     if (!onlyChecks || installationsCheckedBy(inventory, { command }).length === 0) return undefined;
     return [simulatedAs(step, { action: 'gate', gates: [{ command }, ...step.gates] })];
   });

@@ -1,3 +1,4 @@
+import { ADDON_STEPS } from '../../../generated/addons/steps.js';
 import { PLATFORM_STEPS } from '../../../generated/platforms/steps.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { Plan } from '../../../model/plan.js';
@@ -13,7 +14,6 @@ import { withPowerCommands } from './power.js';
 import { withScriptedReboots } from './reboots.js';
 import { withManifests, withUnsupervisedPods } from './static-pods.js';
 import { withSelectedWorkloads } from './workloads.js';
-import { withKarpenter } from '../../../addons/karpenter/steps.js';
 import { withRecoveryGates } from './recovery.js';
 import { withRolloutTargets } from './rollout-targets.js';
 import { withRollouts } from './rollouts.js';
@@ -27,7 +27,7 @@ const PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
   withDistributions,
   withManifests,
   withUnsupervisedPods,
-  withKarpenter,
+  ...ADDON_STEPS,
   withRecoveryGates,
   withAddonSettings,
   withRemovedNodes,

@@ -1,5 +1,5 @@
 /** The upgrade of a managed cluster. Its provider does the same whether Terraform, a pipeline or a web console starts it. */
-import { mayDriftAfterUpgrade } from '../../../addons/karpenter/steps.js';
+import { PROVISIONERS } from '../../../addons/registry.js';
 import { compareMinors, compareVersions, parseVersion, type Version } from '../../../kubernetes/versions.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
@@ -41,7 +41,8 @@ function targetVersion(session: Session, requests: readonly UpgradeRequest[], at
   return version;
 }
 
-const pooledNodes = ({ nodes }: Inventory): string[] => nodes.filter((node) => !mayDriftAfterUpgrade(node)).map(({ name }) => name);
+const pooledNodes = ({ nodes }: Inventory): string[] =>
+  nodes.filter((node) => !PROVISIONERS.some(({ mayReplaceAfterUpgrade }) => mayReplaceAfterUpgrade(node))).map(({ name }) => name);
 
 function upgradeNodes({ controlPlane }: Inventory, nodes: readonly string[], to: string, at: FileSpan): RunbookStep {
   const upgrade = { action: 'upgrade', component: 'kubelet', to };

@@ -1,3 +1,4 @@
+import { ADDON_COMMANDS } from '../../../../generated/addons/commands.js';
 import { regexWith } from '../../../../model/regex.js';
 import { PLAN_GROUP } from '../../../../platforms/system-upgrade-controller/platform.js';
 import { hasUnknown } from '../../../../source/shell.js';
@@ -26,8 +27,8 @@ export const deleteObjects: Subcommand = {
     const objects = objectsOf(args.operands);
     const nodes = nodesOf(objects, args);
     if (nodes) return { effect: { kind: 'delete-nodes', nodes } };
-    if (/^nodeclaims?(?:\.karpenter\.sh)?$/i.test(objects.kinds.join()))
-      return { ...UNKNOWN, deletesNodeClaims: objects.named.map(({ name }) => name) };
+    const [ofAddon] = ADDON_COMMANDS.flatMap((addon) => addon.delete?.(objects) ?? []);
+    if (ofAddon) return ofAddon;
     const deleted = { objects: { verb: 'delete', namespace: args.value('namespace'), named: objects.named } } as const;
     const mayBeVital = args.has('all', 'all-namespaces') || args.value('namespace') === 'kube-system';
     if (!mayBeVital && objects.kinds.length > 0 && objects.kinds.every((kind) => WITHOUT_PODS.test(kind)))

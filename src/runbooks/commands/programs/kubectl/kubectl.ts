@@ -1,4 +1,5 @@
 /** kubectl and oc. Flags follow `kubectl options` and `kubectl SUBCOMMAND --help` of 1.34. */
+import { ADDON_COMMANDS } from '../../../../generated/addons/commands.js';
 import { CONTROLLER_MANIFEST } from '../../../../platforms/system-upgrade-controller/platform.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
@@ -16,7 +17,6 @@ import {
   tagged,
 } from '../../program.js';
 import { withWaitGates } from '../node-pools.js';
-import { CNPG_COMMANDS, patchedSetting } from '../../../../addons/cloudnative-pg/commands.js';
 import { patchedMachines, pausesRemediation } from '../../../../platforms/cluster-api/patches.js';
 import { deleteObjects } from './delete.js';
 import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
@@ -68,15 +68,11 @@ const patch: Subcommand = {
   read(args) {
     const { operands, value } = args;
     const body = (value('patch') ?? '').replaceAll(/["\s]/g, '');
-    const equivalent = patchAsCommand(body, args) ?? patchedSetting(body, args) ?? patchedMachines(body, args);
+    const ofAddon = ADDON_COMMANDS.map((addon) => addon.patch?.(body, args)).find(Boolean);
+    const equivalent = patchAsCommand(body, args) ?? ofAddon ?? patchedMachines(body, args);
     if (equivalent) return equivalent;
     const sets = (field: RegExp): boolean => field.test(body) && !body.includes('op:remove');
-    const [kind = '', name = ''] = operands.flatMap((operand) => operand.split('/'));
-    if (/^nodepools?(?:\.karpenter\.sh)?$/i.test(kind) && body.includes('template'))
-      return { ...QUICK_CHANGE, drifts: { kind: 'pool', name, patch: value('patch') } };
-    if (/^ec2(?:nodeclass|nc)/i.test(kind) && /SelectorTerms|amiFamily|userData|blockDeviceMappings|kubelet/.test(body))
-      return { ...QUICK_CHANGE, drifts: { kind: 'class', name } };
-    if (/^(?:cj|cronjobs?)\b/.test(kind) && body === '{spec:{suspend:true}}') return INERT;
+    if (/^(?:cj|cronjobs?)\b/.test(operands[0] ?? '') && body === '{spec:{suspend:true}}') return INERT;
     return tagged(
       {
         description: 'patches an object',
@@ -138,7 +134,7 @@ const read = defineProgram({
     'rollout pause': pauseOrResume,
     'rollout resume': pauseOrResume,
     wait,
-    ...CNPG_COMMANDS,
+    ...Object.assign({}, ...ADDON_COMMANDS.map(({ kubectlPlugin }) => kubectlPlugin)),
     annotate,
     patch,
     apply,
