@@ -21,10 +21,10 @@ const SUBJECTS = [
     aliases: 'talosctl talosconfig talhelper tuppr siderolabs eksctl k0sctl k0sproject doctl nodeup rancher ocp upgrade.cattle',
     /** The names that a file may use, and why. */
     exceptions: {
+      'addons/karpenter/karpenter.ts': ['aks', 'a part of the path of an image that Microsoft publishes'],
       'judge/cel/functions.ts': ['kubeadm', 'a component that rules pass to a released function'],
       'kubernetes/versions/fix.ts': ['kubeadm', 'the type of those components'],
       'kubernetes/versions/kubernetes.ts': ['kubeadm', 'the defects of that component'],
-      'kubernetes/versions/addons.ts': ['aks', 'a part of the path of an image that Microsoft publishes'],
       'kubernetes/dependencies/api-endpoints.ts': ['kubeadm', 'an API client in the inventory format, and the id of its entity'],
       'read/hosts/records.ts': ['k3s kubeadm rke2', 'words in the output of the host script, which users have stored'],
       'read/hosts/facts.ts': ['kubeadm', 'the reader of one of those words'],
