@@ -1,5 +1,5 @@
 import type { AcceptedDocument, BaselineDocument } from '../generated/documents.js';
-import type { Finding, Severity } from '../model/finding.js';
+import { type Finding, SEVERITY_RANK } from '../model/finding.js';
 import type { Place } from '../model/place.js';
 import type { Suppressed } from '../model/suppression.js';
 import type { Timeline } from '../model/timeline.js';
@@ -31,9 +31,6 @@ export interface Accepted {
   /** Entries that accept more than was found, with clauses that say how. */
   readonly loose: readonly { readonly index: number; readonly how: readonly string[] }[];
 }
-
-/** Higher is more severe. */
-export const RANK: Readonly<Record<Severity, number>> = { error: 3, warning: 2, info: 1 };
 
 /** Suppresses the findings that a baseline accepts. One whose severity, count or impact has grown is kept, with the difference. */
 export function accept(findings: readonly Named[], baseline: Baseline, timelines: readonly Timeline[]): Accepted {
@@ -115,7 +112,7 @@ export const severityGrowth = (before: AcceptedDocument, now: AcceptedDocument):
 
 /** Clauses for the severity and the count, each included if `differ` holds for its new and old value. */
 const graded = (before: AcceptedDocument, now: AcceptedDocument, differ: (now: number, before: number) => boolean): string[] => [
-  ...(differ(RANK[now.severity], RANK[before.severity]) ? [`${now.severity}, was ${before.severity}`] : []),
+  ...(differ(SEVERITY_RANK[now.severity], SEVERITY_RANK[before.severity]) ? [`${now.severity}, was ${before.severity}`] : []),
   ...(differ(now.count ?? 1, before.count ?? 1) ? [`${plural(now.count ?? 1, 'place')}, were ${before.count ?? 1}`] : []),
 ];
 
@@ -163,7 +160,7 @@ export function pruned(
         ...rest,
         fingerprint: there.fingerprint,
         ...(there.likeness !== undefined && { likeness: there.likeness }),
-        severity: RANK[there.severity] < RANK[entry.severity] ? there.severity : entry.severity,
+        severity: SEVERITY_RANK[there.severity] < SEVERITY_RANK[entry.severity] ? there.severity : entry.severity,
         ...(count > 1 && { count }),
         ...(impact && { impact }),
       },

@@ -1,4 +1,4 @@
-import type { Finding, Severity } from '../model/finding.js';
+import { type Finding, type Severity, SEVERITY_RANK } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import type { Plan } from '../model/plan.js';
 import type { Report } from '../model/report.js';
@@ -8,7 +8,6 @@ import { type InventoryChange, inventoryChanges, planChanges } from './input-cha
 import { type Found, pair } from './pairs.js';
 import { isDisambiguatedName, renamedClusters, renamedPlans, renamedWithin, withRenames } from './renames.js';
 import { growth, impactsOf, outweighed, shrinking, sizeOf } from './size.js';
-import { RANK } from './baseline.js';
 
 /** One side of a comparison. */
 export interface Side {
@@ -229,13 +228,14 @@ const isProlonged = ({ until: old }: Suppression, { until }: Suppression): boole
 /** Findings of a disabled rule are not worth reporting, unless they are predicted outages. */
 const isWorthReporting = ({ finding, suppression }: Found): boolean => suppression?.disabled !== true || finding.rule.startsWith('outage/');
 
-const isLowered = ({ severity, ruled = severity }: Finding): boolean => RANK[severity] < RANK[ruled];
+const isLowered = ({ severity, ruled = severity }: Finding): boolean => SEVERITY_RANK[severity] < SEVERITY_RANK[ruled];
 
 const isLoweredHere = (before: Finding, after: Finding): boolean =>
-  isLowered(after) && !(isLowered(before) && RANK[before.severity] <= RANK[after.severity]);
+  isLowered(after) && !(isLowered(before) && SEVERITY_RANK[before.severity] <= SEVERITY_RANK[after.severity]);
 
 /** A finding's severity before the configuration lowered it. */
-export const originalSeverity = ({ severity, ruled = severity }: Finding): Severity => (RANK[ruled] > RANK[severity] ? ruled : severity);
+export const originalSeverity = ({ severity, ruled = severity }: Finding): Severity =>
+  SEVERITY_RANK[ruled] > SEVERITY_RANK[severity] ? ruled : severity;
 
 const isOutageVersusInfo = (severe: Finding, mild: Finding): boolean =>
   severe.rule.startsWith('outage/') && originalSeverity(severe) !== 'info' && originalSeverity(mild) === 'info';
@@ -244,7 +244,8 @@ const isOutageVersusInfo = (severe: Finding, mild: Finding): boolean =>
 function shiftOf(before: Finding, after: Finding, was: Report, is: Report, suppressedParts: number) {
   const [a, b] = [sizeOf(impactsOf(before, was.timelines)), sizeOf(impactsOf(after, is.timelines))];
   const [were, are] = [originalSeverity(before), originalSeverity(after)];
-  const severityDelta = RANK[are] - RANK[were] || (isLowered(before) ? RANK[after.severity] - RANK[before.severity] : 0);
+  const severityDelta =
+    SEVERITY_RANK[are] - SEVERITY_RANK[were] || (isLowered(before) ? SEVERITY_RANK[after.severity] - SEVERITY_RANK[before.severity] : 0);
   const grade = are === were ? `${after.severity}, was ${before.severity}` : `${are}, was ${were}`;
   const count = (after.count ?? 1) + suppressedParts;
   const places = after.rule === 'input/unknown' ? 0 : count - (before.count ?? 1);

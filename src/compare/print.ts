@@ -1,4 +1,4 @@
-import type { Finding } from '../model/finding.js';
+import { type Finding, SEVERITY_RANK } from '../model/finding.js';
 import { firstOf } from '../model/list.js';
 import type { MergeEffect } from '../model/merge.js';
 import type { Report } from '../model/report.js';
@@ -11,7 +11,6 @@ import type { Acceptance, Difference } from './difference.js';
 import { mergeLines, mergeSections } from './merge-summary.js';
 import { describeAcceptance, sentence } from './sentence.js';
 import { acceptedOf, isKnown, verdict } from './verdict.js';
-import { RANK } from './baseline.js';
 
 /** The data needed to print one side of a comparison. */
 export interface ShownSide {
@@ -138,7 +137,7 @@ function rows({ fresh, gone, worse, better, open, lost, ...rest }: Difference, {
   const row = (word: string, one: Finding, { sources }: ShownSide, more = '') => {
     const { file, line, column } = sources.locate(one.evidence[0].place);
     const text = `${word.padEnd(6)} ${file}:${line}:${column}: ${one.severity} ${one.message}${more} [${one.rule}]`;
-    return { text, order: -RANK[one.severity] };
+    return { text, order: -SEVERITY_RANK[one.severity] };
   };
   const ordered = (all: readonly ReturnType<typeof row>[]) => all.toSorted((a, b) => a.order - b.order).map(({ text }) => text);
   const all = [

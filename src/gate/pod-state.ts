@@ -1,7 +1,7 @@
 import { type Json, recordOf, recordsOf, stringOf } from '../model/values.js';
 import type { LabelMap } from '../kubernetes/selector.js';
 import type { Place } from '../model/place.js';
-import { TERMINAL_PHASES } from '../read/join/requested.js';
+import { TERMINAL_PHASES } from '../model/inventory.js';
 import type { NodeState } from './node-state.js';
 import type { ListedObject } from './state.js';
 import { isStaticPod, type Owner, podOwnerOf } from '../read/kubectl/owner.js';

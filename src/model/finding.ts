@@ -28,9 +28,10 @@ export interface Fix {
 }
 
 /** From the least grave on. */
-const GRAVITY: Readonly<Record<Severity, number>> = { info: 0, warning: 1, error: 2 };
+/** Higher is more severe. */
+export const SEVERITY_RANK: Readonly<Record<Severity, number>> = { info: 1, warning: 2, error: 3 };
 
-export const isMoreSevere = (one: Severity, other: Severity): boolean => GRAVITY[one] > GRAVITY[other];
+export const isMoreSevere = (one: Severity, other: Severity): boolean => SEVERITY_RANK[one] > SEVERITY_RANK[other];
 
 /** Whether a finding counts by itself, as for the exit status: it is no cause, or more severe than all that it causes. */
 export const isCountedSeparately = ({ severity, causeOf = [] }: Finding, findings: readonly Finding[]): boolean =>

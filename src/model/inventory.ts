@@ -211,3 +211,6 @@ export function isDns(workload: Workload, dns: Dns): boolean {
   const own = new Set(dns.pods?.map((pod) => pod.name));
   return workload.pods?.some((pod) => own.has(pod.name)) ?? false;
 }
+
+/** The scheduler does not count pods in these phases (kubernetes `pkg/scheduler/scheduler.go`, NewInformerFactory). */
+export const TERMINAL_PHASES: ReadonlySet<string> = new Set(['Succeeded', 'Failed']);

@@ -134,3 +134,9 @@ export function timeAmbiguity({ local }: LocalTime, zone: string): AmbiguousTime
     instead: written,
   };
 }
+
+/** Whether a text is an existing date, such as `2026-11-24`. */
+export function isDate(text: string): boolean {
+  const day = /^\d{4}-\d{2}-\d{2}$/.test(text) ? new Date(`${text}T00:00:00Z`) : undefined;
+  return day !== undefined && !Number.isNaN(day.getTime()) && day.toISOString().startsWith(text);
+}

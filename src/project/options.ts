@@ -1,4 +1,5 @@
 import type { Severity } from '../model/finding.js';
+import { isDate } from '../model/time-zone.js';
 import type { RenderOptions } from './gitops/tools.js';
 import { CommandError, quoted } from './errors.js';
 
@@ -43,12 +44,6 @@ export interface RunOptions extends LintOptions {
   readonly shard?: { readonly index: number; readonly of: number } | undefined;
   /** Measure the time that each rule takes. */
   readonly stats?: boolean | undefined;
-}
-
-/** Whether a text is an existing date, such as `2026-11-24`. */
-export function isDate(text: string): boolean {
-  const day = /^\d{4}-\d{2}-\d{2}$/.test(text) ? new Date(`${text}T00:00:00Z`) : undefined;
-  return day !== undefined && !Number.isNaN(day.getTime()) && day.toISOString().startsWith(text);
 }
 
 export const isSeed = (value: number): boolean => Number.isInteger(value) && value >= 0 && value <= 0xffff_ffff;

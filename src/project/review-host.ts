@@ -14,7 +14,7 @@ import { parseInput } from '../read/parse.js';
 import { explain } from '../report/rules/explain.js';
 import { fingerprintsOf } from '../report/fingerprint.js';
 import { pretty } from '../report/formats/pretty.js';
-import type { ToolInfo } from '../report/reporter.js';
+import { PLAIN_DISPLAY, type ToolInfo } from '../report/reporter.js';
 import { isFormat, reporters } from '../report/reporters.js';
 import type { ReviewHost, Files, FixOffer, ProgressListener } from '../review/host.js';
 import type { Document, Subject } from '../review/subject.js';
@@ -45,7 +45,6 @@ import { runbookText, withIncludes } from '../runbooks/open.js';
 
 /** From this many pairs of plan and cluster, they are judged on all cores. */
 const FLEET = 4;
-const PLAIN = { colour: false, unicode: false, columns: 100 };
 
 export interface ProjectReviewHost extends ReviewHost {
   /** The texts that were read, by file. */
@@ -105,7 +104,7 @@ export function openReviewHost(
       },
       explain: (id) => {
         const rule = about.rule(id);
-        return rule && 'severity' in rule ? explain(rule as Parameters<typeof explain>[0], PLAIN) : undefined;
+        return rule && 'severity' in rule ? explain(rule as Parameters<typeof explain>[0], PLAIN_DISPLAY) : undefined;
       },
       ...(search && { search }),
     };
@@ -203,7 +202,7 @@ export function openReviewHost(
     copy: output.copy,
     print: async ({ report, sources }, format) => {
       const print = isFormat(format) ? await reporters[format]() : pretty;
-      return print(report, sources, PLAIN, await withHtmlAssets(about, format));
+      return print(report, sources, PLAIN_DISPLAY, await withHtmlAssets(about, format));
     },
   };
 }

@@ -70,3 +70,6 @@ export type Reporter = (report: Report, sources: Sources, look: DisplayOptions) 
 
 /** One that also carries the tool's version and what its rules mean. */
 export type FullReporter = (report: Report, sources: Sources, look: DisplayOptions, about: ToolInfo) => string;
+
+/** For text that does not go to a terminal. */
+export const PLAIN_DISPLAY: DisplayOptions = { colour: false, unicode: false, columns: 100 };

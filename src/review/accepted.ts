@@ -1,3 +1,4 @@
+import { SEVERITY_RANK } from '../model/finding.js';
 import { memoize } from '../model/memoize.js';
 import type { Suppressed } from '../model/suppression.js';
 import { applyEdits, type EditFailure, editFailure } from '../repair/edit.js';
@@ -18,10 +19,11 @@ const SOON = 14;
 export const acceptedOf = memoize(({ report, today }: Subject): readonly Accepted[] =>
   report.suppressed
     .map((one): Accepted => ({ ...one, left: one.suppression.until === undefined ? undefined : days(today, one.suppression.until) }))
-    .toSorted((a, b) => (a.left ?? Infinity) - (b.left ?? Infinity) || RANK[a.finding.severity] - RANK[b.finding.severity]),
+    .toSorted(
+      (a, b) => (a.left ?? Infinity) - (b.left ?? Infinity) || SEVERITY_RANK[b.finding.severity] - SEVERITY_RANK[a.finding.severity],
+    ),
 );
 
-const RANK = { error: 0, warning: 1, info: 2 } as const;
 const days = (from: string, to: string): number =>
   Math.round((Date.parse(`${to}T00:00:00Z`) - Date.parse(`${from}T00:00:00Z`)) / 86_400_000);
 

@@ -1,4 +1,4 @@
-import type { Finding } from '../model/finding.js';
+import { type Finding, SEVERITY_RANK } from '../model/finding.js';
 import { memoize } from '../model/memoize.js';
 import type { Listing } from './state.js';
 import type { Subject } from './subject.js';
@@ -8,8 +8,6 @@ export interface Item {
   readonly index: number;
   readonly depth: 0 | 1;
 }
-
-const RANK = { error: 3, warning: 2, info: 1 } as const;
 
 /** The sorted and filtered findings of one plan. Cached for each subject and listing. */
 export function itemsOf(subject: Subject, { order, query, least }: Listing, timeline?: number): readonly Item[] {
@@ -39,7 +37,7 @@ function compute(subject: Subject, { order, query, least }: Listing, timeline: n
     .filter((word) => word !== '');
   const passes = (index: number): boolean =>
     isAbout(findings[index]!) &&
-    RANK[findings[index]!.severity] >= RANK[least] &&
+    SEVERITY_RANK[findings[index]!.severity] >= SEVERITY_RANK[least] &&
     words.every((word) => haystacks(subject)[index]!.includes(word));
   const all = [...findings.keys()].filter(passes);
   if (order === 'severity') return nested(findings, all);

@@ -6,7 +6,7 @@ import { plural } from '../../report/text/phrases.js';
 import { firstOf } from '../../model/list.js';
 import { isNative } from '../../read/native/kind.js';
 import { mayUseAsInventory } from '../../read/inventory-files.js';
-import { holdsFacts } from '../../read/documents.js';
+import { holdsFacts, isPlan } from '../../read/documents.js';
 import { suppressionsOf } from '../../read/suppressions.js';
 import { relativeToCwd, type Settings } from '../config/settings.js';
 import { removedDrills, isUserFile } from '../discovery/drills.js';
@@ -48,7 +48,6 @@ export function missingInputLookup({ parsed, inventories }: Analysis): Side['lac
   };
 }
 
-const isPlan = (document: unknown): boolean => isNative(document, 'ChangePlan') || isNative(document, 'Drill');
 const nameOf = (document: unknown): unknown => (document as { metadata?: { name?: unknown } | null }).metadata?.name;
 
 /** The location of the error about a plan without an inventory. */

@@ -2,7 +2,7 @@ import { compareFindings, summarize, orderFindings } from '../../judge/findings/
 import type { Report } from '../../model/report.js';
 import { isNeverHidden, suppress } from './suppress.js';
 import { accept, type Accepted, type Baseline, entryPlace } from '../../compare/baseline.js';
-import type { Finding } from '../../model/finding.js';
+import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
 import { list } from '../../model/list.js';
 import { samePlace } from '../../model/place.js';
 import { matches, type Suppressed, type Suppression } from '../../model/suppression.js';
@@ -161,8 +161,6 @@ export const isLocked = (settings: Settings, rule: string): boolean => lockOf(se
 
 const lockOf = ({ locked }: Settings, rule: string) => locked.find(({ value }) => matches(value.rule, rule))?.place;
 
-const RANK = { error: 3, warning: 2, info: 1 } as const;
-
 /** The severity from the nearest configuration, a rule's own before its area's. Only the locking configuration can lower a locked rule. */
 export function configuredSeverity(
   { rule, severity }: Pick<Finding, 'rule' | 'severity'>,
@@ -172,7 +170,8 @@ export function configuredSeverity(
   const locks = locked.filter(({ value }) => matches(value.rule, rule));
   const matching = entries.filter(({ value }) => matches(value.rule, rule));
   const allowed = matching.filter(
-    ({ value, place }) => RANK[value.severity] >= RANK[severity] || locks.every((lock) => lock.value.builtOn.has(place.file)),
+    ({ value, place }) =>
+      SEVERITY_RANK[value.severity] >= SEVERITY_RANK[severity] || locks.every((lock) => lock.value.builtOn.has(place.file)),
   );
   const winner = allowed.findLast(({ value, place }) => value.rule === rule && place.file === allowed.at(-1)!.place.file) ?? allowed.at(-1);
   return winner?.value.severity ?? severity;

@@ -1,4 +1,4 @@
-import type { Finding, Severity } from '../../model/finding.js';
+import { type Finding, type Severity, SEVERITY_RANK } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
 import { opaquePlaces, opaqueSteps } from '../../report/sections/unknowns.js';
@@ -23,9 +23,8 @@ export interface Touched {
   readonly place: (place: Place) => boolean;
 }
 
-const RANK: Readonly<Record<Severity, number>> = { error: 3, warning: 2, info: 1 };
-
-export const isAtLeast = (severity: Severity, limit: FailOn): boolean => limit !== 'never' && RANK[severity] >= RANK[limit];
+export const isAtLeast = (severity: Severity, limit: FailOn): boolean =>
+  limit !== 'never' && SEVERITY_RANK[severity] >= SEVERITY_RANK[limit];
 
 const STRICT: Readonly<Record<FailOn, number>> = { info: 3, warning: 2, error: 1, never: 0 };
 

@@ -1,12 +1,9 @@
-import type { Node } from '../../model/inventory.js';
+import { type Node, TERMINAL_PHASES } from '../../model/inventory.js';
 import { amountsOf, resourcesOf } from '../../kubernetes/quantity.js';
 import { memoize } from '../../model/memoize.js';
 import type { ListedPod } from '../fragment.js';
 import { TABLE_FORMAT } from '../tables/tables.js';
 import type { Cluster } from './facts.js';
-
-/** The scheduler does not count pods in these phases (kubernetes `pkg/scheduler/scheduler.go`, NewInformerFactory). */
-export const TERMINAL_PHASES: ReadonlySet<string> = new Set(['Succeeded', 'Failed']);
 
 /** Adds the summed pod requests to each node, given a list of all pods. Every node runs some, so a node without any is left unknown. */
 export function withRequested(nodes: readonly Node[], { fragments }: Cluster): readonly Node[] {

@@ -1,7 +1,6 @@
 import { findByLabels } from '../../kubernetes/label-index.js';
-import type { Pod, Service, Workload } from '../../model/inventory.js';
 import { type Cluster, listed } from './facts.js';
-import { TERMINAL_PHASES } from './requested.js';
+import { TERMINAL_PHASES, type Pod, type Service, type Workload } from '../../model/inventory.js';
 
 /**
  * Gives a Service the pods that it selects, if no endpoints are listed and no pod template has those labels. Operators set such labels at

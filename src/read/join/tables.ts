@@ -1,4 +1,3 @@
-import type { Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { isSystemNamespace } from '../../platforms/detect.js';
@@ -6,7 +5,7 @@ import type { Fragment, ListedBudget, ListedPod } from '../fragment.js';
 import { matchesLabelSelector } from '../../kubernetes/selector.js';
 import { TABLE_FORMAT } from '../tables/tables.js';
 import { evidence, type Remarks } from './remarks.js';
-import { TERMINAL_PHASES } from './requested.js';
+import { TERMINAL_PHASES, type Workload } from '../../model/inventory.js';
 
 type Named = Pick<Workload, 'namespace' | 'name' | 'kind'>;
 const keyOf = ({ namespace, kind, name }: Named): string => `${namespace}/${kind ?? ''}/${name}`;

@@ -2,14 +2,13 @@ import { withNamespaceLabels } from './namespaces.js';
 import { findByLabels } from '../../kubernetes/label-index.js';
 import { matchesLabelSelector } from '../../kubernetes/selector.js';
 import { hasNoScale, isRelative } from '../../kubernetes/disruption-budget.js';
-import type { Budget, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { ListedBudget, ListedPod } from '../fragment.js';
 import { mergeSources, type InputSource, type Subject } from '../merge.js';
 import { type Cluster, listed } from './facts.js';
 import { evidence } from './remarks.js';
-import { TERMINAL_PHASES } from './requested.js';
+import { TERMINAL_PHASES, type Budget, type Workload } from '../../model/inventory.js';
 import { withBoundVolumes } from './volumes.js';
 
 const keyOf = (namespace: string | undefined, kind: string | undefined, name: string): string => `${namespace ?? ''}/${kind ?? ''}/${name}`;

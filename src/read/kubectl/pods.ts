@@ -8,7 +8,7 @@ import { isStaticPod, podOwnerOf } from './owner.js';
 import { readControlPlanePod } from './static-pods.js';
 import { readKubeVip } from '../../balancers/kube-vip/kube-vip.js';
 import { entityId } from '../../kubernetes/dependencies/entity.js';
-import { TERMINAL_PHASES } from '../join/requested.js';
+import { TERMINAL_PHASES } from '../../model/inventory.js';
 import { POD_SPEC } from './allow-lists/pod-spec.js';
 import type { Kind } from './kind.js';
 import { whole } from './allow-lists/fields.js';

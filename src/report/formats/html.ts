@@ -26,12 +26,11 @@ import type { Line } from '../text/paint.js';
 import { type Places, placesAlone, placesOf, type Shown } from '../findings/places.js';
 import { withReadableNames } from '../findings/readable-names.js';
 import { cacheLocations } from '../cached-sources.js';
-import type { ToolInfo, FullReporter, DisplayOptions, Sources } from '../reporter.js';
+import { type FullReporter, PLAIN_DISPLAY, type Sources, type ToolInfo } from '../reporter.js';
 import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { overallOf, verdictOf } from '../sections/verdict.js';
 import { markup } from '../text/xml.js';
 
-const PLAIN: DisplayOptions = { colour: false, unicode: false, columns: 100 };
 /** The width of source excerpts on a phone screen. page.css shows either these or the wide ones. */
 const NARROW = 44;
 
@@ -53,7 +52,7 @@ export const html: FullReporter = (original, given, _look, about) => {
     ...(one ? [] : contents(groups, report)),
     '<main>',
     ...groups.map((group, i) => section(group, report, one === undefined ? idOf(i) : undefined, names, shown, sources)),
-    ...preformatted('Missing data', missingFacts(report, PLAIN.columns)),
+    ...preformatted('Missing data', missingFacts(report, PLAIN_DISPLAY.columns)),
     '</main>',
     `<footer>premortem ${said(about.version)}${suppressed > 0 ? `; ${suppressed} suppressed` : ''}</footer>`,
   ];
@@ -129,23 +128,23 @@ function section(
           ? details(finding, explainEntry({ finding, outage }, timeline), placesOf(outage, timeline, shown, sources), names, sources)
           : details(finding, explainEntry({ finding }, timeline), placesAlone(finding, sources), names, sources),
       ),
-    ...preformatted('Unconfirmed guesses', guessSection(group, sources, PLAIN.columns)),
+    ...preformatted('Unconfirmed guesses', guessSection(group, sources, PLAIN_DISPLAY.columns)),
     ...(timeline ? helping(timeline) : []),
     ...(timeline
       ? preformatted('Checks before steps, and unknown facts', [
-          ...gates(timeline, PLAIN.columns, true),
-          ...unknownsSection(timeline, unknown, sources, PLAIN.columns),
+          ...gates(timeline, PLAIN_DISPLAY.columns, true),
+          ...unknownsSection(timeline, unknown, sources, PLAIN_DISPLAY.columns),
         ])
       : []),
     ...(timeline
-      ? preformatted('How the plan and the cluster were interpreted', header(timeline, report.believed, PLAIN.columns, true))
+      ? preformatted('How the plan and the cluster were interpreted', header(timeline, report.believed, PLAIN_DISPLAY.columns, true))
       : []),
     ...(timeline === undefined && report.timelines.length === 0
       ? preformatted(
           'How the input was interpreted',
           inferredFactLines(
             report.believed.flatMap(({ beliefs }) => beliefs.map(({ text }) => text)),
-            PLAIN.columns,
+            PLAIN_DISPLAY.columns,
           ),
         )
       : []),
@@ -162,7 +161,7 @@ function details(
   sources: Sources,
 ): string {
   const { severity, rule } = finding;
-  const lines = (columns: number, more: string) => (spots.length === 0 ? [] : [pre(frame(spots, sources, PLAIN, columns), more)]);
+  const lines = (columns: number, more: string) => (spots.length === 0 ? [] : [pre(frame(spots, sources, PLAIN_DISPLAY, columns), more)]);
   return [
     `<details class="${severity}" id="${names.get(finding)}"${severity === 'info' ? '' : ' open'}><summary><span class="severity ${severity}">${severity}</span> ${said(headline)} <code>${said(rule)}</code></summary>`,
     ...(sure === undefined ? [] : [`<p>${said(sure)}</p>`]),
@@ -170,7 +169,7 @@ function details(
     ...(why.length === 0 ? [] : [`<p>Why:</p><ol>${why.map((cause) => `<li>${said(cause)}</li>`).join('')}</ol>`]),
     ...simulated.map((fix) => `<p>${said(fix)}</p>`),
     ...fixes.map((fix) => `<p>Fix: ${said(fix)}</p>`),
-    ...lines(PLAIN.columns, ' class="in-wide"'),
+    ...lines(PLAIN_DISPLAY.columns, ' class="in-wide"'),
     ...lines(NARROW, ' class="in-narrow" hidden'),
     ...besides.map((words) => `<p>${said(words)}</p>`),
     '</details>',

@@ -1,4 +1,4 @@
-import type { Finding } from '../../model/finding.js';
+import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
 import { fitToLimit, type Piece } from '../text/size-limit.js';
@@ -26,7 +26,7 @@ import { type Line, paint } from '../text/paint.js';
 import { type Places, placesAlone, placesOf, type Shown } from '../findings/places.js';
 import { withReadableNames } from '../findings/readable-names.js';
 import { cacheLocations } from '../cached-sources.js';
-import type { FullReporter, DisplayOptions, Sources } from '../reporter.js';
+import { type FullReporter, PLAIN_DISPLAY, type Sources } from '../reporter.js';
 import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { blockerTexts, omittedPods, podRows, singleDrain } from '../sections/step-pods.js';
 import { overallOf, type Verdict, verdictOf } from '../sections/verdict.js';
@@ -41,7 +41,6 @@ const BLOCK = 8000;
 const MAX_PODS = 30;
 /** Marks the comment, so that a later run can replace it. */
 const MARK = '<!-- premortem -->';
-const PLAIN: DisplayOptions = { colour: false, unicode: false, columns: 100 };
 
 /**
  * A pull-request comment in GitHub's Markdown: verdict, timeline, collapsed findings and mitigations. It is cut to the size limit, with a
@@ -56,7 +55,7 @@ export const markdown: FullReporter = (original, given, _look, about) => {
   const pieces: Piece[] = [
     { rank: 0, full: `${MARK}\n${title(one ? verdictOf(one, report) : overallOf(groups, report), one?.timeline)}` },
     ...groups.flatMap((group) => piecesOf(group, report, groups.length > 1, shown, sources)),
-    ...block(missingFacts(report, PLAIN.columns), 4, 'Missing data'),
+    ...block(missingFacts(report, PLAIN_DISPLAY.columns), 4, 'Missing data'),
   ];
   const { suppressed } = report.summary;
   const end = `<sub>premortem ${inlineHtml(about.version, 40)}${suppressed > 0 ? `; ${suppressed} suppressed` : ''}</sub>`;
@@ -93,7 +92,7 @@ function piecesOf(group: Group, report: Report, several: boolean, shown: Shown, 
           : finding(one, explainEntry({ finding: one }, timeline), placesAlone(one, sources), sources),
       ),
   ];
-  const guesses = guessSection(group, sources, PLAIN.columns);
+  const guesses = guessSection(group, sources, PLAIN_DISPLAY.columns);
   const heading =
     several && timeline
       ? [`### ${inline(text(header(timeline, [], Infinity, false))[0]!, HEADLINE)}\n\n${inline(`${verdict.words}${verdict.more}`, NOTE)}`]
@@ -101,7 +100,7 @@ function piecesOf(group: Group, report: Report, several: boolean, shown: Shown, 
   return [
     ...heading.map((full): Piece => ({ rank: verdict.grade === 'bold' ? 2 : 0, full })),
     ...(timeline && timeline.impacts.length > 0
-      ? [{ rank: 1, full: fenced(paint(chart(timeline, PLAIN.columns, false), false), BLOCK) }]
+      ? [{ rank: 1, full: fenced(paint(chart(timeline, PLAIN_DISPLAY.columns, false), false), BLOCK) }]
       : []),
     ...findings,
     ...(timeline ? drainedPods(timeline) : []),
@@ -109,13 +108,13 @@ function piecesOf(group: Group, report: Report, several: boolean, shown: Shown, 
     ...(timeline ? help(timeline) : []),
     ...(timeline
       ? block(
-          [...gates(timeline, PLAIN.columns, true), ...unknownsSection(timeline, unknown, sources, PLAIN.columns)],
+          [...gates(timeline, PLAIN_DISPLAY.columns, true), ...unknownsSection(timeline, unknown, sources, PLAIN_DISPLAY.columns)],
           3,
           'Checks before steps, and unknown facts',
         )
       : []),
     ...(timeline
-      ? block(header(timeline, report.believed, PLAIN.columns, true), 4, 'How the plan and the cluster were interpreted')
+      ? block(header(timeline, report.believed, PLAIN_DISPLAY.columns, true), 4, 'How the plan and the cluster were interpreted')
       : loose(report)),
   ];
 }
@@ -126,17 +125,15 @@ const loose = ({ timelines, believed }: Report): Piece[] =>
     : block(
         inferredFactLines(
           believed.flatMap(({ beliefs }) => beliefs.map((one) => one.text)),
-          PLAIN.columns,
+          PLAIN_DISPLAY.columns,
         ),
         4,
         'How the input was interpreted',
       );
 
-const RANK = { error: 1, warning: 2, info: 3 } as const;
-
 /** A finding folded: its headline to be seen, below it how sure it is, its places with their lines, what to do. */
 function finding({ severity, rule }: Finding, said: Explanation, { spots, besides }: Places, sources: Sources): Piece {
-  const lines = paint(frame(spots, sources, PLAIN, PLAIN.columns), false);
+  const lines = paint(frame(spots, sources, PLAIN_DISPLAY, PLAIN_DISPLAY.columns), false);
   const below = [
     ...(said.sure === undefined ? [] : [inline(said.sure, NOTE)]),
     ...(said.notes.length === 0 ? [] : [said.notes.map((note) => `- ${inline(note, NOTE)}`).join('\n')]),
@@ -147,7 +144,7 @@ function finding({ severity, rule }: Finding, said: Explanation, { spots, beside
     ...besides.map((words) => inline(words, NOTE)),
   ];
   return {
-    rank: RANK[severity],
+    rank: 4 - SEVERITY_RANK[severity],
     full: `<details>\n<summary><b>${severity}</b>: ${inlineHtml(said.headline, HEADLINE)} <code>${inlineHtml(rule, 80)}</code></summary>\n\n${below.join('\n\n')}\n\n</details>`,
     short: `- **${severity}**: ${inline(said.headline, HEADLINE)} (${inline(rule, 80)})`,
   };

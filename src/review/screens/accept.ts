@@ -1,4 +1,5 @@
 import { list } from '../../model/list.js';
+import { isDate } from '../../model/time-zone.js';
 import { plural } from '../../report/text/phrases.js';
 import { acceptanceChanges, acceptanceOf, describeAlong, lockOf, type Terms } from '../acceptance.js';
 import { isText, shortened } from '../key.js';
@@ -59,13 +60,8 @@ export function press(state: State, screen: AcceptScreen, key: string): Next | u
 /** The validation error of the form, if any. */
 export function wrongWith({ values: { reason, until } }: AcceptScreen): { readonly field: number; readonly text: string } | undefined {
   if (reason.trim() === '') return { field: 0, text: 'a reason is needed: a suppression without one is reported as a finding' };
-  if (until.trim() !== '' && !isDay(until.trim())) return { field: 3, text: 'the expiry must be a date such as 2027-01-31' };
+  if (until.trim() !== '' && !isDate(until.trim())) return { field: 3, text: 'the expiry must be a date such as 2027-01-31' };
   return undefined;
-}
-
-function isDay(text: string): boolean {
-  const day = /^\d{4}-\d{2}-\d{2}$/.test(text) ? new Date(`${text}T00:00:00Z`) : undefined;
-  return day !== undefined && !Number.isNaN(day.getTime()) && day.toISOString().startsWith(text);
 }
 
 function finished(state: State, screen: AcceptScreen): Next {

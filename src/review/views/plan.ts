@@ -1,5 +1,5 @@
 import { memoize } from '../../model/memoize.js';
-import type { Severity } from '../../model/finding.js';
+import { isMoreSevere, type Severity } from '../../model/finding.js';
 import type { Timeline, TimelineStep } from '../../model/timeline.js';
 import type { Report } from '../../model/report.js';
 import { present } from '../../report/text/escape.js';
@@ -32,7 +32,6 @@ export function lineOfStep({ sources }: Subject, timeline: Timeline, index: numb
 }
 
 const SIGN: Readonly<Record<Severity, string>> = { error: 'E', warning: 'W', info: 'i' };
-const RANK: Readonly<Record<Severity, number>> = { error: 0, warning: 1, info: 2 };
 
 /** The highest severity of the findings at each line. */
 const signsOf = memoize(({ report, sources }: Subject) => {
@@ -41,7 +40,7 @@ const signsOf = memoize(({ report, sources }: Subject) => {
     const { file, line: row } = sources.locate(evidence[0].place);
     const key = `${row} ${file}`;
     const there = signs.get(key);
-    if (there === undefined || RANK[severity] < RANK[there]) signs.set(key, severity);
+    if (there === undefined || isMoreSevere(severity, there)) signs.set(key, severity);
   }
   return signs;
 });

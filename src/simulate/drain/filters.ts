@@ -1,6 +1,6 @@
 import { matchesSelectorString } from '../../kubernetes/selector.js';
 import { memoize } from '../../model/memoize.js';
-import { type Inventory, type Pod, type Workload } from '../../model/inventory.js';
+import { type Inventory, type Pod, TERMINAL_PHASES, type Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { Batch } from '../plan/batches.js';
 import type { SelectedPod } from '../workload/pod-set.js';
@@ -37,7 +37,7 @@ export function drainRefusals(
     const hasEmptyDir = facts.volumes?.some(({ type }) => type === 'emptyDir') ?? false;
     if (!hasEmptyDir && facts.kind !== 'Pod') continue;
     // Finished pods need no flag.
-    if (seen.has(facts.key) || FINISHED.has(pod.inventoryEntry?.phase ?? '')) continue;
+    if (seen.has(facts.key) || TERMINAL_PHASES.has(pod.inventoryEntry?.phase ?? '')) continue;
     seen.add(facts.key);
 
     if (hasEmptyDir && flags.deleteEmptydirData !== true && flags.deleteLocalData !== true)
@@ -62,8 +62,6 @@ export function drainRefusals(
   return found;
 }
 
-const FINISHED: ReadonlySet<string> = new Set(['Succeeded', 'Failed']);
-
 const nameOf = ({ namespace, name }: Workload): string => (namespace === undefined ? name : `${namespace}/${name}`);
 
 /** A DaemonSet whose pods are not listed runs on every node. */
@@ -76,5 +74,5 @@ const daemonSetsOf = memoize((workloads: readonly Workload[]): Workload[] => wor
 
 const nodesOfUnfinished = memoize(
   (pods: readonly Pod[]): ReadonlySet<string | undefined> =>
-    new Set(pods.filter(({ phase }) => !FINISHED.has(phase ?? '')).map(({ node }) => node)),
+    new Set(pods.filter(({ phase }) => !TERMINAL_PHASES.has(phase ?? '')).map(({ node }) => node)),
 );

@@ -2,7 +2,7 @@ import { type FieldMap, pickFields } from '../../../read/kubectl/allow-lists/fie
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 import { METADATA_WITH_WRITERS } from '../../../read/kubectl/allow-lists/metadata.js';
 import { hasProgramSettings } from '../../../read/kubectl/allow-lists/pod-spec.js';
-import { TERMINAL_PHASES } from '../../../read/join/requested.js';
+import { TERMINAL_PHASES } from '../../../model/inventory.js';
 import { STORED_MENTIONS } from '../../../read/kubectl/references/mentions.js';
 import { isHistory } from '../../../read/kubectl/references/workload-state.js';
 import { RESOURCES } from '../../../collect/resources.js';
