@@ -49,6 +49,16 @@ export interface RenderContext {
   readonly isExcluded?: (file: string) => boolean;
 }
 
+/** The records of a deployment before it is rendered. */
+export const emptyRecords = (): Pick<RenderContext, 'used' | 'gaps' | 'charts'> => ({ used: new Set(), gaps: [], charts: [] });
+
+/** A deployment after rendering. `owner` is as in `DesiredObject.owners`. */
+export interface Rendering {
+  readonly owner: string;
+  readonly target: string;
+  readonly context: RenderContext;
+}
+
 export function skip({ gaps }: RenderContext, place: Place, reason: string, content: unknown, inputs: readonly string[] = []): [] {
   gaps.push({ place, reason, content, inputs, kind: 'skipped' });
   return [];
