@@ -7,7 +7,7 @@ import { textAt, valueAt } from '../model/values.js';
 import { isApplicationSet, renderApplicationSet } from './render/application-set.js';
 import { destinationOf, isApplication, renderApplication } from './render/argo.js';
 import { BuildSources } from './render/build-sources.js';
-import { type Gap, type RenderContext, type StagedBuild, startOf } from './render/context.js';
+import { emptyRecords, type Gap, type RenderContext, type Rendering, type StagedBuild, startOf } from './render/context.js';
 import type { DeployedObject, Deployer } from './delivery.js';
 import { fieldsOf } from './fields.js';
 import { isFluxKustomization, renderFluxKustomization } from './render/flux.js';
@@ -60,6 +60,8 @@ export class Deployments {
   /** The deployments that wait for `resume`, by a digest of all that their result depends on. */
   readonly postponed = new Map<string, Postponed>();
   readonly gaps: OwnedGap[] = [];
+  /** The deployments that were not postponed. */
+  readonly renderings: Rendering[] = [];
   readonly used = new Set<string>();
   /** Those of `used` that were read by a deployment which is not postponed. */
   readonly rendered = new Set<string>();
@@ -130,9 +132,7 @@ export class Deployments {
       tree: this.tree,
       tools: this.tools,
       kubernetesVersion: this.versionOf(target),
-      used: new Set(),
-      gaps: [],
-      charts: [],
+      ...emptyRecords(),
       unapplied: parent ? fieldsOf(kindOf(parent), apiGroupOf(parent), parent.value.spec).filter(({ use }) => use === undefined) : [],
       find: (kind, name) => this.find(host, kind, name),
       postpones: () => false,
@@ -187,6 +187,7 @@ export class Deployments {
 
   private complete(task: Task, context: RenderContext, objects: readonly DesiredObject[]): void {
     const deployer = this.register(task, context, 'complete', objects.length === 0);
+    this.renderings.push({ owner: task.owner, target: task.target, context });
     for (const file of context.used) this.rendered.add(file);
     for (const object of objects) this.add(object, deployer, task);
     const files = [...context.used, task.place.file, ...(task.parent?.inputs ?? [])];

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { firstOf } from '../model/list.js';
 import { type DesiredObject } from './desired/object.js';
-import { rejection } from './desired/rejections.js';
+import { refusalOf } from './validation/admission.js';
 import { groupBy, uniqueBy } from '../model/group-by.js';
 import { isEqual } from '../model/equal.js';
 import { hasUnresolvedVariables } from './desired/variables.js';
@@ -88,7 +88,7 @@ function whyNotJudged(cluster: ClusterChange, key: string, object: DesiredObject
   if (cluster.ambiguous.includes(key)) return `${key} is declared more than once, and only one changed declaration was applied`;
   if (hasUnresolvedVariables(object)) return 'a variable has no known value';
   if (isDeployer(object) || isFluxSource(object)) return externalChange(cluster.base.get(key), cluster.head.get(key));
-  return rejection(object) ? undefined : whyUnjudged(cluster, key);
+  return refusalOf(cluster, 'head', key) ? undefined : whyUnjudged(cluster, key);
 }
 
 const NAMED = 10;

@@ -6,7 +6,7 @@ import { identified } from '../../model/wording.js';
 import { changedFields, fieldNames } from '../desired/changed-fields.js';
 import { changedImmutableField, type ImmutableField } from '../desired/immutable-fields.js';
 import { type DesiredObject, isWorkload } from '../desired/object.js';
-import { mistakeOf } from '../desired/rejections.js';
+import { refusalOf } from '../validation/admission.js';
 import { listAt, numberAt, textAt, valueAt } from '../../model/values.js';
 import { problem } from '../../read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
@@ -23,12 +23,12 @@ export function updateOutcome(cluster: ClusterChange, key: string): Outcome & { 
     effect: { action, object: shortName(key), details },
     findings: [],
   });
-  const mistake = mistakeOf(now);
-  if (mistake) return plain('reject', mistake[1]);
+  const mistake = refusalOf(cluster, 'head', key);
+  if (mistake) return plain('reject', mistake);
   if (!old) return observedObjects(cluster).has(key) ? plain('update', 'it exists already and is now managed here') : plain('create');
   if (now.delivery.update === 'never') return plain('skip', 'changed, but its deployer does not update it');
   // An object that was refused before may not exist.
-  const immutable = mistakeOf(old) ? undefined : changedImmutableField(old, now, observedObjects(cluster).get(key));
+  const immutable = refusalOf(cluster, 'base', key) ? undefined : changedImmutableField(old, now, observedObjects(cluster).get(key));
   if (immutable) return now.delivery.update === 'recreate' ? recreation(cluster, key, immutable) : refusal(cluster, key, immutable);
   const changes = describeChanges(old, now);
   const restart = restartOf(cluster, key, false);
