@@ -71,7 +71,7 @@ export function desiredState(
       withOverlays(
         {
           ...inputs,
-          problems: [...inputs.problems, ...(derived?.problems ?? []), ...rendering.filter(({ severity }) => severity === 'error')],
+          problems: [...inputs.problems, ...(derived?.problems ?? []), ...rendering.filter(({ rule }) => rule.startsWith('input/'))],
         },
         states,
       ),
@@ -80,7 +80,7 @@ export function desiredState(
     findings: (rules) => [
       ...states.flatMap(({ findings }) => findings(rules)),
       ...(derived?.findings(rules) ?? []),
-      ...rendering.filter(({ severity }) => severity !== 'error'),
+      ...rendering.filter(({ rule }) => !rule.startsWith('input/')),
     ],
     isComplete: deployments.postponed.size === 0,
     files,
