@@ -3,7 +3,7 @@ import type { ReleaseValues } from '../desired/chart-values.js';
 import type { DesiredObject } from '../desired/object.js';
 import type { Json } from '../../model/values.js';
 import type { InstalledChart } from '../delivery.js';
-import type { Tools } from './tools.js';
+import type { RemoteChart, Tools } from './tools.js';
 import type { Tree } from '../tree.js';
 
 /** A part of a deployment that was not rendered. */
@@ -62,12 +62,6 @@ export interface Rendering {
 export function skip({ gaps }: RenderContext, place: Place, reason: string, content: unknown, inputs: readonly string[] = []): [] {
   gaps.push({ place, reason, content, inputs, kind: 'skipped' });
   return [];
-}
-
-export interface RemoteChart {
-  readonly name: string;
-  readonly repository: string | undefined;
-  readonly version: string | undefined;
 }
 
 /** An argument of `helm --set` or of one of its variants. */

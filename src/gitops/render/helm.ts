@@ -3,15 +3,17 @@ import { isUnderstoodValue, objectsFromValues } from '../desired/chart-values.js
 import { type DesiredObject, generatedPlace, objectsIn, withDefaultNamespace } from '../desired/object.js';
 import { changedValues, mergeValues } from '../desired/values.js';
 import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
-import { type Release, type RemoteChart, type RenderContext, skip } from './context.js';
-import { integerFlags, readValues, withParameters } from './helm-values.js';
+import { type Release, type RenderContext, skip } from './context.js';
+import { MAX_DEPTH, runHelm } from './helm-run.js';
+import { readValues, withParameters } from './helm-values.js';
 import { resolveReference } from './kustomize-stage.js';
-import { RenderError, type StagedFiles } from './tools.js';
+import { type RemoteChart, RenderError, type StagedFiles } from './tools.js';
 import { joinPath } from '../tree.js';
 
 interface ChartCopy {
   readonly files: StagedFiles;
-  readonly downloads: string[][];
+  /** The charts to download, by the folder that they go to. */
+  readonly downloads: Map<string, RemoteChart>;
   /** Objects of dependencies that are not available, derived from their values. */
   readonly derived: DesiredObject[];
   /** The files in `crds` folders. */
@@ -27,16 +29,23 @@ export function renderRelease(context: RenderContext, given: Release): DesiredOb
   const source = typeof chart === 'string' ? { chart, version: undefined } : { chart: chart.name, version: chart.version };
   context.charts.push({ name, namespace, values, ...source });
   if (typeof chart !== 'string' && !canDownload(context, chart)) return deriveFromValues(context, chart, release);
-  const copy: ChartCopy = { files: new Map([['values.json', JSON.stringify(values)]]), downloads: [], derived: [], crds: [], readable: [] };
+  const copy: ChartCopy = {
+    files: new Map([['values.json', JSON.stringify(values)]]),
+    downloads: new Map(),
+    derived: [],
+    crds: [],
+    readable: [],
+  };
   if (typeof chart === 'string') copyChart(context, { ...release, chart }, 'chart', copy);
+  else copy.downloads.set('chart', chart);
   const inputs = [...release.inputs, ...context.used, ...copy.readable];
   const paths = [...copy.files.keys()];
-  const hasTemplates = typeof chart !== 'string' || copy.downloads.length > 0 || paths.some((file) => /\/templates\/|\.tgz$/.test(file));
+  const hasTemplates = copy.downloads.size > 0 || paths.some((file) => /\/templates\/|\.tgz$/.test(file));
   if (hasTemplates && !paths.some((file) => file.endsWith('.tgz'))) {
     const texts = [...[...copy.files.values()].map(String), JSON.stringify([name, namespace, context.gaps])];
     if (context.postpones({ paths, texts, names: undefined })) return [];
   }
-  const rendered = hasTemplates ? withoutHooks(context, release, runHelm(context, release, copy)) : [];
+  const rendered = hasTemplates ? withoutHooks(context, release, runHelm(context, release, copy.files, copy.downloads)) : [];
   // Helm installs these as they are, and never deletes them: https://helm.sh/docs/chart_best_practices/custom_resource_definitions/
   const crds = (release.skipsCrds ? [] : copy.crds).flatMap((file) => objectsIn(context.tree.parsed(file)));
   return [
@@ -53,42 +62,6 @@ function withoutHooks({ gaps }: RenderContext, { place }: Release, objects: read
   return objects.filter((value) => hookOf(value) === undefined);
 }
 
-/**
- * `helm template` lists API versions without their kinds, so a chart that asks for a kind would fall back to a removed version.
- * These are the replacements in https://kubernetes.io/docs/reference/using-api/deprecation-guide/ that charts ask for.
- */
-const SERVED_KINDS = [
-  'policy/v1/PodDisruptionBudget',
-  'autoscaling/v2/HorizontalPodAutoscaler',
-  'batch/v1/CronJob',
-  'networking.k8s.io/v1/Ingress',
-  'networking.k8s.io/v1/IngressClass',
-  'networking.k8s.io/v1/NetworkPolicy',
-  'apps/v1/Deployment',
-  'apps/v1/DaemonSet',
-  'apps/v1/StatefulSet',
-  'admissionregistration.k8s.io/v1/MutatingWebhookConfiguration',
-  'admissionregistration.k8s.io/v1/ValidatingWebhookConfiguration',
-  'scheduling.k8s.io/v1/PriorityClass',
-  'storage.k8s.io/v1/CSIDriver',
-];
-
-function runHelm(context: RenderContext, release: Release, { files, downloads }: ChartCopy): readonly Json[] {
-  const { chart, name, namespace, place, apiVersions = [], parameters = [] } = release;
-  const helm = context.tools.find('helm');
-  if (helm === undefined) {
-    context.gaps.push({ place, kind: 'incomplete', reason: 'helm is not installed', content: [...files.values()].map(String) });
-    return [];
-  }
-  const source = typeof chart === 'string' ? { flags: [], reference: './chart' } : chartArguments(chart);
-  const version = /\d+\.\d+(?:\.\d+)?/.exec(release.kubernetesVersion ?? context.kubernetesVersion ?? '')?.[0];
-  // Schema validation would follow `$ref` to URLs and to local files.
-  const flags = ['--values=values.json', '--skip-schema-validation', `--namespace=${namespace}`, ...source.flags];
-  flags.push(`--api-versions=${[...SERVED_KINDS, ...apiVersions].join(',')}`, ...integerFlags(parameters));
-  if (version !== undefined) flags.push(`--kube-version=${version}`);
-  return context.tools.render(helm, [...downloads, ['template', ...flags, '--', name, source.reference]], files);
-}
-
 const objectOf = (value: Json, { place, inputs, namespace }: Release): DesiredObject =>
   withDefaultNamespace({ value, place: generatedPlace(place, value), inputs, owners: [] }, namespace);
 
@@ -97,12 +70,6 @@ const isDownloadable = ({ name, repository = '' }: RemoteChart): boolean =>
 
 const canDownload = ({ tools }: RenderContext, chart: RemoteChart): boolean =>
   tools.allowRemote && isDownloadable(chart) && tools.find('helm') !== undefined;
-
-function chartArguments({ name, repository = '', version }: RemoteChart): { readonly flags: string[]; readonly reference: string } {
-  const flags = version === undefined ? [] : [`--version=${version}`];
-  if (repository.startsWith('oci://')) return { flags, reference: `${repository.replace(/\/$/, '')}/${name}` };
-  return { flags: [...flags, `--repo=${repository}`], reference: name };
-}
 
 function deriveFromValues(context: RenderContext, chart: RemoteChart, release: Release): DesiredObject[] {
   const values = objectsFromValues(posix.basename(chart.name), release);
@@ -119,9 +86,6 @@ function deriveFromValues(context: RenderContext, chart: RemoteChart, release: R
   );
   return values.map((value) => ({ ...objectOf(value, release), partial: true }));
 }
-
-/** Deeper nesting of local dependencies is taken for a cycle. */
-const MAX_DEPTH = 8;
 
 function copyChart(context: RenderContext, release: Release & { readonly chart: string }, target: string, copy: ChartCopy): void {
   const { tree, used } = context;
@@ -166,9 +130,7 @@ function copyChart(context: RenderContext, release: Release & { readonly chart: 
         copy,
       );
     } else if (canDownload(context, chart)) {
-      const { flags, reference } = chartArguments(chart);
-      copy.files.set(`${target}/charts/.keep`, '');
-      copy.downloads.push(['pull', ...flags, `--destination=${target}/charts`, '--', reference]);
+      copy.downloads.set(`${target}/charts/remote-${index}`, chart);
     } else {
       copy.derived.push(...deriveFromValues(context, chart, own));
       return false;

@@ -121,7 +121,7 @@ function runKustomize(context: RenderContext, build: Build): DesiredObject[] {
   const texts = [...[...stage.files.values()].map(String), JSON.stringify([context.gaps, stage.generated])];
   if (context.postpones({ paths: [...stage.files.keys()], texts, names })) return [];
   // Like Flux, allow files outside a kustomization's own folder. Staging has confined every path to the repository.
-  const values = context.tools.render(tool[0], [[tool[1], 'entry', '--load-restrictor=LoadRestrictionsNone']], stage.files);
+  const values = context.tools.render(tool[0], [tool[1], 'entry', '--load-restrictor=LoadRestrictionsNone'], stage.files);
   for (const file of stage.resources) declared.set(stagedName(stage, file), plainObjects(context.tree.parsed(file)));
   const inputs = [...context.used].filter((file) => !stage.resources.has(file));
   // Any patch may be meant for a part that was left out.

@@ -1,17 +1,50 @@
 import type { Json } from '../../model/values.js';
 
 /** The repository's content cannot be rendered, or must not be. */
-export class RenderError extends Error {}
+export class RenderError extends Error {
+  /** All that the program wrote to standard error. It may quote values, so it is never printed. */
+  readonly output: string;
+
+  constructor(message: string, output = '') {
+    super(message);
+    this.output = output;
+  }
+}
 
 export type StagedFiles = Map<string, string | Uint8Array>;
+
+const decoder = new TextDecoder();
+
+/** The content of a staged file as text. Empty if there is no such file. */
+export const textOf = (content: string | Uint8Array = ''): string => (typeof content === 'string' ? content : decoder.decode(content));
+
+export interface RemoteChart {
+  readonly name: string;
+  readonly repository: string | undefined;
+  readonly version: string | undefined;
+}
 
 /** Runs kustomize and helm. */
 export interface Tools {
   readonly allowRemote: boolean;
   /** The path of an installed program. */
   find(name: string): string | undefined;
-  /** The objects that the last command prints. Identical input is rendered once. Throws a RenderError. */
-  render(program: string, commands: readonly (readonly string[])[], files: StagedFiles): readonly Json[];
+  /** The objects that a program prints. Identical input is rendered once. Throws a RenderError. */
+  render(program: string, args: readonly string[], files: StagedFiles): readonly Json[];
+  /** The archive of a chart in an HTTP(S) or OCI repository, from the cache if it is there. Throws a RenderError. */
+  download(helm: string, chart: RemoteChart): Uint8Array;
+  /** The files of a chart archive, by their path in the chart. Throws a RenderError. */
+  unpack(archive: Uint8Array): StagedFiles;
   /** Removes temporary files. Results stay cached. */
   close(): void;
+}
+
+/** The result of a render, or undefined if it fails. */
+export function unlessFailing<T>(render: () => T): T | undefined {
+  try {
+    return render();
+  } catch (error) {
+    if (error instanceof RenderError) return undefined;
+    throw error;
+  }
 }

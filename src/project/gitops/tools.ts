@@ -8,8 +8,12 @@ import { objectsIn } from '../../gitops/desired/object.js';
 import type { Json } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type TemporaryFolder, temporaryFolder } from '../changes/temporary-folder.js';
-import { RenderError, type StagedFiles, type Tools } from '../../gitops/render/tools.js';
+import { type RemoteChart, RenderError, type StagedFiles, type Tools } from '../../gitops/render/tools.js';
 import { asYaml11 } from '../../gitops/render/yaml-1-1.js';
+import { memoize } from '../../model/memoize.js';
+import { unpackChart } from './chart-archive.js';
+import { ChartCache, type HelmSession } from './chart-cache.js';
+import { HelmCredentials } from './helm-credentials.js';
 
 export interface RenderOptions {
   /** Let kustomize and helm download remote bases and charts. */
@@ -32,6 +36,8 @@ export class InstalledTools implements Tools {
   private folder: TemporaryFolder | undefined;
   private readonly programs = new Map<string, string | undefined>();
   private readonly results = new Map<string, readonly Json[] | RenderError>();
+  private readonly archives = new Map<string, Uint8Array | RenderError>();
+  private charts: ChartCache | undefined;
 
   constructor({ allowRemote = false, renderTimeout = DEFAULT_TIMEOUT }: RenderOptions) {
     this.allowRemote = allowRemote;
@@ -53,31 +59,30 @@ export class InstalledTools implements Tools {
     this.folder = undefined;
   }
 
-  render(program: string, commands: readonly (readonly string[])[], files: StagedFiles): readonly Json[] {
-    const hash = createHash('sha256').update(JSON.stringify([program, commands]));
+  render(program: string, args: readonly string[], files: StagedFiles): readonly Json[] {
+    const hash = createHash('sha256').update(JSON.stringify([program, args]));
     for (const [name, content] of files) hash.update(`\0${name}\0${content.length}\0`).update(content);
-    const result = cached(this.results, hash.digest('hex'), () => this.renderInCopy(program, commands, files));
-    if (result instanceof RenderError) throw result;
-    return result;
+    return once(this.results, hash.digest('hex'), () => this.inCopy(files, (folder) => objectsOf(this.run(program, args, folder))));
   }
 
-  private renderInCopy(program: string, commands: readonly (readonly string[])[], files: StagedFiles): readonly Json[] | RenderError {
-    this.folder ??= temporaryFolder('premortem-render-');
-    const folder = mkdtempSync(join(this.folder.path, 'run-'));
+  download(helm: string, chart: RemoteChart): Uint8Array {
+    const session: HelmSession = (files, use) => this.inCopy(files, (folder) => use((args) => this.run(helm, args, folder), folder));
+    this.charts ??= new ChartCache(new HelmCredentials(helm, this.timeout), session, () => this.scratch());
+    const { charts } = this;
+    return once(this.archives, JSON.stringify([chart.repository, chart.name, chart.version]), () => charts.archiveOf(chart));
+  }
+
+  readonly unpack = memoize(unpackChart);
+
+  private scratch(): string {
+    return (this.folder ??= temporaryFolder('premortem-render-')).path;
+  }
+
+  private inCopy<T>(files: StagedFiles, use: (folder: string) => T): T {
+    const folder = mkdtempSync(join(this.scratch(), 'run-'));
     try {
-      for (const [name, content] of files) {
-        mkdirSync(dirname(join(folder, name)), { recursive: true });
-        writeFileSync(join(folder, name), content);
-      }
-      const output = commands.map((args) => this.run(program, args, folder)).at(-1)!;
-      if (!/^kind:|"kind"|[{,] *kind:/m.test(output)) return [];
-      const { documents, complete, problems, source } = parseYaml('output', output);
-      if (!complete) return new RenderError(`the output is not valid YAML: ${problems[0]?.message}`);
-      const read = documents.map((document, index) => asYaml11(document, `/${index}`, source));
-      return objectsIn({ file: 'output', documents: read }).map(({ value }) => value);
-    } catch (error) {
-      if (error instanceof RenderError) return error;
-      throw error;
+      for (const [name, content] of files) writeCopy(folder, name, content);
+      return use(folder);
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }
@@ -96,7 +101,8 @@ export class InstalledTools implements Tools {
     const message = stderr.slice(Math.max(0, stderr.search(/^error:/im))).replace(/^error: |Use --debug.*/gim, '');
     // kustomize wraps the cause in one prefix for each level of nesting.
     const cause = message.split(/(?:recursed accumulation of path '[^']*'|accumulating resources): /).at(-1)!;
-    throw new RenderError(cause.replaceAll(`${cwd}/repository/`, '').replaceAll(cwd, '.').replace(/\s+/g, ' ').trim().slice(0, 400));
+    const relative = cause.replaceAll(`${cwd}/repository/`, '').replaceAll(cwd, '.');
+    throw new RenderError(relative.replace(/\s+/g, ' ').trim().slice(0, 400), stderr);
   }
 
   private environment(folder: string): NodeJS.ProcessEnv {
@@ -115,4 +121,36 @@ export class InstalledTools implements Tools {
       KUBECONFIG: join(home, 'none'),
     };
   }
+}
+
+/** Computes a result once, and repeats its failure too. */
+function once<T>(results: Map<string, T | RenderError>, key: string, compute: () => T): T {
+  const result = cached(results, key, () => {
+    try {
+      return compute();
+    } catch (error) {
+      if (error instanceof RenderError) return error;
+      throw error;
+    }
+  });
+  if (result instanceof RenderError) throw result;
+  return result;
+}
+
+/** An archive can have names that no file system takes, or the same name for a file and a folder. */
+function writeCopy(folder: string, name: string, content: string | Uint8Array): void {
+  try {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  } catch (error) {
+    throw new RenderError(`${name} cannot be copied: ${(error as NodeJS.ErrnoException).code}`);
+  }
+}
+
+function objectsOf(output: string): Json[] {
+  if (!/^kind:|"kind"|[{,] *kind:/m.test(output)) return [];
+  const { documents, complete, problems, source } = parseYaml('output', output);
+  if (!complete) throw new RenderError(`the output is not valid YAML: ${problems[0]?.message}`);
+  const read = documents.map((document, index) => asYaml11(document, `/${index}`, source));
+  return objectsIn({ file: 'output', documents: read }).map(({ value }) => value);
 }

@@ -1,0 +1,127 @@
+/** Downloads charts with helm, and keeps them and the indexes of their repositories across runs. */
+import { hash, randomUUID } from 'node:crypto';
+import { accessSync, constants, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { isAbsolute, join } from 'node:path';
+import { type RemoteChart, RenderError, type StagedFiles, unlessFailing } from '../../gitops/render/tools.js';
+import { recordsOf, textAt } from '../../model/values.js';
+import { parseYaml } from '../../source/yaml/parse.js';
+import { unpackChart } from './chart-archive.js';
+import type { HelmCredentials } from './helm-credentials.js';
+
+type Helm = (args: readonly string[]) => string;
+/** Provides helm in a temporary folder with these files. */
+export type HelmSession = <T>(files: StagedFiles, use: (helm: Helm, folder: string) => T) => T;
+
+/** How long an index or a resolved version range is used, in milliseconds. The project's own limit. */
+const MAX_AGE = 60 * 60 * 1000;
+const EXACT_VERSION = /^v?\d+\.\d+\.\d+(?:-[\w.-]+)?(?:\+[\w.-]+)?$/;
+
+/** Infinite if the file is missing, or is dated in the future by more than the clocks of a file system can differ. */
+function ageOf(file: string): number {
+  const age = Date.now() - (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? -Infinity);
+  return age < -MAX_AGE ? Infinity : age;
+}
+
+/** Undefined if it cannot be written. A relative XDG_CACHE_HOME is invalid, and would lie in the pull request. */
+function cacheFolder(): string | undefined {
+  try {
+    const configured = process.env['XDG_CACHE_HOME'] ?? '';
+    const folder = join(isAbsolute(configured) ? configured : join(homedir(), '.cache'), 'premortem');
+    if (!isAbsolute(folder)) return undefined;
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    accessSync(folder, constants.W_OK);
+    return folder;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The cache may be shared by concurrent runs. One that is full only costs another download. */
+function store(file: string, content: Uint8Array | string): void {
+  try {
+    const partial = `${file}.${randomUUID()}`;
+    writeFileSync(partial, content);
+    renameSync(partial, file);
+  } catch {}
+}
+
+/** An entry lies in a folder that is named by the digest of its repository's URL, and nothing that a server sends chooses a name. */
+export class ChartCache {
+  private readonly credentials: HelmCredentials;
+  private readonly session: HelmSession;
+  private readonly root: () => string;
+  /** The folders whose index this run has downloaded. */
+  private readonly updated = new Set<string>();
+
+  /** `scratch` is used if there is no cache folder. */
+  constructor(credentials: HelmCredentials, session: HelmSession, scratch: () => string) {
+    const folder = cacheFolder();
+    this.credentials = credentials;
+    this.session = session;
+    this.root = () => folder ?? scratch();
+  }
+
+  /** Throws a RenderError. */
+  archiveOf({ name, repository = '', version = '' }: RemoteChart): Uint8Array {
+    const url = repository.replace(/\/+$/, '');
+    const folder = join(this.root(), 'charts', hash('sha256', url));
+    mkdirSync(folder, { recursive: true });
+    const entry = (key: string, maxAge: number, pull: () => Uint8Array): Uint8Array => {
+      const file = join(folder, `${hash('sha256', JSON.stringify([name, key]))}.tgz`);
+      const known = ageOf(file) < maxAge ? readFileSync(file) : undefined;
+      if (known && isChart(known)) return known;
+      const archive = pull();
+      if (!isChart(archive)) throw new RenderError(`${name} is not a chart archive`);
+      store(file, archive);
+      return archive;
+    };
+    const maxAge = EXACT_VERSION.test(version) ? Infinity : MAX_AGE;
+    if (url.startsWith('oci://')) return entry(version, maxAge, () => this.pullFromRegistry(`${url}/${name}`, version));
+    const exact = (wanted: string): Uint8Array =>
+      entry(wanted, Infinity, () => this.withIndex(url, folder, Infinity, (helm, cwd) => pull(helm, cwd, `${ALIAS}/${name}`, wanted)));
+    if (maxAge === Infinity) return exact(version);
+    return entry(version, MAX_AGE, () => exact(this.withIndex(url, folder, MAX_AGE, (helm) => newestVersion(helm, name, version))));
+  }
+
+  private pullFromRegistry(reference: string, version: string): Uint8Array {
+    const files: StagedFiles = new Map([['registry.json', JSON.stringify(this.credentials.ofRegistry(reference.split('/')[2]!))]]);
+    return this.session(files, (helm, cwd) => pull((args) => helm(['--registry-config=registry.json', ...args]), cwd, reference, version));
+  }
+
+  /** Uses the cached index, and downloads it if it is too old or does not lead to the chart. */
+  private withIndex<T>(url: string, folder: string, maxAge: number, use: (helm: Helm, cwd: string) => T): T {
+    const repositories = [{ ...this.credentials.ofRepository(url), name: ALIAS }];
+    return this.session(new Map([['repositories.yaml', JSON.stringify({ repositories })]]), (run, cwd) => {
+      const helm: Helm = (args) => run(['--repository-config=repositories.yaml', `--repository-cache=${folder}`, ...args]);
+      if (this.updated.has(folder)) return use(helm, cwd);
+      const result = ageOf(join(folder, `${ALIAS}-index.yaml`)) < maxAge ? unlessFailing(() => use(helm, cwd)) : undefined;
+      if (result !== undefined) return result;
+      helm(['repo', 'update', ALIAS]);
+      this.updated.add(folder);
+      return use(helm, cwd);
+    });
+  }
+}
+
+/** The name of the only repository that a run of helm knows. */
+const ALIAS = 'repository';
+
+const isChart = (archive: Uint8Array): boolean => unlessFailing(() => unpackChart(archive).has('Chart.yaml')) === true;
+
+function pull(helm: Helm, cwd: string, reference: string, version: string): Uint8Array {
+  const destination = join(cwd, 'pulled');
+  mkdirSync(destination, { recursive: true });
+  helm(['pull', `--version=${version}`, '--destination=pulled', '--', reference]);
+  const [file] = readdirSync(destination);
+  if (file === undefined) throw new RenderError(`helm pull saved nothing for ${reference}`);
+  return readFileSync(join(destination, file));
+}
+
+function newestVersion(helm: Helm, name: string, range: string): string {
+  const output = helm(['search', 'repo', `--version=${range}`, '--output=json', '--', `${ALIAS}/${name}`]);
+  const found = recordsOf(parseYaml('output', output).documents[0]).find((chart) => chart.name === `${ALIAS}/${name}`);
+  const version = textAt(found, 'version');
+  if (version === undefined) throw new RenderError(`the repository has no chart ${name}${range && ` that matches ${range}`}`);
+  return version;
+}
