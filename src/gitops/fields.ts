@@ -40,10 +40,11 @@ const FIELDS: Readonly<Record<string, FieldTable>> = {
   },
   HelmRelease: {
     applied: `chartRef releaseName targetNamespace values valuesFrom commonMetadata upgrade.force
-      ${below('install', 'createNamespace crds skipCRDs')} ${below('chart.spec', 'chart version valuesFiles ignoreMissingValuesFiles')}`,
+      ${below('install', 'createNamespace crds skipCRDs')} ${below(HELM_ACTIONS, 'disableSchemaValidation')}
+      ${below('chart.spec', 'chart version valuesFiles ignoreMissingValuesFiles')}`,
     irrelevant: `interval timeout maxHistory persistentClient driftDetection test rollback waitStrategy healthCheckExprs chart.metadata
       chart.spec.interval install.replace upgrade.cleanupOnFail ${below('uninstall', 'timeout disableHooks keepHistory disableWait')}
-      ${below(HELM_ACTIONS, 'timeout strategy remediation disableWait disableWaitForJobs disableOpenAPIValidation disableSchemaValidation')}`,
+      ${below(HELM_ACTIONS, 'timeout strategy remediation disableWait disableWaitForJobs disableOpenAPIValidation')}`,
     external: `suspend dependsOn kubeConfig serviceAccountName storageNamespace uninstall.deletionPropagation postRenderStrategy
       upgrade.crds upgrade.chartNameChangeStrategy
       ${below('chart.spec', 'sourceRef reconcileStrategy verify')} ${below(HELM_ACTIONS, 'disableHooks disableTakeOwnership serverSideApply')}`,
@@ -52,10 +53,10 @@ const FIELDS: Readonly<Record<string, FieldTable>> = {
     applied: `destination syncPolicy.automated ${below(ARGO_SOURCES, 'path chart ref plugin')}
       ${below(below(ARGO_SOURCES, 'directory'), 'recurse include exclude')}
       ${below(below(ARGO_SOURCES, 'helm'), 'valueFiles ignoreMissingValueFiles values valuesObject parameters fileParameters releaseName')}
-      ${below(below(ARGO_SOURCES, 'helm'), 'namespace kubeVersion apiVersions skipCrds')}
+      ${below(below(ARGO_SOURCES, 'helm'), 'namespace kubeVersion apiVersions skipCrds skipSchemaValidation')}
       ${below(below(ARGO_SOURCES, 'kustomize'), 'namespace namePrefix nameSuffix images replicas patches components ignoreMissingComponents')}
       ${below(below(ARGO_SOURCES, 'kustomize'), 'commonLabels commonAnnotations labelWithoutSelector labelIncludeTemplates')}`,
-    irrelevant: `info revisionHistoryLimit syncPolicy.retry ${below(ARGO_SOURCES, 'name helm.skipTests helm.skipSchemaValidation')}`,
+    irrelevant: `info revisionHistoryLimit syncPolicy.retry ${below(ARGO_SOURCES, 'name helm.skipTests')}`,
     external: `project ignoreDifferences ${below('syncPolicy', 'syncOptions managedNamespaceMetadata')}
       ${below('sourceHydrator', 'syncSource hydrateTo')}
       ${below(ARGO_SOURCES, 'repoURL targetRevision tagPrefix helm.version helm.passCredentials kustomize.version')}

@@ -2,8 +2,9 @@
 import { groupBy } from '../model/group-by.js';
 import { regex } from '../model/regex.js';
 import { fromPlatforms } from '../platforms/names.js';
-import { type DesiredObject, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from './desired/object.js';
+import { type DesiredObject, isKind, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from './desired/object.js';
 import { isEqual } from '../model/equal.js';
+import { textAt } from '../model/values.js';
 import { BuildSources } from './render/build-sources.js';
 import { type Deployments, isDeployer } from './deploy.js';
 import { type Relation, relationsOf } from './object-relations.js';
@@ -33,6 +34,7 @@ export function renderReached(base: Deployments, head: Deployments, simulated: S
         return relatedBuilds(base, head, target, searches.get(target)!, simulated(target));
       }),
     );
+    for (const signature of inChangedProjects(base, head)) related.add(signature);
     if (related.size === 0) return;
     head.resume(related);
   }
@@ -42,6 +44,17 @@ function renderDiffering(side: Deployments, other: Deployments): boolean {
   const differing = [...side.postponed.keys()].filter((signature) => !other.postponed.has(signature));
   side.resume(differing);
   return differing.length > 0;
+}
+
+/** The limits of an AppProject apply to the objects of its Applications, in whatever cluster they are. */
+function inChangedProjects(base: Deployments, head: Deployments): string[] {
+  const [before, after] = [base, head].map(({ targets }) =>
+    [...targets.values()].flatMap((objects) => objects.filter((object) => isKind(object, 'argoproj.io', 'AppProject'))),
+  ) as [DesiredObject[], DesiredObject[]];
+  const names = new Set([...missingFrom(after, before), ...missingFrom(before, after)].map(nameOf));
+  return [...head.postponed].flatMap(([signature, { parent }]) =>
+    names.has(textAt(parent?.value, 'spec.project') ?? '') ? [signature] : [],
+  );
 }
 
 interface Search {

@@ -5,15 +5,46 @@ import { problem } from '../read/explain/problem.js';
 import { isDocument } from '../source/file-names.js';
 import type { RepositoryChange } from './change.js';
 import type { OwnedGap } from './deploy.js';
+import { shortName } from './merge/sides.js';
+import { embeddedSyntaxFindings } from './overrides/embedded-documents.js';
+import { overrideFindings } from './overrides/findings.js';
+import type { Refusal, Rendering } from './render/context.js';
 import { differingGaps } from './unjudged.js';
 
-/** Errors for deployments that the change breaks, and warnings for those that it touches and that cannot be rendered for other reasons. */
+/**
+ * What rendering the head shows: errors for deployments that the change breaks, warnings for those that it touches and that cannot be
+ * rendered for other reasons, and the faults in their values and overrides. It runs kustomize and helm again.
+ */
 export function renderFindings(change: RepositoryChange): Finding[] {
   const { base, head } = change;
-  if (base === head) return unique(head.deployments.gaps.map((gap) => notRendered(gap, gap.kind === 'skipped' ? 'info' : 'warning')));
-  const gaps = differingGaps(head.deployments.gaps, base.deployments.gaps).filter(({ kind }) => kind !== 'skipped');
-  const findings = gaps.flatMap((gap) => (isBrokenByChange(change, gap) ? errorsOf(change, gap) : [notRendered(gap, 'warning')]));
-  return unique(findings);
+  const { gaps: all, renderings } = head.deployments;
+  if (base === head)
+    return unique([...all.map((gap) => notRendered(gap, gap.kind === 'skipped' ? 'info' : 'warning')), ...refusedValues(renderings, [])]);
+  const gaps = differingGaps(all, base.deployments.gaps).filter(({ kind }) => kind !== 'skipped');
+  const failures = gaps.flatMap((gap) => (isBrokenByChange(change, gap) ? errorsOf(change, gap) : [notRendered(gap, 'warning')]));
+  const errors = [...failures, ...refusedValues(renderings, base.deployments.renderings)];
+  const places = new Set(errors.map(({ evidence }) => JSON.stringify(evidence[0].place)));
+  const warnings = [...overrideFindings(change), ...embeddedSyntaxFindings(change)];
+  return unique([...errors, ...warnings.filter(({ evidence }) => !places.has(JSON.stringify(evidence[0].place)))]);
+}
+
+/** A refusal that the base had too is not caused by the change. */
+function refusedValues(renderings: readonly Rendering[], earlier: readonly Rendering[]): Finding[] {
+  const keyOf = ({ target, owner }: Rendering, { path, problem }: Refusal): string => JSON.stringify([target, owner, path, problem]);
+  const known = new Set(earlier.flatMap((rendering) => rendering.context.refusals.map((refusal) => keyOf(rendering, refusal))));
+  return renderings.flatMap((rendering) =>
+    rendering.context.refusals
+      .filter((refusal) => !known.has(keyOf(rendering, refusal)))
+      .map(({ chart, path, problem: cause, place }) => {
+        const text = `the values schema of chart ${chart} refuses ${path || 'the values'} in ${shortName(rendering.owner)}: ${cause}`;
+        return problem(
+          'manifest/values-refused',
+          place,
+          identified(text, 'gitops/refused-value', rendering.owner, path),
+          'Helm refuses this',
+        );
+      }),
+  );
 }
 
 const unique = (findings: readonly Finding[]): Finding[] => uniqueBy(findings, JSON.stringify);

@@ -51,6 +51,8 @@ export function releaseOf(context: RenderContext, application: DesiredObject, so
     parameters,
     hasUnknownValues,
     skipsCrds: helm.skipCrds === true,
+    skipsSchema: helm.skipSchemaValidation === true,
+    patches: application.inputs,
     kubernetesVersion: textAt(helm, 'kubeVersion'),
     apiVersions: textsAt(helm, 'apiVersions'),
     place: application.place,

@@ -1,7 +1,7 @@
 /** Argo CD Applications. */
 import { posix } from 'node:path';
 import { type DesiredObject, isKind, nameOf, withDefaultNamespace } from '../desired/object.js';
-import { mergeValues, pick } from '../desired/values.js';
+import { mergeValues, omit, pick } from '../desired/values.js';
 import { isRecord, type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { matchesGlob } from '../../source/paths.js';
 import { releaseOf } from './argo-helm.js';
@@ -10,7 +10,7 @@ import { fieldsOf } from '../fields.js';
 import { renderRelease } from './helm.js';
 import { readValues } from './helm-values.js';
 import { componentsAt, renderResources } from './kustomize.js';
-import { RenderError } from './tools.js';
+import { RenderError, unlessFailing } from './tools.js';
 import { joinPath } from '../tree.js';
 
 export const isApplication = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'Application');
@@ -64,16 +64,14 @@ function withOverrides(context: RenderContext, source: Json, path: string, name:
 function renderPath(context: RenderContext, application: DesiredObject, source: Json, path: string): DesiredObject[] {
   const { tree } = context;
   const { place } = application;
-  if (source.plugin) {
-    const inputs = tree.list(path);
-    for (const file of inputs) context.used.add(file);
-    return skip(context, place, 'Argo CD plugins are never run', [source, inputs, inputs.map((file) => tree.text(file))], inputs);
-  }
+  if (source.plugin) return renderWithoutPlugin(context, application, source, path);
   const isChart = tree.kind(joinPath(path, 'Chart.yaml')) === 'file';
   if (tree.kustomizationIn(path) !== undefined && !(isChart && source.helm)) {
     const options = recordAt(source, 'kustomize');
     const components = componentsAt(tree, path, options);
-    return renderResources(context, { resources: [path], components, overrides: kustomizeFields(options), path, place });
+    const index = listAt(application.value, 'spec.sources').findIndex((one) => valueAt(one, 'path') === source.path);
+    const pointer = `/spec/${index < 0 ? 'source' : `sources/${index}`}/kustomize`;
+    return renderResources(context, { resources: [path], components, overrides: kustomizeFields(options), pointer, path, place });
   }
   if (isChart) return renderRelease(context, releaseOf(context, application, source, path));
   const files = tree.list(path).filter((file) => isIncluded(posix.relative(path, file), recordAt(source, 'directory')));
@@ -84,6 +82,23 @@ function renderPath(context: RenderContext, application: DesiredObject, source: 
     resources: manifests.filter((file) => !tree.text(file)?.includes('+argocd:skip-file-rendering')),
     place,
   });
+}
+
+/** Most plugins over a kustomization run kustomize and fill in secrets or variables. What else one would render is not known. */
+function renderWithoutPlugin(context: RenderContext, application: DesiredObject, source: Json, path: string): DesiredObject[] {
+  const { tree, used, gaps } = context;
+  const { place } = application;
+  const isKustomization = tree.kustomizationIn(path) !== undefined;
+  // A plugin may add what an override or a schema needs.
+  const plain = { ...context, overrides: [], refusals: [] };
+  const objects = isKustomization ? unlessFailing(() => renderPath(plain, application, omit(source, ['plugin', 'helm']), path)) : undefined;
+  for (const file of tree.list(path)) used.add(file);
+  const inputs = [...used];
+  const content = [source, inputs, inputs.map((file) => tree.text(file))];
+  if (!objects) return skip(context, place, 'Argo CD plugins are never run', content, inputs);
+  const reason = 'Argo CD plugins are never run, so it was checked as a kustomization without the plugin';
+  gaps.push({ place, kind: 'skipped', hasAllObjects: true, reason, content, inputs });
+  return objects;
 }
 
 function kustomizeFields(options: Json): Json {

@@ -5,7 +5,7 @@ import type { Tree } from '../tree.js';
 
 /** Prefixes, suffixes, variables and templates assemble names from parts. */
 const ASSEMBLES_NAMES = /[pP]refix|[sS]uffix\W|\$\{|\{\{|delimiter/;
-const DEPLOYER = /kustomize\.toolkit\.fluxcd\.io\/v\d|kind\W+(?:Application(?:Set)?|ArtifactGenerator)\b|kubeConfig/;
+const DEPLOYER = /kustomize\.toolkit\.fluxcd\.io\/v\d|kind\W+(?:Application(?:Set)?|AppProject|ArtifactGenerator)\b|kubeConfig/;
 const WORD = /[\w-]/;
 const PART = /[a-z\d]/i;
 

@@ -3,6 +3,7 @@ import type { ReleaseValues } from '../desired/chart-values.js';
 import type { DesiredObject } from '../desired/object.js';
 import type { Json } from '../../model/values.js';
 import type { InstalledChart } from '../delivery.js';
+import type { OverrideSet } from '../overrides/override.js';
 import type { RemoteChart, Tools } from './tools.js';
 import type { Tree } from '../tree.js';
 
@@ -22,6 +23,15 @@ export interface Gap {
   readonly hasAllObjects?: true;
 }
 
+/** A value that the schema of a chart refuses. */
+export interface Refusal {
+  readonly chart: string;
+  /** Empty for the values as a whole. */
+  readonly path: string;
+  readonly problem: string;
+  readonly place: Place;
+}
+
 /** All that a run of kustomize or helm reads. */
 export interface StagedBuild {
   readonly paths: readonly string[];
@@ -39,6 +49,8 @@ export interface RenderContext {
   readonly used: Set<string>;
   readonly gaps: Gap[];
   readonly charts: InstalledChart[];
+  readonly overrides: OverrideSet[];
+  readonly refusals: Refusal[];
   /** The fields below `spec` that are set and were not applied. */
   readonly unapplied: { readonly path: string }[];
   /** The objects beside the deployer. Without a name, only those that have been rendered so far. */
@@ -50,7 +62,13 @@ export interface RenderContext {
 }
 
 /** The records of a deployment before it is rendered. */
-export const emptyRecords = (): Pick<RenderContext, 'used' | 'gaps' | 'charts'> => ({ used: new Set(), gaps: [], charts: [] });
+export const emptyRecords = (): Pick<RenderContext, 'used' | 'gaps' | 'charts' | 'overrides' | 'refusals'> => ({
+  used: new Set(),
+  gaps: [],
+  charts: [],
+  overrides: [],
+  refusals: [],
+});
 
 /** A deployment after rendering. `owner` is as in `DesiredObject.owners`. */
 export interface Rendering {
@@ -58,6 +76,9 @@ export interface Rendering {
   readonly target: string;
   readonly context: RenderContext;
 }
+
+/** Whether the result lacks objects because of one of these gaps. */
+export const omitsObjects = (gaps: readonly Gap[]): boolean => gaps.some(({ hasAllObjects }) => !hasAllObjects);
 
 export function skip({ gaps }: RenderContext, place: Place, reason: string, content: unknown, inputs: readonly string[] = []): [] {
   gaps.push({ place, reason, content, inputs, kind: 'skipped' });
@@ -77,11 +98,14 @@ export interface Release extends ReleaseValues {
   readonly place: Place;
   /** The files that its values come from. */
   readonly inputs: readonly string[];
+  /** The files that may patch the object that declares it. */
+  readonly patches?: readonly string[];
   /** Applied after `values`. */
   readonly parameters?: readonly Parameter[];
   /** Takes the place of the chart's values.yaml. */
   readonly defaults?: Json | undefined;
   readonly skipsCrds?: boolean;
+  readonly skipsSchema?: boolean;
   readonly kubernetesVersion?: string | undefined;
   readonly apiVersions?: readonly string[];
 }

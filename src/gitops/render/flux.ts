@@ -3,7 +3,8 @@ import { posix } from 'node:path';
 import { apiGroupOf, type DesiredObject, isKind, kindOf, nameOf, namespaceOf } from '../desired/object.js';
 import { mapStrings, mergeValues, pick, scalarOf } from '../desired/values.js';
 import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
-import { type RenderContext, skip } from './context.js';
+import { variableOverrides } from '../overrides/flux-variables.js';
+import { omitsObjects, type RenderContext, skip } from './context.js';
 import { fieldsOf } from '../fields.js';
 import { componentsAt, renderResources, resourcesAt } from './kustomize.js';
 import { sourceIgnore } from './source-ignore.js';
@@ -49,6 +50,8 @@ export function renderFluxKustomization(outer: RenderContext, object: DesiredObj
     resources: resourcesAt(context, path),
     components: componentsAt(context.tree, path, spec),
     overrides: pick(fields, ['namespace', 'namePrefix', 'nameSuffix', 'patches', 'images']),
+    pointer: '/spec',
+    isAlwaysKustomized: true,
     path,
     place: object.place,
   });
@@ -87,6 +90,11 @@ function artifactPath({ find }: RenderContext, name: unknown, path: string): str
 
 const VARIABLE = /(?<!\$)\$\{(\w+)(?::?[=-]([^}]*))?\}/g;
 
+function takesVariables({ value }: DesiredObject): boolean {
+  const marks = { ...recordAt(value, 'metadata.labels'), ...recordAt(value, 'metadata.annotations') };
+  return marks['kustomize.toolkit.fluxcd.io/substitute'] !== 'disabled';
+}
+
 /** Applies `postBuild`. A variable without a known value or default stays as it is written. */
 function substituteVariables(context: RenderContext, parent: DesiredObject, objects: readonly DesiredObject[]): DesiredObject[] {
   const postBuild = valueAt(parent.value, 'spec.postBuild');
@@ -99,9 +107,17 @@ function substituteVariables(context: RenderContext, parent: DesiredObject, obje
     );
     return replaced === text ? text : scalarOf(replaced);
   };
+  context.overrides.push(
+    variableOverrides(context.tree, {
+      kustomization: parent,
+      sources,
+      objects: objects.filter(takesVariables),
+      hasAllVariables: sources.length === listAt(postBuild, 'substituteFrom').length && Object.keys(variables).length > 0,
+      hasAllObjects: !omitsObjects(context.gaps) && ![...context.used].some((file) => context.tree.role(file) === 'encrypted'),
+    }),
+  );
   return objects.map((object) => {
-    const marks = { ...recordAt(object.value, 'metadata.labels'), ...recordAt(object.value, 'metadata.annotations') };
-    if (marks['kustomize.toolkit.fluxcd.io/substitute'] === 'disabled') return object;
+    if (!takesVariables(object)) return object;
     return {
       ...object,
       value: mapStrings(object.value, substitute) as Json,

@@ -17,10 +17,7 @@ const PLACEHOLDER = 'xxxxxxxx';
 
 const each = (names: string, replacement: Replacement): [string, Replacement][] => names.split(' ').map((name) => [name, replacement]);
 
-/**
- * The functions of Masterminds/sprig (`functions.go`) whose result differs between runs. `coalesce` ignores the arguments
- * after its first.
- */
+/** The functions of Masterminds/sprig (`functions.go`) whose result differs between runs. Their constants depend on the arguments. */
 const GENERATORS: ReadonlyMap<string, Replacement> = new Map([
   ...each('randAlphaNum randAlpha randAscii', { name: 'include "premortem.letters"' }),
   ['randNumeric', { name: 'include "premortem.digits"' }],
@@ -30,10 +27,10 @@ const GENERATORS: ReadonlyMap<string, Replacement> = new Map([
   ['now', { name: '(toDate "2006-01-02Z07:00" "2000-01-01Z")' }],
   ['shuffle', { name: 'print' }],
   ['keys', { name: 'keys', pipe: 'sortAlpha' }],
-  ...each('bcrypt htpasswd encryptAES', { name: 'list', pipe: 'toJson | sha256sum' }),
-  ['genPrivateKey', { name: `coalesce "${PLACEHOLDER}"` }],
+  ...each('bcrypt htpasswd encryptAES genPrivateKey', { name: 'list', pipe: 'toJson | sha256sum' }),
   ...each('genCA genCAWithKey genSelfSignedCert genSelfSignedCertWithKey genSignedCert genSignedCertWithKey', {
-    name: `coalesce (dict "Cert" "${PLACEHOLDER}" "Key" "${PLACEHOLDER}")`,
+    name: 'list',
+    pipe: `toJson | sha256sum | dict "Key" "${PLACEHOLDER}" "Cert"`,
   }),
 ]);
 const HELPERS = `{{- define "premortem.letters" }}{{ repeat (int .) "x" }}{{ end }}{{ define "premortem.digits" }}{{ repeat (int .) "1" }}{{ end -}}`;

@@ -43,6 +43,8 @@ export function renderHelmRelease(outer: RenderContext, object: DesiredObject): 
     parameters,
     hasUnknownValues,
     skipsCrds: valueAt(spec, 'install.crds') === 'Skip' || valueAt(spec, 'install.skipCRDs') === true,
+    skipsSchema: valueAt(spec, 'upgrade.disableSchemaValidation') === true || valueAt(spec, 'install.disableSchemaValidation') === true,
+    patches: object.inputs,
     place: { ...object.place, pointer: `${object.place.pointer}/spec/values` },
     inputs: [...context.used],
   });

@@ -1,9 +1,13 @@
 /** Runs `helm template` on a staged chart. */
 import type { Json } from '../../model/values.js';
-import type { Release, RenderContext } from './context.js';
+import { defaultsOf } from '../overrides/chart-defaults.js';
+import { type ChartRun, valueOverrides } from '../overrides/helm-values.js';
+import { omitsObjects, type Release, type RenderContext } from './context.js';
 import { renderConstant, type Template, withLookups, withoutGenerators } from './generated-values.js';
+import { passesSchema } from './helm-schema-check.js';
 import { integerFlags } from './helm-values.js';
 import { type RemoteChart, RenderError, type StagedFiles, type Tools, unlessFailing } from './tools.js';
+import { withConfinedSchemas } from './values-schema.js';
 
 /**
  * `helm template` lists API versions without their kinds, so a chart that asks for a kind would fall back to a removed version.
@@ -25,33 +29,64 @@ const SERVED_KINDS = [
   'storage.k8s.io/v1/CSIDriver',
 ];
 
-/** `staged` has `values.json` and the local files below `chart`. Throws a RenderError. */
-export function runHelm(
-  context: RenderContext,
-  release: Release,
-  staged: StagedFiles,
-  downloads: ReadonlyMap<string, RemoteChart>,
-): readonly Json[] {
-  const { tools } = context;
+export interface StagedChart {
+  /** `values.json`, and the local files below `chart`. */
+  readonly files: StagedFiles;
+  /** The charts to download, by the folder that they go to. */
+  readonly downloads: Map<string, RemoteChart>;
+  /** The keys and conditions of the dependencies that are left out. */
+  readonly absent: string[];
+}
+
+const SKIP_SCHEMA = '--skip-schema-validation';
+
+/** Throws a RenderError. */
+export function runHelm(context: RenderContext, release: Release, { files: staged, downloads, absent }: StagedChart): readonly Json[] {
+  const { tools, tree } = context;
   const { name, namespace, place, apiVersions = [], parameters = [] } = release;
   const helm = tools.find('helm');
   if (helm === undefined) {
     context.gaps.push({ place, kind: 'incomplete', reason: 'helm is not installed', content: [...staged.values()].map(String) });
     return [];
   }
-  const written: StagedFiles = new Map();
-  for (const [file, content] of staged) addFile(tools, written, file, content);
-  for (const [folder, chart] of downloads) addArchive(tools, written, folder, tools.download(helm, chart));
+  const unpacked: StagedFiles = new Map();
+  for (const [file, content] of staged) addFile(tools, unpacked, file, content);
+  for (const [folder, chart] of downloads) addArchive(tools, unpacked, folder, tools.download(helm, chart));
   const version = /\d+\.\d+(?:\.\d+)?/.exec(release.kubernetesVersion ?? context.kubernetesVersion ?? '')?.[0];
-  // Schema validation would follow `$ref` to URLs and to local files.
-  const flags = ['--values=values.json', '--skip-schema-validation', `--namespace=${namespace}`];
-  flags.push(`--api-versions=${[...SERVED_KINDS, ...apiVersions].join(',')}`, ...integerFlags(parameters));
+  const flags = ['--values=values.json', `--namespace=${namespace}`, `--api-versions=${[...SERVED_KINDS, ...apiVersions].join(',')}`];
   if (version !== undefined) flags.push(`--kube-version=${version}`);
-  const template: Template = (files) => tools.render(helm, ['template', ...flags, '--', name, './chart'], files);
+  const templateWith =
+    (more: readonly string[]): Template =>
+    (files) =>
+      tools.render(helm, ['template', ...flags, ...more, '--', name, './chart'], files);
+
+  const schemas = release.skipsSchema ? undefined : withConfinedSchemas(unpacked);
+  const written = schemas?.files ?? unpacked;
   const constant = withoutGenerators(written);
+  const hasUnknownValues =
+    release.hasUnknownValues === true || omitsObjects(context.gaps) || release.inputs.some((file) => tree.role(file) === 'encrypted');
+  // A chart that nothing installs may require values that only its users give.
+  const isBare = place.file.endsWith('Chart.yaml');
+  const validating = templateWith(integerFlags(parameters));
+  const dependencies = (): string[] => Object.keys(defaultsOf(written).dependencies);
+  const isValid = schemas && passesSchema(context, release, hasUnknownValues || isBare, dependencies, () => validating(constant));
+  if (schemas?.isWhole === false)
+    context.gaps.push({
+      place,
+      kind: 'skipped',
+      hasAllObjects: true,
+      reason: 'the values schema refers to other documents, which are not read',
+      content: release.values,
+      inputs: release.inputs,
+    });
+
+  const template = isValid ? validating : templateWith([...integerFlags(parameters), SKIP_SCHEMA]);
   // A chart may refuse the constants, and an error should quote its own text.
   const files = unlessFailing(() => template(constant)) ? constant : written;
-  return withLookups(template, files, renderConstant(template, files), namespace);
+  const output = renderConstant(template, files);
+  const render: ChartRun['render'] = (edited, more) => renderConstant(templateWith([...more, SKIP_SCHEMA]), edited);
+  context.overrides.push(valueOverrides(tree, release, { files, run: template(files), output, render, hasUnknownValues, absent }));
+  return withLookups(template, files, output, namespace);
 }
 
 /** Archives of dependencies are unpacked, so that every template and schema that helm reads is a staged file. */

@@ -4,16 +4,13 @@ import { type DesiredObject, generatedPlace, objectsIn, withDefaultNamespace } f
 import { changedValues, mergeValues } from '../desired/values.js';
 import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { type Release, type RenderContext, skip } from './context.js';
-import { MAX_DEPTH, runHelm } from './helm-run.js';
+import { MAX_DEPTH, runHelm, type StagedChart } from './helm-run.js';
 import { readValues, withParameters } from './helm-values.js';
 import { resolveReference } from './kustomize-stage.js';
-import { type RemoteChart, RenderError, type StagedFiles } from './tools.js';
+import { type RemoteChart, RenderError } from './tools.js';
 import { joinPath } from '../tree.js';
 
-interface ChartCopy {
-  readonly files: StagedFiles;
-  /** The charts to download, by the folder that they go to. */
-  readonly downloads: Map<string, RemoteChart>;
+interface ChartCopy extends StagedChart {
   /** Objects of dependencies that are not available, derived from their values. */
   readonly derived: DesiredObject[];
   /** The files in `crds` folders. */
@@ -32,6 +29,7 @@ export function renderRelease(context: RenderContext, given: Release): DesiredOb
   const copy: ChartCopy = {
     files: new Map([['values.json', JSON.stringify(values)]]),
     downloads: new Map(),
+    absent: [],
     derived: [],
     crds: [],
     readable: [],
@@ -45,7 +43,7 @@ export function renderRelease(context: RenderContext, given: Release): DesiredOb
     const texts = [...[...copy.files.values()].map(String), JSON.stringify([name, namespace, context.gaps])];
     if (context.postpones({ paths, texts, names: undefined })) return [];
   }
-  const rendered = hasTemplates ? withoutHooks(context, release, runHelm(context, release, copy.files, copy.downloads)) : [];
+  const rendered = hasTemplates ? withoutHooks(context, release, runHelm(context, release, copy)) : [];
   // Helm installs these as they are, and never deletes them: https://helm.sh/docs/chart_best_practices/custom_resource_definitions/
   const crds = (release.skipsCrds ? [] : copy.crds).flatMap((file) => objectsIn(context.tree.parsed(file)));
   return [
@@ -139,5 +137,9 @@ function copyChart(context: RenderContext, release: Release & { readonly chart: 
   };
   const dependencies = listAt(metadata, 'dependencies');
   const available = dependencies.filter(provide);
+  for (const dependency of dependencies.filter((one) => !available.includes(one))) {
+    const conditions = textAt(dependency, 'condition')?.split(/\s*,\s*/) ?? [];
+    copy.absent.push(textAt(dependency, 'alias') ?? textAt(dependency, 'name') ?? '', ...conditions, 'global', 'tags');
+  }
   if (dependencies.length > 0) copy.files.set(`${target}/Chart.yaml`, JSON.stringify({ ...metadata, dependencies: available }));
 }

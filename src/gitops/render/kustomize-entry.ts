@@ -1,6 +1,7 @@
 import { pick } from '../desired/values.js';
 import { type Json, listAt, recordAt, recordOf, textAt } from '../../model/values.js';
 import type { Build } from './kustomize.js';
+import { ENTRY } from './kustomize-layers.js';
 import { localReference, type Stage, stagedName, stageResource } from './kustomize-stage.js';
 
 /**
@@ -14,7 +15,8 @@ export function stageEntry(stage: Stage, { resources, components = [], overrides
   const entry = { resources: resources.map(fromEntry), buildMetadata: ['originAnnotations'] };
   const file = path !== undefined && resources[0] === path ? stage.tree.kustomizationIn(path) : undefined;
   const own = file === undefined && { ...overrides, patches, components: components.map(fromEntry) };
-  stage.files.set('entry/kustomization.yaml', JSON.stringify({ ...own, ...entry }));
+  stage.files.set(ENTRY, JSON.stringify({ ...own, ...entry }));
+  stage.edited = file === undefined ? ENTRY : stagedName(stage, file);
   if (file === undefined || components.length + Object.keys(overrides).length === 0) return;
   const name = stagedName(stage, file);
   const edits = { ...overrides, patches, components: components.map((item) => localReference(stage, file, item)) };

@@ -6,17 +6,26 @@ import { posix } from 'node:path';
 import { omit } from '../desired/values.js';
 import { isRecord, type Json, listAt, textAt, textsAt } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
-import { type RenderContext, skip, startOf } from './context.js';
+import { omitsObjects, type RenderContext, skip, startOf } from './context.js';
 import { withDigests } from './secret-generator.js';
 import { RenderError, type StagedFiles } from './tools.js';
 import { joinPath } from '../tree.js';
+
+export interface ObjectName {
+  readonly kind: string;
+  readonly name: string;
+}
 
 export interface Stage extends RenderContext {
   readonly files: StagedFiles;
   /** The files that declare objects, as opposed to those that modify them. */
   readonly resources: Set<string>;
   /** The objects that generators and charts add. */
-  readonly generated: { readonly kind: string; readonly name: string }[];
+  readonly generated: ObjectName[];
+  /** By their staged names. `omitsObjects`: a part of one was left out, such as a remote base. */
+  readonly kustomizations: Map<string, { readonly file: string; readonly omitsObjects: boolean }>;
+  /** The staged kustomization that has the fields of Flux or Argo CD. */
+  edited?: string;
   /** Renders an entry of `helmCharts`, and returns the name of the staged result beside the kustomization. */
   readonly inflate: (kustomization: string, index: number) => string[];
 }
@@ -62,6 +71,7 @@ function stageKustomization(stage: Stage, file: string): void {
   if (stage.files.has(name)) return;
   stage.files.set(name, '');
   requireFile(stage, file);
+  const earlierGaps = stage.gaps.length;
   const { documents, problems, source } = stage.tree.parsed(file);
   if (problems[0] && /^\s*[^\s#-]/m.test(source.text)) throw new RenderError(`${file}: ${problems[0].message}`);
   const document = documents.find(isRecord) ?? {};
@@ -77,6 +87,7 @@ function stageKustomization(stage: Stage, file: string): void {
   ] as const)
     stage.generated.push(...listAt(document, key).map((generator) => ({ kind, name: textAt(generator, 'name') ?? '' })));
   stage.files.set(name, JSON.stringify({ ...rewritten, secretGenerator, resources: [...listAt(rewritten, 'resources'), ...charts] }));
+  stage.kustomizations.set(name, { file, omitsObjects: omitsObjects(stage.gaps.slice(earlierGaps)) });
 }
 
 function rewriteField(stage: Stage, file: string, key: string, value: unknown): unknown {

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { isEqual } from '../../model/equal.js';
 import { lazy, memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { type DesiredObject, generatedPlace, kindOf, nameOf, namespaceOf, objectsIn, withNamespace } from '../desired/object.js';
@@ -6,12 +7,15 @@ import { mergeValues, omit } from '../desired/values.js';
 import { isRecord, type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { parseYaml } from '../../source/yaml/parse.js';
+import { kustomizeOverrides } from '../overrides/kustomize.js';
 import { type Release, type RenderContext, startOf } from './context.js';
 import { renderRelease } from './helm.js';
 import { readValues } from './helm-values.js';
 import { stageEntry } from './kustomize-entry.js';
-import { requireFile, resolveReference, type Stage, stagedName } from './kustomize-stage.js';
-import { RenderError } from './tools.js';
+import { shapingOfOmitted, withoutOmittedTargets } from './kustomize-omitted.js';
+import { type ObjectName, requireFile, resolveReference, type Stage, stagedName } from './kustomize-stage.js';
+import { RenderError, type StagedFiles } from './tools.js';
+import { asYaml11, withOctals } from './yaml-1-1.js';
 import { isBelow, isKustomization, joinPath, type Tree } from '../tree.js';
 
 export interface Build {
@@ -20,12 +24,26 @@ export interface Build {
   readonly components?: readonly string[];
   /** Kustomization fields that Flux or Argo CD add. Only inline patches are kept. */
   readonly overrides?: Json;
+  /** Where those fields are, below `place`. */
+  readonly pointer?: string;
+  /** Flux runs kustomize even on plain manifests. */
+  readonly isAlwaysKustomized?: boolean;
   /** The folder that Flux or Argo CD deploys. */
   readonly path?: string;
   readonly place: Place;
 }
 
 export const plainObjects = memoize((parsed: Parsed): readonly DesiredObject[] => objectsIn(parsed));
+
+const readWith = (convert: typeof asYaml11): typeof plainObjects =>
+  memoize((parsed) =>
+    plainObjects(parsed).map((object) => {
+      const value = convert(object.value, object.place.pointer, parsed.source) as Json;
+      return isEqual(value, object.value) ? object : { ...object, value };
+    }),
+  );
+/** The objects of a file as the API server gets them, directly and through kustomize. */
+const [appliedObjects, kustomizedObjects] = [readWith(asYaml11), readWith(withOctals)];
 
 /** What is deployed from a path: its kustomization, else all manifests and outermost kustomizations below it. */
 export function resourcesAt({ tree, isExcluded }: RenderContext, path: string): string[] {
@@ -55,7 +73,9 @@ export const componentsAt = (tree: Tree, path: string, options: Json): string[] 
 export function renderResources(context: RenderContext, build: Build): DesiredObject[] {
   const { resources, components = [], overrides = {} } = build;
   const onlyLists = components.length === 0 && Object.keys(overrides).every((key) => key === 'namespace');
-  const listed = onlyLists ? listedObjects(context, resources, textAt(overrides, 'namespace'), []) : undefined;
+  const listed = onlyLists
+    ? listedObjects(context, resources, textAt(overrides, 'namespace'), [], build.isAlwaysKustomized === true)
+    : undefined;
   return listed ?? runKustomize(context, build);
 }
 
@@ -67,6 +87,7 @@ function listedObjects(
   paths: readonly string[],
   namespace: string | undefined,
   parents: readonly string[],
+  isKustomized: boolean,
 ): DesiredObject[] | undefined {
   const { tree, used } = context;
   const lists = paths.map((path) => {
@@ -74,7 +95,9 @@ function listedObjects(
       requireFile(context, path);
       const parsed = tree.parsed(path);
       if (tree.role(path) === 'invalid') throw new RenderError(`${path}: ${parsed.problems[0]?.message}`);
-      return plainObjects(parsed).map((object) => withNamespace(parents.length > 0 ? { ...object, inputs: parents } : object, namespace));
+      return (isKustomized ? kustomizedObjects : appliedObjects)(parsed).map((object) =>
+        withNamespace(parents.length > 0 ? { ...object, inputs: parents } : object, namespace),
+      );
     }
     const file = tree.kustomizationIn(path);
     if (file === undefined || parents.includes(file) || findKustomize(context)) return undefined;
@@ -82,7 +105,7 @@ function listedObjects(
     const [document] = tree.parsed(file).documents;
     if (!isRecord(document) || Object.keys(document).some((key) => !LIST_FIELDS.includes(key))) return undefined;
     const children = textsAt(document, 'resources').map((reference) => resolveReference(file, reference));
-    return listedObjects(context, children, namespace ?? textAt(document, 'namespace'), [...parents, file]);
+    return listedObjects(context, children, namespace ?? textAt(document, 'namespace'), [...parents, file], true);
   });
   return lists.every((list) => list !== undefined) ? lists.flat() : undefined;
 }
@@ -95,7 +118,7 @@ function findKustomize({ tools }: RenderContext): readonly [program: string, com
 }
 
 function runKustomize(context: RenderContext, build: Build): DesiredObject[] {
-  const { overrides, place } = build;
+  const { place } = build;
   const declared = new Map<string, readonly DesiredObject[]>();
   const inflate: Stage['inflate'] = (file, index) => {
     const objects = renderRelease({ ...context, postpones: () => false }, chartRelease(context, file, index));
@@ -106,7 +129,7 @@ function runKustomize(context: RenderContext, build: Build): DesiredObject[] {
     declared.set(staged, objects);
     return [`./${name}`];
   };
-  const stage: Stage = { ...context, files: new Map(), resources: new Set(), generated: [], inflate };
+  const stage: Stage = { ...context, files: new Map(), resources: new Set(), generated: [], kustomizations: new Map(), inflate };
   stageEntry(stage, build);
   const tool = findKustomize(context);
   if (!tool) {
@@ -121,20 +144,25 @@ function runKustomize(context: RenderContext, build: Build): DesiredObject[] {
   const texts = [...[...stage.files.values()].map(String), JSON.stringify([context.gaps, stage.generated])];
   if (context.postpones({ paths: [...stage.files.keys()], texts, names })) return [];
   // Like Flux, allow files outside a kustomization's own folder. Staging has confined every path to the repository.
-  const values = context.tools.render(tool[0], [tool[1], 'entry', '--load-restrictor=LoadRestrictionsNone'], stage.files);
-  for (const file of stage.resources) declared.set(stagedName(stage, file), plainObjects(context.tree.parsed(file)));
-  const inputs = [...context.used].filter((file) => !stage.resources.has(file));
-  // Any patch may be meant for a part that was left out.
+  const render = (files: StagedFiles): readonly Json[] =>
+    context.tools.render(tool[0], [tool[1], 'entry', '--load-restrictor=LoadRestrictionsNone'], files);
+  const resources = new Map([...stage.resources].map((file) => [stagedName(stage, file), file]));
+  const declaredIn = (staged: string): readonly DesiredObject[] =>
+    resources.has(staged) ? plainObjects(context.tree.parsed(resources.get(staged)!)) : (declared.get(staged) ?? []);
   const omitted = context.gaps.find(({ hasAllObjects }) => !hasAllObjects);
-  if (omitted) context.gaps.push({ ...omitted, content: [overrides, ...inputs.map((file) => context.tree.text(file))] });
+  if (omitted) context.gaps.push({ ...omitted, content: shapingOfOmitted(stage) });
+  const files = omitted ? withoutOmittedTargets(stage, (staged) => declaredIn(staged).map(identityOf)) : stage.files;
+  const values = render(files);
+  context.overrides.push(kustomizeOverrides({ ...stage, files }, build, render, values));
+  const inputs = [...context.used].filter((file) => !stage.resources.has(file));
   return values.map((annotated) => {
     const { value, origin } = takeOrigin(annotated);
-    const source = bestSource(value, declared.get(origin) ?? []);
+    const source = bestSource(value, declaredIn(origin));
     return { place: generatedPlace(place, value), ...source, value, inputs, owners: [] };
   });
 }
 
-const identityOf = (object: DesiredObject): Stage['generated'][number] => ({ kind: kindOf(object), name: nameOf(object) });
+const identityOf = (object: DesiredObject): ObjectName => ({ kind: kindOf(object), name: nameOf(object) });
 
 const ORIGIN = 'config.kubernetes.io/origin';
 

@@ -7,6 +7,7 @@ const SOURCES: readonly (readonly [rules: RegExp, source: string])[] = [
   [/^dependency-/, `${DOCS}/tasks/configure-pod-container/configure-pod-configmap/`],
   [/^data-/, `${DOCS}/concepts/storage/persistent-volumes/`],
   [/^release-/, 'https://github.com/fluxcd/helm-controller/blob/main/docs/spec/v2/helmreleases.md'],
+  [/^values-/, 'https://github.com/helm/helm/blob/main/pkg/chart/common/util/jsonschema.go'],
   [/^rollout-/, `${DOCS}/concepts/workloads/controllers/deployment/`],
   [/minor|^nodes-/, 'https://kubernetes.io/releases/version-skew-policy/'],
 ];
@@ -74,6 +75,21 @@ export const MANIFEST_RULES: readonly Description[] = [
     what: 'A version bump takes the control plane too far ahead of its nodes',
     why: 'The Kubernetes version skew policy allows a kubelet to be three minor versions behind the API server, or two before 1.25.',
     fix: 'Upgrade the nodes first.',
+  }),
+  rule('values-refused', 'error', {
+    what: 'The values schema of a chart refuses the values of a release',
+    why: 'Helm checks the values against values.schema.json of the chart and of its dependencies, and installs or upgrades nothing if they do not fit.',
+    fix: 'Correct or remove the reported value. After an upgrade of the chart, look for the new name of the value in its release notes.',
+  }),
+  rule('override-ineffective', 'warning', {
+    what: 'A patch, image pin, replica count, Helm value or Flux variable is new and has no effect, or no longer has one',
+    why: 'kustomize, Helm and Flux ignore an override that fits nothing, for example after its target was renamed. The default applies instead.',
+    fix: 'Correct the name or target of the override, or remove it if it is no longer needed.',
+  }),
+  rule('embedded-syntax', 'warning', {
+    what: 'JSON or YAML inside a manifest parsed before a change, and does not after it',
+    why: 'The API server accepts any text in a ConfigMap, an annotation or a variable. The program that reads it fails later, often at its next start.',
+    fix: 'Correct the syntax. If the program accepts more, such as comments in JSON, accept the finding with an ignore comment.',
   }),
   rule('not-rendered', 'warning', {
     what: 'A kustomization or a chart was not rendered',

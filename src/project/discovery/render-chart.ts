@@ -2,7 +2,7 @@
 import type { LocalRelease } from '../../runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
 import type { parseInput } from '../../read/parse.js';
-import { type RenderContext, startOf } from '../../gitops/render/context.js';
+import { emptyRecords, type RenderContext, startOf } from '../../gitops/render/context.js';
 import { readValues } from '../../gitops/render/helm-values.js';
 import { renderRelease } from '../../gitops/render/helm.js';
 import { RenderError } from '../../gitops/render/tools.js';
@@ -20,9 +20,7 @@ export default function renderChart(
     tree: new FolderTree(folder, [release.chart], parse),
     tools: new InstalledTools({}),
     kubernetesVersion,
-    used: new Set(),
-    gaps: [],
-    charts: [],
+    ...emptyRecords(),
     unapplied: [],
     find: () => [],
     postpones: () => false,

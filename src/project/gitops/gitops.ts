@@ -69,12 +69,21 @@ export function prepareDiff(
   return {
     change,
     base: desiredState(change, 'base', versions),
-    head: desiredState(change, 'head', versions, derived),
+    head: closing(tools, () => desiredState(change, 'head', versions, derived)),
     changedSnapshots: new Set(change.clusters.flatMap(({ changed, snapshot }) => (snapshot && changed.length > 0 ? [snapshot.file] : []))),
     unjudged,
     remarks: [...derived.remarks, ...guessedSnapshotRemarks(change), ...snapshotRemarks(change), ...unjudgedRemarks(unjudged)],
     attribute: (difference) => attribute(change, difference),
   };
+}
+
+/** The check of overrides renders again. */
+function closing<T>(tools: InstalledTools, use: () => T): T {
+  try {
+    return use();
+  } finally {
+    tools.close();
+  }
 }
 
 /** The manifests of the working directory. With `changedSince`, only the hazards in them that are new since then. */

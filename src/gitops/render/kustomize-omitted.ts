@@ -1,0 +1,100 @@
+/**
+ * kustomize fails if a patch, a replica count or a replacement names an object that is not there. Where a remote base or a plugin was
+ * left out, those that name no local object are left out with it, so that the local objects are still rendered.
+ */
+import { posix } from 'node:path';
+import { isRecord, type Json, listAt, recordsOf, textAt, valueAt } from '../../model/values.js';
+import { parseYaml } from '../../source/yaml/parse.js';
+import { mapStrings, omit } from '../desired/values.js';
+import { joinPath } from '../tree.js';
+import { type Layer, layersOf, patchText } from './kustomize-layers.js';
+import type { ObjectName, Stage } from './kustomize-stage.js';
+import { type StagedFiles, textOf } from './tools.js';
+
+const GENERATORS = [
+  ['ConfigMap', 'configMapGenerator'],
+  ['Secret', 'secretGenerator'],
+] as const;
+
+/** The fields and files that may alter the objects that were left out. A change to them is not judged. */
+export function shapingOfOmitted(stage: Stage): unknown[] {
+  const inlined = (folder: string, text: string, depth: number): string =>
+    text.replace(/(?<=^|["=])\.\/[^"\n]+/g, (path) => {
+      const content = stage.files.get(joinPath(folder, path));
+      // The configuration of a transformer names further files.
+      return content === undefined || depth > 1 ? path : inlined(folder, textOf(content), depth + 1);
+    });
+  return layersOf(stage)
+    .filter(({ isIncomplete }) => isIncomplete)
+    .map(({ name, fields }) =>
+      mapStrings(omit(fields, ['resources', 'bases', 'components']), (text) => inlined(posix.dirname(name), text, 0)),
+    );
+}
+
+const extendsAnother = (generator: unknown): boolean => /^(?:merge|replace)$/.test(textAt(generator, 'behavior') ?? '');
+
+/** `declaredIn` gives the objects of a staged manifest. */
+export function withoutOmittedTargets(stage: Stage, declaredIn: (staged: string) => readonly ObjectName[]): StagedFiles {
+  const files = new Map(stage.files);
+  const layers = new Map(layersOf(stage).map((layer) => [layer.name, layer]));
+  const generatedBy = ({ fields }: Layer): ObjectName[] =>
+    GENERATORS.flatMap(([kind, key]) =>
+      listAt(fields, key).flatMap((generator) => (extendsAnother(generator) ? [] : [{ kind, name: textAt(generator, 'name') ?? '' }])),
+    );
+  for (const layer of layers.values()) {
+    if (!layer.isIncomplete) continue;
+    const inner = layer.scope.flatMap((item) => layers.get(item) ?? []);
+    const local = [...layer.scope.flatMap(declaredIn), ...inner.flatMap(generatedBy)];
+    const affixes = inner.flatMap(({ fields }) => [textAt(fields, 'namePrefix') ?? [], textAt(fields, 'nameSuffix') ?? []].flat());
+    const bare = (name: string): string => affixes.reduce((rest, affix) => rest.replaceAll(affix, ''), name);
+    const isLocal: IsLocal = (kind, name) =>
+      local.some((own) => (kind === undefined || kind.test(own.kind)) && (name === undefined || bare(own.name) === bare(name)));
+    files.set(layer.name, JSON.stringify({ ...layer.fields, ...localFields(stage, files, layer, isLocal) }));
+  }
+  return files;
+}
+
+type IsLocal = (kind: { test(kind: string): boolean } | undefined, name: string | undefined) => boolean;
+
+/** The kinds that `replicas` applies to: kubernetes-sigs/kustomize `api/internal/konfig/builtinpluginconsts/replicas.go`. */
+const SCALABLE = /^(?:Deployment|ReplicationController|ReplicaSet|StatefulSet)$/;
+
+function localFields(stage: Stage, files: StagedFiles, layer: Layer, isLocal: IsLocal): Json {
+  const { fields } = layer;
+  const names = (reference: unknown, namePath = 'name'): boolean => {
+    const kind = textAt(reference, 'kind');
+    return isLocal(kind === undefined ? undefined : { test: (other) => other === kind }, textAt(reference, namePath));
+  };
+  /** The path of a file with those documents of a patch or of replacements that are kept. None if none are. */
+  const filtered = (entry: unknown, keeps: (document: Json) => boolean, isList: boolean): string[] | undefined => {
+    const documents = recordsOf(parseYaml('patch', patchText(stage, layer, entry)).documents.flat());
+    const kept = documents.filter(keeps);
+    if (kept.length === documents.length) return undefined;
+    if (kept.length === 0) return [];
+    const name = `./.premortem-local-${files.size}.yaml`;
+    files.set(
+      joinPath(posix.dirname(layer.name), name),
+      isList ? JSON.stringify(kept) : kept.map((one) => `---\n${JSON.stringify(one)}\n`).join(''),
+    );
+    return [name];
+  };
+  const localPatches = (patch: unknown): string[] | undefined => filtered(patch, (document) => names(document, 'metadata.name'), false);
+  const hasLocalSource = (replacement: unknown): boolean => names(valueAt(replacement, 'source'));
+  const entries = (entry: unknown, paths: string[] | undefined): unknown[] =>
+    paths?.map((path) => ({ ...(isRecord(entry) && entry), patch: undefined, path })) ?? [entry];
+  return {
+    patchesStrategicMerge: listAt(fields, 'patchesStrategicMerge').flatMap((patch) => localPatches(patch) ?? [patch]),
+    patches: listAt(fields, 'patches').flatMap((patch) => (valueAt(patch, 'target') ? [patch] : entries(patch, localPatches(patch)))),
+    replacements: listAt(fields, 'replacements').flatMap((entry) =>
+      valueAt(entry, 'path') ? entries(entry, filtered(entry, hasLocalSource, true)) : [entry].filter(hasLocalSource),
+    ),
+    replicas: listAt(fields, 'replicas').filter((entry) => isLocal(SCALABLE, textAt(entry, 'name'))),
+    vars: listAt(fields, 'vars').filter((entry) => names(valueAt(entry, 'objref'))),
+    ...Object.fromEntries(
+      GENERATORS.map(([kind, key]) => [
+        key,
+        listAt(fields, key).filter((one) => !extendsAnother(one) || names({ kind, name: textAt(one, 'name') })),
+      ]),
+    ),
+  };
+}
