@@ -48,9 +48,9 @@ function renderDiffering(side: Deployments, other: Deployments): boolean {
 
 /** The limits of an AppProject apply to the objects of its Applications, in whatever cluster they are. */
 function inChangedProjects(base: Deployments, head: Deployments): string[] {
-  const [before, after] = [base, head].map(({ targets }) =>
-    [...targets.values()].flatMap((objects) => objects.filter((object) => isKind(object, 'argoproj.io', 'AppProject'))),
-  ) as [DesiredObject[], DesiredObject[]];
+  const projectsOf = ({ targets }: Deployments): DesiredObject[] =>
+    [...targets.values()].flatMap((objects) => objects.filter((object) => isKind(object, 'argoproj.io', 'AppProject')));
+  const [before, after] = [projectsOf(base), projectsOf(head)];
   const names = new Set([...missingFrom(after, before), ...missingFrom(before, after)].map(nameOf));
   return [...head.postponed].flatMap(([signature, { parent }]) =>
     names.has(textAt(parent?.value, 'spec.project') ?? '') ? [signature] : [],

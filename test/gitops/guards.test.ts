@@ -135,7 +135,7 @@ rendering('remote bases and charts are downloaded only with --allow-remote', asy
       execFile(
         process.execPath,
         [entry, 'diff', 'base', 'head', ...args],
-        { cwd: folder, env: { PATH: process.env['PATH'] } },
+        { cwd: folder, env: { PATH: process.env['PATH'], HOME: folder } },
         (_, stdout) => done(stdout),
       ),
     );
