@@ -44,6 +44,7 @@ export interface Values {
   readonly 'fail-on-unknown'?: boolean;
   readonly gitops?: boolean;
   readonly 'allow-remote'?: boolean;
+  readonly 'show-diff'?: boolean;
   readonly 'render-timeout'?: string;
   readonly 'no-ignores'?: boolean;
   readonly 'changed-since'?: string;

@@ -1,7 +1,8 @@
 /** The effect of a merge for the reader: a line of counts for each cluster, and a row for each object. */
 import { groupBy } from '../model/group-by.js';
 import { firstOf } from '../model/list.js';
-import { MERGE_ACTIONS, type MergeAction, type MergeEffect, type ObjectEffect } from '../model/merge.js';
+import { MERGE_ACTIONS, type MergeAction, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../model/merge.js';
+import { plural } from '../report/text/phrases.js';
 
 export interface MergeSection {
   readonly heading: string;
@@ -23,34 +24,54 @@ const MAX_ROWS: Readonly<Record<MergeAction, number>> = { reject: 10, delete: 10
 const MAX_DETAILED_CLUSTERS = 3;
 const MAX_CLUSTERS = 10;
 const MAX_NAMES = 5;
+const MAX_REASONS = 5;
 
 /** Clusters with the same effect share a section. Those with the most drastic effect come first. */
 export function mergeSections(effects: readonly MergeEffect[]): MergeSection[] {
-  const rankOf = ([first]: readonly MergeEffect[]): number => MERGE_ACTIONS.indexOf(first!.objects[0]!.action);
-  const groups = [...groupBy(effects, ({ objects }) => JSON.stringify(objects)).values()].toSorted((a, b) => rankOf(a) - rankOf(b));
+  const rankOf = ([first]: readonly MergeEffect[]): number => MERGE_ACTIONS.indexOf(first!.objects[0]?.action ?? 'update');
+  const same = groupBy(effects, ({ objects, unknown }) => JSON.stringify([objects, unknown]));
+  const groups = [...same.values()].toSorted((a, b) => rankOf(a) - rankOf(b));
   const namesOf = (group: readonly MergeEffect[]): string =>
     firstOf(
       group.map(({ cluster }) => cluster),
       MAX_NAMES,
     );
   const sections = groups.slice(0, MAX_CLUSTERS).map((group, index) => {
-    const byAction = [...groupBy(group[0]!.objects, ({ action }) => action)];
-    const counts = byAction.map(([action, own]) => `${own.flatMap(({ cascades = [] }) => [0, ...cascades]).length} ${PARTICIPLES[action]}`);
-    return {
-      heading: `Effect of the merge on ${namesOf(group)}: ${counts.join(', ')}`,
-      rows: index < MAX_DETAILED_CLUSTERS ? byAction.flatMap(([action, own]) => rowsOf(action, own)) : [],
-    };
+    const { objects, unknown = [] } = group[0]!;
+    const rows = [
+      ...[...groupBy(objects, ({ action }) => action)].flatMap(([action, own]) => rowsOf(action, own)),
+      ...unknownRows(unknown),
+    ];
+    return { heading: `Effect of the merge on ${namesOf(group)}: ${countsOf(group[0]!)}`, rows: index < MAX_DETAILED_CLUSTERS ? rows : [] };
   });
   const rest = groups.slice(MAX_CLUSTERS).flat();
   return rest.length === 0 ? sections : [...sections, { heading: `The merge also changes ${namesOf(rest)}`, rows: [] }];
 }
 
-function rowsOf(action: MergeAction, objects: readonly ObjectEffect[]): MergeSection['rows'] {
+function countsOf({ objects, unknown = [] }: MergeEffect): string {
+  const groups = groupBy(objects, ({ action, uncertain }) => `${uncertain ? 'may be ' : ''}${PARTICIPLES[action]}`);
+  const counts = [...groups].map(([word, own]) => `${own.flatMap(({ cascades = [] }) => [0, ...cascades]).length} ${word}`);
+  if (unknown.length === 0) return counts.join(', ');
+  return counts.length === 0 ? 'unknown' : `${counts.join(', ')}, the rest unknown`;
+}
+
+function unknownRows(unknown: readonly UnknownEffect[]): MergeSection['rows'] {
+  const groups = [...groupBy(unknown, ({ reason }) => reason)];
+  const subjectsOf = (own: readonly UnknownEffect[]): string => firstOf([...new Set(own.map(({ subject }) => subject))], MAX_NAMES);
+  const rest = groups.slice(MAX_REASONS).flatMap(([, own]) => own);
+  const texts = groups.slice(0, MAX_REASONS).map(([reason, own]) => `${subjectsOf(own)}: ${reason}`);
+  return [...texts, ...(rest.length > 0 ? [subjectsOf(rest)] : [])].map((text) => ({ action: 'unknown', text }));
+}
+
+function rowsOf(action: MergeAction, all: readonly ObjectEffect[]): MergeSection['rows'] {
+  const objects = all.filter(({ incidental }) => !incidental);
+  const incidental =
+    all.length > objects.length ? [`${plural(all.length - objects.length, 'object')}: only chart labels or checksums`] : [];
   const hasDataLoss = ({ data }: ObjectEffect): number => Number(data === 'deleted' || data === 'at-risk');
   const ordered = objects.toSorted((a, b) => hasDataLoss(b) - hasDataLoss(a));
   const shown = objects.length > MAX_ROWS[action] ? MAX_ROWS[action] - 1 : objects.length;
   const rest = ordered.slice(shown).map(({ object }) => object);
-  const texts = [...ordered.slice(0, shown).map(describe), ...(rest.length > 0 ? [firstOf(rest, MAX_NAMES)] : [])];
+  const texts = [...ordered.slice(0, shown).map(describe), ...(rest.length > 0 ? [firstOf(rest, MAX_NAMES)] : []), ...incidental];
   return texts.map((text) => ({ action, text }));
 }
 

@@ -8,7 +8,8 @@ import { inline } from '../report/text/markdown.js';
 import type { Sources } from '../report/reporter.js';
 import { plural } from '../report/text/phrases.js';
 import type { Acceptance, Difference } from './difference.js';
-import { mergeLines, mergeSections } from './merge-summary.js';
+import { mergeLines, type MergeSection, mergeSections } from './merge-summary.js';
+import { hasRenderedDiff, isUnjudgedRemark, renderedDiffMarkdown, renderedDiffSummary, renderedDiffText } from './rendered-diff.js';
 import { describeAcceptance, sentence } from './sentence.js';
 import { acceptedOf, isKnown, verdict } from './verdict.js';
 
@@ -31,6 +32,10 @@ export interface Shown {
   readonly unjudged?: readonly { readonly file: string; readonly reason: string }[];
   /** What the merge does to each cluster whose manifests change. */
   readonly effects?: readonly MergeEffect[];
+  /** All that the change touches was rendered, and changes no cluster. Unless a finding changes, the Markdown is then empty. */
+  readonly reachesNoCluster?: boolean;
+  /** Prints the rendered diff in the text format too. */
+  readonly showDiff?: boolean;
   /** Further sentences for the verdict. */
   readonly remarks: readonly string[];
   /** The size limit for Markdown in characters. Defaults to that of a GitHub comment. */
@@ -45,11 +50,21 @@ export function differenceText(differences: readonly Difference[], shown: Shown)
   const { listed, summarized } = selectSections(differences, shown);
   const lines = listed.flatMap((one) => ['', inert(escape(sentence(one, shown))), ...rows(one, shown).map((row) => `  ${escape(row)}`)]);
   const effects = mergeSections(shown.effects ?? []).flatMap((section) => ['', ...mergeLines(section).map((line) => inert(escape(line)))]);
-  return `${[...effects, ...lines, ...summarized.flatMap((one) => ['', inert(escape(one))]), '', ...verdict(differences, shown).map((one) => inert(escape(one)))].join('\n').trimStart()}\n`;
+  const diff = shown.showDiff ? renderedDiffText(shown) : [];
+  const count = hasRenderedDiff(shown) && !shown.showDiff ? [`${renderedDiffSummary(shown)}. Use --show-diff for details.`] : [];
+  const ending = [...verdict(differences, shown.showDiff ? shown : withoutUnjudgedRemarks(shown)), ...count];
+  const rest = [...summarized.flatMap((one) => ['', one]), '', ...ending].map((one) => inert(escape(one)));
+  return `${[...diff, ...effects, ...lines, ...rest].join('\n').trimStart()}\n`;
 }
+
+/** Beside a rendered diff, what was not judged is only counted. */
+const withoutUnjudgedRemarks = (shown: Shown): Shown =>
+  hasRenderedDiff(shown) ? { ...shown, remarks: shown.remarks.filter((remark) => !isUnjudgedRemark(remark)) } : shown;
 
 /** A GitHub comment may have 65,536 characters. */
 const LIMIT = 60_000;
+/** Enough for the notes on what was left out, and for an empty rendered diff. */
+const NOTES_LENGTH = 500;
 /** The limits for a shortened section. */
 const SHORT_ROWS = 5;
 const SHORT_LENGTH = 160;
@@ -59,10 +74,13 @@ const MAX_SENTENCE_LENGTH = 300;
 
 /**
  * A comparison as a pull request comment, with user text escaped: the first sentence of the verdict, the effect of the merge, and the rest.
- * If it exceeds the size limit, the least important sections are shortened or omitted, and the comment says so.
+ * The findings get the room first, then the effect, then the rendered diff, and the comment says what was left out. It is empty if the
+ * change reaches no cluster and changes no finding.
  */
 export function differenceMarkdown(differences: readonly Difference[], shown: Shown): string {
   const { listed: told, summarized: still } = selectSections(differences, shown);
+  const hasNews = told.length + still.length + shown.failing.length + shown.before.unread.size + shown.after.unread.size > 0;
+  if (shown.reachesNoCluster && !hasNews) return '';
   const pieces = told.map((one): Piece => {
     const all = rows(one, shown);
     const block = (heading: number, most: number, own: readonly string[], more: string) =>
@@ -79,21 +97,31 @@ export function differenceMarkdown(differences: readonly Difference[], shown: Sh
       short: block(SHORT_LENGTH, SHORT_LENGTH, all.slice(0, SHORT_ROWS), left > 0 ? `and ${left} more` : ''),
     };
   });
-  const sentences = verdict(differences, shown);
+  const sentences = verdict(differences, withoutUnjudgedRemarks(shown));
   const shownWords =
     sentences.length > MAX_SENTENCES ? [...sentences.slice(0, MAX_SENTENCES), `and ${sentences.length - MAX_SENTENCES} more`] : sentences;
   const [title, ...remarks] = shownWords.map((one) => inline(one, MAX_SENTENCE_LENGTH));
-  const effects = mergeSections(shown.effects ?? []).flatMap(({ heading, rows: own }) => [
-    `**${inline(heading, MAX_SENTENCE_LENGTH)}**`,
-    ...(own.length === 0 ? [] : [own.map(({ action, text }) => `- **${action}** ${inline(text, MAX_ROW_LENGTH)}`).join('\n')]),
-  ]);
-  const head = ['<!-- premortem diff -->', `### ${title}`, ...effects, ...remarks];
-  const { text, shortened, dropped } = fitToLimit(pieces, (shown.room ?? LIMIT) - head.join('\n\n').length - 200);
+  const head = ['<!-- premortem diff -->', `### ${title}`];
+  const summarized = still.map((one) => inline(one, MAX_SENTENCE_LENGTH));
+  const room = (shown.room ?? LIMIT) - [...head, ...remarks, ...summarized].join('\n\n').length - NOTES_LENGTH;
+  const sections = mergeSections(shown.effects ?? []).map(sectionPiece);
+  const findings = fitToLimit(pieces, room - sections.map(({ short }) => short).join('\n\n').length - 3);
+  const effects = fitToLimit(sections, room - findings.text.length);
   const cut = [
-    ...(shortened > 0 ? [`${plural(shortened, 'plan')} shortened`] : []),
-    ...(dropped > 0 ? [`${plural(dropped, 'plan')} omitted`] : []),
+    ...(findings.shortened > 0 ? [`${plural(findings.shortened, 'plan')} shortened`] : []),
+    ...(findings.dropped > 0 ? [`${plural(findings.dropped, 'plan')} omitted`] : []),
+    ...(effects.shortened + effects.dropped > 0 ? ['the effect shortened'] : []),
   ];
-  return `${[...head, ...(text === '' ? [] : [text]), ...still.map((one) => inline(one, MAX_SENTENCE_LENGTH)), ...(cut.length > 0 ? [`${cut.join(', ')}: run premortem diff for the full report.`] : [])].join('\n\n')}\n`;
+  const note = cut.length > 0 ? `${cut.join(', ')}: run premortem diff for the full report.` : '';
+  const diff = hasRenderedDiff(shown) ? renderedDiffMarkdown(shown, room - findings.text.length - effects.text.length) : '';
+  const body = sections.length > 0 ? [findings.text, effects.text, diff, ...remarks] : [...remarks, findings.text];
+  return `${[...head, ...body, ...summarized, note].filter((part) => part !== '').join('\n\n')}\n`;
+}
+
+function sectionPiece({ heading, rows: own }: MergeSection): Piece {
+  const short = `**${inline(heading, MAX_SENTENCE_LENGTH)}**`;
+  const items = own.map(({ action, text }) => `- **${action}** ${inline(text, MAX_ROW_LENGTH)}`);
+  return { rank: 0, short, full: items.length === 0 ? short : `${short}\n\n${items.join('\n')}` };
 }
 
 /** Lower ranks are shortened last: regressions by severity, then improvements. */

@@ -39,7 +39,7 @@ export function verdict(
   return [
     ...unreadWords(before.unread, after.unread),
     ...failingWords(failing.filter(({ evidence }) => !after.unread.has(evidence[0].place.file))),
-    counted(differences, unjudged.length > 0, effects.length > 0),
+    counted(differences, unjudged.length > 0 || effects.some(({ unknown }) => unknown), effects.length > 0),
     ...acceptedWords(differences),
     ...remarks,
     ...(after.report.timelines.length > 0

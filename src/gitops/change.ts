@@ -59,7 +59,7 @@ export function compareRepositories(
   const isLazy = scope === 'reached' && !needsEverything(before, after, tools);
   const render = (repository: Repository, earlier?: Deployments): RenderedRepository => ({
     ...repository,
-    deployments: renderRepository(repository, settings, tools, isLazy, earlier),
+    deployments: renderRepository(repository, (earlier ? before : after).tree, settings, tools, isLazy, earlier),
   });
   let base: RenderedRepository;
   let head: RenderedRepository;

@@ -4,9 +4,10 @@ import { groupBy } from '../model/group-by.js';
 import { numberAt, textAt } from '../model/values.js';
 import { workloadKey } from './desired/workloads.js';
 import type { GitOpsSettings, Snapshot } from './repository.js';
+import { hiddenLookup } from './blind-spots.js';
 import { compareObjects } from './compare-objects.js';
-import type { DeployedObject, Deployer, Removal } from './delivery.js';
-import { type Deployments, isDeployer } from './deploy.js';
+import type { DeployedObject, Deployer, Move, Removal } from './delivery.js';
+import { type Deployments, isDeployer, type OwnedGap } from './deploy.js';
 import { removalLookup } from './removal.js';
 import { environmentOf, isSnapshotOf, SHARED, snapshotNames, UNNAMED } from './targets.js';
 
@@ -22,6 +23,12 @@ export interface ClusterChange {
   readonly head: ReadonlyMap<string, DeployedObject>;
   /** What becomes of each object that leaves the repository. */
   readonly removals: ReadonlyMap<string, Removal>;
+  /** The objects that change their deployer, and that the former one would prune. */
+  readonly moves: ReadonlyMap<string, Move>;
+  /** The added keys that the base may have too, in a part that was not rendered. */
+  readonly maybeOld: ReadonlySet<string>;
+  /** What was not rendered for the cluster. */
+  readonly gaps: Readonly<Record<'base' | 'head', readonly OwnedGap[]>>;
   /** The same change once someone has pruned the objects whose removal is pending. Undefined if there are none. */
   readonly afterPruning?: ClusterChange;
   /** What deploys to the cluster, by id. */
@@ -60,6 +67,7 @@ export function clusterChanges(
   const unbound = names.filter((name) => !bound.some(({ targets }) => targets.includes(name)));
   if (bound.length + unbound.length === 0) unbound.push(UNNAMED);
   const removalOf = removalLookup(base, head, headName);
+  const isHidden = hiddenLookup({ deployments: head, headName: (name) => name }, { deployments: base, headName });
   return [...bound, ...unbound.map((name) => ({ name, snapshot: undefined, targets: [name] }))].map(({ targets, ...cluster }) => {
     const { snapshot } = cluster;
     const declared = (side: Targets): Map<string, DeployedObject[]> => {
@@ -73,9 +81,14 @@ export function clusterChanges(
       new Map([...side.deployers].flatMap(([name, own]) => (name === SHARED || targets.includes(rename(name)) ? [...own] : [])));
     const deployers = { base: deployersOf(base, headName), head: deployersOf(head, (name) => name) };
     const [old, now] = [declared(before), declared(head.targets)];
+    const maybeOld = new Set([...now].flatMap(([key, objects]) => (!old.has(key) && objects.some(isHidden) ? [key] : [])));
+    const isOwn = (target: string): boolean => target === SHARED || targets.includes(target);
+    const gaps = { base: base.gaps.filter(({ target }) => isOwn(headName(target))), head: head.gaps.filter(({ target }) => isOwn(target)) };
     const compare = (deleted: readonly Removal['outcome'][]): ClusterChange => ({
       ...cluster,
       deployers,
+      maybeOld,
+      gaps,
       ...compareObjects(old, now, removalOf, deleted),
     });
     const merged = compare(['deleted']);

@@ -1,7 +1,7 @@
 /** Compares the objects of one cluster before and after a change. */
 import { isEqual } from '../model/equal.js';
 import type { ClusterChange } from './clusters.js';
-import type { DeployedObject, Removal } from './delivery.js';
+import type { DeployedObject, Move, Removal } from './delivery.js';
 
 type Declared = ReadonlyMap<string, readonly DeployedObject[]>;
 
@@ -11,9 +11,10 @@ export function compareObjects(
   after: Declared,
   removalOf: (object: DeployedObject) => Removal,
   deleted: readonly Removal['outcome'][],
-): Pick<ClusterChange, 'base' | 'head' | 'removals' | 'changed' | 'ambiguous'> {
+): Pick<ClusterChange, 'base' | 'head' | 'removals' | 'moves' | 'changed' | 'ambiguous'> {
   const [base, head] = [new Map<string, DeployedObject>(), new Map<string, DeployedObject>()];
   const removals = new Map<string, Removal>();
+  const moves = new Map<string, Move>();
   const [changed, ambiguous]: [string[], string[]] = [[], []];
   for (const key of [...new Set([...before.keys(), ...after.keys()])].sort()) {
     const [oldOnes, newOnes] = [before.get(key) ?? [], after.get(key) ?? []];
@@ -23,6 +24,8 @@ export function compareObjects(
     const now = removal && !deleted.includes(removal.outcome) ? old : choose(newOnes, oldOnes);
     if (old) base.set(key, old);
     if (now) head.set(key, now);
+    const move = moveOf(oldOnes, newOnes, removalOf);
+    if (move) moves.set(key, move);
     if (isEqual(old?.value, now?.value)) continue;
     changed.push(key);
     if (newOnes.some(({ value }) => !isEqual(value, now?.value))) ambiguous.push(key);
@@ -33,7 +36,20 @@ export function compareObjects(
       const object = side.get(key);
       if (object && side.delete(key)) side.set(key, object);
     }
-  return { base, head, removals, changed, ambiguous };
+  return { base, head, removals, moves, changed, ambiguous };
+}
+
+/** A folder has no identity, so moving a file between two of them moves no object. */
+function moveOf(
+  oldOnes: readonly DeployedObject[],
+  newOnes: readonly DeployedObject[],
+  removalOf: (object: DeployedObject) => Removal,
+): Move | undefined {
+  const owners = newOnes.flatMap(({ delivery: { deployer } }) => (deployer.object ? [deployer.id] : []));
+  const isKept = ({ delivery }: DeployedObject): boolean => owners.includes(delivery.deployer.id);
+  if (owners.length === 0) return undefined;
+  const pruned = oldOnes.find((old) => old.delivery.deployer.object && !isKept(old) && removalOf(old).outcome === 'deleted');
+  return pruned && { from: pruned.delivery.deployer, wasShared: oldOnes.some(isKept) };
 }
 
 /** Of competing declarations, the one that the change touches. Content breaks ties, then a controller, but never the name of a file. */

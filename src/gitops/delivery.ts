@@ -63,6 +63,13 @@ export interface DeployedObject extends DesiredObject {
   readonly delivery: Delivery;
 }
 
+/** An object that one deployer prunes, while another declares it. */
+export interface Move {
+  readonly from: Deployer;
+  /** The other one declared it before, too. */
+  readonly wasShared: boolean;
+}
+
 /** What becomes of an object that the head no longer declares. */
 export interface Removal {
   /** `pending`: it stays until someone prunes it. `unknown`: its deployer could not be rendered in the head. */

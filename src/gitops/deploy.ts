@@ -23,6 +23,8 @@ import type { Unit } from './render/units.js';
 export interface OwnedGap extends Gap {
   /** The deployment, as in `DesiredObject.owners`. */
   readonly owner: string;
+  /** The target that lacks objects because of it. */
+  readonly target: string;
   /** The files that the deployment read. */
   readonly files: readonly string[];
 }
@@ -62,6 +64,7 @@ export class Deployments {
   readonly gaps: OwnedGap[] = [];
   /** The deployments that were not postponed. */
   readonly renderings: Rendering[] = [];
+  readonly tree: Tree;
   readonly used = new Set<string>();
   /** Those of `used` that were read by a deployment which is not postponed. */
   readonly rendered = new Set<string>();
@@ -76,7 +79,6 @@ export class Deployments {
   /** The deployments that were postponed, by all that identifies their task. */
   private readonly staged = new Map<string, Staged>();
   private readonly base: Deployments | undefined;
-  private readonly tree: Tree;
   private readonly tools: Tools;
   private readonly versionOf: (target: string) => string | undefined;
   private readonly isLazy: boolean;
@@ -152,7 +154,6 @@ export class Deployments {
     this.postponed.set(staged.signature, { ...task, sources: staged.sources });
     this.providers.add(target, staged);
     this.register(task, staged, 'unrelated', false);
-    cached(this.targets, target, () => []);
   }
 
   /** Undefined if the deployment could not wait, and has been rendered. */
@@ -191,7 +192,9 @@ export class Deployments {
     for (const file of context.used) this.rendered.add(file);
     for (const object of objects) this.add(object, deployer, task);
     const files = [...context.used, task.place.file, ...(task.parent?.inputs ?? [])];
-    this.gaps.push(...[...context.gaps, ...unappliedGaps(context, task)].map((gap) => ({ ...gap, owner: task.owner, files })));
+    this.gaps.push(
+      ...[...context.gaps, ...unappliedGaps(context, task)].map((gap) => ({ ...gap, owner: task.owner, target: task.target, files })),
+    );
   }
 
   /** `state` is its rendering unless a gap leaves out objects. */
@@ -208,6 +211,7 @@ export class Deployments {
       charts,
       rendering,
     };
+    cached(this.targets, target, () => []);
     cached(this.deployers, target, () => new Map()).set(owner, deployer);
     this.locations.set(deployer, task);
     return deployer;

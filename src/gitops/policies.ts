@@ -1,7 +1,7 @@
 /** When each controller prunes, deletes and replaces what it deploys. */
 import { type DesiredObject, kindOf, namespaceOf } from './desired/object.js';
-import { type Json, recordAt, textAt, textsAt, valueAt } from '../model/values.js';
-import type { Delivery, DeliveryPolicy, Deployer } from './delivery.js';
+import { recordAt, textAt, textsAt, valueAt } from '../model/values.js';
+import type { Delivery, DeliveryPolicy, DeployedObject, Deployer, UpdateMethod } from './delivery.js';
 
 type DeployerPolicy = DeliveryPolicy & Pick<Deployer, 'kind' | 'sync' | 'createsNamespace'>;
 
@@ -54,24 +54,34 @@ function applicationPolicy({ value }: DesiredObject, isEmpty: boolean, annotated
   const isAutomated = valueAt(value, 'spec.syncPolicy.automated') !== undefined && automated.enabled !== false;
   const prunes = isAutomated && automated.prune === true && (!isEmpty || automated.allowEmpty === true) && option('Prune') !== 'confirm';
   const hasFinalizer = textsAt(value, 'metadata.finalizers').some((name) => name.split('/')[0] === RESOURCES_FINALIZER);
-  const replaces = option('Replace') === 'true' ? 'replace' : 'patch';
   return {
     kind: 'Application',
     sync: isAutomated ? 'automatic' : 'manual',
     pruning: option('Prune') === 'false' ? 'never' : prunes ? 'automatic' : 'manual',
     cascades: hasFinalizer && option('Delete') !== 'false',
-    update: option('Force') === 'true' ? 'recreate' : replaces,
+    update: options.includes('Replace=true') ? 'replace' : 'patch',
     createsNamespace: option('CreateNamespace') === 'true' ? textAt(value, 'spec.destination.namespace') : undefined,
   };
 }
 
 const KEPT = { pruning: 'never', cascades: false } as const;
 
-const isKeptByHelm = (marks: Json): boolean => marks['helm.sh/resource-policy'] === 'keep';
-const syncOptionsOf = (marks: Json): string[] => String(marks['argocd.argoproj.io/sync-options'] ?? '').split(/\s*,\s*/);
+const annotationOf = ({ value }: DesiredObject, key: string): string => String(recordAt(value, 'metadata.annotations')[key] ?? '');
+const itemsOf = (text: string): string[] => text.split(',').map((item) => item.trim());
+const syncOptionsOf = (object: DesiredObject): string[] => itemsOf(annotationOf(object, 'argocd.argoproj.io/sync-options'));
+const isHook = (object: DesiredObject): boolean => annotationOf(object, 'argocd.argoproj.io/hook') !== '';
+const RESOURCE_POLICY = 'helm.sh/resource-policy';
+
+/** In helm/helm, an upgrade needs exactly `keep` (`pkg/kube/client.go`). An uninstall ignores case (`pkg/action/resource_policy.go`). */
+function helmExceptions(object: DesiredObject): Partial<DeliveryPolicy> {
+  const policy = annotationOf(object, RESOURCE_POLICY);
+  if (object.retained || policy === 'keep') return KEPT;
+  return policy.trim().toLowerCase() === 'keep' ? { cascades: false } : {};
+}
 
 /** `deleteObjects` and `apply` in fluxcd/kustomize-controller `internal/controller/kustomization_controller.go`. */
-function fluxExceptions(marks: Json): Partial<DeliveryPolicy> {
+function fluxExceptions({ value }: DesiredObject): Partial<DeliveryPolicy> {
+  const marks = { ...recordAt(value, 'metadata.labels'), ...recordAt(value, 'metadata.annotations') };
   const has = (name: string, value: string): boolean => String(marks[`kustomize.toolkit.fluxcd.io/${name}`]).toLowerCase() === value;
   if (has('reconcile', 'disabled') || has('ssa', 'ignore')) return { ...KEPT, update: 'never' };
   return {
@@ -82,28 +92,46 @@ function fluxExceptions(marks: Json): Partial<DeliveryPolicy> {
 }
 
 /** `shouldBeDeleted` in argoproj/argo-cd `controller/appcontroller.go`. A hook is recreated for each sync. */
-function argoExceptions(deployer: Deployer, object: DesiredObject, marks: Json): DeliveryPolicy {
-  const { pruning, cascades, update } = applicationPolicy(deployer.object!, false, syncOptionsOf(marks));
+function argoExceptions(deployer: Deployer, object: DesiredObject): DeliveryPolicy {
+  const { pruning, cascades, update } = applicationPolicy(deployer.object!, false, syncOptionsOf(object));
+  const isKept = itemsOf(annotationOf(object, RESOURCE_POLICY)).includes('keep') || kindOf(object) === 'CustomResourceDefinition';
   return {
     pruning: pruning === 'automatic' && deployer.pruning === 'manual' ? 'manual' : pruning,
-    cascades: cascades && !isKeptByHelm(marks) && kindOf(object) !== 'CustomResourceDefinition',
-    update: marks['argocd.argoproj.io/hook'] === undefined ? update : 'recreate',
+    cascades: cascades && !isKept,
+    update: isHook(object) ? 'recreate' : update,
   };
 }
 
 function exceptionsOf(deployer: Deployer, object: DesiredObject): Partial<DeliveryPolicy> {
-  const marks = { ...recordAt(object.value, 'metadata.labels'), ...recordAt(object.value, 'metadata.annotations') };
-  if (deployer.kind === 'Application') return argoExceptions(deployer, object, marks);
-  if (deployer.kind === 'Kustomization') return fluxExceptions(marks);
-  if (object.retained || isKeptByHelm(marks)) return KEPT;
-  if (deployer.kind !== 'folder') return {};
+  if (deployer.kind === 'Application') return argoExceptions(deployer, object);
+  if (deployer.kind === 'Kustomization') return fluxExceptions(object);
+  if (deployer.kind !== 'folder') return helmExceptions(object);
   // Any tool may apply a folder, so the annotations of each one count.
-  const options = syncOptionsOf(marks);
-  const recreates = options.includes('Force=true') || marks['argocd.argoproj.io/hook'] !== undefined;
-  return { ...(options.includes('Prune=false') && KEPT), ...(recreates && { update: 'recreate' }), ...fluxExceptions(marks) };
+  return {
+    ...helmExceptions(object),
+    ...(syncOptionsOf(object).includes('Prune=false') && KEPT),
+    ...(isHook(object) && { update: 'recreate' }),
+    ...fluxExceptions(object),
+  };
 }
 
 export function deliveryOf(deployer: Deployer, object: DesiredObject): Delivery {
   const { pruning, cascades, update } = deployer;
   return { deployer, pruning, cascades, update, ...exceptionsOf(deployer, object) };
+}
+
+/**
+ * How an existing object is updated. `force-replace`: it is deleted and created again, whatever changed. `applyObject` in
+ * argoproj/argo-cd `gitops-engine/pkg/sync/sync_context.go` reads `Force` only from the annotations of the new and the live object.
+ * kubectl cannot force a server-side apply.
+ */
+export function updateMethod(old: DeployedObject, now: DeployedObject): UpdateMethod | 'force-replace' {
+  const { deployer, update } = now.delivery;
+  const annotated = [old, now].flatMap(syncOptionsOf);
+  if (!['Application', 'folder'].includes(deployer.kind) || update === 'never' || !annotated.includes('Force=true')) return update;
+  const common = textsAt(deployer.object?.value, 'spec.syncPolicy.syncOptions');
+  if ([...annotated, ...common].includes('Replace=true'))
+    return ['Namespace', 'CustomResourceDefinition'].includes(kindOf(now)) ? 'replace' : 'force-replace';
+  const own = syncOptionsOf(now);
+  return [...own, ...common].includes('ServerSideApply=true') && !own.includes('ServerSideApply=false') ? update : 'recreate';
 }

@@ -1,4 +1,5 @@
 /** Decides what becomes of an object that the head no longer declares. */
+import { hiddenLookup } from './blind-spots.js';
 import { keyOf } from './desired/object.js';
 import type { DeployedObject, Deployer, Removal } from './delivery.js';
 import type { Deployments } from './deploy.js';
@@ -12,17 +13,16 @@ export function removalLookup(
   head: Deployments,
   headName: (target: string) => string,
 ): (object: DeployedObject) => Removal {
-  const known = new Set(base.gaps.map(({ owner, reason }) => `${owner}\n${reason}`));
-  const unrendered = new Set(
-    head.gaps
-      .filter(({ kind, owner, reason, hasAllObjects }) => !hasAllObjects && (kind !== 'skipped' || !known.has(`${owner}\n${reason}`)))
-      .map(({ owner }) => owner),
-  );
+  const isHidden = hiddenLookup({ deployments: base, headName }, { deployments: head, headName: (name) => name });
+  // The first controller of a repository does not know what was applied without it.
+  const isLeftOut = ({ object, id }: Deployer): boolean =>
+    !object && !base.hasController && head.hasController && head.tree.kind(id) !== 'missing';
   function removalOf(object: DeployedObject, seen: readonly Deployer[]): Removal {
-    if (object.owners.some((owner) => unrendered.has(owner))) return { outcome: 'unknown', withDeployer: undefined };
+    if (isHidden(object)) return { outcome: 'unknown', withDeployer: undefined };
     const { deployer, cascades } = object.delivery;
     const { host, target } = base.locationOf(deployer);
     const successor = head.deployers.get(headName(target))?.get(deployer.id);
+    if (!successor && isLeftOut(deployer)) return { outcome: 'kept', withDeployer: undefined };
     if (successor || !deployer.object)
       return { outcome: OUTCOMES[deliveryOf(successor ?? deployer, object).pruning], withDeployer: undefined };
     const isCopy = (other: DeployedObject): boolean => keyOf(other) === deployer.id;

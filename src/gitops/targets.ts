@@ -6,7 +6,8 @@ import { startOf } from './render/context.js';
 import { Deployments, type OwnedGap } from './deploy.js';
 import type { Tools } from './render/tools.js';
 import { isBelow, joinPath, type Tree } from './tree.js';
-import { entryPoints, type Unit, unitsOf, valuesUnitsOf } from './render/units.js';
+import { type Unit, unitsOf, valuesUnitsOf } from './render/units.js';
+import { bootstrapUnits, deployedUnits } from './unused-units.js';
 
 /** The target of manifests that belong to every cluster. */
 export const SHARED = '';
@@ -60,7 +61,7 @@ const linkGaps = ({ outsideLinks }: Tree, snapshots: readonly Snapshot[], { excl
     .filter(([link]) => !snapshots.some(({ inventory }) => inventory.files.some((file) => isBelow(file, link))))
     .map(([link, content]) => {
       const reason = 'the link leads outside the repository';
-      return { owner: link, place: startOf(link), files: [link], kind: 'incomplete', reason, content };
+      return { owner: link, target: SHARED, place: startOf(link), files: [link], kind: 'incomplete', reason, content };
     });
 
 /** The snapshot or environment in the name of a values file, such as `values-prod.yaml`. */
@@ -69,9 +70,13 @@ function targetByValues(unit: Unit, snapshots: ReadonlySet<string>): string | un
   return name !== undefined && (snapshots.has(name) || environmentOf(name) !== undefined) ? name : undefined;
 }
 
-/** Renders what the configuration lists, else what Flux and Argo CD deploy, else every manifest, kustomization and chart. */
+/**
+ * Renders what the configuration lists, else what Flux and Argo CD deploy, else every manifest, kustomization and chart.
+ * `other` is the other side of the change, and `base` its deployments if it is the base.
+ */
 export function renderRepository(
   { tree, snapshots }: Repository,
+  other: Tree,
   settings: GitOpsSettings,
   tools: Tools,
   isLazy: boolean,
@@ -90,8 +95,8 @@ export function renderRepository(
   if (listed.length > 0) return deployments;
 
   const names = new Set(snapshots.flatMap(snapshotNames));
-  const units = unitsOf(tree, files);
-  const entries = entryPoints(tree, units);
+  const units = deployedUnits(unitsOf(tree, files), tree, other);
+  const entries = bootstrapUnits(units, tree, other);
   // Flux applies the whole folder that it is bootstrapped from.
   const folders = entries.flatMap(({ file }) => /^(?:.*\/)?(?:clusters\/[^/]+|flux)(?=\/)/.exec(file) ?? []);
   const isApplied = (unit: Unit): boolean => folders.some((folder) => isBelow(unit.path, folder));
@@ -109,7 +114,8 @@ export function renderRepository(
   const installations = variantsOf(appsOfApps, files).filter((unit) => !deployments.used.has(unit.values));
   const installationTarget = (unit: Unit): string | undefined => valuesName(unit)?.replace(SHARED_VALUES, '') || undefined;
   deployments.deploy(installations.filter(installationTarget), (unit) => installationTarget(unit)!);
-  if (deployments.hasController) return deployments;
+  // What a controller stops deploying is not deployed by hand instead.
+  if (deployments.hasController || base?.hasController) return deployments;
 
   // Charts come last, because a HelmRelease or a kustomization may install them with its own values.
   const targetOf = (unit: Unit): string => targetByValues(unit, names) ?? targetByPath(unit, names) ?? SHARED;

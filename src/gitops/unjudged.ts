@@ -1,5 +1,6 @@
 /** Says what a change touches that was not judged. */
 import { posix } from 'node:path';
+import { NOT_JUDGED } from '../compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
 import { type DesiredObject } from './desired/object.js';
 import { refusalOf } from './validation/admission.js';
@@ -59,6 +60,16 @@ export function unjudgedFiles(change: RepositoryChange): Unjudged[] {
   return uniqueBy(all, (one) => `${one.file}\n${one.reason}`);
 }
 
+const UNDEPLOYED = 'not part of any deployment that was rendered';
+
+/** Whether each changed file was rendered in full, or is a manifest that nothing deploys. A build that failed might have deployed it. */
+export function isFullyRendered({ base, head, changedFiles }: RepositoryChange, unjudged: readonly Unjudged[]): boolean {
+  if (unjudged.some(({ reason }) => reason !== UNDEPLOYED)) return false;
+  if (unjudged.length > 0 && head.deployments.gaps.some(({ kind }) => kind !== 'skipped')) return false;
+  const undeployed = new Set(unjudged.map(({ file }) => file));
+  return [...changedFiles].every((file) => undeployed.has(file) || [base, head].some(({ deployments }) => deployments.used.has(file)));
+}
+
 function whyUnread({ base, head, settings }: RepositoryChange, file: string): string | undefined {
   if (base.ownFiles.has(file) || head.ownFiles.has(file) || settings.exclude.some((pattern) => matchesPath(file, pattern)))
     return undefined;
@@ -71,7 +82,7 @@ function whyUnread({ base, head, settings }: RepositoryChange, file: string): st
   if (role === 'template') return 'a template that is not rendered';
   const isDeployable =
     role === 'manifest' || role === 'invalid' || isKustomization(file) || tree.charts.some((chart) => isBelow(file, chart));
-  return isDeployable ? 'not part of any deployment that was rendered' : 'unsupported format';
+  return isDeployable ? UNDEPLOYED : 'unsupported format';
 }
 
 function unjudgedObjects(change: RepositoryChange): Unjudged[] {
@@ -85,6 +96,7 @@ function unjudgedObjects(change: RepositoryChange): Unjudged[] {
 }
 
 function whyNotJudged(cluster: ClusterChange, key: string, object: DesiredObject): string | undefined {
+  if (cluster.maybeOld.has(key)) return 'the base was not rendered, so it is unknown what changes';
   if (cluster.ambiguous.includes(key)) return `${key} is declared more than once, and only one changed declaration was applied`;
   if (hasUnresolvedVariables(object)) return 'a variable has no known value';
   if (isDeployer(object) || isFluxSource(object)) return externalChange(cluster.base.get(key), cluster.head.get(key));
@@ -100,7 +112,7 @@ export function unjudgedRemarks(entries: readonly Unjudged[]): string[] {
   const shown = groups.length > NAMED + 1 ? groups.slice(0, NAMED) : groups;
   const others = groups.slice(shown.length).flatMap(([, group]) => group);
   return [
-    ...shown.map(([reason, group]) => `Not judged: ${filesOf(group)} (${reason}).`),
-    ...(others.length > 0 ? [`Not judged: ${others.length} more changes in ${filesOf(others)} (see -f json).`] : []),
+    ...shown.map(([reason, group]) => `${NOT_JUDGED}${filesOf(group)} (${reason}).`),
+    ...(others.length > 0 ? [`${NOT_JUDGED}${others.length} more changes in ${filesOf(others)} (see -f json).`] : []),
   ];
 }

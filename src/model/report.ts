@@ -30,6 +30,8 @@ export interface Report {
   };
   /** Only for `upgradable`, which has no timelines. */
   readonly readiness?: Readiness;
+  /** What was checked if no plan was asked for: the manifests of a repository, what a change adds to them, or the plans that it affects. */
+  readonly scope?: 'manifests' | 'changed manifests' | 'changed plans';
   /** An input is unreadable or does not match its schema: exit status 2. */
   readonly invalid: boolean;
 }

@@ -21,7 +21,8 @@ import {
 import { findRegressions, type AnalyzedSide, suppressionMatcher } from './changes/sides.js';
 import { unchangedPairMatcher } from './changes/unchanged-pairs.js';
 import { withSharedInventory } from './gitops/shared-snapshot.js';
-import { mergeOf } from '../gitops/merge/merge.js';
+import { mergeEffects } from '../gitops/merge/effects.js';
+import { isFullyRendered } from '../gitops/unjudged.js';
 import { onlyRolloutOutages } from '../gitops/merge/rollout-plan.js';
 import { withRolloutPlans } from './gitops/desired-state.js';
 import { prepareDiff } from './gitops/gitops.js';
@@ -89,11 +90,14 @@ export async function diffProject(base: string, head: string, given: ProjectOpti
     const lost = [...(facts.length === 0 ? [] : [removedFactsRemark(facts)]), ...changedRulesRemarks(rewritten)];
     const apart = left === 0 ? [] : [`${left} plans and drills were not simulated because this change does not affect them.`];
     const besides = new Set([...gitops.remarks, ...lost, ...apart, ...opened.flatMap((where) => where.remarks), ...borrowed.flat()]);
+    const effects = mergeEffects(gitops.change.clusters);
+    const hasRemarks = [remarks, lost, ...opened.map((where) => where.remarks)].some(({ length }) => length > 0);
     const passOrFail = failing.length > 0 ? 1 : 0;
     return {
       status: now.isInvalid || hidden.length > 0 ? 2 : passOrFail,
       differences: differences.map(gitops.attribute),
-      effects: gitops.change.clusters.map(mergeOf).flatMap(({ cluster, objects }) => (objects.length > 0 ? [{ cluster, objects }] : [])),
+      effects,
+      reachesNoCluster: effects.length === 0 && !hasRemarks && isFullyRendered(gitops.change, gitops.unjudged),
       unjudged: gitops.unjudged,
       before: { report: old.report, sources: old.sources, unread: old.unread },
       after: { report: now.report, sources: { ...now.sources, spot: spotIn(written, now.sources.locate) }, unread: now.unread },

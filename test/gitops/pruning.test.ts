@@ -82,13 +82,13 @@ test('without automatic pruning, the hazards before and after a prune are both r
   assert.match(fresh.join(), /manifest\/budget-removed prod: after a sync with pruning/);
 });
 
-test('an object is recreated on update only if the Flux or Argo CD force option is set', () => {
+test('an object is recreated on update by the force option of Flux, but not by that of an Application', () => {
   const update = (deployer: object, annotations = {}) => prepared(repository(deployer, annotations), {}).head(BUDGET)?.delivery.update;
   assert.is(update(fluxKustomization('web')), 'patch');
   assert.is(update(fluxKustomization('web', { force: true })), 'recreate');
   assert.is(update(fluxKustomization('web'), { 'kustomize.toolkit.fluxcd.io/ssa': 'IfNotPresent' }), 'never');
   assert.is(update(argo({ syncOptions: ['Replace=true'] })), 'replace');
-  assert.is(update(argo(undefined), syncOptions('Force=true,Replace=true')), 'recreate');
+  assert.is(update(argo({ syncOptions: ['Force=true'] })), 'patch');
 });
 
 test.run();

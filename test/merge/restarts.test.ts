@@ -58,11 +58,11 @@ for (const [title, workload, expected] of [
 ] as const)
   test(`the effect of a new image on ${title}`, () => assert.is(summary(change(workload, IMAGE)), expected));
 
-test('only the template of a workload that Kubernetes rolls out restarts pods', () => {
+test('a template restarts the pods of an Argo Rollout, but not those of an unknown custom resource', () => {
   const rollout = { ...web(), apiVersion: 'argoproj.io/v1alpha1', kind: 'Rollout' };
   assert.equal(
-    change(rollout, IMAGE).effects.map(({ action, details }) => [action, ...details]),
-    [['update', 'image web:1 to web:2']],
+    change(rollout, IMAGE).effects.map(({ action, object, details }) => [action, object, ...details]),
+    [['restart', 'Rollout shop/web', 'its pods are replaced in the steps of its strategy', 'image web:1 to web:2']],
   );
   assert.equal(change({ ...web(), apiVersion: 'example.com/v1', kind: 'App' }, IMAGE).lines, [
     'update App shop/web; containers[web].image',

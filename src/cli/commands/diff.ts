@@ -15,7 +15,7 @@ export async function run([base = '', head = '.']: readonly string[], values: Va
   progress.end();
   printRuleProblems(result.ruleProblems);
   for (const { format = 'pretty', output } of targets) {
-    writeOutput(formatDiff(result, format as DiffFormat), output);
+    writeOutput(formatDiff({ ...result, showDiff: values['show-diff'] ?? false }, format as DiffFormat), output);
     const summary = format === 'github' ? stepSummary() : undefined;
     if (summary !== undefined) addToSummary(summary, formatDiff({ ...result, room: SUMMARY_ROOM }, 'markdown'));
   }

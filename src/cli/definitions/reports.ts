@@ -24,7 +24,7 @@ export const DIFF: Definition = {
   summary: 'compare the findings and impacts of two versions: new, worse, better, gone',
   details: `BASE and HEAD are directories, files or git revisions (default HEAD: the working directory).
 Moved lines and renamed files are ignored. A finding that the change suppresses is reported as
-accepted, not as gone.
+accepted, not as gone. Markdown is empty if the change reaches no cluster and changes no finding.
 
 To write several formats in one run: -f json -o a.json -f markdown -o b.md
 
@@ -41,6 +41,7 @@ Without --fail-on, the stricter failOn of BASE and HEAD applies.`,
       help: 'output format (default: pretty)',
     },
     { ...output, paired: true },
+    { name: 'show-diff', help: 'also print the rendered diff and what was not judged (Markdown and JSON always have them)' },
     quiet,
     config,
     inventory,

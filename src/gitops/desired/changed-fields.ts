@@ -5,7 +5,8 @@ import { isRecord, textAt } from '../../model/values.js';
 /** Keys, and list items as `[name]` or `[index]`. */
 export type FieldPath = readonly string[];
 
-function childrenOf(value: unknown): Map<string, unknown> | undefined {
+/** The fields of a mapping, or the items of a list of mappings, by their key in a path. */
+export function childrenOf(value: unknown): Map<string, unknown> | undefined {
   if (isRecord(value)) return new Map(Object.entries(value));
   if (!Array.isArray(value) || !value.every(isRecord)) return undefined;
   const names = value.map((item) => textAt(item, 'name'));

@@ -1,5 +1,5 @@
 /** The fields whose change is judged, or known to be harmless. A change of any other field is named as not judged. */
-import { changedFields, type FieldPath } from './changed-fields.js';
+import type { FieldPath } from './changed-fields.js';
 import { type DesiredObject, isWorkload, keyOf } from './object.js';
 
 /** `snapshot`: judged only with a snapshot. */
@@ -89,9 +89,9 @@ const TABLE = FIELDS.map(([kinds, verdict, paths]) => ({ kinds: kinds.split(' ')
 const qualifiedKind = (object: DesiredObject): string => keyOf(object).split(' ')[0]!;
 
 /** The changed fields that were not judged, and those that a snapshot would have decided. */
-export function unjudgedFields(old: DesiredObject, now: DesiredObject): Record<'unknown' | 'needSnapshot', FieldPath[]> {
+export function unjudgedFields(now: DesiredObject, changed: readonly FieldPath[]): Record<'unknown' | 'needSnapshot', FieldPath[]> {
   const rows = TABLE.filter(({ kinds }) => kinds[0] === '*' || kinds.includes(qualifiedKind(now)));
-  const fields = changedFields(old.value, now.value).map((path) => {
+  const fields = changed.map((path) => {
     const text = path.map((key) => (key.startsWith('[') ? '[]' : `.${key}`)).join('');
     return { path, verdict: rows.find(({ pattern }) => pattern.test(text.slice(1)))?.verdict };
   });

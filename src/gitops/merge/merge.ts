@@ -2,22 +2,28 @@
 import type { Finding } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
 import { memoize } from '../../model/memoize.js';
-import { MERGE_ACTIONS, type MergeEffect } from '../../model/merge.js';
+import { MERGE_ACTIONS, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../../model/merge.js';
 import { fieldNames } from '../desired/changed-fields.js';
 import { isJudgedAsWhole, unjudgedFields } from '../desired/judged-fields.js';
 import { isWorkload, kindOf } from '../desired/object.js';
 import type { ClusterChange } from '../clusters.js';
 import { brokenDependencies } from './broken-dependencies.js';
-import { LISTED } from './outcome.js';
+import { forcedKeys } from './forced-syncs.js';
+import { missingPaths } from './missing-paths.js';
+import { moveOutcomes } from './moves.js';
+import { LISTED, type Outcome } from './outcome.js';
 import { releaseOutcomes } from './releases.js';
 import { deletionOutcomes, leftBehind } from './removals.js';
 import { gatedLimit, type Restart } from './restarts.js';
-import { shortName, sidesOf } from './sides.js';
+import { nameIn, shortName, sidesOf } from './sides.js';
+import { storedChanges } from './stored-changes.js';
+import { unknownEffects } from './unknown-effects.js';
 import { opaqueDeployers } from './unknown-sources.js';
 import { unmetNeedsOf } from './unmet-needs.js';
-import { updateOutcome } from './updates.js';
+import { type Update, updateOutcome } from './updates.js';
 
 export interface Merge extends MergeEffect {
+  readonly unknown: readonly UnknownEffect[];
   readonly findings: readonly Finding[];
   /** The rollouts that the merge starts. */
   readonly restarts: readonly Restart[];
@@ -28,15 +34,45 @@ export const mergeOf = memoize((cluster: ClusterChange): Merge => {
   const releases = releaseOutcomes(cluster);
   // The line of a release stands for the object that installs it.
   const installers = new Set(releases.map(({ installer }) => installer));
-  const updates = cluster.changed.filter((key) => cluster.head.has(key) && !installers.has(key)).map((key) => updateOutcome(cluster, key));
+  const reinstallers = new Set(releases.flatMap(({ installer, effect }) => (effect.action === 'replace' ? [installer] : [])));
+  const moves = moveOutcomes(cluster, reinstallers);
+  const applied = new Set([...cluster.changed.filter((key) => cluster.head.has(key)), ...forcedKeys(cluster)]);
+  const updates = [...new Set([...applied, ...moves.keys()])].flatMap((key): Update[] => {
+    const update = applied.has(key) ? updateOutcome(cluster, key) : undefined;
+    const own = installers.has(key) && update?.effect.action !== 'reject' ? undefined : update;
+    return [withMove(own, moves.get(key)) ?? []].flat();
+  });
   const outcomes = [...releases, ...updates, ...(hasChanges ? deletionOutcomes(cluster) : []), ...leftBehind(cluster)];
+  const objects = outcomes.map(({ effect }) => withDeclaredKinds(effect, cluster));
   return {
     cluster: cluster.name,
-    objects: outcomes.map(({ effect }) => effect).toSorted((a, b) => MERGE_ACTIONS.indexOf(a.action) - MERGE_ACTIONS.indexOf(b.action)),
-    findings: [...outcomes.flatMap(({ findings }) => findings), ...(hasChanges ? brokenDependencies(cluster) : [])],
+    objects: objects.toSorted((a, b) => MERGE_ACTIONS.indexOf(a.action) - MERGE_ACTIONS.indexOf(b.action)),
+    unknown: unknownEffects(cluster),
+    findings: [
+      ...outcomes.flatMap(({ findings }) => findings),
+      ...missingPaths(cluster),
+      ...(hasChanges ? brokenDependencies(cluster) : []),
+    ],
     restarts: updates.flatMap(({ restart }) => (restart && restart.pace.pods > 0 ? [restart] : [])),
   };
 });
+
+/** A moved object may change as well. */
+function withMove(update: Update | undefined, move: Outcome | undefined): Update | undefined {
+  if (!update || !move) return update ?? move;
+  const findings = [...move.findings, ...update.findings];
+  if (MERGE_ACTIONS.indexOf(update.effect.action) <= MERGE_ACTIONS.indexOf('replace')) return { ...update, findings };
+  const details = [...move.effect.details, ...(move.effect.uncertain ? update.effect.details : [])];
+  return { ...update, effect: { ...move.effect, details }, findings };
+}
+
+/** An Argo Rollout has the key of a Deployment. */
+function withDeclaredKinds(effect: ObjectEffect, cluster: ClusterChange): ObjectEffect {
+  const rename = (text: string): string =>
+    text.replace(/\bDeployment [^\s,]+/g, (key) => (cluster.head.has(key) || cluster.base.has(key) ? nameIn(cluster, key) : key));
+  const { object, details, cascades } = effect;
+  return { ...effect, object: rename(object), details: details.map(rename), ...(cascades && { cascades: cascades.map(rename) }) };
+}
 
 /** Why the change of an object was not fully judged. Undefined if it was. */
 export function whyUnjudged(cluster: ClusterChange, key: string): string | undefined {
@@ -45,7 +81,7 @@ export function whyUnjudged(cluster: ClusterChange, key: string): string | undef
   if (!(old && now) && !isJudgedAsWhole(object, now ? 'create' : 'delete')) return `${kindOf(object)} is not simulated`;
   const mayBeUsed = !now && !cluster.snapshot && !isWorkload(object) && opaqueDeployers(key, cluster).length > 0;
   if (mayBeUsed) return `${kindOf(object)}: its users in what was not rendered`;
-  const { unknown = [], needSnapshot = [] } = old && now ? unjudgedFields(old, now) : {};
+  const { unknown = [], needSnapshot = [] } = old && now ? unjudgedFields(now, storedChanges(cluster, key)) : {};
   const { providers } = sidesOf(cluster).after;
   const unresolved = unmetNeedsOf(cluster).flatMap(({ need, failure }) =>
     failure === 'unknown' && (providers.get(need.from)?.key ?? need.from) === key ? [shortName(need.to)] : [],

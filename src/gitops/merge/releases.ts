@@ -12,6 +12,7 @@ import type { ClusterChange } from '../clusters.js';
 import type { Deployer, InstalledChart } from '../delivery.js';
 import { LISTED, type Outcome } from './outcome.js';
 import { shortName } from './sides.js';
+import { isBroken } from './unknown-effects.js';
 
 interface Release extends InstalledChart {
   readonly deployer: Deployer;
@@ -38,6 +39,9 @@ export function releaseOutcomes(cluster: ClusterChange): (Outcome & { readonly i
   const outcomesOf = (release: Release): Outcome[] => {
     const previous = before.get(release.key);
     if (previous) return isRetargeted(previous, release) ? [reinstallation(previous, release)] : upgrade(previous, release);
+    const { deployer } = release;
+    // A deployer that was not rendered in the base may have had the release.
+    if (cluster.maybeOld.has(deployer.id) || isBroken(cluster, 'base', deployer.id)) return [];
     const isOnlyUse = old.filter(({ chart }) => chart === release.chart).length === 1;
     const renamed = uninstalled.find(
       ({ chart, name, values }) => chart === release.chart && (isOnlyUse || name === release.name || isEqual(values, release.values)),

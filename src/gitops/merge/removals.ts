@@ -14,7 +14,7 @@ import { type AffectedData, affectedData } from './volumes.js';
 /** What a reviewer most needs to see among the objects that are deleted together. */
 const NOTABLE = ['Namespace', 'CustomResourceDefinition', 'PersistentVolumeClaim', 'StatefulSet', 'Release', 'Deployment', 'DaemonSet'];
 
-const rankOf = (id: string): number => NOTABLE.indexOf(id.split(' ')[0]!) + 1 || NOTABLE.length + 1;
+export const rankOf = (id: string): number => NOTABLE.indexOf(id.split(' ')[0]!) + 1 || NOTABLE.length + 1;
 
 /** Each deleted object with what it takes along. One that is deleted with its deployer is listed under it. */
 export function deletionOutcomes(cluster: ClusterChange): Outcome[] {
@@ -44,7 +44,7 @@ export function deletionOutcomes(cluster: ClusterChange): Outcome[] {
         details: [
           ...(ids.some((id) => id.startsWith('Release ')) ? ['uninstalls the release'] : []),
           ...(data ? [describeData(data)] : []),
-          ...(unknown.length > 0 ? [`the contents of ${firstOf(unknown.map(shortName), LISTED)} are unknown and may include volumes`] : []),
+          ...describeOpaque(unknown),
         ],
         ...(cascades.length > 0 && { cascades }),
         ...(outcome && { data: outcome }),
@@ -55,10 +55,13 @@ export function deletionOutcomes(cluster: ClusterChange): Outcome[] {
 }
 
 /** Whether deleting it deletes objects that neither the manifests nor a snapshot show. */
-function isOpaque(key: string, { deployers, snapshot }: ClusterChange): boolean {
+export function isOpaque(key: string, { deployers, snapshot }: ClusterChange): boolean {
   const deployer = deployers.base.get(key);
-  return deployer ? deployer.cascades && deployer.rendering === 'partial' : !snapshot && key.startsWith('Namespace ');
+  return deployer ? deployer.cascades && deployer.rendering !== 'complete' : !snapshot && key.startsWith('Namespace ');
 }
+
+export const describeOpaque = (keys: readonly string[]): string[] =>
+  keys.length === 0 ? [] : [`the contents of ${firstOf(keys.map(shortName), LISTED)} are unknown and may include volumes`];
 
 export function describeData({ outcome, holders }: AffectedData): string {
   const data = `the data of ${firstOf(holders, LISTED)}`;

@@ -16,6 +16,7 @@ import { problem } from '../../read/explain/problem.js';
 import { isDns as isDnsByName } from '../../read/join/dns.js';
 import { plural } from '../../report/text/phrases.js';
 import type { ClusterChange } from '../clusters.js';
+import { comparedTemplate, storedForm } from '../stored/stored-form.js';
 import type { Outcome } from './outcome.js';
 import { sidesOf } from './sides.js';
 
@@ -35,15 +36,18 @@ const SOME_NODES = 100;
 const partitionOf = ({ value }: DesiredObject): number => numberAt(value, 'spec.updateStrategy.rollingUpdate.partition') ?? 0;
 
 const differ = (old: DesiredObject, now: DesiredObject, ...paths: string[]): boolean =>
-  paths.some((path) => !isEqual(valueAt(old.value, path), valueAt(now.value, path)));
+  paths.some((path) => !isEqual(valueAt(storedForm(old.value), path), valueAt(storedForm(now.value), path)));
+
+export const hasNewTemplate = (old: DesiredObject, now: DesiredObject): boolean =>
+  !isEqual(comparedTemplate(old.value), comparedTemplate(now.value));
 
 /** Undefined if the pods stay, or if Argo Rollouts replaces them in steps of its own. `isRecreated`: the workload is deleted first. */
 export function restartOf(cluster: ClusterChange, key: string, isRecreated: boolean): Restart | undefined {
   const [old, now] = [cluster.base.get(key)!, cluster.head.get(key)!];
   const isResumed = valueAt(old.value, 'spec.paused') === true && valueAt(now.value, 'spec.paused') !== true;
-  const replacesAll = isRecreated || isResumed || differ(old, now, 'spec.template');
+  const replacesAll = isRecreated || isResumed || hasNewTemplate(old, now);
   const released = partitionOf(old) - partitionOf(now);
-  if (!isWorkload(now) || kindOf(now) === 'Rollout' || !(replacesAll || released > 0)) return undefined;
+  if (!isWorkload(now) || (kindOf(now) === 'Rollout' && !isRecreated) || !(replacesAll || released > 0)) return undefined;
   const { inventory } = sidesOf(cluster).after;
   const workload = (inventory && workloadsById(inventory).get(key)) ?? factsOf(now)[0]?.workloads?.[0];
   if (!workload) return undefined;

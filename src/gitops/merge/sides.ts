@@ -3,7 +3,7 @@ import type { EntityId } from '../../kubernetes/dependencies/entity.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type Applied, applyManifests, factsOf, type Manifests } from '../desired/apply.js';
-import type { DesiredObject } from '../desired/object.js';
+import { type DesiredObject, kindOf } from '../desired/object.js';
 import { isPodAutoscaler } from '../desired/replicas.js';
 import { hasUnresolvedVariables } from '../desired/variables.js';
 import { joinFragments } from '../../read/join/join.js';
@@ -60,3 +60,7 @@ export const sidesOf = memoize((cluster: ClusterChange): Record<'before' | 'afte
 
 /** `HelmRelease shop/db` for `HelmRelease.helm.toolkit.fluxcd.io shop/db`. */
 export const shortName = (id: string): string => id.replace(/^(\w+)\.\S+ /, '$1 ');
+
+/** The name of a declared object for the reader, with the kind that its manifest has. */
+export const nameIn = ({ base, head }: ClusterChange, key: string): string =>
+  key.replace(/^\S+/, () => kindOf((head.get(key) ?? base.get(key))!));

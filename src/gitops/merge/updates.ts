@@ -2,22 +2,29 @@
 import { graphOf } from '../../kubernetes/dependencies/graph.js';
 import { firstOf } from '../../model/list.js';
 import type { MergeAction } from '../../model/merge.js';
+import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { changedFields, fieldNames } from '../desired/changed-fields.js';
+import { type FieldPath, fieldNames } from '../desired/changed-fields.js';
 import { changedImmutableField, type ImmutableField } from '../desired/immutable-fields.js';
-import { type DesiredObject, isWorkload } from '../desired/object.js';
+import { type DesiredObject, isWorkload, kindOf } from '../desired/object.js';
 import { refusalOf } from '../validation/admission.js';
 import { listAt, numberAt, textAt, valueAt } from '../../model/values.js';
 import { problem } from '../../read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
+import { noiseOf } from '../diff/noise.js';
+import { updateMethod } from '../policies.js';
+import { isSynced } from './forced-syncs.js';
 import { LISTED, type Outcome } from './outcome.js';
 import { dataFindings, describeData } from './removals.js';
-import { type Restart, restartOf, restartOutcome } from './restarts.js';
+import { hasNewTemplate, type Restart, restartOf, restartOutcome } from './restarts.js';
 import { shortName, sidesOf } from './sides.js';
+import { storedChanges } from './stored-changes.js';
 import { affectedData, observedObjects } from './volumes.js';
 
-/** `key` is a changed object that the head has. */
-export function updateOutcome(cluster: ClusterChange, key: string): Outcome & { readonly restart?: Restart } {
+export type Update = Outcome & { readonly restart?: Restart };
+
+/** `key` is an object of the head that is changed, or applied again. Undefined if the cluster stays as it is, or if that is unknown. */
+export function updateOutcome(cluster: ClusterChange, key: string): Update | undefined {
   const [old, now] = [cluster.base.get(key), cluster.head.get(key)!];
   const plain = (action: MergeAction, ...details: string[]): Outcome => ({
     effect: { action, object: shortName(key), details },
@@ -25,14 +32,26 @@ export function updateOutcome(cluster: ClusterChange, key: string): Outcome & { 
   });
   const mistake = refusalOf(cluster, 'head', key);
   if (mistake) return plain('reject', mistake);
+  if (cluster.maybeOld.has(key)) return undefined;
   if (!old) return observedObjects(cluster).has(key) ? plain('update', 'it exists already and is now managed here') : plain('create');
-  if (now.delivery.update === 'never') return plain('skip', 'changed, but its deployer does not update it');
+  const method = updateMethod(old, now);
+  const fields = storedChanges(cluster, key);
+  const changes = describeChanges(old, now, fields);
+  if (method === 'force-replace' && isSynced(cluster, key))
+    return recreation(cluster, key, 'of Force=true and Replace=true', now.place, changes);
   // An object that was refused before may not exist.
-  const immutable = refusalOf(cluster, 'base', key) ? undefined : changedImmutableField(old, now, observedObjects(cluster).get(key));
-  if (immutable) return now.delivery.update === 'recreate' ? recreation(cluster, key, immutable) : refusal(cluster, key, immutable);
-  const changes = describeChanges(old, now);
+  const wasRefused = refusalOf(cluster, 'base', key) !== undefined;
+  if (fields.length === 0) return wasRefused ? plain('update', 'it is no longer rejected') : undefined;
+  if (method === 'never') return plain('skip', 'changed, but its deployer does not update it');
+  if (kindOf(old) !== kindOf(now)) return plain('replace', `it takes the place of the ${kindOf(old)} of the same name`);
+  const immutable = wasRefused ? undefined : changedImmutableField(old, now, observedObjects(cluster).get(key));
+  if (immutable && method !== 'recreate') return refusal(cluster, key, immutable);
+  if (immutable) return recreation(cluster, key, reasonOf(immutable), placeOfField(now, immutable), []);
   const restart = restartOf(cluster, key, false);
   if (restart) return { ...restartOutcome(restart, cluster, changes), restart };
+  if (isWorkload(now) && hasNewTemplate(old, now))
+    return plain('restart', 'its pods are replaced in the steps of its strategy', ...changes);
+  if (fields.every(noiseOf)) return { effect: { ...plain('update', ...changes).effect, incidental: true }, findings: [] };
   return plain('update', ...changes, ...describeReaders(cluster, key));
 }
 
@@ -64,8 +83,8 @@ function refusal(cluster: ClusterChange, key: string, field: ImmutableField): Ou
   return { effect: { action: 'reject', object: key, details: [reason] }, findings: [{ ...finding, references: [field.source] }] };
 }
 
-function recreation(cluster: ClusterChange, key: string, field: ImmutableField): Outcome {
-  const details = [`deleted and created again, because ${reasonOf(field)}`];
+function recreation(cluster: ClusterChange, key: string, reason: string, place: Place, changes: readonly string[]): Outcome {
+  const details = [`deleted and created again, because ${reason}`];
   const restart = restartOf(cluster, key, true);
   const { effect, findings } = restart ? restartOutcome(restart, cluster, []) : { effect: { details: [] }, findings: [] };
   const data = affectedData([key], cluster);
@@ -73,11 +92,11 @@ function recreation(cluster: ClusterChange, key: string, field: ImmutableField):
     effect: {
       ...effect,
       action: 'replace',
-      object: key,
-      details: [...details, ...effect.details, ...(data ? [describeData(data)] : [])],
+      object: shortName(key),
+      details: [...details, ...effect.details, ...(data ? [describeData(data)] : []), ...changes],
       ...(data && { data: data.outcome }),
     },
-    findings: [...findings, ...dataFindings(key, data, placeOfField(cluster.head.get(key)!, field))],
+    findings: [...findings, ...dataFindings(key, data, place)],
   };
 }
 
@@ -91,7 +110,7 @@ const shortImage = (image: string): string =>
     .replace(/(:[^@]+)@.*/, '$1')
     .replace(/(@sha256:.{12}).*/, '$1');
 
-function describeChanges(old: DesiredObject, now: DesiredObject): string[] {
+function describeChanges(old: DesiredObject, now: DesiredObject, paths: readonly FieldPath[]): string[] {
   const described = new Map<string, string>();
   if (isWorkload(now)) {
     const [before, after] = [old, now].map(({ value }) => numberAt(value, 'spec.replicas'));
@@ -102,8 +121,10 @@ function describeChanges(old: DesiredObject, now: DesiredObject): string[] {
       if (from !== '' && from !== to) described.set(`containers[${String(name)}].image`, `image ${from} to ${to}`);
     }
   }
-  const fields = fieldNames(changedFields(old.value, now.value));
-  const others = fields.filter((field) => !described.has(field));
+  // In a pod template, a label or a checksum may be the only reason for a restart.
+  const noise = paths.flatMap((path) => (paths.every(noiseOf) || path[0] !== 'metadata' ? (noiseOf(path) ?? []) : []));
+  const fields = fieldNames(paths.filter((path) => !noiseOf(path)));
+  const others = [...fields.filter((field) => !described.has(field)), ...new Set(noise)];
   return [...fields.flatMap((field) => described.get(field) ?? []), ...(others.length > 0 ? [firstOf(others, LISTED)] : [])];
 }
 

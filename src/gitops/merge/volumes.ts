@@ -30,13 +30,14 @@ function outcomeOfClaim(claim: unknown, cluster: ClusterChange): DataOutcome {
 }
 
 /** The claims of a StatefulSet outlive it, unless its retention policy says otherwise or their Namespace is deleted. */
-function outcomesOf(id: EntityId, cluster: ClusterChange): DataOutcome[] {
+function outcomesOf(id: EntityId, deleted: readonly EntityId[], cluster: ClusterChange): DataOutcome[] {
   const { kind, namespace } = nameOfEntity(id);
   if (kind === 'PersistentVolumeClaim') return [outcomeOfClaim(objectOf(cluster, id), cluster)];
   if (kind !== 'StatefulSet') return [];
   const set = cluster.base.get(id)?.value ?? objectOf(cluster, id);
   const deletesClaims =
     textAt(set, 'spec.persistentVolumeClaimRetentionPolicy.whenDeleted') === 'Delete' ||
+    deleted.includes(`Namespace ${namespace}`) ||
     deletionsOf(cluster).gone.has(`Namespace ${namespace}`);
   return listAt(set, 'spec.volumeClaimTemplates').map((claim) => (deletesClaims ? outcomeOfClaim(claim, cluster) : 'kept'));
 }
@@ -44,6 +45,6 @@ function outcomesOf(id: EntityId, cluster: ClusterChange): DataOutcome[] {
 /** The worst outcome for the data of deleted objects. Undefined if none is known to have any. */
 export function affectedData(deleted: readonly EntityId[], cluster: ClusterChange): AffectedData | undefined {
   return (['deleted', 'at-risk', 'kept'] as const)
-    .map((outcome) => ({ outcome, holders: deleted.filter((id) => outcomesOf(id, cluster).includes(outcome)) }))
+    .map((outcome) => ({ outcome, holders: deleted.filter((id) => outcomesOf(id, deleted, cluster).includes(outcome)) }))
     .find(({ holders }) => holders.length > 0);
 }

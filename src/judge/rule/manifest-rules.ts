@@ -46,6 +46,16 @@ export const MANIFEST_RULES: readonly Description[] = [
     why: 'A release cannot be renamed or moved. Its pods stop, and the new release may start with empty volumes.',
     fix: 'Keep the name, releaseName, targetNamespace and storageNamespace, or migrate the data first.',
   }),
+  rule('moved-object-pruned', 'warning', {
+    what: 'An object moves to another Kustomization, Application or release, and the former one may delete it',
+    why: 'Each controller prunes what it no longer declares, unless the new owner has taken the object over by then. Renaming an owner moves all of its objects. A Namespace takes its contents along, and a claim its data.',
+    fix: 'Turn off pruning for the former owner, or for the object, in a change of its own. Then move the object, and turn pruning on again afterwards.',
+  }),
+  rule('path-missing', 'error', {
+    what: 'A Kustomization or Application refers to a path that its repository does not have',
+    why: 'The controller stops at the missing path. What it deployed keeps running, but is no longer updated or pruned. This is a warning for a new object.',
+    fix: 'Correct the path, or delete the Kustomization or Application together with its folder.',
+  }),
   rule('rollout-outage', 'warning', {
     what: 'A rollout stops all pods of a replicated workload at once, or more than its budget allows',
     why: 'The strategy Recreate, a high maxUnavailable or a forced recreation stops old pods before new ones are Ready. A PodDisruptionBudget limits only evictions.',

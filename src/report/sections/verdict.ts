@@ -125,7 +125,7 @@ function judge(group: Group, report: Report): { words: string; grade: 'error' | 
   const decisive = (timeline?.pivots ?? []).filter(({ values, sampled }) => changesVerdict(values) && !sampled);
   const unread = report.invalid ? ', and some input could not be read' : '';
   if (errors.length > 0 && errors.every(isUnreadText) && !report.invalid) return { words: UNREAD, grade: 'error' };
-  if (timeline === undefined) return unsimulated(errors, report);
+  if (timeline === undefined) return unsimulated(own, report);
   if (errors.length > 0 && errors.every((error) => group.broken.includes(error)))
     return { words: `DO NOT START, THE CLUSTER IS ALREADY BROKEN${unread}`, grade: 'error' };
   const onlyOutages = errors.every(({ rule }) => rule.startsWith('outage/'));
@@ -165,13 +165,23 @@ function warningVerdict(groups: readonly Group[], { suppressed }: Report): strin
   return groups.some(({ outages }) => outages.length > 0) ? MINOR_IMPACT : NO_IMPACT;
 }
 
-function unsimulated(errors: readonly Finding[], { invalid, timelines }: Report): { words: string; grade: 'error' | 'warning' | 'bold' } {
+const NOTHING_IN_SCOPE: Readonly<Record<NonNullable<Report['scope']>, string>> = {
+  manifests: 'NO ERROR OR WARNING FOUND IN THE MANIFESTS',
+  'changed manifests': 'NO NEW ERROR OR WARNING FOUND IN THE MANIFESTS',
+  'changed plans': 'NO CHANGED PLAN WAS FOUND',
+};
+
+function unsimulated(findings: readonly Finding[], { invalid, timelines, scope }: Report): Omit<Verdict, 'more'> {
+  const errors = findings.filter(({ severity }) => severity === 'error');
   if (timelines.length > 0)
     return {
       words: `FINDINGS OUTSIDE THE PLANS${invalid ? ', and some input could not be read' : ''}`,
       grade: errors.length > 0 || invalid ? 'error' : 'warning',
     };
   if (invalid) return { words: 'NO VERDICT: the input is invalid, so nothing was simulated', grade: 'error' };
+  if (scope && errors.length > 0) return { words: 'FIX THE ERRORS FIRST', grade: 'error' };
+  if (scope && findings.some(({ severity }) => severity === 'warning')) return { words: 'REVIEW THE WARNINGS', grade: 'warning' };
+  if (scope) return { words: NOTHING_IN_SCOPE[scope], grade: 'bold' };
   const next = errors.length > 0 ? '' : ', none was found (try premortem drainable or premortem waves, or use --run or --drill)';
   return { words: `NO PLAN WAS SIMULATED${next}`, grade: errors.length > 0 ? 'error' : 'warning' };
 }

@@ -37,7 +37,7 @@ export function inlineHtml(text: string, most: number): string {
 }
 
 /** Lines as a code block, cut with a note after `most` characters. The fence is longer than any run of backticks inside. */
-export function fenced(text: string, most: number): string {
+export function fenced(text: string, most: number, language = 'text'): string {
   const lines = text.replace(/\n$/, '').split('\n');
   let length = 0;
   const kept = lines.filter((line) => (length += line.length + 1) <= most);
@@ -45,5 +45,5 @@ export function fenced(text: string, most: number): string {
   const body = [...kept, ...(cut > 0 ? [`... ${cut} more line${cut === 1 ? '' : 's'}`] : [])].join('\n');
   const longest = Math.max(2, ...[...body.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);
-  return `${fence}text\n${body}\n${fence}`;
+  return `${fence}${language}\n${body}\n${fence}`;
 }

@@ -1,0 +1,68 @@
+/** Kustomizations and Applications whose source is known to be this repository, and whose path the head does not have. */
+import type { Finding } from '../../model/finding.js';
+import { textAt } from '../../model/values.js';
+import { identified } from '../../model/wording.js';
+import { problem } from '../../read/explain/problem.js';
+import type { ClusterChange } from '../clusters.js';
+import type { OwnedGap } from '../deploy.js';
+import { type DesiredObject, namespaceOf } from '../desired/object.js';
+import { isApplication, sourcesOf } from '../render/argo.js';
+import { shortName } from './sides.js';
+
+const isMissingPath = ({ reason }: OwnedGap): boolean => reason === 'its source path is not in this repository';
+
+/** Identifies the source of a Flux Kustomization. */
+export function sourceOf(object: DesiredObject): string {
+  const [kind, name, namespace = namespaceOf(object)] = ['kind', 'name', 'namespace'].map((key) =>
+    textAt(object.value, `spec.sourceRef.${key}`),
+  );
+  return `${kind}.source.toolkit.fluxcd.io ${namespace}/${name}`;
+}
+
+const repositoryOf = (source: unknown): string =>
+  `${textAt(source, 'repoURL')?.replace(/(?:\.git)?\/?$/, '')} ${textAt(source, 'targetRevision') ?? 'HEAD'}`;
+
+/** The sources from which a path of this repository is deployed, on either side. Every repository has a root, so that proves nothing. */
+function localSources({ deployers, gaps }: ClusterChange): Set<string> {
+  const isFolder = (source: unknown): boolean => /[^./]/.test(textAt(source, 'path') ?? '');
+  const sources = (['base', 'head'] as const).flatMap((side) => {
+    const missing = new Set(gaps[side].filter(isMissingPath).map(({ owner }) => owner));
+    return [...deployers[side].values()].flatMap(({ id, kind, object }) => {
+      if (!object || missing.has(id)) return [];
+      if (kind === 'Application') return sourcesOf(object).filter(isFolder).map(repositoryOf);
+      return kind === 'Kustomization' && isFolder(object.value.spec) ? [sourceOf(object)] : [];
+    });
+  });
+  return new Set(sources);
+}
+
+/**
+ * Neither controller applies or prunes anything then: "kustomization path not found" in fluxcd/kustomize-controller, and "app path does
+ * not exist" in argoproj/argo-cd. A source that the change edits may now be another repository.
+ */
+export function missingPaths(cluster: ClusterChange): Finding[] {
+  const wasMissing = new Set(cluster.gaps.base.filter(isMissingPath).map(({ owner }) => owner));
+  const gaps = cluster.gaps.head.filter((gap) => isMissingPath(gap) && !wasMissing.has(gap.owner));
+  const local = gaps.length > 0 ? localSources(cluster) : new Set();
+  return gaps.flatMap(({ owner, content, place }) => {
+    const object = cluster.deployers.head.get(owner)?.object;
+    if (!object) return [];
+    const [source, path = '.', field] = isApplication(object)
+      ? [repositoryOf(content), textAt(content, 'path'), 'source/path']
+      : [sourceOf(object), textAt(object.value, 'spec.path'), 'path'];
+    const isEdited = cluster.base.has(source) && cluster.changed.includes(source);
+    if (!local.has(source) || isEdited || source.startsWith('ExternalArtifact.') || /\$\{|\{\{/.test(path)) return [];
+    const existed = cluster.deployers.base.has(owner);
+    const text = `the path ${path} of ${shortName(owner)} does not exist: ${existed ? 'its objects are no longer updated' : 'it deploys nothing'}`;
+    const at = { ...place, pointer: `${place.pointer}/spec/${field}` };
+    return [
+      problem(
+        'manifest/path-missing',
+        at,
+        identified(text, 'manifest/path-missing', owner),
+        'not in the repository',
+        existed ? 'error' : 'warning',
+      ),
+    ];
+  });
+}
