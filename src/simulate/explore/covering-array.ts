@@ -58,20 +58,13 @@ export function buildCoveringArray(
     })
     .filter(({ missing }) => missing.size > 0)
     .sort((a, b) => b.missing.size - a.missing.size);
-  const open = shuffle ? shuffle(wanted) : wanted;
+  let open = shuffle ? shuffle(wanted) : wanted;
   const made: OptionVector[] = [];
-  while (made.length < most) {
+  while (made.length < most && open.length > 0) {
     const vector = new Map<string, number>();
-    let seeded = false;
-    for (const { target, missing } of open) {
-      for (const index of missing) {
-        if (!place(target, index, vector)) continue;
-        seeded = true;
-        break;
-      }
-    }
-    if (!seeded) break;
+    for (const { target, missing } of open) placeFirstCompatible(target, missing, vector);
     for (const { target, missing } of open) missing.delete(indexOf(target, vector));
+    open = open.filter(({ missing }) => missing.size > 0);
     made.push(vector);
   }
   return made;
@@ -80,16 +73,16 @@ export function buildCoveringArray(
 export const isTargetCovered = (target: CoverageTarget, existing: CoverageIndex): boolean =>
   new Set(existing(target)).size === combinations(target);
 
-/** Writes a combination into a vector, unless it conflicts with the options there. */
-function place(target: CoverageTarget, index: number, vector: Map<string, number>): boolean {
-  const options: number[] = [];
-  let rest = index;
-  for (let i = target.length - 1; i >= 0; i--) {
-    const count = target[i]!.options.length;
-    options[i] = rest % count;
-    rest = Math.floor(rest / count);
+/** Writes into a vector the first of some combinations that does not conflict with the options there. */
+function placeFirstCompatible(target: CoverageTarget, indexes: Iterable<number>, vector: Map<string, number>): void {
+  if (target.every(({ key }) => vector.has(key))) return;
+  let stride = combinations(target);
+  const digits = target.map(({ key, options: { length } }) => ({ key, length, stride: (stride /= length), taken: vector.get(key) }));
+  const fixed = digits.filter(({ taken }) => taken !== undefined);
+  const optionIn = (index: number, digit: (typeof digits)[number]): number => Math.floor(index / digit.stride) % digit.length;
+  for (const index of indexes) {
+    if (fixed.some((digit) => optionIn(index, digit) !== digit.taken)) continue;
+    for (const digit of digits) vector.set(digit.key, optionIn(index, digit));
+    return;
   }
-  if (target.some(({ key }, i) => vector.has(key) && vector.get(key) !== options[i])) return false;
-  for (const [i, { key }] of target.entries()) vector.set(key, options[i]!);
-  return true;
 }
