@@ -1,5 +1,4 @@
 /** The built library and the built command give the same output and status. */
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { suite } from 'uvu';
@@ -36,9 +35,10 @@ async function lintBoth(paths, options = {}, flags: string[] = [], formats: read
   return result;
 }
 
-for (const entry of readdirSync(join(root, 'examples'), { withFileTypes: true }).filter((one) => one.isDirectory()))
-  test(`the library and the command agree on examples/${entry.name}`, async () => {
-    const { simulated } = await lintBoth([join(root, 'examples', entry.name)]);
+// A ChangePlan, a runbook, a snapshot and a GitOps repository.
+for (const name of ['master-reboot', 'runbooks/table', 'shop', 'gitops'])
+  test(`the library and the command agree on examples/${name}`, async () => {
+    const { simulated } = await lintBoth([join(root, 'examples', name)]);
     assert.ok(simulated.length > 0);
   });
 

@@ -8,6 +8,7 @@ import { basename, dirname, join } from 'node:path';
 import { load, loadAll } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { lazy } from '../src/model/memoize.js';
 import { git, put, repository } from './cli/git.js';
 import { folderWith, premortem, root } from './cli/premortem.js';
 import { requires, requiresPrograms } from './requires.js';
@@ -18,31 +19,24 @@ const example = 'examples/master-reboot';
 const text = (name: string) => readFileSync(join(root, name), 'utf8');
 const manifest = JSON.parse(text('package.json')) as { version: string; bin: Record<string, string>; files: string[] };
 
-/** The package as npm packs it, once for all tests; without what it names as dependencies, which no test may fetch: all that runs of them is bundled (`library.test.ts`). */
-const packed = (() => {
-  let made: string | undefined;
-  return (): string => {
-    if (made === undefined) {
-      const { folder, remove } = folderWith({});
-      process.on('exit', remove);
-      const { stdout, stderr } = spawnSync('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', folder], {
-        cwd: root,
-        encoding: 'utf8',
-      });
-      assert.match(stdout, /filename/, stderr);
-      const file = join(folder, (JSON.parse(stdout) as { filename: string }[])[0]!.filename);
-      spawnSync('tar', ['-xzf', file, '-C', folder]);
-      const { dependencies: _, ...alone } = JSON.parse(readFileSync(join(folder, 'package/package.json'), 'utf8')) as Record<
-        string,
-        unknown
-      >;
-      writeFileSync(join(folder, 'package/package.json'), JSON.stringify(alone));
-      made = join(folder, 'alone.tgz');
-      spawnSync('tar', ['-czf', made, '-C', folder, 'package']);
-    }
-    return made;
-  };
-})();
+/** What `npm pack` prints, and the folder that it writes to. */
+const packing = lazy(() => {
+  const { folder, remove } = folderWith({});
+  process.on('exit', remove);
+  const { stdout } = spawnSync('npm', ['pack', '--pack-destination', folder], { cwd: root, encoding: 'utf8' });
+  return { folder, stdout, tarball: join(folder, stdout.trim()) };
+});
+
+/** The package without its dependencies, which no test may download. All of their code that runs is bundled (`library.test.ts`). */
+function packed(): string {
+  const { folder, tarball } = packing();
+  const alone = join(folder, 'alone.tar');
+  if (existsSync(alone)) return alone;
+  spawnSync('tar', ['-xzf', tarball, '-C', folder]);
+  writeFileSync(join(folder, 'package/package.json'), JSON.stringify({ ...manifest, dependencies: undefined }));
+  spawnSync('tar', ['-cf', alone, '-C', folder, 'package']);
+  return alone;
+}
 /** What npm needs to install the packed file without a network, in a cache of its own. */
 const offline = (folder: string) => ({
   npm_config_offline: 'true',
@@ -156,10 +150,7 @@ withBash('no input of the GitHub action is interpolated into its script', () => 
 });
 
 test('npm pack prints only the name of the tarball', () => {
-  const { folder, remove } = folderWith({});
-  const { stdout } = spawnSync('npm', ['pack', '--pack-destination', folder], { cwd: root, encoding: 'utf8' });
-  assert.is(stdout, `premortem-${manifest.version}.tgz\n`);
-  remove();
+  assert.is(packing().stdout, `premortem-${manifest.version}.tgz\n`);
 });
 
 test("the pre-commit hook runs premortem from its clone in the user's repository", () => {
@@ -175,7 +166,7 @@ test("the pre-commit hook runs premortem from its clone in the user's repository
 });
 
 test('the package contains the files that its commands need, but not the single-file build', () => {
-  const inside = spawnSync('tar', ['-tzf', packed()], { encoding: 'utf8' })
+  const inside = spawnSync('tar', ['-tzf', packing().tarball], { encoding: 'utf8' })
     .stdout.split('\n')
     .map((path) => path.replace('package/', ''));
   for (const path of ['dist/cli.cjs', 'dist/cli/run.cjs', 'dist/cli/format-html.cjs', 'dist/library.mjs', 'LICENSE'])

@@ -48,12 +48,11 @@ export function formatDuration(ms: number): string {
 export function describeDuration(ms: number): string {
   if (ms > 0 && ms < 1000) return `${Math.ceil(ms)}ms`;
   const total = Math.round(ms / 1000);
-  const amounts = [Math.floor(total / 3600), Math.floor(total / 60) % 60, total % 60];
-  const [first, last] = [amounts.findIndex((amount) => amount > 0), amounts.findLastIndex((amount) => amount > 0)];
-  if (first < 0) return '0s';
-  return amounts
-    .flatMap((amount, i) => (i < first || i > last ? [] : `${String(amount).padStart(i === first ? 1 : 2, '0')}${'hms'[i]}`))
-    .join('');
+  const [hours, minutes, seconds] = [Math.floor(total / 3600), Math.floor(total / 60) % 60, total % 60];
+  const padded = (amount: number): string => String(amount).padStart(2, '0');
+  const rest = seconds > 0 ? `${padded(seconds)}s` : '';
+  if (hours > 0) return minutes > 0 || seconds > 0 ? `${hours}h${padded(minutes)}m${rest}` : `${hours}h`;
+  return minutes > 0 ? `${minutes}m${rest}` : `${seconds > 0 ? seconds : 0}s`;
 }
 
 const TWO_MINUTES = 120_000;

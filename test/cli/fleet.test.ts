@@ -14,13 +14,13 @@ const test = suite('cli/fleet');
 
 const COUNT = 6;
 const step = '{ id: a, action: reboot, node: cp-1, mode: abrupt, duration: 3m }';
-const fleet = () =>
+const fleet = (action = step) =>
   folderWith({
     ...Object.fromEntries(
       Array.from({ length: COUNT }, (_, i) => [`clusters/c${i}/inventory.yaml`, (i % 2 ? FRAGILE : INVENTORY).replace('small', `c${i}`)]),
     ),
     'plan.yaml': PLAN.replace('inventory.yaml', 'clusters/*/inventory.yaml')
-      .replace('{ id: only, action: wait, duration: 1m }', `${step} # premortem-ignore: outage/node-not-ready, etcd/no-snapshot -- known`)
+      .replace('{ id: only, action: wait, duration: 1m }', `${action} # premortem-ignore: outage/node-not-ready, etcd/no-snapshot -- known`)
       .replace('{ duration: 1h }', '{ duration: 1s } # premortem-ignore: input/window -- nominal'),
     'premortem.yaml':
       'severity: { dns/replicas-on-control-plane: error }\nignores: [{ rule: dns/flows-outlive-pods, reason: none }, { rule: certificate/*, reason: in vain }]\n',
@@ -31,11 +31,13 @@ test('merged shards give the same bytes and exit status as one run, in every for
   try {
     const run = (...args: string[]) => premortem([...args, '--color', 'never'], { cwd: folder });
     const shards = [1, 2, 3].map((i) => run('lint', '-q', '--today', '2026-11-24', '--shard', `${i}/3`, '-o', `s${i}.out`));
-    for (const format of ['json', 'pretty', 'sarif', 'markdown', 'concise', 'junit', 'gitlab']) {
-      const whole = run('lint', '-q', '--today', '2026-11-24', '-f', format, '.');
-      const merged = run('merge', 's3.out', 's1.out', 's2.out', '-f', format);
-      assert.is(merged.stdout, whole.stdout, format);
-      assert.is(merged.status, whole.status);
+    const formats = ['json', 'pretty', 'sarif', 'markdown', 'concise', 'junit', 'gitlab'];
+    const into = (name: string) => formats.flatMap((format) => ['-f', format, '-o', `.${name}.${format}`]);
+    const { status } = run('lint', '-q', '--today', '2026-11-24', ...into('whole'), '.');
+    assert.is(run('merge', 's3.out', 's1.out', 's2.out', ...into('merged')).status, status);
+    for (const format of formats) {
+      const [merged, single] = ['merged', 'whole'].map((name) => readFileSync(join(folder, `.${name}.${format}`), 'utf8'));
+      assert.is(merged, single, format);
     }
     assert.ok(shards.some(({ status }) => status === 1));
     const clusters = [1, 2, 3].map((i) => JSON.parse(readFileSync(join(folder, `s${i}.out`), 'utf8')).own as string[]);
@@ -100,7 +102,7 @@ test('merge --fail-on-unknown ignores unknown facts on unchanged lines', () => {
 });
 
 test('merge rejects shards that ran with different options or files, and names the difference and both shards', () => {
-  const { folder, remove } = fleet();
+  const { folder, remove } = fleet('{ id: a, action: wait, duration: 1m }');
   try {
     const run = (...args: string[]) => premortem([...args, '--color', 'never'], { cwd: folder });
     const shard = (i: number, ...args: string[]) => run('lint', '-q', '--shard', `${i}/2`, '-o', `s${i}.out`, ...args);

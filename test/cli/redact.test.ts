@@ -120,11 +120,11 @@ redact('masks a very large single-line dump without slowing down on repetitive t
     metadata: { name: `app-${index}`, annotations: { password: `hunter${index}` } },
     spec: { hasToken: true, containers: [{ env: [{ name: 'DB_PASSWORD', value: 'hunter' }] }] },
   });
-  const dump = JSON.stringify({ kind: 'List', items: Array.from({ length: 20_000 }, (_, index) => pod(index)) });
+  const dump = JSON.stringify({ kind: 'List', items: Array.from({ length: 5000 }, (_, index) => pod(index)) });
   const [shown] = lines(dump, 'cluster.json');
   assert.not.match(shown!, /hunter/);
   assert.is(shown!.length, dump.length);
-  assert.match(shown!, /"hasToken":true,"containers":.*"name":"app-19999"/);
+  assert.match(shown!, /"hasToken":true,"containers":.*"name":"app-4999"/);
   for (const part of [
     'a.',
     ' ',

@@ -100,7 +100,7 @@ test('harmless manifest changes cause no finding', () => {
     { 'apps/dns.yaml': deployment(3, {}, 'coredns', 'kube-system') },
     { 'apps/agent.yaml': { ...deployment(undefined, {}, 'agent'), kind: 'DaemonSet' } },
   ]) {
-    const { status, findings, remarks } = diffOf({ ...cluster, ...manifests }, change);
+    const { status, findings, remarks } = diffOf({ ...('apps/dns.yaml' in change ? cluster : quickCluster), ...manifests }, change);
     assert.equal([status, findings, remarks], [0, [], ''], JSON.stringify(change));
   }
 });

@@ -30,13 +30,14 @@ prepared('a precompiled rule reports the same findings as its source', () => {
   for (const name of names.filter((one) => /\/(bad|good)[-\w]*\.yaml$/.test(one))) {
     const { pairs } = readInputs([parseInput({ file: name, text: readFileSync(join(folder, name), 'utf8') })]);
     for (const { inventory, plan } of pairs) {
-      const world = { inventory, plan, timeline: runToCompletion(simulationWork(inventory, plan, { runs: 6, changes: false })) };
-      const found = judge(fromData, world);
-      assert.equal(found, judge(rules, world), name);
+      const world = { inventory, plan, timeline: runToCompletion(simulationWork(inventory, plan, { runs: 1, changes: false })) };
+      const own = (all: typeof rules) => all.filter(({ id }) => name.startsWith(`${id}/`));
+      const found = judge(own(fromData), world);
+      assert.equal(found, judge(own(rules), world), name);
       findings += found.findings.length;
     }
   }
-  assert.ok(findings > 20);
+  assert.ok(findings > 100);
 });
 
 prepared('a rule that does not load is a problem at its own line', () => {

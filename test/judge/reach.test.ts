@@ -14,10 +14,11 @@ interface Documents {
   readonly plan: { spec: { steps: Record<string, unknown>[] } };
 }
 
-function findings(...documents: readonly unknown[]): readonly Finding[] {
+function findingsOf(applied: typeof rules, ...documents: readonly unknown[]): readonly Finding[] {
   const text = documents.map((one) => JSON.stringify(one)).join('\n---\n');
-  return check([parseInput({ file: 'case.yaml', text })], rules, { changes: false }).report.findings;
+  return check([parseInput({ file: 'case.yaml', text })], applied, { changes: false, runs: 6 }).report.findings;
 }
+const findings = (...documents: readonly unknown[]) => findingsOf(rules, ...documents);
 
 const joined = rules.filter(({ for: bindings }) => bindings.some(({ relation }) => relation.name.startsWith('reached')));
 
@@ -25,12 +26,13 @@ const reach = suite('scope of a step');
 
 reach('rules ignore the nodes, components and workloads that a step does not affect', () => {
   assert.ok(joined.length >= 16, `only ${joined.length} rules join`);
-  for (const { id } of joined) {
+  for (const rule of joined) {
+    const { id } = rule;
     for (const name of readdirSync(join(folder, id)).filter((file) => /^bad.*\.yaml$/.test(file))) {
       const { documents } = parseYaml(name, readFileSync(join(folder, id, name), 'utf8'));
       const [inventory, plan] = structuredClone(documents) as [Documents['inventory'], Documents['plan']];
-      const spoken = () => findings(inventory, plan).filter(({ rule }) => rule === id).length;
-      assert.ok(spoken() > 0, `${id}/${name} speaks as it is written`);
+      const reported = () => findingsOf([rule], inventory, plan).filter((finding) => finding.rule === id).length;
+      assert.ok(reported() > 0, `${id}/${name} is reported as written`);
       inventory.spec.nodes.push({ name: 'elsewhere', kubeProxyMode: 'none' });
       // Pods without a known node may be anywhere.
       const { workloads = [] } = inventory.spec as { workloads?: { pods?: unknown }[] };
@@ -39,7 +41,7 @@ reach('rules ignore the nodes, components and workloads that a step does not aff
         for (const field of ['node', 'nodes', 'affects']) delete step[field];
         step.node = 'elsewhere';
       }
-      assert.is(spoken(), 0, `${id}/${name} speaks of nodes that the step is not done to`);
+      assert.is(reported(), 0, `${id}/${name} is reported for a step on another node`);
     }
   }
 });

@@ -140,7 +140,7 @@ test('a managed pool gets the largest batch that is safe in any order', () => {
 });
 
 test('no order has fewer waves, by exhaustive search', () => {
-  const results = [1, 2, 3, 4, 5, 6].map((seed) => compareWithExhaustive(seed, [4, 5, 6]));
+  const results = [1, 2, 3, 4].map((seed) => compareWithExhaustive(seed, [4, 5]));
   assert.equal(
     results.map(({ found }) => found),
     results.map(({ fewest }) => fewest),

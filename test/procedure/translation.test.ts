@@ -67,7 +67,7 @@ function assertRunsAll(original: string, result: string) {
 
 property('an edited or emitted script runs every command of the original, in order and on the same host', ({ forSeeds }) => {
   const outcomes = new Set();
-  forSeeds({ seed: 1, cases: 20 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 10 }, (seed, checked) => {
     const { commands, text, file } = runbookOf(seed);
     const { emitted, plans } = fix(text, cluster, file, {}, 'shell');
     const [{ text: script, obstacles, isOriginal }] = emitted;

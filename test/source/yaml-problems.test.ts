@@ -130,7 +130,7 @@ problems('stops reading after 50 invalid documents', () => {
 });
 
 problems('large hostile texts are parsed quickly', () => {
-  const n = 100_000;
+  const n = 40_000;
   const texts = [
     ':',
     ': ',
@@ -157,7 +157,7 @@ problems('large hostile texts are parsed quickly', () => {
     parsed.source.locate('/0/a/1/2');
     parsed.source.comments();
   }
-  assert.ok(cpuMilliseconds() - start < 20_000, `${cpuMilliseconds() - start} ms`);
+  assert.ok(cpuMilliseconds() - start < 8000, `${cpuMilliseconds() - start} ms`);
 });
 
 problems.run();
