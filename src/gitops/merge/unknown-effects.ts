@@ -9,6 +9,7 @@ import { isDeployer, type OwnedGap } from '../deploy.js';
 import { type DesiredObject, kindOf, nameOf } from '../desired/object.js';
 import { externalChange, isFluxSource } from '../external-changes.js';
 import { shortName } from './sides.js';
+import { storedChanges } from './stored-changes.js';
 
 /** Whether a deployer failed to render on one side. */
 export const isBroken = ({ gaps }: ClusterChange, side: 'base' | 'head', id: string): boolean =>
@@ -39,7 +40,11 @@ function unrendered({ gaps, deployers, maybeOld, removals }: ClusterChange): Unk
   return [...after.map(describe('after')), ...before.map(describe('before'))];
 }
 
-function external({ changed, base, head, deployers }: ClusterChange): UnknownEffect[] {
+/** The fields that decide which files a source has. */
+const SOURCE = /^(?:url|repoURL|ref|sourceRef|revision|targetRevision|bucketName|include)$/;
+
+function external(cluster: ClusterChange): UnknownEffect[] {
+  const { changed, base, head, deployers } = cluster;
   const charts = new Set(
     [...deployers.head.values()].map(({ object }) => ['kind', 'name'].map((key) => textAt(object?.value, `spec.chartRef.${key}`)).join()),
   );
@@ -48,7 +53,8 @@ function external({ changed, base, head, deployers }: ClusterChange): UnknownEff
     isDeployer(object) || (isFluxSource(object) && !charts.has([kindOf(object), nameOf(object)].join()));
   return changed.flatMap((key) => {
     const [old, now] = [base.get(key), head.get(key)];
-    const reason = old && now && isExternal(now) ? externalChange(old, now) : undefined;
+    const isOtherSource = old && now && isExternal(now) && storedChanges(cluster, key).some((path) => path.some((name) => SOURCE.test(name)));
+    const reason = isOtherSource ? externalChange(old, now) : undefined;
     return reason === undefined ? [] : [{ subject: shortName(key), reason: reason.replace(`${shortName(key)} `, 'it ') }];
   });
 }

@@ -66,6 +66,7 @@ function whyUncertain({ base, head, ambiguous }: ClusterChange, key: string): st
   const { deployer } = head.get(key)!.delivery;
   if (ambiguous.includes(key)) return 'its other declaration is the one that is applied';
   if (valueAt(deployer.object?.value, 'spec.ignoreDifferences')) return `${shortName(deployer.id)} ignores the field`;
+  if (key.startsWith('Pod ')) return deployer.kind === 'folder' ? 'the Pod was deleted after it finished' : undefined;
   if (!key.startsWith('Job ')) return undefined;
   if (deployer.charts.length > 0) return 'the chart names the Job after the revision of the release';
   const expires = valueAt(base.get(key)!.value, 'spec.ttlSecondsAfterFinished') !== undefined;
