@@ -5,11 +5,12 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { embedded } from '../../src/tooling/embedded.js';
 import { COMMON_JS_BANNER, withoutDevtools } from '../../src/tooling/screens.js';
+import { addedByChecks } from './checks.js';
 import { clusterList, plan } from './cluster.js';
 import { fixing } from './fix.js';
 import { fleet } from './fleet.js';
@@ -122,6 +123,12 @@ if (process.argv[2] === 'fleet') {
 if (process.argv[2] === 'gitops') {
   compare('diff, 400 / 40 kustomizations', [cli, ...changeInOne(folder, 400)], [cli, ...changeInOne(folder, 40)], 5, 2);
   for (const { name, diff, baseline } of gitopsRuns(folder)) compare(name, [cli, ...diff], baseline, 3, 3);
+  process.exit();
+}
+
+if (process.argv[2] === 'checks') {
+  if (process.argv[3] === undefined) throw new Error('usage: npm run bench -- checks EARLIER/dist/cli.cjs');
+  addedByChecks(cli, resolve(process.argv[3]), folder);
   process.exit();
 }
 
