@@ -46,8 +46,9 @@ const SCRIPTS = /^tooling\//;
 /** A package -> the only places that may import it. */
 const ONLY: readonly (readonly [RegExp, RegExp])[] = [
   [/^js-yaml(\/|$)/, /^source\//],
-  [/^ajv(-formats)?(\/|$)/, /^read\/schema\//],
-  [/^@marcbachmann\/cel-js$/, /^judge\/cel\/expression\.ts$/],
+  [/^ajv(-formats)?(\/|$)/, /^read\/schema\/|^gitops\/validation\/constraints\.ts$/],
+  [/^re2js$/, /^gitops\/validation\/constraints\.ts$/],
+  [/^@marcbachmann\/cel-js$/, /^judge\/cel\/expression\.ts$|^gitops\/validation\/rules\.ts$/],
   [/^(react|ink)(\/|$)/, /^review\//],
   [/^diff$/, /^(repair|report|compare)\//],
   [/^@huggingface\/jinja$/, /ansible\/jinja\/parse/],

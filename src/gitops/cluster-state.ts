@@ -1,16 +1,19 @@
 import type { Rule } from '../judge/rule/rule.js';
 import { cached } from '../model/cached.js';
 import type { Finding } from '../model/finding.js';
+import { lazy } from '../model/memoize.js';
 import { identityText } from '../model/wording.js';
 import { type Applied, applyManifests, factsOf } from './desired/apply.js';
 import type { DesiredObject } from './desired/object.js';
-import { rejection } from './desired/rejections.js';
 import type { Fragment } from '../read/fragment.js';
 import { manifestHazards } from './merge/hazards.js';
 import { mergeOf } from './merge/merge.js';
 import { manifestsOf } from './merge/sides.js';
 import type { ClusterChange } from './clusters.js';
 import type { Snapshot } from './repository.js';
+import { affectedKeys } from './validation/admission.js';
+import { validationFindings } from './validation/findings.js';
+import { claimConflicts } from './validation/rollout/claims.js';
 
 /** One side of a cluster, with its manifests applied. */
 export interface ClusterState {
@@ -24,11 +27,13 @@ export interface ClusterState {
 /** The findings of these rules are caused by the change, wherever their subject is declared. */
 const CAUSED_BY_CHANGE = /^(?:manifest\/(?:budget-removed|service-without-pods)|input\/rule)$/;
 
+/** `validated` tells whether all objects are validated, or only those that the change affects. */
 export function clusterState(
   cluster: ClusterChange,
   side: 'base' | 'head',
   snapshot: Snapshot | undefined,
   declaredVersion: string | undefined,
+  validated: 'all' | 'affected',
 ): ClusterState {
   const manifests = manifestsOf(cluster, side, snapshot);
   const results = new Map<string, Applied>();
@@ -42,17 +47,32 @@ export function clusterState(
     manifestHazards(apply(snapshot?.fragments ?? []), declaredVersion, rules).filter(
       ({ rule, evidence }) => CAUSED_BY_CHANGE.test(rule) || evidence.some(({ place }) => files.has(place.file)),
     );
-  const invalid = objects
-    .flatMap((object) => rejection(object) ?? factsOf(object)[0]?.problems ?? [])
-    .filter(({ severity }) => severity !== 'info');
+  const invalid = lazy(() =>
+    invalidObjects(cluster, side, manifests.objects, validated === 'all' ? [...cluster[side].keys()] : affectedKeys(cluster)),
+  );
   const name = snapshot?.inventory.name ?? cluster.name;
-  const pruned = side === 'head' && cluster.afterPruning ? clusterState(cluster.afterPruning, side, snapshot, declaredVersion) : undefined;
+  const pruned =
+    side === 'head' && cluster.afterPruning ? clusterState(cluster.afterPruning, side, snapshot, declaredVersion, validated) : undefined;
   const findings: ClusterState['findings'] = (rules) => {
-    const all = [...hazards(rules), ...invalid, ...(side === 'head' ? mergeOf(cluster).findings : [])];
+    const all = [...hazards(rules), ...invalid(), ...(side === 'head' ? [...mergeOf(cluster).findings, ...claimConflicts(cluster)] : [])];
     const merged = all.map((finding) => ({ ...finding, cluster: name }));
     return [...merged, ...onlyAfterPruning(cluster, pruned?.findings(rules) ?? [], merged)];
   };
   return { cluster, snapshot, objects, apply, findings };
+}
+
+/** The faults of the objects with these keys, and what could not be read of those that are applied. */
+function invalidObjects(
+  cluster: ClusterChange,
+  side: 'base' | 'head',
+  applied: ReadonlyMap<string, DesiredObject>,
+  keys: readonly string[],
+): Finding[] {
+  const faults = new Map(keys.map((key) => [key, validationFindings(cluster, side, key)]));
+  const unread = [...applied].flatMap(([key, object]) =>
+    faults.get(key)?.some(({ severity }) => severity === 'error') ? [] : (factsOf(object)[0]?.problems ?? []),
+  );
+  return [...[...faults.values()].flat(), ...unread.filter(({ severity }) => severity !== 'info')];
 }
 
 /** A manual sync may prune. An automated one without `prune` never does, so there the hazard is only a warning. */

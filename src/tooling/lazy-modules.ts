@@ -9,6 +9,7 @@ export const LAZY_MODULES = {
   'render-chart': findSource('render-chart.ts'),
   sheetjs: findSource('sheetjs.ts'),
   'task-runners': findSource('task-runners.ts'),
+  'validate-object': findSource('validate-object.ts'),
 };
 
 /** Defers loading those modules until their first call, from the same bundle or from chunks of their own. */
@@ -17,7 +18,7 @@ export const lazyModules = (from: 'bundle' | 'chunks'): Plugin => ({
   setup(bundle) {
     const namespace = 'lazy-modules';
     bundle.onResolve(
-      { filter: /^(string-width|\.\/(micromark|render-chart|sheetjs|task-runners)\.js)$/, namespace: 'file' },
+      { filter: /^(string-width|\.\/(micromark|render-chart|sheetjs|task-runners|validate-object)\.js)$/, namespace: 'file' },
       ({ path, importer }) => (/\.tsx?$/.test(importer) ? { path: path.replaceAll(/^\.\/|\.js$/g, ''), namespace } : undefined),
     );
     bundle.onResolve({ filter: /\.cjs$/, namespace }, ({ path }) => ({ path, external: true }));

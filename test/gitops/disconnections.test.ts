@@ -29,7 +29,10 @@ test('a Service that loses its pods fails the check only if a snapshot shows tha
     assert.equal([status, rules], [0, [rule]]);
   }
   assert.equal(diffOf(observed, { 'service.yaml': service('green'), 'green.yaml': deployment(2, {}, 'green') }).rules, []);
-  assert.equal(diffOf(base, { 'other.yaml': object('v1', 'Service', 'operated', { selector: { app: 'unknown' } }) }).rules, []);
+  assert.equal(
+    diffOf(base, { 'other.yaml': object('v1', 'Service', 'operated', { selector: { app: 'unknown' }, ports: [{ port: 80 }] }) }).rules,
+    [],
+  );
 });
 
 test('deleting the Service of a fail-closed webhook fails the check', () => {
@@ -79,7 +82,7 @@ test('DNS with one replica, or pinned by either control-plane label, is reported
   }));
   const affinity = { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } };
   assert.equal(diffOf(dns(2), dns(1)).rules, ['manifest/dns-single-replica']);
-  assert.equal(diffOf(dns(2), dns(2, { affinity })).rules, ['manifest/dns-on-control-plane']);
+  assert.equal(diffOf(dns(2), dns(2, { affinity })).rules, ['manifest/api-warning', 'manifest/dns-on-control-plane']);
 });
 
 test.run();

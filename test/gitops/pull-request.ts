@@ -69,7 +69,10 @@ export const object = (apiVersion: string, kind: string, name: string, spec?: ob
 });
 
 export function deployment(replicas: unknown, pod: object = {}, name = 'web', namespace = 'shop') {
-  const template = { metadata: { labels: { app: name } }, spec: { containers: [{ name, image: `example.com/${name}:1` }], ...pod } };
+  const template = {
+    metadata: { labels: { app: name } },
+    spec: { containers: [{ name: name.replaceAll('.', '-'), image: `example.com/${name}:1` }], ...pod },
+  };
   return object('apps/v1', 'Deployment', name, { replicas, selector: { matchLabels: { app: name } }, template }, namespace);
 }
 

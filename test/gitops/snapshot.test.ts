@@ -36,7 +36,7 @@ const quickCluster = {
 const repository = { ...quickCluster, ...manifests };
 const UNSCHEDULABLE = 'manifest/pods-unschedulable';
 const hpa = object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', {
-  scaleTargetRef: { kind: 'Deployment', name: 'web' },
+  scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' },
   minReplicas: 2,
   maxReplicas: 5,
 });
@@ -79,7 +79,7 @@ test('moving a workload to a tainted pool is reported unless it has the tolerati
 
 test('reports requests and anti-affinity that leave pods Pending in a rollout or drain', () => {
   const requesting = (cpu: number) => ({
-    'apps/web.yaml': deployment(2, { containers: [{ name: 'web', resources: { requests: { cpu } } }] }),
+    'apps/web.yaml': deployment(2, { containers: [{ name: 'web', image: 'example.com/web:1', resources: { requests: { cpu } } }] }),
   });
   assert.equal(diffOf(repository, requesting(1)).rules, []);
   assert.is(diffOf(repository, requesting(3)).lineOf('outage/pods-pending'), 'apps/web.yaml: cpu: 3');

@@ -1,39 +1,48 @@
-/** The updates that premortem predicts, as server-side dry runs against a real API server. Skipped where the programs are missing. */
+/** The refusals that premortem predicts, as server-side dry runs against a real API server. Skipped where the programs are missing. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { manifest, UPDATES } from '../merge/updates.js';
 import { requires } from '../requires.js';
-import { missing, startControlPlane } from './controllers/control-plane.js';
+import { type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
+import { CONTEXT, mutatedCases } from './validation/cases.js';
+import { compare, describeCase } from './validation/compare.js';
+import { connect, SERVER_FLAGS } from './validation/server.js';
 
 const test = suite('lab: rejections');
 const reason = missing();
 
-requires(
-  test,
-  `a control plane (${reason})`,
-  !reason,
-)('the API server refuses exactly the updates that are predicted', async () => {
-  const plane = await startControlPlane({ controllers: false });
+const withServer = requires(test, `a control plane (${reason})`, !reason);
+
+let started: Promise<ControlPlane> | undefined;
+const controlPlane = () => (started ??= startControlPlane({ controllers: false, serverFlags: SERVER_FLAGS }));
+test.after(async () => (await started)?.stop());
+
+withServer('the API server refuses exactly the updates that are predicted', async () => {
+  const plane = await controlPlane();
   const apply = (url: string, value: object, query = '') =>
     plane.call('PATCH', `${url}?fieldManager=lab${query}`, value, 'application/apply-patch+yaml');
-  try {
-    const storageClass = manifest('StorageClass', 'fast');
-    await apply(storageClass.url, storageClass.value);
-    const wrong: string[] = [];
-    for (const { title, url, old, now, isRefused } of UPDATES) {
-      assert.is(await apply(url, old), 201, title);
-      const status = { phase: 'Bound', capacity: old.spec?.resources?.requests };
-      if (old.kind === 'PersistentVolumeClaim') await plane.call('PATCH', `${url}/status`, { status }, 'application/merge-patch+json');
-      // The scope of a definition is fixed once it is established.
-      if (old.kind === 'CustomResourceDefinition') while ((await plane.call('GET', '/apis/example.com/v1/pets')) !== 200) await pause(100);
-      const answer = await apply(url, now, '&dryRun=All');
-      if (answer !== (isRefused ? 422 : 200)) wrong.push(`${answer} ${title}`);
-    }
-    assert.equal(wrong, []);
-  } finally {
-    plane.stop();
+  const storageClass = manifest('StorageClass', 'fast');
+  await apply(storageClass.url, storageClass.value);
+  const wrong: string[] = [];
+  for (const { title, url, old, now, isRefused } of UPDATES) {
+    assert.is(await apply(url, old), 201, title);
+    const status = { phase: 'Bound', capacity: old.spec?.resources?.requests };
+    if (old.kind === 'PersistentVolumeClaim') await plane.call('PATCH', `${url}/status`, { status }, 'application/merge-patch+json');
+    // The scope of a definition is fixed once it is established.
+    if (old.kind === 'CustomResourceDefinition') while ((await plane.call('GET', '/apis/example.com/v1/pets')) !== 200) await pause(100);
+    const answer = await apply(url, now, '&dryRun=All');
+    if (answer !== (isRefused ? 422 : 200)) wrong.push(`${answer} ${title}`);
   }
+  assert.equal(wrong, []);
+});
+
+withServer('diff reports what the API server refuses or warns about in mutated manifests, and no error in the others', async () => {
+  const cases = await mutatedCases(await connect(await controlPlane(), CONTEXT), 1, 150);
+  const { refused, warned, accepted, missed, falseErrors } = compare(cases);
+  assert.ok(refused.length > 50 && warned.length > 0 && accepted.length > 30);
+  assert.equal(falseErrors.map(describeCase), []);
+  assert.ok(missed.length <= 0.05 * (refused.length + warned.length), missed.map(describeCase).join('\n'));
 });
 
 test.run();

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { changedImmutableField, IMMUTABLE_FIELDS } from '../../src/gitops/desired/immutable-fields.js';
-import { mistakeOf } from '../../src/gitops/desired/rejections.js';
+import { faultsOf } from '../validation/faults.js';
 import { manifest, UPDATES } from './updates.js';
 
 const test = suite('merge: what the API server refuses');
@@ -9,7 +9,7 @@ const desired = (value: Record<string, unknown>) => ({ value, place: { file: 'a.
 
 test("predicts which of the lab's sample updates the API server refuses, and the samples cover every immutable field", () => {
   const fields = UPDATES.map(({ old, now }) => changedImmutableField(desired(old), desired(now)));
-  const wrong = UPDATES.filter(({ now, isRefused }, index) => Boolean(fields[index] ?? mistakeOf(desired(now))) !== isRefused);
+  const wrong = UPDATES.filter(({ now, isRefused }, index) => Boolean(fields[index] ?? faultsOf(now)[0]) !== isRefused);
   assert.equal([wrong.map(({ title }) => title), IMMUTABLE_FIELDS.filter((field) => !fields.includes(field))], [[], []]);
 });
 

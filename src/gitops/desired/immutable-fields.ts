@@ -1,7 +1,7 @@
 /** The fields that the API server does not let an update change. test/lab/rejections.test.ts checks every row against a real one. */
 import { amountOf } from '../../kubernetes/quantity.js';
 import { type DesiredObject, keyOf, kindOf } from './object.js';
-import { pick } from './values.js';
+import { omit, pick } from './values.js';
 import { isEqual } from '../../model/equal.js';
 import { isRecord, type Json, listAt, recordAt, recordOf, textAt, valueAt } from '../../model/values.js';
 
@@ -43,13 +43,23 @@ const claimTemplate = (claim: unknown): unknown => ({
   storage: storageOf(claim),
 });
 
+const containersIn = (spec: unknown): Json[] =>
+  ['initContainers', 'containers']
+    .flatMap((key) => listAt(spec, key))
+    .map((container) => pick(recordOf(container), ['name', 'image', 'command', 'args', 'env', 'envFrom', 'volumeMounts', 'resources']));
+
 /** Leaves out what only spells out a default, as far as a template commonly does. */
 const jobTemplate = (template: unknown): unknown => ({
   ...pick(recordAt(template, 'metadata'), ['labels', 'annotations']),
   ...pick(recordAt(template, 'spec'), ['restartPolicy', 'serviceAccountName', 'volumes', 'securityContext']),
-  containers: ['initContainers', 'containers']
-    .flatMap((key) => listAt(template, `spec.${key}`))
-    .map((container) => pick(recordOf(container), ['name', 'image', 'command', 'args', 'env', 'envFrom', 'volumeMounts', 'resources'])),
+  containers: containersIn(valueAt(template, 'spec')),
+});
+
+/** Only the images and a few fields that are not compared here can change in a pod. A volume or a service account may be injected. */
+const podSpec = (spec: unknown): unknown => ({
+  ...pick(recordOf(spec), ['hostname', 'subdomain', 'nodeSelector', 'volumes', 'securityContext']),
+  restartPolicy: textAt(spec, 'restartPolicy') ?? 'Always',
+  containers: containersIn(spec).map((container) => omit(container, ['image'])),
 });
 
 const hasType = (objects: readonly Json[], type: string): boolean[] => objects.map((service) => textAt(service, 'spec.type') === type);
@@ -74,12 +84,14 @@ export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
   ...fields('apps', 'StatefulSet', 'spec.volumeClaimTemplates', { stored: (claims) => listAt(claims, '').map(claimTemplate) }),
   ...fields('batch', 'Job', 'spec.template', { stored: jobTemplate }),
   ...fields('batch', 'Job', 'spec.completionMode', byDefault('NonIndexed')),
+  ...fields('batch', 'Job', 'spec.podFailurePolicy'),
+  ...fields('core', 'Pod', 'spec', { stored: podSpec, reason: 'is immutable, apart from its images' }),
   ...fields('core', 'Service', 'spec.clusterIP', { refuses: changesClusterIP }),
   ...fields('core', 'Service', 'spec.loadBalancerClass', {
     refuses: (before, after, objects) => before !== undefined && after !== undefined && !hasType(objects, 'LoadBalancer').includes(false),
   }),
   ...fields('core', 'PersistentVolumeClaim', 'spec.accessModes spec.selector'),
-  ...fields('core', 'PersistentVolumeClaim', 'spec.storageClassName spec.volumeName spec.dataSourceRef', ASSIGNED),
+  ...fields('core', 'PersistentVolumeClaim', 'spec.storageClassName spec.volumeName spec.dataSourceRef spec.dataSource.name', ASSIGNED),
   ...fields('core', 'PersistentVolumeClaim', 'spec.resources.requests.storage', {
     stored: (_, claim) => storageOf(claim),
     refuses: (before, after) => Number(after) < Number(before),
@@ -87,7 +99,10 @@ export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
   }),
   ...fields('core', 'PersistentVolumeClaim PersistentVolume', 'spec.volumeMode', byDefault('Filesystem')),
   ...fields('core', 'PersistentVolume', 'spec.nfs.server spec.nfs.path spec.hostPath.path spec.local.path'),
-  ...fields('core', 'PersistentVolume', 'spec.csi.driver spec.csi.volumeHandle spec.csi.volumeAttributes'),
+  ...fields('core', 'PersistentVolume', 'spec.csi.driver spec.csi.volumeHandle spec.csi.volumeAttributes spec.csi.nodeStageSecretRef'),
+  ...fields('core', 'PersistentVolume', 'spec.nodeAffinity', {
+    refuses: (before) => before !== undefined && !/beta\./.test(JSON.stringify(before)),
+  }),
   ...fields('core', 'Secret', 'type', byDefault('Opaque')),
   ...fields('core', 'Secret', 'data', {
     stored: secretData,

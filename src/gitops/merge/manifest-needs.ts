@@ -5,7 +5,7 @@ import { edgesOf } from '../../kubernetes/dependencies/graph.js';
 import { placeBelow } from '../../model/cluster-object.js';
 import { memoize } from '../../model/memoize.js';
 import { token, tokens } from '../../model/place.js';
-import { apiGroupOf, type DesiredObject, isWorkload, keyOf, kindOf, namespaceOf } from '../desired/object.js';
+import { apiGroupOf, type DesiredObject, keyOf, kindOf, namespaceOf } from '../desired/object.js';
 import { isPodAutoscaler, scaleTargetOf } from '../desired/replicas.js';
 import { changedValues } from '../desired/values.js';
 import { listAt, recordAt, textAt, valueAt } from '../../model/values.js';
@@ -28,12 +28,7 @@ export const manifestNeeds = (side: MergeSide, before: MergeSide): Need[] => [
   ...keyNeeds(side),
   ...targetPortNeeds(side, before),
   ...versionNeeds(side),
-  ...[...side.objects.values()].flatMap((object) => [
-    ...fluxNeeds(object),
-    ...namedNeeds(object, before),
-    ...scaleNeeds(object),
-    ...probeNeeds(object),
-  ]),
+  ...[...side.objects.values()].flatMap((object) => [...fluxNeeds(object), ...namedNeeds(object, before), ...scaleNeeds(object)]),
 ];
 
 /** The keys of a ConfigMap or Secret. Undefined if a controller may add others. */
@@ -104,22 +99,6 @@ function versionNeeds({ objects }: MergeSide): Need[] {
     const isServed = versions.some((version) => textAt(version, 'name') === part && valueAt(version, 'served') !== false);
     return [isServed ? need : { ...need, problem: `${to} does not serve the version ${part}` }];
   });
-}
-
-/** The kubelet cannot run a probe of a named port that its container lacks. */
-function probeNeeds(object: DesiredObject): Need[] {
-  if (!isWorkload(object)) return [];
-  const id = keyOf(object);
-  return listAt(object.value, 'spec.template.spec.containers').flatMap((container, index) =>
-    ['readinessProbe', 'startupProbe'].flatMap((probe): Need[] => {
-      const port = textAt(container, `${probe}.httpGet.port`) ?? textAt(container, `${probe}.tcpSocket.port`);
-      if (port === undefined || /^\d+$|\$/.test(port)) return [];
-      const place = placeIn(object, ['spec', 'template', 'spec', 'containers', index, probe]);
-      const need = { from: id, to: id, ...STATED, when: 'start', via: probe, port, place } as const;
-      const isDeclared = listAt(container, 'ports').some((one) => textAt(one, 'name') === port);
-      return [isDeclared ? need : { ...need, problem: `container ${textAt(container, 'name')} has no port named ${port}` }];
-    }),
-  );
 }
 
 /** The references of Flux objects (https://fluxcd.io/flux/components/). Without a kind, they mean the object's own. */

@@ -8,6 +8,7 @@ import type { ClusterChange } from '../clusters.js';
 import { deletionsOf, isContainment } from './deletions.js';
 import { dnsNeeds } from './dns-needs.js';
 import { manifestNeeds, type Need } from './manifest-needs.js';
+import { probeNeeds } from '../validation/rollout/probes.js';
 import { type MergeSide, shortName, sidesOf } from './sides.js';
 import { opaqueDeployers } from './unknown-sources.js';
 
@@ -40,7 +41,7 @@ function needsOf(side: MergeSide, before: MergeSide): Need[] {
   const edges = inventory ? graphOf(inventory).edges : [];
   // A name in a value is an edge only while it resolves, so it is looked up in the earlier state too.
   const named = inventory && before.inventory && side !== before ? addressEdges(inventory, before.inventory) : [];
-  const all = [...edges, ...named, ...manifestNeeds(side, before), ...dnsNeeds(side, before)].filter(
+  const all = [...edges, ...named, ...manifestNeeds(side, before), ...probeNeeds(side, before), ...dnsNeeds(side, before)].filter(
     (need) => isCompared(need) && isRequired(need),
   );
   return [...new Map(all.map((need) => [`${fieldOf(need)} ${targetOf(need)} ${need.type}`, need])).values()];

@@ -1,9 +1,100 @@
-/** Whether the API server would take the objects of a change. */
+/** Whether the API server would take the objects of a cluster. */
+import { cached } from '../../model/cached.js';
+import { isEqual } from '../../model/equal.js';
+import { memoize } from '../../model/memoize.js';
+import { fieldOf, recordAt, textAt, valueAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
-import { mistakeOf } from '../desired/rejections.js';
+import type { DeployedObject } from '../delivery.js';
+import type { Fault, Path, PodSecurityPolicy } from './fault.js';
+import { definedKinds, definitionOf, minorOf, policiesOf, type Side } from './surroundings.js';
+import { inUpdate, valueAtPath } from './updates.js';
+import validateObject from './validate-object.js';
+import { mayBePatch, type Verdict, verdictOf } from './verdict.js';
 
-/** Why the API server refuses a changed object on one side, whether or not it exists already. Undefined if no reason is known. */
-export function refusalOf(cluster: ClusterChange, side: 'base' | 'head', key: string): string | undefined {
-  const object = cluster[side].get(key);
-  return object && mistakeOf(object)?.[1];
+export interface Objection extends Fault, Verdict {
+  /** The field and what is wrong with it. List items go by their names, so that it stays the same when others are inserted. */
+  readonly text: string;
+  readonly field: string;
+}
+
+export interface Admission {
+  readonly objections: readonly Objection[];
+  readonly violated?: PodSecurityPolicy;
+}
+
+/** The keys of the objects whose validity a change may alter: the changed ones, and those whose definition or Pod Security level changes. */
+export const affectedKeys = memoize((cluster: ClusterChange): readonly string[] => {
+  const { base, head, changed } = cluster;
+  if (!changed.some((key) => /^(?:CustomResourceDefinition|Namespace|Application\.\S+) /.test(key))) return changed;
+  const surroundings = (side: Side, object: DeployedObject): unknown => [
+    definitionOf(cluster, side, object),
+    policiesOf(cluster, side, object),
+  ];
+  const others = [...head].filter(
+    ([key, now]) => base.has(key) && !isEqual(surroundings('base', base.get(key)!), surroundings('head', now)),
+  );
+  return [...new Set([...changed, ...others.map(([key]) => key)])];
+});
+
+/** Such as `containers[web].resources.limits.memory`. What leads to a pod template is left out. */
+function fieldName(value: unknown, path: Path): string {
+  const steps = path.map((step, index) => {
+    if (typeof step === 'string') return /^[\w-]+$/.test(step) ? `.${step}` : `[${step}]`;
+    return `[${textAt(valueAtPath(value, path.slice(0, index + 1)), 'name') ?? step}]`;
+  });
+  return (
+    steps
+      .join('')
+      .replace(/^\.spec(?:\.jobTemplate\.spec)?\.template\.spec(?=\.(?:containers|initContainers|volumes)\[)/, '')
+      .slice(1) || 'it'
+  );
+}
+
+/** Chart values without their chart, patch directives and kustomize's own configuration never reach the API server as they are. */
+const isApplied = ({ partial, value }: DeployedObject): boolean =>
+  !partial && value.$patch === undefined && !fieldOf(recordAt(value, 'metadata.annotations'), 'config.kubernetes.io/local-config');
+
+function admit(cluster: ClusterChange, side: Side, key: string): Admission {
+  const [object, old] = [cluster[side].get(key), cluster.base.get(key)];
+  if (!object || !isApplied(object) || (old && object.delivery.update === 'never')) return { objections: [] };
+  const definition = definitionOf(cluster, side, object);
+  const { faults, violated } = validateObject(object.value, {
+    definition,
+    defined: definedKinds(cluster[side]),
+    policies: policiesOf(cluster, side, object),
+    previous: side === 'head' && object.delivery.update !== 'recreate' ? old?.value : undefined,
+    isSubstituted: valueAt(object.delivery.deployer.object?.value, 'spec.postBuild') !== undefined,
+    minor: minorOf(cluster),
+  });
+  const isPatch = mayBePatch(object) && (!old || mayBePatch(old));
+  const earlier = side === 'head' && old ? new Set(admissionOf(cluster, 'base', key).objections.map(({ text }) => text)) : undefined;
+  const isRedefined = faults.length > 0 && !isEqual(definitionOf(cluster, 'base', object), definition);
+  const objections = faults.flatMap((found): Objection[] => {
+    if (isPatch && (found.type === 'missing' || found.type === 'pod-security' || (found.isReleased && found.path.includes('template'))))
+      return [];
+    const field = fieldName(object.value, found.path);
+    const text = found.isReleased ? found.reason : `${field} ${found.reason}`;
+    const fault = earlier?.has(text) === false ? inUpdate(found, old!.value, object.value, isRedefined) : found;
+    const verdict = verdictOf(fault, object, definition !== undefined);
+    return verdict ? [{ ...fault, ...verdict, field, text }] : [];
+  });
+  return { objections, ...(violated && { violated }) };
+}
+
+const admissions = memoize((_: ClusterChange) => new Map<string, Admission>());
+
+/** Validates one object, and loads the schemas if it is the first. */
+export const admissionOf = (cluster: ClusterChange, side: Side, key: string): Admission =>
+  cached(admissions(cluster), `${side} ${key}`, () => admit(cluster, side, key));
+
+/**
+ * Why the API server refuses an object on one side, whether or not it exists already. Undefined if no reason is known. The base is taken
+ * to be applied, so something else must supply a field that it lacks too.
+ */
+export function refusalOf(cluster: ClusterChange, side: Side, key: string): string | undefined {
+  const isSupplied = ({ type, text }: Objection): boolean =>
+    type === 'missing' && admissionOf(cluster, 'base', key).objections.some((other) => other.text === text);
+  const { objections, violated } = admissionOf(cluster, side, key);
+  const refusal = objections.find((one) => one.outcome === 'rejected' && !isSupplied(one))?.text;
+  return refusal ?? (violated?.isEnforced && key.startsWith('Pod ') ? `it violates the Pod Security level ${violated.level}` : undefined);
 }

@@ -4,8 +4,11 @@ const DOCS = 'https://kubernetes.io/docs';
 const SOURCES: readonly (readonly [rules: RegExp, source: string])[] = [
   [/^upgrade-blocked/, `${DOCS}/tasks/run-application/configure-pdb/`],
   [/^rejected/, 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/apps/validation/validation.go'],
+  [/^api-warning/, 'https://github.com/kubernetes/kubernetes/blob/master/pkg/api/pod/warnings.go'],
+  [/^pod-security/, 'https://github.com/kubernetes/pod-security-admission/tree/master/policy'],
+  [/^project-/, 'https://github.com/argoproj/argo-cd/blob/master/pkg/apis/application/v1alpha1/app_project_types.go'],
   [/^dependency-/, `${DOCS}/tasks/configure-pod-container/configure-pod-configmap/`],
-  [/^data-/, `${DOCS}/concepts/storage/persistent-volumes/`],
+  [/^(?:data|volume)-/, `${DOCS}/concepts/storage/persistent-volumes/`],
   [/^release-/, 'https://github.com/fluxcd/helm-controller/blob/main/docs/spec/v2/helmreleases.md'],
   [/^values-/, 'https://github.com/helm/helm/blob/main/pkg/chart/common/util/jsonschema.go'],
   [/^rollout-/, `${DOCS}/concepts/workloads/controllers/deployment/`],
@@ -28,8 +31,28 @@ const rule = (name: string, severity: string, text: Pick<Description, 'what' | '
 export const MANIFEST_RULES: readonly Description[] = [
   rule('rejected', 'error', {
     what: 'The API server rejects a manifest',
-    why: 'The manifest is invalid, or it changes an immutable field of an existing object, such as the selector of a Deployment. The change is not applied, and Flux applies nothing else of that Kustomization. This is a warning for a Job that may no longer exist.',
+    why: 'The manifest is invalid, or it changes an immutable field of an existing object, such as the selector of a Deployment. The change is not applied, and Flux applies nothing else of that Kustomization. This is a warning if it depends on the version of the cluster or on the tool that applies the manifest, and for a Job that may no longer exist.',
     fix: 'Correct the reported field; in a patch, set an unwanted field to null. To change an immutable field, create an object with a new name and delete the old one afterwards.',
+  }),
+  rule('api-warning', 'warning', {
+    what: 'A manifest is applied, but a part of it has no effect or not the intended one',
+    why: 'The API server answers with a warning that a GitOps controller only logs, as for a memory limit of 768m. Flux, Helm and Argo CD can also drop a misspelled or misplaced field without an error.',
+    fix: 'Correct, move or remove the reported field.',
+  }),
+  rule('pod-security', 'warning', {
+    what: 'Pods violate the Pod Security level of their namespace',
+    why: 'The API server takes the workload and refuses its pods if the level is enforced, so the rollout never finishes. This is an error for a bare Pod. Exemptions in the admission configuration are not known.',
+    fix: 'Set the reported fields in the security context, or run the workload in a namespace with a lower level.',
+  }),
+  rule('project-denied', 'error', {
+    what: 'An AppProject does not permit one of its Applications',
+    why: 'Argo CD does not sync an Application whose repository, destination or objects its project does not permit. This is a warning if a global project, or a repository or cluster that is scoped to the project, may extend it.',
+    fix: 'Add the repository, destination or kind to the AppProject, or move the Application to another project.',
+  }),
+  rule('volume-conflict', 'warning', {
+    what: 'More pods need a claim than its access mode allows',
+    why: 'A ReadWriteOnce volume attaches to one node, and a ReadWriteOncePod volume to one pod. Further replicas wait for it, and so does the additional pod of a rolling update. This is an error for ReadWriteOncePod, and if anti-affinity keeps the pods on different nodes.',
+    fix: 'Use one replica with the strategy Recreate, a StatefulSet with a claim template, or a ReadWriteMany volume.',
   }),
   rule('dependency-broken', 'error', {
     what: 'A change deletes or alters something that is still needed',

@@ -15,6 +15,8 @@ import type { DerivedPlans } from '../../gitops/bumps/derived-plans.js';
 import type { ClusterChange } from '../../gitops/clusters.js';
 import { atRestartedWorkload, rolloutPlans } from '../../gitops/merge/rollout-plan.js';
 import { renderFindings } from '../../gitops/render-findings.js';
+import { projectDenials } from '../../gitops/validation/rollout/projects.js';
+import { unidentifiedDocuments } from '../../gitops/validation/unidentified.js';
 import { cachingWalk, holdsPlan } from './repository.js';
 
 /** How the manifests of one side take part in the analysis of that side. */
@@ -50,7 +52,8 @@ export function desiredState(
     .map((cluster) => {
       const named = snapshots.filter(({ inventory }) => inventory.name === cluster.snapshot?.inventory.name);
       const isSameFile = ({ file }: { readonly file: string }): boolean => file === cluster.snapshot?.file;
-      return clusterState(cluster, side, named.find(isSameFile) ?? named[0] ?? snapshots.find(isSameFile), versions.get(cluster));
+      const snapshot = named.find(isSameFile) ?? named[0] ?? snapshots.find(isSameFile);
+      return clusterState(cluster, side, snapshot, versions.get(cluster), change.base === change.head ? 'all' : 'affected');
     });
   const rendering = side === 'head' ? renderFindings(change) : [];
   const files = [...deployments.used].filter((file) => tree.kind(file) === 'file' && (isDocument(file) || change.changedFiles.has(file)));
@@ -80,6 +83,8 @@ export function desiredState(
     findings: (rules) => [
       ...states.flatMap(({ findings }) => findings(rules)),
       ...(derived?.findings(rules) ?? []),
+      ...unidentifiedDocuments(change, side),
+      ...(side === 'head' ? projectDenials(change) : []),
       ...rendering.filter(({ rule }) => !rule.startsWith('input/')),
     ],
     isComplete: deployments.postponed.size === 0,

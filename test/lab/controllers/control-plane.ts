@@ -27,12 +27,20 @@ export const FLAGS = {
 
 export type Json = Record<string, unknown>;
 
+export interface Answer {
+  readonly status: number;
+  readonly text: string;
+  readonly warnings: readonly string[];
+}
+
 /** A real control plane on this machine's loopback address, without a node. */
 export interface ControlPlane {
   /** The path of the administrator's kubeconfig. */
   readonly kubeconfig: string;
   /** The status of the answer. */
   readonly call: (method: string, path: string, body?: unknown, type?: string) => Promise<number>;
+  /** The whole answer, with its Warning headers. */
+  readonly ask: (method: string, path: string, body: unknown, type: string) => Promise<Answer>;
   /** The objects of a list, as the API gives them. */
   readonly list: <T>(path: string) => Promise<readonly T[]>;
   readonly kubectl: (
@@ -126,14 +134,14 @@ export async function startControlPlane({
 
   const agent = new Agent({ keepAlive: true, maxSockets: 16, rejectUnauthorized: false });
   const ask = (method: string, path: string, body: unknown, type: string) =>
-    new Promise<{ readonly status: number; readonly text: string }>((resolve, reject) => {
+    new Promise<Answer>((resolve, reject) => {
       const sent = body === undefined ? '' : JSON.stringify(body);
       // Node gives a DELETE no length, so the server would take its body for the next request on the connection, and answer that with 400.
       const headers = { authorization: 'Bearer lab', 'content-type': type, 'content-length': Buffer.byteLength(sent) };
       const asked = request({ host: '127.0.0.1', port: secure, agent, method, path, headers }, (answer) => {
         let text = '';
         answer.setEncoding('utf8').on('data', (more: string) => (text += more));
-        answer.on('end', () => resolve({ status: answer.statusCode ?? 0, text }));
+        answer.on('end', () => resolve({ status: answer.statusCode ?? 0, text, warnings: answer.headersDistinct['warning'] ?? [] }));
       });
       asked.on('error', reject);
       asked.end(sent);
@@ -177,7 +185,7 @@ export async function startControlPlane({
   await until('kube-apiserver', async () => (await call('GET', '/readyz')) === 200);
   const signal: ControlPlane['signal'] = (program, name) => void children.find(({ spawnfile }) => spawnfile === program)?.kill(name);
   const exited = () => children.filter(({ exitCode, signalCode }) => (exitCode ?? signalCode) !== null).map(({ spawnfile }) => spawnfile);
-  const plane = { call, list, kubectl, stop, kubeconfig: config, lag: () => lag, folder, signal, exited };
+  const plane = { call, ask, list, kubectl, stop, kubeconfig: config, lag: () => lag, folder, signal, exited };
   if (!controllers) return plane;
   start('kube-controller-manager', {
     kubeconfig: config,

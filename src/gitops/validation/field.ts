@@ -1,0 +1,115 @@
+/** A position in a decoded object, for the checks that a schema cannot express. */
+import { fieldOf, isRecord } from '../../model/values.js';
+import type { Fault, FaultType, Path } from './fault.js';
+import { quantityOf } from './formats.js';
+import { isPlaceholder, UNKNOWN } from './placeholders.js';
+
+/** Ends a check that has read a value which cannot be judged. */
+const UNDECIDED = new Error('undecided');
+
+/** Runs a check as far as its values are known. */
+export function attempt(check: () => void): void {
+  try {
+    check();
+  } catch (error) {
+    if (error !== UNDECIDED) throw error;
+  }
+}
+
+/** As in Go, an absent field reads as the zero value of its type. */
+export class Field {
+  /** May be UNKNOWN. */
+  readonly raw: unknown;
+  readonly path: Path;
+  readonly parent: Field | undefined;
+  private readonly faults: Fault[];
+
+  constructor(raw: unknown, faults: Fault[], parent?: Field, key?: string | number) {
+    this.raw = raw;
+    this.faults = faults;
+    this.parent = parent;
+    this.path = parent ? [...parent.path, key!] : [];
+  }
+
+  get value(): unknown {
+    if (this.raw === UNKNOWN) throw UNDECIDED;
+    return this.raw;
+  }
+
+  get key(): string {
+    const key = String(this.path.at(-1));
+    if (isPlaceholder(key, false)) throw UNDECIDED;
+    return key;
+  }
+
+  get root(): Field {
+    return this.parent?.root ?? this;
+  }
+
+  get isSet(): boolean {
+    return this.raw != null;
+  }
+
+  /** Whether it is absent, `""`, 0, false or a list without items. */
+  get isZero(): boolean {
+    return Array.isArray(this.value) ? this.value.length === 0 : !this.value;
+  }
+
+  get text(): string {
+    return typeof this.value === 'string' ? this.value : '';
+  }
+
+  /** NaN if it is absent, so that every comparison is false. */
+  get number(): number {
+    return typeof this.value === 'number' ? this.value : Number.NaN;
+  }
+
+  /** NaN if it is absent or no quantity. */
+  get quantity(): number {
+    return quantityOf(typeof this.value === 'number' ? this.value : this.text) ?? Number.NaN;
+  }
+
+  /** The items of a list or the entries of a mapping. */
+  get children(): Field[] {
+    const { value } = this;
+    if (Array.isArray(value)) return value.map((item, index) => new Field(item, this.faults, this, index));
+    return isRecord(value) ? Object.keys(value).map((key) => this.entry(key)) : [];
+  }
+
+  entry(key: string): Field {
+    return new Field(this.raw === UNKNOWN ? UNKNOWN : fieldOf(this.raw, key), this.faults, this, key);
+  }
+
+  /** The field at keys joined with dots. */
+  at(path: string): Field {
+    return path.split('.').reduce<Field>((field, key) => field.entry(key), this);
+  }
+
+  /** The fields that are set, at paths separated by white space. `*` stands for all children. */
+  all(paths: string): Field[] {
+    const step = (fields: Field[], key: string): Field[] =>
+      fields.flatMap((field) => (key === '*' && field.raw !== UNKNOWN ? field.children : [field.entry(key)])).filter(({ isSet }) => isSet);
+    return paths.split(/\s+/).flatMap((path) => path.split('.').reduce(step, [this]));
+  }
+
+  texts(paths: string): string[] {
+    return this.all(paths).map(({ text }) => text);
+  }
+
+  report(type: FaultType, reason: string): void {
+    this.faults.push({ type, path: this.path, reason });
+  }
+
+  refuse(reason: string): void {
+    this.report('invalid', reason);
+  }
+
+  warn(reason: string): void {
+    this.report('warning', reason);
+  }
+
+  /** See `Fault.isReleased`. */
+  refuseAsReleased(clause: string): void {
+    this.faults.push({ type: 'invalid', path: this.path, reason: clause, isReleased: true });
+  }
+}
