@@ -19,6 +19,5 @@ fix: |
 unless: |
   A launch template, a DaemonSet or a controller labels new nodes.
 sources:
-  - https://cloud.google.com/kubernetes-engine/docs/how-to/update-existing-nodepools
   - https://docs.aws.amazon.com/eks/latest/userguide/update-managed-node-group.html
   - https://learn.microsoft.com/azure/aks/use-labels

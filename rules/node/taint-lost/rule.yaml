@@ -18,6 +18,5 @@ fix: |
 unless: |
   The taint was temporary, or a launch template or a controller taints new nodes.
 sources:
-  - https://cloud.google.com/kubernetes-engine/docs/how-to/update-existing-nodepools
-  - https://docs.aws.amazon.com/eks/latest/userguide/node-taints-managed-node-groups.html
+  - https://docs.aws.amazon.com/eks/latest/userguide/update-managed-node-group.html
   - https://learn.microsoft.com/azure/aks/use-node-taints

@@ -1,4 +1,4 @@
-/** The output of `az aks nodepool show` and `list` (MicrosoftDocs/azure-aks-docs `use-labels.md` and `use-node-taints.md`). */
+/** The output of `az aks nodepool show` and `list` (MicrosoftDocs/azure-aks-docs `use-labels.md` and `spot-node-pool.md`). */
 import { isRecord, numericAt, scalarAt, textAt, valueAt } from '../../model/values.js';
 import { parseAmount, type PoolFormat } from '../../read/pools/configuration.js';
 

@@ -1,4 +1,4 @@
-/** The output of `aws eks describe-nodegroup` (aws/aws-cli `awscli/examples/eks`). */
+/** The output of `aws eks describe-nodegroup` (the shape Nodegroup in boto/botocore `botocore/data/eks`). */
 import { numericAt, textAt, valueAt } from '../../model/values.js';
 import type { PoolFormat } from '../../read/pools/configuration.js';
 

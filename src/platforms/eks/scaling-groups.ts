@@ -82,7 +82,9 @@ const startsRefresh = (change: ResourceChange): boolean =>
 
 /**
  * Without preferences, the group's maintenance policy applies
- * (https://docs.aws.amazon.com/autoscaling/ec2/userguide/instance-maintenance-policy-overview-and-considerations.html).
+ * (https://docs.aws.amazon.com/autoscaling/ec2/userguide/instance-maintenance-policy-overview-and-considerations.html). The range between
+ * the percentages decides how many instances are replaced at once (RefreshPreferences in boto/botocore `botocore/data/autoscaling`).
+ * Rounding down is an assumption.
  */
 function refresh({ after }: ResourceChange, nodes: readonly string[]): StepDocument {
   const percentage = (field: string): number | undefined =>
