@@ -38,11 +38,15 @@ const isJob = ({ kind }: Workload): boolean => kind === 'Job' || kind === 'CronJ
 /** Each workload that runs an add-on, in the order of the inventory. */
 export const runningAddons = memoize((inventory: Inventory): readonly RunningAddon[] => {
   const addons = addonsIn(versionTablesOf(inventory));
+  // A repository that matches a name contains its last part, and most contain none.
+  const lastParts = addons.flatMap(({ tables }) => tables.flatMap(({ images }) => images.map((name) => name.split('/').at(-1)!)));
+  const addonsOf = (repository: string): AddonSupport[] =>
+    lastParts.some((part) => repository.includes(part)) ? addons.filter((addon) => isImageOf(addon, repository)) : [];
   const byRepository = new Map<string, readonly AddonSupport[]>();
   return inventory.workloads.flatMap((workload) => {
     const found = new Map<AddonSupport, RunningAddon>();
     for (const { repository, tag } of isJob(workload) ? [] : (workload.images ?? []).map(splitImage))
-      for (const addon of cached(byRepository, repository, () => addons.filter((candidate) => isImageOf(candidate, repository))))
+      for (const addon of cached(byRepository, repository, () => addonsOf(repository)))
         if (!found.has(addon)) found.set(addon, { addon, version: tag, workload });
     return [...found.values()];
   });

@@ -14,6 +14,6 @@ export interface Readiness {
   readonly notes: readonly string[];
   /** The date of the version data. */
   readonly dataDate: string;
-  /** The version data cannot vouch for the target: it ends before it, or is too old. */
-  readonly dataProblem: 'beyond' | 'stale' | undefined;
+  /** The version data cannot vouch for the target: it ends before it or at one of its pre-releases, or is too old. */
+  readonly dataProblem: 'beyond' | 'incomplete' | 'stale' | undefined;
 }

@@ -81,12 +81,13 @@ test('a target beyond the version data, and data that is too old, are never clea
   assert.equal([stale.status, stale.stdout.includes('UNKNOWN, THE VERSION DATA IS OUT OF DATE')], [1, true]);
 });
 
-test('no topic is ok for a minor of which only pre-releases are covered', () => {
+test('a minor of which only pre-releases are covered is unknown, and no topic is ok', () => {
   const release = { minor: '1.60', patch: 0, patchReleased: '2026-12-01', notesUpTo: 'alpha.1' };
   const spec = { date: '2026-12-01', sources: ['https://example.com/'], program: 'kubernetes', releases: [release] };
   const table = JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind: 'Releases', metadata: { name: 'next' }, spec });
-  const { stdout, stderr } = onFiles({ 'cluster.json': cluster('v1.59.1'), 'releases.json': table }, 'upgradable', ...TODAY);
+  const { status, stdout, stderr } = onFiles({ 'cluster.json': cluster('v1.59.1'), 'releases.json': table }, 'upgradable', ...TODAY);
   assert.equal([/^unknown +the changes after 1\.60/m.test(stdout), /^ok/m.test(stdout)], [true, false], stdout + stderr);
+  assert.equal([status, stdout.includes('UNKNOWN, THE VERSION DATA OF THE TARGET IS INCOMPLETE')], [1, true]);
 });
 
 test('every format of lint has the verdict or the finding, and none mentions a plan', () => {
@@ -131,6 +132,12 @@ test('waves --to upgrades the control plane first, and skips the kubelets that h
   assert.equal(waves.flatMap(({ nodes }) => nodes).sort(), ['cp-1', 'cp-2', 'cp-3', 'w-1', 'w-2', 'w-4']);
   assert.ok(windows[0].passes);
   assert.match(onCluster(text, 'waves', '--to', '1.36').stderr, /cannot skip a minor version\nbegin with --to 1\.35\.\d+/);
+});
+
+test('waves --to for workers alone asks to upgrade the control plane first, unless it has that minor', () => {
+  const { status, stderr } = onCluster(upgrading(), 'waves', 'w-1', '--to', '1.35');
+  assert.equal([status, /newer than the control plane[^]*upgrade the control plane first/.test(stderr)], [2, true], stderr);
+  assert.equal(ask(upgrading(), 'waves', 'w-1', '--to', '1.34.9').waves[0].nodes, ['w-1']);
 });
 
 test('each window of an upgrade passes lint, and nodes that are drained in turn count as drained', () => {

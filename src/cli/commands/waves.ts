@@ -42,7 +42,7 @@ export async function run(words: readonly string[], values: WavesValues): Promis
   if (part !== undefined && !emit) throw new CommandError('--part needs --emit');
   const progress = terminalProgress(values.quiet === true);
   const { cluster, nodes } = await selectFromArguments(words, values, progress).finally(progress.end);
-  const upgradesTo = values.to === undefined ? undefined : versionOfWaves(cluster.inventory, values.to);
+  const upgradesTo = values.to === undefined ? undefined : versionOfWaves(cluster.inventory, values.to, nodes);
   const work = { commands, upgradesTo, reboots: values.reboot === true || (commands.length === 0 && upgradesTo === undefined) };
   const planned = await planWaves(cluster, { nodes, work, maxWave, window, isInPlace: values['in-place'] === true }, progress).finally(
     progress.end,
@@ -81,7 +81,10 @@ async function emittedText(
   const emitted = await emit((part ?? 1) - 1, what);
   const { noun, text, failures, takes = 0 } = emitted;
   const isSlower = takes > parts[(part ?? 1) - 1]!.takes * NOTABLY_LONGER;
-  if (isSlower) note(`the ${noun} takes about ${approximateDuration(takes)}, because it runs some commands on one node after the other`);
+  if (isSlower)
+    note(
+      `lint estimates ${approximateDuration(takes)} for the ${noun}: each command gets a default duration, and some run on one node at a time`,
+    );
   if (text !== '' && failures.length === 0) return text;
   printToStderr(`${emittedLines(mask(emitted)).join('\n')}\n`);
   return undefined;

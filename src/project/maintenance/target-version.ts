@@ -1,6 +1,7 @@
 /** Checks the version that the user wants to upgrade to. */
 import { compareMinors, compareVersions, parseVersion, type Version } from '../../kubernetes/versions.js';
-import { clusterVersion, hasPatch, upgradePath } from '../../maintenance/upgrade-path.js';
+import { clusterVersion, hasPatch, isManaged, upgradePath } from '../../maintenance/upgrade-path.js';
+import { isServer } from '../../maintenance/wave-steps.js';
 import type { Inventory } from '../../model/inventory.js';
 import { platformOf } from '../../platforms/detect.js';
 import { CommandError, quoted } from '../errors.js';
@@ -23,15 +24,21 @@ export function pathTo(inventory: Inventory, wanted: string | undefined): { from
   return { from, path: isBehind ? [from.text.replace(/^v/, '')] : path };
 }
 
-/** The version that `waves --to` installs. Throws a CommandError unless one order of the nodes can reach it. */
-export function versionOfWaves(inventory: Inventory, wanted: string): string {
-  const { path } = pathTo(inventory, wanted);
+/** The version that `waves --to` installs. Throws a CommandError unless one order of the selected nodes can reach it. */
+export function versionOfWaves(inventory: Inventory, wanted: string, nodes: readonly string[]): string {
+  const { from, path } = pathTo(inventory, wanted);
   if (path.length > 1) throw new CommandError('an upgrade cannot skip a minor version', `begin with --to ${path[0]}`);
   const platform = platformOf(inventory);
   if (platform?.commands?.upgradesAtOnce && !platform.isManaged)
     throw new CommandError(
       `${platform.title} upgrades Kubernetes on all nodes with one command`,
       `check it with premortem upgradable ${wanted}`,
+    );
+  const upgradesControlPlane = isManaged(inventory) || nodes.some((name) => isServer(inventory, name));
+  if (!upgradesControlPlane && compareMinors(parseVersion(path[0]!)!, from) > 0)
+    throw new CommandError(
+      `the selected kubelets would be newer than the control plane, which runs ${from.text}`,
+      'upgrade the control plane first, or select its nodes too',
     );
   return path[0]!;
 }

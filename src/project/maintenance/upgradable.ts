@@ -77,7 +77,7 @@ export function checkUpgrade(cluster: Cluster, wanted: string | undefined): Fina
     unchecked: [...uncheckedReleases(inventory), ...(lastRead ? [`the changes after ${lastRead}, where the version data ends`] : [])],
     notes: end !== undefined && end < today ? [`upstream stopped maintaining the minor version of ${target} on ${end}`] : [],
     dataDate: dataDate(tables, 'kubernetes'),
-    dataProblem: isBeyond ? 'beyond' : isDataStale(tables, today) ? 'stale' : undefined,
+    dataProblem: isBeyond ? 'beyond' : lastRead ? 'incomplete' : isDataStale(tables, today) ? 'stale' : undefined,
   };
   return finalReport({ ...checked, report: { ...checked.report, timelines: [], readiness } }, context);
 }

@@ -149,12 +149,16 @@ const poolRemarks = ({ name, provider, size, surge, unavailable, harms }: PoolSe
 export const isComplete = ({ leftOut, parts, pools }: Waves): boolean =>
   leftOut.length === 0 && parts.every(({ passes }) => passes) && pools.every(({ surge }) => surge.nodes > 0);
 
-function verdictOf({ parts, leftOut, pools }: Waves): string[] {
+function verdictOf({ parts, leftOut, pools, window }: Waves): string[] {
   if (parts.length === 0)
     return leftOut.length > 0 ? ['No node can be maintained now.'] : pools.length > 0 ? [] : ['All selected nodes have this version.'];
   if (!parts.every(({ passes }) => passes))
     return ['DO NOT START: this order does not pass lint. To accept that and print it anyway, add --fail-on never.'];
-  const caveat = parts.some(({ isIncomplete }) => isIncomplete) ? ', but your work was not simulated, and its duration is a guess' : '';
+  const caveats = [
+    ...(parts.some(({ takes }) => takes > (window ?? Infinity)) ? ['a single wave takes longer than the window'] : []),
+    ...(parts.some(({ isIncomplete }) => isIncomplete) ? ['your work was not simulated, and its duration is a guess'] : []),
+  ];
+  const caveat = caveats.length > 0 ? `, but ${caveats.join('; ')}` : '';
   return [`This order passes lint${caveat}. Print it with --emit plan, shell or ansible.`];
 }
 

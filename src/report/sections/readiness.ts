@@ -24,7 +24,11 @@ export const hasUnknown = ({ findings }: Report, { unchecked }: Readiness): bool
 export const pathText = ({ from, path, platform }: Readiness): string =>
   `${from} to ${path.at(-1)}${path.length > 1 ? `, through ${list(path.slice(0, -1))}` : ''}${platform ? ` (${platform})` : ''}`;
 
-const CAVEATS = { beyond: 'THE TARGET IS NEWER THAN THE VERSION DATA', stale: 'THE VERSION DATA IS OUT OF DATE' } as const;
+const CAVEATS = {
+  beyond: 'THE TARGET IS NEWER THAN THE VERSION DATA',
+  incomplete: 'THE VERSION DATA OF THE TARGET IS INCOMPLETE',
+  stale: 'THE VERSION DATA IS OUT OF DATE',
+} as const;
 
 /** READY is only said if nothing is left to read. */
 export function readinessVerdict({ findings, summary }: Report, { unchecked, dataDate, dataProblem }: Readiness): Verdict {
