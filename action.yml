@@ -1,5 +1,5 @@
-# Checks manifests, change plans and snapshots in a GitHub workflow. It annotates the changed lines, and writes a step summary, a SARIF file
-# for code scanning and Markdown for a comment. It builds premortem from its own checkout with Node 20.19 or later, which GitHub's runners have.
+# Checks manifests, change plans and snapshots in a GitHub workflow. It annotates the changed lines, comments on the pull request, and writes
+# a step summary and a SARIF file. It builds premortem from its own checkout with Node 20.19 or later, which GitHub's runners have, and caches that.
 name: premortem
 description: Says what a Kubernetes change plan will break, before the maintenance
 author: premortem
@@ -21,6 +21,12 @@ inputs:
   allow-remote:
     description: Let kustomize and helm download the bases and charts that the repository names
     default: 'false'
+  comment:
+    description: 'Post the report of premortem diff on the pull request, or update the earlier comment. Needs pull-requests: write'
+    default: 'true'
+  token:
+    description: The token for that comment. No other step gets it
+    default: ${{ github.token }}
   config:
     description: The configuration file. By default it is searched for in the folders above the paths
     default: ''
@@ -51,6 +57,28 @@ outputs:
 runs:
   using: composite
   steps:
+    - id: sources
+      if: inputs.package == ''
+      shell: bash
+      run: |
+        cd "$GITHUB_ACTION_PATH"
+        files=$(find package.json package-lock.json src rules versions -path src/generated -prune -o -type f -print | LC_ALL=C sort)
+        hash=$({ node --version; echo "$files"; git hash-object --no-filters --stdin-paths <<< "$files"; } | git hash-object --stdin)
+        echo "hash=$hash" >> "$GITHUB_OUTPUT"
+    # actions/cache alone would save nothing when a finding fails the job.
+    - id: build
+      if: inputs.package == ''
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ runner.temp }}/premortem-${{ steps.sources.outputs.hash }}
+        key: premortem-build-${{ runner.os }}-${{ runner.arch }}-${{ steps.sources.outputs.hash }}
+    - id: charts
+      if: inputs.allow-remote == 'true'
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ runner.temp }}/premortem-cache
+        key: premortem-charts-${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: premortem-charts-
     - id: premortem
       shell: bash
       # Inputs are passed as environment variables, so that they cannot inject commands into the script.
@@ -64,13 +92,17 @@ runs:
         SARIF: ${{ inputs.sarif }}
         MARKDOWN: ${{ inputs.markdown }}
         PACKAGE: ${{ inputs.package }}
+        BUILD: ${{ runner.temp }}/premortem-${{ steps.sources.outputs.hash }}
+        XDG_CACHE_HOME: ${{ runner.temp }}/premortem-cache
       run: |
         set +e -uo pipefail
         if [ -n "$PACKAGE" ]; then
           premortem() { npm exec --yes --package "$PACKAGE" -- premortem "$@"; }
         else
-          premortem() { node "$GITHUB_ACTION_PATH/dist/cli.cjs" "$@"; }
-          node "$GITHUB_ACTION_PATH/src/tooling/prepare.mjs"
+          premortem() { node "$BUILD/cli.cjs" "$@"; }
+          if [ ! -f "$BUILD/cli.cjs" ] && node "$GITHUB_ACTION_PATH/src/tooling/prepare.mjs"; then
+            mkdir -p "$BUILD" && cp -R "$GITHUB_ACTION_PATH/dist/cli" "$GITHUB_ACTION_PATH/dist/cli.cjs" "$BUILD" && echo "built=true" >> "$GITHUB_OUTPUT"
+          fi
         fi
         # npm fails with status 1, which would read as a finding.
         if ! premortem --version > /dev/null; then
@@ -78,6 +110,8 @@ runs:
           echo "status=2" >> "$GITHUB_OUTPUT"
           exit 2
         fi
+        downloads() { find "$XDG_CACHE_HOME/premortem" -type f 2> /dev/null | sort; }
+        restored=$(downloads)
         common=(--fail-on "$FAIL_ON")
         if [ -n "$CONFIG" ]; then common+=(--config "$CONFIG"); fi
         if [ "$ALLOW_REMOTE" = true ]; then common+=(--allow-remote); fi
@@ -87,7 +121,7 @@ runs:
         while IFS= read -r path; do
           if [ -n "$path" ]; then paths+=("$path"); fi
         done <<< "$PATHS"
-        premortem lint "${options[@]}" -- "${paths[@]}"
+        linted=$(premortem lint "${options[@]}" -- "${paths[@]}")
         status=$?
 
         # GitHub ignores SARIF suppressions and would open an alert for each accepted finding.
@@ -100,18 +134,46 @@ runs:
           ' || status=2
         fi
 
+        compared=
         if [ "$DIFF" = auto ] && [ "${paths[*]:-.}" = . ]; then DIFF=true; fi
         if [ "$DIFF" = true ] && [ -n "$CHANGED_SINCE" ]; then
           base=$(git merge-base --end-of-options "$CHANGED_SINCE" HEAD) || base=$CHANGED_SINCE
           comment=${MARKDOWN%.md}-diff.md
-          premortem diff "${common[@]}" -f github -f markdown -o "$comment" -- "$base"
+          compared=$(premortem diff "${common[@]}" -f github -f markdown -o "$comment" -- "$base")
           changed=$?
           if [ "$changed" -gt "$status" ]; then status=$changed; fi
           echo "diff=$comment" >> "$GITHUB_OUTPUT"
         fi
+
+        # Both commands may report a finding. diff comes first, because it annotates the edited line.
+        awk '/^::(error|warning|notice) / {
+          split($0, part, "::")
+          place = part[2]; sub(/^[a-z]+ /, "", place); sub(/,endLine=.*,title=/, " ", place)
+          text = part[2] " " part[3]; sub(/^[^ ]* [^=]*=.*,title=/, "", text); sub(/%0A.*/, "", text)
+          if (NR == FNR) { seen[place]; seen[text] } else if (place in seen || text in seen) next
+        } NF > 0' <(printf '%s\n' "$compared") <(printf '%s\n' "$linted")
+        if [ "$(downloads)" != "$restored" ]; then echo "downloaded=true" >> "$GITHUB_OUTPUT"; fi
         {
           echo "status=$status"
           echo "sarif=$SARIF"
           echo "markdown=$MARKDOWN"
         } >> "$GITHUB_OUTPUT"
         exit "$status"
+    - if: ${{ !cancelled() && steps.premortem.outputs.built == 'true' }}
+      uses: actions/cache/save@v4
+      with:
+        path: ${{ runner.temp }}/premortem-${{ steps.sources.outputs.hash }}
+        key: ${{ steps.build.outputs.cache-primary-key }}
+    - if: ${{ !cancelled() && steps.premortem.outputs.downloaded == 'true' }}
+      uses: actions/cache/save@v4
+      with:
+        path: ${{ runner.temp }}/premortem-cache
+        key: ${{ steps.charts.outputs.cache-primary-key }}
+    - id: comment
+      if: ${{ !cancelled() && inputs.comment == 'true' && github.event.pull_request.number && steps.premortem.outputs.diff }}
+      shell: bash
+      env:
+        GH_TOKEN: ${{ inputs.token }}
+        NUMBER: ${{ github.event.pull_request.number }}
+        REPORT: ${{ steps.premortem.outputs.diff }}
+      run: sh "$GITHUB_ACTION_PATH/examples/gitops/ci/comment.sh" "$NUMBER" "$REPORT"

@@ -1,5 +1,5 @@
 /**
- * The single-file build, the GitHub action, the pre-commit hook, the GitLab job and the image. Each is run as its system would run it,
+ * The single-file build, the package, the pre-commit hook, the GitLab job and the image. Each is run as its system would run it,
  * without npm or the network.
  */
 import { spawnSync } from 'node:child_process';
@@ -9,6 +9,7 @@ import { load, loadAll } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { lazy } from '../src/model/memoize.js';
+import { runStep } from './action-steps.js';
 import { git, put, repository } from './cli/git.js';
 import { folderWith, premortem, root } from './cli/premortem.js';
 import { requires, requiresPrograms } from './requires.js';
@@ -55,12 +56,8 @@ function workplace(): { readonly folder: string; readonly env: Record<string, st
     env: { PATH: `${join(folder, 'bin')}:${process.env['PATH']}`, HOME: folder, LANG: 'C', ASKED: join(folder, 'asked') },
   };
 }
-const shell = (script: string, cwd: string, env: Record<string, string>, name = 'bash') =>
-  spawnSync(name, name === 'bash' ? ['--noprofile', '--norc', '-e', '-o', 'pipefail', '-c', script] : ['-e', '-c', script], {
-    cwd,
-    env,
-    encoding: 'utf8',
-  });
+const shell = (script: string, cwd: string, env: Record<string, string>) =>
+  spawnSync('sh', ['-e', '-c', script], { cwd, env, encoding: 'utf8' });
 
 test('the single-file build is self-contained and prints the same output as the package', () => {
   const { folder, remove } = folderWith({});
@@ -72,81 +69,12 @@ test('the single-file build is self-contained and prints the same output as the 
   remove();
 });
 
-interface Action {
-  readonly inputs: Readonly<Record<string, { readonly default: string }>>;
-  readonly outputs: Readonly<Record<string, { readonly value: string }>>;
-  readonly runs: {
-    readonly using: string;
-    readonly steps: readonly { readonly id: string; readonly shell: string; readonly env: Record<string, string>; readonly run: string }[];
-  };
-}
-const action = load(text('action.yml')) as Action;
-
-/** Carries the action out as GitHub's runner does: inputs put into the step's variables, the script run by bash. */
-function act(inputs: Readonly<Record<string, string>>, actionPath = root) {
-  const { folder, env, remove } = workplace();
-  const [step] = action.runs.steps;
-  const given = Object.fromEntries(Object.entries(action.inputs).map(([name, { default: fallback }]) => [name, inputs[name] ?? fallback]));
-  const variables = Object.fromEntries(
-    Object.entries(step!.env).map(([name, value]) => [
-      name,
-      value.replace(/\$\{\{ inputs\.([\w-]+) \}\}/, (_, input: string) => given[input]!),
-    ]),
-  );
-  const files = { GITHUB_OUTPUT: join(folder, 'output'), GITHUB_STEP_SUMMARY: join(folder, 'summary'), GITHUB_ACTION_PATH: actionPath };
-  const npm = inputs['package'] === undefined ? {} : { ...offline(folder), PATH: process.env['PATH']! };
-  const { status, stdout, stderr } = shell(step!.run, folder, { ...env, ...variables, ...files, ...npm });
-  const made = (name: string) => (existsSync(join(folder, name)) ? readFileSync(join(folder, name), 'utf8') : undefined);
-  return { status, stdout, stderr, made, left: () => readdirSync(folder).sort(), remove };
-}
-
-withBash('the GitHub action annotates lines, writes its reports and outputs, and fails according to the findings', () => {
-  const bad = act({ paths: 'plans', package: packed() });
-  assert.is(bad.status, 1, bad.stderr);
-  assert.match(bad.stdout, /^::error file=plans\/plan\.yaml,line=14,/m);
-  assert.is(JSON.parse(bad.made('premortem.sarif')!).version, '2.1.0');
-  assert.match(bad.made('premortem.md')!, /^<!-- premortem -->\n## DO NOT START AS WRITTEN/);
-  assert.is(bad.made('summary'), bad.made('premortem.md'));
-  assert.is(bad.made('output'), 'status=1\nsarif=premortem.sarif\nmarkdown=premortem.md\n');
-  bad.remove();
-  const never = act({ paths: 'plans\nplans/plan.yaml\n', 'fail-on': 'never' });
-  assert.is(never.status, 0, never.stderr);
-  assert.is(never.made('asked'), undefined);
-  never.remove();
-  const since = act({ 'changed-since': 'HEAD^' });
-  assert.match(since.stderr, /git|HEAD\^/);
-  assert.is(since.status, 2);
-  since.remove();
-  const broken = act({ paths: 'nowhere' });
-  assert.is(broken.status, 2);
-  assert.match(broken.made('output')!, /^status=2\n/);
-  broken.remove();
-});
-
-withBash('the GitHub action runs npm ci in its own checkout, and exits with 2 if that fails', () => {
-  const checkout = folderWith({
-    'src/tooling/prepare.mjs': text('src/tooling/prepare.mjs'),
-    'rules/README.md': '',
-    'versions/releases.yaml': '',
-    'package.json': '{}',
-  });
-  const failed = act({ paths: 'plans' }, checkout.folder);
-  assert.match(failed.made('asked')!, /^ci .*--ignore-scripts/);
-  assert.equal([failed.status, failed.made('output')], [2, 'status=2\n']);
-  failed.remove();
-  checkout.remove();
-});
-
-withBash('no input of the GitHub action is interpolated into its script', () => {
-  const evil = act({ paths: '$(touch owned)\n"; touch owned; "\n--help', config: '`touch owned`' });
-  assert.not.ok(evil.left().includes('owned'));
-  assert.is(evil.status, 2);
-  evil.remove();
-  for (const { run, shell: name } of action.runs.steps) {
-    assert.is(name, 'bash');
-    assert.not.match(run, /\$\{\{/);
-  }
-  for (const { value } of Object.values(action.outputs)) assert.match(value, /^\$\{\{ steps\.premortem\.outputs\.\w+ \}\}$/);
+withBash('the GitHub action installs the package that its input names', () => {
+  const { folder, remove } = workplace();
+  const { status, stdout, stderr } = runStep('premortem', folder, { paths: 'plans', package: packed() }, { ...offline(folder) });
+  assert.is(status, 1, stderr);
+  assert.match(stdout, /^::error file=plans\/plan\.yaml,line=14,/m);
+  remove();
 });
 
 test('npm pack prints only the name of the tarball', () => {
@@ -202,7 +130,7 @@ requiresPrograms(
     ]),
   );
   const carriedOut = (more: Record<string, string> = {}) =>
-    shell(job.script.join('\n'), folder, { ...env, ...variables, ...offline(folder), PATH: process.env['PATH']!, ...more }, 'sh');
+    shell(job.script.join('\n'), folder, { ...env, ...variables, ...offline(folder), PATH: process.env['PATH']!, ...more });
   const { status, stdout, stderr } = carriedOut();
   assert.is(status, 1, stderr);
   assert.match(stdout, /DO NOT START AS WRITTEN/);

@@ -70,7 +70,11 @@ withShell('check.sh fails a branch that makes the plan worse, explains why in th
 });
 
 withShell('comment.sh updates its own comment, found by marker and author, and succeeds without permission to post', () => {
-  const { folder, remove } = folderWith({ 'comment.md': '<!-- premortem diff -->\n\n### Nothing\n', 'other.md': 'hello\n' });
+  const { folder, remove } = folderWith({
+    'comment.md': '<!-- premortem diff -->\n\n### Nothing\n',
+    'other.md': 'hello\n',
+    'empty.md': '',
+  });
   try {
     const gh = `#!/bin/sh\necho "$@" >> calls\n[ -z "$FORK" ] || exit 1\ncase $* in *--jq*) echo "$FOUND" ;; esac\n`;
     writeFileSync(join(folder, 'gh'), gh);
@@ -96,6 +100,8 @@ withShell('comment.sh updates its own comment, found by marker and author, and s
     assert.match(first.calls, 'select(.user.type == "Bot" and (.body | startswith("<!-- premortem diff -->")))');
     assert.match(first.calls, /--method POST repos\/o\/r\/issues\/7\/comments --field body=@comment\.md/);
     assert.match(post({ FOUND: '41\n42' }).calls, /--method PATCH repos\/o\/r\/issues\/comments\/41 --field body=@comment\.md/);
+    assert.not.match(post({}, 'empty.md').calls, '--method');
+    assert.match(post({ FOUND: '41' }, 'empty.md').calls, /PATCH \S+\/41 --raw-field body=<!-- premortem diff -->\nThis change no longer/);
     const fork = post({ FORK: '1' });
     assert.is(fork.status, 0);
     assert.match(fork.stderr, /could not be posted/);

@@ -5,17 +5,22 @@
 # "Events that trigger workflows"). The script then succeeds without posting, because the check has already written the job summary.
 set -u
 number=$1 file=$2
-[ -f "$file" ] || { echo "there is no $file: the check ended before it could write one, and says why itself" >&2; exit 2; }
-mark=$(head -n 1 "$file")
-case $mark in '<!-- premortem -->' | '<!-- premortem diff -->') ;; *) echo "$file is no comment of premortem" >&2; exit 2 ;; esac
+[ -f "$file" ] || { echo "there is no $file: see the error of the check" >&2; exit 2; }
+# The report of a change that reaches no cluster is empty. It only replaces an earlier comment, which no longer holds.
+if [ -s "$file" ]; then mark=$(head -n 1 "$file"); else mark='<!-- premortem diff -->'; fi
+case $mark in '<!-- premortem -->' | '<!-- premortem diff -->') ;; *) echo "$file is not a report of premortem" >&2; exit 2 ;; esac
 
 post() {
   comments=repos/$GITHUB_REPOSITORY/issues/$number/comments
   id=$(gh api --paginate "$comments" --jq ".[] | select(.user.type == \"Bot\" and (.body | startswith(\"$mark\"))) | .id") || return 1
   id=$(printf '%s\n' "$id" | head -n 1)
-  if [ -n "$id" ]; then gh api --silent --method PATCH "repos/$GITHUB_REPOSITORY/issues/comments/$id" --field "body=@$file"
+  own=repos/$GITHUB_REPOSITORY/issues/comments/$id
+  if [ ! -s "$file" ]; then
+    [ -z "$id" ] || gh api --silent --method PATCH "$own" --raw-field "body=$mark
+This change no longer reaches a cluster."
+  elif [ -n "$id" ]; then gh api --silent --method PATCH "$own" --field "body=@$file"
   else gh api --silent --method POST "$comments" --field "body=@$file"
   fi
 }
 post && exit 0
-echo "the comment could not be posted (a pull request from a fork?): it stands in the summary of the job" >&2
+echo "the comment could not be posted (a pull request from a fork?): the job summary has the report" >&2
