@@ -51,7 +51,7 @@ function reportedRules(files: readonly ReturnType<typeof input>[], ...own: reado
 
 const withCorpus = corpusTests(test);
 
-/** A master that is alone, and CoreDNS on it: whoever reboots it loses both, and knows. */
+/** A single control-plane node that runs CoreDNS. Rebooting it is an expected outage of both. */
 const ALONE = ['outage/api-unavailable', 'outage/dns-resolution', 'outage/etcd-no-quorum'];
 /** The nri dumps have pods without a controller, which a drain deletes. */
 const BARE_PODS = 'drain/unmanaged-pod-deleted';
@@ -74,7 +74,7 @@ const CLUSTERS: readonly (readonly [string, readonly string[], string, readonly 
     'a single 1.28 node',
     [...named('k8s-nodes', 'nri-1_28'), ...named('k8s-pods', 'nri-1_28')],
     'v1.29.15',
-    // The reboot starts the only kube-proxy anew, which writes every rule.
+    // The reboot restarts the only kube-proxy, which then writes all rules.
     [...ALONE, BARE_PODS],
     [...UPGRADED, BARE_PODS, 'kube-proxy/updates-lost'],
   ],
@@ -132,7 +132,7 @@ const PAIRED: Readonly<Record<string, ExpectedRules>> = {
   'f5-bigip-conf/acc.service_tcp.conf': QUIET,
   'f5-bigip-conf/acc.service_udp.conf': QUIET,
   'f5-bigip-conf/batfish.f5_bigip_vip_configuration.conf': UNWATCHED,
-  // Action reset, but its virtual server names another pool: which one fronts the API is asked for, and nothing of it is guessed.
+  // The action is reset, but its virtual server names another pool. The report asks which pool fronts the API, and guesses nothing.
   'f5-bigip-conf/batfish.ltm.conf': [[], ['outage/node-not-ready', 'outage/service-routing-stale']],
   'f5-as3/acc.service_tcp.as3.json': QUIET,
   'f5-as3/acc.service_udp.as3.json': QUIET,

@@ -164,7 +164,7 @@ test('the Dockerfile copies only existing paths and runs as user 65534', () => {
   for (const kept of ['src', 'rules', 'versions', 'examples', 'package.json']) assert.not.ok(ignored.includes(kept));
 });
 
-/** The last stage of the Dockerfile, as far as it can be carried out where nothing can be pulled: what it copies, in a root of its own with the C library of this machine. */
+/** The last stage of the Dockerfile without a registry: the files that it copies, in a folder with the C library of this machine. */
 function image(): { readonly root: string; readonly command: readonly string[]; readonly remove: () => void } {
   const { folder, remove } = folderWith({});
   const last = FILE_OF_IMAGE.slice(FILE_OF_IMAGE.lastIndexOf('\nFROM ')).replace(/\\\n/g, ' ').split('\n');

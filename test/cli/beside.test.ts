@@ -114,7 +114,7 @@ beside('the files that init writes add no sample nodes to the real cluster', () 
     const { stdout } = premortem(['lint', '-f', 'json'], { cwd: folder });
     const { timelines, findings } = JSON.parse(stdout);
     assert.is(timelines[0].nodes, 3, 'the dump alone');
-    // The drills that `init` names are played on it; one that asks for what no dump tells says so.
+    // The drills that `init` configures run on it. One that needs a fact that no dump has reports that.
     assert.equal(
       findings.filter(({ rule }: { rule: string }) => rule.startsWith('input/') && rule !== 'input/unknown' && rule !== 'input/drill'),
       [],

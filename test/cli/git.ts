@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as assert from 'uvu/assert';
 
-/** The real git in a folder, with nothing of this machine's configuration; fails where git fails. */
+/** Runs git in a folder, without this machine's configuration. Throws if git fails. */
 export function git(cwd: string, ...args: readonly string[]): string {
   const { status, stdout, stderr } = spawnSync('git', args, {
     cwd,

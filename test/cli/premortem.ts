@@ -9,15 +9,12 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The built command line: what users run, not the sources. */
 export const entry = join(root, 'dist/cli.cjs');
 
-/** Nothing of the environment in which the tests run reaches the command, so that they say the same everywhere. */
+/** The command does not inherit the environment of the tests, so that its output is the same everywhere. */
 const CLEAN = { PATH: process.env.PATH, LANG: 'C' };
 
 let resident: ((command: Command) => Ended) | undefined;
 
-/**
- * Carries out a command of the built command line, in a process that carried out others before. In one of its own, as users do, with `alone`, where it is given something to
- * read, and where it is another script.
- */
+/** Runs the built command line in the resident process. With `alone`, standard input or another script, it starts a new one, as users do. */
 export function premortem(
   args: readonly string[],
   options: {
@@ -44,7 +41,7 @@ export function premortem(
   return { status, stdout, stderr };
 }
 
-/** A temporary folder with these files; `remove` takes it away again. */
+/** Creates a temporary folder with these files. */
 export function folderWith(files: Readonly<Record<string, string>>): { readonly folder: string; readonly remove: () => void } {
   const folder = mkdtempSync(join(tmpdir(), 'premortem-'));
   for (const [name, text] of Object.entries(files)) {
@@ -79,7 +76,7 @@ spec:
       - { name: coredns-b, node: worker-2, ip: 10.244.2.10 }
 `;
 
-/** The same with all of DNS on one master: an outage when that one stops, of which a few dozen runs tell everything. With two masters it takes hundreds. */
+/** The same with all DNS pods on cp-1. Stopping it is an outage that takes a few dozen runs to explore, against hundreds with two nodes. */
 export const FRAGILE = INVENTORY.replace('node: worker-1', 'node: cp-1').replace('node: worker-2', 'node: cp-1');
 
 /** The same with a service whose only pod runs on that master too: two outages. */

@@ -1,14 +1,14 @@
-/** The built command line as a process that carries out one command after the other, for `resident.ts`. In JavaScript, so that its threads begin as those of a user do. */
+/** Runs commands of the built command line in turn, for `resident.ts`. In JavaScript, so that its worker threads start without tsx. */
 const { readSync, writeSync } = require('node:fs');
 const os = require('node:os');
 
-/** Where commands are told, a line each, and where their exit status is answered. */
+/** The descriptors for commands, one per line, and for their exit statuses. */
 const [COMMANDS, STATUS] = [3, 4];
 // The other cores are busy with other tests: threads would be started for nothing.
 os.availableParallelism = () => 1;
 
-/** The next line; undefined once whoever writes them has ended. */
-function told() {
+/** The next line, or undefined once the writer has exited. */
+function readLine() {
   const part = Buffer.alloc(1 << 16);
   const parts = [];
   for (;;) {
@@ -21,14 +21,14 @@ function told() {
 
 async function serve() {
   const { run } = require(process.argv[2]);
-  for (let line = told(); line !== undefined; line = told()) {
+  for (let line = readLine(); line !== undefined; line = readLine()) {
     const { args, cwd, env } = JSON.parse(line);
     process.chdir(cwd);
     for (const name of Object.keys(process.env)) delete process.env[name];
     Object.assign(process.env, env);
     process.exitCode = undefined;
     await run(args);
-    // Each command has one of its own.
+    // Each command installs its own handler.
     process.removeAllListeners('uncaughtException');
     writeSync(STATUS, `${process.exitCode}\n`);
   }

@@ -25,12 +25,12 @@ export interface Command {
 /** Starts the process with the chunk that has `run`. It ends with this one, and leaves nothing in the file system. */
 export function openResident(chunk: string): (command: Command) => Ended {
   const folder = mkdtempSync(join(tmpdir(), 'premortem-resident-'));
-  // Node waits for nothing but pipes with a name: the tests ask for one command after the other.
+  // Node can only read synchronously from named pipes.
   const pipe = (name: string): [read: number, write: number] => {
     const file = join(folder, name);
     const { status, stderr } = spawnSync('mkfifo', [file], { encoding: 'utf8' });
     if (status !== 0) throw new Error(`mkfifo: ${stderr}`);
-    // An end by itself would wait for the other.
+    // Opening one end alone would block until the other is open.
     const both = openSync(file, 'r+');
     const ends = [openSync(file, 'r'), openSync(file, 'w')] as const;
     closeSync(both);
@@ -42,7 +42,7 @@ export function openResident(chunk: string): (command: Command) => Ended {
   spawn(process.execPath, [fileURLToPath(new URL('resident.cjs', import.meta.url)), chunk], {
     stdio: ['ignore', stdout, stderr, commands, statuses],
   }).unref();
-  // Where the other process ends, reading ends too: nobody else may hold its side.
+  // Only the child may hold these ends, so that a read returns when it exits.
   closeSync(commands);
   closeSync(statuses);
   rmSync(folder, { recursive: true });
@@ -52,12 +52,12 @@ export function openResident(chunk: string): (command: Command) => Ended {
     const status = Buffer.alloc(16);
     const length = readSync(hear, status);
     if (length === 0)
-      throw new Error(`premortem ${command.args.join(' ')} ended the process that it was carried out in: ${textOf(stderr)}`);
+      throw new Error(`premortem ${command.args.join(' ')} ended the resident process: ${textOf(stderr)}`);
     return { status: Number(status.toString('latin1', 0, length)), stdout: textOf(stdout), stderr: textOf(stderr) };
   };
 }
 
-/** All that a file holds, wherever its descriptor stands. */
+/** The whole file, whatever the position of its descriptor. */
 function textOf(descriptor: number): string {
   const parts: Buffer[] = [];
   for (let at = 0, length = -1; length !== 0; at += length) {

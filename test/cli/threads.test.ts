@@ -88,7 +88,7 @@ test('a worker simulates the jobs that it receives', async () => {
   }
 });
 
-/** Plays the jobs with two threads of a player. */
+/** Simulates the jobs on two threads. */
 async function assertWorkersSimulateJobs(chunk: string): Promise<void> {
   const pool = openPool(chunk, 2)!;
   const progress: number[] = [];

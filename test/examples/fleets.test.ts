@@ -29,7 +29,7 @@ function repository() {
   for (const name of ['premortem', 'npx']) chmodSync(join(folder, 'bin', name), 0o755);
   const repository = join(folder, 'data/repository');
   cpSync(join(root, 'examples/gitops'), repository, { recursive: true });
-  // One drill that plays fast: it is the scripts that are tried here.
+  // One quick drill, since this tests the scripts.
   writeFileSync(join(repository, 'premortem.yaml'), 'inventory: clusters/prod\ndrills: [balancer-lost]\n');
   committed(repository);
   put(repository, { 'clusters/b/inventory.yaml': `${INVENTORY.replace('small', 'b')}# changed\n` });

@@ -31,11 +31,11 @@ export interface Expected {
   readonly certainty?: Certainty;
   /** Never surer than that. */
   readonly atMost?: Certainty;
-  /** Nothing of the kind is predicted, as likely or surer. */
+  /** No impact of this kind is predicted as likely or certain. */
   readonly never?: true;
   /** One of these words is told of the harm: it names a field of it, or stands in an event of its chain. */
   readonly tells?: readonly string[];
-  /** Its times rest on no step of which nobody knows how long it takes. */
+  /** Its times depend on no step of unknown duration. */
   readonly timed?: true;
   /** A finding of this rule. */
   readonly rule?: string;
@@ -53,7 +53,7 @@ export interface Fact {
   readonly miss?: string;
 }
 
-/** What was published of an incident, and the rules that are meant to speak up. */
+/** The published facts of an incident, and the rules that are expected to report it. */
 export interface Observation {
   readonly metadata: { readonly name: string };
   readonly spec: { readonly rules: readonly string[]; readonly facts: readonly Fact[] };

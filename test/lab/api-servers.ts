@@ -17,7 +17,7 @@ export interface ApiServers {
   /** Asks the second one. */
   readonly kubectl: (args: readonly string[], input?: unknown) => { readonly status: number | null; readonly stderr: string };
   readonly change: (...objects: readonly unknown[]) => void;
-  /** The kubeconfig of whoever connects to a port of the balancer, counted from 0. */
+  /** The kubeconfig for a port of the load balancer, by its index. */
   readonly behind: (port: number) => string;
 }
 

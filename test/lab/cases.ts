@@ -12,7 +12,7 @@ export interface ClientOf {
   /** HTTP/2: read-idle time and ping timeout. */
   readonly idle?: number;
   readonly ping?: number;
-  /** Whether it connects anew once it has learned. */
+  /** Whether it reconnects after it has detected the failure. */
   readonly again?: boolean;
 }
 

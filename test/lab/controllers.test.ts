@@ -26,10 +26,10 @@ const RECOVERY_TIMEOUT_MS = 20_000;
 /** How long controllers may take to begin with what the last step asks of them, milliseconds. */
 const REACTION_MS = 3000;
 
-/** How often a case is played at the most. */
+/** The most attempts at one case. */
 const MAX_ATTEMPTS = 3;
 
-/** A case that is being played: a namespace and nodes of its own. */
+/** A running case, with its own namespace and nodes. */
 interface RunningCase {
   readonly given: Case;
   readonly id: string;
@@ -53,7 +53,7 @@ async function makeAll(cases: readonly RunningCase[], plane: ControlPlane, kubel
   if (made.status !== 0) throw new Error(made.err);
   for (const began = Date.now(); ; ) {
     await pause(1000);
-    // What an earlier chance has left behind is nobody's business.
+    // Objects from an earlier attempt must not affect this one.
     const pods = (await plane.list<Pod>('/api/v1/pods')).filter(({ metadata }) => cases.some(({ id }) => id === metadata.namespace));
     if (pods.length > 0 && pods.every(isReady) && Date.now() - began > SETTLE_MS) break;
     if (Date.now() - began > 90_000) throw new Error('the pods of the cases do not come up');
@@ -62,7 +62,7 @@ async function makeAll(cases: readonly RunningCase[], plane: ControlPlane, kubel
   return (JSON.parse(out) as { readonly items: readonly Dumped[] }).items;
 }
 
-/** Carries out the plan of a case and watches, until all is well again or has had its time. */
+/** Runs the plan of a case, and observes until the cluster has recovered or the time is up. */
 async function runCase(
   { given, id, nameOf }: RunningCase,
   all: readonly Dumped[],
@@ -108,7 +108,7 @@ if (reason !== undefined) {
         continue;
       }
       const results = await Promise.all(cases.map((one) => runCase(one, all, plane, kubelets, watcher).catch(String)));
-      // Only now: predicting keeps this process busy, and the kubelets that it plays would fall silent.
+      // Not earlier: the prediction keeps this process busy, and its emulated kubelets would miss heartbeats.
       for (const [index, found] of results.entries()) {
         const given = doubtful[index]!;
         wrong.set(given, typeof found === 'string' ? [found] : contradictions(given, found));

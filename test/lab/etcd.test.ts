@@ -55,7 +55,7 @@ function predicted([members, ...steps]: (typeof CASES)[string]): StepOutcomes {
   });
 }
 
-/** Ports that nobody listens on now. */
+/** Ports that are free now. */
 const freePorts = async (count: number): Promise<number[]> => {
   const servers = await Promise.all(
     Array.from(

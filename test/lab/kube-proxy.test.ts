@@ -62,7 +62,7 @@ const CASES: readonly Case[] = releasesOf('kube-proxy').flatMap(({ program, vers
 const UNTIL = 15_000;
 /** How soon after new rules conntrack entries are cleared, if they are, milliseconds. */
 const CONNTRACK_CLEANUP_MS = 4000;
-/** From a connection's end to new rules: client-go connects anew after a second or two, and kube-proxy writes its rules at most once a second (`--nftables-min-sync-period`). */
+/** From a closed connection to new rules: client-go reconnects within two seconds, and kube-proxy syncs at most once a second (`--nftables-min-sync-period`). */
 const WRITES = 4000;
 
 const predicted = ({ version, idle, ping, onMarkedDown }: Case) =>

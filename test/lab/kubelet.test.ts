@@ -51,7 +51,7 @@ const CASES: readonly Case[] = RELEASES.flatMap(({ program, version }): Case[] =
 });
 
 const PING = '3';
-/** Seconds between two heartbeats: how long before the host the last one came nobody chooses. */
+/** Seconds between two heartbeats. The host may stop at any point between them. */
 const EVERY = 2;
 const HEARTBEATS = { nodeStatusUpdateFrequency: `${EVERY}s`, nodeLeaseDurationSeconds: 4 * EVERY };
 /** How long is watched, milliseconds. */
@@ -121,7 +121,7 @@ async function measure(folder: string): Promise<readonly (number | undefined)[]>
       config: write(`kubelet-${index}.json`, JSON.stringify(config)),
       kubeconfig: behind(index),
       'hostname-override': `node-${index}`,
-      // Without it the name is looked up, where nobody answers.
+      // Without it the name is looked up, and no DNS server answers here.
       'node-ip': `10.1.${index}.2`,
       ...(minor < 27 && { 'container-runtime': 'remote', 'container-runtime-endpoint': runtime }),
     });

@@ -43,7 +43,7 @@ process.on('exit', () => {
   }
 });
 
-/** Plays one case on real sockets, once `ready` says so. Whatever happens, its processes are ended and its namespaces removed. */
+/** Runs one case on real sockets once `ready` resolves. Always stops its processes and removes its namespaces. */
 export async function measure(given: Case, ready: () => Promise<void>): Promise<Measured> {
   const { client, through, back, forgets, forget, until } = given;
   const network = named(given.id);

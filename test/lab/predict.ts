@@ -20,7 +20,7 @@ export interface Predicted {
 
 const NEVER: Predicted = { soonest: undefined, latest: undefined, why: 'nothing' };
 
-/** The same case as an inventory and a plan, played by the engine in every timing it knows. */
+/** The same case as an inventory and a plan, simulated with every timing. */
 export function predict(given: Case): Predicted {
   const { inventory, plan } = readPair(inventoryOf(given), planOf(given));
   const { runs, exhaustive } = exploreWith(inventory, plan, shortened(buildPopulation(inventory, plan), given));
@@ -43,7 +43,7 @@ export function predict(given: Case): Predicted {
   return { soonest: Math.min(...times), latest: Math.max(...times), why: detections[0]!.why, ...through };
 }
 
-/** Every run that the exploration asks for, played with another population. */
+/** Simulates every run of the exploration with another population. */
 export function exploreWith(inventory: Inventory, plan: Plan, population: Population): Exploration {
   const work = explore(inventory, plan, 256);
   let step = work.next();

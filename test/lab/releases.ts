@@ -28,7 +28,7 @@ function outputWithFlag(release: string, program: string, flag: string): string 
 }
 
 let asked = 0;
-/** The last release before a minor has to know something, the first one from it on must not; `knows` is undefined where a release has nothing of the kind. */
+/** The last release before a minor must accept something, and the first of that minor must not. `knows` is undefined if it does not apply to a release. */
 function compare(what: string, minor: string, knows: (release: string) => boolean | undefined): void {
   const before = releases.findLast((release) => minorOf(release) < minorOf(minor));
   const after = releases.find((release) => minorOf(release) >= minorOf(minor));

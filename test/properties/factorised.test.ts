@@ -17,7 +17,7 @@ const FULL = 240;
 
 type Bag = Record<string, unknown>;
 
-/** What of a case nobody knows: which of its facts and durations are taken away. */
+/** Which facts and durations are removed from a case. */
 const gaps = fc.record({
   rejoin: fc.boolean(),
   down: fc.boolean(),

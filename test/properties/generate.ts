@@ -203,7 +203,7 @@ export function impactsOf(made: Case, names: Names = NAMES): Impact[] {
   return predicted(inventory, plan);
 }
 
-/** A case with the likely answer to everything that nobody knows. */
+/** A case in which every unknown has its likely value. */
 export function likelyRun(made: Case): Run {
   const { inventory, plan } = readPair(inventoryDocument(made), planDocument(made));
   return simulateRun(inventory, plan, LIKELY_SCENARIO);

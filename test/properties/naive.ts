@@ -11,7 +11,7 @@
  */
 import type { Case } from './generate.js';
 
-/** Expected nodes at one second: with rules that nobody updates, and lookups that fail, in nodes. */
+/** The expected numbers of nodes with stale rules and with failing lookups, at one second. */
 export interface Moment {
   readonly deaf: number;
   readonly failing: number;
@@ -30,7 +30,7 @@ interface Stop {
 
 interface PlanEvents {
   readonly stops: readonly Stop[];
-  /** Seconds at which every kube-proxy is started anew. */
+  /** The seconds at which every kube-proxy restarts. */
   readonly restarts: readonly number[];
   /** What the API lists, and which addresses answer, from that second on. */
   readonly dns: readonly { readonly at: number; readonly listed: readonly string[]; readonly living: ReadonlySet<string> }[];
@@ -115,7 +115,7 @@ function ends(made: Case, stop: Stop): number | undefined {
   return times.length === 0 ? undefined : Math.min(...times);
 }
 
-/** Expected deaf nodes and failing lookups at each of the given seconds. */
+/** The expected stale watches and failing lookups at each of the given seconds. */
 export function naive(made: Case, story: PlanEvents, seconds: readonly number[]): Map<number, Moment> {
   const total = new Map<number, { deaf: number; failing: number }>(seconds.map((second) => [second, { deaf: 0, failing: 0 }]));
   const masters = Array.from({ length: made.masters }, (_, i) => i);
@@ -130,7 +130,7 @@ export function naive(made: Case, story: PlanEvents, seconds: readonly number[])
     );
   const last = Math.max(...seconds);
 
-  /** Adds what a client that is well between two seconds, or deaf since a stop, sees. */
+  /** Adds what a client sees that is connected between two seconds, or on a stale watch since a stop. */
   function add(weight: number, from: number, to: number, heard: Stop | undefined): void {
     const before = heard && story.dns.filter(({ at }) => at <= heard.from).at(-1)!;
     for (const second of seconds) {

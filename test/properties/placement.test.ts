@@ -117,7 +117,7 @@ function pair(one: GeneratedCluster, more = 0, turned = false): ReturnType<typeo
   return pairOf({ workers: turned ? nodes.toReversed() : nodes, spec: { workloads: turned ? all.toReversed() : all }, steps });
 }
 
-/** Plays the likely run and looks at the cluster after every moment. */
+/** Simulates the likely run, and inspects the cluster after every step of the clock. */
 function watch({ inventory, plan }: ReturnType<typeof pairOf>, look: (world: World) => void): void {
   const world = createWorld(inventory, buildPopulation(inventory, plan), choicesOf(LIKELY_SCENARIO));
   const execution = executeSteps(world, plan);

@@ -50,7 +50,7 @@ test('the example has more than ten proposed mitigations', () => {
   assert.ok(material.changes.length > 10);
 });
 
-/** The edited files, played, are what the simulation played with the change. */
+/** Simulating the edited files gives the result that was simulated for the mitigation. */
 function assertEditMatchesSimulation(own: typeof material, change: string): void {
   const wanted = own.proposed(change)!;
   const { plan, inventory, changes } = after(own, [{ kind: 'proposed', change }]);
@@ -272,7 +272,7 @@ test('the graceful API server stop is inserted as its own step, and the reboot s
   assert.match(stop.command!, /systemctl stop kubelet.*kube-apiserver/);
   assert.equal([stop.nodes?.names, stop.affects?.components, stop.mode], [['master-1'], ['kube-apiserver'], 'graceful']);
   assert.is(reboot.mode, 'abrupt');
-  // The effect is that step's: without it clients are deaf again.
+  // That step causes the effect: without it, the watches are stale again.
   const hasStaleRouting = (steps: typeof plan.steps) =>
     simulateRun(inventory, { ...plan, steps }, LIKELY_SCENARIO).intervals.some(({ kind }) => kind === 'service-routing-stale');
   assert.equal([hasStaleRouting(plan.steps), hasStaleRouting(plan.steps.filter((_, i) => i !== at))], [false, true]);

@@ -70,7 +70,7 @@ for (const [what, text] of Object.entries(CONFIGS)) {
     const last = (documents[0] as { ignores: unknown[] }).ignores.length - 1;
     const back = withoutEntry(source, { file: 'premortem.yaml', pointer: `/0/ignores/${last}/rule` });
     assert.type(back, 'string');
-    // An empty list is not written anew, and a last line gets its end.
+    // An empty list is not rewritten, and the last line gets a line break.
     const was = (text || 'ignores: []\n').replace('ignores: [] # none\n', '').replace(/^failOn: warning$/, 'failOn: warning\n');
     assert.is(back, was);
   });

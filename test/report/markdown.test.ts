@@ -108,7 +108,7 @@ test('the output stays below 60,000 characters and says what was cut', () => {
     text,
     /\*\*Cut to fit\*\*: \d+ findings shortened to the heading, \d+ parts of lowest severity omitted; `premortem lint` prints all\./,
   );
-  // The gravest are there in full, wherever they stood.
+  // The most severe findings are printed in full, wherever they were in the list.
   for (let i = 2990; i < 3000; i++) assert.match(text, new RegExp(`<b>error</b>: finding ${i} `));
   harmless(render(text), 'many');
   const roomy = markdown(report(many), sources, plain(100), { ...about, room: 200_000 });

@@ -162,7 +162,7 @@ spec:
 test('a typo with a known correction gets a fix that makes the input valid', () => {
   let files: Record<string, string> = FILES_WITH_TYPOS;
   const seen: string[] = [];
-  // A plan that does not fit its schema is not played: what it names is held against the cluster in the second round.
+  // A plan that violates its schema is not simulated, so its references are checked in the second round.
   for (let round = 0; round < 3; round++) {
     const { folder, remove } = folderWith(files);
     const { results } = parsed(premortem(['lint', '-f', 'sarif'], { cwd: folder }).stdout);

@@ -293,7 +293,7 @@ test('unknown facts that change the verdict are listed first, and only three in 
   const text = shown(report([dns], [{ ...hit, pivots }]));
   assert.ok(text.indexOf('flips:') < text.indexOf('endless:') && text.indexOf('endless:') < text.indexOf('small:'));
   assert.match(text, 'and 1 more fact on which the outcome depends');
-  // What reads the same whatever the answer helps nobody, and is no missing fact.
+  // A fact that does not change the output is not reported as missing.
   const alike = shown(report([dns], [{ ...hit, pivots: pivots.slice(-1) }]));
   assert.not.match(alike, 'UNKNOWN FACTS');
   assert.not.match(alike, 'missing');

@@ -41,7 +41,7 @@ export function hostOf(path: string, values: LintOptions = {}): ReturnType<typeo
   };
 }
 
-/** Nobody who minds how long it takes. */
+/** Ignores progress. */
 export const NO_LISTENER: ProgressListener = { report: () => undefined, signal: new AbortController().signal };
 
 export const stateOf = async (host: ReviewHost, size: Size = SMALL, look: DisplayOptions = DISPLAY): Promise<State> =>

@@ -1,6 +1,6 @@
 /**
  * Records a session in a real terminal as `examples/master-reboot/review.svg`, which the README shows: a reviewer opens the published incident, scrubs
- * through time, tries a change, looks at its patch and accepts a finding. `npm run recording` writes it anew; it needs tmux.
+ * through time, tries a change, looks at its patch and accepts a finding. `npm run recording` rewrites it; it needs tmux.
  */
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

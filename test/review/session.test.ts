@@ -92,7 +92,7 @@ session('combines a wait and a host failure as what-if changes, and rejects an i
   assert.is(none.tried, undefined);
 });
 
-/** The files read anew, as after somebody has saved them. */
+/** Reads the files again, as after they were saved. */
 const reread = (state: State, host: ReturnType<typeof hostOf>): Promise<State> => finishPendingWork({ ...state, stale: 'saved' }, host);
 
 /** One file with an inventory and a plan of one step. */

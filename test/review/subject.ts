@@ -51,7 +51,7 @@ export const subjectOf = (report: Report, from: Sources = sources): Subject => (
 
 export const written: Subject = subjectOf(incident);
 
-/** Files that were played already. */
+/** Files that have already been simulated. */
 export const filesOf = (subject: Subject): Files => ({
   likely: (plan, cluster) => subject.report.timelines.find((one) => one.plan === plan && one.cluster === cluster),
   simulate: async () => subject,

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { ControlPlane } from './control-plane.js';
 import type { Kubelets } from './kubelets.js';
 
-/** A step of a plan, as far as it is carried out here. */
+/** The fields of a plan step that the lab executes. */
 export interface Step {
   readonly action: 'drain' | 'cordon' | 'uncordon' | 'reboot' | 'shutdown' | 'start' | 'wait' | 'scale' | 'delete' | 'taint' | 'rollout';
   readonly nodes?: readonly number[];

@@ -3,7 +3,7 @@ import { generateKeyPairSync } from 'node:crypto';
 /** Writes a file into the lab's folder and returns its path. */
 export type Write = (name: string, text: string) => string;
 
-/** Flags of an API server that believes whoever says "lab": it runs on this machine alone, for the length of a test. */
+/** Flags of an API server that accepts the token "lab". It listens on loopback, and only during a test. */
 export function trusting(write: Write): Readonly<Record<string, string>> {
   const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
   return {

@@ -2,7 +2,7 @@ import { POD_START } from '../../../src/simulate/engine/timing.js';
 import type { ControlPlane } from './control-plane.js';
 import { isReady, type Pod } from './objects.js';
 
-/** A node whose kubelet is played: it says that it lives, runs what is given to it and ends what is to end. */
+/** A node with an emulated kubelet, which sends heartbeats, and starts and terminates its pods. */
 export interface FakeNode {
   readonly name: string;
   readonly labels?: Readonly<Record<string, string>>;
@@ -23,7 +23,7 @@ export interface Kubelets {
 /** How often kubelets look at their pods, and how often they renew their leases, milliseconds. */
 const POLL_MS = 1000;
 const LEASE_RENEWAL_MS = 2000;
-/** How long a container takes to start, as the model has it where nobody knows, and to end once it is told to, milliseconds. */
+/** Milliseconds that a container takes to start, by default as in the model, and to terminate. */
 const POD_START_MS = POD_START.likely;
 const POD_STOP_MS = 1000;
 
@@ -40,7 +40,7 @@ const conditions = (types: readonly string[], status = 'True') =>
     lastTransitionTime: new Date().toISOString(),
   }));
 
-/** Plays kubelets by the API: no container runs. */
+/** Emulates kubelets through the API. No container runs. */
 export function startFakeKubelets(
   { call, list }: ControlPlane,
   { starts = POD_START_MS, ends = POD_STOP_MS, looks = POLL_MS } = {},

@@ -137,7 +137,7 @@ export const webhookOf = (port: number, caBundle: string) => ({
   admissionReviewVersions: ['v1'],
 });
 
-/** Creates what nobody has repaired for weeks. Returns, for each, whether it shows yet. */
+/** Creates the faults that precede the maintenance. Returns, for each, whether it is visible yet. */
 async function createNeglected({ lab, pods, addons }: Cluster, { chance }: Dice) {
   const { api } = lab;
   const shown: (() => unknown)[] = [];

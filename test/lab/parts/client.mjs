@@ -1,6 +1,6 @@
 /**
  * The lab's client: connects, gets some bytes through to the server and back, then is silent, writes, or pings by HTTP/2; prints one
- * JSON line when the way is open and one when it learns that its connection is gone. With `again` it then connects anew and prints
+ * JSON line when the way is open and one when it learns that its connection is gone. With `again` it then reconnects and prints
  * when a byte comes back on the new connection. Times are CLOCK_MONOTONIC in milliseconds, as every process of the machine reads it.
  */
 import { connect as connectHttp2 } from 'node:http2';

@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 const [address, port, held, fresh, limit] = process.argv.slice(2);
 setTimeout(() => process.exit(3), 60_000).unref();
 
-/** The name that the server answers with; nothing where the connection ends, or nobody answers in time. */
+/** The name that the server answers with, or nothing if the connection closes or times out. */
 const open = () =>
   new Promise((answered) => {
     const socket = connect(Number(port), address, () => socket.write('?'));
