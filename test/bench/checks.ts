@@ -8,7 +8,9 @@ import { changeInOne, gitopsRuns } from './gitops.js';
 
 /** The seconds of one run and of the programs that it starts, from the shell's `times`. */
 function cpuTime(cli: string, args: readonly string[]): number {
-  const { stdout } = spawnSync('sh', ['-c', '"$@" >/dev/null; [ $? -le 1 ] && times', 'sh', process.execPath, cli, ...args], { encoding: 'utf8' });
+  const { stdout } = spawnSync('sh', ['-c', '"$@" >/dev/null; [ $? -le 1 ] && times', 'sh', process.execPath, cli, ...args], {
+    encoding: 'utf8',
+  });
   const times = [...stdout.matchAll(/(\d+)m([\d.]+)s/g)].map(([, minutes, seconds]) => Number(minutes) * 60 + Number(seconds));
   if (times.length === 0) throw new Error(`${cli} ${args.join(' ')} failed`);
   return times.reduce((sum, time) => sum + time);
@@ -49,6 +51,8 @@ export function addedByChecks(cli: string, earlier: string, folder: string): voi
     const pairs = Array.from({ length: 3 }, () => [cpuTime(cli, args), cpuTime(earlier, args)] as const);
     const [now, before] = [Math.min(...pairs.map(([time]) => time)), Math.min(...pairs.map(([, time]) => time))];
     const verdict = now / before <= 1.5 ? 'ok' : 'TOO MUCH';
-    console.log(`${name.padEnd(34)} ${(now / before).toFixed(2)}  (${now.toFixed(2)} s / ${before.toFixed(2)} s of CPU)  at most 1.5: ${verdict}`);
+    console.log(
+      `${name.padEnd(34)} ${(now / before).toFixed(2)}  (${now.toFixed(2)} s / ${before.toFixed(2)} s of CPU)  at most 1.5: ${verdict}`,
+    );
   }
 }

@@ -51,8 +51,7 @@ export function openResident(chunk: string): (command: Command) => Ended {
     writeSync(tell, `${JSON.stringify(command)}\n`);
     const status = Buffer.alloc(16);
     const length = readSync(hear, status);
-    if (length === 0)
-      throw new Error(`premortem ${command.args.join(' ')} ended the resident process: ${textOf(stderr)}`);
+    if (length === 0) throw new Error(`premortem ${command.args.join(' ')} ended the resident process: ${textOf(stderr)}`);
     return { status: Number(status.toString('latin1', 0, length)), stdout: textOf(stdout), stderr: textOf(stderr) };
   };
 }

@@ -5,7 +5,11 @@ import { compareOverrides } from './overrides/compare.js';
 
 const test = suite('lab: overrides');
 
-requiresPrograms(test, 'kustomize', 'helm')('the reported overrides are those that kustomize and helm render the same without', () => {
+requiresPrograms(
+  test,
+  'kustomize',
+  'helm',
+)('the reported overrides are those that kustomize and helm render the same without', () => {
   const results = [0, 1, 2, 3].map(compareOverrides);
   for (const { reported, expected } of results) assert.equal(reported, expected);
   assert.ok(results.some(({ expected }) => expected.length > 0));

@@ -53,7 +53,8 @@ function external(cluster: ClusterChange): UnknownEffect[] {
     isDeployer(object) || (isFluxSource(object) && !charts.has([kindOf(object), nameOf(object)].join()));
   return changed.flatMap((key) => {
     const [old, now] = [base.get(key), head.get(key)];
-    const isOtherSource = old && now && isExternal(now) && storedChanges(cluster, key).some((path) => path.some((name) => SOURCE.test(name)));
+    const isOtherSource =
+      old && now && isExternal(now) && storedChanges(cluster, key).some((path) => path.some((name) => SOURCE.test(name)));
     const reason = isOtherSource ? externalChange(old, now) : undefined;
     return reason === undefined ? [] : [{ subject: shortName(key), reason: reason.replace(`${shortName(key)} `, 'it ') }];
   });

@@ -28,9 +28,19 @@ export function kustomizePair(seed: number): Pair {
     const [name, kind, layer] = [oneOf(NAMES), oneOf(['Deployment', 'StatefulSet']), oneOf(['base', 'component', 'overlay'])];
     const annotation = { kind, metadata: { name, annotations: { [`a${below(1e9)}`]: 'b' } } };
     const patch = oneOf([annotation, [{ op: 'add', path: `/metadata/labels/l${below(1e9)}`, value: 'b' }]]);
-    const patchFor = (label: string, target: object) => ({ label: `patch for ${label}`, layer, field: 'patches', entry: { target, patch: JSON.stringify(patch) } });
+    const patchFor = (label: string, target: object) => ({
+      label: `patch for ${label}`,
+      layer,
+      field: 'patches',
+      entry: { target, patch: JSON.stringify(patch) },
+    });
     return oneOf([
-      { label: `image pin for example.com/${name}`, layer, field: 'images', entry: { name: `example.com/${name}`, newTag: `v${below(1e9)}` } },
+      {
+        label: `image pin for example.com/${name}`,
+        layer,
+        field: 'images',
+        entry: { name: `example.com/${name}`, newTag: `v${below(1e9)}` },
+      },
       patchFor(`${kind} ${name}`, { kind, name }),
       patchFor(`objects ${prefix}${name}.*`, { name: `${prefix}${name}.*` }),
       patchFor(`objects with tier=${name}`, { labelSelector: `tier=${name}` }),
@@ -40,7 +50,10 @@ export function kustomizePair(seed: number): Pair {
     const overrides = all.filter(({ label }, index) => all.findIndex((other) => other.label === label) === index);
     const fields = (layer: string, without?: string) =>
       Object.fromEntries(
-        ['patches', 'images'].map((field) => [field, overrides.filter((one) => one.layer === layer && one.field === field && one.label !== without).map(({ entry }) => entry)]),
+        ['patches', 'images'].map((field) => [
+          field,
+          overrides.filter((one) => one.layer === layer && one.field === field && one.label !== without).map(({ entry }) => entry),
+        ]),
       );
     const objects = workloads.map(({ name, kind, tier, image }) => ({
       ...object('apps/v1', kind, name, { template: { spec: { containers: [{ name, image: `example.com/${image}:1` }] } } }),

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { check } from '../../../src/check.js';
 import { read } from '../../../src/read/read.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { runbookSteps } from '../../../src/runbooks/interpret.js';
@@ -48,10 +47,10 @@ for (const [kind, file, line] of [
 
 test('a Chinese ticket of the master-reboot incident predicts its DNS outage', () => {
   const rows = ['操作', '-', '重启 Master-3', '驱逐 Master-1 上的 CoreDNS', '重启 Master-1', '驱逐 Master-2 上的 CoreDNS', '重启 Master-2'];
-  const ticket = runbook('ticket.md', rows.map((row) => `|${row}|\n`).join(''));
-  const cluster = parseInput({ file: 'cluster.yaml', text: textOf('examples/master-reboot/inventory.yaml') });
-  const { findings } = check([ticket, cluster], [], { changes: false, runs: 12 }).report;
-  assert.ok(findings.some(({ rule }) => rule === 'outage/dns-resolution'));
+  inFolder(
+    { 'ticket.md': rows.map((row) => `|${row}|\n`).join(''), 'cluster.yaml': textOf('examples/master-reboot/inventory.yaml') },
+    ({ findings }) => assert.match(findings('ticket.md'), 'outage/dns-resolution'),
+  );
 });
 
 test('an HTML comment suppresses a finding', () =>
