@@ -1,5 +1,6 @@
 /** Renders a change in this process, without the analysis that follows. */
 import { join } from 'node:path';
+import { mergeEffects } from '../../src/gitops/merge/effects.js';
 import { locateSide } from '../../src/project/changes/load-side.js';
 import { prepareDiff } from '../../src/project/gitops/gitops.js';
 import { folderWith } from '../cli/premortem.js';
@@ -14,8 +15,12 @@ export function prepared(base: Files, changes: Files, scope: 'reached' | 'all' =
       findings(catalogueRules).map(({ severity, rule, cluster, message }) => `${severity} ${rule} ${cluster}: ${message}`),
     ) as [string[], string[]];
     const { clusters } = diff.change;
+    const effects = mergeEffects(clusters);
     return {
       clusters,
+      effects,
+      actions: effects.flatMap(({ objects }) => objects.map((one) => `${one.uncertain ? 'may ' : ''}${one.action} ${one.object}`)),
+      unknown: effects.flatMap(({ unknown = [] }) => unknown.map(({ subject, reason }) => `${subject}: ${reason}`)),
       fresh: after.filter((finding) => !before.includes(finding)).sort(),
       gone: before.filter((finding) => !after.includes(finding)).sort(),
       unjudged: diff.unjudged.map(({ file, reason }) => `${file}: ${reason}`).join('\n'),

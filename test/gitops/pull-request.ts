@@ -51,7 +51,7 @@ export function diffOf(base: Files, changes: Files, args: string[] = [], path = 
       rules: [...new Set(findings.map(({ rule }) => rule))].sort(),
       remarks: (json.remarks ?? []).join('\n'),
       /** The file and the text of the line at which a rule is reported. */
-      lineOf(rule: string) {
+      lineOf: (rule: string) => {
         const location = findings.find((finding) => finding.rule === rule)?.location;
         return location ? `${location.file}: ${head[location.file]?.split('\n')[location.line - 1]?.trim()}` : stdout;
       },

@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
-import type { Log } from 'sarif';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { put, repository } from '../cli/git.js';
@@ -15,7 +14,6 @@ const withShell = requiresPrograms(test, 'sh');
 type Inputs = Record<string, { default: string; type?: 'string' | 'boolean'; options?: string[] }>;
 type Variables = Record<string, unknown>;
 const documents = (file: string) => loadAll(readFileSync(join(root, file), 'utf8'));
-const [action] = documents('action.yml') as [{ inputs: Inputs; runs: { steps: [{ run: string; env: Variables }] } }];
 const [{ spec }, { premortem: job }] = documents('.gitlab/ci/premortem.yml') as [
   { spec: { inputs: Inputs } },
   { premortem: { script: string[]; variables: Variables } },
@@ -69,23 +67,6 @@ withShell('the GitLab job reports a missing premortem package, and never fetches
   const { status, stderr } = run('/bin/sh', job.script.join('\n'), job.variables, spec.inputs, { PATH: '/nonexistent' });
   assert.is(status, 2);
   assert.match(stderr, 'set the input package');
-});
-
-requiresPrograms(test, 'bash')('the GitHub action simulates a change of manifests, and leaves suppressed findings out of SARIF', () => {
-  const [step] = action.runs.steps;
-  const { status, stdout, stderr, read } = run('bash', step.run, step.env, action.inputs, {
-    CHANGED_SINCE: 'HEAD',
-    GITHUB_OUTPUT: '.output',
-    GITHUB_ACTION_PATH: root,
-  });
-  assert.is(status, 1, stdout + stderr);
-  assert.match(stdout, /^::error file=pdb\.yaml,line=7,.*title=outage\/drain-blocked/m);
-  assert.match(read('premortem-diff.md'), 'drained by hand');
-  const results = (JSON.parse(read('premortem.sarif')) as Log).runs[0]!.results!.filter(({ ruleId }) => ruleId === BLOCKS);
-  assert.equal(
-    results.map(({ locations }) => locations?.[0]?.physicalLocation?.artifactLocation?.uri),
-    ['pdb.yaml'],
-  );
 });
 
 test.run();

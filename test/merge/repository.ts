@@ -1,6 +1,7 @@
 /** Manifests in a repository that Flux deploys, and what `diff` says about merging a change of them. */
 import type { MergeEffect } from '../../src/model/merge.js';
 import { setValue } from '../../src/gitops/desired/values.js';
+import { prepared } from '../gitops/prepared.js';
 import { deployment, diffOf, type Files, object } from '../gitops/pull-request.js';
 
 export const CONTAINER = 'spec.template.spec.containers[0]';
@@ -37,6 +38,9 @@ const inApps = (files: Files) =>
 
 export const repository = (files: Files) =>
   inApps({ 'clusters/prod/apps.yaml': kustomization('apps'), other: configMap('other'), ...files });
+
+/** The effect and the findings of the manifests alone, in this process. */
+export const mergeManifests = (base: Files, changes: Files) => prepared(repository(base), inApps(changes));
 
 export function merge(base: Files, changes: Files) {
   const result = diffOf(repository(base), inApps(changes));

@@ -37,13 +37,15 @@ function cacheFolder(): string | undefined {
   }
 }
 
-/** The cache may be shared by concurrent runs. One that is full only costs another download. */
+/** The cache may be shared by concurrent runs. */
 function store(file: string, content: Uint8Array | string): void {
   try {
     const partial = `${file}.${randomUUID()}`;
     writeFileSync(partial, content);
     renameSync(partial, file);
-  } catch {}
+  } catch {
+    // A full cache only costs another download.
+  }
 }
 
 /** An entry lies in a folder that is named by the digest of its repository's URL, and nothing that a server sends chooses a name. */

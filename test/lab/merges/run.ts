@@ -1,4 +1,4 @@
-/** `npx tsx test/lab/merges/run.ts FIRST COUNT`: compares the stated effect of generated merges with what a control plane does. */
+/** `npm run lab:merges -- FIRST COUNT`: compares the stated effect of generated merges with what a control plane does. */
 import { countBy } from '../../../src/model/group-by.js';
 import { comparePair, startPlane } from './compare.js';
 
