@@ -16,7 +16,7 @@ export interface Sample {
   readonly shrink?: false;
 }
 
-/** What `npm run test:properties` changes: a seed for all tests, and a multiple of their cases. */
+/** What `npm run test:properties` changes: a seed for all tests, and a multiple of their cases. Without a seed, it continues after those of `npm test`. */
 export interface LongRun {
   readonly seed: number | undefined;
   readonly count: number;
@@ -28,6 +28,8 @@ type Check<T> = (value: T, checked: () => void) => void;
 const SEED_SPACING = 1_000_003;
 
 export function samplers(longRun?: LongRun) {
+  const isContinued = longRun !== undefined && longRun.seed === undefined;
+
   function counting<T>(sample: Sample, check: Check<T>, run: (one: (value: T) => void, cases: number) => void): void {
     const cases = sample.cases * (longRun?.count ?? 1);
     // The share varies with the seed, so a long run asks for half of it.
@@ -47,6 +49,7 @@ export function samplers(longRun?: LongRun) {
       fc.assert(fc.property(values, one), {
         seed: longRun?.seed ?? sample.seed,
         numRuns,
+        ...(isContinued && { path: String(sample.cases) }),
         includeErrorInReport: true,
         endOnFailure: sample.shrink === false,
       }),
@@ -55,7 +58,8 @@ export function samplers(longRun?: LongRun) {
   /** Checks consecutive seeds, for generators that are written with `random`. */
   const forSeeds = (sample: Sample, check: Check<number>): void =>
     counting(sample, check, (one, cases) => {
-      const first = longRun?.seed === undefined ? sample.seed : Math.imul(longRun.seed, SEED_SPACING) >>> 1;
+      const first =
+        longRun?.seed === undefined ? sample.seed + (isContinued ? sample.cases : 0) : Math.imul(longRun.seed, SEED_SPACING) >>> 1;
       for (let seed = first; seed < first + cases; seed++)
         try {
           one(seed);

@@ -126,7 +126,10 @@ test('a window splits the waves, and each part is a plan that fits it', () => {
 });
 
 test('a window that is shorter than one wave is named in the verdict', () => {
-  assert.match(onCluster(shop(2, []), 'waves', '--window', '1m').stdout, 'passes lint, but a single wave takes longer than the window');
+  assert.match(
+    onCluster(shop(2, []), 'waves', '--window', '1m').stdout.replace(/\s+/g, ' '),
+    'passes lint, but a single wave takes longer than the window',
+  );
 });
 
 test('a managed pool gets the largest batch that is safe in any order', () => {

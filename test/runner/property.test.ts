@@ -37,9 +37,15 @@ test('reports the failing case', () => {
   assert.throws(() => forSeeds({ seed: 1, cases: 50 }, failFromSeven), /^case 7: /);
 });
 
-test('a long run extends the usual cases, or draws new ones from its seed', () => {
+test('a long run continues after the usual cases, or draws new ones from its seed', () => {
   assert.equal(seedsOf(undefined), [10, 11]);
-  assert.equal(seedsOf({ count: 2 }), [10, 11, 12, 13]);
+  assert.equal(seedsOf({ count: 2 }), [12, 13, 14, 15]);
+  const valuesOf = (longRun, cases) => {
+    const seen = [];
+    samplers(longRun).forAll(fc.nat(), { seed: 1, cases }, (value, checked) => checked(seen.push(value)));
+    return seen;
+  };
+  assert.equal([...valuesOf(undefined, 3), ...valuesOf({ count: 1 }, 3)], valuesOf(undefined, 6));
   assert.is(new Set([...seedsOf({ count: 2 }), ...seedsOf({ seed: 1, count: 2 }), ...seedsOf({ seed: 2, count: 2 })]).size, 12);
 });
 

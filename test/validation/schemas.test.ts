@@ -54,6 +54,15 @@ test('a fault that the base had too is not new', () => {
   assert.equal(grades(inFolder(undefined, web(faulty))), ['error manifest/rejected']);
 });
 
+test('what depends on a feature gate is a warning, unless the base uses it already', () => {
+  const autoscaler = (name: string) => {
+    const spec = { minReplicas: 0, maxReplicas: 1, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' } };
+    return object('autoscaling/v2', 'HorizontalPodAutoscaler', name, spec);
+  };
+  assert.equal(grades(inFolder(web(), [web(), autoscaler('a')])), ['warning manifest/rejected']);
+  assert.equal(inFolder([web(), autoscaler('a')], [web(), autoscaler('a'), autoscaler('b')]), []);
+});
+
 function definition(spec: object) {
   const schema = { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', ...spec } } } };
   const own = { group: 'example.com', scope: 'Namespaced', names: { kind: 'Pet', plural: 'pets' } };

@@ -2,7 +2,7 @@
 import { cached } from '../../model/cached.js';
 import { isEqual } from '../../model/equal.js';
 import { memoize } from '../../model/memoize.js';
-import { fieldOf, recordAt, textAt, valueAt } from '../../model/values.js';
+import { fieldOf, type Json, recordAt, textAt, valueAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import type { DeployedObject } from '../delivery.js';
 import type { Fault, Path, PodSecurityPolicy } from './fault.js';
@@ -54,6 +54,17 @@ function fieldName(value: unknown, path: Path): string {
 const isApplied = ({ partial, value }: DeployedObject): boolean =>
   !partial && value.$patch === undefined && !fieldOf(recordAt(value, 'metadata.annotations'), 'config.kubernetes.io/local-config');
 
+/** The base is taken to be applied. So the version and flags of the cluster allow what another object of the same kind has there. */
+function isAllowedInBase(cluster: ClusterChange, { value }: DeployedObject, { type, unless, path, reason }: Fault): boolean {
+  if (type !== 'conditional' || unless !== undefined) return false;
+  const isSame = (other: Fault, holder: Json): boolean =>
+    other.reason === reason && isEqual(other.path, path) && isEqual(valueAtPath(holder, path), valueAtPath(value, path));
+  return [...cluster.base].some(
+    ([key, other]) =>
+      other.value.kind === value.kind && admissionOf(cluster, 'base', key).objections.some((one) => isSame(one, other.value)),
+  );
+}
+
 function admit(cluster: ClusterChange, side: Side, key: string): Admission {
   const [object, old] = [cluster[side].get(key), cluster.base.get(key)];
   if (!object || !isApplied(object) || (old && object.delivery.update === 'never')) return { objections: [] };
@@ -74,6 +85,7 @@ function admit(cluster: ClusterChange, side: Side, key: string): Admission {
       return [];
     const field = fieldName(object.value, found.path);
     const text = found.isReleased ? found.reason : `${field} ${found.reason}`;
+    if (side === 'head' && !earlier?.has(text) && isAllowedInBase(cluster, object, found)) return [];
     const fault = earlier?.has(text) === false ? inUpdate(found, old!.value, object.value, isRedefined) : found;
     const verdict = verdictOf(fault, object, definition !== undefined);
     return verdict ? [{ ...fault, ...verdict, field, text }] : [];

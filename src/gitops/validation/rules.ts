@@ -130,7 +130,7 @@ function call(name: string, [first, ...others]: readonly ASTNode[], scope: Scope
   const items = Array.isArray(subject) ? subject : isRecord(subject) ? Object.keys(subject) : undefined;
   const [variable, body] = others;
   if (items && variable?.op === 'id' && body && others.length === 2) return comprehend(name, items, variable.args, body, scope);
-  if (name === 'size') return (typeof subject === 'string' ? [...subject] : items)?.length ?? UNKNOWN;
+  if (name === 'size') return (typeof subject === 'string' ? Array.from(subject) : items)?.length ?? UNKNOWN;
   const argument = others.length === 1 && evaluate(variable!, scope);
   if (typeof subject !== 'string' || typeof argument !== 'string') return UNKNOWN;
   if (name === 'startsWith' || name === 'endsWith') return subject[name](argument);

@@ -44,5 +44,5 @@ export function unknownKind(apiVersion: string, kind: string, defined: readonly 
     const mayBeNewer = /^v\d+$/.test(version) && groups.includes(group);
     return { type: mayBeNewer ? 'conditional' : 'invalid', path: ['apiVersion'], reason: `must be ${versions.join(' or ')}` };
   }
-  return siblings.length > 0 ? { type: 'conditional', path: ['kind'], reason: `is not a kind of ${apiVersion}` } : undefined;
+  return siblings.length > 0 ? { type: 'conditional', path: ['kind'], reason: `is not known in ${apiVersion}` } : undefined;
 }

@@ -7,7 +7,7 @@ export interface Dice {
   readonly pick: <T>(items: readonly T[]) => T;
 }
 
-export type Manifest = Record<string, any>;
+export type Manifest = Record<string, unknown>;
 
 const POD = 'spec.template.spec';
 const CONTAINER = `${POD}.containers[0]`;
@@ -34,7 +34,7 @@ const FIELDS: [string, string, unknown[]][] = [
   [PODS, `${CONTAINER}.resources`, [_, {}, { limits: {} }, ...[1, '1', '1000m', 0.5, '500m'].map((cpu) => ({ requests: { cpu } }))]],
   [PODS, `${CONTAINER}.resources.limits.memory`, [_, '1Gi', '1024Mi', '1073741824', '1.5Gi', '1536Mi', '1G', '1000M', '1e9']],
   [PODS, `${CONTAINER}.env`, [_, [], [variable('A')], [variable('A', '')], [podName({})], [podName({ apiVersion: 'v1' })]]],
-  [PODS, `${CONTAINER}.env`, ['AB', 'BA'].map((names) => [...names].map((name) => variable(name, '1')))],
+  [PODS, `${CONTAINER}.env`, ['A B', 'B A'].map((names) => names.split(' ').map((name) => variable(name, '1')))],
   [PODS, `${CONTAINER}.args`, [_, [], null, ['-v']]],
   [PODS, `${CONTAINER}.ports`, [_, [{ containerPort: 8080 }], [{ containerPort: 8080, protocol: 'TCP' }], [{ containerPort: 9090 }]]],
   [PODS, `${CONTAINER}.securityContext`, [_, {}, { privileged: false }]],

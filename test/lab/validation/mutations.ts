@@ -13,7 +13,7 @@ interface Site {
 }
 
 /** Every entry of every mapping and list. The namespace is left alone: whether another one exists is not in the manifest. */
-function sitesOf(holder, path = '', context = '', outer = undefined): Site[] {
+function sitesOf(holder, path = '', context = '', outer?: object): Site[] {
   if (typeof holder !== 'object' || holder === null) return [];
   return Object.keys(holder).flatMap((name) => {
     const isItem = Array.isArray(holder);

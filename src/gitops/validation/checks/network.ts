@@ -15,7 +15,6 @@ import {
 import {
   type Check,
   type Checks,
-  choice,
   each,
   exactlyOne,
   forbidden,
