@@ -19,7 +19,7 @@ import type { Counts, Job } from './runner/worker.js';
 const SECONDS_PER_WORKER = 15;
 const MAX_WORKERS = 4;
 /** Lab tests mostly wait, so their number at a time does not depend on the cores. */
-const LAB_WORKERS = 2;
+const LAB_WORKERS = 3;
 /** These compare with timers of the kernel, to fractions of a second. They run last, one at a time. */
 const TIMING_SENSITIVE = /^lab\/(lab|lookups|new-connections)\./;
 /** A long run has this many times the cases of `npm test`, unless `--count` is given. */

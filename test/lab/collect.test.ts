@@ -8,7 +8,7 @@ import { entry, folderWith, premortem, root } from '../cli/premortem.js';
 import { BUDGET, COREDNS, DRAIN, NODES, POD, SECRET, STATEFUL_SET } from '../collect/cluster.js';
 import { APPLICATION, EXTENSIONS } from '../collect/application.js';
 import { requires } from '../requires.js';
-import { type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
+import { CLIENT_SETTINGS, type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 
 const test = suite('lab: collect');
 const reason = missing();
@@ -27,7 +27,7 @@ async function kubectl(command: string, input?: string) {
 function run(name: string, ...args: string[]) {
   const cwd = join(work.folder, name);
   mkdirSync(cwd, { recursive: true });
-  return premortem(args, { cwd, script: process.env.PREMORTEM_BIN ?? entry, alone: true, env: { HOME: work.folder } });
+  return premortem(args, { cwd, script: process.env.PREMORTEM_BIN ?? entry, alone: true, env: { HOME: work.folder, ...CLIENT_SETTINGS } });
 }
 
 function collectAs(user: string, ...flags: string[]) {

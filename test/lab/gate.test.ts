@@ -7,7 +7,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entry, folderWith, root } from '../cli/premortem.js';
 import { requires } from '../requires.js';
-import { type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
+import { CLIENT_SETTINGS, type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 import { type Kubelets, startFakeKubelets } from './controllers/kubelets.js';
 import { isReady, type Pod } from './controllers/objects.js';
 
@@ -28,7 +28,7 @@ let work: ReturnType<typeof folderWith>;
 function run(args: string[], note?: RegExp, onNote?: () => unknown) {
   const child = spawn(process.execPath, [entry, ...args, '--kubeconfig', join(work.folder, '.kubeconfig')], {
     cwd: work.folder,
-    env: { PATH: process.env.PATH, HOME: join(work.folder, '.home') },
+    env: { PATH: process.env.PATH, HOME: join(work.folder, '.home'), ...CLIENT_SETTINGS },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let [stdout, stderr, reacted] = ['', '', false];

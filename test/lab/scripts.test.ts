@@ -11,7 +11,7 @@ import { entry } from '../cli/premortem.js';
 import { clusterOf, generated, planOf } from '../procedure/sites.js';
 import { locate } from '../procedure/stubs.js';
 import { requires } from '../requires.js';
-import { type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
+import { CLIENT_SETTINGS, type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 import { type Kubelets, startFakeKubelets } from './controllers/kubelets.js';
 import { isReady, type Pod } from './controllers/objects.js';
 import { startHosts } from './scripts/hosts.js';
@@ -38,7 +38,7 @@ async function run(program: string, args: string[], { speed = 1, hasGate = false
     ANSIBLE_SSH_ARGS: '-o BatchMode=yes',
     ANSIBLE_PYTHON_INTERPRETER: '/usr/bin/python3',
   };
-  const env = { PATH, HOME: folder, HOSTS: folder, KUBECONFIG: plane.kubeconfig, SPEED: `${speed}`, ...ansible };
+  const env = { PATH, HOME: folder, HOSTS: folder, KUBECONFIG: plane.kubeconfig, SPEED: `${speed}`, ...ansible, ...CLIENT_SETTINGS };
   const child = spawn(program, args, { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'], timeout: 300_000 });
   const [stdout, stderr, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   return { status, stdout, stderr, output: stdout + stderr };

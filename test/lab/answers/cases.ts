@@ -1,8 +1,7 @@
 /** The generated clusters of the differential test with Services, and premortem's answers for their current state. */
-import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { entry } from '../../cli/premortem.js';
+import { premortem } from '../../cli/premortem.js';
 import type { ControlPlane } from '../controllers/control-plane.js';
 import { listAll } from '../differential/cluster.js';
 import { type GeneratedCase, generateCase } from '../differential/generate.js';
@@ -27,9 +26,8 @@ export async function dumpCases(plane: ControlPlane, ids: readonly string[], fol
 }
 
 /** The standard output of a command that ends with 0 or 1. */
-export const ask = (folder: string, ...args: string[]) =>
-  new Promise<string>((resolve, reject) => {
-    execFile(process.execPath, [entry, ...args, '-q'], { cwd: folder }, (error, stdout) =>
-      error && error.code !== 1 ? reject(error) : resolve(stdout),
-    );
-  });
+export function ask(folder: string, ...args: string[]) {
+  const { status, stdout, stderr } = premortem([...args, '-q'], { cwd: folder });
+  if (status !== 0 && status !== 1) throw new Error(stderr);
+  return stdout;
+}

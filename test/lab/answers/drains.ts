@@ -79,7 +79,7 @@ export async function compareDrains(plane: ControlPlane, seeds: readonly number[
       },
     ] of cases.entries()) {
       await patch(plane, `/api/v1/nodes/${node}`, { spec: { unschedulable: false } });
-      const json = await ask(folder, 'drainable', `${id}.json`, '-l', `kubernetes.io/hostname=${node}`, '-f', 'json');
+      const json = ask(folder, 'drainable', `${id}.json`, '-l', `kubernetes.io/hostname=${node}`, '-f', 'json');
       const [answer] = JSON.parse(json.replaceAll('"possible"', '"isPossible"')).nodes;
       const quick = verdictOf(quickResult(join(folder, `${id}.json`), node), seen[index]);
       results.push({

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ControlPlane } from '../controllers/control-plane.js';
+import { CLIENT_SETTINGS, type ControlPlane } from '../controllers/control-plane.js';
 import { actAsKubelet, listAll, pathOf } from '../differential/cluster.js';
 import { createCases, deleteCase, removePendingPods } from '../differential/observe.js';
 import { startHosts } from '../scripts/hosts.js';
@@ -54,15 +54,16 @@ export async function runWavesScript(plane: ControlPlane, seed: number) {
     await dumpCases(plane, [id], folder);
     // A predicted outage that no order avoids is accepted, and checked like the others.
     const waves = (...flags: string[]) => ask(folder, 'waves', `${id}.json`, '--fail-on', 'never', ...flags);
-    const answer = JSON.parse(await waves('-f', 'json'));
-    const script = await waves('--emit', 'shell');
-    if (script === '') return { answer, verdict: 'no script', why: await waves() };
+    const answer = JSON.parse(waves('-f', 'json'));
+    const script = waves('--emit', 'shell');
+    if (script === '') return { answer, verdict: 'no script', why: waves() };
     const env = {
       PATH: `${join(folder, 'bin')}:${process.env.PATH}`,
       HOME: folder,
       HOSTS: folder,
       KUBECONFIG: plane.kubeconfig,
       SPEED: `${SPEED}`,
+      ...CLIENT_SETTINGS,
     };
     const child = spawn('bash', ['-c', script.replaceAll('--timeout=15m', '--timeout=1m')], {
       cwd: folder,

@@ -25,6 +25,10 @@ export const FLAGS = {
   'kube-apiserver': { 'default-not-ready-toleration-seconds': '8', 'default-unreachable-toleration-seconds': '8' },
 } as const;
 
+/** Small Go programs use less CPU time with one thread and fewer garbage collections. */
+const SERVER_SETTINGS = { GOGC: '400', GOMAXPROCS: '1' };
+export const CLIENT_SETTINGS = { GOGC: 'off', GOMAXPROCS: '1' };
+
 export type Json = Record<string, unknown>;
 
 export interface Answer {
@@ -80,7 +84,6 @@ export async function startControlPlane({
   managerFlags = {},
   schedulerFlags = {},
   schedulerConfig = {},
-  env = {},
 } = {}): Promise<ControlPlane> {
   const folder = mkdtempSync(join(tmpdir(), 'premortem-controllers-'));
   const children: ChildProcess[] = [];
@@ -98,7 +101,7 @@ export async function startControlPlane({
   const start = (program: string, flags: Record<string, string>) => {
     const log = openSync(join(folder, `${program}.log`), 'w');
     const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
-    const child = spawn(program, args, { cwd: folder, env: { ...process.env, ...env }, stdio: ['ignore', log, log] });
+    const child = spawn(program, args, { cwd: folder, env: { ...process.env, ...SERVER_SETTINGS }, stdio: ['ignore', log, log] });
     closeSync(log);
     child.on('error', () => undefined);
     children.push(child);
@@ -154,7 +157,7 @@ export async function startControlPlane({
   };
   const kubectl: ControlPlane['kubectl'] = (args, input) =>
     new Promise((resolve, reject) => {
-      const child = spawn('kubectl', ['--kubeconfig', config, ...args], { stdio: ['pipe', 'pipe', 'pipe'] });
+      const child = spawn('kubectl', ['--kubeconfig', config, ...args], { env: { ...process.env, ...CLIENT_SETTINGS } });
       let [out, err] = ['', ''];
       child.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
       child.stderr.setEncoding('utf8').on('data', (text: string) => (err += text));

@@ -17,9 +17,6 @@ export type Dice = ReturnType<typeof dice>;
 
 const TICK_MS = 300;
 
-/** Small Go programs use less CPU time with one thread and fewer garbage collections. */
-export const GO_SETTINGS = { GOGC: '400', GOMAXPROCS: '1' };
-
 /** Durations in this folder are seconds of a real cluster. They pass `speed` times as fast. */
 export async function startLab(speed: number) {
   const ms = (seconds: number) => Math.round((seconds * 1000) / speed);
@@ -36,7 +33,6 @@ export async function startLab(speed: number) {
   const toleration = `${Math.round(300 / speed)}`;
   const plane = await startControlPlane({
     rbac: true,
-    env: GO_SETTINGS,
     serverFlags: {
       'disable-admission-plugins': '',
       'enable-priority-and-fairness': 'false',

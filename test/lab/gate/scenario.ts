@@ -5,6 +5,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { root } from '../../cli/premortem.js';
+import { CLIENT_SETTINGS } from '../controllers/control-plane.js';
 import { except } from './api.js';
 import { startChurn } from './churn.js';
 import { type Cluster, createCluster, planCluster, unhealthy } from './cluster.js';
@@ -15,7 +16,7 @@ import { NODE_FAULTS } from './faults/nodes.js';
 import { POD_FAULTS } from './faults/pods.js';
 import { STORAGE_FAULTS } from './faults/storage.js';
 import type { Host } from './nodes.js';
-import { dice as diceOf, type Dice, GO_SETTINGS, type Lab, startLab } from './lab.js';
+import { dice as diceOf, type Dice, type Lab, startLab } from './lab.js';
 
 const FAULTS = { ...NODE_FAULTS, ...POD_FAULTS, ...STORAGE_FAULTS, ...CONTROL_PLANE_FAULTS, ...ADDON_FAULTS };
 export const KINDS = Object.keys(FAULTS);
@@ -82,7 +83,7 @@ async function grantRole(lab: Lab, folder: string) {
 }
 
 async function premortem({ cli, folder }: Options, args: string[], timeout = 300_000): Promise<Output> {
-  const env = { PATH: process.env.PATH, HOME: join(folder, '.home'), ...GO_SETTINGS, GOGC: 'off' };
+  const env = { PATH: process.env.PATH, HOME: join(folder, '.home'), ...CLIENT_SETTINGS };
   const child = spawn(process.execPath, [cli, ...args], { cwd: folder, env, timeout, stdio: ['ignore', 'pipe', 'pipe'] });
   const [stdout, stderr, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   return { status, stdout, stderr };

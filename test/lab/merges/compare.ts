@@ -9,7 +9,7 @@ import { prepareDiff } from '../../../src/project/gitops/gitops.js';
 import { folderWith } from '../../cli/premortem.js';
 import { texts } from '../../gitops/pull-request.js';
 import { randomIntegers } from '../../property.js';
-import { type ControlPlane, startControlPlane } from '../controllers/control-plane.js';
+import { CLIENT_SETTINGS, type ControlPlane, startControlPlane } from '../controllers/control-plane.js';
 import type { Dice, Manifest } from './objects.js';
 import { pairOf, type Run } from './pairs.js';
 
@@ -89,7 +89,7 @@ function diceOf(seed: number): Dice {
 export async function comparePair(plane: ControlPlane, seed: number) {
   const { layout, namespace, sides } = pairOf(seed, diceOf(seed));
   const { folder, remove } = folderWith({ ...texts(sides[0]!.files, 'base/'), ...texts(sides[1]!.files, 'head/') });
-  const env = { PATH: process.env['PATH'], HOME: plane.folder, KUBECONFIG: plane.kubeconfig, KUBECTL_APPLYSET: 'true' };
+  const env = { PATH: process.env['PATH'], HOME: plane.folder, KUBECONFIG: plane.kubeconfig, KUBECTL_APPLYSET: 'true', ...CLIENT_SETTINGS };
   const deploy = async (side: number) => {
     const run: Run = (program, args, input) =>
       new Promise((resolve, reject) => {

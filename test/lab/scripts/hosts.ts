@@ -24,7 +24,7 @@ esac`;
 
 const PROGRAMS = {
   'bin/ssh': SSH,
-  'bin/sleep': 'exec /bin/sleep 0.2',
+  'bin/sleep': 'exec /bin/sleep 0.7',
   // SPEED makes the script's timeouts shorter.
   'bin/date': 'echo $(($(/bin/date +%s) * SPEED))',
   'optional/premortem': `[ "$1" != gate ] || set -- "$@" --settle 1s --interval 1s\nexec "${process.execPath}" "${entry}" "$@"`,
