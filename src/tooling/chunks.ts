@@ -86,6 +86,7 @@ export async function buildChunks(common: BuildOptions, outdir: string): Promise
       plugins: [...plugins, withoutDevtools],
       banner: { js: COMMON_JS_BANNER },
     }),
-    buildShared({ ...options, entryPoints: { ...commands, ...WORKERS }, plugins: [...plugins, screensAsModule] }),
+    // A process that runs many commands, as in the tests, takes `lint-shared`, so that it compiles the simulation only once.
+    buildShared({ ...options, entryPoints: { ...commands, 'lint-shared': lint!, ...WORKERS }, plugins: [...plugins, screensAsModule] }),
   ]);
 }

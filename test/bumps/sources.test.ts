@@ -4,21 +4,21 @@ import { diffOf } from './diff.js';
 import { cluster, SOURCES } from './repositories.js';
 
 for (const [name, { files, cluster: options, drains = true }] of Object.entries(SOURCES)) {
-  test(`${name}: a skipped minor fails at the edited line without a snapshot`, async () => {
-    const { status, rules, lineOf } = await diffOf(files('1.30'), files('1.32'));
+  test(`${name}: a skipped minor fails at the edited line without a snapshot`, () => {
+    const { status, rules, lineOf } = diffOf(files('1.30'), files('1.32'));
     assert.equal([status, rules], [1, ['manifest/skipped-minor']]);
     assert.match(lineOf('manifest/skipped-minor'), '1.32');
   });
 
-  test(`${name}: the next minor passes on a healthy cluster`, async () => {
-    const { status, findings, remarks } = await diffOf({ ...cluster(options), ...files('1.30') }, files('1.31'));
+  test(`${name}: the next minor passes on a healthy cluster`, () => {
+    const { status, findings, remarks } = diffOf({ ...cluster(options), ...files('1.30') }, files('1.31'));
     assert.is(status, 0, JSON.stringify(findings));
     assert.match(remarks, 'was simulated');
     assert.not.match(remarks, 'not simulated:');
   });
 
-  test(`${name}: the findings of the simulation are reported at the edited line`, async () => {
-    const { status, rules, lineOf } = await diffOf({ ...cluster({ ...options, minAvailable: 2 }), ...files('1.30') }, files('1.32'));
+  test(`${name}: the findings of the simulation are reported at the edited line`, () => {
+    const { status, rules, lineOf } = diffOf({ ...cluster({ ...options, minAvailable: 2 }), ...files('1.30') }, files('1.32'));
     assert.is(status, 1);
     assert.match(lineOf('control-plane/skipped-minor'), '1.32');
     assert.not(rules.includes('manifest/skipped-minor'));

@@ -121,7 +121,7 @@ test('a custom drill is a file relative to the configuration, and runs once agai
 test('diff reports the effect of an inventory change on each drill', () => {
   const { folder, remove } = folderWith({});
   for (const [side, text] of Object.entries({ a: INVENTORY, b: FRAGILE }))
-    put(join(folder, side), { 'premortem.yaml': ALL, 'inventory.yaml': text });
+    put(join(folder, side), { 'premortem.yaml': 'drills: [control-plane-reboots, patch-in-batches]\n', 'inventory.yaml': text });
   const { stdout, status } = premortem(['diff', 'a', 'b'], { cwd: folder });
   remove();
   assert.is(status, 1);

@@ -3,6 +3,7 @@ import { micromark } from 'micromark';
 import { gfm, gfmHtml } from 'micromark-extension-gfm';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { repository as commitAll } from '../cli/git.js';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { prepared } from '../gitops/prepared.js';
 import { type Files, object, texts } from '../gitops/pull-request.js';
@@ -104,6 +105,14 @@ test('a change that reaches no cluster has no comment, unless a changed file was
   assert.is(comment(base, { 'README.md': 'Our clusters\n' }), '');
   assert.is(comment(base, { 'apps/web.yaml': `# The shop\n${texts({ web: web() }).web}` }), '');
   assert.match(comment(base, { 'apps/web.jsonnet': '{ replicas: 0 }\n' }), 'Not judged');
+});
+
+test('a folder that git ignores is no change', () => {
+  const { folder, remove } = folderWith(texts({ ...repository({ web: web() }), '.gitignore': 'bin/\n', 'bin/tool': '' }));
+  commitAll(folder);
+  const { status, stdout } = premortem(['diff', 'HEAD', '-f', 'markdown'], { cwd: folder });
+  remove();
+  assert.equal([status, stdout], [0, '']);
 });
 
 test.run();

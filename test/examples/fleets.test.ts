@@ -29,7 +29,8 @@ function repository() {
   for (const name of ['premortem', 'npx']) chmodSync(join(folder, 'bin', name), 0o755);
   const repository = join(folder, 'data/repository');
   cpSync(join(root, 'examples/gitops'), repository, { recursive: true });
-  // One quick drill, since this tests the scripts.
+  // One quick drill and no plan, since this tests the scripts.
+  rmSync(join(repository, 'changes'), { recursive: true });
   writeFileSync(join(repository, 'premortem.yaml'), 'inventory: clusters/prod\ndrills: [balancer-lost]\n');
   committed(repository);
   put(repository, { 'clusters/b/inventory.yaml': `${INVENTORY.replace('small', 'b')}# changed\n` });

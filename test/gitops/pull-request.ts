@@ -44,8 +44,10 @@ export function diffOf(base: Files, changes: Files, args: string[] = [], path = 
     const json: Output = { unjudged: [], ...JSON.parse(stdout) };
     const all: Reported[] = json.differences.flatMap((one) => [...one.new, ...one.worse.map(({ after }) => after)]);
     const findings = all.filter(({ severity }) => severity !== 'info');
+    const lineAt = ({ file, line }: Reported['location']) => `${file}: ${head[file]?.split('\n')[line - 1]?.trim()}`;
     return {
       status,
+      lineAt,
       json,
       findings,
       rules: [...new Set(findings.map(({ rule }) => rule))].sort(),
@@ -53,7 +55,7 @@ export function diffOf(base: Files, changes: Files, args: string[] = [], path = 
       /** The file and the text of the line at which a rule is reported. */
       lineOf: (rule: string) => {
         const location = findings.find((finding) => finding.rule === rule)?.location;
-        return location ? `${location.file}: ${head[location.file]?.split('\n')[location.line - 1]?.trim()}` : stdout;
+        return location ? lineAt(location) : stdout;
       },
     };
   } finally {

@@ -136,9 +136,11 @@ labTest('references are stored, and none of the planted credentials', async () =
 });
 
 labTest('with the role of the previous release, collect succeeds and says what the role lacks', () => {
-  const { status, stderr } = collectAs('released', '--no-kubelets');
+  const { status, stderr } = collectAs('released', '--helm-releases', '--no-kubelets');
   assert.is(status, 0, stderr);
   assert.match(stderr, /the role lacks jobs\.batch, .*networkpolicies.*apiservices/);
+  assert.match(stderr, /forbidden, recorded as unknown: .*helm-releases/);
+  assert.is(JSON.parse(snapshotOf('released')).helmReleases, undefined);
   assert.not.match(snapshotOf('released'), SECRET);
   assert.ok(impact('released', 'svc/default/db').includes('Deployment default/web: env DB_URL 5432'));
   assert.not.match(lint('released').findings.join('\n'), 'the snapshot is missing');
@@ -168,8 +170,6 @@ stringData: { password: "{{ .Values.password }}" }
   assert.equal(JSON.parse(text).helmReleases, [
     { namespace: 'default', name: 'legacy', revision: 2, objects: [{ apiVersion: 'v1', kind: 'Secret', name: 'legacy-2' }] },
   ]);
-  assert.match(collectAs('documented', '--helm-releases', '--no-kubelets').stderr, /forbidden, recorded as unknown: .*helm-releases/);
-  assert.is(JSON.parse(snapshotOf('documented')).helmReleases, undefined);
 });
 
 labTest('drainable and upgradable collect first with --live', () => {

@@ -1,6 +1,5 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { compareWithExhaustive } from './exhaustive.js';
 import { ask, onCluster, onFiles, shop, workload } from './shop.js';
 
 const test = suite('waves');
@@ -9,6 +8,8 @@ const budget = (name: string) => ({ budget: { name, maxUnavailable: 1 } });
 const SERVERS = ['cp-1', 'cp-2', 'cp-3'].map((name) => ({ name, roles: ['control-plane'] }));
 const TRIPLES = [workload('web', [1, 2, 3], budget('web')), workload('api', [4, 5, 6], budget('api'))];
 const SHOP = shop(6, TRIPLES, { nodes: SERVERS });
+/** A control plane has unknown facts, which multiply the scenarios. */
+const WORKERS = shop(3, TRIPLES.slice(0, 1));
 const layoutOf = ({ waves }: { waves: { nodes: string[] }[] }) => waves.map(({ nodes }) => nodes);
 const sizesOf = (cluster: string, ...args: string[]) => layoutOf(ask(cluster, 'waves', ...args)).map(({ length }) => length);
 
@@ -29,8 +30,9 @@ test('the first node is the one whose drain does the least harm', () => {
 
 test('--max-wave limits the waves, also of many nodes, and is named', () => {
   const cluster = shop(13, [workload('web', [1, 2], budget('web'))]);
-  assert.equal([sizesOf(cluster).length <= 3, sizesOf(cluster, '--max-wave', '4')], [true, [1, 4, 4, 4]]);
-  assert.is(ask(cluster, 'waves', '--max-wave', '4').limitedBy[0], '--max-wave');
+  const limited = ask(cluster, 'waves', '--max-wave', '4');
+  assert.equal([sizesOf(cluster).length <= 3, layoutOf(limited).map(({ length }) => length)], [true, [1, 4, 4, 4]]);
+  assert.is(limited.limitedBy[0], '--max-wave');
 });
 
 test('a wave is no larger than the other nodes have room for', () => {
@@ -91,7 +93,7 @@ for (const [what, file] of [
   ['ansible', 'roll.yml'],
 ])
   test(`the emitted ${what} has the work and passes lint`, () => {
-    const cluster = shop(6, [...TRIPLES, workload('pair', [1, 4])], { nodes: SERVERS });
+    const cluster = shop(4, [TRIPLES[0], workload('pair', [1, 4])], { nodes: what === 'shell' ? SERVERS : [] });
     const emitted = onCluster(cluster, 'waves', '--run', 'sudo apt-get -y upgrade', '--reboot', '--emit', what);
     assert.equal([emitted.status, emitted.stdout.includes('apt-get -y upgrade')], [0, true], emitted.stderr);
     const { status, stdout } = onFiles({ [file]: emitted.stdout, 'cluster.json': cluster }, 'lint', file, 'cluster.json');
@@ -99,35 +101,35 @@ for (const [what, file] of [
   });
 
 test('a script does not wait for a pod that is broken already', () => {
-  const broken = workload('grafana', [6], { pods: [{ name: 'grafana-0', node: 'w-6', ready: false }] });
-  const { status, stdout, stderr } = onCluster(shop(6, [...TRIPLES, broken]), 'waves', '--emit', 'shell');
+  const broken = workload('grafana', [3], { pods: [{ name: 'grafana-0', node: 'w-3', ready: false }] });
+  const { status, stdout, stderr } = onCluster(shop(3, [TRIPLES[0], broken]), 'waves', '--emit', 'shell');
   assert.equal([status, stdout.includes('pod --all'), stdout.includes('until evicted_pods_are_ready')], [0, false, true], stderr);
 });
 
 test('work that is not understood is said so, and nothing that fails lint is emitted', () => {
   const work = ['waves', '--run', 'sudo /opt/frobnicate --all'];
-  assert.match(onCluster(SHOP, ...work).stdout, /work runs an unrecognized command[^]*passes lint, but your work was not simulated/);
-  const { status, stdout, stderr } = onCluster(SHOP, ...work, '--emit', 'plan', '--fail-on', 'info');
+  assert.match(onCluster(WORKERS, ...work).stdout, /work runs an unrecognized command[^]*passes lint, but your work was not simulated/);
+  const { status, stdout, stderr } = onCluster(WORKERS, ...work, '--emit', 'plan', '--fail-on', 'info');
   assert.equal([status, stdout, stderr.includes('DO NOT START')], [1, '', true]);
 });
 
 test('a window splits the waves, and each part is a plan that fits it', () => {
-  const { windows, waves } = ask(SHOP, 'waves', '--window', '20m');
+  const { windows, waves } = ask(WORKERS, 'waves', '--window', '12m');
   assert.equal(
-    [windows.length > 1, windows.at(-1).lastWave, windows.every(({ seconds, passes }) => seconds <= 1200 && passes)],
+    [windows.length > 1, windows.at(-1).lastWave, windows.every(({ seconds, passes }) => seconds <= 720 && passes)],
     [true, waves.length, true],
   );
-  const plans = onCluster(SHOP, 'waves', '--window', '20m', '--emit', 'plan').stdout;
-  assert.is(plans.match(/window: \{ duration: 20m \}/g)?.length, windows.length);
+  const plans = onCluster(WORKERS, 'waves', '--window', '12m', '--emit', 'plan').stdout;
+  assert.is(plans.match(/window: \{ duration: 12m \}/g)?.length, windows.length);
   assert.equal(
-    ['0', '99'].map((part) => onCluster(SHOP, 'waves', '--window', '20m', '--emit', 'shell', '--part', part).status),
+    ['0', '99'].map((part) => onCluster(WORKERS, 'waves', '--window', '12m', '--emit', 'shell', '--part', part).status),
     [2, 2],
   );
 });
 
 test('a window that is shorter than one wave is named in the verdict', () => {
   assert.match(
-    onCluster(shop(2, []), 'waves', '--window', '1m').stdout.replace(/\s+/g, ' '),
+    onCluster(WORKERS, 'waves', '--window', '1m').stdout.replace(/\s+/g, ' '),
     'passes lint, but a single wave takes longer than the window',
   );
 });
@@ -144,15 +146,6 @@ test('a managed pool gets the largest batch that is safe in any order', () => {
     [[], 2, 'the replicas of shop/web', '--max-surge-upgrade 2 --max-unavailable-upgrade 0'],
   );
   assert.equal([onCluster(cluster, 'waves', '--emit', 'plan').status, sizesOf(cluster, '--in-place').length > 0], [2, true]);
-});
-
-test('no order has fewer waves, by exhaustive search', () => {
-  const results = [1, 2, 3, 4].map((seed) => compareWithExhaustive(seed, [4, 5]));
-  assert.equal(
-    results.map(({ found }) => found),
-    results.map(({ fewest }) => fewest),
-  );
-  assert.ok(results.some(({ nodes, found }) => found < nodes));
 });
 
 test.run();

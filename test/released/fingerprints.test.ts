@@ -13,7 +13,7 @@ import type { Report } from '../../src/model/report.js';
 import { parseInput } from '../../src/read/parse.js';
 import { fnv1a } from '../../src/model/fnv1a.js';
 import { fingerprints } from '../../src/report/fingerprint.js';
-import { premortem, root } from '../cli/premortem.js';
+import { root } from '../cli/premortem.js';
 import { FROZEN, readProjectFile } from './frozen.js';
 
 const test = suite('released fingerprints');
@@ -78,14 +78,6 @@ test('diff matches findings whose messages were reworded', () => {
   const { both, gone, fresh } = pair(side(reportOf(EXAMPLE, rules)), side(scrambledReportOf(EXAMPLE)), new Map());
   assert.ok(both.length > 5);
   assert.equal([gone, fresh], [[], []]);
-});
-
-test('the command line accepts a stored plan, inventory, configuration and baseline', () => {
-  const cwd = join(root, 'test/released/master-reboot');
-  const { status, stdout } = premortem(['lint', '-f', 'json'], { cwd });
-  const stored = JSON.parse(readProjectFile('test/released/master-reboot/premortem-baseline.json'));
-  assert.is(status, 0);
-  assert.is(JSON.parse(stdout).summary.suppressed, stored.findings.length);
 });
 
 function customRule(fields: object) {

@@ -27,10 +27,10 @@ function unrendered({ gaps, deployers, maybeOld, removals }: ClusterChange): Unk
   // What a failed parent deploys on the other side is covered by the parent's line.
   const after = changedGaps(gaps.head, gaps.base).filter(({ owner }) => !maybeOld.has(owner));
   const named = new Set(after.map(({ owner }) => owner));
-  // The line of a deleted deployer says that its contents are unknown.
-  const before = changedGaps(gaps.base, gaps.head).filter(
-    ({ owner }) => !named.has(owner) && (deployers.head.has(owner) || !(removals.has(owner) || deployers.base.get(owner)?.object)),
-  );
+  // The line of a deleted deployer says that its contents are unknown. A link that only the base has stands for a file that git ignores.
+  const isListed = (owner: string): boolean =>
+    deployers.head.has(owner) || (deployers.base.has(owner) && !removals.has(owner) && !deployers.base.get(owner)!.object);
+  const before = changedGaps(gaps.base, gaps.head).filter(({ owner }) => !named.has(owner) && isListed(owner));
   const describe =
     (side: string) =>
     ({ owner, kind, reason }: OwnedGap): UnknownEffect => ({

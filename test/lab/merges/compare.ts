@@ -60,7 +60,7 @@ function observedActions(before: Manifest[], after: Manifest[]): Map<string, str
     new Map(
       all
         .filter(({ metadata }) => !metadata.ownerReferences && !BOOKKEEPING.test(metadata.name))
-        .map((one) => [`${one.kind} ${one.metadata.namespace}/${one.metadata.name}`, one]),
+        .map((one) => [`${String(one.kind)} ${one.metadata.namespace}/${one.metadata.name}`, one]),
     );
   const revisions = (all: Manifest[], { metadata }: Manifest) =>
     all.filter((one) => one.metadata.ownerReferences?.[0].uid === metadata.uid).length;

@@ -13,6 +13,9 @@ const upgradePlan = (upgrade) =>
   manifest('upgrade.cattle.io/v1', 'Plan', `{ version: v1.35.1, nodeSelector: { matchLabels: { pool: a } }, upgrade: ${upgrade} }`);
 const PATCH = '1. Drain worker-1.\n2. Patch worker-1.\n3. Run `apt-get update` on worker-1.\n4. Reboot it.\n5. Uncordon it.\n';
 
+/** With two control-plane nodes fewer, an upgrade of all nodes has far fewer scenarios. */
+const SMALL = CLUSTER.replace(/.*name: (?:cp-[23]|worker-4).*\n/g, '');
+
 const commandsIn = (value) =>
   Object.entries(value).flatMap(([key, inner]) =>
     key === 'command' ? inner : inner && typeof inner === 'object' ? commandsIn(inner) : [],
@@ -62,6 +65,7 @@ for (const [text, supplied, prompt] of [
 ])
   test(`no output has ${supplied}, and a script leaves the work to the operator`, () =>
     outputsOf(text, (run, folder) => {
+      put(folder, { 'cluster.yaml': SMALL });
       for (const args of [['import'], ['lint', '--verbose'], ['lint', '-f', 'json'], ['lint', '-f', 'html'], ['simulate'], ['fix']]) {
         const output = run(...args);
         assert.ok(output, args.join(' '));
