@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { NOT_JUDGED } from '../compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
 import { type DesiredObject } from './desired/object.js';
+import { omitsObjects } from './render/context.js';
 import { refusalOf } from './validation/admission.js';
 import { groupBy, uniqueBy } from '../model/group-by.js';
 import { isEqual } from '../model/equal.js';
@@ -62,10 +63,10 @@ export function unjudgedFiles(change: RepositoryChange): Unjudged[] {
 
 const UNDEPLOYED = 'not part of any deployment that was rendered';
 
-/** Whether each changed file was rendered in full, or is a manifest that nothing deploys. A build that failed might have deployed it. */
+/** Whether each changed file was rendered in full, or is a manifest that nothing deploys. What was not rendered might deploy it. */
 export function isFullyRendered({ base, head, changedFiles }: RepositoryChange, unjudged: readonly Unjudged[]): boolean {
   if (unjudged.some(({ reason }) => reason !== UNDEPLOYED)) return false;
-  if (unjudged.length > 0 && head.deployments.gaps.some(({ kind }) => kind !== 'skipped')) return false;
+  if (unjudged.length > 0 && omitsObjects(head.deployments.gaps)) return false;
   const undeployed = new Set(unjudged.map(({ file }) => file));
   return [...changedFiles].every((file) => undeployed.has(file) || [base, head].some(({ deployments }) => deployments.used.has(file)));
 }

@@ -3,7 +3,6 @@ import { pathToFileURL } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, root } from '../cli/premortem.js';
-import { texts } from '../gitops/pull-request.js';
 import { object, texts } from '../gitops/pull-request.js';
 import { diffOf } from './diff.js';
 import { cluster, clusterApi, kubespray, SOURCES, talconfig, terraformPlan, update, upgradePlan } from './repositories.js';

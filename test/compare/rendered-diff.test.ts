@@ -107,6 +107,12 @@ test('a change that reaches no cluster has no comment, unless a changed file was
   assert.match(comment(base, { 'apps/web.jsonnet': '{ replicas: 0 }\n' }), 'Not judged');
 });
 
+test('a manifest that nothing deploys has no comment, unless a chart that was not rendered may deploy it', () => {
+  const spare = { 'spare/web.yaml': web() };
+  assert.is(comment(repository({}), spare), '');
+  assert.match(comment(repository({ db: release('db') }), spare), 'not part of any deployment that was rendered');
+});
+
 test('a folder that git ignores is no change', () => {
   const { folder, remove } = folderWith(texts({ ...repository({ web: web() }), '.gitignore': 'bin/\n', 'bin/tool': '' }));
   commitAll(folder);

@@ -52,6 +52,12 @@ test('a default that is spelled out, or a quantity in another unit, changes noth
   ]);
 });
 
+test('a list item that is added or removed is named once', () => {
+  const depending = (...dependsOn: object[]) => ({ 'clusters/prod/apps.yaml': kustomization('apps', { dependsOn }) });
+  const [{ objects }] = mergeManifests(depending({ name: 'db', namespace: 'data' }), depending()).effects;
+  assert.equal(objects[0]?.details, ['spec.dependsOn[db]']);
+});
+
 test('an Argo Rollout is named by its own kind', () => {
   const rollout = (fields: object) => ({ web: edited(web(fields), { apiVersion: 'argoproj.io/v1alpha1', kind: 'Rollout' }) });
   assert.equal(mergeManifests(rollout({}), rollout(IMAGE)).actions, ['restart Rollout shop/web']);

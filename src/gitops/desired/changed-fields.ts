@@ -36,5 +36,13 @@ export function fieldNames(paths: readonly FieldPath[]): string[] {
     let keys = 0;
     return own.filter((key) => (key.startsWith('[') ? keys : ++keys) <= (pod < 0 ? SHOWN_KEYS : SHOWN_KEYS - 1));
   };
-  return [...new Set(paths.map((path) => fieldText(shorten(path))))];
+  // Items are paired by name, so one whose name differs was added or removed as a whole.
+  const wholeItems = new Set(
+    paths.flatMap((path) => (path.at(-1) === 'name' && /^\[\D/.test(path.at(-2) ?? '') ? [fieldText(path.slice(0, -1))] : [])),
+  );
+  const upToItem = (path: FieldPath): FieldPath => {
+    const end = path.findIndex((key, index) => key.startsWith('[') && wholeItems.has(fieldText(path.slice(0, index + 1))));
+    return end < 0 ? path : path.slice(0, end + 1);
+  };
+  return [...new Set(paths.map((path) => fieldText(shorten(upToItem(path)))))];
 }
