@@ -105,6 +105,9 @@ function argoExceptions(deployer: Deployer, object: DesiredObject): DeliveryPoli
 function exceptionsOf(deployer: Deployer, object: DesiredObject): Partial<DeliveryPolicy> {
   if (deployer.kind === 'Application') return argoExceptions(deployer, object);
   if (deployer.kind === 'Kustomization') return fluxExceptions(object);
+  // The default policy for `crds` in fluxcd/helm-controller `docs/spec/v2/helmreleases.md`.
+  if (deployer.kind === 'HelmRelease' && object.retained && textAt(deployer.object?.value, 'spec.upgrade.crds') !== 'CreateReplace')
+    return { ...KEPT, update: 'never' };
   if (deployer.kind !== 'folder') return helmExceptions(object);
   // Any tool may apply a folder, so the annotations of each one count.
   return {

@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { application, prepared } from '../gitops/prepared.js';
 import { object } from '../gitops/pull-request.js';
 import { CONTAINER, configMap, edited, mergeManifests, web } from '../merge/repository.js';
+import { definition, pet } from './pets.js';
 import { faultsOf } from './faults.js';
 
 const test = suite('validation: schemas');
@@ -63,18 +64,6 @@ test('what depends on a feature gate is a warning, unless the base uses it alrea
   assert.equal(inFolder([web(), autoscaler('a')], [web(), autoscaler('a'), autoscaler('b')]), []);
 });
 
-function definition(spec: object) {
-  const schema = { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', ...spec } } } };
-  const own = { group: 'example.com', scope: 'Namespaced', names: { kind: 'Pet', plural: 'pets' } };
-  const versions = [{ name: 'v1', served: true, storage: true, schema }];
-  return {
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: 'pets.example.com' },
-    spec: { ...own, versions },
-  };
-}
-const pet = (spec: object) => object('example.com/v1', 'Pet', 'rex', spec);
 const FIELDS = {
   name: { type: 'string', pattern: '^(a+)+$' },
   legs: { type: 'integer', maximum: 4 },

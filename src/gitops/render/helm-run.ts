@@ -1,5 +1,6 @@
 /** Runs `helm template` on a staged chart. */
 import type { Json } from '../../model/values.js';
+import { keyOf } from '../desired/object.js';
 import { defaultsOf } from '../overrides/chart-defaults.js';
 import { type ChartRun, valueOverrides } from '../overrides/helm-values.js';
 import { omitsObjects, type Release, type RenderContext } from './context.js';
@@ -40,14 +41,20 @@ export interface StagedChart {
 
 const SKIP_SCHEMA = '--skip-schema-validation';
 
+export interface ChartOutput {
+  readonly objects: readonly Json[];
+  /** The contents of the `crds` folders, if an archive has one. */
+  readonly crds: readonly Json[];
+}
+
 /** Throws a RenderError. */
-export function runHelm(context: RenderContext, release: Release, { files: staged, downloads, absent }: StagedChart): readonly Json[] {
+export function runHelm(context: RenderContext, release: Release, { files: staged, downloads, absent }: StagedChart): ChartOutput {
   const { tools, tree } = context;
   const { name, namespace, place, apiVersions = [], parameters = [] } = release;
   const helm = tools.find('helm');
   if (helm === undefined) {
     context.gaps.push({ place, kind: 'incomplete', reason: 'helm is not installed', content: [...staged.values()].map(String) });
-    return [];
+    return { objects: [], crds: [] };
   }
   const unpacked: StagedFiles = new Map();
   for (const [file, content] of staged) addFile(tools, unpacked, file, content);
@@ -86,7 +93,13 @@ export function runHelm(context: RenderContext, release: Release, { files: stage
   const output = renderConstant(template, files);
   const render: ChartRun['render'] = (edited, more) => renderConstant(templateWith([...more, SKIP_SCHEMA]), edited);
   context.overrides.push(valueOverrides(tree, release, { files, run: template(files), output, render, hasUnknownValues, absent }));
-  return withLookups(template, files, output, namespace);
+  const hasPackedCrds =
+    !release.skipsCrds && [...unpacked.keys()].some((file) => !staged.has(file) && /(?<!\/templates)\/crds\//.test(file));
+  const templated = new Set(output.map((value) => keyOf({ value })));
+  // Helm knows which dependencies are enabled.
+  const all = hasPackedCrds ? templateWith([...integerFlags(parameters), SKIP_SCHEMA, '--include-crds'])(files) : [];
+  const crds = all.filter((value) => value.kind === 'CustomResourceDefinition' && !templated.has(keyOf({ value })));
+  return { objects: withLookups(template, files, output, namespace), crds };
 }
 
 /** Archives of dependencies are unpacked, so that every template and schema that helm reads is a staged file. */

@@ -1,7 +1,8 @@
 import { posix } from 'node:path';
 import { isUnderstoodValue, objectsFromValues } from '../desired/chart-values.js';
-import { type DesiredObject, generatedPlace, objectsIn, withDefaultNamespace } from '../desired/object.js';
+import { type DesiredObject, generatedPlace, keyOf, objectsIn, withDefaultNamespace } from '../desired/object.js';
 import { changedValues, mergeValues } from '../desired/values.js';
+import { uniqueBy } from '../../model/group-by.js';
 import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { type Release, type RenderContext, skip } from './context.js';
 import { MAX_DEPTH, runHelm, type StagedChart } from './helm-run.js';
@@ -43,9 +44,11 @@ export function renderRelease(context: RenderContext, given: Release): DesiredOb
     const texts = [...[...copy.files.values()].map(String), JSON.stringify([name, namespace, context.gaps])];
     if (context.postpones({ paths, texts, names: undefined })) return [];
   }
-  const rendered = hasTemplates ? withoutHooks(context, release, runHelm(context, release, copy)) : [];
+  const output = hasTemplates ? runHelm(context, release, copy) : { objects: [], crds: [] };
+  const rendered = withoutHooks(context, release, output.objects);
   // Helm installs these as they are, and never deletes them: https://helm.sh/docs/chart_best_practices/custom_resource_definitions/
-  const crds = (release.skipsCrds ? [] : copy.crds).flatMap((file) => objectsIn(context.tree.parsed(file)));
+  const local = (release.skipsCrds ? [] : copy.crds).flatMap((file) => objectsIn(context.tree.parsed(file)));
+  const crds = uniqueBy([...local, ...output.crds.map((value) => ({ ...objectOf(value, release), inputs }))], keyOf);
   return [
     ...[...rendered.map((value) => objectOf(value, release)), ...copy.derived].map((object) => ({ ...object, inputs })),
     ...crds.map((object): DesiredObject => ({ ...object, retained: true })),
