@@ -163,4 +163,16 @@ test('embedded JSON or YAML is reported only if it parsed before, and its text i
   ]);
 });
 
+rendering('a patch is reported if its object moves to a kustomization that it does not reach', () => {
+  const patches = [{ target: { name: 'web' }, patch: '[{ "op": "replace", "path": "/spec/replicas", "value": 5 }]' }];
+  const base = {
+    'base/kustomization.yaml': { resources: ['all.yaml'], patches },
+    'base/all.yaml': [deployment(1, {}, 'api'), deployment(1)],
+    'prod/kustomization.yaml': { resources: ['../base', 'own.yaml'] },
+    'prod/own.yaml': deployment(1, {}, 'worker'),
+  };
+  const moved = { 'base/all.yaml': deployment(1, {}, 'api'), 'prod/own.yaml': [deployment(1), deployment(1, {}, 'worker')] };
+  assert.match(prepared(base, moved).fresh.join(), 'the patch for objects web no longer has an effect');
+});
+
 test.run();

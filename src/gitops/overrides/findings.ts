@@ -50,7 +50,11 @@ function ineffectiveAmong(uses: readonly Use[], earlier: readonly Use[], isWritt
     const files = after.get(idOf(use))!.map(({ override }) => override.file);
     return (before.get(idOf(use)) ?? []).filter(({ override: { file } }) => file === use.override.file || !files.includes(file));
   };
+  const matchesAsBefore = (use: Use): boolean =>
+    use.override.matchedBy !== undefined &&
+    predecessorsOf(use).every(({ override }) => override.matchedBy?.() === use.override.matchedBy!());
   const mayHaveStopped = (use: Use): boolean =>
+    !matchesAsBefore(use) &&
     !use.set.leavesTrace(use.override) &&
     predecessorsOf(use).some(({ set, override }) => override.basis?.() !== use.override.basis?.() || set.leavesTrace(override));
   const isNew = (use: Use): boolean => predecessorsOf(use).length === 0;

@@ -1,9 +1,11 @@
 /** The patches, image pins and replica counts of a build. kustomize itself tells what they match, by applying a marker in their place. */
+import { hash } from 'node:crypto';
 import { isEqual } from '../../model/equal.js';
 import { lazy } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { isRecord, type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
+import { pick } from '../desired/values.js';
 import type { Build } from '../render/kustomize.js';
 import { type Layer, layersOf, patchText } from '../render/kustomize-layers.js';
 import type { Stage } from '../render/kustomize-stage.js';
@@ -50,12 +52,23 @@ function placeOf(stage: Stage, build: Build, layer: Layer, field: Entry['field']
   return { file, pointer: `/0/${field}/${same < 0 ? index : same}` };
 }
 
-function entriesOf(stage: Stage, build: Build): Entry[] {
+/** A target without selectors matches by the identities of the objects in its layer. Those in the output tell their source files. */
+function matchedBy(layer: Layer, value: unknown, identities: () => string): Pick<Override, 'matchedBy'> {
+  const target = valueAt(value, 'target');
+  if (!isRecord(target) || target.labelSelector || target.annotationSelector) return {};
+  return { matchedBy: () => JSON.stringify([target, layer.scope, identities()]) };
+}
+
+function entriesOf(stage: Stage, build: Build, output: readonly Json[]): Entry[] {
+  let digest: string | undefined;
+  const identities = (): string =>
+    (digest ??= hash('sha256', JSON.stringify(output.map((value) => pick(value, ['apiVersion', 'kind', 'metadata'])))));
   const entries = layersOf(stage).flatMap((layer) =>
     FIELDS.flatMap((field) => listAt(layer.fields, field).map((value, index) => ({ layer, field, value, index }))),
   );
   return entries.map(({ layer, field, value, index }, order) => ({
     ...describe(stage, layer, field, value),
+    ...matchedBy(layer, value, identities),
     file: layer.name,
     // It may be meant for an object that was left out.
     isExempt: layer.isIncomplete,
@@ -88,7 +101,7 @@ export function kustomizeOverrides(
   render: (files: StagedFiles) => readonly Json[],
   output: readonly Json[],
 ): OverrideSet {
-  const entries = lazy(() => entriesOf(stage, build));
+  const entries = lazy(() => entriesOf(stage, build, output));
   let renders = 0;
   /** The output as text, with each entry replaced by a list of entries. */
   const renderWith = (replace: (entry: Entry) => readonly unknown[]): string | undefined => {

@@ -16,6 +16,8 @@ export interface Override {
   readonly locate: () => Place | undefined;
   /** What its effect depends on. If that changes, it is examined although it left no trace on either side. */
   readonly basis?: () => string;
+  /** All that decides whether it matches, if that is known without rendering. While this stays the same, it is not examined. */
+  readonly matchedBy?: () => string;
 }
 
 /** `true` if it has an effect, else the reason why it has none. */
