@@ -43,6 +43,15 @@ test('hides chart labels and checksums, but not the restart that they cause', ()
   assert.equal([objects[0]?.action, objects[0]?.details.at(-1), diff], ['restart', 'checksums', undefined]);
 });
 
+test('compares a generated ConfigMap with the one that it replaces', () => {
+  const [old, now] = ['settings-768b8t2tg2', 'settings-c9d475gcgh'];
+  const fields = [
+    { path: 'metadata.name', before: old, after: now },
+    { path: 'data.MODE', before: 'a', after: 'b' },
+  ];
+  assert.equal(diffOf(configMap(old), configMap(now, { MODE: 'b' })), [{ object: `ConfigMap shop/${now}`, change: 'changed', fields }]);
+});
+
 const secret = (fields: object) => ({ ...object('v1', 'Secret', 'db'), ...fields });
 const HOLDERS: Record<string, (value: string) => object> = {
   'data of a Secret': (value) => secret({ data: { anything: btoa(value) } }),

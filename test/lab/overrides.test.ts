@@ -10,7 +10,7 @@ requiresPrograms(
   'kustomize',
   'helm',
 )('the reported overrides are those that kustomize and helm render the same without', () => {
-  const results = [0, 1, 2, 3].map(compareOverrides);
+  const results = [0, 1, 2, 8065].map(compareOverrides);
   for (const { reported, expected } of results) assert.equal(reported, expected);
   assert.ok(results.some(({ expected }) => expected.length > 0));
 });

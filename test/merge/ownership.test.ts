@@ -39,6 +39,15 @@ test('renaming an Application moves its objects only if it has the resources fin
   assert.equal(renamed({}), ['delete Application argocd/old', 'create Application argocd/new']);
 });
 
+test('a generated Application is in the namespace of its ApplicationSet', () => {
+  const set = (...names: string[]) => {
+    const template = { metadata: { name: '{{name}}' }, spec: application({ path: 'web' }).spec };
+    const generators = [{ list: { elements: names.map((name) => ({ name })) } }];
+    return { 'set.yaml': object('argoproj.io/v1alpha1', 'ApplicationSet', 'all', { generators, template }, 'argocd') };
+  };
+  assert.ok(prepared({ 'web/web.yaml': web(), ...set('a') }, set('a', 'b')).actions.includes('create Application argocd/b'));
+});
+
 test('with Force and Replace, every sync of an Application recreates an object, even an unchanged one', () => {
   const synced = (options: string, syncOptions: string[] = []) =>
     prepared(

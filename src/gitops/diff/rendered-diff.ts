@@ -3,11 +3,12 @@ import { uniqueBy } from '../../model/group-by.js';
 import type { FieldDiff, ObjectDiff } from '../../model/merge.js';
 import { isRecord, type Json, listAt, recordAt, recordOf } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
-import { childrenOf, type FieldPath, fieldText } from '../desired/changed-fields.js';
+import { changedFields, childrenOf, type FieldPath, fieldText } from '../desired/changed-fields.js';
 import { kindOf, nameOf, namespaceOf } from '../desired/object.js';
 import { omit } from '../desired/values.js';
+import { replacedKey } from '../generated-names.js';
 import { nameIn } from '../merge/sides.js';
-import { storedChanges, storedSides } from '../merge/stored-changes.js';
+import { storedSides } from '../merge/stored-changes.js';
 import { type Mask, maskFor } from './mask.js';
 import { noiseOf } from './noise.js';
 import { type Secrecy, secrecyOf } from './secrecy.js';
@@ -47,11 +48,13 @@ function shownPath(path: FieldPath, old: unknown, now: unknown): FieldPath {
   return path;
 }
 
-function changedFieldsOf(cluster: ClusterChange, key: string, mask: Mask): FieldDiff[] {
-  const stored = storedSides(cluster, key);
+function changedFieldsOf(cluster: ClusterChange, keys: readonly [old: string, now: string], mask: Mask): FieldDiff[] {
+  const stored = [storedSides(cluster, keys[0])[0], storedSides(cluster, keys[1])[1]];
   // A default is shown as it is written. The two fields of a Secret's data are one.
-  const sides = [cluster.base, cluster.head].map((side, index) => (key.startsWith('Secret ') ? stored[index] : side.get(key)!.value));
-  const paths = storedChanges(cluster, key).flatMap((path) =>
+  const sides = [cluster.base, cluster.head].map((side, index) =>
+    keys[0].startsWith('Secret ') ? stored[index] : side.get(keys[index]!)!.value,
+  );
+  const paths = changedFields(stored[0], stored[1]).flatMap((path) =>
     noiseOf(path) || path[0] === 'sops' ? [] : [shownPath(path, sides[0], sides[1])],
   );
   return uniqueBy(paths, JSON.stringify).map((path) => {
@@ -78,7 +81,7 @@ export function renderedDiff(cluster: ClusterChange): ObjectDiff[] {
   const { base, head, changed, maybeOld } = cluster;
   const keys = changed.filter((key) => !maybeOld.has(key) && !base.get(key)?.partial && !head.get(key)?.partial);
   if (keys.length === 0) return [];
-  const shown = new Set(keys);
+  const shown = new Set(keys.flatMap((key) => [key, replacedKey(cluster, key)]));
   const all = [...base, ...head];
   const sources = all.filter(
     ([key, { value }]) => (shown.has(key) || value.kind === 'Secret') && value.kind !== 'CustomResourceDefinition',
@@ -87,11 +90,14 @@ export function renderedDiff(cluster: ClusterChange): ObjectDiff[] {
     sources.map(([, { value }]) => value),
     new Set(all.flatMap(([, object]) => [nameOf(object), namespaceOf(object)])),
   );
+  const replaced = new Set(keys.map((key) => replacedKey(cluster, key)));
   return keys.flatMap((key): ObjectDiff[] => {
-    const [old, now, object] = [base.get(key), head.get(key), nameIn(cluster, key)];
+    if (replaced.has(key)) return [];
+    const oldKey = replacedKey(cluster, key) ?? key;
+    const [old, now, object] = [base.get(oldKey), head.get(key), nameIn(cluster, key)];
     if (!old) return [{ object, change: 'added', fields: wholeFields(now!.value, 'after', mask) }];
     if (!now) return [{ object, change: 'removed', fields: wholeFields(old.value, 'before', mask) }];
-    const fields = changedFieldsOf(cluster, key, mask);
+    const fields = changedFieldsOf(cluster, [oldKey, key], mask);
     return fields.length === 0 ? [] : [{ object, change: 'changed', fields }];
   });
 }

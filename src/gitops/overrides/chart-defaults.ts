@@ -1,5 +1,6 @@
 /** What the files of a staged chart say about its values. */
 import { hash } from 'node:crypto';
+import { groupBy } from '../../model/group-by.js';
 import { type Json, listAt, recordAt, textAt } from '../../model/values.js';
 import { mergeValues } from '../desired/values.js';
 import { isTemplate } from '../render/generated-values.js';
@@ -32,12 +33,19 @@ export function defaultsOf(files: StagedFiles, folder = 'chart'): ChartDefaults 
   };
 }
 
+interface Mention {
+  readonly path: string;
+  readonly line: string;
+}
+
+const mentionsIn = (line: string): Mention[] => (line.match(/(?<=\.Values\.)[\w.]+/g) ?? []).map((path) => ({ path, line }));
+
 export interface TemplateIndex {
   readonly digest: string;
   /** The words of all templates and chart manifests. */
   readonly words: ReadonlySet<string>;
-  /** The paths that are written out after `.Values.` */
-  readonly paths: ReadonlySet<string>;
+  /** The paths that are written out after `.Values.`, each with the lines that have it. */
+  readonly paths: ReadonlyMap<string, readonly Mention[]>;
   /** What looks like an API version in a template that asks for some. */
   readonly apiVersions: readonly string[];
 }
@@ -49,7 +57,7 @@ export function indexTemplates(files: StagedFiles): TemplateIndex {
   return {
     digest: hash('sha256', all),
     words: new Set(all.match(/[\w-]+/g)),
-    paths: new Set(all.match(/(?<=\.Values\.)[\w.]+/g)),
+    paths: groupBy(all.split('\n').flatMap(mentionsIn), ({ path }) => path),
     apiVersions: [...new Set(asking.match(/(?<=")[a-z][a-z\d.-]*\/v\d\w*(?:\/\w+)?(?=")/g))],
   };
 }

@@ -1,6 +1,5 @@
 /** Reports JSON or YAML inside a string of an object that parsed before a change, and does not after it. */
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
 import { fieldOf, isRecord, textAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
@@ -9,6 +8,7 @@ import { changedPlace } from '../blame.js';
 import type { RepositoryChange } from '../change.js';
 import type { ClusterChange } from '../clusters.js';
 import { type DesiredObject, kindOf } from '../desired/object.js';
+import { replacedKey, withoutDigest } from '../generated-names.js';
 import { shortName } from '../merge/sides.js';
 
 interface Edit {
@@ -79,13 +79,9 @@ function readable(object: DesiredObject): unknown {
   };
 }
 
-/** A generator of kustomize ends the name in a digest of the content. */
-const withoutDigest = (key: string): string => key.replace(/^((?:ConfigMap|Secret) .*)-[a-z\d]{10}$/, '$1');
-
 function findingsIn(change: RepositoryChange, cluster: ClusterChange): Finding[] {
-  const replaced = groupBy([...cluster.removals.keys()], withoutDigest);
   return cluster.changed.flatMap((key) => {
-    const [old, now] = [cluster.base.get(key) ?? cluster.base.get(replaced.get(withoutDigest(key))?.[0] ?? ''), cluster.head.get(key)];
+    const [old, now] = [cluster.base.get(replacedKey(cluster, key) ?? key), cluster.head.get(key)];
     if (!old || !now) return [];
     return editsOf(readable(old), readable(now), '', '').flatMap((edit) => {
       const format = brokenFormat(edit);

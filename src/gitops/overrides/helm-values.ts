@@ -63,7 +63,9 @@ const FIRST_MARK = 1201;
 export function valueOverrides(tree: Tree, release: Release, run: ChartRun): OverrideSet {
   const defaults = lazy(() => defaultsOf(run.files));
   const index = lazy(() => indexTemplates(run.files));
-  const isNamed = (path: Path): boolean => [path, path.slice(1)].some((part) => index().paths.has(part.join('.')));
+  const linesNaming = (path: Path): string[] =>
+    [path, path.slice(1)].flatMap((part) => index().paths.get(part.join('.')) ?? []).map(({ line }) => line);
+  const isNamed = (path: Path): boolean => linesNaming(path).length > 0;
   const overrides = lazy((): Value[] => {
     const { own, dependencies } = defaults();
     // What a local chart sets for its dependencies overrides their defaults.
@@ -89,7 +91,7 @@ export function valueOverrides(tree: Tree, release: Release, run: ChartRun): Ove
         group: `${release.name} ${path[0]}`,
         isExempt: isEmpty(value) || isDefault || isSwitchedOff(path) || isForAbsent(path),
         locate: () => placeOfValue(tree, release, path, value),
-        basis: () => (isNamed(path) ? '' : index().digest),
+        basis: () => (isNamed(path) ? linesNaming(path).join('\n') : index().digest),
         path,
         value,
       };

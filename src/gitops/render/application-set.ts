@@ -24,7 +24,9 @@ export function renderApplicationSet(context: RenderContext, { value, place }: D
     return sets.flatMap((parameters) => {
       const filled = mapStrings(template, (text) => fill(text, parameters)) as Json;
       if (JSON.stringify([filled.spec, valueAt(filled, 'metadata.name')]).includes('{{')) return unsupported();
-      const application = { ...filled, apiVersion: value.apiVersion, kind: 'Application' };
+      // The namespace of a template is ignored: `GenerateApplications` in `applicationset/controllers/template/template.go`.
+      const metadata = { ...recordAt(filled, 'metadata'), namespace: textAt(value, 'metadata.namespace') };
+      const application = { ...filled, metadata, apiVersion: value.apiVersion, kind: 'Application' };
       return [{ value: application, place: generatedPlace(place, application), inputs, owners: [] }];
     });
   });

@@ -1,0 +1,12 @@
+/** A generator of kustomize ends the name of a ConfigMap or Secret in a digest of its content, so an edit replaces the object. */
+import { groupBy } from '../model/group-by.js';
+import { memoize } from '../model/memoize.js';
+import type { ClusterChange } from './clusters.js';
+
+export const withoutDigest = (key: string): string => key.replace(/^((?:ConfigMap|Secret) .*)-[a-z\d]{10}$/, '$1');
+
+const removedByName = memoize(({ removals }: ClusterChange) => groupBy([...removals.keys()], withoutDigest));
+
+/** The key of the removed object that an added one takes the place of. */
+export const replacedKey = (cluster: ClusterChange, key: string): string | undefined =>
+  cluster.base.has(key) ? undefined : removedByName(cluster).get(withoutDigest(key))?.[0];
