@@ -27,7 +27,8 @@ function npm(cwd: string, ...args: string[]): string {
     .PATH!.split(delimiter)
     .filter((path) => !path.includes('node_modules'))
     .join(delimiter);
-  const options = { cwd, env: { ...process.env, PATH }, encoding: 'utf8', stdio: 'pipe', timeout: 240_000 } as const;
+  // The limit only ends a hang: in CI, these tests get little CPU time beside the lab.
+  const options = { cwd, env: { ...process.env, PATH }, encoding: 'utf8', stdio: 'pipe', timeout: 900_000 } as const;
   return execFileSync('npm', [...args, '--prefer-offline', '--no-audit', '--no-fund'], options);
 }
 

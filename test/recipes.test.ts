@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { openResident } from './cli/resident.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const textOf = (file) => readFileSync(join(root, file), 'utf8');
@@ -18,7 +19,9 @@ function write(file, text) {
 const document = (kind, spec) => JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'small' }, spec });
 
 const COMMAND = JSON.parse(textOf('package.json')).bin.premortem;
-const premortem = (...args) => spawnSync(process.execPath, [COMMAND, ...args, 'inventory.yaml'], { cwd: copy, encoding: 'utf8' }).stdout;
+let resident;
+const premortem = (...args) =>
+  (resident ??= openResident(join(copy, COMMAND, '../cli/run.cjs')))({ args: [...args, 'inventory.yaml'], cwd: copy, env: {} }).stdout;
 
 test.before(() => {
   // Below the project, so that the copy finds its packages.

@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Kubectl } from '../../src/cli/collect/kubectl.js';
-import { getServerVersion, listResource, listTogether } from '../../src/cli/collect/objects.js';
+import { getServerVersion, listResource, listServedGroups, listTogether } from '../../src/cli/collect/objects.js';
 import { customResourcesOf } from '../../src/collect/health.js';
 import { keptPartOf } from '../../src/collect/trim.js';
 import { maskedMessage, maskedPath } from '../../src/read/kubectl/allow-lists/messages.js';
@@ -127,6 +127,18 @@ test('when one kubectl call lists several kinds, only those that its error names
   };
   const sources = await listTogether(kubectl, named('nodes', 'pods', 'resourcequotas'));
   assert.equal([calls, ...sources.map(({ status }) => status)], [1, 'collected', 'empty', 'forbidden']);
+});
+
+test('a group is absent only if a whole list of APIServices lacks it', async () => {
+  const absent = async (...names: string[]) => {
+    const items = names.map((name) => ({ apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata: { name } }));
+    const { isAbsent } = await listServedGroups(printing(JSON.stringify({ items })), named('apiservices.apiregistration.k8s.io')[0]!);
+    return named('nodes', 'kafkas.kafka.strimzi.io', 'volumes.longhorn.io').flatMap((resource) =>
+      isAbsent(resource) ? resource.kind : [],
+    );
+  };
+  assert.equal(await absent('v1.', 'v1.apps', 'v1beta2.longhorn.io'), ['Kafka']);
+  assert.equal(await absent('v1beta2.longhorn.io'), []);
 });
 
 test.run();

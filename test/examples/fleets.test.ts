@@ -10,6 +10,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { git, put, repository as committed } from '../cli/git.js';
 import { entry, folderWith, INVENTORY, premortem, root } from '../cli/premortem.js';
+import { drill, texts } from '../gitops/pull-request.js';
 import { requiresPrograms } from '../requires.js';
 
 const test = suite('examples/gitops: fleets');
@@ -31,7 +32,8 @@ function repository() {
   cpSync(join(root, 'examples/gitops'), repository, { recursive: true });
   // One quick drill and no plan, since this tests the scripts.
   rmSync(join(repository, 'changes'), { recursive: true });
-  writeFileSync(join(repository, 'premortem.yaml'), 'inventory: clusters/prod\ndrills: [balancer-lost]\n');
+  writeFileSync(join(repository, 'premortem.yaml'), 'inventory: clusters/prod\ndrills: [own.yaml]\n');
+  put(repository, texts({ 'own.yaml': drill({ action: 'cordon', node: 'cp-1', duration: '1s' })['drill.yaml'] }));
   committed(repository);
   put(repository, { 'clusters/b/inventory.yaml': `${INVENTORY.replace('small', 'b')}# changed\n` });
   git(repository, 'commit', '-qam', 'the change');

@@ -10,6 +10,7 @@ import {
   deployment,
   diffOf,
   drill,
+  IDLE_DRILL,
   node,
   object,
   snapshot,
@@ -165,7 +166,7 @@ test('an uncommitted snapshot is used for both sides of the diff', () => {
   commitAll(folder);
   put(
     folder,
-    texts({ 'a/pdb.yaml': budget({ maxUnavailable: 0 }), '.old/pdb.yaml': budget({ minAvailable: 1 }), 'live.json': snapshot() }),
+    texts({ 'a/pdb.yaml': budget({ maxUnavailable: 0 }), '.old/pdb.yaml': budget({ minAvailable: 1 }), 'live.json': quickSnapshot() }),
   );
   for (const args of [['HEAD'], ['.old', 'a', '--inventory', 'live.json']]) {
     const { stdout } = premortem(['diff', ...args], { cwd: folder });
@@ -184,7 +185,7 @@ test('lint prefers a budget from a manifest to the dumped one, whatever the file
 test('scaling CoreDNS to zero or deleting it fails the check', () => {
   const dns = (replicas: number) => deployment(replicas, {}, 'coredns', 'kube-system');
   for (const manifest of [dns(0), undefined]) {
-    const { status, rules } = diffOf({ ...cluster, 'dns.yaml': dns(2) }, { 'dns.yaml': manifest });
+    const { status, rules } = diffOf({ ...cluster, ...IDLE_DRILL, 'dns.yaml': dns(2) }, { 'dns.yaml': manifest });
     assert.equal([status, rules.includes('manifest/dns-stopped')], [1, true]);
   }
 });

@@ -75,7 +75,9 @@ labTest('with the documented role, the snapshot gives the findings of a raw dump
   const { status, stderr } = collectAs('documented');
   assert.is(status, 0, stderr);
   assert.match(stderr, /forbidden, recorded as unknown: kubelets\n$/);
-  assert.not.match(readFileSync(join(work.folder, 'documented/snapshot.json'), 'utf8'), SECRET);
+  assert.not.match(snapshotOf('documented'), SECRET);
+  const { sources } = JSON.parse(snapshotOf('documented'));
+  assert.equal([sources['jobs.batch'], sources['plans.upgrade.cattle.io']], ['empty', 'not-served']);
   for (const [file, command] of Object.entries({
     dump: 'get nodes,namespaces,pods,statefulsets,pdb,services,endpoints,endpointslices -A',
     coredns: 'get configmap coredns -n kube-system',

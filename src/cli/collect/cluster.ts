@@ -10,7 +10,16 @@ import type { Progress } from '../../project/progress.js';
 import { CommandError } from '../command.js';
 import { getKubelets, getPathPrefix, getRequestedApis } from './endpoints.js';
 import { type Kubectl, mapConcurrently } from './kubectl.js';
-import { getConfigMap, getServerVersion, listHelmReleases, listNames, listResource, listTogether } from './objects.js';
+import {
+  getConfigMap,
+  getServerVersion,
+  listHelmReleases,
+  listNames,
+  listResource,
+  listTogether,
+  listServedGroups,
+  notServed,
+} from './objects.js';
 
 /** Which of the optional requests to make. */
 export interface Scope {
@@ -28,11 +37,16 @@ export type Details = Omit<Snapshot, 'collectedAt' | 'serverVersion'>;
 
 export const formatTime = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');
 
-const listResources = (kubectl: Kubectl, resources: readonly Resource[], progress: Progress): Promise<Source[]> =>
-  mapConcurrently(resources, (resource) => {
+/** The APIServices go first, because asking kubectl for a type that is not served makes it repeat its discovery. */
+async function listResources(kubectl: Kubectl, resources: readonly Resource[], progress: Progress): Promise<Source[]> {
+  const services = resources.find(({ kind }) => kind === 'APIService');
+  const { source, isAbsent } = services ? await listServedGroups(kubectl, services) : { source: undefined, isAbsent: () => false };
+  return mapConcurrently(resources, async (resource) => {
     progress.stage(`collecting ${resource.name} (${resources.indexOf(resource) + 1}/${resources.length})`);
-    return listResource(kubectl, resource);
+    if (source && resource === services) return source;
+    return isAbsent(resource) ? notServed(resource) : listResource(kubectl, resource);
   });
+}
 
 export async function collectDetails(
   kubectl: Kubectl,

@@ -119,6 +119,26 @@ export async function listResource(kubectl: Kubectl, resource: Resource, keep = 
   return Array.isArray(result) ? result[0]! : unavailable(resource, result);
 }
 
+/**
+ * Lists the APIServices. The API server registers one named `VERSION.GROUP` for each group that it serves, its own and custom ones included.
+ * No group counts as absent unless the list has `apps`.
+ */
+export async function listServedGroups(
+  kubectl: Kubectl,
+  services: Resource,
+): Promise<{ readonly source: Source; readonly isAbsent: (resource: Resource) => boolean }> {
+  const groups = new Set<string>();
+  const source = await listResource(kubectl, services, (object, resource) => {
+    groups.add(stringOf(recordOf(object.metadata).name).replace(/^[^.]*\./, ''));
+    return keepAsText(object, resource);
+  });
+  const isWhole = source.status === 'collected' && groups.has('apps');
+  return { source, isAbsent: ({ group }) => isWhole && group !== '' && !groups.has(group) };
+}
+
+export const notServed = (resource: Resource): Source =>
+  unavailable(resource, { status: 'not-served', message: `the server has no API group ${resource.group}` });
+
 /** So many errors fit in what is kept of kubectl's standard error. */
 const MOST_TOGETHER = 40;
 
