@@ -6,6 +6,7 @@ import { propertyTests } from '../property.js';
 import {
   type Case,
   cases,
+  explored,
   SAMPLE,
   inventoryDocument,
   type Names,
@@ -14,7 +15,6 @@ import {
   likelyRun,
   planDocument,
   simulateCase,
-  predicted,
   readPair,
 } from './generate.js';
 
@@ -125,26 +125,19 @@ property('the result does not depend on node order, or on whether nodes are grou
     const shuffled = { ...plain, spec: { ...spec, nodes: [...single].reverse() } };
     // The plan names the group: give it one of its nodes instead.
     const text = JSON.stringify(plan).replaceAll(`"node":"${NAMES.worker}"`, `"node":"${NAMES.worker}-1"`);
-    const of = (inventory: unknown, document: unknown) => {
-      const pair = readPair(inventory, document);
-      return predicted(pair.inventory, pair.plan)
-        .map(({ kind, class: by, nodes, from, to, fraction, pinned, certainty, worst }) =>
-          JSON.stringify({
-            kind,
-            by,
-            nodes: Math.round(nodes * 1e6),
-            from,
-            to,
-            fraction,
-            pinned,
-            certainty,
-            worst: { ...worst, when: undefined },
-          }),
-        )
-        .sort();
-    };
-    const expected = of(plain, plan);
-    assert.equal(of(shuffled, JSON.parse(text)), expected);
+    const sides = [readPair(plain, plan), readPair(shuffled, JSON.parse(text))].map((pair) => explored(pair.inventory, pair.plan));
+    // If the run limit ends the search, the order decides which scenarios are sampled, and only the likely one is sure to be among them.
+    const isExhaustive = sides.every(({ exhaustive }) => exhaustive);
+    const [expected, actual] = sides.map(({ impacts }) =>
+      impacts
+        .filter(({ certainty }) => isExhaustive || certainty !== 'possible')
+        .map(({ kind, class: by, nodes, from, to, fraction, pinned, certainty, worst }) => {
+          const sampled = isExhaustive && { certainty, worst: { ...worst, when: undefined } };
+          return JSON.stringify({ kind, by, nodes: Math.round(nodes * 1e6), from, to, fraction, pinned, ...sampled });
+        })
+        .sort(),
+    );
+    assert.equal(actual, expected);
     if (expected.length > 0) checked();
   });
 });
