@@ -3,7 +3,8 @@ import { groupBy } from '../model/group-by.js';
 import { memoize } from '../model/memoize.js';
 import type { ClusterChange } from './clusters.js';
 
-export const withoutDigest = (key: string): string => key.replace(/^((?:ConfigMap|Secret) .*)-[a-z\d]{10}$/, '$1');
+/** The digest has ten hexadecimal digits, with g, h, k, m and t for 0, 1, 3, a and e: `encode` in kustomize `api/hasher/hasher.go`. */
+export const withoutDigest = (key: string): string => key.replace(/^((?:ConfigMap|Secret) .*)-[24-9bcdfghkmt]{10}$/, '$1');
 
 const removedByName = memoize(({ removals }: ClusterChange) => groupBy([...removals.keys()], withoutDigest));
 

@@ -50,6 +50,10 @@ test('compares a generated ConfigMap with the one that it replaces', () => {
     { path: 'data.MODE', before: 'a', after: 'b' },
   ];
   assert.equal(diffOf(configMap(old), configMap(now, { MODE: 'b' })), [{ object: `ConfigMap shop/${now}`, change: 'changed', fields }]);
+  assert.equal(
+    diffOf(configMap('web-production'), configMap('web-monitoring')).map(({ change }) => change),
+    ['added', 'removed'],
+  );
 });
 
 const secret = (fields: object) => ({ ...object('v1', 'Secret', 'db'), ...fields });
