@@ -1,11 +1,11 @@
 /** The harms to single pods that count, although no outage of the simulation shows them. */
-import { backendsOf, workloadsNamed } from '../kubernetes/dependencies/selected-pods.js';
+import { servicesSelecting, workloadsNamed } from '../kubernetes/dependencies/selected-pods.js';
 import { workloadRole } from '../kubernetes/dependencies/workload-role.js';
 import { matchesSelectorString } from '../kubernetes/selector.js';
 import type { Harm } from '../model/decision.js';
 import { groupBy } from '../model/group-by.js';
 import { type Inventory, isDns, type Workload } from '../model/inventory.js';
-import { memoize, memoizeRecent } from '../model/memoize.js';
+import { memoize } from '../model/memoize.js';
 import { namesOfPart } from '../model/node-set.js';
 import { type Place, placeOf } from '../model/place.js';
 import { qualifiedName } from '../model/resource.js';
@@ -23,18 +23,10 @@ interface PodHarm {
 /** A workload that nothing calls may be away this long before someone notices. The project's own threshold. */
 const SHORT_ABSENCE = 120_000;
 
-/** By namespace, the workloads behind a Service. The outage of that Service decides whether their downtime counts. */
-const servedWorkloads = memoize((inventory: Inventory) => {
-  const services = groupBy(inventory.services, ({ namespace = 'default' }) => namespace);
-  const servedIn = (namespace: string): ReadonlySet<Workload> =>
-    new Set(services.get(namespace)?.flatMap((service) => backendsOf(inventory, service).map(({ workload }) => workload)));
-  return memoizeRecent(servedIn, Number.POSITIVE_INFINITY);
-});
-
 function isNoticed(inventory: Inventory, workload: Workload, { lasts }: Harm): boolean {
   const { dns } = inventory;
-  const { kind, namespace = 'default' } = workload;
-  if (kind === 'DaemonSet' || (dns && isDns(workload, dns)) || servedWorkloads(inventory)(namespace).has(workload)) return false;
+  // For a workload behind a Service, the outage of that Service decides.
+  if (workload.kind === 'DaemonSet' || (dns && isDns(workload, dns)) || servicesSelecting(inventory, workload).length > 0) return false;
   const role = workloadRole(inventory, workload);
   return role === 'noticed' || (role === 'background' && (lasts === null || lasts > SHORT_ABSENCE));
 }

@@ -1,5 +1,6 @@
 /** Simulates an order of nodes, and compares it with maintaining the same nodes one at a time. */
 import { decide } from '../decision/decide.js';
+import { withMargin } from '../decision/verify.js';
 import { workloadsNamed } from '../kubernetes/dependencies/selected-pods.js';
 import { cached } from '../model/cached.js';
 import { type Decision, type Harm, isTolerated } from '../model/decision.js';
@@ -65,9 +66,6 @@ export interface WavesTrial extends Trial {
 }
 
 const keyOf = (harm: Harm): string => `${harm.kind} ${harm.target} ${(harm.accepted ?? harm).result} ${harm.lasts === null}`;
-
-/** A pod that waits for its own node also waits for the drains of the others in its wave. The project's own margin. */
-const withMargin = (lasts: number): number => lasts * 1.25 + 30_000;
 
 /**
  * Whether a harm has another kind or target than all the `known` ones, or lasts longer. How often it occurs does not count. A tolerated

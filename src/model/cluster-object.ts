@@ -50,6 +50,16 @@ export interface Port {
   readonly nodePort?: number | undefined;
 }
 
+/** What a container does for the requests that reach it while its pod starts or stops. */
+export interface Container {
+  readonly name: string;
+  readonly ports: readonly Port[];
+  /** A readiness probe, a startup probe or a readiness gate keeps the pod from being Ready before the container listens. */
+  readonly isProbed: boolean;
+  /** The sleep that its preStop hook begins with. Zero for a hook that does something else, and absent without a hook. */
+  readonly preStopSeconds?: number;
+}
+
 /** An address that leads to the object: of a node, of a LoadBalancer Service, or the host of a route. */
 export interface OwnAddress {
   readonly host: string;
@@ -100,6 +110,7 @@ export interface ClusterObject extends EntityName, Located {
   /** Of a static Pod. */
   readonly node?: string;
   /** Of a pod template. */
+  readonly containers?: readonly Container[];
   readonly hostNetwork?: true;
   readonly withoutClusterDns?: true;
   readonly electsLeader?: true;

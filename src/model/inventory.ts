@@ -37,6 +37,8 @@ export type Workload = Omit<documents.WorkloadDocument, 'pods' | 'budget' | 'rol
   budget?: Budget;
   roleBudgets?: Budget[];
   observedStart?: ObservedStart & { readonly place: Place };
+  /** A kubelet has reported the containers of its pods, so the input was not written by hand or reduced to a sketch. */
+  hasContainerStatuses?: true;
   /** The number of Ready pods in its status. */
   readyReplicas?: number;
   /** The longest that its pods take to stop, if that is known to be less than their grace period. */

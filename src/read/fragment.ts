@@ -105,6 +105,8 @@ export interface ListedPod extends Located, model.OwnerMarks {
   readonly preStopSeconds?: number;
   readonly minStartSeconds?: number;
   readonly start?: PodStart;
+  /** It has container statuses, although they give no `start`. */
+  readonly hasStatuses?: true;
   readonly terminationGracePeriodSeconds?: number;
   readonly execProbeTimeout?: number;
   readonly unsealedBy?: model.Workload['unsealedBy'];

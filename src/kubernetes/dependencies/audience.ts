@@ -10,7 +10,7 @@ import { type EntityId, entityId, workloadId } from './entity.js';
 import { edgesOf } from './graph.js';
 import { referenceEdges, servicesById } from './objects.js';
 import { hasClientHostPort } from './port-use.js';
-import { type Backend, backendsOf } from './selected-pods.js';
+import { type Backend, backendsOf, servicesSelecting } from './selected-pods.js';
 import { audienceByPurpose } from './service-purpose.js';
 
 const webhooksByService = memoize(({ webhooks }: Inventory) => groupBy(webhooks, ({ service }) => `Service ${service}`));
@@ -67,19 +67,12 @@ export const serviceAudience = (inventory: Inventory, name: string): Audience | 
     return service && audienceOf(inventory, id, service);
   });
 
-const servicesByWorkload = memoize((inventory: Inventory) =>
-  groupBy(
-    inventory.services.flatMap((service) => backendsOf(inventory, service).map(({ workload }) => ({ service, workload }))),
-    ({ workload }) => workload,
-  ),
-);
-
 /** How widely the outage of a workload is felt, as `feltRank`. Without a Service, its users are unknown. */
 export function workloadRank(inventory: Inventory, workload: Workload): number {
   if (dataEmptyDirOf(workload) !== undefined) return feltRank([{ kind: 'irreversible-loss' }]);
-  const audiences = servicesByWorkload(inventory)
-    .get(workload)
-    ?.map(({ service: { namespace = 'default', name } }) => serviceAudience(inventory, `${namespace}/${name}`) ?? 'internal');
-  const own: readonly Audience[] = audiences ?? [holdsData(workload) ? 'dependents' : 'internal'];
+  const audiences = servicesSelecting(inventory, workload).map(
+    ({ namespace = 'default', name }) => serviceAudience(inventory, `${namespace}/${name}`) ?? 'internal',
+  );
+  const own: readonly Audience[] = audiences.length > 0 ? audiences : [holdsData(workload) ? 'dependents' : 'internal'];
   return feltRank(own.map((audience) => ({ kind: 'service-unreachable', audience })));
 }

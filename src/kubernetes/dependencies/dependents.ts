@@ -1,6 +1,6 @@
 /** What relies at run time on something that is down. It follows only the edges that it reaches, and never builds the whole graph. */
 import { groupBy } from '../../model/group-by.js';
-import { type Inventory, isDns, type Service, type Workload } from '../../model/inventory.js';
+import { type Inventory, isDns, type Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import type { Edge } from '../../model/edge.js';
@@ -9,7 +9,7 @@ import { claimEdges } from './extractors/pod-references.js';
 import { controllerEdges } from './extractors/selection.js';
 import { edgesOf } from './graph.js';
 import { referenceEdges, servicesById, workloadsById } from './objects.js';
-import { backendsOf, workloadsIn } from './selected-pods.js';
+import { backendsOf, servicesSelecting, workloadsIn } from './selected-pods.js';
 
 export interface Dependent {
   readonly id: EntityId;
@@ -37,17 +37,13 @@ const indexOf = memoize((inventory: Inventory): ReadonlyMap<EntityId, readonly E
   );
 });
 
-const servicesByNamespace = memoize((services: readonly Service[]) => groupBy(services, ({ namespace = 'default' }) => namespace));
-
-/** The Services that select pods of a workload. */
-function servicesOf(inventory: Inventory, workload: Workload): Service[] {
-  const near = servicesByNamespace(inventory.services).get(workload.namespace ?? 'default') ?? [];
-  return near.filter((service) => backendsOf(inventory, service).some((backend) => backend.workload === workload));
-}
-
 function selectionEdgesTo(inventory: Inventory, workload: Workload): Edge[] {
   const common = { to: workloadId(workload), type: 'selection', when: 'run', basis: 'stated', via: 'selector' } as const;
-  return servicesOf(inventory, workload).map((service) => ({ from: serviceId(service), ...common, place: placeOf(service, 'selector') }));
+  return servicesSelecting(inventory, workload).map((service) => ({
+    from: serviceId(service),
+    ...common,
+    place: placeOf(service, 'selector'),
+  }));
 }
 
 /** The edges to an entity from what needs it while running, except those from Services to their pods. */

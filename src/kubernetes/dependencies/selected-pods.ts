@@ -1,7 +1,7 @@
 /** Which pods a Service selects. A pod's own labels decide, so a Service can select one pod of a workload. */
-import { groupBy } from '../../model/group-by.js';
+import { append, groupBy } from '../../model/group-by.js';
 import type { Inventory, Pod, Service, Workload } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { memoize, memoizeRecent } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
 import { findByLabels } from '../label-index.js';
 import { hasLabels, type LabelMap } from '../selector.js';
@@ -57,3 +57,18 @@ export function backendsOf(inventory: Inventory, { namespace, selector = {}, end
     byTemplate: hasSelector && hasLabels(workload.labels, selector),
   }));
 }
+
+const servicesByWorkloadIn = memoize((inventory: Inventory) => {
+  const services = groupBy(inventory.services, ({ namespace = 'default' }) => namespace);
+  function indexNamespace(namespace: string): ReadonlyMap<Workload, readonly Service[]> {
+    const index = new Map<Workload, Service[]>();
+    for (const service of services.get(namespace) ?? [])
+      for (const { workload } of backendsOf(inventory, service)) append(index, workload, service);
+    return index;
+  }
+  return memoizeRecent(indexNamespace, Number.POSITIVE_INFINITY);
+});
+
+/** The Services that select pods of a workload. A namespace is indexed only if it is asked for. */
+export const servicesSelecting = (inventory: Inventory, workload: Workload): readonly Service[] =>
+  servicesByWorkloadIn(inventory)(workload.namespace ?? 'default').get(workload) ?? [];

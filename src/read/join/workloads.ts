@@ -58,10 +58,14 @@ export function joinWorkloads(cluster: Cluster): Workload[] {
 
 function withStartTime(workload: Workload, pods: readonly ListedPod[], { fragments }: Cluster): Workload {
   const timed = pods.filter(({ start }) => start);
-  if (timed.length === 0) return workload;
+  if (timed.length === 0 && !pods.some(({ hasStatuses }) => hasStatuses)) return workload;
   const nodeReady = (node = '') => fragments.findLast(({ readySince }) => readySince?.has(node))?.readySince!.get(node);
   const observed = observedStartOf(timed.map(({ start, node }) => ({ ...start!, nodeReady: nodeReady(node) })));
-  return observed ? { ...workload, observedStart: { ...observed, place: placeOf(timed[0]!, 'ready') } } : workload;
+  return {
+    ...workload,
+    hasContainerStatuses: true,
+    ...(observed && { observedStart: { ...observed, place: placeOf(timed[0]!, 'ready') } }),
+  };
 }
 
 function withPods(subject: Subject, sources: readonly InputSource<Workload>[], pods: ListedPod[], { remarks }: Cluster): Workload {

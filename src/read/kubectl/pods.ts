@@ -75,7 +75,7 @@ function readPod({ cursor, name, metadata }: NamedObject, draft: Draft): void {
     ...(owner === undefined && isGuard(metadata, labels) && { recreated: true as const }),
     ...facts,
     ...(claims.length > 0 && { claims }),
-    ...(start && { start }),
+    ...(start ? { start } : status?.value.containerStatuses != null && { hasStatuses: true as const }),
     ...marksOfPod(metadata.value),
     at: originOf(cursor, FIELDS),
   };

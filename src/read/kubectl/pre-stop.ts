@@ -5,9 +5,9 @@ const SLEEP = /^(?:\S*sh -\w*c\s+)?(?:\S*\/)?sleep (\d+(?:\.\d+)?)([smh]?) *(?:$
 const UNIT_SECONDS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600 };
 
 /** The longest sleep in the preStop hooks of a pod's containers, in seconds; 0 if none is known. */
-export const preStopSecondsOf = (spec: Cursor): number => Math.max(0, ...children(spec, 'containers').map(sleepOf));
+export const preStopSecondsOf = (spec: Cursor): number => Math.max(0, ...children(spec, 'containers').map(preStopSleepOf));
 
-function sleepOf(container: Cursor): number {
+export function preStopSleepOf(container: Cursor): number {
   const hook = childAt(container, 'lifecycle.preStop');
   if (!hook) return 0;
   const sleep = child(hook, 'sleep');

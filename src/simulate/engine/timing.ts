@@ -1,3 +1,4 @@
+import { DEFAULT_GRACE_SECONDS } from '../../kubernetes/serving.js';
 import type { Range } from '../../model/duration.js';
 import type { Action } from '../../model/plan.js';
 
@@ -54,8 +55,7 @@ export const POD_START: Range = { least: 3 * s, likely: 15 * s, most: 60 * s };
  */
 export const maxTerminationTime = (grace: number): number => (grace >= 86_400 * s ? 3600 * s : grace);
 
-/** The default terminationGracePeriodSeconds (kubernetes `pkg/apis/core/v1/defaults.go`). */
-export const POD_GRACE = 30 * s;
+export const POD_GRACE = DEFAULT_GRACE_SECONDS * s;
 /** From SIGTERM until the pod is gone: between almost at once and the whole grace period. The likely value is an estimate. */
 export const terminationOf = (grace: number): Range => ({ least: Math.min(grace, 1 * s), likely: Math.min(grace, 5 * s), most: grace });
 /** kubectl drain retries a refused eviction after this time (kubectl `pkg/cmd/drain`, EvictErrorRetryDelay). */

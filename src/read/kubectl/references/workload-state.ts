@@ -1,16 +1,17 @@
 /** What the pods of a workload refer to, and the facts that decide whether they come back as they were. */
 import { DEFAULT_BACKOFF_LIMIT, type Job } from '../../../kubernetes/job-failure.js';
-import type { WorkloadState } from '../../../model/cluster-object.js';
+import type { Container, WorkloadState } from '../../../model/cluster-object.js';
 import type { Workload } from '../../../model/inventory.js';
 import { known } from '../../draft.js';
-import { child, childAt, children, childrenAt, type Cursor, integer, text } from '../cursor.js';
+import { child, childAt, children, childrenAt, type Cursor, integer, list, text } from '../cursor.js';
 import { electsLeader } from '../../../kubernetes/leader-election.js';
 import { type Json, recordsOf, valueAt } from '../../../model/values.js';
 import { isOwnedByDeployment } from '../owner.js';
+import { preStopSleepOf } from '../pre-stop.js';
 import { cachePathsOf } from './cache-paths.js';
 import type { DetailReader, Details } from './details.js';
 import { annotationMentions, podMentions } from './mentions.js';
-import { containerPorts, podReferences } from './pod-spec.js';
+import { containerPorts, podReferences, portsOf } from './pod-spec.js';
 import { claimTemplateReferences } from './storage.js';
 
 type Mount = NonNullable<Workload['mounts']>[number];
@@ -25,11 +26,22 @@ export function podDetails(kind: string, object: Cursor | undefined, template: C
     references: [...podReferences(spec, namespace), ...claimTemplateReferences(object)],
     mentions: [...podMentions(spec), ...annotationMentions(child(template, 'metadata'))],
     ports: containerPorts(spec),
+    containers: children(spec, 'containers').map((container) => describeContainer(container, spec)),
     ...(state && { state }),
     ...(hostNetwork === true && { hostNetwork }),
     ...(!usesDns && { withoutClusterDns: true }),
     ...(children(spec, 'containers').some(({ value }) => electsLeader(value)) && { electsLeader: true }),
     ...(childrenAt(spec, 'containers.readinessProbe').some(connects) && { hasNetworkProbe: true }),
+  };
+}
+
+function describeContainer(container: Cursor, spec: Cursor): Container {
+  const { readinessProbe, startupProbe } = container.value;
+  return {
+    name: text(container, 'name') ?? '',
+    ports: portsOf(container, 'containerPort'),
+    isProbed: (readinessProbe ?? startupProbe) != null || list(spec, 'readinessGates').length > 0,
+    ...(childAt(container, 'lifecycle.preStop') && { preStopSeconds: preStopSleepOf(container) }),
   };
 }
 
