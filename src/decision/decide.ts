@@ -47,7 +47,7 @@ const worstFirst = (a: RankedHarm, b: RankedHarm): number =>
 
 /** Harms with the same topic describe one thing, such as the downtime of a Service and of its pods. */
 export function topicOf({ kind, target, message, result, accepted }: Harm): string {
-  if (kind === 'rule' || kind === 'unknown') return message;
+  if (kind === 'rule' || kind === 'unknown' || kind === 'failed-requests') return message;
   if (kind === 'irreversible-loss' || kind === 'pod-data') return `loss ${target}`;
   const isOwnTopic = kind === 'protected-pod' || (accepted?.result ?? result) === 'blocked' || target === '';
   return `${isOwnTopic ? kind : 'down'} ${target.replace(OUTSIDE, '')}`;

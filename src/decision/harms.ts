@@ -31,7 +31,11 @@ const endsDrained = memoize(
 const indexOfPods = memoize(({ steps, pods = [] }: Timeline) => {
   const starts = new Map(steps.map(({ id, from }) => [id, from]));
   const all = pods.flatMap(({ step, pods: own }) => own.map((pod) => ({ pod, from: starts.get(step) ?? 0 })));
-  return { byWorkload: groupBy(all, ({ pod }) => pod.workload), byNamespace: groupBy(all, ({ pod }) => pod.namespace) };
+  return {
+    byWorkload: groupBy(all, ({ pod }) => pod.workload),
+    byNamespace: groupBy(all, ({ pod }) => pod.namespace),
+    unprobedServices: new Set(all.flatMap(({ pod }) => pod.unprobedFor ?? [])),
+  };
 });
 
 /** How long a harm lasts, as the end of its clause. */
@@ -47,6 +51,8 @@ interface Outage {
   readonly nodes: number;
   readonly lasts: number | null;
   readonly isPossible: boolean;
+  /** The outage ends only when a pod without a readiness probe listens. */
+  readonly isAtLeast: boolean;
 }
 
 /** Whether users are affected only if something else happens too. If that takes a Service down, the outage is an impact of its own. */
@@ -69,10 +75,10 @@ function resultOf(outage: Outage, severity: Severity, timeline: Timeline): Resul
   return severity !== 'error' && needsFurtherFailure(outage, timeline) ? 'safe' : 'downtime';
 }
 
-function messageOf({ first, fraction, lasts, isPossible }: Outage, timeline: Timeline): string {
+function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, timeline: Timeline): string {
   const { kind, target, cause, endedBy } = first;
   const possibly = isPossible ? 'possibly, ' : '';
-  const during = describeLength(lasts, timeline);
+  const during = isAtLeast ? 'until a new pod listens, and no readinessProbe shows when' : describeLength(lasts, timeline);
   // The first cause of a blocked drain is the drain itself.
   const reason = cause.findLast(({ event }, index) => index > 0 && event.includes('allows no evictions')) ?? cause[1] ?? cause[0];
   if (kindHas(kind, 'stopsDrain') && (kind === 'drain-failed' || lasts === null || endedBy !== undefined))
@@ -91,22 +97,25 @@ function messageOf({ first, fraction, lasts, isPossible }: Outage, timeline: Tim
 }
 
 /** A toleration must also cover the less certain intervals, and an outage that does not end in some scenario. */
-function neededFor({ first, lasts }: Outage, impacts: readonly Impact[]): Pick<Harm, 'needs' | 'isEmptyDir'> {
+function neededFor({ first, lasts, isAtLeast }: Outage, impacts: readonly Impact[]): Pick<Harm, 'needs' | 'isEmptyDir'> {
   if (kindHas(first.kind, 'stopsDrain')) return {};
   const { loss = 'start' } = first.class;
   if (loss !== 'start') return { needs: { dataLoss: true }, ...(loss === 'emptyDir' && { isEmptyDir: true }) };
-  const longest = longestOutage(impacts, (impact) => impact);
+  const longest = longestOutage(impacts, (impact) => (isAtLeast ? impact.worst : impact));
   const mayNotEnd = lasts === null || longest === null || impacts.some(({ worst }) => worst.to === null);
   return { needs: allowanceFor(mayNotEnd ? null : Math.max(lasts, longest)) };
 }
 
 function harmOfImpacts(impacts: readonly Impact[], severity: Severity, timeline: Timeline): RankedHarm {
   const { told, certainty } = mostCertain(impacts);
+  const first = told.find(({ to, endedBy }) => to === null || endedBy !== undefined) ?? told[0]!;
+  const lasts = headlineLength(impacts);
   const outage = {
-    first: told.find(({ to, endedBy }) => to === null || endedBy !== undefined) ?? told[0]!,
+    first,
     fraction: told.reduce((most, one) => Math.max(most, one.fraction), 0),
     nodes: sumOf(told, ({ nodes }) => nodes),
-    lasts: headlineLength(impacts),
+    lasts,
+    isAtLeast: lasts !== null && first.kind === 'service-unreachable' && indexOfPods(timeline).unprobedServices.has(first.target!),
     isPossible: certainty === 'possible' || (!kindHas(told[0]!.kind, 'stopsDrain') && told.every(({ assumes }) => assumes?.length)),
   };
   return {
@@ -116,6 +125,7 @@ function harmOfImpacts(impacts: readonly Impact[], severity: Severity, timeline:
     message: messageOf(outage, timeline),
     from: told[0]!.from,
     lasts: outage.lasts,
+    ...(outage.isAtLeast && { isAtLeast: true }),
     isPossible: outage.isPossible,
     isAlone: told.every(({ alone }) => alone),
     rank: feltRank(told),

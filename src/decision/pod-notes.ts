@@ -1,14 +1,18 @@
 /** What happens to single pods. These harms are notes, unless a finding reports them. */
 import type { Harm } from '../model/decision.js';
+import { approximateDuration } from '../model/duration.js';
 import { memoize } from '../model/memoize.js';
 import type { StepPod } from '../model/step-pods.js';
 import type { Timeline } from '../model/timeline.js';
 import { describeLength, plainHarm } from './harms.js';
 
 /** The time from the stop of a workload's last Ready pod until its replacement is Ready. */
-export function gapOf({ workload, stoppedAt = 0, readyAt }: StepPod, timeline: Timeline): Harm {
+export function gapOf({ workload, stoppedAt = 0, readyAt, servesFor = 0 }: StepPod, timeline: Timeline): Harm {
   const lasts = readyAt === undefined ? null : readyAt - stoppedAt;
-  const message = `${workload} has no Ready pod ${describeLength(lasts, timeline)}`;
+  const message =
+    lasts !== null && lasts <= servesFor
+      ? `${workload} relies on its terminating pod, so requests fail if the replacement takes over ${approximateDuration(servesFor)} to start`
+      : `${workload} has no Ready pod ${describeLength(lasts, timeline)}`;
   return { ...plainHarm('safe', 'no-ready-pod', workload, message, stoppedAt), lasts, isAlone: true };
 }
 
@@ -17,8 +21,27 @@ export const lossOf = ({ workload, loses, stoppedAt }: StepPod): Harm => ({
   isAlone: true,
 });
 
+/** See https://kubernetes.io/docs/reference/networking/virtual-ips/#traffic-policies. */
+const LOCAL_FAILURES = {
+  internalTrafficPolicy: 'from clients on a node that has lost its pod',
+  externalTrafficPolicy: 'until the load balancer notices that a node has lost its pod',
+} as const;
+
+function failedRequestsOf({ stoppedAt, unprobedFor = [], localFor = [] }: StepPod): Harm[] {
+  const noteOn = (service: string, when: string): Harm => ({
+    ...plainHarm('safe', 'failed-requests', service, `requests to ${service} ${when}`, stoppedAt),
+    isPossible: true,
+  });
+  return [
+    ...unprobedFor.map((service) =>
+      noteOn(service, 'may fail while a pod starts: without a readinessProbe it is Ready before it listens, and no budget prevents that'),
+    ),
+    ...localFor.map(({ service, policy }) => noteOn(service, `fail ${LOCAL_FAILURES[policy]} (${policy}: Local)`)),
+  ];
+}
+
 export const podNotes = memoize((timeline: Timeline): readonly Harm[] =>
   (timeline.pods ?? []).flatMap(({ pods }) =>
-    pods.flatMap((pod) => [...(pod.loses === undefined ? [] : [lossOf(pod)]), ...(pod.isLastReady ? [gapOf(pod, timeline)] : [])]),
+    pods.flatMap((pod) => [...(pod.loses === undefined ? [] : [lossOf(pod)]), ...(pod.isLastReady ? [gapOf(pod, timeline)] : []), ...failedRequestsOf(pod)]),
   ),
 );

@@ -8,8 +8,8 @@ import type { Allowance, Toleration } from './toleration.js';
 export const RESULTS = ['data loss', 'blocked', 'downtime', 'unknown', 'safe'] as const;
 export type Result = (typeof RESULTS)[number];
 
-/** The harms that no impact of the simulation shows. `rule` is any other finding, and `unknown` is a doubt. */
-type OtherHarm = 'pod-data' | 'no-ready-pod' | 'protected-pod' | 'rule' | 'unknown';
+/** The harms that no impact of the simulation shows. `failed-requests` are some of those for a Service that has endpoints, `rule` is any other finding, and `unknown` is a doubt. */
+type OtherHarm = 'pod-data' | 'no-ready-pod' | 'protected-pod' | 'failed-requests' | 'rule' | 'unknown';
 
 /** What a plan does to one target. A harm with the result `safe` is a note. */
 export interface Harm {
@@ -21,6 +21,8 @@ export interface Harm {
   readonly from: number;
   /** The longest interval. Null if the harm does not end by itself. */
   readonly lasts: number | null;
+  /** `lasts` is only the time until a pod without a readiness probe is Ready. */
+  readonly isAtLeast?: true;
   /** The harm rests on an unknown fact or duration. */
   readonly isPossible: boolean;
   /** The target has one pod, or its pods can run on only one node. */

@@ -30,8 +30,16 @@ export interface NodeDetail {
   readonly timeline: Timeline;
 }
 
-interface ClusterAnswer {
+/** A reason why some requests fail whenever a pod of these workloads is replaced. It makes no node unsafe. */
+export interface ClusterNote {
+  readonly kind: 'no-readiness-probe' | 'no-prestop-sleep';
+  /** namespace/name. */
+  readonly workloads: readonly string[];
+}
+
+export interface ClusterAnswer {
   readonly cluster: string;
+  readonly notes: readonly ClusterNote[];
   /** As clauses. */
   readonly alreadyBroken: readonly string[];
   /** What the input lacks, as clauses. */

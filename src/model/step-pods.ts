@@ -41,6 +41,12 @@ export interface StepPod {
   readonly waitsFor?: string;
   /** Its workload has no Ready pod once it has stopped. */
   readonly isLastReady?: true;
+  /** For how long it still answers the requests of its Services then. */
+  readonly servesFor?: number;
+  /** The Services that send requests to its replacement before that is known to listen, because it has no readiness probe. */
+  readonly unprobedFor?: readonly string[];
+  /** The Services that do not send the requests of its node to a pod on another node, each with the field that says so. */
+  readonly localFor?: readonly { readonly service: string; readonly policy: 'internalTrafficPolicy' | 'externalTrafficPolicy' }[];
   /** What does not come back, as a noun phrase. */
   readonly loses?: string;
   /** The emptyDir volumes that are deleted with it, including scratch space. */

@@ -1,9 +1,11 @@
 /** The one cluster that `drainable`, `waves` and `upgradable` answer for, and the nodes that were asked about. */
 import { alreadyBroken } from '../../kubernetes/already-broken.js';
 import { matchesSelectorString } from '../../kubernetes/selector.js';
+import { requestNotes } from '../../maintenance/request-notes.js';
 import type { Finding } from '../../model/finding.js';
 import { findNode, type Inventory, labelOf, namesOfNode } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
+import type { ClusterAnswer } from '../../model/maintenance.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { GeneratedPlan } from '../../maintenance/plans.js';
 import type { Parsed } from '../../read/fragment.js';
@@ -104,8 +106,8 @@ export function selectNodes(inventory: Inventory, names: readonly string[], sele
   return [...new Set([...named, ...matching.flatMap(namesOfNode)])];
 }
 
-/** What every answer says about the cluster itself. */
-export function aboutCluster({ inventory, warnings }: Cluster): { cluster: string; alreadyBroken: string[]; notChecked: string[] } {
+/** What every answer about these nodes says about the cluster itself. */
+export function aboutCluster({ inventory, warnings }: Cluster, nodes: readonly string[]): ClusterAnswer {
   const { name, workloads, dns, noBudgets, unsaid } = inventory;
   const hasBudgets = noBudgets ?? [...workloads, dns].some((workload) => workload?.budget);
   const unplaced = workloads.filter(
@@ -113,6 +115,7 @@ export function aboutCluster({ inventory, warnings }: Cluster): { cluster: strin
   );
   return {
     cluster: name,
+    notes: requestNotes(inventory, nodes),
     alreadyBroken: alreadyBroken(inventory).map(({ message }) => message),
     notChecked: [
       ...(hasBudgets ? [] : ['the input has no PodDisruptionBudgets']),

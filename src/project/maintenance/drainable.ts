@@ -48,5 +48,5 @@ export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }
     results[index] = assessThoroughly(drains[index]!);
     yield index + 1;
   }
-  return { ...aboutCluster(cluster), nodes: results.sort(worstNodeFirst), details, isThorough: quick.length === 0 };
+  return { ...aboutCluster(cluster, drains.flat()), nodes: results.sort(worstNodeFirst), details, isThorough: quick.length === 0 };
 }

@@ -157,7 +157,7 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   const nouns = [work.commands.length > 0 && 'your work', work.upgradesTo && `upgrade to ${work.upgradesTo}`, work.reboots && 'reboot'];
   return {
     result: {
-      ...aboutCluster(cluster),
+      ...aboutCluster(cluster, selected),
       ...order,
       ...conclude(likelyHarms, parts),
       acceptsDoubts: context.options.failOn === 'never',

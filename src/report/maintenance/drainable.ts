@@ -132,7 +132,7 @@ export function drainableMarkdown(answer: Drainable, verbose: boolean): string {
   return `${sections.join('\n\n')}\n`;
 }
 
-export function drainableJson({ cluster, nodes, details, isThorough, alreadyBroken, notChecked }: Drainable): string {
+export function drainableJson({ cluster, nodes, details, isThorough, notes, alreadyBroken, notChecked }: Drainable): string {
   function nodeJson(node: NodeResult): Record<string, unknown> {
     const { name, result, pods, takes, jobs, harms } = node;
     const detail = details.get(name);
@@ -156,6 +156,7 @@ export function drainableJson({ cluster, nodes, details, isThorough, alreadyBrok
     scenarios: isThorough ? 'all' : 'likely',
     summary: Object.fromEntries(countsOf(nodes)),
     nodes: nodes.map(nodeJson),
+    notes,
     alreadyBroken,
     notChecked,
   });

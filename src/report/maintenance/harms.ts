@@ -45,6 +45,7 @@ export function harmJson(harm: Harm): Record<string, unknown> {
     target,
     message,
     seconds: lasts === null ? null : lasts / 1000,
+    atLeast: harm.isAtLeast,
     possible: isPossible,
     rule,
     tolerate: suggestTolerations([harm]).map(optionValueOf)[0],

@@ -1,4 +1,6 @@
 /** A table followed by paragraphs, for a terminal or as Markdown. */
+import { firstOf } from '../../model/list.js';
+import type { ClusterAnswer, ClusterNote } from '../../model/maintenance.js';
 import { cells, escape, pad, shorten } from '../text/escape.js';
 import { hanging } from '../text/frame.js';
 import { inline } from '../text/markdown.js';
@@ -66,11 +68,14 @@ export const markdownTable = ({ head, rows }: Table): string =>
 
 export const markdownParagraphs = (texts: readonly string[]): string[] => texts.map((text) => inline(text, MAX_CELL));
 
-export function clusterRemarks(
-  { alreadyBroken, notChecked }: { readonly alreadyBroken: readonly string[]; readonly notChecked: readonly string[] },
-  most: number,
-): string[] {
+const NOTES: Readonly<Record<ClusterNote['kind'], (workloads: string) => string>> = {
+  'no-readiness-probe': (workloads) => `Note: without a readinessProbe, requests may fail while a pod starts: ${workloads}.`,
+  'no-prestop-sleep': (workloads) => `Note: without a preStop sleep, a few requests fail when a pod stops: ${workloads}.`,
+};
+
+export function clusterRemarks({ notes, alreadyBroken, notChecked }: ClusterAnswer, most: number): string[] {
   return [
+    ...notes.map(({ kind, workloads }) => NOTES[kind](firstOf(workloads, most))),
     ...(alreadyBroken.length > 0 ? [`Already broken, whatever you do: ${firstClauses(alreadyBroken, most)}.`] : []),
     ...(notChecked.length > 0 ? [`Not checked: ${notChecked.join('; ')}. Run premortem collect.`] : []),
   ];

@@ -247,6 +247,7 @@ export function wavesJson(answer: Waves): string {
       unavailable: batchJson(pool.unavailable),
       harms: pool.harms.map(harmJson),
     })),
+    notes: answer.notes,
     alreadyBroken,
     notChecked,
   };

@@ -53,11 +53,14 @@ function outcomeText(pod: StepPod): string {
 }
 
 function podText(pod: StepPod): string {
-  const { outcome, stoppedAt = 0, readyAt, isLastReady, blockedBy, blockedFor, waitsFor, loses, emptyDirs } = pod;
+  const { outcome, stoppedAt = 0, readyAt, isLastReady, blockedBy, blockedFor, waitsFor, loses, emptyDirs, servesFor, unprobedFor, localFor = [] } = pod;
   const gap = readyAt === undefined ? '' : ` for ${approximateDuration(readyAt - stoppedAt)}`;
   return [
     outcomeText(pod),
     ...(isLastReady ? [`no Ready replica${gap}`] : []),
+    ...(servesFor === undefined ? [] : [`serves for ${approximateDuration(servesFor)} while it terminates`]),
+    ...(unprobedFor ? ['no readinessProbe, so it gets requests before it may listen'] : []),
+    ...new Set(localFor.map(({ policy }) => `${policy} is Local, so requests on its node fail`)),
     ...(waitsFor !== undefined && outcome !== 'pending' ? [`Pending at first${isLastReady ? '' : gap}`] : []),
     ...(blockedBy !== undefined && blockedFor !== undefined ? [`waits ${approximateDuration(blockedFor)} for ${blockedBy}`] : []),
     ...(loses !== undefined
@@ -126,8 +129,9 @@ export function drainSection(timeline: Timeline | undefined, columns: number, mo
 export const stepPodsJson = ({ step, pods, blockers }: StepPods): Record<string, unknown> => ({
   step,
   blockers,
-  pods: pods.map(({ stoppedAt, readyAt, blockedFor, ...rest }) => ({
+  pods: pods.map(({ stoppedAt, readyAt, blockedFor, servesFor, ...rest }) => ({
     ...rest,
+    ...(servesFor !== undefined && { servesFor: servesFor / 1000 }),
     ...(stoppedAt !== undefined && { stoppedAt: stoppedAt / 1000 }),
     ...(readyAt !== undefined && { readyAt: readyAt / 1000 }),
     ...(blockedFor !== undefined && { blockedFor: blockedFor / 1000 }),

@@ -4,11 +4,12 @@ import { dataEmptyDirOf } from '../../kubernetes/pod-data.js';
 import { compareText } from '../../model/compare-text.js';
 import { groupBy } from '../../model/group-by.js';
 import { feltRank } from '../../model/impacts/audience.js';
-import { findNode, type Inventory, workloadPath } from '../../model/inventory.js';
+import { findNode, type Inventory, type Service } from '../../model/inventory.js';
 import { list } from '../../model/list.js';
 import { memoize } from '../../model/memoize.js';
 import { namesOfPart } from '../../model/node-set.js';
 import type { Plan } from '../../model/plan.js';
+import { qualifiedName } from '../../model/resource.js';
 import { concernOf, needsAttention, type PodOutcome, type StepPod, type StepPods } from '../../model/step-pods.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { drainOfKey } from '../drain/causes.js';
@@ -24,6 +25,7 @@ import { hasPeers } from '../workload/losses.js';
 import { originalPodName } from '../workload/pod-names.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { hasStableIdentity } from '../workload/pods.js';
+import { fallbackTimeOf, isReadyBeforeServing, servingOfFacts, workloadOfFacts } from '../workload/serving.js';
 import { type PodRecord, type PodWatch, watchPods } from './watch-pods.js';
 
 /** Beyond this many nodes, a list of pods is of no use to a reader. The project's own limit. */
@@ -131,6 +133,7 @@ function describePod(record: PodRecord, isRefused: boolean, ending: Ending): Ste
     ...(isHeld && stop && { blockedFor: stop.at - step.from }),
     ...(waitsFor !== undefined && { waitsFor }),
     ...(stop?.isLastReady && kind !== 'Job' && outcome !== 'gone' && { isLastReady: true }),
+    ...(stop?.isDeleted && requestsOf(record, ending.world.before)),
     ...(stop && lossesOf(record, stop.isDeleted || outcome === 'moved', ending)),
   };
 }
@@ -159,12 +162,32 @@ function blockerOf({ set, pod }: PodRecord, { before }: World): string {
   return `PodDisruptionBudget ${list(names.map((name) => (namespace === undefined || name.includes('/') ? name : `${namespace}/${name}`)))}`;
 }
 
-const workloadsByKey = memoize(({ workloads }: Inventory) => new Map(workloads.map((workload) => [workloadPath(workload), workload])));
+const TRAFFIC_POLICIES = ['internalTrafficPolicy', 'externalTrafficPolicy'] as const;
+
+const namespacesWithLocalPolicy = memoize(
+  ({ services }: Inventory) =>
+    new Set(services.flatMap((one) => (TRAFFIC_POLICIES.some((policy) => one[policy] === 'Local') ? (one.namespace ?? 'default') : []))),
+);
+
+/** What happens to requests while a deleted pod is replaced. */
+function requestsOf({ set: { facts }, stop }: PodRecord, inventory: Inventory): Pick<StepPod, 'servesFor' | 'unprobedFor' | 'localFor'> {
+  const services = (): readonly Service[] => servingOfFacts(inventory, facts)?.services ?? [];
+  const servesFor = stop!.isLastReady ? fallbackTimeOf(inventory, facts) : 0;
+  const mayBeLocal = facts.kind !== 'DaemonSet' && namespacesWithLocalPolicy(inventory).has(facts.namespace ?? 'default');
+  const localFor = (mayBeLocal ? services() : []).flatMap((one) =>
+    TRAFFIC_POLICIES.flatMap((policy) => (one[policy] === 'Local' ? { service: qualifiedName(one), policy } : [])),
+  );
+  return {
+    ...(servesFor > 0 && { servesFor }),
+    ...(isReadyBeforeServing(inventory, facts) && { unprobedFor: services().map(qualifiedName) }),
+    ...(localFor.length > 0 && { localFor }),
+  };
+}
 
 /** An emptyDir outlasts a reboot, but not its pod. */
 function lossesOf({ set, stop }: PodRecord, isDeleted: boolean, { world, failedJobs }: Ending): Pick<StepPod, 'loses' | 'emptyDirs'> {
-  const { key, kind, label, volumes = [] } = set.facts;
-  const workload = workloadsByKey(world.before).get(key);
+  const { kind, label, volumes = [] } = set.facts;
+  const workload = workloadOfFacts(world.before, set.facts);
   const all = workload?.mounts ?? volumes.map(({ type, name = 'without a name' }) => ({ type, volume: name }));
   const emptyDirs = isDeleted ? all.flatMap(({ type, volume }) => (type === 'emptyDir' ? volume : [])) : [];
   const data = isDeleted && workload ? dataEmptyDirOf(workload) : undefined;

@@ -8,6 +8,7 @@ import { dnsFacts, type WorkloadFacts, workloadFacts } from './facts.js';
 import { IndexedPodSet, type PodSetHooks } from './indexed-pod-set.js';
 import type { PodSet } from './pod-set.js';
 import { initialPod } from './pods.js';
+import { fallbackTimeOf } from './serving.js';
 import type { Workloads } from './workloads.js';
 
 /** The initial pod sets of a run. `inventory` returns the current one. */
@@ -15,6 +16,7 @@ export function createWorkloads(facts: readonly WorkloadFacts[], population: Pop
   const hosting = new Map<string, Set<PodSet>>();
   const recordHost = (set: PodSet, host: string): void => void cached(hosting, host, () => new Set()).add(set);
   const changes: PodSet[] = [];
+  const initial = inventory();
   const freeResources = createFreeResources(population);
   // A workload with several budgets has its own copy of the first, so those budgets are matched by name.
   const named = new Set(
@@ -27,8 +29,7 @@ export function createWorkloads(facts: readonly WorkloadFacts[], population: Pop
     return cached(byBudget, named.has(name) ? name : budget, (): PodSet[] => []);
   };
   const hooks: PodSetHooks = {
-    // Only CoreDNS is known to keep serving while it terminates.
-    fallsBack: ({ dns }) => dns && usesTerminatingEndpoints(inventory()),
+    fallsBack: (own) => usesTerminatingEndpoints(inventory()) && (own.dns || fallbackTimeOf(initial, own) > 0),
     moved: freeResources.account,
     changed: (set) => void changes.push(set),
   };

@@ -44,6 +44,7 @@ type CopiedField =
   | 'unsealedBy'
   | 'minStartSeconds'
   | 'observedStart'
+  | 'hasContainerStatuses'
   | 'preStopSeconds';
 
 /** These fields are documented on `Workload`. */
@@ -144,6 +145,7 @@ function factsOf(inventory: Inventory, workload: Workload, pods: readonly Pod[])
     unsealedBy: workload.unsealedBy,
     minStartSeconds: workload.minStartSeconds,
     observedStart: workload.observedStart,
+    hasContainerStatuses: workload.hasContainerStatuses,
     preStopSeconds: workload.preStopSeconds,
   };
 }

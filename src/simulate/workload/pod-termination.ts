@@ -13,6 +13,7 @@ import { describePod } from './pod-names.js';
 import type { PodSet, RunningPod, SelectedPod } from './pod-set.js';
 import type { RunContext } from './run-context.js';
 import { howLong } from '../engine/questions.js';
+import { fallbackTimeOf } from './serving.js';
 
 export interface PodTerminations {
   /** Terminates a pod gracefully. `onGone` runs when the API has deleted it. */
@@ -98,8 +99,9 @@ export function createPodTerminations(run: RunContext): PodTerminations {
       const lag = endpointsLag(inventory, choices);
       unlist(set, pod.address, lag);
       const time = terminationTime(run, set, reason);
-      // Apart from CoreDNS, a terminating pod is assumed to respond only until its endpoint is removed.
-      clock.schedule(clock.now + (set.facts.dns ? time : Math.min(time, lag)), EVENT_RANK.world, () => set.kill(pod.name, chain));
+      // The few requests that are sent to a pod without a preStop sleep before its endpoint is removed are a note on the cluster.
+      const responds = set.facts.dns ? time : Math.min(time, Math.max(lag, fallbackTimeOf(inventory, set.facts)));
+      clock.schedule(clock.now + responds, EVENT_RANK.world, () => set.kill(pod.name, chain));
       clock.schedule(clock.now + time, EVENT_RANK.control, () => onGone && awaitDeletion({ set, pod }, reason, onGone));
     },
     confirm(host) {

@@ -1,0 +1,19 @@
+/** What makes requests fail on every node alike, and is therefore said once for the cluster. */
+import { containersWithoutPreStop, servingOf } from '../kubernetes/serving.js';
+import type { Inventory, Workload } from '../model/inventory.js';
+import type { ClusterNote } from '../model/maintenance.js';
+import { qualifiedName } from '../model/resource.js';
+
+/** Only the workloads that a drain of these nodes evicts count. */
+export function requestNotes(inventory: Inventory, nodes: readonly string[]): ClusterNote[] {
+  const selected = new Set<string | undefined>(nodes);
+  const evicted = inventory.workloads.filter(({ kind, pods }) => kind !== 'DaemonSet' && pods?.some(({ node }) => selected.has(node)));
+  const noteOn = (kind: ClusterNote['kind'], applies: (workload: Workload) => boolean): ClusterNote => ({
+    kind,
+    workloads: evicted.filter(applies).map(qualifiedName),
+  });
+  return [
+    noteOn('no-readiness-probe', (workload) => servingOf(inventory, workload)?.lacksProbe === true),
+    noteOn('no-prestop-sleep', (workload) => containersWithoutPreStop(inventory, workload).length > 0),
+  ].filter(({ workloads }) => workloads.length > 0);
+}
