@@ -34,7 +34,7 @@ const MAY: Record<string, string> = {
   review: 'model decision kubernetes source report repair',
   gate: 'model source/secrets/find kubernetes platforms/detect platforms/rollouts addons read collect simulate judge check.ts report',
   maintenance:
-    'model kubernetes platforms/detect platforms/rollouts platforms/platform read runbooks/commands/resolve/resolve simulate decision repair/write',
+    'model kubernetes addons/registry platforms/detect platforms/rollouts platforms/platform read runbooks/commands/resolve/resolve simulate decision repair/write',
   project: `model source platforms/detect platforms/names balancers/detect balancers/registry read runbooks gitops collect procedure simulate judge check.ts
     decision report compare repair review gate maintenance kubernetes`,
   'library.ts': 'model source read judge check.ts compare project',

@@ -85,6 +85,8 @@ export interface Installation {
   /** Its operator reacts to `ClusterView.upgradedTo`. */
   readonly simulatesUpgrade?: true;
   readonly remedy: string;
+  /** For groups of nodes that are drained in turn: the commands that move its primary off each group beforehand. */
+  readonly switchover?: (groups: readonly (readonly string[])[]) => string[][];
   /** A command that succeeds only after recovery, and the patterns that equivalent commands all match. */
   readonly recovery: { readonly command: string; readonly patterns: readonly RegExp[] };
   /** Called once for each simulated scenario. */

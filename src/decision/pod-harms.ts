@@ -74,12 +74,17 @@ const protectedPodsByNode = memoize(({ workloads }: Inventory) =>
   ),
 );
 
-function harmsOfProtectedPods(inventory: Inventory, { steps }: Timeline): PodHarm[] {
+function harmsOfProtectedPods(inventory: Inventory, { steps, pods }: Timeline): PodHarm[] {
   const byNode = protectedPodsByNode(inventory);
+  /** The list of pods leaves out those of a Job that the plan has waited for. */
+  const hasFinished = (workload: Workload, step: string): boolean =>
+    workload.kind === 'Job' &&
+    pods?.some((one) => one.step === step && one.pods.some((pod) => pod.workload === qualifiedName(workload))) === false;
   return (byNode.size === 0 ? [] : steps.filter(({ action }) => action === 'drain')).flatMap(({ id, from, parts, step }) =>
     parts
       .flatMap(namesOfPart)
       .flatMap((node) => byNode.get(node) ?? [])
+      .filter(({ workload }) => !hasFinished(workload, id))
       .filter(({ workload, pod }) => matchesSelectorString(pod.labels ?? workload.labels, step.flags?.podSelector))
       .map(({ workload, pod }): PodHarm => {
         const [target, isJob] = [qualifiedName(workload), workload.kind === 'Job'];

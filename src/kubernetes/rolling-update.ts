@@ -35,3 +35,9 @@ export function rolloutPace({ kind = 'Deployment', strategy = {}, partition = 0,
   }
   return pace(replicas, scaled(strategy.maxUnavailable ?? '25%', Math.floor), scaled(strategy.maxSurge ?? '25%', Math.ceil));
 }
+
+/** Whether a rollout of a Deployment keeps an old pod running until a new one is Ready. */
+export function startsBeforeStopping(workload: Rolled, replicas: number): boolean {
+  const { surge, unavailable } = rolloutPace(workload, replicas);
+  return (workload.kind ?? 'Deployment') === 'Deployment' && surge > 0 && unavailable < replicas;
+}

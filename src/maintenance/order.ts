@@ -6,17 +6,15 @@ import type { Harm } from '../model/decision.js';
 import { HOLD_REMEDIES } from '../model/impacts/holds.js';
 import { findNode, type Inventory } from '../model/inventory.js';
 import type { LeftOut, Order } from '../model/maintenance.js';
-import type { Plan } from '../model/plan.js';
 import { sumOf } from '../model/sum.js';
 import type { TimelineStep } from '../model/timeline.js';
 import { worded } from '../model/wording.js';
 import type { Run } from '../simulate/engine/run.js';
-import { mapSteps } from '../simulate/mitigations/recovery.js';
 import { type Members, membersByNode } from '../simulate/plan/disruption-limits.js';
 import type { Assessor } from './assessor.js';
 import { quickResultOf } from './drains.js';
 import type { GeneratedPlan } from './plans.js';
-import { isNewTo, limitsUnderPolicy, serialPlan, type Trial, trialOf, type WavesTrial, wavesSimulator } from './trials.js';
+import { impatientTrial, isNewTo, limitsUnderPolicy, type Trial, type WavesTrial, wavesSimulator } from './trials.js';
 import { splitSerialHarms } from './unavoidable.js';
 import { type Search, searchWaves } from './wave-search.js';
 import { exposedWorkloads, isServer, type Layout, type Work } from './wave-steps.js';
@@ -29,7 +27,7 @@ export interface OrderRequest {
 }
 
 /** Somebody took these out of service, and the plan would uncordon them. */
-function outOfService(inventory: Inventory, name: string): LeftOut[] {
+export function outOfService(inventory: Inventory, name: string): LeftOut[] {
   const node = findNode(inventory, name)!;
   if (node.ready === false) return [{ node: name, reason: 'it is NotReady', remedy: 'Repair or remove the node first.' }];
   return isCordoned(node) ? [{ node: name, reason: 'it is cordoned already', remedy: 'Uncordon it if it should take part.' }] : [];
@@ -41,7 +39,7 @@ function remedyOf(harm: Harm): string {
   const { kind, result, message, heldBy } = harm;
   if (heldBy) return HOLD_REMEDIES[heldBy]!;
   const accept = tolerateOptions([harm]).map((option) => ` To accept the loss, add ${option}`);
-  if (result === 'data loss') return `Wait until the Job has finished, or move the data, before the node is drained.${accept.join('')}`;
+  if (result === 'data loss') return `Wait until the Job has finished, as --prepare does, or move the data, before the node is drained.${accept.join('')}`;
   if (kind === 'drain-blocked') return `${ASK_OWNER} to relax the budget, or to bring up another Ready replica on another node.`;
   if (message.includes('--force')) return `${ASK_OWNER} to delete the pod, or to put it under a controller.`;
   return kind === 'drain-failed'
@@ -58,14 +56,6 @@ function rulesOut({ result, accepted, lasts, isPossible, kind }: Harm): boolean 
   const isEndless = result === 'downtime' && lasts === null && kind !== 'protected-pod';
   return isEndless || result === 'data loss' || (accepted?.result ?? result) === 'blocked';
 }
-
-/** Every drain gives up after an hour and the plan goes on, so that one run finds all nodes that are blocked. */
-const impatient = (plan: Plan): Plan => ({
-  ...plan,
-  steps: mapSteps(plan.steps, (step) =>
-    step.kind === 'action' && step.action === 'drain' ? { ...step, insists: true, flags: { ...step.flags, timeout: '1h' } } : step,
-  ),
-});
 
 /** The drains of a serial run, each with the harms that begin before the next. */
 function harmsByDrain({ run, decide }: Trial): { readonly drain: TimelineStep; readonly harms: readonly Harm[] }[] {
@@ -89,7 +79,7 @@ function serialBaseline(assessor: Assessor, { nodes: selected, work, onProgress 
     const nodes = selected.filter((name) => !excluded.has(name));
     if (nodes.length === 0) return { nodes, leftOut, takes: 0, byNode: new Map() };
     onProgress(`simulating ${nodes.length} nodes, one at a time`);
-    const trial = trialOf(assessor, impatient(serialPlan(inventory, work, nodes)));
+    const trial = impatientTrial(assessor, work, nodes);
     const drains = harmsByDrain(trial);
     const { stuck, end } = trial.run;
     const fatal = drains.flatMap(({ drain, harms }, index): LeftOut[] => {

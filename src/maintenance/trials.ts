@@ -8,13 +8,14 @@ import type { Inventory } from '../model/inventory.js';
 import { lazy } from '../model/memoize.js';
 import type { Plan } from '../model/plan.js';
 import { likelyTimeline } from '../simulate/likely-timeline.js';
+import { mapSteps } from '../simulate/mitigations/recovery.js';
 import { buildPopulation } from '../simulate/nodes/build-population.js';
 import type { Population } from '../simulate/nodes/population.js';
 import { type Limit, limitsOf, type Members, membersByNode, type MovedPods } from '../simulate/plan/disruption-limits.js';
 import { simulateWithPods, type WatchedRun } from '../simulate/pods/step-pods.js';
 import type { Assessor } from './assessor.js';
 import { type GeneratedPlan, planOn, planText } from './plans.js';
-import { batchSteps, isServer, type Layout, stepsOfWaves, waveOf, type Work } from './wave-steps.js';
+import { isServer, type Layout, stepsOfWaves, waveOf, type Work } from './wave-steps.js';
 
 /** A run of the likely scenario. */
 export interface Trial extends WatchedRun {
@@ -41,10 +42,20 @@ export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: Assessor,
 
 /** Workers first, so that a bad patch shows before it reaches the control plane. */
 export function serialPlan(inventory: Inventory, work: Work, nodes: readonly string[]): Plan {
-  const groups = [false, true].map((isOne) => nodes.filter((name) => isServer(inventory, name) === isOne));
-  const steps = groups.flatMap((group, index) => (group.length > 0 ? batchSteps(inventory, work, `${index + 1}`, group, 1) : []));
-  return planOn(inventory, planText('waves', steps)).plan;
+  const layout = [false, true].flatMap((isOne) => nodes.flatMap((name) => (isServer(inventory, name) === isOne ? [[name]] : [])));
+  return planOn(inventory, planText('waves', stepsOfWaves(inventory, work, layout))).plan;
 }
+
+/** Every drain gives up after an hour and the plan goes on, so that one run finds all nodes that are blocked. */
+const impatient = (plan: Plan): Plan => ({
+  ...plan,
+  steps: mapSteps(plan.steps, (step) =>
+    step.kind === 'action' && step.action === 'drain' ? { ...step, insists: true, flags: { ...step.flags, timeout: '1h' } } : step,
+  ),
+});
+
+export const impatientTrial = (assessor: Assessor, work: Work, nodes: readonly string[]): Trial =>
+  trialOf(assessor, impatient(serialPlan(assessor.inventory, work, nodes)));
 
 /** Something that an order does and the serial order does not. */
 export interface Regression {

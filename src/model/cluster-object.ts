@@ -54,6 +54,8 @@ export interface Port {
 export interface Container {
   readonly name: string;
   readonly ports: readonly Port[];
+  /** `resources.limits`, as written. */
+  readonly limits?: Readonly<Record<string, unknown>>;
   /** A readiness probe, a startup probe or a readiness gate keeps the pod from being Ready before the container listens. */
   readonly isProbed: boolean;
   /** The sleep that its preStop hook begins with. Zero for a hook that does something else, and absent without a hook. */

@@ -24,10 +24,23 @@ export interface NodeResult extends Decision {
   readonly jobs: readonly EndedJob[];
 }
 
+/** A rolling restart that starts the new pod first, a wait for a Job, or a switchover to another instance of a database. */
+export type RemedyKind = 'surge' | 'job' | 'switchover';
+
+/** What to do before a drain. With the commands, the `avoided` harms are gone and no other is new. */
+export interface Preparation {
+  readonly kinds: readonly RemedyKind[];
+  readonly commands: readonly string[];
+  readonly avoided: readonly Harm[];
+  /** The harmed workloads that get no surge, as namespace/name. Each reason is a predicate. */
+  readonly obstacles: readonly { readonly workload: string; readonly reason: string }[];
+}
+
 /** For a node that the user named. The timeline lists the pods. */
 export interface NodeDetail {
   readonly findings: readonly Finding[];
   readonly timeline: Timeline;
+  readonly preparation: Preparation;
 }
 
 /** A reason why some requests fail whenever a pod of these workloads is replaced. It makes no node unsafe. */
@@ -146,6 +159,10 @@ export interface Waves extends ClusterAnswer, Order {
   /** The harms that the likely scenario does not have. */
   readonly possible: readonly Harm[];
   readonly controlPlane: ControlPlaneUpgrade | undefined;
+  /** Set with `--prepare`. */
+  readonly preparation: Pick<Preparation, 'avoided' | 'obstacles'> | undefined;
+  /** Without `--prepare`: those of the `unavoidable` harms that it may avoid. */
+  readonly preventable: readonly Harm[];
   /** What is done to each node, as nouns. */
   readonly work: readonly string[];
   readonly window: number | undefined;

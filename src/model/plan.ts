@@ -22,6 +22,7 @@ export const ACTIONS = [
   'upgrade',
   'scale',
   'rollout',
+  'surge',
   'apply',
   'configure',
   'lb-member',

@@ -1,7 +1,7 @@
-/** Evicting and deleting single pods. */
+/** Moving single pods off a node: by an eviction, a deletion or a rolling restart. */
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteWorkload } from '../model/site.js';
-import { byHand, type Command, NODE, timeoutOf } from './command.js';
+import { byHand, type Command, NODE, timeoutFlag, timeoutOf } from './command.js';
 import { deletion, findWorkload, mark, rolloutStatus } from './kubectl.js';
 import { kubectlIn, shellWord } from '../model/shell-words.js';
 import { INTERVAL } from './shell.js';
@@ -49,4 +49,25 @@ export function removePods(step: ActionStep, site: Site, node: string): Command[
   if (!evicts || !isOnNode) return commands;
   const taint = (operation: string): Command[] => mark({ ...step, action: 'taint', operation });
   return [...taint(EVICTING), ...commands, ...taint(`${EVICTING}-`)];
+}
+
+/**
+ * Earlier steps may have moved pods, so the command looks up which of the Deployments run on the node. A ReplicaSet has the name of its
+ * Deployment and a hash (https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#creating-a-deployment).
+ */
+export function surge(step: ActionStep, site: Site): Command[] {
+  const workloads = (step.pods ?? []).map((reference) => findWorkload(site, reference));
+  const title = `Restart the Deployments that would lose their pods with ${NODE}`;
+  if (!workloads.every((one) => one?.object.startsWith('deployment/'))) return [byHand(step, `${title}: ${step.pods?.join(', ')}`)];
+  const owners = '{range .items[*]}{.metadata.namespace}/{.metadata.ownerReferences[0].name} {end}';
+  const rollout = (verb: string): string => `kubectl -n "\${one%/*}" rollout ${verb} "deployment/\${one#*/}"`;
+  const script = [
+    'node=$1; shift; found=',
+    `owners=$(kubectl get pods --all-namespaces --request-timeout=1m --field-selector "spec.nodeName=$node" -o "jsonpath=${owners}")`,
+    'for one; do for owner in $owners; do if [ "${owner%-*}" = "$one" ]; then found="$found $one"; break; fi; done; done',
+    `for one in $found; do ${rollout('restart')}; done`,
+    `for one in $found; do ${rollout('status')} ${timeoutFlag(step)}; done`,
+  ].join('; ');
+  const names = workloads.map((one) => shellWord(one!.object.replace('deployment', one!.namespace)));
+  return [{ title, text: `sh -ec ${shellWord(script)} surge ${NODE} ${names.join(' ')}`, declares: step }];
 }

@@ -5,7 +5,7 @@ import { isApiServerStop, stopApiServer } from './api-server.js';
 import { failover, lbConnections, lbMember } from './balancers.js';
 import { byHand, type Command, NODE } from './command.js';
 import { backup, defrag, etcdMember } from './etcd.js';
-import { removePods } from './evictions.js';
+import { removePods, surge } from './evictions.js';
 import { add, reboot, remove, replace, shutdown, start } from './hosts.js';
 import { apply, cordon, drain, mark, rollout, scale, uncordon } from './kubectl.js';
 import { platformCommands } from './platform.js';
@@ -43,6 +43,7 @@ const RENDERERS: Readonly<Record<Action, Renderer>> = {
   upgrade,
   scale,
   rollout,
+  surge,
   apply,
   configure: (step) => [byHand(step, `Set ${settings(step)}`)],
   'lb-member': lbMember,

@@ -1,6 +1,7 @@
 /**
  * Follows cloudnative-pg/cloudnative-pg v1.30.0: reconcilePodDisruptionBudget (`internal/controller/cluster_create.go`),
- * setPrimaryOnSchedulableNode and enforceFailoverDelay (`replicas.go`), and `pkg/postgres/replication/explicit.go`.
+ * setPrimaryOnSchedulableNode and enforceFailoverDelay (`replicas.go`), `pkg/postgres/replication/explicit.go`, and "Shutdown control"
+ * in `docs/src/instance_manager.md`.
  */
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
@@ -48,6 +49,16 @@ const SMART_SHUTDOWN_SECONDS = 180;
 /** For the fast shutdown that follows. The project's own estimate. */
 const FAST_SHUTDOWN_SECONDS = 30;
 
+function shutdownSecondsOf(cluster: Json | undefined): number {
+  const smart = numberAt(cluster, 'spec.smartShutdownTimeout') ?? SMART_SHUTDOWN_SECONDS;
+  // TryShuttingDownSmartFast skips a smart shutdown that does not fit into stopDelay.
+  const fits = smart < (numberAt(cluster, 'spec.stopDelay') || Infinity);
+  return (fits ? smart : 0) + FAST_SHUTDOWN_SECONDS;
+}
+
+/** The `AddonSetting` of `kubectl cnpg promote`. */
+export const promotionOf = (pod: string): string => `promote ${pod}`;
+
 const isDatabase = ({ kind, labels }: Workload): boolean => kind === 'Cluster' && labels?.['cnpg.io/cluster'] !== undefined;
 
 /** `readyInstances` is omitted at zero (cloudnative-pg/cloudnative-pg `api/v1/cluster_types.go`). */
@@ -69,11 +80,7 @@ export const cloudNativePg: Addon = {
   },
   refine(workload, inventory) {
     if (!isDatabase(workload)) return undefined;
-    const cluster = findResource(inventory, CLUSTER, workload.namespace, workload.name);
-    const smart = numberAt(cluster?.content, 'spec.smartShutdownTimeout') ?? SMART_SHUTDOWN_SECONDS;
-    // TryShuttingDownSmartFast skips a smart shutdown that does not fit into stopDelay.
-    const fits = smart < (numberAt(cluster?.content, 'spec.stopDelay') || Infinity);
-    return { shutdownSeconds: (fits ? smart : 0) + FAST_SHUTDOWN_SECONDS };
+    return { shutdownSeconds: shutdownSecondsOf(findResource(inventory, CLUSTER, workload.namespace, workload.name)?.content) };
   },
   detect: (inventory) => inventory.workloads.filter(isDatabase).map((workload) => installation(workload, inventory)),
 };
@@ -110,6 +117,9 @@ function installation(workload: Workload, inventory: Inventory): Installation {
 
   function simulate(view: ClusterView): Operator {
     let primary = firstPrimary;
+    /** A primary that was evicted without a switchover, until it has shut down. */
+    let evicted: Member | undefined;
+    let settingsRead = 0;
     const isDown = (member: Member): boolean => view.outOfSync.get(member) === 'down';
     const standbys = (): Member[] => members.filter((member) => member !== primary && !isDown(member));
     const isOn = (on: string, off: string): boolean | undefined => {
@@ -125,9 +135,16 @@ function installation(workload: Workload, inventory: Inventory): Installation {
       return successor ? undefined : refusal(`CloudNativePG has no Ready replica on a schedulable node to take over from ${pod}`);
     }
 
+    function followPromotions(): void {
+      for (const value of view.settings.slice(settingsRead)) primary = standbys().find(({ pod }) => value === promotionOf(pod)) ?? primary;
+      settingsRead = view.settings.length;
+    }
+
     function mayEvict(member: Member): EvictionVerdict {
+      followPromotions();
       const isEnabled = isOn('budgets', 'no-budgets') ?? startsWithBudgets;
       const isInWindow = isOn('window', 'no-window') ?? startsInWindow;
+      if (!isEnabled && member === primary && standbys().length > 0) evicted = member;
       if (!isEnabled || (isInWindow && members.length === 1)) return primaryBudget ? 'allow' : 'budget';
       if (primaryBudget && !view.hasBudget(member)) return 'budget';
       const refused = member === primary && switchOver(member);
@@ -153,9 +170,19 @@ function installation(workload: Workload, inventory: Inventory): Installation {
       return redundancyOutages(view, { target, tolerates: members.length - 1, domainOf: ({ pod }) => pod, reason });
     }
 
+    /** The operator's own switchover after the cordon races with the eviction, and idle clients decide how long the shutdown takes. */
+    function shutdownOutages(): Outage[] {
+      if (!evicted || !isDown(evicted)) return [];
+      const members = [evicted];
+      if (view.hasElapsed(evicted, `the shutdown of ${name}`, exactly(shutdownSecondsOf(cluster?.content) * 1000))) evicted = undefined;
+      const reason = refusal('no budget makes the drain wait for a switchover, and the evicted primary refuses new connections');
+      return evicted ? [{ kind: 'data-unavailable', target, reason, members, isPossible: true }] : [];
+    }
+
     return {
       mayEvict,
       onDown(member) {
+        followPromotions();
         // A cordon starts a switchover, which does not wait for the delay.
         if (member === primary && (failoverDelay === 0 || view.isCordoned(member.node))) failOver();
       },
@@ -164,9 +191,29 @@ function installation(workload: Workload, inventory: Inventory): Installation {
         if (!primary || members.every(isDown)) return [];
         const reason = refusal(`writes wait for ${synchronous} synchronous ${synchronous === 1 ? 'replica' : 'replicas'}`);
         const lost = isDown(primary) ? primaryOutages(primary) : [];
-        return lost.length > 0 ? lost : quorumOutages(view, members, synchronous + 1, target, reason);
+        return [...lost, ...quorumOutages(view, members, synchronous + 1, target, reason), ...shutdownOutages()].slice(0, 1);
       },
     };
+  }
+
+  const wait = `${kubectlIn(namespace)} wait clusters.postgresql.cnpg.io/${shellWord(name)}`;
+  const recovery = `${wait} --for=jsonpath='{.status.readyInstances}'=${members.length} --timeout=30m`;
+
+  /** The successor is a Ready instance whose node has had its turn, or else has it last. */
+  function switchover(groups: readonly (readonly string[])[]): string[][] {
+    const turnOf = ({ node }: Member): number => groups.findIndex((nodes) => nodes.includes(node!));
+    const ready = members.filter(({ pod }) => !unready.some((one) => one.name === pod)).sort((a, b) => turnOf(a) - turnOf(b));
+    let primary = firstPrimary;
+    return groups.map((_, turn) => {
+      const successor = ready.find((one) => turnOf(one) < turn) ?? ready.findLast((one) => turnOf(one) > turn);
+      if (!primary || turnOf(primary) !== turn || !successor) return [];
+      primary = successor;
+      const pod = shellWord(successor.pod);
+      return [
+        `kubectl cnpg promote ${shellWord(name)} ${pod} -n ${shellWord(namespace ?? 'default')}`,
+        `${wait} --for=jsonpath='{.status.currentPrimary}'=${pod} --timeout=30m`,
+      ];
+    });
   }
 
   return {
@@ -179,8 +226,9 @@ function installation(workload: Workload, inventory: Inventory): Installation {
     settings: 'cloudnative-pg',
     awaitingCordon: primaryBudget && firstPrimary ? [firstPrimary] : [],
     remedy: remedyFor(members.length, synchronous),
+    ...(members.length > 1 && { switchover }),
     recovery: {
-      command: `${kubectlIn(namespace)} wait clusters.postgresql.cnpg.io/${shellWord(name)} --for=jsonpath='{.status.readyInstances}'=${members.length} --timeout=30m`,
+      command: recovery,
       patterns: [/\bcnpg\b|\bclusters?[/ ]/, /readyInstances.*\d|condition=Ready(?!=false)|healthy state/i],
     },
     simulate,

@@ -1,7 +1,8 @@
 import type { AddonSetting } from '../../model/effects.js';
-import { always, described, READ_ONLY, type Reading, SLOW_INERT, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
+import { always, READ_ONLY, type Reading, SLOW_INERT, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
 import { type AddonCommands, addonSetting } from '../commands.js';
 import { objectsOf } from '../../runbooks/commands/programs/kubectl/objects.js';
+import { promotionOf } from './cloudnative-pg.js';
 
 /** Whether the budgets are enabled, or a maintenance window that reuses the volumes is open. */
 function budgetsAfter(patch: string): string | undefined {
@@ -25,11 +26,20 @@ const maintenance = (begins: boolean): Subcommand => ({
   },
 });
 
+/** An instance may be given by its number (cloudnative-pg `internal/cmd/plugin/promote/cmd.go`). */
+const promote: Subcommand = {
+  read({ operands: [cluster, instance], value }) {
+    if (cluster === undefined || instance === undefined) return UNKNOWN;
+    const pod = /^\d+$/.test(instance) ? `${cluster}-${instance}` : instance;
+    return setting(promotionOf(pod), { namespace: value('namespace'), names: [cluster] })!;
+  },
+};
+
 export const commands: AddonCommands = {
   kubectlPlugin: {
     'cnpg maintenance set': maintenance(true),
     'cnpg maintenance unset': maintenance(false),
-    'cnpg promote': always(described('switches a PostgreSQL cluster over to another instance')),
+    'cnpg promote': promote,
     'cnpg status': always(READ_ONLY),
     'cnpg backup': always(SLOW_INERT),
   },

@@ -22,6 +22,7 @@ interface WavesValues extends SelectionValues {
   readonly emit?: Language | 'plan';
   readonly part?: string;
   readonly 'in-place'?: boolean;
+  readonly prepare?: boolean;
 }
 
 function countOf(values: WavesValues, name: 'max-wave' | 'part'): number | undefined {
@@ -50,9 +51,8 @@ export async function run(words: readonly string[], values: WavesValues): Promis
   const cluster = versioned ?? opened;
   const upgradesTo = versioned && versionOfWaves(versioned, values.to!, nodes);
   const work = { commands, upgradesTo, reboots: values.reboot === true || (commands.length === 0 && upgradesTo === undefined) };
-  const planned = await planWaves(cluster, { nodes, work, maxWave, window, isInPlace: values['in-place'] === true }, progress).finally(
-    progress.end,
-  );
+  const request = { nodes, work, maxWave, window, isInPlace: values['in-place'] === true, prepares: values.prepare === true };
+  const planned = await planWaves(cluster, request, progress).finally(progress.end);
   const assumed = (versioned && versionSourceText(versioned.current.version.text, versioned.current.source)) ?? [];
   const upgrade = versioned && { from: versioned.current.version.text.replace(/^v/, ''), fromSource: versioned.current.source };
   const result = planned.mask({ ...planned.result, upgrade, notChecked: [assumed, planned.result.notChecked].flat() });

@@ -1,8 +1,12 @@
 /** Decides the drain of each node on its own, or of several nodes together. */
 import { judgePair } from '../../check.js';
+import { decide } from '../../decision/decide.js';
 import { isManifestRule } from '../../gitops/relations/judge.js';
 import { drainOf, nodeResultOf, quickResultOf, worstNodeFirst } from '../../maintenance/drains.js';
+import { prepareDrain } from '../../maintenance/preparation/one-drain.js';
+import type { Decision } from '../../model/decision.js';
 import type { Drainable, NodeDetail, NodeResult } from '../../model/maintenance.js';
+import type { Plan } from '../../model/plan.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
 import { countPods } from '../workers/run-work.js';
 import { assessorOf } from './assessor.js';
@@ -29,12 +33,19 @@ export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }
   const details = new Map<string, NodeDetail>();
   const isDetailed = (nodes: readonly string[]): boolean => nodes.some((name) => detailed.includes(name));
 
+  function assessPrepared(plan: Plan): Decision & Pick<NodeDetail, 'timeline'> {
+    const { timeline, judged } = runToCompletion(judgePair({ plan, inventory }, rules, { today, seed, changes: false, pods: true }));
+    return { timeline, ...decide(assessor.applyPolicy(timeline, judged.findings), timeline) };
+  }
+
   function assessThoroughly(nodes: readonly string[]): NodeResult {
     const pair = { plan: drainOf(inventory, nodes), inventory };
     const { timeline, judged } = runToCompletion(judgePair(pair, rules, { today, seed, changes: isDetailed(nodes), pods: true }));
     const findings = assessor.applyPolicy(timeline, judged.findings);
     const result = nodeResultOf(inventory, nodes, timeline, findings);
-    if (isDetailed(nodes)) details.set(result.name, { findings: findings.findings, timeline });
+    if (!isDetailed(nodes)) return result;
+    const preparation = prepareDrain(inventory, nodes, result.harms, assessPrepared);
+    details.set(result.name, { findings: findings.findings, timeline, preparation });
     return result;
   }
 

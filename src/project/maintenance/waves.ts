@@ -1,8 +1,10 @@
 /** Finds the order, splits it by the window, and lints each part as the plan that `--emit` prints. */
 import { decide, topicOf } from '../../decision/decide.js';
-import { findOrder, type SimulatedPlan } from '../../maintenance/order.js';
+import { findOrder, outOfService, type SimulatedPlan } from '../../maintenance/order.js';
 import { planOn, planText } from '../../maintenance/plans.js';
 import { poolsOf, settingsOf } from '../../maintenance/pools.js';
+import { hasRemedy } from '../../maintenance/preparation/remedies.js';
+import { prepareWork } from '../../maintenance/preparation/waves.js';
 import { upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
 import { stepsOfWaves, type Work as NodeWork } from '../../maintenance/wave-steps.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
@@ -30,6 +32,8 @@ export interface WavesRequest {
   readonly window: number | undefined;
   /** The nodes of managed pools are maintained like any other. */
   readonly isInPlace: boolean;
+  /** Deployments are surged, primaries moved and Jobs awaited before each drain, where that avoids a harm. */
+  readonly prepares: boolean;
 }
 
 export interface PlannedWaves {
@@ -121,18 +125,18 @@ function conclude(likely: readonly Harm[], parts: readonly Part[]): Pick<Waves, 
 
 export async function planWaves(cluster: Cluster, request: WavesRequest, progress: Progress): Promise<PlannedWaves> {
   const { context, inventory } = cluster;
-  const { work, window } = request;
+  const { window } = request;
   const assessor = assessorOf(cluster);
-  const upgrade = work.upgradesTo === undefined ? undefined : upgradeOrder(assessor, work, work.upgradesTo, request.nodes);
+  const { upgradesTo } = request.work;
+  const upgrade = upgradesTo === undefined ? undefined : upgradeOrder(assessor, request.work, upgradesTo, request.nodes);
   const selected = upgrade?.nodes ?? request.nodes;
   const pools = request.isInPlace ? [] : poolsOf(inventory, selected);
-  const pooled = new Set(pools.flatMap(({ nodes }) => nodes));
-  const { simulated, ...order } = findOrder(assessor, {
-    ...request,
-    nodes: selected.filter((name) => !pooled.has(name)),
-    onProgress: progress.stage,
-  });
-  const layout = order.waves.map(({ nodes }) => nodes);
+  const pooled = new Set(pools.flatMap((pool) => pool.nodes));
+  const nodes = selected.filter((name) => !pooled.has(name));
+  const inService = nodes.filter((name) => outOfService(inventory, name).length === 0);
+  const { work, preparation } = prepareWork(assessor, request.work, inService, request.prepares);
+  const { simulated, ...order } = findOrder(assessor, { ...request, work, nodes, onProgress: progress.stage });
+  const layout = order.waves.map((wave) => wave.nodes);
   const controlPlane = upgrade?.controlPlane;
   // A provider that also replaces all nodes leaves nothing for a plan.
   const before = layout.length > 0 || controlPlane?.nodes.length ? controlPlane?.takes : undefined;
@@ -164,6 +168,8 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
       takes: sumOf(parts, ({ takes }) => takes),
       takesOneAtATime: order.takesOneAtATime + (before ?? 0),
       controlPlane,
+      preparation,
+      preventable: preparation ? [] : order.unavoidable.filter((harm) => hasRemedy(inventory, harm)),
       work: ['drain', ...nouns.filter((noun) => typeof noun === 'string'), 'uncordon'],
       window,
       parts,

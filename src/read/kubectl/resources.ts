@@ -1,3 +1,4 @@
+import { QUOTAS } from '../../kubernetes/quotas.js';
 import { type GroupKind, isSecretKind, type Resource } from '../../model/resource.js';
 import { scalarAt } from '../../model/values.js';
 import { PLATFORMS } from '../../platforms/registry.js';
@@ -8,8 +9,9 @@ import { groupOf, type KubeObject } from './objects.js';
 import { REQUESTED_KINDS } from './requested-kinds.js';
 import { groupBy } from '../../model/group-by.js';
 
+/** `collect` lists quotas with the kinds of `gate`. */
 const BY_KIND = groupBy(
-  [...REQUESTED_KINDS, ...PLATFORMS.flatMap(({ configurationKinds = [] }) => configurationKinds)],
+  [...REQUESTED_KINDS, QUOTAS, ...PLATFORMS.flatMap(({ configurationKinds = [] }) => configurationKinds)],
   ({ kind }) => kind,
 );
 const FIELDS = { '': 'metadata/name' };

@@ -13,6 +13,7 @@ import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { describeHarm } from './harms.js';
 import { markdownParagraphs, markdownTable } from './layout.js';
+import { preparationLines, preparationMarkdown } from './preparation.js';
 
 export const podsOf = ({ timeline }: NodeDetail): StepPods | undefined => timeline.pods?.[0];
 
@@ -58,6 +59,7 @@ export function detailSections(node: NodeResult, detail: NodeDetail, columns: nu
   return [
     [...hanging('', titleOf(node, detail), columns, 2, 'bold'), ...(pods ? podLines(pods, columns, Number.POSITIVE_INFINITY) : [])],
     notes.flatMap((note) => hanging('Note: ', note, columns, 2)),
+    preparationLines(detail.preparation, columns),
     ...adviceOf(detail).map(({ problem, fixes }) => [
       ...hanging('', problem, columns, 2),
       ...fixes.flatMap((fix) => hanging('  ', fix, columns, 4)),
@@ -74,6 +76,7 @@ export function detailMarkdown(node: NodeResult, detail: NodeDetail): string[] {
     `### ${markdownParagraphs([titleOf(node, detail)])[0]}`,
     ...(rows ? [markdownTable({ head: ['POD', 'OUTCOME'], rows, wraps: [] })] : []),
     ...markdownParagraphs(notesOf(node).map((note) => `Note: ${note}`)),
+    ...preparationMarkdown(detail.preparation),
     ...markdownParagraphs(adviceOf(detail).flatMap(({ problem, fixes }) => [problem, ...fixes])),
     ...(configuration.length > 0 ? [TOLERATE, configuration.map((text) => `    ${escape(text)}`).join('\n')] : []),
   ];

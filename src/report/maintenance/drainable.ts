@@ -13,6 +13,7 @@ import { plural } from '../text/phrases.js';
 import { adviceOf, detailMarkdown, detailSections, podsOf } from './drain-details.js';
 import { decisionJson, describeHarms, howToTolerate, howToTolerateBriefly, isOnlyPossible } from './harms.js';
 import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines, type Table, tableLines } from './layout.js';
+import { preparationJson } from './preparation.js';
 
 export const RESULT_STYLES: Readonly<Record<Result, Style | undefined>> = {
   'data loss': 'error',
@@ -147,6 +148,7 @@ export function drainableJson({ cluster, nodes, details, isThorough, notes, alre
       tolerate: suggestTolerations(harms).map(optionValueOf),
       ...decisionJson(node),
       drain: stopped && stepPodsJson(stopped),
+      preparation: detail && preparationJson(detail.preparation),
       advice: detail && adviceOf(detail),
     };
   }

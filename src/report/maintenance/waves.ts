@@ -10,6 +10,7 @@ import { joinSections, type Line, line } from '../text/paint.js';
 import { firstClauses, plural } from '../text/phrases.js';
 import { describeHarm, describeHarms, harmJson, howToTolerateBriefly } from './harms.js';
 import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines, type Table, tableLines } from './layout.js';
+import { avoidedRemarks, obstacleRemarks, preparationJson } from './preparation.js';
 
 /** How much of each list is printed. */
 interface Room {
@@ -77,10 +78,12 @@ const acceptRemarks = (harms: readonly Harm[], { clauses }: Room): string[] =>
     text.startsWith('--') ? `To accept that: ${text}` : `${text[0]!.toUpperCase()}${text.slice(1)}.`,
   );
 
-function harmRemarks({ unavoidable, alsoOneAtATime }: SerialHarms, possible: readonly Harm[], room: Room): string[] {
+function harmRemarks(serial: SerialHarms & Partial<Pick<Waves, 'preventable'>>, possible: readonly Harm[], room: Room): string[] {
+  const { unavoidable, alsoOneAtATime, preventable = [] } = serial;
   const { clauses } = room;
   const groups = [
-    ['No order avoids', unavoidable.filter(counts)],
+    ['--prepare may avoid', preventable],
+    ['No order avoids', unavoidable.filter((harm) => counts(harm) && !preventable.some(({ message }) => message === harm.message))],
     ['Also with one node at a time', alsoOneAtATime],
     ['In less likely scenarios', possible],
   ] as const;
@@ -120,14 +123,16 @@ function lintRemarks(parts: readonly Part[], { clauses }: Room): string[] {
 }
 
 function orderRemarks(answer: Waves, room: Room): string[] {
-  const { waves, takes, takesOneAtATime, limitedBy, possible, leftOut, work, parts } = answer;
+  const { waves, takes, takesOneAtATime, limitedBy, possible, leftOut, work, parts, preparation } = answer;
   const limits = limitedBy.length > 0 ? ` Larger waves are prevented by ${firstOf(limitedBy, Math.min(room.clauses, 10))}.` : '';
   const isSerial = waves.every(({ nodes }) => nodes.length === 1);
   const against = isSerial ? ', one node at a time' : `, against ${approximateDuration(takesOneAtATime)} one at a time`;
   return [
     ...(parts.length > 0 ? [`About ${approximateDuration(takes)}${against} (${work.join(', ')}).${limits}`] : []),
     ...windowRemarks(answer, room),
+    ...(preparation ? avoidedRemarks(preparation, room.names) : []),
     ...harmRemarks(answer, possible, room),
+    ...(preparation ? obstacleRemarks(preparation, room.clauses) : []),
     ...leftOut.slice(0, room.clauses).map(({ node, reason, remedy }) => `Left out: ${node}, because ${reason}. ${remedy}`),
     ...(leftOut.length > room.clauses
       ? [
@@ -227,6 +232,8 @@ export function wavesJson(answer: Waves): string {
       harms: wave.harms.map(harmJson),
     })),
     limitedBy,
+    preparation: answer.preparation && preparationJson(answer.preparation),
+    preventable: answer.preventable.map(harmJson),
     unavoidable: unavoidable.map(harmJson),
     alsoOneAtATime: alsoOneAtATime.map(harmJson),
     possible: possible.map(harmJson),

@@ -77,6 +77,8 @@ export function describeAction(step: ActionStep, nodeCount: number): string {
       const { node, ip } = replacement ?? {};
       return `${gone} ${node === undefined ? 'to an unspecified node' : `to ${node}`}${ip === undefined ? ', with an unknown IP' : ` as ${ip}`}`;
     }
+    case 'surge':
+      return `${list(pods ?? [])}: a rolling restart of each that has a pod${on}`;
     case 'drain':
       return `pods are evicted${on}`;
     case 'restart':

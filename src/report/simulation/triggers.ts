@@ -73,6 +73,7 @@ function act(played: TimelineStep): string {
       return [`drain ${whom}`, ...(flags.length > 0 ? ['with', ...flags] : [])].join(' ');
     case 'evict':
     case 'delete':
+    case 'surge':
       return `${step.action} ${list(step.pods ?? ['every pod'])}${whom === '' ? '' : ` on ${whom}`}`;
     case 'restart':
       return `restart ${step.component ?? 'the same component'}${whom === '' ? '' : ` on ${whom}`}`;

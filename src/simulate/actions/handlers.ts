@@ -9,6 +9,7 @@ import { label } from './labels.js';
 import { apply, cordon, drain, evict, rollout, scale, uncordon } from './pods.js';
 import { restart } from './processes.js';
 import { run } from './run.js';
+import { surge } from './surge.js';
 import { taint } from './taint.js';
 import { upgrade } from './upgrade.js';
 
@@ -33,6 +34,7 @@ export const ACTION_HANDLERS: Readonly<Record<Action, ActionHandler>> = {
   upgrade,
   scale,
   rollout,
+  surge,
   apply,
   configure,
   'lb-member': lbMember,

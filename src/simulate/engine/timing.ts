@@ -153,6 +153,7 @@ export const DURATIONS: Readonly<Record<Action, Range>> = {
   upgrade: { least: 2 * min, likely: 5 * min, most: 20 * min },
   scale: { least: 5 * s, likely: 30 * s, most: 2 * min },
   rollout: { least: 30 * s, likely: 1 * min, most: 5 * min },
+  surge: { least: 30 * s, likely: 1 * min, most: 5 * min },
   apply: { least: 1 * s, likely: 5 * s, most: 30 * s },
   configure: { least: 0, likely: 10 * s, most: 60 * s },
   'lb-member': { least: 0, likely: 10 * s, most: 60 * s },

@@ -64,6 +64,9 @@ export function watchPods(world: World): PodWatch {
   }
 
   function recordStop(set: PodSet, pod: RunningPod, step: TimelineStep): void {
+    const { namespace = 'default', name, kind } = set.facts;
+    // The pod of a Job that has finished loses nothing.
+    if (kind === 'Job' && step.action === 'drain' && world.objects.isJobOver(namespace, name)) return;
     const { held, open } = watched.get(set)!;
     const waiting = held.get(pod.name);
     const record: PodRecord = waiting?.step.id === step.id ? waiting : { step, set, pod, isHeld: false };

@@ -18,7 +18,7 @@ export interface PodOperations {
     onReady?: () => void,
   ) => void;
   /** Starts the replacement first, and terminates the pod when that is Ready. */
-  readonly surge: (pod: SelectedPod, reason: DisruptionReason, startTime: number | undefined) => void;
+  readonly surge: (pod: SelectedPod, reason: DisruptionReason, startTime: number | undefined, onReady?: () => void) => void;
   /** Starts the replacements once all pods are gone. */
   readonly recreate: (pods: readonly SelectedPod[], reason: DisruptionReason, startTime: number | undefined) => void;
   readonly start: (set: PodSet, step: ActionStep, readyAt: number) => void;

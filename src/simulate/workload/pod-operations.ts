@@ -62,9 +62,13 @@ export function createPodOperations(parts: LifecycleParts): PodOperations {
       if (isReplaced) onReady?.();
       else if (!isBarePod(set)) createReplacement();
     },
-    surge({ set, pod }, reason, time) {
+    surge({ set, pod }, reason, time, onReady) {
       const error = population.total > 1 ? multiAttachError(set.facts, choices, clock.now) : undefined;
-      if (!error) return replace({ set, pod }, reason, time, () => remove({ set, pod: set.named(pod.name) ?? pod }, reason));
+      const stopOld = (): void => {
+        remove({ set, pod: set.named(pod.name) ?? pod }, reason);
+        onReady?.();
+      };
+      if (!error) return replace({ set, pod }, reason, time, stopOld);
       starts.pending.add(set);
       set.wait(pod.name, error);
     },

@@ -98,7 +98,7 @@ export function createPodStarts(run: RunContext): PodStarts {
   const onListed = watchUnprobedPods(run);
   let number = 0;
 
-  function becomeReady({ set, pod }: SelectedPod, scheduledAt: number, readyAt: number, onReady?: () => void): void {
+  function becomeReady({ set, pod }: SelectedPod, readyAt: number, onReady?: () => void): void {
     pending.remove(set);
     const current = set.named(pod.name);
     if (current?.readyAt !== readyAt || current.terminating) return;
@@ -113,7 +113,7 @@ export function createPodStarts(run: RunContext): PodStarts {
     writes.when(() => {
       set.setFailing(pod.name, null);
       set.list(pod.address);
-      onListed({ set, pod }, scheduledAt);
+      onListed({ set, pod });
       onReady?.();
     });
   }
@@ -121,14 +121,13 @@ export function createPodStarts(run: RunContext): PodStarts {
   return {
     start(selected, readyAt, change, onReady) {
       const { set, pod } = selected;
-      const scheduledAt = clock.now;
       pending.add(set);
       if (pod.host !== undefined || pod.among) workloads.recordHost(set, pod.host ?? UNKNOWN_HOST);
       // From now on, a disruption of its node affects the pod, even before it is Ready.
       set.add(withReadiness(pod, readyAt));
       const start = (): void =>
         dependencies.start(set, { pod, readyAt, ...change }, (delay) =>
-          clock.schedule(Math.max(readyAt + delay, clock.now), EVENT_RANK.world, () => becomeReady(selected, scheduledAt, readyAt, onReady)),
+          clock.schedule(Math.max(readyAt + delay, clock.now), EVENT_RANK.world, () => becomeReady(selected, readyAt, onReady)),
         );
       if (!needsUnsealing(run, set)) return start();
       set.wait(`sealed ${pod.name}`, sealedCause(selected, clock.now));

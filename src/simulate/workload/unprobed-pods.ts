@@ -14,7 +14,7 @@ import type { RunContext } from './run-context.js';
 import { isReadyBeforeServing } from './serving.js';
 
 /** Call when a pod has become an endpoint. */
-export type UnprobedPods = (pod: SelectedPod, scheduledAt: number) => void;
+export type UnprobedPods = (pod: SelectedPod) => void;
 
 const LONGEST = describeDuration(POD_START.most);
 
@@ -55,9 +55,9 @@ export function watchUnprobedPods({ inventory, clock, choices }: RunContext): Un
     return new Map();
   }
 
-  return ({ set, pod }, scheduledAt) => {
+  return ({ set, pod }) => {
     if (!isReadyBeforeServing(inventory, set.facts)) return;
-    cached(deadlines, set, () => watch(set)).set(pod.address, scheduledAt + POD_START.most);
+    cached(deadlines, set, () => watch(set)).set(pod.address, clock.now + POD_START.most);
     check(set);
   };
 }

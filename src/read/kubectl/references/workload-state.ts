@@ -37,9 +37,11 @@ export function podDetails(kind: string, object: Cursor | undefined, template: C
 
 function describeContainer(container: Cursor, spec: Cursor): Container {
   const { readinessProbe, startupProbe } = container.value;
+  const limits = childAt(container, 'resources.limits')?.value;
   return {
     name: text(container, 'name') ?? '',
     ports: portsOf(container, 'containerPort'),
+    ...(limits && { limits }),
     isProbed: (readinessProbe ?? startupProbe) != null || list(spec, 'readinessGates').length > 0,
     ...(childAt(container, 'lifecycle.preStop') && { preStopSeconds: preStopSleepOf(container) }),
   };

@@ -1,0 +1,47 @@
+/** What the waves of a maintenance do besides the user's work, learned from maintaining the nodes one at a time. */
+import { workloadOfPod } from '../../decision/pod-harms.js';
+import { groupBy } from '../../model/group-by.js';
+import { findNode, isControlPlane, namesOfNode, workloadPath } from '../../model/inventory.js';
+import type { Waves } from '../../model/maintenance.js';
+import type { Assessor } from '../assessor.js';
+import { impatientTrial } from '../trials.js';
+import { isServer, type Work } from '../wave-steps.js';
+import { chooseRemedies } from './remedies.js';
+
+/**
+ * While the only API server is down, no pod becomes an endpoint, so the pods that have left its node must be Ready first. Those that
+ * cannot be, because they need the node back, are not awaited. Without a taint, the node may also get pods from earlier waves.
+ */
+function awaitedBeforeApiStops(assessor: Assessor, work: Work, nodes: readonly string[]): string[] {
+  const { inventory } = assessor;
+  const [server, ...others] = inventory.nodes.filter(isControlPlane).flatMap(namesOfNode);
+  if (others.length > 0 || !nodes.some((name) => isServer(inventory, name)) || !(work.reboots || work.upgradesTo)) return [];
+  const isOpen = !findNode(inventory, server!)!.taints?.some(({ effect }) => effect !== 'PreferNoSchedule');
+  const stopped = impatientTrial(assessor, work, isOpen ? nodes : [server!]).pods.flatMap(({ step, pods }) =>
+    step.startsWith('drain') ? pods : [],
+  );
+  return [...groupBy(stopped, (pod) => workloadOfPod(inventory, pod))].flatMap(([workload, pods]) =>
+    (workload?.kind === 'Deployment' || workload?.kind === 'StatefulSet') &&
+    workload.pods?.every(({ ready }) => ready !== false) &&
+    pods.every(({ outcome, waitsFor }) => outcome === 'moved' && waitsFor === undefined)
+      ? workloadPath(workload)
+      : [],
+  );
+}
+
+/** Without `usesRemedies`, nothing is restarted or promoted, and no Job is awaited. */
+export function prepareWork(
+  assessor: Assessor,
+  given: Work,
+  nodes: readonly string[],
+  usesRemedies: boolean,
+): { readonly work: Work; readonly preparation: Waves['preparation'] } {
+  const work = { ...given, awaitedOnServer: awaitedBeforeApiStops(assessor, given, nodes) };
+  if (!usesRemedies || nodes.length === 0) return { work, preparation: undefined };
+  const plain = impatientTrial(assessor, work, nodes);
+  const { remedies, ...preparation } = chooseRemedies(assessor.inventory, plain.decide().harms, (some) => {
+    const { run, decide } = impatientTrial(assessor, { ...work, remedies: some }, nodes);
+    return run.stuck && run.steps.at(-1)!.action === 'surge' ? undefined : decide().harms;
+  });
+  return { work: { ...work, remedies }, preparation };
+}

@@ -1,0 +1,53 @@
+/** The commands that avoid the harms of one drain, in every format. */
+import { firstOf, list } from '../../model/list.js';
+import type { Preparation, RemedyKind } from '../../model/maintenance.js';
+import { escape } from '../text/escape.js';
+import { hanging } from '../text/frame.js';
+import { type Line, line } from '../text/paint.js';
+import { firstClauses } from '../text/phrases.js';
+import { markdownParagraphs } from './layout.js';
+
+const MAX_NAMED = 5;
+
+const ACTIONS: Readonly<Record<RemedyKind, string>> = {
+  switchover: 'move the primary',
+  surge: 'start the replacement',
+  job: 'wait for the Job',
+};
+
+const avoidedTargets = ({ avoided }: Pick<Preparation, 'avoided'>): string[] => [
+  ...new Set(avoided.map(({ subject, target, kind }) => subject ?? (target === '' ? kind : target))),
+];
+
+function titleOf(preparation: Preparation): string {
+  const actions = list(preparation.kinds.map((kind) => ACTIONS[kind]));
+  return `For this drain, ${actions} first. That protects ${firstOf(avoidedTargets(preparation), MAX_NAMED)} (verified by simulation):`;
+}
+
+export const avoidedRemarks = (preparation: Pick<Preparation, 'avoided'>, most: number): string[] =>
+  preparation.avoided.length > 0 ? [`The steps before each drain protect ${firstOf(avoidedTargets(preparation), most)}.`] : [];
+
+export function obstacleRemarks({ obstacles }: Pick<Preparation, 'obstacles'>, most = MAX_NAMED): string[] {
+  const clauses = obstacles.map(({ workload, reason }) => `${workload} ${reason}`);
+  return clauses.length > 0 ? [`No surge is possible: ${firstClauses(clauses, most)}.`] : [];
+}
+
+/** Commands are never wrapped, so that they can be pasted. */
+export const preparationLines = (preparation: Preparation, columns: number): Line[] => [
+  ...(preparation.commands.length > 0 ? hanging('', titleOf(preparation), columns, 0) : []),
+  ...preparation.commands.map((command) => line(`  ${escape(command)}`)),
+  ...obstacleRemarks(preparation).flatMap((text) => hanging('', text, columns, 2)),
+];
+
+export const preparationMarkdown = (preparation: Preparation): string[] => [
+  ...(preparation.commands.length > 0
+    ? [...markdownParagraphs([titleOf(preparation)]), preparation.commands.map((command) => `    ${escape(command)}`).join('\n')]
+    : []),
+  ...markdownParagraphs(obstacleRemarks(preparation)),
+];
+
+export const preparationJson = (preparation: Pick<Preparation, 'avoided' | 'obstacles'> & Partial<Preparation>): Record<string, unknown> => ({
+  commands: preparation.commands,
+  avoids: avoidedTargets(preparation),
+  obstacles: preparation.obstacles,
+});
