@@ -1,5 +1,4 @@
 import { rolloutPace } from '../../kubernetes/rolling-update.js';
-import { NO_TIME } from '../../model/duration.js';
 import { list } from '../../model/list.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
@@ -66,9 +65,12 @@ function listsPods({ inventory, pods, population, workloads }: World, { classes,
   return hosts.every((host) => areEvictablePodsKnown(inventory(), population.hosts.get(host)!.node));
 }
 
-/** Cordons the nodes and evicts their pods. If the inventory lists the pods, they determine the duration. */
+/** Cordons the nodes and evicts their pods. If the inventory lists the pods, they determine the duration, also those that terminate already. */
 export const drain: ActionHandler = {
-  lasts: (world, _step, batch) => (listsPods(world, batch) ? NO_TIME : undefined),
+  lasts(world, _step, batch) {
+    const left = world.pods.terminationLeft(batch.hosts);
+    return listsPods(world, batch) ? { least: left, likely: left, most: left } : undefined;
+  },
   begin(world, step, batch, execution) {
     if (!removedFlagRefusal(world, step)) setCordoned(world, step, batch, true);
     return startDrain(world, step, batch, execution);

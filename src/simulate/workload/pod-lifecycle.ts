@@ -42,6 +42,8 @@ export interface PodQueries {
   readonly stranded: (host: string) => readonly SelectedPod[];
   /** The sets that had a non-terminating pod on a host when it stopped. */
   readonly setsAtStop: (host: string) => readonly PodSet[];
+  /** How long the pods that earlier steps have deleted on these hosts still terminate, in milliseconds. */
+  readonly terminationLeft: (hosts: readonly string[]) => number;
   /** The first cordon from before `since` that keeps a pod of the set Pending. */
   readonly blockingCordon: (set: PodSet, since: number) => Cordon | undefined;
   readonly preemptors: () => readonly Preemptor[];

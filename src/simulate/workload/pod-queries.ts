@@ -34,7 +34,7 @@ function podsPerRound({ choices }: RunContext, { facts, pods }: PodSet, found: r
 }
 
 export function createPodQueries(parts: LifecycleParts): PodQueries {
-  const { workloads, inventory, placement, queue, starts, outages, drained, assume } = parts;
+  const { workloads, inventory, placement, queue, starts, outages, drained, assume, terminations, clock } = parts;
   const locate = locateRescheduledPods(parts);
 
   /** For each set with rescheduled pods in a batch, those of each round. */
@@ -82,6 +82,7 @@ export function createPodQueries(parts: LifecycleParts): PodQueries {
     },
     stranded: (host) => outages.stranded.get(host) ?? [],
     setsAtStop: (host) => outages.setsAtStop.get(host) ?? [],
+    terminationLeft: (hosts) => hosts.reduce((most, host) => Math.max(most, terminations.dueOn(host) - clock.now), 0),
     blockingCordon(set, since) {
       for (const { replaced } of queue.of(set)) {
         const cordon = placement.blockingCordon(set, replaced, since);

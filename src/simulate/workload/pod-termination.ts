@@ -20,6 +20,8 @@ export interface PodTerminations {
   readonly terminate: (pod: SelectedPod, reason: DisruptionReason, onGone?: () => void) => void;
   /** A host has returned, and its kubelet confirms that its terminating pods are gone. */
   readonly confirm: (host: string) => void;
+  /** When the last of the pods that are terminating on a host is due to be gone. */
+  readonly dueOn: (host: string) => number;
   readonly endpointsLag: () => number;
   readonly unlist: (set: PodSet, address: string, delay: number) => void;
   /** The cause chain for the loss of a pod. */
@@ -57,6 +59,7 @@ export function createPodTerminations(run: RunContext): PodTerminations {
   const hasWorkers = inventory.nodes.some((node) => !isControlPlane(node));
   const isOnControlPlane = ({ host }: RunningPod): boolean => host !== undefined && machines.get(host)?.host.controlPlane === true;
   const unconfirmed = new Map<string, (() => void)[]>();
+  const due = new Map<string | undefined, number>();
 
   const unlist = (set: PodSet, address: string, delay: number): void =>
     clock.schedule(clock.now + delay, EVENT_RANK.network, () => writes.when(() => !set.isHealthyAt(address) && set.unlist(address)));
@@ -99,6 +102,7 @@ export function createPodTerminations(run: RunContext): PodTerminations {
       const lag = endpointsLag(inventory, choices);
       unlist(set, pod.address, lag);
       const time = terminationTime(run, set, reason);
+      due.set(pod.host, Math.max(due.get(pod.host) ?? 0, clock.now + time));
       // The few requests that are sent to a pod without a preStop sleep before its endpoint is removed are a note on the cluster.
       const responds = set.facts.dns ? time : Math.min(time, Math.max(lag, fallbackTimeOf(inventory, set.facts)));
       clock.schedule(clock.now + responds, EVENT_RANK.world, () => set.kill(pod.name, chain));
@@ -107,6 +111,7 @@ export function createPodTerminations(run: RunContext): PodTerminations {
     confirm(host) {
       for (const onGone of unconfirmed.get(host)?.splice(0) ?? []) onGone();
     },
+    dueOn: (host) => due.get(host) ?? 0,
     endpointsLag: () => endpointsLag(inventory, choices),
     unlist,
     causes,
