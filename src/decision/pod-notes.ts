@@ -42,6 +42,10 @@ function failedRequestsOf({ stoppedAt, unprobedFor = [], localFor = [] }: StepPo
 
 export const podNotes = memoize((timeline: Timeline): readonly Harm[] =>
   (timeline.pods ?? []).flatMap(({ pods }) =>
-    pods.flatMap((pod) => [...(pod.loses === undefined ? [] : [lossOf(pod)]), ...(pod.isLastReady ? [gapOf(pod, timeline)] : []), ...failedRequestsOf(pod)]),
+    pods.flatMap((pod) => [
+      ...(pod.loses === undefined ? [] : [lossOf(pod)]),
+      ...(pod.isLastReady ? [gapOf(pod, timeline)] : []),
+      ...failedRequestsOf(pod),
+    ]),
   ),
 );

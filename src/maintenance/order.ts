@@ -39,7 +39,8 @@ function remedyOf(harm: Harm): string {
   const { kind, result, message, heldBy } = harm;
   if (heldBy) return HOLD_REMEDIES[heldBy]!;
   const accept = tolerateOptions([harm]).map((option) => ` To accept the loss, add ${option}`);
-  if (result === 'data loss') return `Wait until the Job has finished, as --prepare does, or move the data, before the node is drained.${accept.join('')}`;
+  if (result === 'data loss')
+    return `Wait until the Job has finished, as --prepare does, or move the data, before the node is drained.${accept.join('')}`;
   if (kind === 'drain-blocked') return `${ASK_OWNER} to relax the budget, or to bring up another Ready replica on another node.`;
   if (message.includes('--force')) return `${ASK_OWNER} to delete the pod, or to put it under a controller.`;
   return kind === 'drain-failed'

@@ -38,7 +38,7 @@ const unprotectedByNode = memoize((inventory: Inventory) =>
 
 /** The workloads with several replicas whose new pods may not listen yet when they are Ready. */
 const unprobedOf = memoize((inventory: Inventory): readonly WorkloadFacts[] =>
-  workloadFacts(inventory).filter((facts) => facts.kind !== 'DaemonSet' && facts.replicas > 1 && isReadyBeforeServing(inventory, facts)),
+  workloadFacts(inventory).filter((facts) => facts.replicas > 1 && isReadyBeforeServing(inventory, facts)),
 );
 
 /** How long such a pod gets to start before the next drain, since no gate can tell. */
@@ -100,7 +100,8 @@ export function batchSteps(
 ): StepDocument[] {
   const drain = { id: `drain-${suffix}`, ...DRAIN };
   const rest = workSteps(inventory, work, suffix, isServer(inventory, nodes[0]!), pauses);
-  if (waitsFor.length === 0) return [{ id: `wave-${suffix}`, each: { nodes, batch }, steps: [...surgeSteps(surges, suffix), drain, ...rest] }];
+  if (waitsFor.length === 0)
+    return [{ id: `wave-${suffix}`, each: { nodes, batch }, steps: [...surgeSteps(surges, suffix), drain, ...rest] }];
   const isUnprobed = unprobedOf(inventory).some((facts) => waitsFor.includes(referenceOf(facts)));
   const wait = { id: `wait-${suffix}`, action: 'gate', gate: 'pods-ready', pods: waitsFor, ...(isUnprobed && UNPROBED_PAUSE) };
   return [
@@ -115,7 +116,8 @@ export function stepsOfWaves(inventory: Inventory, work: Work, layout: Layout, f
   const { remedies = [] } = work;
   const exposed = exposedWorkloads(inventory, layout);
   const fixed = fixedCommands(inventory, remedies, layout);
-  const isSpecial = (index: number): boolean => exposed[index]!.length + fixed[index]!.switchovers.length + fixed[index]!.jobWaits.length > 0;
+  const isSpecial = (index: number): boolean =>
+    exposed[index]!.length + fixed[index]!.switchovers.length + fixed[index]!.jobWaits.length > 0;
   const kindOf = (index: number): string =>
     isSpecial(index) ? `${index}` : `${layout[index]!.length} ${isServer(inventory, layout[index]![0]!)}`;
   const waveByNode = new Map(layout.flatMap((nodes, index) => nodes.map((name): [string | undefined, number] => [name, index])));

@@ -1,10 +1,21 @@
 /** A timeline from the likely scenario alone, for callers that simulate too many plans to explore each. */
 import type { Plan } from '../model/plan.js';
-import type { Timeline } from '../model/timeline.js';
+import type { Impact, Timeline } from '../model/timeline.js';
 import type { Run } from './engine/run.js';
 import type { WatchedRun } from './pods/step-pods.js';
 import { aggregateImpacts } from './results/aggregate.js';
 import { withAudience } from './results/audiences.js';
+
+/**
+ * A gap of a few seconds after the last pod of a Service stops is not masked by retries. With all scenarios, a slower start reveals that
+ * gap. Here there is none, so the gap counts however short it is.
+ */
+function withBriefGap(impact: Impact): Impact {
+  const { covered, kind, fraction, cause } = impact;
+  return covered && kind === 'service-unreachable' && fraction === 1 && cause.some(({ pod }) => pod)
+    ? { ...impact, covered: false }
+    : impact;
+}
 
 /** The timeline has the steps, impacts and pods of the run, and the impacts of `others` as possible ones. It has no lanes or fixes. */
 export function likelyTimeline(
@@ -22,7 +33,7 @@ export function likelyTimeline(
     nodes: population.total,
     steps: run.steps,
     duration: { least: run.end, likely: run.end, most: run.end },
-    impacts: aggregateImpacts(sample, population.total).map((impact) => withAudience(before, impact)),
+    impacts: aggregateImpacts(sample, population.total).map((impact) => withAudience(before, withBriefGap(impact))),
     pods,
     lanes: [],
     counterfactuals: [],

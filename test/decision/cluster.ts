@@ -17,7 +17,7 @@ export interface App {
 
 export const DATA = {
   volumes: [{ name: 'data', emptyDir: {} }],
-  containers: [{ name: 'main', image: 'db:1', volumeMounts: [{ name: 'data', mountPath: '/var/lib/db' }] }],
+  containers: [{ name: 'main', image: 'db:1', readinessProbe: { exec: {} }, volumeMounts: [{ name: 'data', mountPath: '/var/lib/db' }] }],
 };
 
 /** A workload `namespace/name` with one pod on each of the numbered workers. */

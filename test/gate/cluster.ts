@@ -25,6 +25,8 @@ export const node = (name: string, version = 'v1.34.0'): Item => ({
   },
 });
 
+const PROBE = { readinessProbe: { tcpSocket: { port: 80 } } };
+
 export function pod(id: string, nodeName: string | undefined, owner: string, labels: Item = {}, image = 'app:1'): Item {
   const [namespace, name] = id.split('/');
   const [kind, ownerName] = owner.split('/');
@@ -38,7 +40,7 @@ export function pod(id: string, nodeName: string | undefined, owner: string, lab
       creationTimestamp: LONG_AGO,
       ...(kind && { ownerReferences: [{ kind, name: ownerName, controller: true }] }),
     },
-    spec: { nodeName, containers: [{ name: 'main', image }] },
+    spec: { nodeName, containers: [{ name: 'main', image, ...PROBE }] },
     status: {
       phase: 'Running',
       podIP: `10.244.${++addresses >> 8}.${addresses & 255}`,
@@ -52,7 +54,7 @@ export function pod(id: string, nodeName: string | undefined, owner: string, lab
 export function workload(kind: string, id: string, nodes: string[], labels: Item = { app: id.split('/')[1] }, image = 'app:1'): Item[] {
   const [namespace, name] = id.split('/');
   const count = nodes.length;
-  const template = { metadata: { labels }, spec: { containers: [{ name: 'main', image }] } };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'main', image, ...PROBE }] } };
   const [owner, hash] = kind === 'Deployment' ? [`ReplicaSet/${name}-5d8`, { 'pod-template-hash': '5d8' }] : [`${kind}/${name}`, {}];
   return [
     {

@@ -19,7 +19,8 @@ type Remedy = (impacts: readonly Impact[], world: World) => string | undefined;
 const SINGLE_NODE = 'The cluster has a single node, so no other node can take over. Announce the downtime, or add a node first.';
 
 /** Where a second replica is known to be safe, it is simulated and proposed instead. */
-const ONLY_POD = 'Agree on the downtime with the workload owner. Do not add a replica unless the workload is known to support several.';
+const ONLY_POD =
+  'If the workload can start its new pod first, premortem drainable NODE prints the commands. Otherwise agree on the downtime with the workload owner. Do not add a replica unless the workload is known to support several.';
 
 const REMEDIES: Readonly<Partial<Record<ImpactKind, Remedy>>> = {
   'api-unavailable': (impacts, world) =>

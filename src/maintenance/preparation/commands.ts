@@ -29,7 +29,10 @@ export function fixedCommands(inventory: Inventory, remedies: readonly Remedy[],
     switchovers: switchovers.flatMap((own) => own[index]!),
     jobWaits: jobs
       .filter(({ pods }) => pods?.some(({ node }) => nodes.includes(node!)))
-      .map(({ namespace, name }) => `${kubectlIn(namespace)} wait --for=condition=Complete ${shellWord(`job/${name}`)} --timeout=${JOB_TIMEOUT}`),
+      .map(
+        ({ namespace, name }) =>
+          `${kubectlIn(namespace)} wait --for=condition=Complete ${shellWord(`job/${name}`)} --timeout=${JOB_TIMEOUT}`,
+      ),
   }));
 }
 

@@ -35,7 +35,11 @@ export const hasRemedy = (inventory: Inventory, harm: Harm): boolean =>
   workloadsOf(inventory, harm).some((workload) => typeof remedyFor(inventory, workload) !== 'string');
 
 /** Adds as many of `candidates` to `kept` as cause no new harm, and splits them only where they do. */
-function harmless(kept: readonly Remedy[], candidates: readonly Remedy[], isHarmless: (all: readonly Remedy[]) => boolean): readonly Remedy[] {
+function harmless(
+  kept: readonly Remedy[],
+  candidates: readonly Remedy[],
+  isHarmless: (all: readonly Remedy[]) => boolean,
+): readonly Remedy[] {
   if (candidates.length === 0 || isHarmless([...kept, ...candidates])) return [...kept, ...candidates];
   if (candidates.length === 1) return kept;
   const half = candidates.length >> 1;
@@ -66,7 +70,10 @@ export function chooseRemedies(inventory: Inventory, harms: readonly Harm[], att
   const chosen = new Set(remedies);
   const obstacles = found.flatMap(({ workload, remedy }) => {
     if (typeof remedy !== 'string' && (chosen.has(remedy) || remedy.kind !== 'surge')) return [];
-    return { workload: qualifiedName(workload), reason: typeof remedy === 'string' ? remedy : 'is no better off with a restart in the simulation' };
+    return {
+      workload: qualifiedName(workload),
+      reason: typeof remedy === 'string' ? remedy : 'is no better off with a restart in the simulation',
+    };
   });
   return { remedies, avoided: remedies.length > 0 ? avoided : [], obstacles };
 }

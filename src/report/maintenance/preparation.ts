@@ -46,7 +46,9 @@ export const preparationMarkdown = (preparation: Preparation): string[] => [
   ...markdownParagraphs(obstacleRemarks(preparation)),
 ];
 
-export const preparationJson = (preparation: Pick<Preparation, 'avoided' | 'obstacles'> & Partial<Preparation>): Record<string, unknown> => ({
+export const preparationJson = (
+  preparation: Pick<Preparation, 'avoided' | 'obstacles'> & Partial<Preparation>,
+): Record<string, unknown> => ({
   commands: preparation.commands,
   avoids: avoidedTargets(preparation),
   obstacles: preparation.obstacles,

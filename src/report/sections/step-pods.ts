@@ -53,7 +53,20 @@ function outcomeText(pod: StepPod): string {
 }
 
 function podText(pod: StepPod): string {
-  const { outcome, stoppedAt = 0, readyAt, isLastReady, blockedBy, blockedFor, waitsFor, loses, emptyDirs, servesFor, unprobedFor, localFor = [] } = pod;
+  const {
+    outcome,
+    stoppedAt = 0,
+    readyAt,
+    isLastReady,
+    blockedBy,
+    blockedFor,
+    waitsFor,
+    loses,
+    emptyDirs,
+    servesFor,
+    unprobedFor,
+    localFor = [],
+  } = pod;
   const gap = readyAt === undefined ? '' : ` for ${approximateDuration(readyAt - stoppedAt)}`;
   return [
     outcomeText(pod),

@@ -49,7 +49,8 @@ export function createPodOperations(parts: LifecycleParts): PodOperations {
   return {
     remove,
     evict({ set, pod }, reason, time, onGone, onReady) {
-      const startTime = time ?? Math.min(startTimeOf(choices, set, pod, reason), coveredStartTime(parts, set)) + reattachTime(set.facts, choices);
+      const startTime =
+        time ?? Math.min(startTimeOf(choices, set, pod, reason), coveredStartTime(parts, set)) + reattachTime(set.facts, choices);
       const name = hasStableIdentity(set) ? pod.name : replacementPodName(pod.name);
       const createReplacement = (): void => create({ set, replaced: pod, reason, startTime, name, onReady });
       const isReplaced = wasTerminating(pod) && REPLACES_AT_ONCE.has(set.kind) && hasAllReplicas(set);

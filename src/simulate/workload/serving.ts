@@ -18,7 +18,8 @@ export function servingOfFacts(inventory: Inventory, facts: WorkloadFacts): Serv
 
 /** Whether a new pod gets requests before it is known to listen. An input without container statuses may just have left the probes out. */
 export function isReadyBeforeServing(inventory: Inventory, facts: WorkloadFacts): boolean {
-  const workload = facts.hasContainerStatuses && workloadOfFacts(inventory, facts);
+  // A drain replaces no pod of a DaemonSet.
+  const workload = facts.hasContainerStatuses && facts.kind !== 'DaemonSet' && workloadOfFacts(inventory, facts);
   // Finding the Services is slower than looking at the containers.
   if (!workload || !inventory.objects?.get(workloadId(workload))?.containers?.some(({ isProbed }) => !isProbed)) return false;
   return servingOf(inventory, workload)?.lacksProbe === true;

@@ -19,7 +19,7 @@ export type UnprobedPods = (pod: SelectedPod) => void;
 const LONGEST = describeDuration(POD_START.most);
 
 export function watchUnprobedPods({ inventory, clock, choices }: RunContext): UnprobedPods {
-  /** By address: when a pod listens at the latest. */
+  /** By address, for the pods that may not listen yet: when they do at the latest. */
   const deadlines = new Map<PodSet, Map<string, number>>();
 
   const startsSlowly = ({ facts }: PodSet): boolean =>
@@ -27,7 +27,10 @@ export function watchUnprobedPods({ inventory, clock, choices }: RunContext): Un
       key: 'start without a probe',
       options: ['at once', `after ${LONGEST}`],
       what: 'when pods without a readinessProbe begin to listen',
-      clauses: ['pods without a readinessProbe listen as soon as they are Ready', `pods without a readinessProbe take ${LONGEST} to listen`],
+      clauses: [
+        'pods without a readinessProbe listen as soon as they are Ready',
+        `pods without a readinessProbe take ${LONGEST} to listen`,
+      ],
       place: facts.place,
     }) === 1;
 
@@ -40,9 +43,9 @@ export function watchUnprobedPods({ inventory, clock, choices }: RunContext): Un
 
   function check(set: PodSet): void {
     const own = deadlines.get(set)!;
-    const ready = set.pods.filter(({ alive, terminating }) => alive && !terminating);
-    if (ready.length === 0 || ready.some(({ address }) => (own.get(address) ?? 0) <= clock.now) || !startsSlowly(set)) return;
-    for (const pod of ready.filter(({ address }) => set.listed().includes(address))) {
+    for (const [address, deadline] of own) if (deadline <= clock.now || !set.isHealthyAt(address)) own.delete(address);
+    if (own.size === 0 || set.healthy() > own.size || !startsSlowly(set)) return;
+    for (const pod of set.pods.filter(({ address }) => own.has(address) && set.listed().includes(address))) {
       set.removeEndpoint(pod.address, [causeOf(set, pod)]);
       clock.schedule(own.get(pod.address)!, EVENT_RANK.world, () => set.isHealthyAt(pod.address) && set.list(pod.address));
     }
