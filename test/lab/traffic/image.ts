@@ -1,0 +1,35 @@
+/** Builds the lab's two images from a static BusyBox, because the lab cannot pull any. */
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { copyFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathOf } from './programs.js';
+
+export const SERVER_IMAGE = 'lab.invalid/server:1';
+export const PAUSE_IMAGE = 'lab.invalid/pause:1';
+/** The port of `server.sh`. */
+export const SERVER_PORT = 8080;
+
+const ENTRYPOINTS = { [SERVER_IMAGE]: ['sh', '/server.sh'], [PAUSE_IMAGE]: ['sleep', '2147483647'] };
+
+/** Returns the path of an archive for `ctr images import`. */
+export function buildImages(folder: string): string {
+  const bin = join(folder, 'files/bin');
+  mkdirSync(bin, { recursive: true });
+  copyFileSync(pathOf('busybox')!, join(bin, 'busybox'));
+  for (const applet of ['sh', 'sleep', 'httpd', 'hostname', 'mkdir']) symlinkSync('busybox', join(bin, applet));
+  copyFileSync(new URL('server.sh', import.meta.url), join(folder, 'files/server.sh'));
+  const tar = (...args: string[]) => execFileSync('tar', args, { cwd: folder });
+  tar('-cf', 'layer.tar', '-C', 'files', '.');
+  const layer = readFileSync(join(folder, 'layer.tar'));
+  const rootfs = { type: 'layers', diff_ids: [`sha256:${createHash('sha256').update(layer).digest('hex')}`] };
+  const architecture = process.arch === 'x64' ? 'amd64' : process.arch;
+  const manifest = Object.entries(ENTRYPOINTS).map(([image, Entrypoint], index) => {
+    const config = { architecture, os: 'linux', config: { Env: ['PATH=/bin'], Entrypoint }, rootfs };
+    writeFileSync(join(folder, `${index}.json`), JSON.stringify(config));
+    return { Config: `${index}.json`, RepoTags: [image], Layers: ['layer.tar'] };
+  });
+  writeFileSync(join(folder, 'manifest.json'), JSON.stringify(manifest));
+  tar('-cf', 'images.tar', 'manifest.json', 'layer.tar', ...manifest.map(({ Config }) => Config));
+  return join(folder, 'images.tar');
+}

@@ -1,0 +1,11 @@
+/** Runs the rounds of the job on standard input. `sandbox.ts` starts this program. */
+import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
+import { startCluster } from './cluster.js';
+import { playRounds } from './round.js';
+import type { Job } from './sandbox.js';
+
+const { batches, folder, withAdvice } = (await json(process.stdin)) as Job;
+const cluster = await startCluster(join(folder, 'logs'));
+for (const workloads of batches) await playRounds(cluster, workloads, folder, withAdvice);
+process.exit(0);

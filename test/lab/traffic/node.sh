@@ -1,0 +1,31 @@
+#!/bin/bash
+# PID 1 of a node, started by node.ts in the folder with the node's configuration. Usage: node.sh NAME ADDRESS IMAGES LOGS
+set -eu
+[ $$ = 1 ] || { echo 'node.sh runs only in its own namespaces' >&2; exit 1; }
+name=$1 address=$2 images=$3 logs=$4
+hostname "$name"
+for point in /run/containerd /run/netns /var/lib /var/log; do
+  mkdir -p $point
+  mount -t tmpfs none $point
+  mount --make-shared $point
+done
+
+# Only the settings of the node's network namespace are writable. The kubelet insists on writing some others, and gets copies.
+mount --bind /proc/sys /proc/sys
+mount --bind /proc/sys/net /proc/sys/net
+mount -o remount,bind,ro /proc/sys
+for setting in vm/{overcommit_memory,panic_on_oom} kernel/{panic,panic_on_oops} kernel/keys/root_max{keys,bytes}; do
+  cat "/proc/sys/$setting" >"${setting##*/}"
+  mount --bind "${setting##*/}" "/proc/sys/$setting"
+done
+cat /proc/sys/kernel/random/uuid >boot_id
+mount --bind boot_id /proc/sys/kernel/random/boot_id
+echo 1 >/proc/sys/net/ipv4/ip_forward
+
+PATH=$PWD/bin:$PATH containerd --config containerd.toml >>"$logs/$name-containerd.log" 2>&1 &
+ctr --connect-timeout 60s --namespace k8s.io images import "$images"
+kubelet --config=kubelet.json --kubeconfig=kubeconfig --hostname-override="$name" --node-ip="$address" --v=2 >>"$logs/$name-kubelet.log" 2>&1 &
+# With the zeros, kube-proxy leaves the machine's conntrack settings alone.
+kube-proxy --kubeconfig=kubeconfig --hostname-override="$name" --proxy-mode=iptables --oom-score-adj=0 --v=2 \
+  --conntrack-max-per-core=0 --conntrack-tcp-timeout-established=0 --conntrack-tcp-timeout-close-wait=0 >>"$logs/$name-kube-proxy.log" 2>&1 &
+wait

@@ -1,0 +1,59 @@
+/** The oracle for requests during a drain. See docs/lab.md. */
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { missedTargets, VERDICTS } from './judge.js';
+import { CLI } from './premortem.js';
+import { missing } from './programs.js';
+import { writeLines } from './records.js';
+import { judgeFolder, type Result } from './results.js';
+import { runInSandbox } from './sandbox.js';
+import { workloadOf } from './workloads.js';
+
+const USAGE = `usage: npm run lab:traffic -- FIRST_SEED COUNT FOLDER [--no-advice]
+       npm run lab:traffic -- --again FOLDER [--dump]`;
+const WORKLOADS_PER_ROUND = 10;
+
+function stop(problem: string): never {
+  console.error(problem);
+  process.exit(2);
+}
+
+async function runRounds(first: number, count: number, folder: string, withAdvice: boolean) {
+  if (!Number.isInteger(first) || !Number.isInteger(count) || first < 0 || count < 1) stop(USAGE);
+  const reason = missing();
+  if (reason) stop(`the traffic lab cannot run here: ${reason}`);
+  mkdirSync(folder, { recursive: true });
+  if (readdirSync(folder).length > 0) stop(`${folder} is not empty`);
+  const workloads = Array.from({ length: count }, (_, index) => workloadOf(first + index));
+  const batches = [];
+  while (workloads.length > 0) batches.push(workloads.splice(0, WORKLOADS_PER_ROUND));
+  await runInSandbox({ batches, folder, withAdvice });
+}
+
+function lineOf({ workload, harms, measurement: { failed, total, gap, stillFailing }, verdicts }: Result) {
+  const predicted = harms.map(({ result, seconds, atLeast }) =>
+    seconds == null ? result : `${result} ${atLeast ? '>=' : ''}${seconds} s`,
+  );
+  const measured = `${failed} of ${total} failed, gap ${gap} s${stillFailing ? ', still failing' : ''}`;
+  return `${workload.name}: predicted ${predicted.join(', ') || 'safe'}; ${measured}; ${verdicts.join(', ')}`;
+}
+
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { again: { type: 'boolean' }, dump: { type: 'boolean' }, 'no-advice': { type: 'boolean' } },
+});
+if (positionals.length !== (options.again ? 1 : 3)) stop(USAGE);
+if (!existsSync(CLI)) stop(`${CLI} does not exist: run npm run build`);
+const folder = resolve(positionals.at(-1)!);
+if (!options.again) await runRounds(Number(positionals[0]), Number(positionals[1]), folder, !options['no-advice']);
+
+const { results, problems } = await judgeFolder(folder, options.again ? (options.dump ? 'dump.json' : 'snapshot.json') : undefined);
+writeLines(join(folder, options.again ? 'workloads-again.jsonl' : 'workloads.jsonl'), results);
+for (const result of results) if (result.verdicts.length > 0) console.log(lineOf(result));
+const verdicts = results.flatMap((result) => result.verdicts);
+console.table(Object.fromEntries(VERDICTS.map((verdict) => [verdict, verdicts.filter((other) => other === verdict).length])));
+console.log(`highest load average: ${Math.max(...results.map(({ load }) => load)).toFixed(1)}`);
+const failures = [...problems, ...missedTargets(verdicts).map((target) => `missed: ${target}`)];
+for (const failure of failures) console.log(failure);
+process.exitCode = failures.length > 0 ? 1 : 0;
