@@ -1,6 +1,7 @@
 /** A control plane and real nodes. The cluster ends with the sandbox. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { type ControlPlane, startControlPlane } from '../controllers/control-plane.js';
 import { buildImages } from './image.js';
 import { BRIDGE_ADDRESS, createBridge, NODES, SERVICE_RANGE } from './network.js';
@@ -38,6 +39,9 @@ const FLAGS = {
   },
 };
 
+/** A kubelet that is younger than a probe's period delays that probe at random, which would distort the first round's start times. */
+const WARM_UP_MS = 10_000;
+
 /** `logs` is the folder for the logs of the nodes. */
 export async function startCluster(logs: string): Promise<Cluster> {
   createBridge();
@@ -66,5 +70,6 @@ export async function startCluster(logs: string): Promise<Cluster> {
   }
 
   await Promise.all(NODES.map(powerOn));
+  await pause(WARM_UP_MS);
   return { ...plane, powerOn, powerOff };
 }

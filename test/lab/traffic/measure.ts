@@ -5,7 +5,7 @@ import type { EndpointEvent, Records, Request } from './records.js';
  * A pod without a preStop hook can exit before kube-proxy has removed its endpoint. kube-proxy writes its rules at most once a second,
  * and the writing takes a moment. The kubelet can also learn of the deletion shortly before the lab's watch does.
  */
-const RACE_MS = { before: 300, after: 1200 };
+const RACE_MS = { before: 300, after: 1500 };
 
 export interface Figures {
   readonly total: number;
@@ -49,7 +49,8 @@ function gapOf(requests: readonly Request[]) {
 }
 
 export function measure({ round, requests, events }: Records, workload: string): Measurement {
-  const races = round.withPreStop.includes(workload) ? [] : withdrawals(events.filter((event) => event.workload === workload));
+  const exitsAtOnce = !round.withPreStop.includes(workload) && round.workloads.find(({ name }) => name === workload)?.stopSeconds === 0;
+  const races = exitsAtOnce ? withdrawals(events.filter((event) => event.workload === workload)) : [];
   const isInRace = ({ at }: Request) => races.some((moment) => at >= moment - RACE_MS.before && at <= moment + RACE_MS.after);
   const countsOf = (rows: readonly Request[]) => {
     const failures = rows.filter(({ ok }) => !ok);
