@@ -10,7 +10,7 @@ import type { Cluster } from './cluster.js';
 import { deploy, listPods, placementOf, removeWorkloads, scheduleOn, untilServing } from './deploy.js';
 import { watchEndpoints } from './endpoints.js';
 import { NODES } from './network.js';
-import { collect, fixOf, predict, preparationOf } from './premortem.js';
+import { type Advice, collect, fixOf, predict, preparationOf } from './premortem.js';
 import { type Round, writeRecords } from './records.js';
 import { startTraffic } from './traffic.js';
 import { NAMESPACE, type Workload } from './workloads.js';
@@ -118,12 +118,18 @@ async function playFix(setting: Setting) {
   await record(setting, { kind: 'fix', promised: fix.promised, problems }, () => drainUntilEvicted(setting, fix.promised));
 }
 
+/** The workloads that the advice promises or mentions. The others would only make a round longer. */
+const concernedBy = ({ script, promised }: Advice, workloads: readonly Workload[]) =>
+  workloads.filter(({ name }) => promised.includes(`${NAMESPACE}/${name}`) || new RegExp(`\\b${name}\\b`).test(script));
+
 /** The plain drain, and one more round for each kind of advice. Each round takes its advice from its own snapshot. */
 export async function playRounds(cluster: Cluster, workloads: readonly Workload[], parent: string, withAdvice: boolean) {
-  const settingOf = (kind: Round['kind']) => ({ cluster, workloads, folder: join(parent, `${workloads[0].name}-${kind}`) });
-  const plain = settingOf('drain');
+  const folderOf = (kind: Round['kind']) => join(parent, `${workloads[0].name}-${kind}`);
+  const plain = { cluster, workloads, folder: folderOf('drain') };
   const { snapshot, preparation } = await begin(plain);
   await record(plain, { kind: 'drain', promised: [], problems: [] }, () => drain(plain, NODE));
-  if (withAdvice && preparation) await playPreparation(settingOf('preparation'));
-  if (withAdvice && (await fixOf(snapshot))) await playFix(settingOf('fix'));
+  if (!withAdvice) return;
+  if (preparation) await playPreparation({ cluster, workloads: concernedBy(preparation, workloads), folder: folderOf('preparation') });
+  const fix = await fixOf(snapshot);
+  if (fix) await playFix({ cluster, workloads: concernedBy(fix, workloads), folder: folderOf('fix') });
 }
