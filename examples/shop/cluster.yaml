@@ -89,7 +89,7 @@ items:
         metadata: { labels: *frontend }
         spec: &frontend-pod
           containers:
-            - { name: frontend, image: 'registry.example.com/frontend:2.4.1', resources: { requests: { cpu: 500m, memory: 512Mi } } }
+            - { name: frontend, image: 'registry.example.com/frontend:2.4.1', readinessProbe: { tcpSocket: { port: 80 } }, lifecycle: { preStop: { sleep: { seconds: 5 } } }, resources: { requests: { cpu: 500m, memory: 512Mi } } }
   - apiVersion: v1
     kind: Pod
     metadata: { name: frontend-7d9f8b6c54-b5t8w, namespace: shop, labels: { <<: *frontend, pod-template-hash: 7d9f8b6c54 }, ownerReferences: &frontend-owner [{ apiVersion: apps/v1, kind: ReplicaSet, name: frontend-7d9f8b6c54, controller: true }] }
@@ -142,7 +142,7 @@ items:
         metadata: { labels: *checkout }
         spec: &checkout-pod
           containers:
-            - { name: checkout, image: 'registry.example.com/checkout:1.9.0', resources: { requests: { cpu: 500m, memory: 1Gi } } }
+            - { name: checkout, image: 'registry.example.com/checkout:1.9.0', readinessProbe: { tcpSocket: { port: 8080 } }, resources: { requests: { cpu: 500m, memory: 1Gi } } }
   - apiVersion: v1
     kind: Pod
     metadata: { name: checkout-5c6d7f9b48-d7x5b, namespace: shop, labels: { <<: *checkout, pod-template-hash: 5c6d7f9b48 }, ownerReferences: &checkout-owner [{ apiVersion: apps/v1, kind: ReplicaSet, name: checkout-5c6d7f9b48, controller: true }] }
@@ -175,7 +175,7 @@ items:
         metadata: { labels: *orders-db }
         spec: &orders-db-pod
           containers:
-            - { name: orders-db, image: 'postgres:17', resources: { requests: { cpu: '1', memory: 4Gi } }, volumeMounts: [{ name: data, mountPath: /var/lib/postgresql/data }] }
+            - { name: orders-db, image: 'postgres:17', readinessProbe: { tcpSocket: { port: 5432 } }, resources: { requests: { cpu: '1', memory: 4Gi } }, volumeMounts: [{ name: data, mountPath: /var/lib/postgresql/data }] }
           volumes: [{ name: data, persistentVolumeClaim: { claimName: orders-db } }]
   - apiVersion: v1
     kind: Pod
@@ -204,7 +204,7 @@ items:
         metadata: { labels: *redis-cart }
         spec: &redis-cart-pod
           containers:
-            - { name: redis-cart, image: 'redis:7.4', resources: { requests: { cpu: 250m, memory: 1Gi } }, volumeMounts: [{ name: redis-data, mountPath: /data }] }
+            - { name: redis-cart, image: 'redis:7.4', readinessProbe: { tcpSocket: { port: 6379 } }, resources: { requests: { cpu: 250m, memory: 1Gi } }, volumeMounts: [{ name: redis-data, mountPath: /data }] }
           volumes: [{ name: redis-data, emptyDir: {} }]
   - apiVersion: v1
     kind: Pod
@@ -224,7 +224,7 @@ items:
         metadata: { labels: *search }
         spec: &search-pod
           containers:
-            - { name: search, image: 'registry.example.com/search:3.2.0', resources: { requests: { cpu: '1', memory: 4Gi } }, volumeMounts: [{ name: data, mountPath: /data }] }
+            - { name: search, image: 'registry.example.com/search:3.2.0', readinessProbe: { tcpSocket: { port: 7700 } }, resources: { requests: { cpu: '1', memory: 4Gi } }, volumeMounts: [{ name: data, mountPath: /data }] }
           volumes: [{ name: data, persistentVolumeClaim: { claimName: search } }]
   - apiVersion: v1
     kind: Pod

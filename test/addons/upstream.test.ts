@@ -242,7 +242,8 @@ const NO_BUDGETS = run(`kubectl -n db patch cluster db --type merge -p '{"spec":
 follows('cloudnative-pg v1.30.0: reconcilePodDisruptionBudget', [
   ['a maintenance window allows draining a single instance', postgres(1), [WINDOW, drain('n1')], 'ok'],
   ['with two instances, a maintenance window keeps the budget of the primary', postgres(2), [WINDOW, cordon('n2'), drain('n1')], 'blocked'],
-  ['enablePDB false removes the budget of the primary', postgres(2), [NO_BUDGETS, cordon('n2'), drain('n1')], 'ok'],
+  ['enablePDB false lets a drain evict the primary', postgres(2), [NO_BUDGETS, cordon('n2'), drain('n1')], 'data?'],
+  ['a promotion spares the primary that eviction', postgres(2), [NO_BUDGETS, run('kubectl cnpg promote db 1 -n db'), drain('n1')], 'ok'],
   [
     'closing the maintenance window does not override enablePDB false',
     postgres(1),

@@ -39,8 +39,8 @@ test('the exit status is 1 only if a node that was named or selected is not safe
 
 test('a named node gets its pods and a fix', () => {
   const { stdout } = onCluster(SHOP, 'drainable', 'w-2');
-  assert.match(stdout, /Drain of w-2, about 5s: 2 pods move\n {2}shop\/db-0 .*no Ready replica/);
-  assert.match(stdout, /Fix: Agree on the downtime/);
+  assert.match(stdout, /Drain of w-2, about 2s: 2 pods move\n {2}shop\/db-0 .*no Ready replica/);
+  assert.match(stdout, /agree\s+on\s+the\s+downtime/);
   assert.match(stdout, /w-2 is not safe to drain now\.\n$/);
 });
 
@@ -111,7 +111,7 @@ test('a selection in a large cluster passes only after all scenarios', () => {
 
 test('names stay text in Markdown', () => {
   const { stdout } = onCluster(shop(2, [workload('a|<b>', [1])]), 'drainable', '-f', 'markdown');
-  assert.match(stdout, '| w-1 | downtime | 1 | 5s | shop/a\\|\\<b\\> is unreachable');
+  assert.match(stdout, '| w-1 | downtime | 1 | 2s | shop/a\\|\\<b\\> is unreachable');
 });
 
 test('leaving out the workloads of other nodes changes no result', () => {

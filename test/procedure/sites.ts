@@ -75,6 +75,7 @@ export const everyAction = (version: string) => [
   { action: 'taint', nodes: ['w-1', 'w-2'], taint: 'maintenance=true:NoSchedule' },
   { action: 'scale', workload: 'web', replicas: 0 },
   { action: 'rollout', workload: 'web' },
+  { action: 'surge', pods: 'web', node: 'w-1' },
   { action: 'evict', pods: 'web', node: 'w-1', gate: ['endpoints-in-api', 'endpoints-on-nodes'] },
   { action: 'delete', pods: 'web-2' },
   { action: 'restart', component: 'kubelet', nodes: ['cp-1', 'w-1'], batch: 1 },

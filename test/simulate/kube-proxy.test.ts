@@ -139,8 +139,8 @@ test('with minSyncPeriod 10s, rules point to removed pods for that long', () => 
     ).map(({ from, to, fraction }) => [from / 1000, to! / 1000, fraction]);
   assert.equal(failing(), []);
   assert.equal(failing('1s'), []);
-  // The process exits after 5 s, and its address stays in the rules until the next sync.
-  assert.equal(failing('10s'), [[5, 10, 1 / 2]]);
+  // The process exits after 2 s, and its address stays in the rules until the next sync.
+  assert.equal(failing('10s'), [[2, 10, 1 / 2]]);
 });
 
 test.run();

@@ -46,7 +46,7 @@ test('a restart, a node reboot or a probe flap has overwritten the time', () => 
   assert.equal(readyAt(timed(1, { started: 655, ready: 660, more: { lastState: { terminated: {} } } })), DEFAULT, 'reset count');
   assert.equal(readyAt(timed(1, { started: 655, ready: 660 }), 640), DEFAULT, 'node reboot');
   assert.equal(readyAt(timed(1, { ready: 86_400 })), DEFAULT, 'flap a day later');
-  assert.equal(readyAt(timed(1, { ready: 300, probed: false })), DEFAULT, 'nothing delays readiness');
+  assert.equal(readyAt(timed(1, { ready: 300, probed: false })), [15, 120], 'nothing delays readiness, and it may listen a minute later');
   assert.is(note(simulate([timed(1, { ready: 86_400 })], [drain('n1')])), undefined);
   assert.is(note(simulate([timed(1, { ready: 10 }), timed(2, { ready: 900 })], [drain('n1')])), 'db/web 10s', 'flap of one replica');
 });

@@ -11,14 +11,14 @@ const required = [...Finding.required, ...Suppressed.required];
 const $defs = { ...report.$defs, Suppressed: { ...Suppressed, required, properties: { ...findingFields, ...Suppressed.properties } } };
 const timeline = { $schema, $id: 'https://premortem.dev/schema/timeline/1.json', title: 'Timeline', ...$defs.Timeline, $defs };
 
-const { Texts, PoolBatch } = answers;
+const { Texts, PoolBatch, Preparation, ClusterNotes } = answers;
 
 const answer = (name: string, title: 'Drainable' | 'Waves', own: object): object => ({
   $schema,
   $id: `https://premortem.dev/schema/${name}/1.json`,
   title,
   ...answers[title],
-  $defs: { Result, Harms, Texts, ...own },
+  $defs: { Result, Harms, Texts, Preparation, ClusterNotes, ...own },
 });
 
 const wholeReport = { ...report, $defs };

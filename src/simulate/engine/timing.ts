@@ -58,8 +58,11 @@ export const POD_START: Range = { least: 3 * s, likely: 15 * s, most: 60 * s };
 export const maxTerminationTime = (grace: number): number => (grace >= 86_400 * s ? 3600 * s : grace);
 
 export const POD_GRACE = DEFAULT_GRACE_SECONDS * s;
-/** From SIGTERM until the pod is gone: between almost at once and the whole grace period. The likely value is an estimate. */
-export const terminationOf = (grace: number): Range => ({ least: Math.min(grace, 1 * s), likely: Math.min(grace, 5 * s), most: grace });
+/**
+ * From SIGTERM until the pod is gone: between almost at once and the whole grace period. The likely value is that of a program that exits
+ * at once, as measured with real kubelets (docs/lab.md).
+ */
+export const terminationOf = (grace: number): Range => ({ least: Math.min(grace, 1 * s), likely: Math.min(grace, 2 * s), most: grace });
 /** kubectl drain retries a refused eviction after this time (kubectl `pkg/cmd/drain`, EvictErrorRetryDelay). */
 export const EVICTION_RETRY = 5 * s;
 
