@@ -3,6 +3,7 @@ import { servicesSelecting, workloadsNamed } from '../kubernetes/dependencies/se
 import { workloadRole } from '../kubernetes/dependencies/workload-role.js';
 import { matchesSelectorString } from '../kubernetes/selector.js';
 import type { Harm } from '../model/decision.js';
+import { callsOf } from '../model/effects.js';
 import { groupBy } from '../model/group-by.js';
 import { type Inventory, isDns, type Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
@@ -74,17 +75,25 @@ const protectedPodsByNode = memoize(({ workloads }: Inventory) =>
   ),
 );
 
-function harmsOfProtectedPods(inventory: Inventory, { steps, pods }: Timeline): PodHarm[] {
+/** Whether a step has waited for the completion of a Job by this time. */
+const isAwaited = ({ kind, namespace = 'default', name }: Workload, steps: Timeline['steps'], time: number): boolean =>
+  kind === 'Job' &&
+  steps
+    .flatMap(({ step, to }) => (to <= time ? callsOf(step) : []))
+    .some(
+      ({ objects }) =>
+        objects?.verb === 'await-completion' &&
+        [namespace, '*'].includes(objects.namespace ?? 'default') &&
+        objects.named.some((one) => /^jobs?\b/i.test(one.kind) && [name, '*'].includes(one.name)),
+    );
+
+function harmsOfProtectedPods(inventory: Inventory, { steps }: Timeline): PodHarm[] {
   const byNode = protectedPodsByNode(inventory);
-  /** The list of pods leaves out those of a Job that the plan has waited for. */
-  const hasFinished = (workload: Workload, step: string): boolean =>
-    workload.kind === 'Job' &&
-    pods?.some((one) => one.step === step && one.pods.some((pod) => pod.workload === qualifiedName(workload))) === false;
   return (byNode.size === 0 ? [] : steps.filter(({ action }) => action === 'drain')).flatMap(({ id, from, parts, step }) =>
     parts
       .flatMap(namesOfPart)
       .flatMap((node) => byNode.get(node) ?? [])
-      .filter(({ workload }) => !hasFinished(workload, id))
+      .filter(({ workload }) => !isAwaited(workload, steps, from))
       .filter(({ workload, pod }) => matchesSelectorString(pod.labels ?? workload.labels, step.flags?.podSelector))
       .map(({ workload, pod }): PodHarm => {
         const [target, isJob] = [qualifiedName(workload), workload.kind === 'Job'];

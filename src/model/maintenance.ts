@@ -32,6 +32,8 @@ export interface Preparation {
   readonly kinds: readonly RemedyKind[];
   readonly commands: readonly string[];
   readonly avoided: readonly Harm[];
+  /** The surged workloads that seem to have no readiness probe, in an input that may have left the probes out. */
+  readonly unprobed: readonly string[];
   /** The harmed workloads that get no surge, as namespace/name. Each reason is a predicate. */
   readonly obstacles: readonly { readonly workload: string; readonly reason: string }[];
 }

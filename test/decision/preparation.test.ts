@@ -76,6 +76,15 @@ for (const [reason, items] of [
     assert.match(obstacles[0].reason, reason);
   });
 
+test('an input without container statuses may have left the probe out, so the surge has a caveat', () => {
+  const items = served([1], { probe: false });
+  delete items[1].status.containerStatuses;
+  assert.match(
+    run(filesOf([items]), 'drainable', 'worker-1', 'cluster.json').stdout,
+    /rollout status .*\nCaveat: without a readinessProbe/,
+  );
+});
+
 test('a quota with room for one more pod prevents no surge', () => {
   const items = [
     ...served([1], { spec: LIMITED }),
@@ -110,7 +119,7 @@ for (const [which, items] of Object.entries({
     assert.is(afterCommands(files, preparation.commands), 'safe');
     assert.is(json(files, 'waves', 'cluster.json').leftOut.length, 1);
     const prepared = json(files, 'waves', 'cluster.json', '--prepare');
-    assert.equal([prepared.leftOut, prepared.preparation.avoids], [[], ['shop/migrate']]);
+    assert.equal([prepared.result, prepared.leftOut, prepared.preparation.avoids], ['safe', [], ['shop/migrate']]);
   });
 
 const POSTGRES = [

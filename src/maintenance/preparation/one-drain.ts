@@ -1,8 +1,10 @@
 /** The preparation for the drain that `drainable` was asked about. */
+import { servingOf } from '../../kubernetes/serving.js';
 import type { Harm } from '../../model/decision.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Preparation } from '../../model/maintenance.js';
 import type { Plan } from '../../model/plan.js';
+import { qualifiedName } from '../../model/resource.js';
 import type { Timeline } from '../../model/timeline.js';
 import { drainOf } from '../drains.js';
 import { DRAIN, drainsFile, planOn, planText } from '../plans.js';
@@ -27,5 +29,10 @@ export function prepareDrain(
     const { timeline, harms: after } = assess({ ...plan, name: drainOf(inventory, nodes).name });
     return timeline.stuck && timeline.stuck.step !== 'drain' ? undefined : after;
   });
-  return { ...result, kinds: [...new Set(remedies.map(({ kind }) => kind))], commands: commandsBeforeDrain(inventory, remedies, nodes) };
+  return {
+    ...result,
+    kinds: [...new Set(remedies.map(({ kind }) => kind))],
+    commands: commandsBeforeDrain(inventory, remedies, nodes),
+    unprobed: workloadsWith(remedies, 'surge').flatMap((one) => (servingOf(inventory, one)?.lacksProbe ? qualifiedName(one) : [])),
+  };
 }

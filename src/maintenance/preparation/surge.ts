@@ -25,7 +25,7 @@ export function surgeObstacle(inventory: Inventory, workload: Workload): string 
   const { kind = 'workload', managedBy, pods = [], replicas = 1 } = workload;
   const object = inventory.objects?.get(workloadId(workload));
   const serving = servingOf(inventory, workload);
-  if (kind !== 'Deployment') return `is not a Deployment, so no second pod can start first`;
+  if (kind !== 'Deployment') return 'is not a Deployment';
   if (object ? object.fromPod : workload.strategy === undefined) return 'has a strategy that the input does not show';
   if (workload.scalable === false) return 'may not run twice';
   if (workload.paused) return 'is paused, and resuming it would deploy its template';

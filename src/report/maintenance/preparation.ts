@@ -32,18 +32,25 @@ export function obstacleRemarks({ obstacles }: Pick<Preparation, 'obstacles'>, m
   return clauses.length > 0 ? [`No surge is possible: ${firstClauses(clauses, most)}.`] : [];
 }
 
+const remarksOf = (preparation: Preparation): string[] => [
+  ...(preparation.unprobed.length > 0
+    ? [`Caveat: without a readinessProbe, the old pod may stop before the new one listens: ${firstOf(preparation.unprobed, MAX_NAMED)}.`]
+    : []),
+  ...obstacleRemarks(preparation),
+];
+
 /** Commands are never wrapped, so that they can be pasted. */
 export const preparationLines = (preparation: Preparation, columns: number): Line[] => [
   ...(preparation.commands.length > 0 ? hanging('', titleOf(preparation), columns, 0) : []),
   ...preparation.commands.map((command) => line(`  ${escape(command)}`)),
-  ...obstacleRemarks(preparation).flatMap((text) => hanging('', text, columns, 2)),
+  ...remarksOf(preparation).flatMap((text) => hanging('', text, columns, 2)),
 ];
 
 export const preparationMarkdown = (preparation: Preparation): string[] => [
   ...(preparation.commands.length > 0
     ? [...markdownParagraphs([titleOf(preparation)]), preparation.commands.map((command) => `    ${escape(command)}`).join('\n')]
     : []),
-  ...markdownParagraphs(obstacleRemarks(preparation)),
+  ...markdownParagraphs(remarksOf(preparation)),
 ];
 
 export const preparationJson = (
