@@ -59,11 +59,12 @@ export function surge(step: ActionStep, site: Site): Command[] {
   const workloads = (step.pods ?? []).map((reference) => findWorkload(site, reference));
   const title = `Restart the Deployments that would lose their pods with ${NODE}`;
   if (!workloads.every((one) => one?.object.startsWith('deployment/'))) return [byHand(step, `${title}: ${step.pods?.join(', ')}`)];
-  const owners = '{range .items[*]}{.metadata.namespace}/{.metadata.ownerReferences[0].name} {end}';
+  // The timestamp keeps a terminating pod from matching.
+  const owners = '{range .items[*]}{.metadata.deletionTimestamp}{.metadata.namespace}/{.metadata.ownerReferences[0].name} {end}';
   const rollout = (verb: string): string => `kubectl -n "\${one%/*}" rollout ${verb} "deployment/\${one#*/}"`;
   const script = [
     'node=$1; shift; found=',
-    `owners=$(kubectl get pods --all-namespaces --request-timeout=1m --field-selector "spec.nodeName=$node" -o "jsonpath=${owners}")`,
+    `owners=$(kubectl get pods --all-namespaces --request-timeout=1m --field-selector "spec.nodeName=$node,status.phase!=Failed" -o "jsonpath=${owners}")`,
     'for one; do for owner in $owners; do if [ "${owner%-*}" = "$one" ]; then found="$found $one"; break; fi; done; done',
     `for one in $found; do ${rollout('restart')}; done`,
     `for one in $found; do ${rollout('status')} ${timeoutFlag(step)}; done`,

@@ -28,6 +28,13 @@ test('a sleep without a margin for the endpoint update may leave a gap', () => {
   assert.equal([result, possible], ['downtime', true]);
 });
 
+test('an estimated start is no evidence that a sleep is long enough, also for the likely scenario of waves', () => {
+  const items = served([1], { sleep: 30 });
+  items[1].status.containerStatuses[0].restartCount = 1;
+  assert.is(rowOf(items).result, 'downtime');
+  assert.is(json(filesOf([items]), 'waves', 'worker-1', 'cluster.json').waves[0].result, 'downtime');
+});
+
 test('the grace period cuts a sleep short', () => {
   assert.is(rowOf(served([1], { sleep: 60, start: 20, spec: { terminationGracePeriodSeconds: 10 } })).harms[0].seconds, 10);
 });

@@ -149,6 +149,26 @@ labTest('the pods of a StatefulSet with OnDelete are restarted in turn', async (
   assert.equal([status, (await uids()).filter((uid) => !before.includes(uid)).length, await allReady()], [0, 2, true], output);
 });
 
+for (const [language, requirement] of [
+  ['shell', labTest],
+  ['ansible', ansibleTest],
+] as const)
+  requirement(`in ${language}, a surge restarts a Deployment only while it has a pod on the node`, async () => {
+    await reset();
+    const webPods = async () => (await pods()).filter(({ metadata }) => metadata.name.startsWith('web') && !metadata.deletionTimestamp);
+    const node = (await webPods())[0].spec.nodeName;
+    const steps = ['cordon', 'surge', 'uncordon'].map((action) => ({ action, node, ...(action === 'surge' && { pods: 'web' }) }));
+    writeFileSync(join(hosts.folder, 'surge'), await emit(steps, language));
+    async function namesAfterRun() {
+      const { status, output } = await (language === 'shell' ? bash('. ./surge') : run('ansible-playbook', ['surge']));
+      assert.is(status, 0, output);
+      assert.not.ok((await webPods()).some(({ spec }) => spec.nodeName === node));
+      return (await webPods()).map(({ metadata }) => metadata.name);
+    }
+    const moved = await namesAfterRun();
+    assert.equal([moved.length, await namesAfterRun()], [3, moved]);
+  });
+
 labTest('the wait for an API server ends although it refuses anonymous requests', async () => {
   const { port } = new URL(JSON.parse(readFileSync(plane.kubeconfig, 'utf8')).clusters[0].cluster.server);
   const cluster = clusterOf('kubeadm', { controlPlane: { apiserver: { flags: { 'anonymous-auth': 'false', 'secure-port': port } } } });

@@ -1,35 +1,17 @@
 import { cached } from '../../model/cached.js';
-import { describeDuration } from '../../model/duration.js';
-import { HANDOVER, POD_START } from '../engine/timing.js';
 import { hasVolumeAffinity } from '../scheduler/volumes.js';
 import { type DisruptionReason, reasonFromStep } from './disruption-reason.js';
 import { REPLACES_AT_ONCE } from './facts.js';
+import { startBesideSleep } from './handover.js';
 import type { LifecycleParts } from './lifecycle-parts.js';
 import type { PodOperations } from './pod-lifecycle.js';
 import { replacementPodName } from './pod-names.js';
 import type { PodSet, RunningPod, SelectedPod } from './pod-set.js';
 import { hasStableIdentity, isBarePod, startTimeOf, wasTerminating } from './pods.js';
-import { fallbackTimeOf } from './serving.js';
 import { multiAttachError, reattachTime } from './volume-attachment.js';
 
 /** Whether the input lists the replacements of a set's terminating pods. */
 const hasAllReplicas = ({ facts }: PodSet): boolean => facts.pods.filter(({ terminating }) => !terminating).length >= facts.replicas;
-
-/**
- * The longest start of an evicted pod's replacement. An owner whose preStop sleep covers every start in the dump relies on that sleep, so a
- * slower start, such as one that pulls the image, is stated as an assumption and makes no drain unsafe.
- */
-function coveredStartTime({ inventory, assume }: LifecycleParts, { facts }: PodSet): number {
-  const sleep = REPLACES_AT_ONCE.has(facts.kind) && !facts.attachedVolume ? fallbackTimeOf(inventory, facts) : 0;
-  if (!facts.observedStart || Math.max(facts.observedStart.longest, POD_START.least) + HANDOVER > sleep) return Number.POSITIVE_INFINITY;
-  assume({
-    fact: `how long new pods of ${facts.label} take to start`,
-    assumed: `less than their preStop sleep of ${describeDuration(sleep)}`,
-    why: 'those in the dump did; a node that must pull the image may take longer',
-    place: facts.observedStart.place,
-  });
-  return sleep - HANDOVER;
-}
 
 export function createPodOperations(parts: LifecycleParts): PodOperations {
   const { inventory, population, clock, choices, placement, queue, starts, create, terminations } = parts;
@@ -50,7 +32,7 @@ export function createPodOperations(parts: LifecycleParts): PodOperations {
     remove,
     evict({ set, pod }, reason, time, onGone, onReady) {
       const startTime =
-        time ?? Math.min(startTimeOf(choices, set, pod, reason), coveredStartTime(parts, set)) + reattachTime(set.facts, choices);
+        time ?? startBesideSleep(parts, { set, pod }, startTimeOf(choices, set, pod, reason)) + reattachTime(set.facts, choices);
       const name = hasStableIdentity(set) ? pod.name : replacementPodName(pod.name);
       const createReplacement = (): void => create({ set, replaced: pod, reason, startTime, name, onReady });
       const isReplaced = wasTerminating(pod) && REPLACES_AT_ONCE.has(set.kind) && hasAllReplicas(set);
