@@ -11,6 +11,9 @@ import type { Report } from './model/report.js';
 import type { Timeline } from './model/timeline.js';
 import type { Parsed } from './read/fragment.js';
 import type { Pair } from './read/pairing.js';
+import { consistencyProblems } from './read/validate/consistency.js';
+import type { Linted } from './recheck/compare.js';
+import { recheckAdvice } from './recheck/recheck.js';
 import { windowProblems } from './read/validate/window.js';
 import { type Read, read, type ReadOptions } from './read/read.js';
 import { isSingleDrain, podsOfSteps } from './simulate/pods/step-pods.js';
@@ -78,10 +81,23 @@ export function judgeTimeline(rules: readonly Rule[], world: World, clock?: () =
 /** Whether a rule reports what the simulation predicts, as opposed to a known risk. */
 export const reportsHarms = ({ id, for: [first] }: Rule): boolean => id.startsWith('outage/') || first?.relation.name === 'podHarm';
 
-/** The second step: simulates one plan on one cluster, and applies the rules to the result. */
+/** The second step: simulates one plan on one cluster, applies the rules to the result, and verifies the advice. */
 export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): Work<JudgedPair> {
-  const { adapt, pods, today, clock } = options;
-  const plan = adapt?.(written, inventory) ?? written;
+  const pair = { plan: options.adapt?.(written, inventory) ?? written, inventory };
+  const result = yield* simulateAndJudge(pair, rules, options);
+  if (!result.timeline.counterfactuals.some(({ helps }) => helps)) return result;
+  const linted = ({ plan, inventory: cluster }: Pair, { timeline, judged }: JudgedPair): Linted => ({
+    timeline,
+    findings: [...consistencyProblems(plan, cluster, options.today), ...judged.findings],
+  });
+  function* lint(changed: Pair): Work<Linted> {
+    return linted(changed, yield* simulateAndJudge(changed, rules, { ...options, changes: false, answers: false }));
+  }
+  return { ...result, timeline: yield* recheckAdvice(pair, linted(pair, result), lint) };
+}
+
+function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): Work<JudgedPair> {
+  const { pods, today, clock } = options;
   const simulated = yield* simulationWork(inventory, plan, options);
   const listsPods = pods ?? isSingleDrain(simulated.steps);
   const timeline = { ...simulated, coverage: coverageOf(plan, simulated.steps), ...(listsPods && { pods: podsOfSteps(inventory, plan) }) };

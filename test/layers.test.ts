@@ -26,7 +26,8 @@ const MAY: Record<string, string> = {
   judge:
     'model decision/pod-harms kubernetes source platforms addons balancers/registry gitops/relations/cluster gitops/relations/relations',
   decision: 'model kubernetes',
-  'check.ts': 'model source/source read simulate judge',
+  recheck: 'model decision simulate',
+  'check.ts': 'model source/source read simulate judge recheck',
   report: 'model decision kubernetes source platforms/components platforms/names balancers/registry procedure',
   browser: 'report/chart/ticks report/text/phrases',
   compare: 'model source/source report',

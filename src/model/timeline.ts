@@ -144,6 +144,14 @@ export interface Residue {
   readonly longest: number | null;
 }
 
+/** What a second lint shows, with a change applied to the input. The harms are clauses that name their targets. */
+export interface Recheck {
+  /** The harms that are new, more certain or clearly worse, worst first. */
+  readonly added: readonly string[];
+  /** The harms that still count, each with the impacts of the written plan on its target. */
+  readonly kept: readonly { readonly impacts: readonly number[]; readonly message: string }[];
+}
+
 /** What a single change would do to the impacts, re-simulated. */
 export interface Counterfactual {
   /** A sentence without a full stop: `restart kube-proxy on all nodes after reboot-master-3`. */
@@ -180,13 +188,15 @@ export interface Counterfactual {
   readonly worsens?: readonly ImpactKind[];
   /** What it may lose that the plan as written keeps. It is then never called verified. */
   readonly loses?: 'data' | 'a quorum';
-  /** With it the plan waits for ever where it did not: what then never happens is no merit of the change. */
+  /** With the change, the plan is blocked earlier or by a new budget: what then never happens is no merit of the change. */
   readonly stalls?: true;
   /**
    * Set if the mitigation was simulated in only some of the plan's scenarios: in how many, and of how many. The plan is compared in the
    * same ones.
    */
   readonly compared?: { readonly runs: number; readonly of: number };
+  /** Only advised changes are rechecked, and only a rechecked change can be verified. */
+  readonly recheck?: Recheck;
   /** What the change itself costs. */
   readonly cost?: string;
   readonly helps: boolean;

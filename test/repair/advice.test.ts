@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { describeCertainty, describeEffect, effectOn } from '../../src/model/advice/effect.js';
-import { adviceFor } from '../../src/model/advice/ranking.js';
+import { adviceFor, mitigationsAgainst } from '../../src/model/advice/ranking.js';
 import { canRunTwice } from '../../src/kubernetes/scalability.js';
 import { read } from '../../src/read/read.js';
 import { parseInput } from '../../src/read/parse.js';
@@ -15,25 +15,40 @@ const test = suite('advice');
 const OUTAGE = [impact('dns-resolution', 0, 1800)];
 const leaving = (share: number, seconds: number) => ({ shortens: [0], residues: [{ impacts: [0], share, longest: seconds * 1000 }] });
 
-test('a fix counts as verified only if it removes nearly all of the outage, and otherwise shows before and after', () => {
+test('a fix counts as verified only if it removes all of the outage, and otherwise shows before and after', () => {
   const judged = (effect: object) => {
     const result = effectOn(change('edit', effect), [0], { impacts: OUTAGE });
     return [result.verified, describeEffect(result)];
   };
   assert.equal(judged({ removes: [0] }), [true, 'prevents it']);
-  assert.equal(judged(leaving(0.01, 16)), [true, 'shortens the worst case from 30m to 16s']);
+  assert.equal(judged(leaving(0.01, 16)), [false, 'shortens the worst case from 30m to 16s']);
   assert.equal(judged(leaving(0.03, 50)), [false, 'shortens the worst case from 30m to 50s']);
   assert.equal(judged(leaving(0.5, 1800)), [false, 'removes about 50% of it; the rest still lasts up to 30m']);
   assert.equal(judged({}), [false, 'no effect']);
 });
 
-test('a fix that may lose data or a quorum is not called verified', () => {
+test('the label of a fix says why the fix is not verified', () => {
   const labelOf = (effect: object) => describeCertainty(effectOn(change('edit', { removes: [0], ...effect }), [0], { impacts: OUTAGE }));
-  assert.equal([{}, { loses: 'data' }, { loses: 'a quorum' }].map(labelOf), [
-    'verified by simulation',
-    'may lose data',
-    'may lose a quorum',
-  ]);
+  assert.is(labelOf({}), 'verified by simulation');
+  assert.is(labelOf({ loses: 'data' }), 'may lose data');
+  assert.is(labelOf({ loses: 'a quorum' }), 'may lose a quorum');
+  assert.is(labelOf({ recheck: undefined }), 'not verified');
+  assert.is(labelOf({ recheck: { added: ['shop/web is unreachable'], kept: [] } }), 'trade-off');
+  assert.is(labelOf({ recheck: { added: [], kept: [{ impacts: [0], message: 'DNS lookups fail' }] } }), 'partial');
+});
+
+test('a verified fix ranks first, then a nearly complete one, a trade-off and a poor one', () => {
+  const counterfactuals = [
+    change('poor', leaving(0.5, 900)),
+    change('trade-off', { removes: [0], recheck: { added: ['shop/web is unreachable'], kept: [] } }),
+    change('nearly', leaving(0.01, 16)),
+    change('verified', { removes: [0], who: 'network' }),
+  ];
+  const ranked = mitigationsAgainst([0], timeline({ impacts: OUTAGE, counterfactuals }));
+  assert.equal(
+    ranked.map(({ mitigation }) => mitigation.change),
+    ['verified', 'nearly', 'trade-off', 'poor'],
+  );
 });
 
 const reportOf = (steps: string, inventory: string) => lint(plan(`\n    - ${steps}`), inventory);
@@ -91,11 +106,11 @@ test('the fix for overlapping reboots is to drain and wait, not to close connect
   const indices = result.impacts.flatMap(({ kind, fraction }, index) => (kind === 'dns-resolution' && fraction > 0 ? [index] : []));
   const { cure, workaround } = adviceFor(indices, result);
   assert.equal(
-    [cure?.mitigation.change, cure?.verified, workaround],
-    ['drain the nodes before reboot, and wait until each is Ready again', true, undefined],
+    [cure?.mitigation.change, cure?.left, workaround],
+    ['drain the nodes before reboot, and wait until each is Ready again', 0, undefined],
   );
   const graceful = result.counterfactuals.find((one) => one.change.startsWith('stop kube-apiserver'))!;
-  assert.not.ok(effectOn(graceful, indices, result).verified);
+  assert.ok(effectOn(graceful, indices, result).left > 0);
 });
 
 test('the advice for a drain that deletes data names the affected workload', () => {

@@ -93,6 +93,7 @@ export function change(text: string, more: Partial<Counterfactual> = {}): Counte
     remains: {},
     adds: 0,
     helps: true,
+    recheck: { added: [], kept: [] },
     ...more,
   };
 }

@@ -691,9 +691,10 @@ test('blocking budgets are relaxed together, and their workloads scaled together
     [
       'add one replica to shop/app-1 and 3 more workloads before drain',
       'relax the disruption budgets of shop/app-1 and 3 more workloads to allow one eviction each during the change (maxUnavailable 1)',
-      'relax the disruption budget of shop/web to allow one eviction during the change (maxUnavailable 1 instead of minAvailable 1)',
     ],
   );
+  const alone = counterfactuals.find(({ change }) => change.startsWith('relax the disruption budget of shop/web'))!;
+  assert.equal([alone.removes, alone.worsens], [[], ['service-unreachable']], 'the other budgets still block the drain');
 });
 
 test('if /readyz of the new release panics, checking /livez ends the outage', () => {

@@ -24,7 +24,7 @@ why: |
   or 2s is enough.
 fix: |
   Stop one API server at a time. Wait until each is back in rotation (gate: lb-member-up, apiserver-ready). Use a
-  frequent health check on /readyz. With a single API server, announce the downtime and do not move pods during it.
+  health check on /readyz. With a single API server, announce the downtime and do not move pods during it.
 unless: |
   Stopping the only API server or restoring etcd is a warning, because the downtime is unavoidable. Clients connected to
   other servers are unaffected. An outage is informational if it ends before controllers can lose leadership (8s), or if

@@ -20,8 +20,9 @@ why: |
   corrected. Its conntrack entry expires only after it is idle for the UDP timeout: 30s if it never had a reply,
   otherwise 120s, unless the node's sysctls differ.
 fix: |
-  Run at least two DNS replicas in different batches. Drain their nodes before stopping them. If Service rules become
-  stale, move the DNS pods before the first API server stops, or restart kube-proxy after each stop.
+  Run at least two DNS replicas. Spread the DNS replicas over nodes. Keep the DNS replicas in different batches. Drain
+  their nodes before stopping them. If Service rules become stale, move the DNS pods before the first API server stops,
+  or restart kube-proxy after each stop.
 unless: |
   Failures of up to 5s are informational, as are possible failures limited to clients that reuse a source port.
 sources:

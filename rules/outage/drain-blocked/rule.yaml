@@ -20,7 +20,7 @@ why: |
   of every finalizer. By default there is no timeout, so the node stays cordoned and the plan overruns its window.
 fix: |
   Relax the PodDisruptionBudget during the maintenance, or add a replica to a workload that already runs several. Set a
-  drain timeout and plan what to do when it expires.
+  drain timeout. Plan what to do when the timeout expires.
 unless: |
   A drain that resumes within five minutes is normal and is reported as informational. A finalizer, or a node that is
   NotReady while its kubelet reports, is a warning: the input does not show whether the pod will be deleted.

@@ -11,7 +11,8 @@ why: |
   lasts longer than two minutes, or if the workload may take requests in another way, such as a host port. A pod that
   serves only its own node never counts. This is checked for a plan with one drain, and by waves.
 fix: |
-  Run a second replica on another node, or agree on the downtime with the workload owner.
+  Keep a Ready replica on another node, if the workload supports several. Otherwise agree on the downtime with the
+  workload owner.
 unless: |
   The gap affects no user: tolerate the downtime of the workload.
 sources:

@@ -205,7 +205,7 @@ export function finish(rule: Rule, draft: Draft, world: World): Finding {
     evidence: all,
     ...(steps.size > 0 && { steps: [...steps].sort((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0)) }),
     references: rule.sources,
-    remediation: outages.length > 0 ? withoutFollowedAdvice(advice, world) || advice : advice,
+    remediation: outages.length > 0 ? withoutFollowedAdvice(advice, world, outages) : advice,
     ...(count > 1 && { count }),
     ...(primaries.size > 1 && { alike: [...primaries.values()] }),
     ...(rule.explains && { explains: rule.explains }),

@@ -1,9 +1,10 @@
-/** Leaves out the sentences of general advice that tell the user to do what the plan does already. */
+/** Leaves out the sentences of general advice that tell the user to do what the plan does, or the cluster has, already. */
 import { hasTrait } from '../../model/actions.js';
 import { memoize } from '../../model/memoize.js';
 import { everyStep, type Gate } from '../../model/plan.js';
-import type { TimelineStep } from '../../model/timeline.js';
+import type { Impact, TimelineStep } from '../../model/timeline.js';
 import type { World } from '../relation.js';
+import { isPresent } from './present-settings.js';
 
 const stops = ({ action }: TimelineStep): boolean => hasTrait(action, 'stopsHost') || hasTrait(action, 'restartsProcess');
 const drains = ({ action }: TimelineStep): boolean => action === 'drain';
@@ -32,7 +33,9 @@ const practicesOf = memoize(({ timeline: { steps } }: World): readonly RegExp[] 
   });
   const uncordons = betweenAll(steps, drains, ({ action, nodes }, drain) => action === 'uncordon' && nodes[0] === drain.nodes[0]);
   return [
-    ...(disruptive.length > 0 && isSerial ? [/^(?:(?:Stop|Drain) one [\w ]+ at a time|Use smaller batches)\.$/] : []),
+    ...(disruptive.length > 0 && isSerial
+      ? [/^(?:(?:Stop|Drain) one [\w ]+ at a time|Use smaller batches|Keep the DNS replicas in different batches)\.$/]
+      : []),
     ...(drained.size > 0 && drainsFirst
       ? [/^Drain (?:the |their )?nodes? (?:first|before stopping them|instead of stopping them or deleting pods)\.$/]
       : []),
@@ -45,17 +48,21 @@ function hasGate({ plan, timeline: { steps } }: World, gate: Gate): boolean {
   return betweenAll(steps, steps.some(stops) ? stops : drains, ({ step }) => step.gates.includes(gate));
 }
 
+const NOTHING_TO_ADD = 'The usual precautions are in place. Remove one of the causes, or announce the downtime.';
+
 /** A practice is recognized in a sentence of its own, and a wait by the `(gate: NAME, ...)` at the end of its sentence. */
-export function withoutFollowedAdvice(advice: string, phase: World): string {
+export function withoutFollowedAdvice(advice: string, phase: World, impacts: readonly Impact[]): string {
   const world = phase.whole ?? phase;
   function isFollowed(written: string): boolean {
     const sentence = written.replaceAll(/\s+/g, ' ').trim();
+    if (isPresent(sentence, world, impacts)) return true;
     const gates = /\(gate: ([a-z, -]+)\)\.$/.exec(sentence)?.[1]!.split(', ') as Gate[] | undefined;
     return gates ? gates.every((gate) => hasGate(world, gate)) : practicesOf(world).some((practice) => practice.test(sentence));
   }
-  return advice
+  const rest = advice
     .split(/(?<=\.\s)(?=[A-Z])/)
     .filter((sentence) => !isFollowed(sentence))
     .join('')
     .replace(/ $/, '');
+  return rest === '' ? NOTHING_TO_ADD : rest;
 }

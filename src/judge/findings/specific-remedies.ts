@@ -18,6 +18,9 @@ type Remedy = (impacts: readonly Impact[], world: World) => string | undefined;
 
 const SINGLE_NODE = 'The cluster has a single node, so no other node can take over. Announce the downtime, or add a node first.';
 
+const SINGLE_NODE_DRAIN =
+  'The cluster has a single node, so no evicted pod can become Ready again. Add a node first, or announce the downtime and skip the drain.';
+
 /** Where a second replica is known to be safe, it is simulated and proposed instead. */
 const ONLY_POD = 'Agree on the downtime with the workload owner. Do not add a replica unless the workload is known to support several.';
 
@@ -29,9 +32,9 @@ const REMEDIES: Readonly<Partial<Record<ImpactKind, Remedy>>> = {
   'etcd-no-quorum': (_, world) => forTwoMembers(world),
   'dns-resolution': (impacts, world) => {
     if (world.timeline.impacts.some(({ kind, covered }) => kind === 'service-routing-stale' && !covered)) return undefined;
-    if (impacts.some(({ to }) => to === null)) return undefined;
     if (stopsOnlyNode(world)) return SINGLE_NODE;
-    return 'Run at least two DNS replicas on different nodes. Wait until one has moved before you move the next (gate: pods-ready). Drain their nodes before stopping them.';
+    if (impacts.some(({ to }) => to === null)) return undefined;
+    return 'Run at least two DNS replicas. Spread the DNS replicas over nodes. Wait until one replica has moved before you move the next (gate: pods-ready). Drain their nodes before stopping them.';
   },
   'service-unreachable': (impacts, world) => {
     if (stopsOnlyNode(world)) return SINGLE_NODE;
@@ -44,7 +47,7 @@ const REMEDIES: Readonly<Partial<Record<ImpactKind, Remedy>>> = {
       ? 'Before the upgrade, change the nodeSelector or node affinity to a label that remains.'
       : undefined,
   'irreversible-loss': ([first]) => LOSS_REMEDIES[first!.class['loss'] ?? ''],
-  'drain-blocked': ([first]) => HOLD_REMEDIES[first!.class['held'] ?? ''],
+  'drain-blocked': ([first], world) => HOLD_REMEDIES[first!.class['held'] ?? ''] ?? (stopsOnlyNode(world) ? SINGLE_NODE_DRAIN : undefined),
   'drain-failed': (impacts) => {
     if (impacts.every((impact) => impact.class['held'])) return HOLD_REMEDIES[impacts[0]!.class['held']!];
     if (impacts.every(({ refused }) => refused !== undefined)) return 'Change the PodDisruptionBudgets so that only one selects each pod.';

@@ -8,8 +8,10 @@ import type { Counterfactual, Impact, Residue, Timeline } from '../timeline.js';
 
 export interface Effect {
   readonly mitigation: Counterfactual;
-  /** The outage is gone, or nearly so. */
+  /** With the change applied to the input, a second lint shows that the harm is gone and that no other harm is new. */
   readonly verified: boolean;
+  /** A harm to the same target that the second lint still shows, as a clause. */
+  readonly kept: string | undefined;
   /** The share of the outage that remains, from 0 to 1, by length, nodes and failing fraction. */
   readonly left: number;
   /** The longest outage in the worst scenario, in milliseconds; null if it does not end. */
@@ -17,20 +19,27 @@ export interface Effect {
   readonly after: number | null;
 }
 
-/** An outage is nearly gone with at most this share and this length. The project's own thresholds. */
-const NEARLY_GONE = { share: 0.05, length: 30_000 };
 /** An outage counts as smaller below this share. Smaller differences come from shifted times. */
 export const SMALLER = 0.9;
 /** The finite length of an endless outage, so that two weigh more than one: a week. */
 export const UNBOUNDED_DURATION = 7 * 24 * 3_600_000;
 
-const weightOf = ({ worst: { from, to, fraction }, nodes }: Impact): number =>
+/** The size of an impact in its worst scenario, by length, failing fraction and nodes. */
+export const weightOf = ({ worst: { from, to, fraction }, nodes }: Impact): number =>
   (to === null ? UNBOUNDED_DURATION : Math.max(1, to - from)) * Math.max(fraction, 0.01) * Math.max(1, nodes);
 
 const residuesOf = memoize(
   ({ residues = [] }: Counterfactual): ReadonlyMap<number, Residue> =>
     new Map(residues.flatMap((residue) => residue.impacts.map((index) => [index, residue] as const))),
 );
+
+const keptHarmsOf = memoize(
+  ({ recheck }: Counterfactual): ReadonlyMap<number, string> =>
+    new Map(recheck?.kept.flatMap(({ impacts, message }) => impacts.map((index) => [index, message] as const))),
+);
+
+/** Whether a mitigation is known to add a harm, or may lose what the plan as written keeps. */
+export const addsHarm = ({ recheck, loses }: Counterfactual): boolean => loses !== undefined || (recheck?.added.length ?? 0) > 0;
 
 /** `indices` are the impacts of the outage. Those that retries mask are ignored. */
 export function effectOn(mitigation: Counterfactual, indices: readonly number[], { impacts }: Pick<Timeline, 'impacts'>): Effect {
@@ -45,13 +54,14 @@ export function effectOn(mitigation: Counterfactual, indices: readonly number[],
   const untouched = parts.flatMap(({ impact, residue, share }) => (!residue && share > 0 ? impact : []));
   const lengths = [worstLength(untouched), ...parts.flatMap(({ residue }) => (residue ? [residue.longest] : []))];
   const after = lengths.reduce((most, length) => (most === null || length === null ? null : Math.max(most, length)));
-  const verified = mitigation.helps && left <= NEARLY_GONE.share && after !== null && after <= NEARLY_GONE.length;
-  return { mitigation, verified, left, before: worstLength(parts.map(({ impact }) => impact)), after };
+  const kept = indices.map((index) => keptHarmsOf(mitigation).get(index)).find((message) => message !== undefined);
+  const verified = mitigation.recheck !== undefined && left === 0 && kept === undefined && !addsHarm(mitigation);
+  return { mitigation, verified, kept, left, before: worstLength(parts.map(({ impact }) => impact)), after };
 }
 
 /** A clause about the outage ("it"): `prevents it`, or its size before and after. */
-export function describeEffect({ left, before, after }: Effect): string {
-  if (left === 0) return 'prevents it';
+export function describeEffect({ left, kept, before, after }: Effect): string {
+  if (left === 0) return kept === undefined ? 'prevents it' : `what remains: ${kept}`;
   if (after !== null && before === null) return `ends it after at most ${approximateDuration(after)}`;
   if (after !== null && before !== null && after < before * SMALLER)
     return `shortens the worst case from ${approximateDuration(before)} to ${approximateDuration(after)}`;
@@ -61,12 +71,20 @@ export function describeEffect({ left, before, after }: Effect): string {
 }
 
 /** What a mitigation makes worse, as clauses. */
-export const describeTrade = ({ worsens = [], remains }: Counterfactual): string[] =>
-  worsens.map((kind) => {
+export function describeTrade({ worsens = [], remains, recheck }: Counterfactual): string[] {
+  const [worst, ...others] = recheck?.added ?? [];
+  if (worst !== undefined)
+    return [`but then ${worst}`, ...(others.length > 0 ? [`${others.length} more new ${others.length === 1 ? 'harm' : 'harms'}`] : [])];
+  return worsens.map((kind) => {
     const length = remains[kind];
     return `but ${KINDS[kind].noun}${typeof length === 'number' ? ` for up to ${approximateDuration(length)}` : ''}`;
   });
+}
 
-/** How far a mitigation can be trusted. */
-export const describeCertainty = ({ verified, mitigation: { loses } }: Effect): string =>
-  loses === undefined ? (verified ? 'verified by simulation' : 'partial') : `may lose ${loses}`;
+/** How far a mitigation can be trusted. See docs/report.md. */
+export function describeCertainty({ verified, left, kept, mitigation }: Effect): string {
+  if (verified) return 'verified by simulation';
+  if (mitigation.loses !== undefined) return `may lose ${mitigation.loses}`;
+  if (left > 0 || kept !== undefined) return 'partial';
+  return addsHarm(mitigation) ? 'trade-off' : 'not verified';
+}

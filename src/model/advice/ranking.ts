@@ -7,7 +7,7 @@ import { isBrief, outageSeverity } from '../impacts/severity.js';
 import { sumOf } from '../sum.js';
 import { contains, memoize } from '../memoize.js';
 import { type Counterfactual, type Impact, type ImpactKind, OPERATOR, type Timeline } from '../timeline.js';
-import { type Effect, effectOn, SMALLER } from './effect.js';
+import { addsHarm, type Effect, effectOn, SMALLER } from './effect.js';
 
 /** Stale Service rules cause no outage by themselves. */
 const isOnlyRisk = (kind: ImpactKind): boolean => kind === 'service-routing-stale';
@@ -61,8 +61,16 @@ const sortedBy = <T>(items: readonly T[], score: (item: T) => readonly number[])
     .sort((a, b) => compareScores(a.scores, b.scores))
     .map(({ item }) => item);
 
-/** Remaining shares count as equal within a tenth. */
-const gradeOf = ({ verified, left }: Effect): number => (verified ? 0 : 1 + Math.floor(left * 10));
+/** An outage is nearly gone with at most this share and this length. The project's own thresholds. */
+const NEARLY_GONE = { share: 0.05, length: 30_000 };
+const GRADES = { gone: 0, nearlyGone: 1, reduced: 2 };
+
+/** A mitigation that has not been rechecked gets the benefit of the doubt. Remaining shares count as equal within a tenth. */
+function gradeOf({ mitigation, left, kept, after }: Effect): number {
+  const isSmall = left <= NEARLY_GONE.share && after !== null && after <= NEARLY_GONE.length;
+  if (!isSmall || addsHarm(mitigation)) return GRADES.reduced + Math.floor(left * 10);
+  return left === 0 && kept === undefined ? GRADES.gone : GRADES.nearlyGone;
+}
 
 /**
  * The mitigations that help, the best first: by the endless outages that they end, the kinds of severe outage that they prevent, and how
@@ -80,7 +88,7 @@ export const rankMitigations = memoize((timeline: Timeline): readonly Counterfac
       const grades = severe.map((own) => gradeOf(effectOn(mitigation, own, timeline)));
       return [
         [...endless].filter((one) => remains[one] === null).length,
-        grades.filter((grade) => grade > 0).length,
+        grades.filter((grade) => grade > GRADES.nearlyGone).length,
         ...grades,
         worsens.length,
         Number(who !== OPERATOR),

@@ -109,7 +109,7 @@ function planSummary(fix: PlanFix, verbose: boolean): string[] {
       ? paragraph(
           'Runbook: ',
           runbook.changes.length > 0
-            ? 'the suggested lines were verified by linting the edited text.'
+            ? 'the suggested lines were checked by linting the edited text.'
             : 'the edits were simulated as plan steps only. Run lint after changing the text.',
         )
       : []),

@@ -31,8 +31,7 @@ const anyAdvice: Choice = (situation, indices) => {
   return trades.map((trade) => effectOn(trade, indices, situation.timeline)).filter(({ left }) => left === 0);
 };
 
-const clauseOf = ({ rule }: Finding, effect: Effect): string =>
-  `${rule}: ${describeEffect(effect)}${effect.verified ? ` (${describeCertainty(effect)})` : ''}`;
+const clauseOf = ({ rule }: Finding, effect: Effect): string => `${rule}: ${describeEffect(effect)} (${describeCertainty(effect)})`;
 
 function externalAdvice({ version, edits }: Path<Version>, choose: Choice): Prerequisite[] {
   return version.pairs.flatMap((pair, index) => {

@@ -1,7 +1,7 @@
 import type { Finding } from '../../model/finding.js';
 import { memoize } from '../../model/memoize.js';
 import type { Report } from '../../model/report.js';
-import type { Impact, Timeline, Pivot } from '../../model/timeline.js';
+import type { Counterfactual, Impact, Timeline, Pivot } from '../../model/timeline.js';
 import { identityText } from '../../model/wording.js';
 
 type Rewrite = (text: string) => string;
@@ -77,9 +77,20 @@ function rewriteTimeline(timeline: Timeline, rewrite: Rewrite): Timeline {
     ...timeline,
     impacts: impacts.map((impact) => rewriteImpact(impact, rewrite)),
     premises: timeline.premises.map((one) => (one.about === 'start-times' ? { ...one, text: rewrite(one.text) } : one)),
-    counterfactuals: counterfactuals.map((mitigation) => ({ ...mitigation, change: rewrite(mitigation.change) })),
+    counterfactuals: counterfactuals.map((mitigation) => rewriteMitigation(mitigation, rewrite)),
     pivots: pivots.map((pivot) => rewritePivot(pivot, rewrite)),
     ...(stuck && { stuck: { ...stuck, step: stepName(stuck.step), why: rewrite(stuck.why) } }),
+  };
+}
+
+function rewriteMitigation(mitigation: Counterfactual, rewrite: Rewrite): Counterfactual {
+  const { change, recheck } = mitigation;
+  return {
+    ...mitigation,
+    change: rewrite(change),
+    ...(recheck && {
+      recheck: { added: recheck.added.map(rewrite), kept: recheck.kept.map((harm) => ({ ...harm, message: rewrite(harm.message) })) },
+    }),
   };
 }
 

@@ -21,7 +21,7 @@ const TEAMS: ReadonlySet<string> = new Set(['network', 'platform']);
 function remarksOn(effect: Effect): string[] {
   const { who, shortWho = who, adds, fits, likelyFits, isSeparateChange } = effect.mitigation;
   return [
-    ...(effect.left === 0 ? [] : [describeEffect(effect)]),
+    ...(effect.left === 0 && effect.kept === undefined ? [] : [describeEffect(effect)]),
     ...describeTrade(effect.mitigation),
     ...(who === OPERATOR ? [] : [`needs ${TEAMS.has(who) ? `the ${who} team` : shortWho}`]),
     ...(adds > 0 ? [`adds ${approximateDuration(adds)}`] : []),

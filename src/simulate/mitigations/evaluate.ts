@@ -8,19 +8,14 @@ import { adaptToPlanInProgress } from './in-progress.js';
 import { type Proposal, proposalsFor } from './registry.js';
 import type { Scenario } from '../engine/choices.js';
 import type { Exploration } from '../explore/explore.js';
-import { countMovablePods } from '../explore/workload-sample.js';
 import { type PairedRun, runnerForAffectedWorkloads, runnerForAllWorkloads } from './paired-runs.js';
 import type { Run } from '../engine/run.js';
 import { type ImpactTotals, impactTotalsOf } from '../results/impact-totals.js';
 import type { Work } from '../explore/work.js';
 import { intervalWeight } from '../results/worst-case.js';
-import { buildPopulation } from '../nodes/build-population.js';
+import { blockingBudgets, hasAddedBlocker, stopsEarlier } from './blocked-plans.js';
+import { affordableRuns } from './run-limit.js';
 
-/** The limit on step executions for all mitigations together. */
-const MAX_EXECUTIONS = 4000;
-/** The limit on moved pods in all runs together, and the runs that are allowed regardless. Our own choices. */
-const MAX_MOVED_PODS = 300_000;
-const MIN_RUNS = 24;
 /** This many mitigations are tried however long the plan is. */
 const MIN_MITIGATIONS = 2;
 
@@ -32,8 +27,7 @@ const MIN_MITIGATIONS = 2;
 export function* evaluateMitigations(situation: MitigationContext, base: Exploration): Work<Evaluation> {
   if (!situation.impacts.some((impact) => !impact.covered)) return { tried: [], of: 0, written: {} };
   const { inventory, plan } = situation;
-  const affordable = Math.max(MIN_RUNS, MAX_MOVED_PODS / countMovablePods(buildPopulation(inventory, plan)));
-  const most = Math.max(2, Math.floor(Math.min(affordable, MAX_EXECUTIONS / Math.max(1, situation.steps.length))));
+  const most = affordableRuns(situation);
   const all = proposalsFor(situation).flatMap((proposal, index): Numbered[] => {
     const change = adaptToPlanInProgress(situation, proposal);
     const commands = proposal.inventory.loadBalancers === inventory.loadBalancers ? [] : settingCommands(inventory, proposal.inventory);
@@ -70,10 +64,13 @@ export function* evaluateMitigations(situation: MitigationContext, base: Explora
       /** When the changed plan ends with all workloads. */
       const endIn = (scenario: Scenario): number => byScenario.get(scenario)!.run.end + full.get(scenario)!.end - asWritten(scenario).end;
       const runs = [...byScenario].map(([scenario, { run }]) => ({ scenario, stuck: run.stuck }));
-      const stalls = runs.some(({ scenario, stuck }) => stuck !== undefined && asWritten(scenario).stuck === undefined);
+      const changedRuns = pairs.map(({ run }) => run);
+      const blocking = blockingBudgets(changedRuns, change.inventory);
+      const stalls =
+        hasAddedBlocker(blocking, inventory) || [...byScenario].some(([scenario, { run }]) => stopsEarlier(run, asWritten(scenario)));
       const latest = Math.max(...runs.map(({ scenario, stuck }) => (stuck ? Number.POSITIVE_INFINITY : endIn(scenario))));
       const former = pairs.every((pair) => pair.written === full) ? before : impactTotalsOf(scenarios.map(asWritten));
-      const after = impactTotalsOf(pairs.map(({ run }) => run));
+      const after = impactTotalsOf(changedRuns);
       return verdict(change, situation, {
         before: former,
         after,
@@ -83,6 +80,7 @@ export function* evaluateMitigations(situation: MitigationContext, base: Explora
         end: runs[0]!.stuck ? Number.POSITIVE_INFINITY : endIn(likely),
         latest,
         stalls,
+        blocking,
         compared: compared === undefined ? undefined : { runs: compared, of: base.runs.length },
       });
     });

@@ -15,6 +15,7 @@ import {
 } from '../../model/timeline.js';
 import type { Run } from '../engine/run.js';
 import { type ImpactTotals, impactTotalsOf, outageKey } from '../results/impact-totals.js';
+import { shareStillBlocking } from './blocked-plans.js';
 import { formatNames, type MitigationContext } from './mitigation.js';
 import type { Proposal } from './registry.js';
 
@@ -33,6 +34,8 @@ interface Comparison {
   readonly end: number;
   readonly latest: number;
   readonly stalls: boolean;
+  /** The budgets that block a drain of the changed plan. */
+  readonly blocking: ReadonlySet<string>;
   readonly compared: Counterfactual['compared'] | undefined;
 }
 
@@ -53,20 +56,23 @@ export const isOnlyPortReuse = (kind: ImpactKind, impacts: readonly Impact[]): b
  * gain if one cause goes and another takes its place.
  */
 function compare(
-  reported: readonly Impact[],
-  { before, after }: Comparison,
+  { impacts: reported, inventory }: MitigationContext,
+  { before, after, blocking }: Comparison,
 ): Pick<Counterfactual, 'removes' | 'shortens' | 'leaves' | 'residues'> {
   const [removes, shortens, leaves, residues]: [number[], number[], number[], Residue[]] = [[], [], [], []];
+  const stillBlocked = (impact: Impact): number => shareStillBlocking(impact, inventory, blocking);
   for (const [index, impact] of uncovered(reported)) {
-    const [former, left] = [before.on(impact), after.on(impact)];
+    const former = before.on(impact);
+    const left = Math.max(after.on(impact), former * stillBlocked(impact));
     (former === 0 || left >= former * SMALLER ? leaves : left === 0 ? removes : shortens).push(index);
   }
   const changed = new Set([...removes, ...shortens]);
   for (const [key, own] of byOutage(reported)) {
-    const left = own.some(([index]) => changed.has(index)) ? after.outage(key) : undefined;
-    if (!left) continue;
-    const share = Math.min(1, left.weight / (before.outage(key)?.weight || 1));
-    residues.push({ impacts: own.map(([index]) => index), share, longest: left.longest });
+    if (!own.some(([index]) => changed.has(index))) continue;
+    const [impacts, left] = [own.map(([index]) => index), after.outage(key)];
+    const blocked = own.reduce((most, [, impact]) => Math.max(most, stillBlocked(impact)), 0);
+    if (left) residues.push({ impacts, share: Math.min(1, left.weight / (before.outage(key)?.weight || 1)), longest: left.longest });
+    else if (blocked > 0) residues.push({ impacts, share: blocked, longest: null });
   }
   return { removes, shortens, leaves, ...(residues.length > 0 && { residues }) };
 }
@@ -104,11 +110,12 @@ function newLosses({ before, after }: Comparison): string[] {
 
 export function verdict(
   change: Proposal & Pick<Counterfactual, 'proposal' | 'commands'>,
-  { impacts, plan }: MitigationContext,
+  context: MitigationContext,
   comparison: Comparison,
 ): Counterfactual {
+  const { impacts, plan } = context;
   const { before, after, written, adds, end, latest, stalls, compared } = comparison;
-  const effect = compare(impacts, comparison);
+  const effect = compare(context, comparison);
   const window = plan.window?.duration;
   const endsBy = (time: number): boolean => !change.isSeparateChange && window !== undefined && time <= window;
   const remains: Partial<Record<ImpactKind, number | null>> = {};

@@ -101,8 +101,10 @@ export const addReplicaAndBudget: Proposer = (situation) => {
   const guarded = (workloads: readonly WorkloadFacts[]): MitigationCandidate => {
     const single = workloads.filter((facts) => mayDouble(facts, inventory));
     const room = single.length === 0 ? '' : `needs spare capacity for ${single.length === 1 ? 'one pod' : `${single.length} pods`}; `;
+    const budgets = `a PodDisruptionBudget (minAvailable 1) for ${formatWorkloadNames(workloads)}`;
+    const replicas = single.length === 0 ? '' : `, and a second replica for ${formatWorkloadNames(single)},`;
     return {
-      change: `configure at least two replicas and a PodDisruptionBudget (minAvailable 1) for ${formatWorkloadNames(workloads)} before ${first.id}`,
+      change: `configure ${single.length === workloads.length ? `at least two replicas and ${budgets}` : budgets + replicas} before ${first.id}`,
       kind: 'step',
       ...workloadOwners(workloads),
       inventory: withBudgets(inventory, workloads, { minAvailable: 1 }),

@@ -1,0 +1,45 @@
+/** "Verified" has one meaning: with the change applied to the input, that harm is gone and no other harm is new. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { readInputs } from '../../src/check.js';
+import type { Pair } from '../../src/read/pairing.js';
+import { parseInput } from '../../src/read/parse.js';
+import { propertyTests } from '../property.js';
+import { controlPlaneCase, workerCase } from './generate.js';
+import { auditAdvice } from './oracle.js';
+
+const test = suite('advice: verified fixes hold, and nothing is asked for twice');
+const property = propertyTests(test);
+
+/** A case counts as checked if its report has a verified fix. */
+function audit(pair: Pair, checked: () => void) {
+  const { labels, faults } = auditAdvice(pair);
+  assert.equal(faults, []);
+  if (labels.includes('verified by simulation')) checked();
+}
+
+property('drains and reboots of workers', ({ forSeeds }) => {
+  forSeeds({ seed: 1, cases: 24, minChecked: 5 }, (seed, checked) => audit(workerCase(seed), checked));
+});
+
+property('reboots of the control plane', ({ forSeeds }) => {
+  forSeeds({ seed: 1, cases: 5, minChecked: 2 }, (seed, checked) => audit(controlPlaneCase(seed), checked));
+});
+
+test('the examples that have a plan', () => {
+  const textsOf = (folder: string) =>
+    readdirSync(folder)
+      .filter((file) => /\.(?:yaml|json)$/.test(file) && file !== 'observed.yaml')
+      .map((file) => ({ file, text: readFileSync(join(folder, file), 'utf8') }));
+  const pairs = readdirSync('examples')
+    .map((name) => textsOf(join('examples', name)))
+    .filter((texts) => texts.some(({ file }) => file === 'plan.yaml'))
+    .flatMap((texts) => readInputs(texts.map((text) => parseInput(text))).pairs);
+  let verified = 0;
+  for (const pair of pairs) audit(pair, () => verified++);
+  assert.ok(verified >= 5, `${verified} of ${pairs.length} examples have a verified fix`);
+});
+
+test.run();
