@@ -13,6 +13,7 @@ import { plural } from '../text/phrases.js';
 import { adviceOf, detailMarkdown, detailSections, podsOf } from './drain-details.js';
 import { decisionJson, describeHarms, howToTolerate, howToTolerateBriefly, isOnlyPossible } from './harms.js';
 import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines, type Table, tableLines } from './layout.js';
+import { preparationJson } from './preparation.js';
 
 export const RESULT_STYLES: Readonly<Record<Result, Style | undefined>> = {
   'data loss': 'error',
@@ -132,7 +133,7 @@ export function drainableMarkdown(answer: Drainable, verbose: boolean): string {
   return `${sections.join('\n\n')}\n`;
 }
 
-export function drainableJson({ cluster, nodes, details, isThorough, alreadyBroken, notChecked }: Drainable): string {
+export function drainableJson({ cluster, nodes, details, isThorough, notes, alreadyBroken, notChecked }: Drainable): string {
   function nodeJson(node: NodeResult): Record<string, unknown> {
     const { name, result, pods, takes, jobs, harms } = node;
     const detail = details.get(name);
@@ -147,6 +148,7 @@ export function drainableJson({ cluster, nodes, details, isThorough, alreadyBrok
       tolerate: suggestTolerations(harms).map(optionValueOf),
       ...decisionJson(node),
       drain: stopped && stepPodsJson(stopped),
+      preparation: detail && preparationJson(detail.preparation),
       advice: detail && adviceOf(detail),
     };
   }
@@ -156,6 +158,7 @@ export function drainableJson({ cluster, nodes, details, isThorough, alreadyBrok
     scenarios: isThorough ? 'all' : 'likely',
     summary: Object.fromEntries(countsOf(nodes)),
     nodes: nodes.map(nodeJson),
+    notes,
     alreadyBroken,
     notChecked,
   });

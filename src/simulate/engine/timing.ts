@@ -44,6 +44,8 @@ export const RETRY_PERIOD = 2 * s;
 
 /** How long an endpoint change takes to reach kube-proxy: the EndpointSlice controller plus `minSyncPeriod` of 1 s. An estimate. */
 export const ENDPOINTS_LAG = 1 * s;
+/** How much later than its timestamps say a new pod may get requests: they have whole seconds, and kube-proxy follows after the lag. */
+export const HANDOVER = 1 * s + ENDPOINTS_LAG;
 /** CoreDNS's `health { lameduck 5s }` of kubeadm's default Corefile (kubernetes 1.17 and later). */
 export const LAMEDUCK = 5 * s;
 /** From a pod's creation until it is Ready. An estimate. */
@@ -151,6 +153,7 @@ export const DURATIONS: Readonly<Record<Action, Range>> = {
   upgrade: { least: 2 * min, likely: 5 * min, most: 20 * min },
   scale: { least: 5 * s, likely: 30 * s, most: 2 * min },
   rollout: { least: 30 * s, likely: 1 * min, most: 5 * min },
+  surge: { least: 30 * s, likely: 1 * min, most: 5 * min },
   apply: { least: 1 * s, likely: 5 * s, most: 30 * s },
   configure: { least: 0, likely: 10 * s, most: 60 * s },
   'lb-member': { least: 0, likely: 10 * s, most: 60 * s },

@@ -8,6 +8,7 @@ import { createOrderedReadyQueue, type OrderedReadyQueue } from './ordered-ready
 import { originalPodName } from './pod-names.js';
 import type { PodSet, RunningPod, SelectedPod } from './pod-set.js';
 import type { RunContext } from './run-context.js';
+import { watchUnprobedPods } from './unprobed-pods.js';
 import { UNKNOWN_HOST } from './workloads.js';
 
 /** Pods that are wanted and not Ready yet, each represented by its set. */
@@ -94,6 +95,7 @@ export function createPodStarts(run: RunContext): PodStarts {
   const orderedReady = createOrderedReadyQueue(clock);
   const awaitingHost = new Map<string, SelectedPod[]>();
   const onUnsealed = new Map<string, (() => void)[]>();
+  const onListed = watchUnprobedPods(run);
   let number = 0;
 
   function becomeReady({ set, pod }: SelectedPod, readyAt: number, onReady?: () => void): void {
@@ -111,6 +113,7 @@ export function createPodStarts(run: RunContext): PodStarts {
     writes.when(() => {
       set.setFailing(pod.name, null);
       set.list(pod.address);
+      onListed({ set, pod });
       onReady?.();
     });
   }
