@@ -81,6 +81,9 @@ export function judgeTimeline(rules: readonly Rule[], world: World, clock?: () =
 /** Whether a rule reports what the simulation predicts, as opposed to a known risk. */
 export const reportsHarms = ({ id, for: [first] }: Rule): boolean => id.startsWith('outage/') || first?.relation.name === 'podHarm';
 
+/** Whether a finding of the rule can be a harm that counts. The warnings about known risks are only notes. */
+const mayCount = (rule: Rule): boolean => reportsHarms(rule) || (rule.severity !== 'warning' && rule.severity !== 'info');
+
 /** The second step: simulates one plan on one cluster, applies the rules to the result, and verifies the advice. */
 export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): Work<JudgedPair> {
   const pair = { plan: options.adapt?.(written, inventory) ?? written, inventory };
@@ -91,7 +94,7 @@ export function* judgePair({ plan: written, inventory }: Pair, rules: readonly R
     findings: [...consistencyProblems(plan, cluster, options.today), ...judged.findings],
   });
   function* lint(changed: Pair): Work<Linted> {
-    return linted(changed, yield* simulateAndJudge(changed, rules, { ...options, changes: false, answers: false }));
+    return linted(changed, yield* simulateAndJudge(changed, rules.filter(mayCount), { ...options, changes: false, answers: false }));
   }
   return { ...result, timeline: yield* recheckAdvice(pair, linted(pair, result), lint) };
 }
