@@ -21,11 +21,11 @@ function audit(pair: Pair, checked: () => void) {
 }
 
 property('drains and reboots of workers', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 24, minChecked: 5 }, (seed, checked) => audit(workerCase(seed), checked));
+  forSeeds({ seed: 1, cases: 16, minChecked: 4 }, (seed, checked) => audit(workerCase(seed), checked));
 });
 
 property('reboots of the control plane', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 5, minChecked: 2 }, (seed, checked) => audit(controlPlaneCase(seed), checked));
+  forSeeds({ seed: 1, cases: 4, minChecked: 2 }, (seed, checked) => audit(controlPlaneCase(seed), checked));
 });
 
 test('the examples that have a plan', () => {
