@@ -22,7 +22,8 @@ const SINGLE_NODE_DRAIN =
   'The cluster has a single node, so no evicted pod can become Ready again. Add a node first, or announce the downtime and skip the drain.';
 
 /** Where a second replica is known to be safe, it is simulated and proposed instead. */
-const ONLY_POD = 'Agree on the downtime with the workload owner. Do not add a replica unless the workload is known to support several.';
+const ONLY_POD =
+  'If the workload can start its new pod first, premortem drainable NODE prints the commands. Otherwise agree on the downtime with the workload owner. Do not add a replica unless the workload is known to support several.';
 
 const REMEDIES: Readonly<Partial<Record<ImpactKind, Remedy>>> = {
   'api-unavailable': (impacts, world) =>
