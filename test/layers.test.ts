@@ -35,8 +35,10 @@ const MAY: Record<string, string> = {
   gate: 'model source/secrets/find kubernetes platforms/detect platforms/rollouts addons read collect simulate judge check.ts report',
   maintenance:
     'model kubernetes platforms/detect platforms/rollouts platforms/platform read runbooks/commands/resolve/resolve simulate decision repair/write',
+  patches: `model kubernetes decision read addons/registry addons/unknown-operators gitops/desired/scheduler gitops/validation/formats repair
+    source/yaml/write`,
   project: `model source platforms/detect platforms/names balancers/detect balancers/registry read runbooks gitops collect procedure simulate judge check.ts
-    decision report compare repair review gate maintenance kubernetes`,
+    decision report compare repair review gate maintenance patches kubernetes`,
   'library.ts': 'model source read judge check.ts compare project',
   cli: 'model kubernetes source read runbooks collect simulate judge decision check.ts report compare review gate project',
 };

@@ -43,3 +43,9 @@ export const ownedBudgets = memoize((inventory: Inventory): readonly OwnedBudget
     }),
   );
 });
+
+const operatorBudgets = memoize((inventory: Inventory): ReadonlySet<Budget> => new Set(ownedBudgets(inventory).map(({ budget }) => budget)));
+
+/** An operator's budget may protect data, and the operator would undo a change to it. */
+export const isOperatorBudget = (inventory: Inventory, budget: Budget): boolean =>
+  budget.perNode === true || operatorBudgets(inventory).has(budget);

@@ -62,3 +62,16 @@ export function desiredHealthy({ minAvailable, maxUnavailable }: Budget, wanted:
   if (maxUnavailable === undefined || wanted === undefined) return undefined;
   return Math.max(0, wanted - scaled(maxUnavailable)!);
 }
+
+/** Whether a budget refuses every eviction, even with all replicas Ready. */
+export function allowsNoEviction(budget: Budget, selected: readonly Selected[]): boolean {
+  const expected = expectedPodCount(budget, selected);
+  return isUncountable(budget, selected) || desiredHealthy(budget, expected)! >= expected!;
+}
+
+/** The limit that allows one eviction. `maxUnavailable` needs an expected pod count; without one, `minAvailable` must be absolute. */
+export function oneEvictionLimit(budget: Budget, selected: readonly Selected[]): Pick<Budget, 'minAvailable' | 'maxUnavailable'> {
+  const { minAvailable: _minAvailable, ...rest } = budget;
+  if (!isUncountable({ ...rest, maxUnavailable: 1 }, selected)) return { maxUnavailable: 1 };
+  return { minAvailable: Math.max(0, selected.reduce((sum, { replicas = 0 }) => sum + replicas, 0) - 1) };
+}

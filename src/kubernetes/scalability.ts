@@ -4,6 +4,7 @@ import { memoize } from '../model/memoize.js';
 import { type ResourceRequest, resourcesOf } from '../model/resource.js';
 import { numberAt, textAt } from '../model/values.js';
 import { workloadId } from './dependencies/entity.js';
+import { rolloutPace } from './rolling-update.js';
 
 export const POD_AUTOSCALERS: ResourceRequest = {
   group: 'autoscaling',
@@ -33,3 +34,9 @@ export const canRunTwice = (workload: Workload, inventory: Inventory): boolean =
   ((workload.replicas ?? workload.pods?.length ?? 0) > 1 ||
     autoscaled(inventory).has(workloadPath(workload)) ||
     inventory.objects?.get(workloadId(workload))?.electsLeader === true);
+
+/** Whether each release of a Deployment starts a new pod before it stops the only one, so that two already run at times. */
+export function surgesAtRelease(workload: Workload): boolean {
+  const { surge, unavailable } = rolloutPace({ ...workload, paused: false }, 1);
+  return workload.kind === 'Deployment' && surge > 0 && unavailable === 0;
+}

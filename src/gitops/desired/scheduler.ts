@@ -102,7 +102,11 @@ export class RolloutScheduler {
       const check = prepareFilters(withoutCapacity, { ...base, isNewRevision: true }, this.view);
       return eligible.some((host) => !check(host)) ? undefined : describeRejections(hosts.map((host) => check(host) ?? []));
     };
-    return { eligible: eligible.map(({ name }) => name), bind, place, surgeObstacle };
+    const fitting: WorkloadPlacer['fitting'] = (volumes) => {
+      const check = prepareFilters(filters, { ...base, volumes }, this.view);
+      return eligible.flatMap((host) => (check(host) ? [] : host.name));
+    };
+    return { eligible: eligible.map(({ name }) => name), bind, place, fitting, surgeObstacle };
   }
 }
 
@@ -112,6 +116,8 @@ export interface WorkloadPlacer {
   readonly bind: (node: string) => Placement;
   /** Chooses a node for a new pod. It prefers the `current` node of the pod that it replaces, and requires it if `pinned`. */
   readonly place: (current: string | undefined, pinned: boolean, volumes: IncomingPod['volumes']) => Placement;
+  /** The nodes that can take one more pod now. */
+  readonly fitting: (volumes: IncomingPod['volumes']) => string[];
   /** Why one more pod fits on no node, whatever the capacity. Undefined if it fits. */
   readonly surgeObstacle: () => string | undefined;
 }

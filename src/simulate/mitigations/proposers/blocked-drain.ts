@@ -1,4 +1,4 @@
-import { isUncountable, desiredHealthy, type Selected, expectedPodCount } from '../../../kubernetes/disruption-budget.js';
+import { allowsNoEviction, isUncountable, oneEvictionLimit, type Selected } from '../../../kubernetes/disruption-budget.js';
 import type { Budget, Inventory } from '../../../model/inventory.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import { actionsOf, type ActionStep } from '../../../model/plan.js';
@@ -25,7 +25,7 @@ import {
   scaleStepId,
 } from '../workload-groups.js';
 import { installationsByWorkload } from '../../../addons/registry.js';
-import { ownedBudgets } from '../../../addons/unknown-operators.js';
+import { isOperatorBudget } from '../../../addons/unknown-operators.js';
 import { groupBy } from '../../../model/group-by.js';
 
 type Guarded = WorkloadFacts & { readonly budget: Budget };
@@ -45,16 +45,9 @@ function blockingWorkloads({ inventory, plan, impacts }: MitigationContext): Gua
   if (reported.size === 0) return [];
   const taken = affectedPodNodes(inventory, plan);
   const selected = selectedBy(guarded);
-  const holds = ({ budget, pods }: Guarded) => {
-    const own = selected.get(budget)!;
-    const allowsNone =
-      isUncountable(budget, own) || desiredHealthy(budget, expectedPodCount(budget, own))! >= expectedPodCount(budget, own)!;
-    return allowsNone && pods.some(({ node }) => node !== undefined && taken.has(node));
-  };
-  // An operator's budget may protect data, and the operator would undo a change to it.
-  const owned = new Set(ownedBudgets(inventory).map(({ budget }) => budget));
-  const isManaged = ({ key, budget }: Guarded): boolean =>
-    owned.has(budget) || budget.perNode === true || installationsByWorkload(inventory).has(key);
+  const holds = ({ budget, pods }: Guarded): boolean =>
+    allowsNoEviction(budget, selected.get(budget)!) && pods.some(({ node }) => node !== undefined && taken.has(node));
+  const isManaged = ({ key, budget }: Guarded): boolean => isOperatorBudget(inventory, budget) || installationsByWorkload(inventory).has(key);
   return guarded.filter((facts) => !isManaged(facts) && (reported.has(facts) || holds(facts)));
 }
 
@@ -111,18 +104,13 @@ export const relaxBudget: Proposer = (situation) => {
   const all = blockingWorkloads(situation).filter(
     (facts) => !isCountable(facts) || typeof facts.budget.maxUnavailable !== 'number' || facts.budget.maxUnavailable < 1,
   );
-  /** `maxUnavailable` needs an expected pod count. If the controller cannot compute that, use an absolute `minAvailable`. */
-  const loosened = (facts: Guarded): Pick<Budget, 'minAvailable' | 'maxUnavailable'> =>
-    isCountable(facts)
-      ? { maxUnavailable: 1 }
-      : { minAvailable: Math.max(0, selected.get(facts.budget)!.reduce((sum, { replicas = 0 }) => sum + replicas, 0) - 1) };
   const several = ({ replicas }: Guarded): boolean => replicas > 1;
   const relax = (workloads: readonly Guarded[]): MitigationCandidate => {
     const one = workloads.length === 1;
     const relaxed = new Map(
       workloads.map((facts): [Budget, Budget] => {
         const { minAvailable: _minAvailable, maxUnavailable: _maxUnavailable, ...rest } = facts.budget;
-        return [facts.budget, { ...rest, ...loosened(facts) }];
+        return [facts.budget, { ...rest, ...oneEvictionLimit(facts.budget, selected.get(facts.budget)!) }];
       }),
     );
     return {
