@@ -4,7 +4,7 @@ import { RESOURCES } from '../collect/resources.js';
 import { snapshotParts } from '../collect/snapshot.js';
 import { resourceRequestsOf } from '../judge/rule/requests.js';
 import { settings } from '../project/config/settings.js';
-import { inputPaths } from '../project/discovery/discover.js';
+import { type DiscoveredInputs, inputPaths } from '../project/discovery/discover.js';
 import { type Cluster, hasPlacedPods, openCluster } from '../project/maintenance/cluster.js';
 import type { Progress } from '../project/progress.js';
 import { loadRuleset } from '../project/rules/ruleset.js';
@@ -35,11 +35,23 @@ async function liveSnapshot(values: ClusterValues, progress: Progress, need: Nee
 }
 
 /** Prints the warnings about the input. Throws a CommandError if it is invalid. */
-export async function openFromArguments(paths: readonly string[], values: ClusterValues, progress: Progress, need: Need): Promise<Cluster> {
+export async function openFromArguments(
+  paths: readonly string[],
+  values: ClusterValues,
+  progress: Progress,
+  need: Need,
+  discovered?: DiscoveredInputs,
+): Promise<Cluster> {
   const { live } = values;
   const unused = live ? undefined : (['context', 'kubeconfig', 'helm-releases'] as const).find((name) => values[name] !== undefined);
   if (unused) throw new CommandError(`--${unused} needs --live`);
-  const cluster = await openCluster(paths, optionsOf(values), progress, live ? await liveSnapshot(values, progress, need) : undefined);
+  const cluster = await openCluster(
+    paths,
+    optionsOf(values),
+    progress,
+    live ? await liveSnapshot(values, progress, need) : undefined,
+    discovered,
+  );
   const { context, inventory, warnings, sources } = cluster;
   progress.end();
   if (need !== 'versions' && !hasPlacedPods(inventory))

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { isSelectorString } from '../kubernetes/selector.js';
 import { findNode } from '../model/inventory.js';
+import type { DiscoveredInputs } from '../project/discovery/discover.js';
 import { quoted } from '../project/errors.js';
 import { type Cluster, selectNodes } from '../project/maintenance/cluster.js';
 import type { Progress } from '../project/progress.js';
@@ -22,14 +23,19 @@ export interface Selection {
   readonly named: readonly string[];
 }
 
-const isPath = (word: string): boolean => word === '-' || /[/\\*]|\.(?:json|ya?ml)$/.test(nodeNameOf(word)) || existsSync(word);
+export const isPath = (word: string): boolean => word === '-' || /[/\\*]|\.(?:json|ya?ml)$/.test(nodeNameOf(word)) || existsSync(word);
 
 /** Throws a CommandError if the input is invalid. */
-export async function selectFromArguments(words: readonly string[], values: SelectionValues, progress: Progress): Promise<Selection> {
+export async function selectFromArguments(
+  words: readonly string[],
+  values: SelectionValues,
+  progress: Progress,
+  discovered?: DiscoveredInputs,
+): Promise<Selection> {
   const { selector, to } = values;
   if (selector !== undefined && !isSelectorString(selector))
     throw new CommandError(`--selector takes a label selector such as pool=general, not ${quoted(selector)}`);
-  const cluster = await openFromArguments(words.filter(isPath), values, progress, to === undefined ? 'pods' : 'both');
+  const cluster = await openFromArguments(words.filter(isPath), values, progress, to === undefined ? 'pods' : 'both', discovered);
   const { inventory } = cluster;
   // A folder may have the name of a node, and then it stands for both.
   const names = words.filter((word) => !isPath(word) || findNode(inventory, nodeNameOf(word))).map(nodeNameOf);

@@ -1,5 +1,6 @@
 /** The permanent changes to workloads that make nodes drainable. Untrusted text may stand in every string but the commands. */
 import type { Harm } from './decision.js';
+import type { ClusterAnswer } from './maintenance.js';
 import type { Json } from './values.js';
 
 export interface ObjectName {
@@ -40,6 +41,8 @@ export interface VerifiedChange extends WorkloadChange {
 }
 
 export interface RemainingHarm extends DrainHarm {
+  /** The namespace/name of the harmed workload or Service. Absent if the harm concerns the whole cluster. */
+  readonly subject?: string | undefined;
   /** Why no patch removes the harm, as a clause. */
   readonly reason: string;
   /** Replicas and budgets were considered for the objects of the input, so no other advice should offer them. */
@@ -51,5 +54,35 @@ export interface Patches {
   readonly changes: readonly VerifiedChange[];
   readonly remaining: readonly RemainingHarm[];
   /** By the name of a drain: the topics of its harms and notes that the changes remove. */
-  readonly resolved: ReadonlyMap<string, ReadonlySet<string>>;
+  readonly resolved: ReadonlyMap<string, readonly string[]>;
+}
+
+/** The part of `Patches` that concerns one drain. */
+export interface ForGood extends Omit<Patches, 'resolved'> {
+  readonly resolved: readonly string[];
+}
+
+export interface PlacedChange extends VerifiedChange {
+  /** The manifests whose diff has the change. */
+  readonly files: readonly string[];
+  /** Why the given repository does not get the change, as a clause. */
+  readonly notInFiles?: string;
+}
+
+/** The result of `fix` for a cluster without a plan. Its notes leave out the changed workloads. */
+export interface ClusterFix extends ClusterAnswer {
+  readonly changes: readonly PlacedChange[];
+  readonly remaining: readonly RemainingHarm[];
+  /** The printable lines of a unified diff. */
+  readonly diff: readonly string[];
+  /** The numbers of the selected nodes, and of those that are safe without and with the changes. */
+  readonly nodes: number;
+  readonly safeBefore: number;
+  readonly safeAfter: number;
+  /** False if only the likely scenario was simulated. */
+  readonly isThorough: boolean;
+  /** The notes were among what should be removed. */
+  readonly withNotes: boolean;
+  /** False if the input may have left the PodDisruptionBudgets out. */
+  readonly listsBudgets: boolean;
 }

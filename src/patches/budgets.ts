@@ -107,7 +107,8 @@ export function relaxBudget(target: Target, replicas: number): Step | Refusal {
   if (isOperatorBudget(inventory, budget)) return { reason: `an operator owns ${BUDGET} ${own.name}, and would undo a change` };
   const limit = oneEvictionLimit(budget, selectedWith(target, replicas));
   const [[field, value]] = Object.entries(limit) as [[string, number]];
-  const [oldField, oldValue] = budget.minAvailable === undefined ? ['maxUnavailable', budget.maxUnavailable] : ['minAvailable', budget.minAvailable];
+  const [oldField, oldValue] =
+    budget.minAvailable === undefined ? ['maxUnavailable', budget.maxUnavailable] : ['minAvailable', budget.minAvailable];
   const patch = patchOf(own, { spec: { ...(oldValue !== undefined && { [oldField]: null }), ...limit } });
   return {
     summary: [`relax ${BUDGET} ${own.name} to ${field} ${value}${oldValue === undefined ? '' : ` from ${oldField} ${oldValue}`}`],

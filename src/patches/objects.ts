@@ -1,5 +1,6 @@
 /** The Kubernetes objects of the input files, and the same files with other objects. */
 import { groupBy } from '../model/group-by.js';
+import { memoize } from '../model/memoize.js';
 import type { ObjectName } from '../model/patches.js';
 import { type Place, tokens } from '../model/place.js';
 import { isRecord, type Json, recordOf, recordsOf, textAt } from '../model/values.js';
@@ -16,6 +17,7 @@ export interface InputObject extends ObjectName {
 
 export interface Objects {
   readonly inNamespace: (kind: string, namespace: string) => readonly InputObject[];
+  readonly namespacesOf: (kind: string, name: string) => readonly string[];
   /** Several dumps may each have a copy. */
   readonly copiesOf: (object: ObjectName) => readonly InputObject[];
 }
@@ -23,7 +25,7 @@ export interface Objects {
 export const idOf = ({ kind, namespace, name }: ObjectName): string => `${kind} ${namespace}/${name}`;
 
 /** An object without a namespace is in `default`. */
-export function objectsInFile(parsed: Parsed): InputObject[] {
+export const objectsInFile = memoize((parsed: Parsed): readonly InputObject[] => {
   const found = parsed.documents.flatMap((document, index) =>
     kubectl.accepts(document, parsed) ? objectsOf(document, { file: parsed.file, pointer: `/${index}`, remarks: new Remarks() }) : [],
   );
@@ -34,13 +36,14 @@ export function objectsInFile(parsed: Parsed): InputObject[] {
     value: cursor.value,
     place: placeAt(cursor),
   }));
-}
+});
 
 export function indexObjects(files: readonly Parsed[]): Objects {
   const all = files.flatMap(objectsInFile);
   const [byId, byNamespace] = [groupBy(all, idOf), groupBy(all, ({ kind, namespace }) => `${kind} ${namespace}`)];
   return {
     inNamespace: (kind, namespace) => byNamespace.get(`${kind} ${namespace}`) ?? [],
+    namespacesOf: (kind, name) => [...new Set(all.flatMap((one) => (one.kind === kind && one.name === name ? one.namespace : [])))],
     copiesOf: (object) => byId.get(idOf(object)) ?? [],
   };
 }

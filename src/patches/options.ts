@@ -1,8 +1,10 @@
 /** The changes that may keep one workload available during a drain, the smallest first. */
 import { installationsByWorkload } from '../addons/registry.js';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../gitops/validation/formats.js';
+import { exhaustedQuota } from '../kubernetes/quotas.js';
 import { rolloutPace } from '../kubernetes/rolling-update.js';
 import { matchesRequirement, requirementsOf } from '../kubernetes/selector.js';
+import { servingOf } from '../kubernetes/serving.js';
 import { uniqueBy } from '../model/group-by.js';
 import { type Inventory, type Workload, workloadPath } from '../model/inventory.js';
 import type { WorkloadChange } from '../model/patches.js';
@@ -58,8 +60,12 @@ function hasValidNames(object: InputObject): boolean {
   return (
     dnsLabel.test(object.namespace) &&
     dnsSubdomain.test(object.name) &&
-    valuesAt(object.value, 'spec.template.spec.containers').every((container) => dnsLabel.test(`${valuesAt(container, 'name')[0] ?? ''}`)) &&
-    requirements.every((one) => qualifiedName.test(one.key) && (one.values ?? []).every(labelValue.test) && matchesRequirement('', one) !== undefined)
+    valuesAt(object.value, 'spec.template.spec.containers').every((container) =>
+      dnsLabel.test(`${valuesAt(container, 'name')[0] ?? ''}`),
+    ) &&
+    requirements.every(
+      (one) => qualifiedName.test(one.key) && (one.values ?? []).every(labelValue.test) && matchesRequirement('', one) !== undefined,
+    )
   );
 }
 
@@ -68,13 +74,17 @@ const INVALID: Refusal = { reason: 'it has a name or a selector that the API ser
 function targetOf({ inventory, objects, hasRoom }: Surroundings, workload: Workload, object: InputObject): Target | Refusal {
   const { replicas, pods = [], budget } = workload;
   const selector = selectorOfObject(object);
-  if (replicas === undefined || !selector || requirementsOf(selector).length === 0) return { reason: 'its object lacks replicas or a selector' };
+  if (replicas === undefined || !selector || requirementsOf(selector).length === 0)
+    return { reason: 'its object lacks replicas or a selector' };
   if (!hasValidNames(object)) return INVALID;
   const ready = pods.filter((pod) => pod.ready !== false && pod.node !== undefined).length;
-  if (ready < replicas) return { reason: `only ${ready} of its ${replicas} replicas ${ready === 1 ? 'is' : 'are'} Ready: repair that first` };
+  if (ready < replicas)
+    return { reason: `only ${ready} of its ${replicas} replicas ${ready === 1 ? 'is' : 'are'} Ready: repair that first` };
   if (pods.length > replicas) return { reason: 'it has more pods than replicas: ask again when its rollout has ended' };
   if (budget?.others) return { reason: 'several PodDisruptionBudgets select its pods: keep only one' };
-  return { inventory, objects, workload, object, selector, replicas, hasRoom: hasRoom(workload) };
+  const quota = exhaustedQuota(inventory, workload);
+  const noRoom = quota ? `ResourceQuota ${quota.name} allows no further pod` : hasRoom(workload) ? undefined : 'no node can take a further pod';
+  return { inventory, objects, workload, object, selector, replicas, noRoom };
 }
 
 /** The scheduler may put any two pods on one node, unless a hard constraint prevents that. So replicas alone are not enough. */
@@ -85,12 +95,19 @@ function variantsOf(target: Target, { isHarmed }: Need): Variant[] {
   const shapes: Omit<Variant, 'sleep'>[] =
     isHarmed && isTooStrict(target, replicas)
       ? [{ replicas, guard: 'relaxed' }, ...(budget!.minAvailable === replicas ? [{ replicas: replicas + 1, guard: 'none' as const }] : [])]
-      : [{ replicas, guard: mayShareNode && !budget ? 'budget' : 'none' }, ...(mayShareNode ? [{ replicas, guard: 'spread' as const }] : [])];
+      : [
+          { replicas, guard: mayShareNode && !budget ? 'budget' : 'none' },
+          ...(mayShareNode ? [{ replicas, guard: 'spread' as const }] : []),
+        ];
   return [true, false].flatMap((sleep) => shapes.flatMap((shape) => (sleep || shape.guard !== 'spread' ? { ...shape, sleep } : [])));
 }
 
 function optionOf(target: Target, { replicas, guard, sleep }: Variant, { isHarmed, isCrowded }: Need): Option | Refusal | undefined {
-  const { workload, object, objects } = target;
+  const { inventory, workload, object, objects } = target;
+  const lacksProbe = servingOf(inventory, workload)?.lacksProbe === true;
+  const addsRedundancy = replicas > target.replicas || guard === 'relaxed' || (guard !== 'none' && isCrowded);
+  // The harm then has its cause elsewhere, such as in a dependency.
+  if (isHarmed && !addsRedundancy && !lacksProbe) return undefined;
   const scale = replicas > target.replicas ? addReplicas(target, replicas) : undefined;
   if (scale && isRefusal(scale)) return scale;
   const budget = guard === 'budget' ? addBudget(target) : guard === 'relaxed' ? relaxBudget(target, replicas) : undefined;
@@ -98,9 +115,7 @@ function optionOf(target: Target, { replicas, guard, sleep }: Variant, { isHarme
   const template = changeTemplate(target, replicas, { spread: guard === 'spread', sleep });
   if (isRefusal(template)) return template;
   const { step: rollout, addsProbe, addsSleep, omissions } = template;
-  // Otherwise the harm has a cause elsewhere, such as a dependency.
-  const treatsCause = scale !== undefined || addsProbe || guard === 'relaxed' || (guard !== 'none' && isCrowded);
-  if (isHarmed ? !treatsCause : !addsProbe && !addsSleep) return undefined;
+  if (!addsProbe && !(isHarmed ? addsRedundancy : addsSleep)) return omissions[0] === undefined ? undefined : { reason: omissions[0] };
   // A rollout that surges goes first, so that no further pod starts without the probe or stops without the sleep.
   const surges = rolloutPace(workload, target.replicas).unavailable === 0;
   const steps = [...(surges ? [rollout, scale] : [scale, rollout]), budget].filter((step): step is Step => step !== undefined);
@@ -111,7 +126,7 @@ function optionOf(target: Target, { replicas, guard, sleep }: Variant, { isHarme
     summary: steps.flatMap(({ summary }) => summary),
     patches: steps.map(({ patch }) => patch),
     commands: steps.flatMap(({ commands }) => commands),
-    caveats: [...steps.flatMap(({ caveats }) => caveats), ...omissions],
+    caveats: [...steps.flatMap(({ caveats }) => caveats), ...omissions.map((text) => `Note that ${text}.`)],
     owners: [...new Set(touched.flatMap(deployersOf))],
   };
   return { workload, change, replicas, moves: guard === 'spread' ? 'spread' : rollout ? 'anywhere' : 'nowhere', omissions };

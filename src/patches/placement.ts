@@ -20,7 +20,12 @@ export function roomIn(inventory: Inventory): (workload: Workload) => boolean {
 }
 
 /** The node of each replica, with the running pods first. Undefined for an added pod that fits nowhere. */
-function nodesOf({ workload, replicas, moves }: Option, placer: WorkloadPlacer, arrangement: Arrangement, turn: number): (string | undefined)[] {
+function nodesOf(
+  { workload, replicas, moves }: Option,
+  placer: WorkloadPlacer,
+  arrangement: Arrangement,
+  turn: number,
+): (string | undefined)[] {
   const pods = workload.pods!;
   const nodes = pods.map(({ node }) => node);
   const countOn = (node: string | undefined): number => nodes.filter((other) => other === node).length;

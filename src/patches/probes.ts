@@ -27,7 +27,9 @@ export function readinessProbes({ inventory, workload }: Target): TemplatePart |
   if (probes.some(({ port }) => port === undefined)) return { reason: 'no Service names a TCP port of its containers' };
   return {
     summary: `add a readinessProbe on TCP port ${list(probes.map(({ port }) => `${port}`))}`,
-    spec: { containers: probes.map(({ name, port }) => ({ name, readinessProbe: { tcpSocket: { port }, periodSeconds: PERIOD_SECONDS } })) },
+    spec: {
+      containers: probes.map(({ name, port }) => ({ name, readinessProbe: { tcpSocket: { port }, periodSeconds: PERIOD_SECONDS } })),
+    },
     caveats: ['An open port does not prove that the program can answer, so prefer its health endpoint if it has one.'],
   };
 }

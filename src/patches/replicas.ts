@@ -1,7 +1,7 @@
 /** More replicas, for a workload that is known to run as several pods. */
 import { hasDataVolume } from '../kubernetes/pod-data.js';
-import { rolloutPace } from '../kubernetes/rolling-update.js';
-import { canRunTwice, POD_AUTOSCALERS, surgesAtRelease } from '../kubernetes/scalability.js';
+import { rolloutPace, startsBeforeStopping } from '../kubernetes/rolling-update.js';
+import { canRunTwice, POD_AUTOSCALERS } from '../kubernetes/scalability.js';
 import { isDns } from '../model/inventory.js';
 import { numberAt, textAt, valuesAt } from '../model/values.js';
 import type { InputObject } from './objects.js';
@@ -18,7 +18,7 @@ const isKnownToScale = ({ inventory, workload }: Target): boolean =>
   canRunTwice(workload, inventory) || (inventory.dns !== undefined && isDns(workload, inventory.dns));
 
 function obstacleOf(target: Target, autoscaler: InputObject | undefined, replicas: number): string | undefined {
-  const { workload, hasRoom } = target;
+  const { workload, noRoom } = target;
   const [autoscalerOwner] = valuesAt(autoscaler?.value, 'metadata.ownerReferences.kind');
   if (workload.managedBy !== undefined) return `its ${workload.managedBy} sets the number of replicas`;
   if (autoscalerOwner !== undefined) return `its ${String(autoscalerOwner)} sets the number of replicas`;
@@ -26,10 +26,10 @@ function obstacleOf(target: Target, autoscaler: InputObject | undefined, replica
     return `HorizontalPodAutoscaler ${autoscaler.name} allows no further replica`;
   if (hasDataVolume(workload) || workload.mounts?.some(({ type, readOnly }) => type === 'hostPath' && !readOnly))
     return 'it keeps data in a volume, which a further replica would lack or compete for';
-  if (!isKnownToScale(target) && (workload.scalable === false || !surgesAtRelease(workload)))
+  if (!isKnownToScale(target) && (workload.scalable === false || workload.kind !== 'Deployment' || !startsBeforeStopping(workload, 1)))
     return 'nothing shows that two of its pods may run at once';
   if (!isKnownToScale(target) && workload.hostPorts?.length) return 'clients of its host port would not reach a replica on another node';
-  return hasRoom ? undefined : 'no node can take a further replica';
+  return noRoom;
 }
 
 export function addReplicas(target: Target, replicas: number): Step | Refusal {

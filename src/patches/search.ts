@@ -11,7 +11,7 @@ import { qualifiedName } from '../model/resource.js';
 import { idOf } from './objects.js';
 import { type Option, optionsFor } from './options.js';
 import { roomIn } from './placement.js';
-import { isRefusal } from './step.js';
+import { isRefusal, type Refusal } from './step.js';
 import { type Bench, type Drain, type Trial, tryOptions } from './trial.js';
 
 /** One harm of one drain. */
@@ -24,7 +24,7 @@ interface Problem {
 
 interface Attempts {
   /** Those that have not failed, the smallest first. */
-  readonly options: Option[];
+  readonly options: (Option | Refusal)[];
   readonly reasons: string[];
   readonly isExamined: boolean;
 }
@@ -56,6 +56,8 @@ function problemsOf({ inventory, drains, harmsOf }: Bench): Problem[] {
 const isGone = ({ drain, harm }: Problem, { after }: Trial): boolean =>
   after.has(drain.name) && compareHarms([harm], after.get(drain.name)!).removed.length > 0;
 
+const idsOf = ({ change }: Option): string[] => [change.target, ...change.patches].map(idOf);
+
 const byTopic = (problems: readonly Problem[]): Problem[][] => [...groupBy(problems, ({ harm }) => topicOf(harm)).values()];
 
 const drainHarmOf = (same: readonly Problem[]): DrainHarm => ({ harm: same[0]!.harm, drains: same.map(({ drain }) => drain.name) });
@@ -80,20 +82,27 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
       const own = problemsFor(workload);
       const need = { isHarmed: own.length > 0, isCrowded: own.some(({ drain }) => podsOn(workload, drain) > 1) };
       const { options, isExamined } = optionsFor(surroundings, workload, need);
-      const reasons = options.filter(isRefusal).map(({ reason }) => reason);
-      return { options: options.filter((one): one is Option => !isRefusal(one)), reasons, isExamined };
+      return { options: [...options], reasons: [], isExamined };
     });
+
+  function nextOption(workload: Workload): Option | undefined {
+    const { options, reasons } = attemptsOf(workload);
+    while (options[0] && isRefusal(options[0])) reasons.push((options.shift() as Refusal).reason);
+    return options[0] as Option | undefined;
+  }
 
   /** For each open harm, the next option of one of its workloads. No two options patch one object. */
   function nextBatch(): Option[] {
     const batch = new Map<Workload, Option>();
-    const patchedIds = new Set(accepted.flatMap(({ change }) => [change.target, ...change.patches].map(idOf)));
-    const open = [...problems.filter((problem) => !isGone(problem, verified)).map(({ workloads }) => workloads), ...noted.map((one) => [one])];
+    const patchedIds = new Set(accepted.flatMap(idsOf));
+    const open = [
+      ...problems.filter((problem) => !isGone(problem, verified)).map(({ workloads }) => workloads),
+      ...noted.map((one) => [one]),
+    ];
     for (const workloads of open) {
-      const idsOf = ({ change }: Option): string[] => [change.target, ...change.patches].map(idOf);
       const option = workloads.some((one) => batch.has(one))
         ? undefined
-        : workloads.flatMap((one) => attemptsOf(one).options.slice(0, 1)).find((one) => !idsOf(one).some((id) => patchedIds.has(id)));
+        : workloads.flatMap((one) => nextOption(one) ?? []).find((one) => !idsOf(one).some((id) => patchedIds.has(id)));
       if (!option) continue;
       batch.set(option.workload, option);
       for (const id of idsOf(option)) patchedIds.add(id);
@@ -104,7 +113,7 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
   function reject({ workload, change, omissions }: Option, outcome: string): void {
     const { options, reasons } = attemptsOf(workload);
     options.shift();
-    reasons.push(`if you ${change.summary.join(', ')}, ${outcome}${omissions.map((text) => `. ${text.slice(0, -1)}`).join('')}`);
+    reasons.push(`if you ${change.summary.join(', ')}, ${[outcome, ...omissions].join('; ')}`);
   }
 
   const describeAdded = ({ drain, harm }: Trial['added'][number]): string => `the drain of ${drain.name} gets worse: ${harm.message}`;
@@ -123,7 +132,7 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
     let [harmless, harmful, first] = [0, batch.length, all.added[0]!];
     while (harmful - harmless > 1) {
       const middle = (harmless + harmful) >> 1;
-      const [added] = (yield* tryOptions(bench, [...accepted, ...batch.slice(0, middle)], drains)).added;
+      const [added] = (yield* tryOptions(bench, [...accepted, ...batch.slice(0, middle)], verified, drains)).added;
       if (added) [harmful, first] = [middle, added];
       else harmless = middle;
     }
@@ -131,7 +140,7 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
   }
 
   for (let batch = nextBatch(); batch.length > 0; batch = nextBatch()) {
-    const trial = yield* tryOptions(bench, [...accepted, ...batch]);
+    const trial = yield* tryOptions(bench, [...accepted, ...batch], verified);
     const failures = batch.flatMap((option) => [failureOf(option, trial) ?? []].flat().map((outcome) => ({ option, outcome })));
     for (const { option, outcome } of failures) reject(option, outcome);
     if (failures.length > 0) continue;
@@ -148,18 +157,20 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
 
   function remainingOf(same: readonly Problem[]): RemainingHarm {
     const { harm, workloads } = same[0]!;
+    const named = subjectOf(inventory, harm);
+    const subject = named && qualifiedName(named);
     const own = workloads.map((workload) => ({ workload, ...attemptsOf(workload) }));
     const reasons = own.flatMap(({ workload, reasons: [first] }) =>
-      first === undefined ? [] : qualifiedName(workload) === harm.subject && own.length === 1 ? first : `${qualifiedName(workload)}: ${first}`,
+      first === undefined ? [] : qualifiedName(workload) === subject && own.length === 1 ? first : `${qualifiedName(workload)}: ${first}`,
     );
     const reason = whyUnpatchable(harm) ?? (reasons.join('; ') || 'its own replicas and budget are not the cause');
-    return { ...drainHarmOf(same), reason, isExamined: own.length > 0 && own.every(({ isExamined }) => isExamined) };
+    return { ...drainHarmOf(same), subject, reason, isExamined: own.length > 0 && own.every(({ isExamined }) => isExamined) };
   }
 
-  function resolvedIn(drain: Drain): ReadonlySet<string> {
+  function resolvedIn(drain: Drain): string[] {
     const [before, after = before] = [bench.harmsOf(drain), verified.after.get(drain.name)];
     const left = new Set(after.map(topicOf));
-    return new Set([...compareHarms(before, after).removed.map(topicOf), ...before.map(topicOf).filter((topic) => !left.has(topic))]);
+    return [...compareHarms(before, after).removed.map(topicOf), ...before.map(topicOf).filter((topic) => !left.has(topic))];
   }
 
   return {

@@ -14,8 +14,8 @@ export interface Target {
   readonly object: InputObject;
   readonly selector: LabelSelector;
   readonly replicas: number;
-  /** Whether some node can take one more of its pods. */
-  readonly hasRoom: boolean;
+  /** Why one more of its pods cannot start, as a clause. */
+  readonly noRoom: string | undefined;
 }
 
 /** One patch, with what the user reads and runs. */

@@ -68,25 +68,25 @@ function spreadConstraint({ inventory, object }: Target): TemplatePart | Refusal
 }
 
 /** Why a new template would not reach all pods, or would destroy something. */
-function rolloutObstacle({ workload, hasRoom }: Target, replicas: number): string | undefined {
+function rolloutObstacle({ workload, noRoom }: Target, replicas: number): string | undefined {
   const { pods, unavailable } = rolloutPace(workload, replicas);
   if (workload.managedBy !== undefined) return `its ${workload.managedBy} would undo a change of the pod template`;
   if (workload.paused) return 'the Deployment is paused, and a rollout would also deploy whatever else waits in its template';
   if (pods < replicas) return 'its update strategy does not replace all running pods';
   if (dataEmptyDirOf(workload)) return 'a rollout would delete the data in its emptyDir';
   if (workload.pods!.some(({ protectedBy }) => protectedBy)) return 'a rollout would stop pods that ask not to be disrupted';
-  return unavailable === 0 && !hasRoom ? 'no node can take the additional pod of a rollout' : undefined;
+  return unavailable === 0 && noRoom !== undefined ? `its rollout needs one more pod, and ${noRoom}` : undefined;
 }
 
 export interface TemplateChange {
   readonly step?: Step;
   readonly addsProbe: boolean;
   readonly addsSleep: boolean;
-  /** Sentences about what the workload needs and does not get. */
+  /** Clauses about what the workload needs and does not get. */
   readonly omissions: readonly string[];
 }
 
-const NEEDS_PROBE = 'It needs a readinessProbe: without one, a new pod gets requests before it listens, and a budget does not protect it';
+const NEEDS_PROBE = 'needs a readinessProbe, without which a budget does not protect it';
 
 /** `replicas` is their number after the change. Only a spread constraint that cannot be added is refused. */
 export function changeTemplate(target: Target, replicas: number, wanted: { spread: boolean; sleep: boolean }): TemplateChange | Refusal {
@@ -98,8 +98,8 @@ export function changeTemplate(target: Target, replicas: number, wanted: { sprea
   const probeObstacle = probe && (isRefusal(probe) ? probe.reason : obstacle);
   const sleepObstacle = sleep && (wanted.sleep ? obstacle : 'its pods may be placed worse after a rollout');
   const omissions = [
-    ...(probeObstacle === undefined ? [] : [`${NEEDS_PROBE}. None is added, because ${probeObstacle}.`]),
-    ...(sleepObstacle === undefined ? [] : [`A few requests still fail when a pod stops. No preStop sleep is added, because ${sleepObstacle}.`]),
+    ...(probeObstacle === undefined ? [] : [`it ${NEEDS_PROBE}, but ${probeObstacle}`]),
+    ...(sleepObstacle === undefined ? [] : [`it gets no preStop sleep, because ${sleepObstacle}`]),
   ];
   const [addsProbe, addsSleep] = [probe !== undefined && probeObstacle === undefined, sleep !== undefined && sleepObstacle === undefined];
   const parts = [addsProbe && probe, addsSleep && sleep, spread].filter(Boolean) as TemplatePart[];
@@ -108,7 +108,7 @@ export function changeTemplate(target: Target, replicas: number, wanted: { sprea
   const isDowntime = rolloutPace(workload, replicas).unavailable >= replicas;
   const caveats = [
     ...(isDowntime ? ['THE ROLLOUT ITSELF IS DOWNTIME: its update strategy stops all pods before a new one is Ready.'] : []),
-    ...(addsProbe ? [`${NEEDS_PROBE}.`] : []),
+    ...(addsProbe ? [`It ${NEEDS_PROBE}.`] : []),
     ...parts.flatMap((part) => part.caveats),
   ];
   const step = { summary: parts.map(({ summary }) => summary), patch, commands: [patchCommand(patch), rolloutStatus(object)], caveats };

@@ -1,6 +1,6 @@
 /** Applies changes to the objects of the input, reads those again, and compares the harms of each drain. */
 import { compareHarms } from '../decision/verify.js';
-import type { Harm } from '../model/decision.js';
+import { counts, type Harm } from '../model/decision.js';
 import { isEqual } from '../model/equal.js';
 import type { Inventory } from '../model/inventory.js';
 import type { ObjectEdit, Objects } from './objects.js';
@@ -33,17 +33,22 @@ export interface Trial {
   readonly unplaced: readonly Option[];
 }
 
-/** Yields after each drain. Without `only`, it decides all drains of the bench. */
-export function* tryOptions(bench: Bench, options: readonly Option[], only?: readonly Drain[]): Generator<void, Trial> {
+/** Yields after each drain. A harm that the `earlier` trial has removed counts as added if it returns. Without `only`, all drains are decided. */
+export function* tryOptions(bench: Bench, options: readonly Option[], earlier: Trial, only?: readonly Drain[]): Generator<void, Trial> {
   const arranged = ARRANGEMENTS.map((arrangement) => place(bench.inventory, bench.objects, options, arrangement));
-  const trial = { after: new Map<string, Harm[]>(), added: [] as Trial['added'][number][], unplaced: arranged.flatMap((one) => one.unplaced) };
+  const trial = {
+    after: new Map<string, Harm[]>(),
+    added: [] as Trial['added'][number][],
+    unplaced: arranged.flatMap((one) => one.unplaced),
+  };
   if (trial.unplaced.length > 0) return trial;
   for (const { edits, nodes } of isEqual(arranged[0]!.edits, arranged[1]!.edits) ? arranged.slice(0, 1) : arranged) {
     const harmsOf = bench.withEdits(edits);
     for (const drain of only ?? [...bench.drains, ...bench.bystanders(nodes)]) {
       const harms = harmsOf(drain);
       trial.after.set(drain.name, [...(trial.after.get(drain.name) ?? []), ...harms]);
-      if (harms.length > 0) trial.added.push(...compareHarms(bench.harmsOf(drain), harms).added.map((harm) => ({ drain, harm })));
+      const baselines = harms.some(counts) ? [bench.harmsOf(drain), earlier.after.get(drain.name)] : [];
+      for (const before of baselines) trial.added.push(...compareHarms(before ?? harms, harms).added.map((harm) => ({ drain, harm })));
       yield;
     }
   }

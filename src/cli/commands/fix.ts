@@ -1,8 +1,10 @@
 import { loadConfiguration, relativeToCwd } from '../../project/config/settings.js';
+import { configuredInventories } from '../../project/discovery/ad-hoc-inputs.js';
 import { hasAdHocPlans } from '../../project/discovery/ad-hoc-plans.js';
-import { inputPaths } from '../../project/discovery/discover.js';
+import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
 import { STDIN } from '../../project/discovery/files.js';
 import { discoverPlans } from '../../project/discovery/plans.js';
+import { isClusterWithoutPlan } from '../../project/fix/cluster.js';
 import type { Language } from '../../project/fix/emit.js';
 import { fixProject } from '../../project/fix/fix.js';
 import { describeEmitted, describeFix } from '../../project/fix/summary.js';
@@ -12,13 +14,17 @@ import { loadRuleset } from '../../project/rules/ruleset.js';
 import { today } from '../../project/system/today.js';
 import { writeChanges } from '../../project/system/write-changes.js';
 import { runWork } from '../../project/workers/run-work.js';
-import { CommandError, type Values } from '../command.js';
+import { CommandError } from '../command.js';
+import { type ClusterFixValues, runOnCluster } from '../fix-cluster.js';
 import { optionsOf } from '../flags/options.js';
 import { note, outputCapabilities, printRuleProblems, refuseOverwriting, replaceFile, writeOutput } from '../output.js';
+import { isPath } from '../selected-nodes.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
 
-type FixValues = Values & { readonly write?: boolean; readonly emit?: Language };
+type FixValues = ClusterFixValues & { readonly emit?: Language };
+
+const CLUSTER_OPTIONS = ['live', 'context', 'kubeconfig', 'selector', 'notes', 'format'] as const;
 
 export async function run(paths: readonly string[], values: FixValues): Promise<number> {
   if (values.write && values.emit)
@@ -29,7 +35,15 @@ export async function run(paths: readonly string[], values: FixValues): Promise<
   const given = optionsOf(values);
   const options = { ...given, today: given.today ?? today() };
   const config = loadConfiguration(options.config);
+  const clusterOption = CLUSTER_OPTIONS.find((name) => values[name] !== undefined);
+  const isForPlan = hasAdHocPlans(values) || values.emit !== undefined;
+  if (clusterOption && isForPlan) throw new CommandError(`--${clusterOption} is for a cluster without a plan`);
+  const [named] = [options.inventory, paths.filter(isPath), configuredInventories(config)].filter((list) => list?.length);
+  const onCluster = (inputs = discoverInputs(named ?? [], undefined, config, progress)): Promise<number> =>
+    runOnCluster(paths, values, inputs, progress);
+  if (clusterOption) return onCluster();
   const inputs = discoverPlans(paths, options, config, progress);
+  if (!isForPlan && isClusterWithoutPlan(inputs)) return onCluster(paths.every(isPath) ? inputs : undefined);
   refuseOverwriting(values.output, inputPaths(inputs.parsed, config));
   const ruleset = await loadRuleset(inputs.parsed.flatMap(({ file }) => config.of(relativeToCwd(file)).rules));
   const result = await runWork(fixProject({ paths, options, config, ruleset, inputs }, values.emit), progress);

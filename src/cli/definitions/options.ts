@@ -63,6 +63,8 @@ export const cluster = [
   { name: 'context', value: 'NAME', help: 'the kubeconfig context (default: the current one)' },
   { name: 'kubeconfig', value: 'FILE', help: 'the kubeconfig file (default: as for kubectl)' },
 ] as const;
+export const live: readonly Option[] = [{ name: 'live', help: 'collect the cluster first, using your kubectl' }, ...cluster];
+export const selector: Option = { name: 'selector', short: 'l', value: 'SELECTOR', help: 'the labels of the nodes, as for kubectl' };
 export const noIgnores: Option = { name: 'no-ignores', help: 'disregard ignores, baselines, and tolerations in files' };
 export const tolerate: Option = {
   name: 'tolerate',

@@ -1,12 +1,15 @@
 /** The decision about one drain in all scenarios and by all rules, and how many such decisions are affordable. */
 import { judgePair } from '../../check.js';
+import type { Findings } from '../../decision/decide.js';
 import { isManifestRule } from '../../gitops/relations/judge.js';
-import { drainOf, nodeResultOf } from '../../maintenance/drains.js';
+import { drainOf, nodeResultOf, quickResultOf } from '../../maintenance/drains.js';
 import type { Inventory } from '../../model/inventory.js';
-import type { NodeDetail, NodeResult } from '../../model/maintenance.js';
+import type { NodeResult } from '../../model/maintenance.js';
+import type { Plan } from '../../model/plan.js';
+import type { Timeline } from '../../model/timeline.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
 import { countPods } from '../workers/run-work.js';
-import type { ClusterAssessor } from './assessor.js';
+import { assessorOf, type ClusterAssessor } from './assessor.js';
 import type { Cluster } from './cluster.js';
 
 /** Every scenario and every rule cost time for each node and each pod of the cluster. The project's own limit on their product. */
@@ -14,15 +17,29 @@ const MAX_THOROUGH = 60_000;
 
 export const canAffordThorough = (inventory: Inventory, drains: number): boolean => drains * countPods(inventory) <= MAX_THOROUGH;
 
-type Thorough = (nodes: readonly string[], withAdvice: boolean) => { readonly result: NodeResult; readonly detail: NodeDetail };
+interface JudgedPlan {
+  readonly timeline: Timeline;
+  /** After the policy. */
+  readonly findings: Findings;
+}
 
-export function thoroughDrains({ context, inventory }: Cluster, assessor: ClusterAssessor): Thorough {
+/** Returns a function that simulates a plan with its pods, and `withAdvice` also its mitigations. */
+export function thoroughJudge({ context, inventory }: Cluster, assessor: ClusterAssessor): (plan: Plan, withAdvice: boolean) => JudgedPlan {
   const { today, seed } = context.options;
   const rules = context.ruleset.rules.filter((rule) => !isManifestRule(rule));
-  return (nodes, withAdvice) => {
-    const pair = { plan: drainOf(inventory, nodes), inventory };
-    const { timeline, judged } = runToCompletion(judgePair(pair, rules, { today, seed, changes: withAdvice, pods: true }));
-    const findings = assessor.applyPolicy(timeline, judged.findings);
-    return { result: nodeResultOf(inventory, nodes, timeline, findings), detail: { findings: findings.findings, timeline } };
+  return (plan, changes) => {
+    const { timeline, judged } = runToCompletion(judgePair({ plan, inventory }, rules, { today, seed, changes, pods: true }));
+    return { timeline, findings: assessor.applyPolicy(timeline, judged.findings) };
+  };
+}
+
+/** Returns a function that decides a drain without advice. The quick check takes only one node. */
+export function drainDecider(cluster: Cluster): (nodes: readonly string[], isThorough: boolean) => NodeResult {
+  const assessor = assessorOf(cluster);
+  const judge = thoroughJudge(cluster, assessor);
+  return (nodes, isThorough) => {
+    if (!isThorough) return quickResultOf(assessor, nodes[0]!);
+    const { timeline, findings } = judge(drainOf(cluster.inventory, nodes), false);
+    return nodeResultOf(cluster.inventory, nodes, timeline, findings);
   };
 }

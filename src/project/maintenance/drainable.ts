@@ -1,15 +1,14 @@
 /** Decides the drain of each node on its own, or of several nodes together. */
-import { judgePair } from '../../check.js';
-import { isManifestRule } from '../../gitops/relations/judge.js';
+import { decide } from '../../decision/decide.js';
 import { drainOf, nodeResultOf, quickResultOf, worstNodeFirst } from '../../maintenance/drains.js';
+import { prepareDrain } from '../../maintenance/preparation/one-drain.js';
+import type { Decision } from '../../model/decision.js';
 import type { Drainable, NodeDetail, NodeResult } from '../../model/maintenance.js';
-import { runToCompletion } from '../../simulate/explore/work.js';
-import { countPods } from '../workers/run-work.js';
+import type { Plan } from '../../model/plan.js';
 import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster } from './cluster.js';
-
-/** Every scenario and every rule cost time for each node and each pod of the cluster. The project's own limit on their product. */
-const MAX_THOROUGH = 60_000;
+import { canAffordThorough, thoroughJudge } from './drain-results.js';
+import { findPatches, forGoodOf } from './patches.js';
 
 export interface DrainRequest {
   /** The nodes of each drain. */
@@ -20,25 +19,39 @@ export interface DrainRequest {
   readonly isDecisive: boolean;
 }
 
+/** Gives each detailed drain that is not safe its permanent changes. They are searched together, so that no two conflict. */
+function* addPatches(cluster: Cluster, results: readonly NodeResult[], details: Map<string, NodeDetail>): Generator<number, void> {
+  const unsafe = results.filter(({ name, result }) => result !== 'safe' && details.has(name));
+  if (unsafe.length === 0) return;
+  const work = findPatches(cluster, unsafe, true, []);
+  let step = work.next();
+  for (; !step.done; step = work.next()) yield results.length;
+  for (const { name } of unsafe) details.set(name, { ...details.get(name)!, forGood: forGoodOf(step.value, name) });
+}
+
 /** Yields the number of drains that are done, after each. */
 export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }: DrainRequest): Generator<number, Drainable> {
-  const { context, inventory } = cluster;
-  const { today, seed } = context.options;
+  const { inventory } = cluster;
   const assessor = assessorOf(cluster);
-  const rules = context.ruleset.rules.filter((rule) => !isManifestRule(rule));
+  const judge = thoroughJudge(cluster, assessor);
   const details = new Map<string, NodeDetail>();
   const isDetailed = (nodes: readonly string[]): boolean => nodes.some((name) => detailed.includes(name));
 
+  function assessPrepared(plan: Plan): Decision & Pick<NodeDetail, 'timeline'> {
+    const { timeline, findings } = judge(plan, false);
+    return { timeline, ...decide(findings, timeline) };
+  }
+
   function assessThoroughly(nodes: readonly string[]): NodeResult {
-    const pair = { plan: drainOf(inventory, nodes), inventory };
-    const { timeline, judged } = runToCompletion(judgePair(pair, rules, { today, seed, changes: isDetailed(nodes), pods: true }));
-    const findings = assessor.applyPolicy(timeline, judged.findings);
+    const { timeline, findings } = judge(drainOf(inventory, nodes), isDetailed(nodes));
     const result = nodeResultOf(inventory, nodes, timeline, findings);
-    if (isDetailed(nodes)) details.set(result.name, { findings: findings.findings, timeline });
+    if (!isDetailed(nodes)) return result;
+    const preparation = prepareDrain(inventory, nodes, result.harms, assessPrepared);
+    details.set(result.name, { findings: findings.findings, timeline, preparation });
     return result;
   }
 
-  const isAffordable = drains.length * countPods(inventory) <= MAX_THOROUGH;
+  const isAffordable = canAffordThorough(inventory, drains.length);
   const isQuick = (nodes: readonly string[]): boolean => !isAffordable && nodes.length === 1 && !isDetailed(nodes);
   const results: NodeResult[] = [];
   for (const nodes of drains) yield results.push(isQuick(nodes) ? quickResultOf(assessor, nodes[0]!) : assessThoroughly(nodes));
@@ -48,5 +61,6 @@ export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }
     results[index] = assessThoroughly(drains[index]!);
     yield index + 1;
   }
+  yield* addPatches(cluster, results, details);
   return { ...aboutCluster(cluster, drains.flat()), nodes: results.sort(worstNodeFirst), details, isThorough: quick.length === 0 };
 }

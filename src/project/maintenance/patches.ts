@@ -1,16 +1,20 @@
 /** Searches the permanent changes for a cluster. Each is verified by deciding the drains as `drainable` would on the changed input. */
-import { quickResultOf } from '../../maintenance/drains.js';
 import { cached } from '../../model/cached.js';
 import type { Harm } from '../../model/decision.js';
 import { namesOfNode, type Workload } from '../../model/inventory.js';
 import type { NodeResult } from '../../model/maintenance.js';
-import type { Patches } from '../../model/patches.js';
-import { indexObjects, withObjectEdits } from '../../patches/objects.js';
+import { memoize } from '../../model/memoize.js';
+import type { DrainHarm, ForGood, Patches } from '../../model/patches.js';
+import { indexObjects, type Objects, withObjectEdits } from '../../patches/objects.js';
 import { searchPatches } from '../../patches/search.js';
 import type { Bench, Drain } from '../../patches/trial.js';
-import { assessorOf } from './assessor.js';
 import { type Cluster, clusterIn } from './cluster.js';
-import { canAffordThorough, thoroughDrains } from './drain-results.js';
+import { canAffordThorough, drainDecider } from './drain-results.js';
+
+export const objectsOfCluster = memoize(({ context, inventory }: Cluster): Objects => {
+  const files = new Set(inventory.files);
+  return indexObjects(context.inputs.parsed.filter(({ file }) => files.has(file)));
+});
 
 /**
  * `results` are those of the drains that should become safe, all decided thoroughly or all quickly. Other nodes get the quick check: in a
@@ -30,15 +34,14 @@ export function findPatches(
   const isSmall = canAffordThorough(inventory, others.length);
 
   function decideOn(version: Cluster): (drain: Drain) => readonly Harm[] {
-    const assessor = assessorOf(version);
-    const thorough = thoroughDrains(version, assessor);
-    return ({ name, nodes }) => (isThorough && asked.has(name) ? thorough(nodes, false).result : quickResultOf(assessor, name)).harms;
+    const decide = drainDecider(version);
+    return ({ name, nodes }) => decide(nodes, isThorough && asked.has(name)).harms;
   }
 
   const decideUnchanged = decideOn(cluster);
   const bench: Bench = {
     inventory,
-    objects: indexObjects(parsed.filter(({ file }) => inventory.files.includes(file))),
+    objects: objectsOfCluster(cluster),
     drains: results,
     bystanders: (nodes) => others.filter((name) => isSmall || nodes.has(name)).map((name) => ({ name, nodes: [name] })),
     harmsOf: (drain) => cached(known, drain.name, () => decideUnchanged(drain)),
@@ -46,4 +49,14 @@ export function findPatches(
       decideOn(clusterIn({ ...context, inputs: { ...context.inputs, parsed: withObjectEdits(parsed, edits) } }, inventory.name)),
   };
   return searchPatches(bench, noted);
+}
+
+/** What the patches mean for the drain with this name. */
+export function forGoodOf({ changes, remaining, resolved }: Patches, name: string): ForGood {
+  const concerns = ({ drains }: DrainHarm): boolean => drains.includes(name);
+  return {
+    changes: changes.filter(({ removes }) => removes.some(concerns)),
+    remaining: remaining.filter(concerns),
+    resolved: resolved.get(name) ?? [],
+  };
 }

@@ -11,19 +11,23 @@ import { podLines, podRows, podSummary } from '../sections/step-pods.js';
 import { escape } from '../text/escape.js';
 import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
+import { forGoodMarkdown, forGoodSections, patchAdvice } from './for-good.js';
 import { describeHarm } from './harms.js';
 import { markdownParagraphs, markdownTable } from './layout.js';
+import { preparationLines, preparationMarkdown } from './preparation.js';
 
 export const podsOf = ({ timeline }: NodeDetail): StepPods | undefined => timeline.pods?.[0];
 
 /** Each finding that has a harm for this drain, and how to avoid it. */
-export function adviceOf({ findings, timeline }: NodeDetail): { readonly problem: string; readonly fixes: readonly string[] }[] {
+export function adviceOf({ findings, timeline, forGood }: NodeDetail): { readonly problem: string; readonly fixes: readonly string[] }[] {
   return findings
     .filter((finding) => finding.severity !== 'info' && isAbout(timeline, finding) && harmsAfterPolicy(finding, timeline).length > 0)
     .map((finding) => {
       const general = finding.remediation ? [`Fix: ${finding.remediation.replaceAll(/\s+/g, ' ').trim()}`] : [];
       const simulated = fixesOf(finding, timeline).map(fixSentence);
-      return { problem: `${finding.severity}[${finding.rule}]: ${finding.message}`, fixes: simulated.length > 0 ? simulated : general };
+      const patches = forGood && patchAdvice(forGood, harmsAfterPolicy(finding, timeline));
+      const fixes = patches ?? (simulated.length > 0 ? simulated : general);
+      return { problem: `${finding.severity}[${finding.rule}]: ${finding.message}`, fixes };
     });
 }
 
@@ -58,10 +62,12 @@ export function detailSections(node: NodeResult, detail: NodeDetail, columns: nu
   return [
     [...hanging('', titleOf(node, detail), columns, 2, 'bold'), ...(pods ? podLines(pods, columns, Number.POSITIVE_INFINITY) : [])],
     notes.flatMap((note) => hanging('Note: ', note, columns, 2)),
+    preparationLines(detail.preparation, columns),
     ...adviceOf(detail).map(({ problem, fixes }) => [
       ...hanging('', problem, columns, 2),
       ...fixes.flatMap((fix) => hanging('  ', fix, columns, 4)),
     ]),
+    ...(detail.forGood ? forGoodSections(detail.forGood, columns) : []),
     configuration.length > 0 ? [...hanging('', TOLERATE, columns, 2), ...configuration.map((text) => line(escape(text)))] : [],
   ];
 }
@@ -74,7 +80,9 @@ export function detailMarkdown(node: NodeResult, detail: NodeDetail): string[] {
     `### ${markdownParagraphs([titleOf(node, detail)])[0]}`,
     ...(rows ? [markdownTable({ head: ['POD', 'OUTCOME'], rows, wraps: [] })] : []),
     ...markdownParagraphs(notesOf(node).map((note) => `Note: ${note}`)),
+    ...preparationMarkdown(detail.preparation),
     ...markdownParagraphs(adviceOf(detail).flatMap(({ problem, fixes }) => [problem, ...fixes])),
+    ...(detail.forGood ? forGoodMarkdown(detail.forGood) : []),
     ...(configuration.length > 0 ? [TOLERATE, configuration.map((text) => `    ${escape(text)}`).join('\n')] : []),
   ];
 }

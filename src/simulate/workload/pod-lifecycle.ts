@@ -18,7 +18,7 @@ export interface PodOperations {
     onReady?: () => void,
   ) => void;
   /** Starts the replacement first, and terminates the pod when that is Ready. */
-  readonly surge: (pod: SelectedPod, reason: DisruptionReason, startTime: number | undefined) => void;
+  readonly surge: (pod: SelectedPod, reason: DisruptionReason, startTime: number | undefined, onReady?: () => void) => void;
   /** Starts the replacements once all pods are gone. */
   readonly recreate: (pods: readonly SelectedPod[], reason: DisruptionReason, startTime: number | undefined) => void;
   readonly start: (set: PodSet, step: ActionStep, readyAt: number) => void;
@@ -42,6 +42,8 @@ export interface PodQueries {
   readonly stranded: (host: string) => readonly SelectedPod[];
   /** The sets that had a non-terminating pod on a host when it stopped. */
   readonly setsAtStop: (host: string) => readonly PodSet[];
+  /** How long the pods that earlier steps have deleted on these hosts still terminate, in milliseconds. */
+  readonly terminationLeft: (hosts: readonly string[]) => number;
   /** The first cordon from before `since` that keeps a pod of the set Pending. */
   readonly blockingCordon: (set: PodSet, since: number) => Cordon | undefined;
   readonly preemptors: () => readonly Preemptor[];

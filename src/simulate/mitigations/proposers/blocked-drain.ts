@@ -47,7 +47,8 @@ function blockingWorkloads({ inventory, plan, impacts }: MitigationContext): Gua
   const selected = selectedBy(guarded);
   const holds = ({ budget, pods }: Guarded): boolean =>
     allowsNoEviction(budget, selected.get(budget)!) && pods.some(({ node }) => node !== undefined && taken.has(node));
-  const isManaged = ({ key, budget }: Guarded): boolean => isOperatorBudget(inventory, budget) || installationsByWorkload(inventory).has(key);
+  const isManaged = ({ key, budget }: Guarded): boolean =>
+    isOperatorBudget(inventory, budget) || installationsByWorkload(inventory).has(key);
   return guarded.filter((facts) => !isManaged(facts) && (reported.has(facts) || holds(facts)));
 }
 

@@ -1,0 +1,46 @@
+/** `fix` for a cluster without a plan. */
+import { shellWord } from '../model/shell-words.js';
+import type { DiscoveredInputs } from '../project/discovery/discover.js';
+import { STDIN } from '../project/discovery/files.js';
+import { fixCluster, manifestsAmong, withoutRepository } from '../project/fix/cluster.js';
+import type { Progress } from '../project/progress.js';
+import { writeChanges } from '../project/system/write-changes.js';
+import { clusterFixJson, clusterFixText } from '../report/maintenance/patches.js';
+import { CommandError } from './command.js';
+import { note, refuseOverwriting, replaceFile, writeOutput } from './output.js';
+import { selectFromArguments, type SelectionValues } from './selected-nodes.js';
+
+export type ClusterFixValues = SelectionValues & { readonly write?: boolean; readonly notes?: boolean };
+
+/** `inputs` are the files that the paths among the words select. */
+export async function runOnCluster(
+  words: readonly string[],
+  values: ClusterFixValues,
+  inputs: DiscoveredInputs,
+  progress: Progress & { readonly end: () => void },
+): Promise<number> {
+  const manifests = manifestsAmong(inputs).filter(({ file }) => file !== STDIN);
+  if (values.write && manifests.length === 0)
+    throw new CommandError('--write needs a plan or manifests', 'add the path of the repository, or run the printed commands');
+  refuseOverwriting(
+    values.output,
+    manifests.map(({ file }) => file),
+  );
+  const { cluster, nodes } = await selectFromArguments(words, values, progress, withoutRepository(inputs)).finally(progress.end);
+  const work = fixCluster(cluster, { nodes, manifests, withNotes: values.notes === true });
+  let step = work.next();
+  for (let drains = 1; !step.done; step = work.next()) progress.stage(`simulating: ${drains++} drains`);
+  progress.end();
+  const { fix: found, files } = step.value;
+  const flags = (['kubeconfig', 'context'] as const).flatMap((name) =>
+    values[name] === undefined ? [] : shellWord(`--${name}=${values[name]}`),
+  );
+  const kubectl = (command: string): string => command.replace(/^kubectl/, () => ['kubectl', ...flags].join(' '));
+  const fix = { ...found, changes: found.changes.map((change) => ({ ...change, commands: change.commands.map(kubectl) })) };
+  const refusal = values.write ? writeChanges(files, replaceFile) : undefined;
+  if (refusal !== undefined) throw new CommandError(refusal);
+  writeOutput(values.format === 'json' ? clusterFixJson(fix) : clusterFixText(fix, values.verbose === true, kubectl), values.output);
+  if (files.length > 0 && !values.quiet)
+    note(values.write ? `wrote ${files.map(({ file }) => file).join(', ')}` : 'nothing was written: add --write to apply the diff');
+  return fix.remaining.length === 0 ? 0 : 1;
+}

@@ -1,0 +1,113 @@
+/** The output of `fix` for a cluster: a script, or a diff if a repository has the objects. All prose is in comments. */
+import { firstOf, list } from '../../model/list.js';
+import type { ClusterFix, DrainHarm, PlacedChange, RemainingHarm, VerifiedChange } from '../../model/patches.js';
+import { qualifiedName } from '../../model/resource.js';
+import { kubectlIn } from '../../model/shell-words.js';
+import { printJson } from '../formats/json.js';
+import { plural } from '../text/phrases.js';
+import { hang } from '../text/wrap.js';
+import { harmJson } from './harms.js';
+import { clusterRemarks } from './layout.js';
+
+const COLUMNS = 100;
+const MAX_NAMES = 3;
+
+export const describeChange = ({ target, summary }: VerifiedChange): string => `${target.kind} ${qualifiedName(target)}: ${list(summary)}.`;
+
+/** The caveats of a change, and who would undo its commands. */
+export function remarksOnChange({ caveats, owners, patches }: VerifiedChange): string[] {
+  if (owners.length === 0) return [...caveats];
+  const deployed = `It is deployed by ${list(owners)}`;
+  const isOnlyAdded = patches.every(({ isNew }) => isNew);
+  return [...caveats, `${deployed}${isOnlyAdded ? '' : ', which would undo a live patch'}. Make the change in its source.`];
+}
+
+export const changeJson = (change: VerifiedChange): Record<string, unknown> => ({
+  workload: qualifiedName(change.target),
+  kind: change.target.kind,
+  summary: change.summary,
+  commands: change.commands,
+  patches: change.patches.map(({ content, isNew, ...name }) => ({ ...name, [isNew ? 'create' : 'patch']: content })),
+  caveats: change.caveats,
+  owners: change.owners,
+  removes: change.removes.map(({ harm, drains }) => ({ ...harmJson(harm), nodes: drains })),
+});
+
+export const remainingJson = (one: RemainingHarm): Record<string, unknown> => ({
+  ...harmJson(one.harm),
+  target: one.subject ?? one.harm.target,
+  nodes: one.drains,
+  reason: one.reason,
+});
+
+/** `hang` escapes line breaks, so no text can leave its comment. */
+const comment = (text: string, indent = 0): string[] =>
+  hang(' '.repeat(indent), text, COLUMNS - 2, indent + 2).map((part) => `# ${part}`.trimEnd());
+
+const describeHarm = ({ harm, drains }: DrainHarm, most: number): string => `${firstOf(drains, most)}: ${harm.message}`;
+
+function changeLines(change: PlacedChange, isDiff: boolean, most: number): string[] {
+  const { removes, files, notInFiles, commands, caveats } = change;
+  const remarks = [
+    ...removes.map((one) => `Verified by simulation to remove, for ${describeHarm(one, most)}.`),
+    ...(files.length > 0 ? [...caveats, `In ${list(files)}.`] : remarksOnChange(change)),
+    ...(notInFiles === undefined ? [] : [`No file is changed, because ${notInFiles}.`]),
+  ];
+  const shown = files.length > 0 ? [] : commands.map((command) => (isDiff ? `#     ${command}` : command));
+  return [...comment(describeChange(change)), ...remarks.flatMap((text) => comment(text, 2)), ...shown];
+}
+
+/** Under `bash -e`, these lines end the script before it adds a second budget to a pod. */
+function budgetGuards({ listsBudgets, changes, diff }: ClusterFix, kubectl: (command: string) => string): string[] {
+  const namespaces = new Set(changes.flatMap(({ patches }) => patches.flatMap(({ isNew, namespace }) => (isNew ? namespace : []))));
+  if (listsBudgets || namespaces.size === 0 || diff.length > 0) return [];
+  return [
+    ...comment('The input lists no PodDisruptionBudgets. If the script stops here, the cluster has some: run premortem collect.'),
+    ...[...namespaces].map((namespace) => `test -z "$(${kubectl(`${kubectlIn(namespace)} get poddisruptionbudgets -o name`)})"`),
+  ];
+}
+
+function verdictOf({ changes, nodes, safeBefore, safeAfter }: ClusterFix): string {
+  const now = `${safeBefore} of ${plural(nodes, 'node')} can be drained now, each on its own`;
+  if (changes.length > 0) return `${now}, and ${safeAfter} after these changes to ${plural(changes.length, 'workload')}.`;
+  return `${now}. ${safeBefore === nodes ? 'No change is needed.' : 'No patch was found that helps.'}`;
+}
+
+/** `kubectl` adds the user's flags to a command. */
+export function clusterFixText(fix: ClusterFix, verbose: boolean, kubectl: (command: string) => string): string {
+  const { changes, remaining, diff, isThorough, notes } = fix;
+  const most = verbose ? Number.POSITIVE_INFINITY : MAX_NAMES;
+  const usage = `Changes for ${fix.cluster}. Read them, check the context of kubectl, and run them with bash -e.`;
+  const sections = [
+    changes.length > 0 && diff.length === 0 ? comment(usage) : [],
+    budgetGuards(fix, kubectl),
+    ...changes.map((change) => changeLines(change, diff.length > 0, most)),
+    remaining.length === 0
+      ? []
+      : ['# Not fixed:', ...remaining.flatMap((one) => [...comment(describeHarm(one, most), 2), ...comment(`Why: ${one.reason}.`, 4)])],
+    [
+      ...clusterRemarks(fix, most),
+      ...(notes.length > 0 && !fix.withNotes ? ['With --notes, these workloads get a patch too, and each is rolled out.'] : []),
+      ...(isThorough ? [] : ['Only likely durations were simulated. Select fewer nodes for all scenarios and rules.']),
+      verdictOf(fix),
+    ].flatMap((text) => comment(text)),
+    diff,
+  ];
+  return `${sections.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;
+}
+
+export function clusterFixJson(fix: ClusterFix): string {
+  const { cluster, changes, remaining, diff, nodes, safeBefore, safeAfter, isThorough, notes, alreadyBroken, notChecked } = fix;
+  return printJson({
+    version: 1,
+    cluster,
+    scenarios: isThorough ? 'all' : 'likely',
+    summary: { nodes, safeBefore, safeAfter },
+    changes: changes.map((change) => ({ ...changeJson(change), files: change.files, notInFiles: change.notInFiles })),
+    remaining: remaining.map(remainingJson),
+    diff: diff.length > 0 ? `${diff.join('\n')}\n` : undefined,
+    notes,
+    alreadyBroken,
+    notChecked,
+  });
+}
