@@ -33,10 +33,13 @@ export interface Options {
   readonly isExamined: boolean;
 }
 
-export interface Surroundings {
+/** The numbers of the nodes that a workload's constraints allow, and of those that can take one more of its pods now. */
+export type Room = (workload: Workload) => { readonly eligible: number; readonly fitting: number };
+
+interface Surroundings {
   readonly inventory: Inventory;
   readonly objects: Objects;
-  readonly hasRoom: (workload: Workload) => boolean;
+  readonly room: Room;
 }
 
 /** What the workload suffers from. Without a harm, only its notes are removed. */
@@ -71,7 +74,7 @@ function hasValidNames(object: InputObject): boolean {
 
 const INVALID: Refusal = { reason: 'it has a name or a selector that the API server would reject' };
 
-function targetOf({ inventory, objects, hasRoom }: Surroundings, workload: Workload, object: InputObject): Target | Refusal {
+function targetOf({ inventory, objects, room }: Surroundings, workload: Workload, object: InputObject): Target | Refusal {
   const { replicas, pods = [], budget } = workload;
   const selector = selectorOfObject(object);
   if (replicas === undefined || !selector || requirementsOf(selector).length === 0)
@@ -82,8 +85,10 @@ function targetOf({ inventory, objects, hasRoom }: Surroundings, workload: Workl
     return { reason: `only ${ready} of its ${replicas} replicas ${ready === 1 ? 'is' : 'are'} Ready: repair that first` };
   if (pods.length > replicas) return { reason: 'it has more pods than replicas: ask again when its rollout has ended' };
   if (budget?.others) return { reason: 'several PodDisruptionBudgets select its pods: keep only one' };
+  const { eligible, fitting } = room(workload);
+  if (eligible < 2) return { reason: 'no other node may run its pods' };
   const quota = exhaustedQuota(inventory, workload);
-  const noRoom = quota ? `ResourceQuota ${quota.name} allows no further pod` : hasRoom(workload) ? undefined : 'no node can take a further pod';
+  const noRoom = quota ? `ResourceQuota ${quota.name} allows no further pod` : fitting > 0 ? undefined : 'no node can take a further pod';
   return { inventory, objects, workload, object, selector, replicas, noRoom };
 }
 

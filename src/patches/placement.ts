@@ -2,9 +2,8 @@
 import { RolloutScheduler, type WorkloadPlacer } from '../gitops/desired/scheduler.js';
 import type { Inventory, Pod, Workload } from '../model/inventory.js';
 import { lazy } from '../model/memoize.js';
-import type { ObjectEdit, Objects } from './objects.js';
-import { patched } from './objects.js';
-import type { Option } from './options.js';
+import { type ObjectEdit, type Objects, patched } from './objects.js';
+import type { Option, Room } from './options.js';
 
 /** `together`: a workload's new pods share one node wherever its constraints allow that. `apart`: each gets a node of its own. */
 export const ARRANGEMENTS = ['together', 'apart'] as const;
@@ -13,10 +12,12 @@ export type Arrangement = (typeof ARRANGEMENTS)[number];
 /** An old pod keeps its resources and counts for constraints, as it does while a rollout surges. */
 const schedulerOf = (inventory: Inventory): RolloutScheduler => new RolloutScheduler(inventory, new Set(), []);
 
-/** Returns whether some node can take one more pod of a workload. */
-export function roomIn(inventory: Inventory): (workload: Workload) => boolean {
+export function roomIn(inventory: Inventory): Room {
   const scheduler = lazy(() => schedulerOf(inventory));
-  return (workload) => scheduler().begin(workload, false).fitting(workload.pods?.[0]?.volumeTopology).length > 0;
+  return (workload) => {
+    const { eligible, fitting } = scheduler().begin(workload, false);
+    return { eligible: eligible.length, fitting: fitting(workload.pods?.[0]?.volumeTopology).length };
+  };
 }
 
 /** The node of each replica, with the running pods first. Undefined for an added pod that fits nowhere. */

@@ -9,6 +9,8 @@ import type { Refusal, Target, TemplatePart } from './step.js';
 /** The project's own choice. With the default of 10, a new pod could wait that long for its first requests. */
 const PERIOD_SECONDS = 2;
 
+export const NEEDS_PROBE = 'needs a readinessProbe, without which a budget does not protect it';
+
 /** Undefined if the workload needs no probe. */
 export function readinessProbes({ inventory, workload }: Target): TemplatePart | Refusal | undefined {
   const serving = servingOf(inventory, workload);
@@ -30,6 +32,6 @@ export function readinessProbes({ inventory, workload }: Target): TemplatePart |
     spec: {
       containers: probes.map(({ name, port }) => ({ name, readinessProbe: { tcpSocket: { port }, periodSeconds: PERIOD_SECONDS } })),
     },
-    caveats: ['An open port does not prove that the program can answer, so prefer its health endpoint if it has one.'],
+    caveats: [`It ${NEEDS_PROBE}. An open port does not prove that it can answer: prefer its health endpoint.`],
   };
 }

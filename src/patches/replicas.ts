@@ -26,7 +26,7 @@ function obstacleOf(target: Target, autoscaler: InputObject | undefined, replica
     return `HorizontalPodAutoscaler ${autoscaler.name} allows no further replica`;
   if (hasDataVolume(workload) || workload.mounts?.some(({ type, readOnly }) => type === 'hostPath' && !readOnly))
     return 'it keeps data in a volume, which a further replica would lack or compete for';
-  if (!isKnownToScale(target) && (workload.scalable === false || workload.kind !== 'Deployment' || !startsBeforeStopping(workload, 1)))
+  if (!isKnownToScale(target) && (workload.scalable === false || !startsBeforeStopping(workload, 1)))
     return 'nothing shows that two of its pods may run at once';
   if (!isKnownToScale(target) && workload.hostPorts?.length) return 'clients of its host port would not reach a replica on another node';
   return noRoom;

@@ -6,6 +6,7 @@ import { cached } from '../model/cached.js';
 import { counts, type Harm } from '../model/decision.js';
 import { groupBy, uniqueBy } from '../model/group-by.js';
 import type { Workload } from '../model/inventory.js';
+import { list } from '../model/list.js';
 import type { DrainHarm, Patches, RemainingHarm } from '../model/patches.js';
 import { qualifiedName } from '../model/resource.js';
 import { idOf } from './objects.js';
@@ -65,7 +66,7 @@ const drainHarmOf = (same: readonly Problem[]): DrainHarm => ({ harm: same[0]!.h
 /** Yields after each drain that it decides. The workloads in `noted` get a probe and a preStop sleep even without a harm. */
 export function* searchPatches(bench: Bench, noted: readonly Workload[]): Generator<void, Patches> {
   const { inventory, objects } = bench;
-  const surroundings = { inventory, objects, hasRoom: roomIn(inventory) };
+  const surroundings = { inventory, objects, room: roomIn(inventory) };
   const problems = problemsOf(bench);
   const byWorkload = groupBy(
     problems.flatMap((problem) => problem.workloads.map((workload) => ({ workload, problem }))),
@@ -113,7 +114,7 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
   function reject({ workload, change, omissions }: Option, outcome: string): void {
     const { options, reasons } = attemptsOf(workload);
     options.shift();
-    reasons.push(`if you ${change.summary.join(', ')}, ${[outcome, ...omissions].join('; ')}`);
+    reasons.push(`if you ${list(change.summary)}, ${[outcome, ...omissions].join('; ')}`);
   }
 
   const describeAdded = ({ drain, harm }: Trial['added'][number]): string => `the drain of ${drain.name} gets worse: ${harm.message}`;

@@ -8,12 +8,14 @@ import type { Inventory } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { type Json, valueAt, valuesAt } from '../model/values.js';
 import { patched } from './objects.js';
-import { readinessProbes } from './probes.js';
+import { NEEDS_PROBE, readinessProbes } from './probes.js';
 import { isRefusal, patchCommand, patchOf, type Refusal, rolloutStatus, type Step, type Target, type TemplatePart } from './step.js';
 
-/** The oldest component decides. False if a version is unknown. */
-const isEverywhereSince = ({ kubernetesVersion, nodes }: Inventory, since: string): boolean =>
-  isSince(kubernetesVersion, since) && nodes.every(({ kubeletVersion = kubernetesVersion }) => isSince(kubeletVersion, since));
+/** The oldest component decides. No kubelet is newer than the API server, whose version the input may lack. */
+function isEverywhereSince({ kubernetesVersion, nodes }: Inventory, since: string): boolean {
+  const versions = [kubernetesVersion, ...nodes.map(({ kubeletVersion }) => kubeletVersion)].filter((version) => version !== undefined);
+  return versions.length > 0 && versions.every((version) => isSince(version, since));
+}
 
 /** PodLifecycleSleepAction is on by default since 1.30 (https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/). */
 const hasSleepAction = memoize((inventory: Inventory): boolean => isEverywhereSince(inventory, '1.30'));
@@ -49,7 +51,7 @@ function preStopSleep({ inventory, workload }: Target): TemplatePart | undefined
  * (https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/).
  */
 function spreadConstraint({ inventory, object }: Target): TemplatePart | Refusal {
-  if (!isSince(inventory.kubernetesVersion, '1.27')) return { reason: 'a spread constraint that outlasts a rollout needs Kubernetes 1.27' };
+  if (!isEverywhereSince(inventory, '1.27')) return { reason: 'a spread constraint that outlasts a rollout needs Kubernetes 1.27' };
   if (valuesAt(object.value, 'spec.template.spec.topologySpreadConstraints.topologyKey').includes(HOSTNAME))
     return { reason: 'it has a spread constraint over nodes already' };
   const constraint = {
@@ -86,8 +88,6 @@ export interface TemplateChange {
   readonly omissions: readonly string[];
 }
 
-const NEEDS_PROBE = 'needs a readinessProbe, without which a budget does not protect it';
-
 /** `replicas` is their number after the change. Only a spread constraint that cannot be added is refused. */
 export function changeTemplate(target: Target, replicas: number, wanted: { spread: boolean; sleep: boolean }): TemplateChange | Refusal {
   const { workload, object } = target;
@@ -108,7 +108,6 @@ export function changeTemplate(target: Target, replicas: number, wanted: { sprea
   const isDowntime = rolloutPace(workload, replicas).unavailable >= replicas;
   const caveats = [
     ...(isDowntime ? ['THE ROLLOUT ITSELF IS DOWNTIME: its update strategy stops all pods before a new one is Ready.'] : []),
-    ...(addsProbe ? [`It ${NEEDS_PROBE}.`] : []),
     ...parts.flatMap((part) => part.caveats),
   ];
   const step = { summary: parts.map(({ summary }) => summary), patch, commands: [patchCommand(patch), rolloutStatus(object)], caveats };
