@@ -58,13 +58,18 @@ export function nodeResultOf(inventory: Inventory, nodes: readonly string[], tim
 }
 
 /** From the likely durations, each unknown fact on its own, and the rules about outages, at a cost that hardly grows with the cluster. */
-export function quickResultOf({ inventory, findingsOf }: Assessor, name: string): NodeResult {
+export function quickDrain({ inventory, findingsOf }: Assessor, name: string): { timeline: Timeline; findings: Findings } {
   const plan = drainOf(inventory, [name]);
   const population = buildDrainPopulation(inventory, plan, name);
   const watched = simulateWithPods(inventory, plan, population);
   const others = singleFactPicks(watched.run.asked).map((picks) => simulateRun(inventory, plan, { picks, bias: 'likely' }, population));
   const timeline = likelyTimeline(plan, watched, others);
-  return nodeResultOf(inventory, [name], timeline, findingsOf(plan, timeline));
+  return { timeline, findings: findingsOf(plan, timeline) };
+}
+
+export function quickResultOf(assessor: Assessor, name: string): NodeResult {
+  const { timeline, findings } = quickDrain(assessor, name);
+  return nodeResultOf(assessor.inventory, [name], timeline, findings);
 }
 
 const longest = ({ harms: [worst] }: NodeResult): number => (worst?.result === 'downtime' ? (worst.lasts ?? Number.MAX_SAFE_INTEGER) : 0);

@@ -67,35 +67,33 @@ const mergedList = (items: readonly Json[], patches: readonly Json[], key: strin
   ...patches.filter((patch) => !items.some((item) => patch[key] === item[key])),
 ];
 
-/** A patch of the object at a place, or a new object in the file of that place. */
+/** A patch of the object at a place, or a new object beside it. The requests of a node are summed over the pods of one list. */
 export interface ObjectEdit {
   readonly place: Place;
   readonly content: Json;
   readonly isNew?: boolean | undefined;
 }
 
-interface NestedEdit {
-  readonly path: readonly string[];
-  readonly content: Json;
+/** The path of a new object leads to its list. */
+type NestedEdit = ObjectEdit & { readonly path: readonly string[] };
+
+function nested(edit: ObjectEdit): NestedEdit {
+  const path = tokens(edit.place.pointer);
+  // The object of a Table's row is in no list.
+  return { ...edit, path: edit.isNew ? path.slice(0, /^\d+$/.test(path.at(-1)!) ? -1 : 0) : path };
 }
 
 /** Copies only the containers on the way to an edit, and each of them once. */
 function edited(value: unknown, edits: readonly NestedEdit[], depth: number): unknown {
-  if (edits[0]!.path.length === depth) return edits.reduce((object, { content }) => patched(object, content), recordOf(value));
-  const copy = (Array.isArray(value) ? [...value] : { ...recordOf(value) }) as Record<string, unknown>;
-  for (const [key, own] of groupBy(edits, ({ path }) => path[depth]!)) copy[key] = edited(copy[key], own, depth + 1);
+  const byKey = groupBy(edits, ({ path }) => path[depth]);
+  const own = byKey.get(undefined)?.map(({ content }) => content) ?? [];
+  const copy = (Array.isArray(value) ? [...value, ...own] : own.reduce(patched, { ...recordOf(value) })) as Record<string, unknown>;
+  for (const [key, below] of byKey) if (key !== undefined) copy[key] = edited(copy[key], below, depth + 1);
   return copy;
 }
 
 /** The files with the edits in their documents. The texts stay as they are, so the result is for reading and not for showing. */
 export function withObjectEdits(files: readonly Parsed[], edits: readonly ObjectEdit[]): Parsed[] {
-  const byFile = groupBy(edits, ({ place }) => place.file);
-  return files.map((parsed) => {
-    const own = byFile.get(parsed.file);
-    if (!own) return parsed;
-    const patches = own.flatMap(({ place, content, isNew }) => (isNew ? [] : { path: tokens(place.pointer), content }));
-    const items = own.flatMap(({ content, isNew }) => (isNew ? content : []));
-    const documents = patches.length > 0 ? (edited(parsed.documents, patches, 0) as unknown[]) : parsed.documents;
-    return { ...parsed, documents: [...documents, ...(items.length > 0 ? [{ apiVersion: 'v1', kind: 'List', items }] : [])] };
-  });
+  const byFile = groupBy(edits.map(nested), ({ place }) => place.file);
+  return files.map((one) => (byFile.has(one.file) ? { ...one, documents: edited(one.documents, byFile.get(one.file)!, 0) as unknown[] } : one));
 }

@@ -91,6 +91,8 @@ export function place(inventory: Inventory, objects: Objects, options: readonly 
     for (const { content, isNew, ...name } of change.patches)
       for (const { place } of isNew ? objects.copiesOf(change.target).slice(0, 1) : objects.copiesOf(name))
         placed.edits.push({ place, content, isNew });
+    // An autoscaler sets the replicas itself.
+    for (const { place } of objects.copiesOf(change.target)) placed.edits.push({ place, content: { spec: { replicas: nodes.length } } });
     placed.edits.push(...podEdits(option, nodes, objects));
     for (const node of [...nodes, ...workload.pods!.map((pod) => pod.node!)]) placed.nodes.add(node);
   }

@@ -162,7 +162,7 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
     const subject = named && qualifiedName(named);
     const own = workloads.map((workload) => ({ workload, ...attemptsOf(workload) }));
     const reasons = own.flatMap(({ workload, reasons: [first] }) =>
-      first === undefined ? [] : qualifiedName(workload) === subject && own.length === 1 ? first : `${qualifiedName(workload)}: ${first}`,
+      first === undefined ? [] : own.length === 1 ? first : `for ${qualifiedName(workload)}, ${first}`,
     );
     const reason = whyUnpatchable(harm) ?? (reasons.join('; ') || 'its own replicas and budget are not the cause');
     return { ...drainHarmOf(same), subject, reason, isExamined: own.length > 0 && own.every(({ isExamined }) => isExamined) };

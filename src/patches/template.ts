@@ -96,7 +96,7 @@ export function changeTemplate(target: Target, replicas: number, wanted: { sprea
   if (spread && isRefusal(spread)) return spread;
   const [probe, sleep] = [readinessProbes(target), preStopSleep(target)];
   const probeObstacle = probe && (isRefusal(probe) ? probe.reason : obstacle);
-  const sleepObstacle = sleep && (wanted.sleep ? obstacle : 'its pods may be placed worse after a rollout');
+  const sleepObstacle = sleep && (obstacle ?? (wanted.sleep ? undefined : 'its pods may be placed worse after a rollout'));
   const omissions = [
     ...(probeObstacle === undefined ? [] : [`it ${NEEDS_PROBE}, but ${probeObstacle}`]),
     ...(sleepObstacle === undefined ? [] : [`it gets no preStop sleep, because ${sleepObstacle}`]),

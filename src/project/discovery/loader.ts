@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { cached } from '../../model/cached.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
-import { identified } from '../../model/wording.js';
+import { identified, type Worded } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isObservation } from '../../read/native/kind.js';
 import { usesSiblingFiles } from '../../read/inventory-files.js';
@@ -72,19 +72,8 @@ export function createLoader(configuration: Configuration, progress: Progress, b
     const taken = wanted.flatMap((candidate) => open(candidate, place, factsOnly)?.file ?? []);
     if (folder && !factsOnly && !place)
       for (const plan of configuredPlans(path, configs, configuration)) taken.push(...take(plan.path, plan.place));
-    if (folder && !factsOnly && !mayBeEmpty && taken.length === 0 && unreadable.length === 0) {
-      problems.push(
-        fileProblem(
-          normalizePath(path),
-          identified(
-            `the directory "${normalizePath(path)}" contains no supported plan, inventory or dump`,
-            'directory-without-input',
-            normalizePath(path),
-          ),
-          place,
-        ),
-      );
-    }
+    if (folder && !factsOnly && !mayBeEmpty && taken.length === 0 && unreadable.length === 0)
+      problems.push(fileProblem(normalizePath(path), withoutInput(normalizePath(path)), place));
     return taken;
   };
   const open = ({ file, asked }: Candidate, place?: Place, factsOnly = false): Parsed | undefined => {
@@ -144,6 +133,10 @@ export function createLoader(configuration: Configuration, progress: Progress, b
 
   return { take, known, parsed, problems, unrecognized, gitIgnored, unconfigured };
 }
+
+/** The message about a folder that has nothing to read. */
+export const withoutInput = (folder: string): Required<Worded> =>
+  identified(`the directory "${folder}" contains no supported plan, inventory or dump`, 'directory-without-input', folder);
 
 function cannotRead(file: string, why: string): string {
   return `cannot read ${file}: ${why}`;

@@ -1,6 +1,6 @@
 /** `fix` for a cluster without a plan: the patches that make its nodes drainable, and their edits of a repository. */
 import { roleOf } from '../../gitops/desired/classify.js';
-import type { NodeResult } from '../../model/maintenance.js';
+import { counts } from '../../model/decision.js';
 import type { ClusterFix } from '../../model/patches.js';
 import { qualifiedName } from '../../model/resource.js';
 import { listsBudgets } from '../../patches/budgets.js';
@@ -13,9 +13,10 @@ import { parseInput } from '../../read/parse.js';
 import type { Change } from '../../repair/change.js';
 import { patchText } from '../../repair/diff.js';
 import type { DiscoveredInputs } from '../discovery/discover.js';
+import { withoutInput } from '../discovery/loader.js';
 import { aboutCluster, type Cluster } from '../maintenance/cluster.js';
-import { canAffordThorough, drainDecider } from '../maintenance/drain-results.js';
-import { findPatches, objectsOfCluster } from '../maintenance/patches.js';
+import { canAffordThorough, drainHarms } from '../maintenance/drain-results.js';
+import { type DecidedDrain, findPatches, objectsOfCluster } from '../maintenance/patches.js';
 import { redactedLines } from '../reporting/redact.js';
 import { printable } from './summary.js';
 
@@ -34,7 +35,10 @@ export const manifestsAmong = ({ parsed }: DiscoveredInputs): Parsed[] =>
 export function withoutRepository(inputs: DiscoveredInputs): DiscoveredInputs {
   const observed = inputs.parsed.filter((one) => roleOf(one) === 'input');
   const hasWorkloads = (one: Parsed): boolean => objectsInFile(one).some(({ kind }) => kind === 'Deployment' || kind === 'StatefulSet');
-  return observed.length < inputs.parsed.length && observed.some(hasWorkloads) ? { ...inputs, parsed: observed } : inputs;
+  if (!observed.some(hasWorkloads)) return inputs;
+  // A repository may have nothing but charts.
+  const problems = inputs.problems.filter((problem) => problem.identity !== withoutInput(problem.evidence[0].place.file).identity);
+  return { ...inputs, parsed: observed, problems };
 }
 
 function masked(file: string, text: string): string {
@@ -63,10 +67,10 @@ export function* fixCluster(
   { nodes, manifests, withNotes }: FixRequest,
 ): Generator<void, { fix: ClusterFix; files: readonly Change[] }> {
   const { inventory } = cluster;
-  const decide = drainDecider(cluster);
+  const harmsOf = drainHarms(cluster);
   const isThorough = canAffordThorough(inventory, nodes.length);
-  const results: NodeResult[] = [];
-  for (const name of nodes) yield void results.push(decide([name], isThorough));
+  const results: DecidedDrain[] = [];
+  for (const name of nodes) yield void results.push({ name, nodes: [name], harms: harmsOf([name], isThorough) });
   const about = aboutCluster(cluster, nodes);
   const noted = new Set(withNotes ? about.notes.flatMap(({ workloads }) => workloads) : []);
   const workloads = inventory.workloads.filter((workload) => noted.has(qualifiedName(workload)));
@@ -84,7 +88,7 @@ export function* fixCluster(
     remaining,
     diff: diffOf(files),
     nodes: nodes.length,
-    safeBefore: results.filter(({ result }) => result === 'safe').length,
+    safeBefore: results.filter(({ harms }) => !harms.some(counts)).length,
     safeAfter: nodes.length - new Set(remaining.flatMap(({ drains }) => drains)).size,
     isThorough,
     withNotes,

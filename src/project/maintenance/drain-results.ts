@@ -1,10 +1,11 @@
 /** The decision about one drain in all scenarios and by all rules, and how many such decisions are affordable. */
 import { judgePair } from '../../check.js';
-import type { Findings } from '../../decision/decide.js';
+import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
+import { decide, type Findings } from '../../decision/decide.js';
 import { isManifestRule } from '../../gitops/relations/judge.js';
-import { drainOf, nodeResultOf, quickResultOf } from '../../maintenance/drains.js';
+import { drainOf, quickDrain } from '../../maintenance/drains.js';
+import type { Harm } from '../../model/decision.js';
 import type { Inventory } from '../../model/inventory.js';
-import type { NodeResult } from '../../model/maintenance.js';
 import type { Plan } from '../../model/plan.js';
 import type { Timeline } from '../../model/timeline.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
@@ -33,13 +34,12 @@ export function thoroughJudge({ context, inventory }: Cluster, assessor: Cluster
   };
 }
 
-/** Returns a function that decides a drain without advice. The quick check takes only one node. */
-export function drainDecider(cluster: Cluster): (nodes: readonly string[], isThorough: boolean) => NodeResult {
+/** Returns a function that gives the harms of a drain, one for each blocked workload. The quick check takes only one node. */
+export function drainHarms(cluster: Cluster): (nodes: readonly string[], isThorough: boolean) => Harm[] {
   const assessor = assessorOf(cluster);
   const judge = thoroughJudge(cluster, assessor);
   return (nodes, isThorough) => {
-    if (!isThorough) return quickResultOf(assessor, nodes[0]!);
-    const { timeline, findings } = judge(drainOf(cluster.inventory, nodes), false);
-    return nodeResultOf(cluster.inventory, nodes, timeline, findings);
+    const { timeline, findings } = isThorough ? judge(drainOf(cluster.inventory, nodes), false) : quickDrain(assessor, nodes[0]!);
+    return withBlockedWorkloads(decide(findings, timeline).harms, timeline);
   };
 }

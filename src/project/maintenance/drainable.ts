@@ -1,4 +1,5 @@
 /** Decides the drain of each node on its own, or of several nodes together. */
+import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
 import { decide } from '../../decision/decide.js';
 import { drainOf, nodeResultOf, quickResultOf, worstNodeFirst } from '../../maintenance/drains.js';
 import { prepareDrain } from '../../maintenance/preparation/one-drain.js';
@@ -23,7 +24,8 @@ export interface DrainRequest {
 function* addPatches(cluster: Cluster, results: readonly NodeResult[], details: Map<string, NodeDetail>): Generator<number, void> {
   const unsafe = results.filter(({ name, result }) => result !== 'safe' && details.has(name));
   if (unsafe.length === 0) return;
-  const work = findPatches(cluster, unsafe, true, []);
+  const decided = unsafe.map(({ name, nodes, harms }) => ({ name, nodes, harms: withBlockedWorkloads(harms, details.get(name)!.timeline) }));
+  const work = findPatches(cluster, decided, true, []);
   let step = work.next();
   for (; !step.done; step = work.next()) yield results.length;
   for (const { name } of unsafe) details.set(name, { ...details.get(name)!, forGood: forGoodOf(step.value, name) });

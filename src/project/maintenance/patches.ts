@@ -2,19 +2,20 @@
 import { cached } from '../../model/cached.js';
 import type { Harm } from '../../model/decision.js';
 import { namesOfNode, type Workload } from '../../model/inventory.js';
-import type { NodeResult } from '../../model/maintenance.js';
 import { memoize } from '../../model/memoize.js';
 import type { DrainHarm, ForGood, Patches } from '../../model/patches.js';
 import { indexObjects, type Objects, withObjectEdits } from '../../patches/objects.js';
 import { searchPatches } from '../../patches/search.js';
 import type { Bench, Drain } from '../../patches/trial.js';
 import { type Cluster, clusterIn } from './cluster.js';
-import { canAffordThorough, drainDecider } from './drain-results.js';
+import { canAffordThorough, drainHarms } from './drain-results.js';
 
 export const objectsOfCluster = memoize(({ context, inventory }: Cluster): Objects => {
   const files = new Set(inventory.files);
   return indexObjects(context.inputs.parsed.filter(({ file }) => files.has(file)));
 });
+
+export type DecidedDrain = Drain & { readonly harms: readonly Harm[] };
 
 /**
  * `results` are those of the drains that should become safe, all decided thoroughly or all quickly. Other nodes get the quick check: in a
@@ -22,7 +23,7 @@ export const objectsOfCluster = memoize(({ context, inventory }: Cluster): Objec
  */
 export function findPatches(
   cluster: Cluster,
-  results: readonly NodeResult[],
+  results: readonly DecidedDrain[],
   isThorough: boolean,
   noted: readonly Workload[],
 ): Generator<void, Patches> {
@@ -34,8 +35,8 @@ export function findPatches(
   const isSmall = canAffordThorough(inventory, others.length);
 
   function decideOn(version: Cluster): (drain: Drain) => readonly Harm[] {
-    const decide = drainDecider(version);
-    return ({ name, nodes }) => decide(nodes, isThorough && asked.has(name)).harms;
+    const harmsOf = drainHarms(version);
+    return ({ name, nodes }) => harmsOf(nodes, isThorough && asked.has(name));
   }
 
   const decideUnchanged = decideOn(cluster);

@@ -1,5 +1,6 @@
 /** What `drainable` says about a node that the user named: its pods, its notes, and how to avoid or accept each harm. */
 import { suggestTolerations } from '../../decision/advice.js';
+import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
 import { harmsAfterPolicy, isAbout } from '../../decision/decide.js';
 import { counts } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
@@ -25,7 +26,7 @@ export function adviceOf({ findings, timeline, forGood }: NodeDetail): { readonl
     .map((finding) => {
       const general = finding.remediation ? [`Fix: ${finding.remediation.replaceAll(/\s+/g, ' ').trim()}`] : [];
       const simulated = fixesOf(finding, timeline).map(fixSentence);
-      const patches = forGood && patchAdvice(forGood, harmsAfterPolicy(finding, timeline));
+      const patches = forGood && patchAdvice(forGood, withBlockedWorkloads(harmsAfterPolicy(finding, timeline), timeline));
       const fixes = patches ?? (simulated.length > 0 ? simulated : general);
       return { problem: `${finding.severity}[${finding.rule}]: ${finding.message}`, fixes };
     });

@@ -1,4 +1,5 @@
 /** The output of `fix` for a cluster: a script, or a diff if a repository has the objects. All prose is in comments. */
+import { groupBy } from '../../model/group-by.js';
 import { firstOf, list } from '../../model/list.js';
 import type { ClusterFix, DrainHarm, PlacedChange, RemainingHarm, VerifiedChange } from '../../model/patches.js';
 import { qualifiedName } from '../../model/resource.js';
@@ -82,12 +83,13 @@ export function clusterFixText(fix: ClusterFix, verbose: boolean, kubectl: (comm
     changes.length > 0 && diff.length === 0 ? comment(usage) : [],
     budgetGuards(fix, kubectl),
     ...changes.map((change) => changeLines(change, diff.length > 0, most)),
-    remaining.length === 0
-      ? []
-      : ['# Not fixed:', ...remaining.flatMap((one) => [...comment(describeHarm(one, most), 2), ...comment(`Why: ${one.reason}.`, 4)])],
+    ...[...groupBy(remaining, ({ reason }) => reason)].map(([reason, own]) => [
+      ...comment(`Not fixed, because ${reason}:`),
+      ...own.flatMap((one) => comment(describeHarm(one, most), 2)),
+    ]),
     [
       ...clusterRemarks(fix, most),
-      ...(notes.length > 0 && !fix.withNotes ? ['With --notes, these workloads get a patch too, and each is rolled out.'] : []),
+      ...(notes.length > 0 && !fix.withNotes ? ['--notes also patches these workloads where it can, which rolls each of them out.'] : []),
       ...(isThorough ? [] : ['Only likely durations were simulated. Select fewer nodes for all scenarios and rules.']),
       verdictOf(fix),
     ].flatMap((text) => comment(text)),
