@@ -27,7 +27,7 @@ export const fixOf = (...apps: Item[][]) => fix(filesOf(apps));
 
 export const autoscaler = (id: string, spec: object, metadata: object = {}): Item[] => {
   const [namespace, name] = id.split('/');
-  const scaleTargetRef = { kind: 'Deployment', name };
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name };
   return [
     { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name, namespace, ...metadata }, spec: { scaleTargetRef, ...spec } },
   ];
