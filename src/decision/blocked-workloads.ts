@@ -10,6 +10,10 @@ export function withBlockedWorkloads(harms: readonly Harm[], { pods = [] }: Time
   return harms.flatMap((harm) => {
     const isCombined = harm.kind === 'drain-blocked' && counts(harm) && harm.heldBy === undefined && blocked.length > 1;
     if (!isCombined) return harm;
-    return blocked.map(({ workload, blockedBy }) => ({ ...harm, target: workload, message: `${blockedBy} allows no eviction of ${workload}` }));
+    return blocked.map(({ workload, blockedBy }) => ({
+      ...harm,
+      target: workload,
+      message: `${blockedBy} allows no eviction of ${workload}`,
+    }));
   });
 }

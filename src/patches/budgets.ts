@@ -7,7 +7,7 @@ import { isSince } from '../kubernetes/versions.js';
 import type { Inventory } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { kubectlIn, shellWord } from '../model/shell-words.js';
-import { recordAt, valueAt } from '../model/values.js';
+import { recordAt } from '../model/values.js';
 import { child, childAt, quietCursor } from '../read/kubectl/cursor.js';
 import { podOwnerOf } from '../read/kubectl/owner.js';
 import { selectorOf } from '../read/kubectl/selector.js';
@@ -76,7 +76,7 @@ export function addBudget(target: Target): Step | Refusal {
   const stranger = strangerOf(target);
   if (stranger !== undefined) return { reason: `a budget with its selector would also select ${stranger}` };
   const name = unusedName(target);
-  const spec = { maxUnavailable: 1, selector: valueAt(object.value, 'spec.selector') };
+  const spec = { maxUnavailable: 1, selector };
   const content = { apiVersion: apiVersionFor(inventory), kind: BUDGET, metadata: { name, namespace }, spec };
   // Unlike `apply`, `create` fails if someone has made a budget of this name in the meantime.
   const create = `${kubectlIn(namespace)} create poddisruptionbudget ${shellWord(name)}`;

@@ -95,5 +95,7 @@ function edited(value: unknown, edits: readonly NestedEdit[], depth: number): un
 /** The files with the edits in their documents. The texts stay as they are, so the result is for reading and not for showing. */
 export function withObjectEdits(files: readonly Parsed[], edits: readonly ObjectEdit[]): Parsed[] {
   const byFile = groupBy(edits.map(nested), ({ place }) => place.file);
-  return files.map((one) => (byFile.has(one.file) ? { ...one, documents: edited(one.documents, byFile.get(one.file)!, 0) as unknown[] } : one));
+  return files.map((one) =>
+    byFile.has(one.file) ? { ...one, documents: edited(one.documents, byFile.get(one.file)!, 0) as unknown[] } : one,
+  );
 }

@@ -8,7 +8,7 @@ import { servingOf } from '../kubernetes/serving.js';
 import { uniqueBy } from '../model/group-by.js';
 import { type Inventory, type Workload, workloadPath } from '../model/inventory.js';
 import type { WorkloadChange } from '../model/patches.js';
-import { valuesAt } from '../model/values.js';
+import { textAt, valuesAt } from '../model/values.js';
 import { addBudget, isTooStrict, relaxBudget, selectorOfObject } from './budgets.js';
 import type { InputObject, Objects } from './objects.js';
 import { deployersOf } from './owners.js';
@@ -63,9 +63,7 @@ function hasValidNames(object: InputObject): boolean {
   return (
     dnsLabel.test(object.namespace) &&
     dnsSubdomain.test(object.name) &&
-    valuesAt(object.value, 'spec.template.spec.containers').every((container) =>
-      dnsLabel.test(`${valuesAt(container, 'name')[0] ?? ''}`),
-    ) &&
+    valuesAt(object.value, 'spec.template.spec.containers').every((container) => dnsLabel.test(textAt(container, 'name') ?? '')) &&
     requirements.every(
       (one) => qualifiedName.test(one.key) && (one.values ?? []).every(labelValue.test) && matchesRequirement('', one) !== undefined,
     )

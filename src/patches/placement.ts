@@ -1,6 +1,6 @@
 /** Where the pods run once workloads have been scaled and rolled out. The scheduler's choice is unknown, so both extremes are tried. */
 import { RolloutScheduler, type WorkloadPlacer } from '../gitops/desired/scheduler.js';
-import type { Inventory, Pod, Workload } from '../model/inventory.js';
+import type { Inventory, Pod } from '../model/inventory.js';
 import { lazy } from '../model/memoize.js';
 import { type ObjectEdit, type Objects, patched } from './objects.js';
 import type { Option, Room } from './options.js';

@@ -6,7 +6,7 @@ import { containersWithoutPreStop, DEFAULT_GRACE_SECONDS, isOnlyProxied, serving
 import { isSince } from '../kubernetes/versions.js';
 import type { Inventory } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import { type Json, valueAt, valuesAt } from '../model/values.js';
+import { type Json, valuesAt } from '../model/values.js';
 import { patched } from './objects.js';
 import { NEEDS_PROBE, readinessProbes } from './probes.js';
 import { isRefusal, patchCommand, patchOf, type Refusal, rolloutStatus, type Step, type Target, type TemplatePart } from './step.js';
@@ -50,7 +50,7 @@ function preStopSleep({ inventory, workload }: Target): TemplatePart | undefined
  * counts, and a replacement stays Pending. The feature gate of the former is on by default since 1.27, and that of the latter since 1.26
  * (https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/).
  */
-function spreadConstraint({ inventory, object }: Target): TemplatePart | Refusal {
+function spreadConstraint({ inventory, object, selector }: Target): TemplatePart | Refusal {
   if (!isEverywhereSince(inventory, '1.27')) return { reason: 'a spread constraint that outlasts a rollout needs Kubernetes 1.27' };
   if (valuesAt(object.value, 'spec.template.spec.topologySpreadConstraints.topologyKey').includes(HOSTNAME))
     return { reason: 'it has a spread constraint over nodes already' };
@@ -59,7 +59,7 @@ function spreadConstraint({ inventory, object }: Target): TemplatePart | Refusal
     maxSkew: 1,
     whenUnsatisfiable: 'DoNotSchedule',
     nodeTaintsPolicy: 'Honor',
-    labelSelector: valueAt(object.value, 'spec.selector'),
+    labelSelector: selector,
     ...(object.kind === 'Deployment' && { matchLabelKeys: ['pod-template-hash'] }),
   };
   return {

@@ -38,7 +38,9 @@ withControlPlane('the printed script runs, and afterwards every node is drainabl
   const premortem = `'${process.execPath}' '${entry}'`;
   try {
     await kubelets.add([{ name: 'worker-1' }]);
-    const items = APPS.flat().flatMap(({ status: _status, ...item }) => (item.kind === 'Pod' ? [] : { ...item, metadata: { ...item.metadata, uid: undefined } }));
+    const items = APPS.flat().flatMap(({ status: _status, ...item }) =>
+      item.kind === 'Pod' ? [] : { ...item, metadata: { ...item.metadata, uid: undefined } },
+    );
     const created = await plane.kubectl(['create', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
     assert.is(created.status, 0, created.err);
     await bash('kubectl get deployments,statefulsets -o name | xargs -n1 kubectl rollout status');

@@ -16,7 +16,12 @@ export function kubectlCalls(script: string): string[][] {
 function merge(target: Item, patch: Item): void {
   for (const [key, value] of Object.entries<Item>(patch)) {
     if (value === null) delete target[key];
-    else if (key === 'containers') for (const one of value) merge(target[key].find(({ name }: Item) => name === one.name), one);
+    else if (key === 'containers')
+      for (const one of value)
+        merge(
+          target[key].find(({ name }: Item) => name === one.name),
+          one,
+        );
     else if (typeof value === 'object' && !Array.isArray(value)) merge((target[key] ??= {}), value);
     else target[key] = value;
   }
@@ -31,11 +36,17 @@ function parseSelector(text: string): Item {
 }
 
 /** `choose` is the scheduler: it picks one of the nodes that the constraints allow. Capacity is not modelled. */
-export function applyCalls(given: readonly Item[], calls: readonly string[][], choose: (nodes: string[], used: string[]) => string): Item[] {
+export function applyCalls(
+  given: readonly Item[],
+  calls: readonly string[][],
+  choose: (nodes: string[], used: string[]) => string,
+): Item[] {
   let items: Item[] = JSON.parse(JSON.stringify(given));
   const nodes = items.filter(({ kind }) => kind === 'Node').map(({ metadata }) => metadata.name);
   const find = (namespace: string, kind: string, name: string) =>
-    items.find((one) => one.kind.toLowerCase() === kind.toLowerCase() && one.metadata.namespace === namespace && one.metadata.name === name);
+    items.find(
+      (one) => one.kind.toLowerCase() === kind.toLowerCase() && one.metadata.namespace === namespace && one.metadata.name === name,
+    );
 
   function reconcile(workload: Item, isRolledOut: boolean): void {
     const { name, namespace } = workload.metadata;

@@ -29,14 +29,21 @@ export const autoscaler = (id: string, spec: object, metadata: object = {}): Ite
   const [namespace, name] = id.split('/');
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name };
   return [
-    { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name, namespace, ...metadata }, spec: { scaleTargetRef, ...spec } },
+    {
+      apiVersion: 'autoscaling/v2',
+      kind: 'HorizontalPodAutoscaler',
+      metadata: { name, namespace, ...metadata },
+      spec: { scaleTargetRef, ...spec },
+    },
   ];
 };
 
 export const APART = (name: string) => ({
   affinity: {
     podAntiAffinity: {
-      requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: name } } }],
+      requiredDuringSchedulingIgnoredDuringExecution: [
+        { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: name } } },
+      ],
     },
   },
 });

@@ -36,7 +36,10 @@ test('a tolerated harm, or one of another node, needs no change', () => {
     const { status, changes } = fix(files, ...args);
     assert.equal([status, changes], [0, []]);
   }
-  assert.match(run(files, 'fix', 'worker-2', 'cluster.json').stdout, '1 of 1 node can be drained now, each on its own. No change is needed.');
+  assert.match(
+    run(files, 'fix', 'worker-2', 'cluster.json').stdout,
+    '1 of 1 node can be drained now, each on its own. No change is needed.',
+  );
   assert.is(run(files, 'fix', 'worker-9', 'cluster.json').status, 2);
 });
 
@@ -80,7 +83,10 @@ test('the budget has the whole selector and a free name', () => {
     { key: 'tier', operator: 'In', values: ['front', 'edge'] },
     { key: 'canary', operator: 'DoesNotExist' },
   ];
-  const web = server('shop/web', [1, 1], { labels: { tier: 'front' }, workload: { selector: { matchLabels: { app: 'web' }, matchExpressions } } });
+  const web = server('shop/web', [1, 1], {
+    labels: { tier: 'front' },
+    workload: { selector: { matchLabels: { app: 'web' }, matchExpressions } },
+  });
   const namesake = server('shop/api', [2, 3], { budget: { maxUnavailable: 1 } });
   namesake.at(-1).metadata = { name: 'web', namespace: 'shop' };
   assert.equal(fixOf(web, namesake).changes[0].commands, [
@@ -153,7 +159,9 @@ test('a probe connects to the target port, and a surging rollout comes before th
   const [change] = fixOf(server('shop/web', [1], { container: {}, spec: { terminationGracePeriodSeconds: 3 } })).changes;
   assert.is(verbs(change), 'patch rollout scale rollout create');
   assert.equal(podSpecOf(change), {
-    containers: [{ name: 'main', readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 2 }, lifecycle: { preStop: { sleep: { seconds: 5 } } } }],
+    containers: [
+      { name: 'main', readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 2 }, lifecycle: { preStop: { sleep: { seconds: 5 } } } },
+    ],
     terminationGracePeriodSeconds: 8,
   });
   assert.match(change.caveats[0], 'a budget does not protect it. An open port does not prove');
@@ -237,7 +245,12 @@ test('nodes that are drained together get a budget for the replicas that they sh
 
 test('nothing is verified on the only node', () => {
   const items = [node('worker-1'), ...server('shop/web', [1, 1]), ...server('shop/api', [1, 1], { budget: { minAvailable: 1 } })];
-  const { stdout } = run({ 'cluster.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) }, 'drainable', 'worker-1', 'cluster.json');
+  const { stdout } = run(
+    { 'cluster.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) },
+    'drainable',
+    'worker-1',
+    'cluster.json',
+  );
   assert.not.match(stdout, /verified/i);
   assert.match(stdout, 'No patch for shop/web: no other node may run its pods.');
 });

@@ -94,7 +94,10 @@ test('no file is edited unless it decides what the cluster gets', () => {
     [{ ...single, 'repo/web.yaml': WEB, 'repo/prod/web.yaml': WEB }, 'occurs in repo/prod/web.yaml and repo/web.yaml'],
     [{ ...single, 'repo/web.yaml': WEB.replace('replicas: 1', 'replicas: 3') }, 'declares 3 replicas, but the cluster has 1'],
     [{ ...single, 'repo/web.yaml': WEB.replace('replicas: 1', 'replicas: &n 1') }, 'cannot be edited automatically'],
-    [{ ...single, 'repo/web.yaml': WEB, 'repo/kustomization.yaml': `${KUSTOMIZATION}replicas: [{ name: web, count: 1 }]\n` }, 'may override'],
+    [
+      { ...single, 'repo/web.yaml': WEB, 'repo/kustomization.yaml': `${KUSTOMIZATION}replicas: [{ name: web, count: 1 }]\n` },
+      'may override',
+    ],
     [{ ...filesOf([server('shop/web', [1]), server('test/web', [2, 3])]), 'repo/web.yaml': WEB }, 'several namespaces'],
     [{ ...helm, 'repo/web.yaml': WEB }, 'a chart renders it'],
   ];
@@ -103,7 +106,10 @@ test('no file is edited unless it decides what the cluster gets', () => {
     assert.match(changes[0].notInFiles, reason);
     assert.is(diff, undefined);
   }
-  assert.match(run({ ...helm, ...CHART }, 'fix', 'cluster.json', 'repo').stdout, /Helm release shop\/store, which would undo[\s\S]*\nkubectl /);
+  assert.match(
+    run({ ...helm, ...CHART }, 'fix', 'cluster.json', 'repo').stdout,
+    /Helm release shop\/store, which would undo[\s\S]*\nkubectl /,
+  );
 });
 
 test('beside a diff, the commands for other workloads are comments', () => {

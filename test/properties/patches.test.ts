@@ -35,12 +35,22 @@ function generate(below: (limit: number) => number): Item[][] {
 
 /** Each harm as `node result workload`, where blocked workloads are named by their pods, and the notes. */
 function harmsIn(snapshot: Item): { harms: string[]; notes: string[] } {
-  const { nodes, notes } = json({ 'cluster.json': JSON.stringify(snapshot) }, 'drainable', 'worker-1', 'worker-2', 'worker-3', 'worker-4', 'cluster.json');
+  const { nodes, notes } = json(
+    { 'cluster.json': JSON.stringify(snapshot) },
+    'drainable',
+    'worker-1',
+    'worker-2',
+    'worker-3',
+    'worker-4',
+    'cluster.json',
+  );
   const harms = nodes.flatMap(({ name, harms: own, drain }: Item) => [
     ...own.flatMap(({ result, target }: Item) => (result === 'safe' || result === 'blocked' ? [] : `${name} ${result} ${target}`)),
     ...(drain?.pods ?? []).flatMap(({ outcome, workload }: Item) => (outcome === 'stays' ? `${name} blocked ${workload}` : [])),
   ]);
-  const ofNodes = nodes.flatMap(({ harms: own }: Item) => own.filter(({ kind }: Item) => kind === 'no-ready-pod').map(({ target }: Item) => `gap ${target}`));
+  const ofNodes = nodes.flatMap(({ harms: own }: Item) =>
+    own.filter(({ kind }: Item) => kind === 'no-ready-pod').map(({ target }: Item) => `gap ${target}`),
+  );
   return { harms, notes: [...ofNodes, ...notes.flatMap(({ kind, workloads }: Item) => workloads.map((one: string) => `${kind} ${one}`))] };
 }
 

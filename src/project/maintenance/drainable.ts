@@ -24,7 +24,11 @@ export interface DrainRequest {
 function* addPatches(cluster: Cluster, results: readonly NodeResult[], details: Map<string, NodeDetail>): Generator<number, void> {
   const unsafe = results.filter(({ name, result }) => result !== 'safe' && details.has(name));
   if (unsafe.length === 0) return;
-  const decided = unsafe.map(({ name, nodes, harms }) => ({ name, nodes, harms: withBlockedWorkloads(harms, details.get(name)!.timeline) }));
+  const decided = unsafe.map(({ name, nodes, harms }) => ({
+    name,
+    nodes,
+    harms: withBlockedWorkloads(harms, details.get(name)!.timeline),
+  }));
   const work = findPatches(cluster, decided, true, []);
   let step = work.next();
   for (; !step.done; step = work.next()) yield results.length;
