@@ -96,7 +96,7 @@ test('a pod without a controller blocks a drain, and is lost by the gate, whose 
   assert.equal([drainable(files, 'worker-1').result, status, gate.decision.harms[0].tolerate], ['blocked', 1, 'shop/debug=any']);
 });
 
-test('the schemas describe every field of drainable, waves, upgradable and the gate', () => {
+test('the schemas describe every field of drainable, fix, waves, upgradable and the gate', () => {
   const files = filesOf(
     [
       app('shop/db', [1], { spec: DATA }),
@@ -112,6 +112,7 @@ test('the schemas describe every field of drainable, waves, upgradable and the g
   const outputs = [
     [files, 'drainable', 'cluster.json'],
     [files, 'drainable', 'worker-1', 'worker-2', 'cluster.json', '--together'],
+    [filesOf([app('shop/web', [1]), app('shop/db', [2], { spec: DATA })]), 'fix', 'cluster.json'],
     [files, 'waves', 'cluster.json'],
     [pooled, 'waves', 'cluster.json', '--to', '1.35'],
     [files, 'upgradable', 'cluster.json'],

@@ -87,7 +87,10 @@ const TABLE: Readonly<Record<string, readonly [step: string, fields: Readonly<Re
   restart: ['{ action: restart, component: kubelet, role: worker, batch: 5 }', { component: 'kubelet', batch: 5 }],
   upgrade: ['{ action: upgrade, component: kube-proxy, to: v1.20.15 }', { component: 'kube-proxy', to: 'v1.20.15' }],
   scale: ['{ action: scale, workload: shop/Deployment/web, replicas: 4 }', { workload: 'shop/Deployment/web', replicas: 4 }],
-  surge: ['{ action: surge, pods: shop/Deployment/web, node: worker-3 }', { pods: ['shop/Deployment/web'], nodes: { names: ['worker-3'] } }],
+  surge: [
+    '{ action: surge, pods: shop/Deployment/web, node: worker-3 }',
+    { pods: ['shop/Deployment/web'], nodes: { names: ['worker-3'] } },
+  ],
   rollout: ['{ action: rollout, workload: shop/Deployment/web }', { workload: 'shop/Deployment/web' }],
   apply: ['{ action: apply, manifest: new.yaml, affects: {} }', { manifest: 'new.yaml' }],
   configure: [

@@ -1,5 +1,6 @@
 import answers from './answers.json' with { type: 'json' };
 import difference from './difference.json' with { type: 'json' };
+import { Fix, ForGood } from './patches.js';
 import report from './report.json' with { type: 'json' };
 
 const { $schema } = report;
@@ -28,8 +29,9 @@ export const PRINTED = {
   report: wholeReport,
   timeline,
   difference: { ...difference, $defs: { Location, ...difference.$defs } },
-  drainable: answer('drainable', 'Drainable', { StepPods }),
+  drainable: answer('drainable', 'Drainable', { StepPods, ForGood }),
   waves: answer('waves', 'Waves', { PoolBatch }),
+  fix: { $schema, $id: 'https://premortem.dev/schema/fix/1.json', title: 'Fix', ...Fix, $defs: { Result, Texts, ClusterNotes } },
   upgradable: wholeReport,
   gate: wholeReport,
 };
