@@ -1,6 +1,7 @@
 /** The results of `drainable` and `waves`. Untrusted text may stand in every string. Durations are in milliseconds. */
 import type { Decision, Harm, Result } from './decision.js';
 import type { Finding } from './finding.js';
+import type { ForGood } from './patches.js';
 import type { VersionSource } from './readiness.js';
 import type { Timeline } from './timeline.js';
 
@@ -42,6 +43,8 @@ export interface Preparation {
 export interface NodeDetail {
   readonly findings: readonly Finding[];
   readonly timeline: Timeline;
+  /** Absent if the drain is safe. */
+  readonly forGood?: ForGood;
   readonly preparation: Preparation;
 }
 

@@ -2,26 +2,24 @@
 import { FORMATS } from '../../report/reporters.js';
 import type { Definition, Option } from '../command.js';
 import {
-  cluster,
   color,
   config,
   failOn,
   failOnUnknown,
   help,
   inventory,
+  live,
   noIgnores,
   output,
   quiet,
   seed,
+  selector,
   today,
   tolerate,
 } from './options.js';
 
-const selector: Option = { name: 'selector', short: 'l', value: 'SELECTOR', help: 'the labels of the nodes, as for kubectl' };
-
 const from: Option = { name: 'from', value: 'VERSION', help: 'the current version of the API server, if the input lacks it' };
 
-const live: readonly Option[] = [{ name: 'live', help: 'collect the cluster first, using your kubectl' }, ...cluster];
 const format: Option = { name: 'format', short: 'f', value: 'FORMAT', help: 'output format (default: pretty)' };
 
 const general: readonly Option[] = [

@@ -9,6 +9,7 @@ import {
   failOnUnknown,
   help,
   inventory,
+  live,
   noIgnores,
   only,
   output,
@@ -16,6 +17,7 @@ import {
   rendering,
   run,
   seed,
+  selector,
   today,
   tolerate,
   variable,
@@ -99,25 +101,33 @@ export const SIMULATE: Definition = {
 
 export const FIX: Definition = {
   name: 'fix',
-  usage: 'fix [PATH ...]',
-  summary: 'search for plan edits that remove the predicted impact, and print a diff',
-  details: `Edits gates, waits, order and batches, and inserts steps. The plan keeps all its maintenance.
-Changes outside the plan are listed as prerequisites. Runbooks get suggestions and are never written.
-With --emit, the script or playbook is linted before it is printed, and the summary goes to
-standard error.
+  usage: 'fix [NODE ...] [PATH ...]',
+  summary: 'print the plan edits or the patches that remove the predicted impact',
+  details: `With a plan, it edits gates, waits, order and batches, and inserts steps. The plan keeps all its
+maintenance. Changes outside the plan are listed as prerequisites. Runbooks get suggestions and are
+never written. With --emit, the script or playbook is linted before it is printed, and the summary
+goes to standard error.
 
-Exit status: 0 the edited plan passes lint; 1 findings at or above --fail-on remain;
-2 invalid input or usage, or the file could not be written.`,
+With a snapshot and no plan, it prints a script with the budgets, replicas, probes and preStop
+sleeps that make the nodes drainable. If a PATH has their manifests, it prints a diff instead.
+It never changes a cluster. --live, --selector, --notes and --format always select this mode.
+
+Exit status: 0 the edited plan passes lint, or all nodes become drainable; 1 findings at or above
+--fail-on, or harms, remain; 2 invalid input or usage, or the file could not be written.`,
   options: [
-    { name: 'write', help: 'replace the plan file, unless it has changed meanwhile' },
+    { name: 'write', help: 'replace the plan or the manifests, unless they have changed meanwhile' },
     {
       name: 'emit',
       value: 'LANGUAGE',
       choices: ['shell', 'ansible'],
       help: 'print the fixed plan as a new script or playbook instead of the diff',
     },
+    selector,
+    { name: 'notes', help: 'also add the probes and preStop sleeps whose absence is only a note' },
+    ...live,
+    { name: 'format', short: 'f', value: 'FORMAT', choices: ['pretty', 'json'], help: 'format of the patches (default: pretty)' },
     output,
-    { name: 'verbose', help: 'print every command of a prerequisite' },
+    { name: 'verbose', help: 'print every command of a prerequisite, and every name' },
     quiet,
     config,
     inventory,

@@ -134,7 +134,8 @@ function verdict({ plans, changes, isAdHoc, report: { findings, summary }, statu
 }
 
 /** Keeps the tabs and the carriage return that a patch needs to apply. */
-const printable = (text: string): string => text.replace(/\r$/, '').split('\t').map(escape).join('\t') + (text.endsWith('\r') ? '\r' : '');
+export const printable = (text: string): string =>
+  text.replace(/\r$/, '').split('\t').map(escape).join('\t') + (text.endsWith('\r') ? '\r' : '');
 
 function diffLines({ changes, plans, sources }: ProjectFix, withPlanDiff: boolean): string[] {
   return [...(withPlanDiff ? changes : []), ...plans.flatMap(({ runbook }) => runbook?.changes ?? [])]

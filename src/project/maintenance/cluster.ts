@@ -13,7 +13,7 @@ import { holdsVersionTables } from '../../read/version-tables.js';
 import { didYouMean } from '../../source/nearest.js';
 import { loadConfiguration, relativeToCwd } from '../config/settings.js';
 import { configuredInventories } from '../discovery/ad-hoc-inputs.js';
-import { discoverInputs } from '../discovery/discover.js';
+import { type DiscoveredInputs, discoverInputs } from '../discovery/discover.js';
 import { describesCluster } from '../discovery/drills.js';
 import { noNodesError } from '../discovery/no-nodes.js';
 import { CommandError, quoted } from '../errors.js';
@@ -38,11 +38,20 @@ export interface Cluster {
   readonly policy: Policy;
 }
 
-/** With a live `snapshot`, the paths only add what the API does not have. Throws a CommandError unless there is one valid cluster. */
-export async function openCluster(paths: readonly string[], options: RunOptions, progress: Progress, snapshot?: Parsed): Promise<Cluster> {
+/**
+ * With a live `snapshot`, the paths only add what the API does not have. `discovered` are the files of the paths, if they have been read.
+ * Throws a CommandError unless there is one valid cluster.
+ */
+export async function openCluster(
+  paths: readonly string[],
+  options: RunOptions,
+  progress: Progress,
+  snapshot?: Parsed,
+  discovered?: DiscoveredInputs,
+): Promise<Cluster> {
   const config = loadConfiguration(options.config);
   const named = options.inventory ?? (paths.length > 0 ? paths : configuredInventories(config));
-  const found = snapshot ? discoverFacts(named, [], config, progress) : discoverInputs(named, undefined, config, progress);
+  const found = snapshot ? discoverFacts(named, [], config, progress) : (discovered ?? discoverInputs(named, undefined, config, progress));
   const parsed = [
     ...(snapshot ? [{ ...snapshot, versionFiles: found.parsed.filter(holdsVersionTables) }] : []),
     ...found.parsed.filter(({ runbook }) => !runbook),

@@ -1,5 +1,6 @@
 /** What `drainable` says about a node that the user named: its pods, its notes, and how to avoid or accept each harm. */
 import { suggestTolerations } from '../../decision/advice.js';
+import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
 import { harmsAfterPolicy, isAbout } from '../../decision/decide.js';
 import { counts } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
@@ -11,6 +12,7 @@ import { podLines, podRows, podSummary } from '../sections/step-pods.js';
 import { escape } from '../text/escape.js';
 import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
+import { forGoodMarkdown, forGoodSections, patchAdvice } from './for-good.js';
 import { describeHarm } from './harms.js';
 import { markdownParagraphs, markdownTable } from './layout.js';
 import { preparationLines, preparationMarkdown } from './preparation.js';
@@ -18,13 +20,15 @@ import { preparationLines, preparationMarkdown } from './preparation.js';
 export const podsOf = ({ timeline }: NodeDetail): StepPods | undefined => timeline.pods?.[0];
 
 /** Each finding that has a harm for this drain, and how to avoid it. */
-export function adviceOf({ findings, timeline }: NodeDetail): { readonly problem: string; readonly fixes: readonly string[] }[] {
+export function adviceOf({ findings, timeline, forGood }: NodeDetail): { readonly problem: string; readonly fixes: readonly string[] }[] {
   return findings
     .filter((finding) => finding.severity !== 'info' && isAbout(timeline, finding) && harmsAfterPolicy(finding, timeline).length > 0)
     .map((finding) => {
       const general = finding.remediation ? [`Fix: ${finding.remediation.replaceAll(/\s+/g, ' ').trim()}`] : [];
       const simulated = fixesOf(finding, timeline).map(fixSentence);
-      return { problem: `${finding.severity}[${finding.rule}]: ${finding.message}`, fixes: simulated.length > 0 ? simulated : general };
+      const patches = forGood && patchAdvice(forGood, withBlockedWorkloads(harmsAfterPolicy(finding, timeline), timeline));
+      const fixes = patches ?? (simulated.length > 0 ? simulated : general);
+      return { problem: `${finding.severity}[${finding.rule}]: ${finding.message}`, fixes };
     });
 }
 
@@ -64,6 +68,7 @@ export function detailSections(node: NodeResult, detail: NodeDetail, columns: nu
       ...hanging('', problem, columns, 2),
       ...fixes.flatMap((fix) => hanging('  ', fix, columns, 4)),
     ]),
+    ...(detail.forGood ? forGoodSections(detail.forGood, columns) : []),
     configuration.length > 0 ? [...hanging('', TOLERATE, columns, 2), ...configuration.map((text) => line(escape(text)))] : [],
   ];
 }
@@ -78,6 +83,7 @@ export function detailMarkdown(node: NodeResult, detail: NodeDetail): string[] {
     ...markdownParagraphs(notesOf(node).map((note) => `Note: ${note}`)),
     ...preparationMarkdown(detail.preparation),
     ...markdownParagraphs(adviceOf(detail).flatMap(({ problem, fixes }) => [problem, ...fixes])),
+    ...(detail.forGood ? forGoodMarkdown(detail.forGood) : []),
     ...(configuration.length > 0 ? [TOLERATE, configuration.map((text) => `    ${escape(text)}`).join('\n')] : []),
   ];
 }

@@ -11,6 +11,7 @@ import { stepPodsJson } from '../sections/step-pods.js';
 import { joinSections, type Line, line, type Style } from '../text/paint.js';
 import { plural } from '../text/phrases.js';
 import { adviceOf, detailMarkdown, detailSections, podsOf } from './drain-details.js';
+import { forGoodJson } from './for-good.js';
 import { decisionJson, describeHarms, howToTolerate, howToTolerateBriefly, isOnlyPossible } from './harms.js';
 import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines, type Table, tableLines } from './layout.js';
 import { preparationJson } from './preparation.js';
@@ -150,6 +151,7 @@ export function drainableJson({ cluster, nodes, details, isThorough, notes, alre
       drain: stopped && stepPodsJson(stopped),
       preparation: detail && preparationJson(detail.preparation),
       advice: detail && adviceOf(detail),
+      forGood: detail?.forGood && forGoodJson(detail.forGood),
     };
   }
   return printJson({
