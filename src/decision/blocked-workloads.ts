@@ -4,7 +4,7 @@ import { uniqueBy } from '../model/group-by.js';
 import type { Timeline } from '../model/timeline.js';
 
 /** The harms of a timeline with its pods, with one harm for each workload whose eviction is refused. */
-export function withBlockedWorkloads(harms: readonly Harm[], { pods = [] }: Timeline): Harm[] {
+export function withBlockedWorkloads(harms: readonly Harm[], { pods = [] }: Pick<Timeline, 'pods'>): Harm[] {
   const refused = pods.flatMap((step) => step.pods.filter(({ outcome, blockedBy }) => outcome === 'stays' && blockedBy !== undefined));
   const blocked = uniqueBy(refused, ({ workload }) => workload);
   return harms.flatMap((harm) => {

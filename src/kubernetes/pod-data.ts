@@ -53,3 +53,9 @@ const REPLICATING_IMAGE = /(?:^|[/-])alertmanager(?:[:@][^/]*)?$/;
 /** Whether the program is known to copy its data to a new replica from the others. */
 export const replicatesItself = (workload: Workload): boolean =>
   isEtcdCluster(workload) || workload.images?.some((image) => REPLICATING_IMAGE.test(image)) === true;
+
+/** Whether a second pod would use the same claim, or write to the same kind of directory on its node. */
+export const sharesVolume = ({ mounts, volumes = [] }: Workload): boolean =>
+  (mounts ?? volumes.map(({ type }) => ({ type, readOnly: false }))).some(({ type, readOnly }) =>
+    type === 'hostPath' ? !readOnly : type !== 'emptyDir' && type !== 'ephemeral',
+  );

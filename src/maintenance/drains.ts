@@ -1,10 +1,11 @@
 /** What draining one node, or several together, would do to the cluster as it is. */
+import { withBlockedWorkloads } from '../decision/blocked-workloads.js';
 import { decide, type Findings } from '../decision/decide.js';
 import { plainHarm } from '../decision/harms.js';
 import { workloadOfPod } from '../decision/pod-harms.js';
 import { isCordoned } from '../kubernetes/scheduler/filters/node-unschedulable.js';
 import { compareNames } from '../model/compare-text.js';
-import { rankOf } from '../model/decision.js';
+import { type Harm, rankOf } from '../model/decision.js';
 import { uniqueBy } from '../model/group-by.js';
 import { findNode, type Inventory } from '../model/inventory.js';
 import type { EndedJob, NodeResult } from '../model/maintenance.js';
@@ -30,6 +31,16 @@ export function drainOf(inventory: Inventory, names: readonly string[]): Plan {
   const template = templateOf(inventory);
   return { ...template, name: `drain-${names[0]}`, steps: [{ ...(template.steps[0] as ActionStep), nodes: { names: [...names] } }] };
 }
+
+export interface JudgedPlan {
+  readonly timeline: Timeline;
+  /** After the policy. */
+  readonly findings: Findings;
+}
+
+/** The harms of a plan with its pods, with one for each blocked workload. */
+export const harmsByWorkload = ({ timeline, findings }: JudgedPlan): Harm[] =>
+  withBlockedWorkloads(decide(findings, timeline).harms, timeline);
 
 function endedJobs(inventory: Inventory, { pods = [] }: Timeline): EndedJob[] {
   const jobs = pods
@@ -58,7 +69,7 @@ export function nodeResultOf(inventory: Inventory, nodes: readonly string[], tim
 }
 
 /** From the likely durations, each unknown fact on its own, and the rules about outages, at a cost that hardly grows with the cluster. */
-export function quickDrain({ inventory, findingsOf }: Assessor, name: string): { timeline: Timeline; findings: Findings } {
+export function quickDrain({ inventory, findingsOf }: Assessor, name: string): JudgedPlan {
   const plan = drainOf(inventory, [name]);
   const population = buildDrainPopulation(inventory, plan, name);
   const watched = simulateWithPods(inventory, plan, population);

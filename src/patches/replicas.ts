@@ -1,5 +1,5 @@
 /** More replicas, for a workload that is known to run as several pods. */
-import { hasDataVolume } from '../kubernetes/pod-data.js';
+import { dataEmptyDirOf, sharesVolume } from '../kubernetes/pod-data.js';
 import { rolloutPace, startsBeforeStopping } from '../kubernetes/rolling-update.js';
 import { canRunTwice, POD_AUTOSCALERS } from '../kubernetes/scalability.js';
 import { isDns } from '../model/inventory.js';
@@ -24,7 +24,7 @@ function obstacleOf(target: Target, autoscaler: InputObject | undefined, replica
   if (autoscalerOwner !== undefined) return `its ${String(autoscalerOwner)} sets the number of replicas`;
   if (autoscaler && (numberAt(autoscaler.value, 'spec.maxReplicas') ?? replicas) < replicas)
     return `HorizontalPodAutoscaler ${autoscaler.name} allows no further replica`;
-  if (hasDataVolume(workload) || workload.mounts?.some(({ type, readOnly }) => type === 'hostPath' && !readOnly))
+  if (sharesVolume(workload) || dataEmptyDirOf(workload))
     return 'it keeps data in a volume, which a further replica would lack or compete for';
   if (!isKnownToScale(target) && (workload.scalable === false || !startsBeforeStopping(workload, 1)))
     return 'nothing shows that two of its pods may run at once';

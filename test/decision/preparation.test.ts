@@ -28,11 +28,12 @@ test('a single replica whose strategy surges is restarted on a cordoned node fir
   assert.is(afterCommands(files, commands), 'safe');
 });
 
-test('a surge also gets past a budget that allows no eviction', () => {
-  const files = filesOf([served([1], { budget: { minAvailable: 1 } })]);
+test('a surge also gets past budgets that allow no eviction', () => {
+  const files = filesOf(['shop/web', 'shop/api'].map((id) => served([1], { budget: { minAvailable: 1 } }, id)));
   const { result, preparation } = drainable(files, 'worker-1');
   assert.is(result, 'blocked');
   assert.is(afterCommands(files, preparation.commands), 'safe');
+  assert.equal(json(files, 'waves', 'cluster.json', '--prepare').leftOut, []);
 });
 
 const quota = (hard: object, used: object): Item => ({

@@ -1,16 +1,10 @@
 /** Whether a rolling restart may move a Deployment off a cordoned node. Placement and capacity are left to the simulation. */
 import { workloadId } from '../../kubernetes/dependencies/entity.js';
-import { dataEmptyDirOf } from '../../kubernetes/pod-data.js';
+import { dataEmptyDirOf, sharesVolume } from '../../kubernetes/pod-data.js';
 import { exhaustedQuota } from '../../kubernetes/quotas.js';
 import { startsBeforeStopping } from '../../kubernetes/rolling-update.js';
 import { servingOf } from '../../kubernetes/serving.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
-
-/** Two pods would write to the same data. */
-const sharesData = ({ mounts, volumes = [] }: Workload): boolean =>
-  (mounts ?? volumes.map(({ type }) => ({ type, readOnly: false }))).some(({ type, readOnly }) =>
-    type === 'hostPath' ? !readOnly : type !== 'emptyDir' && type !== 'ephemeral',
-  );
 
 function hasUnfinishedRollout({ pods = [], replicas }: Workload): boolean {
   const running = pods.filter(({ terminating }) => !terminating);
@@ -31,7 +25,7 @@ export function surgeObstacle(inventory: Inventory, workload: Workload): string 
   if (workload.paused) return 'is paused, and resuming it would deploy its template';
   if (!startsBeforeStopping(workload, replicas)) return 'has a strategy that stops the old pod first';
   if (managedBy !== undefined) return `is managed by a ${managedBy}, which may undo a restart`;
-  if (sharesData(workload) || workload.attachedVolume) return 'has a volume that two pods should not share';
+  if (sharesVolume(workload) || workload.attachedVolume) return 'has a volume that two pods should not share';
   if (dataEmptyDirOf(workload)) return 'keeps data in an emptyDir, which a restart loses';
   if (pods.some(({ protectedBy }) => protectedBy)) return 'asks not to be disrupted';
   if (hasUnfinishedRollout(workload)) return 'is in the middle of a rollout, which a restart would continue';

@@ -1,10 +1,12 @@
 /** What the waves of a maintenance do besides the user's work, learned from maintaining the nodes one at a time. */
+import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
 import { workloadOfPod } from '../../decision/pod-harms.js';
+import type { Harm } from '../../model/decision.js';
 import { groupBy } from '../../model/group-by.js';
 import { findNode, isControlPlane, namesOfNode, workloadPath } from '../../model/inventory.js';
 import type { Waves } from '../../model/maintenance.js';
 import type { Assessor } from '../assessor.js';
-import { impatientTrial } from '../trials.js';
+import { impatientTrial, type Trial } from '../trials.js';
 import { isServer, type Work } from '../wave-steps.js';
 import { chooseRemedies } from './remedies.js';
 
@@ -38,10 +40,10 @@ export function prepareWork(
 ): { readonly work: Work; readonly preparation: Waves['preparation'] } {
   const work = { ...given, awaitedOnServer: awaitedBeforeApiStops(assessor, given, nodes) };
   if (!usesRemedies || nodes.length === 0) return { work, preparation: undefined };
-  const plain = impatientTrial(assessor, work, nodes);
-  const { remedies, ...preparation } = chooseRemedies(assessor.inventory, plain.decide().harms, (some) => {
-    const { run, decide } = impatientTrial(assessor, { ...work, remedies: some }, nodes);
-    return run.stuck && run.steps.at(-1)!.action === 'surge' ? undefined : decide().harms;
+  const harmsOf = (trial: Trial): Harm[] => withBlockedWorkloads(trial.decide().harms, trial);
+  const { remedies, ...preparation } = chooseRemedies(assessor.inventory, harmsOf(impatientTrial(assessor, work, nodes)), (some) => {
+    const trial = impatientTrial(assessor, { ...work, remedies: some }, nodes);
+    return trial.run.stuck && trial.run.steps.at(-1)!.action === 'surge' ? undefined : harmsOf(trial);
   });
   return { work: { ...work, remedies }, preparation };
 }

@@ -1,13 +1,10 @@
 /** The decision about one drain in all scenarios and by all rules, and how many such decisions are affordable. */
 import { judgePair } from '../../check.js';
-import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
-import { decide, type Findings } from '../../decision/decide.js';
 import { isManifestRule } from '../../gitops/relations/judge.js';
-import { drainOf, quickDrain } from '../../maintenance/drains.js';
+import { drainOf, harmsByWorkload, type JudgedPlan, quickDrain } from '../../maintenance/drains.js';
 import type { Harm } from '../../model/decision.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
-import type { Timeline } from '../../model/timeline.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
 import { countPods } from '../workers/run-work.js';
 import { assessorOf, type ClusterAssessor } from './assessor.js';
@@ -17,12 +14,6 @@ import type { Cluster } from './cluster.js';
 const MAX_THOROUGH = 60_000;
 
 export const canAffordThorough = (inventory: Inventory, drains: number): boolean => drains * countPods(inventory) <= MAX_THOROUGH;
-
-interface JudgedPlan {
-  readonly timeline: Timeline;
-  /** After the policy. */
-  readonly findings: Findings;
-}
 
 /** Returns a function that simulates a plan with its pods, and `withAdvice` also its mitigations. */
 export function thoroughJudge({ context, inventory }: Cluster, assessor: ClusterAssessor): (plan: Plan, withAdvice: boolean) => JudgedPlan {
@@ -38,8 +29,6 @@ export function thoroughJudge({ context, inventory }: Cluster, assessor: Cluster
 export function drainHarms(cluster: Cluster): (nodes: readonly string[], isThorough: boolean) => Harm[] {
   const assessor = assessorOf(cluster);
   const judge = thoroughJudge(cluster, assessor);
-  return (nodes, isThorough) => {
-    const { timeline, findings } = isThorough ? judge(drainOf(cluster.inventory, nodes), false) : quickDrain(assessor, nodes[0]!);
-    return withBlockedWorkloads(decide(findings, timeline).harms, timeline);
-  };
+  return (nodes, isThorough) =>
+    harmsByWorkload(isThorough ? judge(drainOf(cluster.inventory, nodes), false) : quickDrain(assessor, nodes[0]!));
 }

@@ -1,11 +1,8 @@
 /** Decides the drain of each node on its own, or of several nodes together. */
 import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
-import { decide } from '../../decision/decide.js';
 import { drainOf, nodeResultOf, quickResultOf, worstNodeFirst } from '../../maintenance/drains.js';
 import { prepareDrain } from '../../maintenance/preparation/one-drain.js';
-import type { Decision } from '../../model/decision.js';
 import type { Drainable, NodeDetail, NodeResult } from '../../model/maintenance.js';
-import type { Plan } from '../../model/plan.js';
 import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster } from './cluster.js';
 import { canAffordThorough, thoroughJudge } from './drain-results.js';
@@ -43,16 +40,11 @@ export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }
   const details = new Map<string, NodeDetail>();
   const isDetailed = (nodes: readonly string[]): boolean => nodes.some((name) => detailed.includes(name));
 
-  function assessPrepared(plan: Plan): Decision & Pick<NodeDetail, 'timeline'> {
-    const { timeline, findings } = judge(plan, false);
-    return { timeline, ...decide(findings, timeline) };
-  }
-
   function assessThoroughly(nodes: readonly string[]): NodeResult {
     const { timeline, findings } = judge(drainOf(inventory, nodes), isDetailed(nodes));
     const result = nodeResultOf(inventory, nodes, timeline, findings);
     if (!isDetailed(nodes)) return result;
-    const preparation = prepareDrain(inventory, nodes, result.harms, assessPrepared);
+    const preparation = prepareDrain(inventory, nodes, { timeline, findings }, (plan) => judge(plan, false));
     details.set(result.name, { findings: findings.findings, timeline, preparation });
     return result;
   }

@@ -1,7 +1,7 @@
 /** What `drainable` says about a node that the user named: its pods, its notes, and how to avoid or accept each harm. */
 import { suggestTolerations } from '../../decision/advice.js';
 import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
-import { harmsAfterPolicy, isAbout } from '../../decision/decide.js';
+import { harmsAfterPolicy, isAbout, topicOf } from '../../decision/decide.js';
 import { counts } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { NodeDetail, NodeResult } from '../../model/maintenance.js';
@@ -20,14 +20,17 @@ import { preparationLines, preparationMarkdown } from './preparation.js';
 export const podsOf = ({ timeline }: NodeDetail): StepPods | undefined => timeline.pods?.[0];
 
 /** Each finding that has a harm for this drain, and how to avoid it. */
-export function adviceOf({ findings, timeline, forGood }: NodeDetail): { readonly problem: string; readonly fixes: readonly string[] }[] {
+export function adviceOf(detail: NodeDetail): { readonly problem: string; readonly fixes: readonly string[] }[] {
+  const { findings, timeline, forGood, preparation } = detail;
+  const avoided = new Set(preparation.avoided.map(topicOf));
   return findings
     .filter((finding) => finding.severity !== 'info' && isAbout(timeline, finding) && harmsAfterPolicy(finding, timeline).length > 0)
     .map((finding) => {
       const general = finding.remediation ? [`Fix: ${finding.remediation.replaceAll(/\s+/g, ' ').trim()}`] : [];
       const simulated = fixesOf(finding, timeline).map(fixSentence);
-      const patches = forGood && patchAdvice(forGood, withBlockedWorkloads(harmsAfterPolicy(finding, timeline), timeline));
-      const fixes = patches ?? (simulated.length > 0 ? simulated : general);
+      const harms = withBlockedWorkloads(harmsAfterPolicy(finding, timeline), timeline);
+      const prepared = harms.every((harm) => avoided.has(topicOf(harm))) ? ['Fix: see "For this drain".'] : undefined;
+      const fixes = (forGood && patchAdvice(forGood, harms)) ?? prepared ?? (simulated.length > 0 ? simulated : general);
       return { problem: `${finding.severity}[${finding.rule}]: ${finding.message}`, fixes };
     });
 }

@@ -2,6 +2,7 @@
 import { topicOf } from '../../decision/decide.js';
 import { counts, type Harm } from '../../model/decision.js';
 import type { ForGood } from '../../model/patches.js';
+import { escape } from '../text/escape.js';
 import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { markdownParagraphs } from './layout.js';
@@ -26,13 +27,13 @@ export const forGoodSections = ({ changes }: ForGood, columns: number): Line[][]
   changes.map((change) => [
     ...hanging('', `${TITLE} ${describeChange(change)}`, columns, 2, 'bold'),
     ...remarksOnChange(change).flatMap((remark) => hanging('  ', remark, columns, 4)),
-    ...change.commands.map((command) => line(`  ${command}`)),
+    ...change.commands.map((command) => line(`  ${escape(command)}`)),
   ]);
 
 export const forGoodMarkdown = ({ changes }: ForGood): string[] =>
   changes.flatMap((change) => [
     ...markdownParagraphs([`${TITLE} ${describeChange(change)}`, ...remarksOnChange(change)]),
-    change.commands.map((command) => `    ${command}`).join('\n'),
+    change.commands.map((command) => `    ${escape(command)}`).join('\n'),
   ]);
 
 export const forGoodJson = ({ changes, remaining }: ForGood): Record<string, unknown> => ({
