@@ -1,5 +1,6 @@
 /** What makes requests fail on every node alike, and is therefore said once for the cluster. */
 import { containersWithoutPreStop, servingOf } from '../kubernetes/serving.js';
+import { compareText } from '../model/compare-text.js';
 import type { Inventory, Workload } from '../model/inventory.js';
 import type { ClusterNote } from '../model/maintenance.js';
 import { qualifiedName } from '../model/resource.js';
@@ -10,7 +11,7 @@ export function requestNotes(inventory: Inventory, nodes: readonly string[]): Cl
   const evicted = inventory.workloads.filter(({ kind, pods }) => kind !== 'DaemonSet' && pods?.some(({ node }) => selected.has(node)));
   const noteOn = (kind: ClusterNote['kind'], applies: (workload: Workload) => boolean): ClusterNote => ({
     kind,
-    workloads: evicted.filter(applies).map(qualifiedName),
+    workloads: evicted.filter(applies).map(qualifiedName).sort(compareText),
   });
   return [
     noteOn('no-readiness-probe', (workload) => servingOf(inventory, workload)?.lacksProbe === true),

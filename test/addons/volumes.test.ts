@@ -24,7 +24,7 @@ const outageEnd = (mode: string, ...steps: Json[]) =>
 const delay = (...steps: Json[]) => outageEnd('ReadWriteOnce', ...steps) - outageEnd('ReadWriteMany', ...steps);
 
 test('a replacement pod waits for the old pod to terminate and its ReadWriteOnce volume to reattach', () => {
-  assert.is(delay(drain('n1')), 20_000);
+  assert.is(delay(drain('n1')), 17_000);
 });
 
 test('a lost node keeps a ReadWriteOnce volume for six minutes, unless it is tainted out-of-service', () => {

@@ -36,6 +36,12 @@ test('a surge also gets past budgets that allow no eviction', () => {
   assert.equal(json(files, 'waves', 'cluster.json', '--prepare').leftOut, []);
 });
 
+test('a node that is cordoned already is not cordoned again', () => {
+  const cluster = JSON.parse(filesOf([served([1])])['cluster.json']);
+  cluster.items.find(({ metadata }: Item) => metadata.name === 'worker-1').spec.unschedulable = true;
+  assert.match(drainable({ 'cluster.json': JSON.stringify(cluster) }, 'worker-1').preparation.commands[0], 'rollout restart');
+});
+
 const quota = (hard: object, used: object): Item => ({
   apiVersion: 'v1',
   kind: 'ResourceQuota',

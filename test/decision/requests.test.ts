@@ -127,7 +127,7 @@ test('missing preStop sleeps are one note for the cluster, about the workloads t
   const apps = [served([1, 2]), served([1, 3], {}, 'shop/api'), served([1, 2], { sleep: 5 }, 'shop/cart'), served([2, 3], {}, 'shop/far')];
   const { status, notes, nodes } = json(filesOf(apps), 'drainable', 'worker-1', 'cluster.json');
   assert.equal([status, nodes[0].harms], [0, []]);
-  assert.equal(notes, [{ kind: 'no-prestop-sleep', workloads: ['shop/web', 'shop/api'] }]);
+  assert.equal(notes, [{ kind: 'no-prestop-sleep', workloads: ['shop/api', 'shop/web'] }]);
 });
 
 test.run();

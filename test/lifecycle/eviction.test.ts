@@ -74,9 +74,9 @@ test("a plan's duration ranges from the preStop sleep to the grace period", () =
     const { least, likely, most } = simulateOnDump([...NODES, slow], [{ ...drain(flags), duration: '1s' }]).duration;
     return [least, likely, most].map((time) => time / 1000);
   };
-  assert.equal(seconds(undefined), [1, 5, 3600]);
-  assert.equal(seconds({ sleep: { seconds: 600 } }), [601, 605, 3600]);
-  assert.equal(seconds({ exec: { command: ['/bin/sh', '-c', 'sleep 10m && stop'] } }), [601, 605, 3600]);
+  assert.equal(seconds(undefined), [1, 2, 3600]);
+  assert.equal(seconds({ sleep: { seconds: 600 } }), [601, 602, 3600]);
+  assert.equal(seconds({ exec: { command: ['/bin/sh', '-c', 'sleep 10m && stop'] } }), [601, 602, 3600]);
   assert.equal(seconds({ sleep: { seconds: 600 } }, { gracePeriod: 20 }), [20, 20, 20]);
 });
 

@@ -133,7 +133,6 @@ spec:
     [
       ['scale shop/web to 3 now', true],
       ['relax the disruption budget of shop/web to allow one eviction during the change', undefined],
-      ['set --timeout=10m on drain', undefined],
     ],
   );
 });

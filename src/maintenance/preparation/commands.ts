@@ -1,7 +1,8 @@
 /** The commands and plan steps of remedies. */
 import { installationsByWorkload } from '../../addons/registry.js';
+import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import { groupBy } from '../../model/group-by.js';
-import { type Inventory, type Workload, workloadPath } from '../../model/inventory.js';
+import { findNode, type Inventory, type Workload, workloadPath } from '../../model/inventory.js';
 import type { RemedyKind } from '../../model/maintenance.js';
 import { kubectlIn, shellWord } from '../../model/shell-words.js';
 import type { StepDocument } from '../plans.js';
@@ -56,10 +57,11 @@ export function surgeSteps(workloads: readonly Workload[], suffix: string, nodes
 export function commandsBeforeDrain(inventory: Inventory, remedies: readonly Remedy[], nodes: readonly string[]): string[] {
   const { switchovers, jobWaits } = fixedCommands(inventory, remedies, [nodes])[0]!;
   const surged = workloadsWith(remedies, 'surge');
+  const open = nodes.filter((name) => !isCordoned(findNode(inventory, name)!));
   const objectOf = ({ name }: Workload): string => shellWord(`deployment/${name}`);
   return [
     ...switchovers,
-    ...(surged.length + jobWaits.length > 0 ? [`kubectl cordon ${nodes.map(shellWord).join(' ')}`] : []),
+    ...(surged.length + jobWaits.length > 0 && open.length > 0 ? [`kubectl cordon ${open.map(shellWord).join(' ')}`] : []),
     ...[...groupBy(surged, ({ namespace }) => namespace)].map(
       ([namespace, own]) => `${kubectlIn(namespace)} rollout restart ${own.map(objectOf).join(' ')}`,
     ),
