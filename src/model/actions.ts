@@ -74,7 +74,7 @@ const TRAITS: Readonly<Record<Action, readonly ActionTrait[]>> = {
   upgrade: ['restartsProcess', 'restartsInPlace', 'mayBreakNode'],
   scale: ['mayEmptyWorkload', 'targetsWorkload', 'clusterScoped'],
   rollout: ['targetsWorkload', 'clusterScoped'],
-  surge: ['affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'mayBlock'],
+  surge: ['cordons', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'mayBlock'],
   apply: ['clusterScoped'],
   configure: ['keepsPods', 'clusterScoped'],
   'lb-member': ['keepsPods', 'targetsPoolMember'],

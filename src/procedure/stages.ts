@@ -107,8 +107,9 @@ function roundsOf(plan: Plan, inventory: Inventory, site: Site): { title: string
         if (action.action === 'reboot' && findNode(inventory, node)) rebooted.add(node);
         else if (hasTrait(action.action, 'stopsHost') || action.operation === 'stop') rebooted.delete(node);
       const tasks = isOnlyGates ? [] : tasksOf(own, (node) => commandsOfAction(action, site, node, written));
-      // Evicted pods must not land on the next node of the batch.
-      const cordons = action.action === 'drain' && own.length > 1 && !isOnlyGates ? tasksOf(own, (node) => cordon(action, site, node)) : [];
+      // Moved pods must not land on a node of the batch. `kubectl drain` cordons only its own.
+      const needsCordon = action.action === 'surge' || (action.action === 'drain' && own.length > 1);
+      const cordons = needsCordon && !isOnlyGates ? tasksOf(own, (node) => cordon(action, site, node)) : [];
       return { batch: own, tasks: [...cordons, ...tasks, ...waits(action, own)] };
     });
   }

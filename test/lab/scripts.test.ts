@@ -157,7 +157,7 @@ for (const [language, requirement] of [
     await reset();
     const webPods = async () => (await pods()).filter(({ metadata }) => metadata.name.startsWith('web') && !metadata.deletionTimestamp);
     const node = (await webPods())[0].spec.nodeName;
-    const steps = ['cordon', 'surge', 'uncordon'].map((action) => ({ action, node, ...(action === 'surge' && { pods: 'web' }) }));
+    const steps = ['surge', 'uncordon'].map((action) => ({ action, node, ...(action === 'surge' && { pods: 'web' }) }));
     writeFileSync(join(hosts.folder, 'surge'), await emit(steps, language));
     async function namesAfterRun() {
       const { status, output } = await (language === 'shell' ? bash('. ./surge') : run('ansible-playbook', ['surge']));

@@ -46,12 +46,9 @@ export const fixedSteps = ({ switchovers, jobWaits }: FixedCommands, nodes: read
   ...(jobWaits.length > 0 ? [{ id: `close-${suffix}`, action: 'cordon', nodes }, ...runSteps('job', suffix, jobWaits)] : []),
 ];
 
-/** Without `nodes`, the steps apply to the batch of their loop. */
-export function surgeSteps(workloads: readonly Workload[], suffix: string, nodes?: readonly string[]): StepDocument[] {
-  const on = nodes && { nodes };
-  const surge = { id: `surge-${suffix}`, action: 'surge', pods: workloads.map(workloadPath), ...on };
-  return workloads.length > 0 ? [{ id: `isolate-${suffix}`, action: 'cordon', ...on }, surge] : [];
-}
+/** Without `nodes`, the step applies to the batch of its loop. */
+export const surgeSteps = (workloads: readonly Workload[], suffix: string, nodes?: readonly string[]): StepDocument[] =>
+  workloads.length > 0 ? [{ id: `surge-${suffix}`, action: 'surge', pods: workloads.map(workloadPath), ...(nodes && { nodes }) }] : [];
 
 /** What an operator runs before draining these nodes now. */
 export function commandsBeforeDrain(inventory: Inventory, remedies: readonly Remedy[], nodes: readonly string[]): string[] {

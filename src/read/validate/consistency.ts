@@ -1,3 +1,4 @@
+import { memoize } from '../../model/memoize.js';
 import { unsimulatedConstraints } from './scheduling.js';
 import { hasTrait } from '../../model/actions.js';
 import { applySet } from '../../model/configure.js';
@@ -68,17 +69,21 @@ function references(plan: Plan, inventory: Inventory): Finding[] {
   });
 }
 
+const lowercaseAliases = memoize(
+  (workloads: Inventory['workloads']): ReadonlySet<string> => new Set(workloads.flatMap(workloadAliases).map((name) => name.toLowerCase())),
+);
+
 /**
  * Reports an unknown workload or pod. DNS also matches its provider's name. Without known workloads, the effect of a step that `takes` pods
  * is unknown.
  */
 function workloadProblem(given: string, place: Place, { workloads, dns, unsaid }: Inventory, takes: boolean): Finding[] {
-  const names = workloads.flatMap(workloadAliases);
+  if (lowercaseAliases(workloads).has(given.toLowerCase())) return [];
   if (dns && refersToDns(given, [dns.provider, dns.workload])) return [];
   const serving = [dns?.provider, dns?.workload, ...(dns?.pods ?? []).map((pod) => pod.name), ...(dns ? ['coredns'] : [])];
   const wanted = given.toLowerCase();
-  if ([...names, ...serving].some((name) => name?.toLowerCase() === wanted)) return [];
-  const known = [...names, ...serving.flatMap((name) => name ?? [])];
+  if (serving.some((name) => name?.toLowerCase() === wanted)) return [];
+  const known = [...workloads.flatMap(workloadAliases), ...serving.flatMap((name) => name ?? [])];
   // A DNS pod, if those are not listed.
   if (dns && dns.pods === undefined && serving.some((name) => name !== undefined && wanted.startsWith(`${name.toLowerCase()}-`))) return [];
   if (workloads.length === 0 && (unsaid?.has('workloads') ?? true) && nearest(given, known) === undefined) {

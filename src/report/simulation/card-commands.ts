@@ -74,7 +74,7 @@ const BACK: Readonly<Partial<Record<Action, (step: ActionStep) => string>>> = {
   replace: () => 'none; finish it, and do not start the next step until the new host is Ready',
   evict: () => 'none; the pod runs elsewhere; check that it is Ready',
   delete: () => 'none; the pod runs elsewhere; check that it is Ready',
-  surge: () => 'none; the old pods run until the new ones are Ready',
+  surge: () => 'kubectl uncordon the nodes; the old pods run until the new ones are Ready',
   restart: ({ operation, component }) =>
     operation === 'stop' ? `start ${component ?? 'it'} again` : 'none; let it come up, and wait for it before the next step',
   uncordon: () => 'kubectl cordon the nodes',

@@ -1,6 +1,7 @@
-/** The `surge` action: a rolling restart of those of some Deployments that have a pod on the step's nodes. */
+/** The `surge` action: a cordon, and a rolling restart of those of some Deployments that have a pod on the step's nodes. */
 import { rolloutPace, startsBeforeStopping } from '../../kubernetes/rolling-update.js';
 import { NO_TIME } from '../../model/duration.js';
+import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
@@ -8,6 +9,7 @@ import type { World } from '../engine/world.js';
 import { reasonFromStep } from '../workload/disruption-reason.js';
 import type { PodSet, SelectedPod } from '../workload/pod-set.js';
 import type { ActionHandler } from './handler.js';
+import { cordon } from './pods.js';
 
 /** Replaces every pod, wherever it runs, as `kubectl rollout restart` does. A workload that cannot surge loses all of its pods at once. */
 function restart({ pods }: World, step: ActionStep, set: PodSet, onDone: () => void): void {
@@ -25,14 +27,21 @@ function restart({ pods }: World, step: ActionStep, set: PodSet, onDone: () => v
   else for (const pod of queue.splice(0)) pods.evict(pod, reason, undefined, undefined, onReady);
 }
 
+const namedSets = memoize(({ pods }: World) =>
+  memoize((step: ActionStep): ReadonlySet<PodSet> => new Set(step.pods?.flatMap((name) => pods.findSet(name) ?? []))),
+);
+
 export const surge: ActionHandler = {
   lasts: () => NO_TIME,
-  begin(world, step, batch) {
-    const { pods } = world;
-    const named = new Set(step.pods?.map(pods.findSet));
-    const onNodes = [...pods.select(undefined, batch.hosts), ...pods.rescheduledOnto(batch)];
-    const restarting = new Set(onNodes.flatMap(({ set }) => (named.has(set) ? set : [])));
-    for (const set of new Set(restarting)) restart(world, step, set, () => void restarting.delete(set));
+  begin(world, step, batch, execution) {
+    cordon.begin(world, step, batch, execution);
+    const restarting = new Set(world.pods.presentOn(batch, namedSets(world)(step)));
+    function finish(set: PodSet): void {
+      restarting.delete(set);
+      // Each round of a merged batch has its own surge, so the drain must not find the new pod in a later round.
+      if (batch.rounds > 1) world.pods.presentOn(batch, new Set([set]));
+    }
+    for (const set of new Set(restarting)) restart(world, step, set, () => finish(set));
     return {
       look: () => undefined,
       waitsFor() {

@@ -36,6 +36,8 @@ export interface PodQueries {
   readonly select: (references: readonly string[] | undefined, hosts: readonly string[] | undefined) => readonly SelectedPod[];
   /** The pods with an unknown node that are in a batch in this scenario. None if it is drained and still cordoned. */
   readonly rescheduledOnto: (batch: Batch) => readonly SelectedPod[];
+  /** Those of some sets that have a pod on the nodes of a batch. A rescheduled pod that is found is not found there again. */
+  readonly presentOn: (batch: Batch, sets: ReadonlySet<PodSet>) => readonly PodSet[];
   /** The same for each round of a batch whose nodes stay cordoned. Evicted pods collect on the nodes of the last rounds. */
   readonly podsByDrainRound: (batch: Batch) => readonly (readonly SelectedPod[])[];
   /** The pods of a host that is down. The API keeps them until the host returns. */

@@ -74,6 +74,11 @@ export function createPodQueries(parts: LifecycleParts): PodQueries {
       ...roundsBySet(batch).flatMap(([first]) => first!),
       ...(batch.newcomers ? placement.addedNodes.displaced() : []),
     ],
+    presentOn(batch, sets) {
+      const rescheduled = drained.hasBatch(batch) ? () => [] : locate(batch);
+      const isOnHost = (set: PodSet): boolean => batch.hosts.some((host) => set.podsOn(host).some(({ terminating }) => !terminating));
+      return [...sets].filter((set) => rescheduled(set).length > 0 || isOnHost(set));
+    },
     podsByDrainRound(batch) {
       const fromLast: (readonly SelectedPod[])[][] = [];
       for (const rounds of roundsBySet(batch))
