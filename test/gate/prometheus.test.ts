@@ -1,25 +1,16 @@
 /** `--alerts` against a real Prometheus and a real Alertmanager, which the tests start on the loopback address. */
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../cli/premortem.js';
+import { freePort } from '../ports.js';
 import { requiresPrograms } from '../requires.js';
 import { snapshot, workersOnly } from './cluster.js';
 
 const test = suite('gate: alerts of real servers');
-
-async function freePort() {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return port;
-}
 
 async function until(url: string, text: string) {
   for (let tries = 0; tries < 600; tries++, await pause(200))

@@ -4,12 +4,12 @@
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { freePort } from '../ports.js';
 import { of, timelineOf } from '../simulate/timeline.js';
 
 const test = suite('lab: members of etcd');
@@ -55,25 +55,9 @@ function predicted([members, ...steps]: (typeof CASES)[string]): StepOutcomes {
   });
 }
 
-/** Ports that are free now. */
-const freePorts = async (count: number): Promise<number[]> => {
-  const servers = await Promise.all(
-    Array.from(
-      { length: count },
-      () =>
-        new Promise<ReturnType<typeof createServer>>((ready) => {
-          const server = createServer().listen(0, '127.0.0.1', () => ready(server));
-        }),
-    ),
-  );
-  const ports = servers.map((server) => (server.address() as { port: number }).port);
-  await Promise.all(servers.map((server) => new Promise((closed) => server.close(closed))));
-  return ports;
-};
-
 async function measured([members, ...steps]: (typeof CASES)[string]): Promise<StepOutcomes> {
   const folder = mkdtempSync(join(tmpdir(), 'premortem-etcd-'));
-  const ports = await freePorts(2 * members);
+  const ports = await Promise.all(Array.from({ length: 2 * members }, freePort));
   const client = (member: number) => `http://127.0.0.1:${ports[2 * member - 2]}`;
   const peer = (member: number) => `http://127.0.0.1:${ports[2 * member - 1]}`;
   const all = Array.from({ length: members }, (_, index) => index + 1);

@@ -67,7 +67,7 @@ async function reset({ keepsProgress = false } = {}) {
   for (const name of await cordoned())
     await plane.call('PATCH', `/api/v1/nodes/${name}`, { spec: { unschedulable: false } }, 'application/merge-patch+json');
   for (let tries = 0; NODES.some(hosts.isDown) || !(await allReady()); tries++) {
-    assert.ok(tries < 600, 'the cluster did not recover');
+    if (tries === 600) assert.unreachable(`the cluster did not recover:\n${(await plane.kubectl(['get', 'nodes,pods,events'])).out}`);
     await pause(200);
   }
   hosts.reboots.length = 0;

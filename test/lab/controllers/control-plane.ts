@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { Agent, request } from 'node:https';
-import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { freePort } from '../../ports.js';
 import { kubeconfig, trusting } from './credentials.js';
 
 /** The programs of a control plane. Nothing of them is a dependency: who has none skips what needs them. */
@@ -67,16 +67,6 @@ process.on('exit', () => {
   for (const stop of running) stop();
 });
 
-/** A port that nobody has at the moment. */
-const freePort = () =>
-  new Promise<number>((resolve, reject) => {
-    const server = createServer().on('error', reject);
-    server.listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as AddressInfo;
-      server.close(() => resolve(port));
-    });
-  });
-
 /** Starts etcd, the API server, the controller manager and the scheduler, and waits until they answer. Without `controllers`, objects stay as they are created. */
 export async function startControlPlane({
   controllers = true,
@@ -105,6 +95,7 @@ export async function startControlPlane({
     const child = spawn(program, args, { cwd: folder, env: { ...process.env, ...SERVER_SETTINGS }, stdio: ['ignore', log, log] });
     closeSync(log);
     child.on('error', () => undefined);
+    child.on('exit', (status) => status && !stopped && console.error(`${program} exited with ${status}:\n${said(program)}`));
     children.push(child);
   };
   const said = (program: string) =>
@@ -113,7 +104,7 @@ export async function startControlPlane({
       .slice(-8)
       .join('\n');
 
-  const [client, peer, secure, manager, scheduler] = await Promise.all([freePort(), freePort(), freePort(), freePort(), freePort()]);
+  const [client, peer, secure] = await Promise.all([freePort(), freePort(), freePort()]);
   const credentials = trusting(file);
   start('etcd', {
     'data-dir': 'etcd',
@@ -194,9 +185,7 @@ export async function startControlPlane({
   if (!controllers) return plane;
   start('kube-controller-manager', {
     kubeconfig: config,
-    'cert-dir': 'manager',
-    'bind-address': '127.0.0.1',
-    'secure-port': `${manager}`,
+    'secure-port': '0',
     'leader-elect': 'false',
     'service-account-private-key-file': credentials['service-account-signing-key-file']!,
     ...FLAGS['kube-controller-manager'],
@@ -210,9 +199,7 @@ export async function startControlPlane({
   };
   start('kube-scheduler', {
     config: file('scheduler.json', JSON.stringify(scheduling)),
-    'cert-dir': 'scheduler',
-    'bind-address': '127.0.0.1',
-    'secure-port': `${scheduler}`,
+    'secure-port': '0',
     'leader-elect': 'false',
     ...schedulerFlags,
   });
