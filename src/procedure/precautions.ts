@@ -77,6 +77,12 @@ const disrupts = ({ actions }: StagedStep): boolean =>
 const batchCount = ({ stages }: StagedStep): number => stages.flatMap(({ batches }) => batches).length;
 const uncordons = ({ tasks }: Stage): StageTask[] => tasks.filter(({ command }) => command.releases === 'cordon');
 
+/** Whether a later step of the unit relies on the nodes that this step empties. A rollback uncordons them, so pods may have returned. */
+const preparesLaterStep = (step: StagedStep, unit: readonly StagedStep[]): boolean =>
+  step.actions.some((action) => hasTrait(action, 'evictsPods')) &&
+  step.stages.some((stage) => uncordons(stage).length === 0) &&
+  unit.slice(unit.indexOf(step) + 1).some((later) => disrupts(later) || later.actions.some((action) => OWN_WORK.has(action)));
+
 /** Consecutive steps, after the last of which nothing is held. */
 function unitsOf(steps: readonly StagedStep[]): StagedStep[][] {
   const units: StagedStep[][] = [];
@@ -96,8 +102,9 @@ export function withPrecautions(steps: readonly StagedStep[], name: string): Sta
   const { begin, notePods, awaitPods, collect, gate, end } = commandsFor(file);
   const actions = steps.flatMap((step) => step.actions);
   const units = unitsOf(steps);
+  const repeated = new Set(units.flatMap((unit) => unit.filter((step) => preparesLaterStep(step, unit))));
   const isSkippable = (step: StagedStep): boolean =>
-    step.hasIndependentBatches && disrupts(step) && batchCount(step) > Number(step.startsHeld);
+    step.hasIndependentBatches && disrupts(step) && batchCount(step) > Number(step.startsHeld) && !repeated.has(step);
   const drains = steps.some(({ stages }) => stages.some(({ tasks }) => tasks.some(({ command }) => command.drains)));
   const resumes = units.filter((unit) => unit.some(disrupts)).length > 1 || steps.some((step) => isSkippable(step) && batchCount(step) > 1);
   const usesGate = resumes && !actions.some((action) => CHANGES_CLUSTER.has(action));

@@ -44,7 +44,7 @@ export const remoteWords = (text: string): string => (/^[\w./:=,@%+ -]+$/.test(t
 function invocation({ text, host }: Command, words: Words): string {
   const own = withWords(text, words);
   if (host === undefined) return own;
-  const asRoot = `sudo ${needsShell(own) ? `sh -c ${shellWord(own)}` : own}`;
+  const asRoot = needsShell(own) ? `sudo sh -c ${shellWord(own)}` : own.replace(/^(?:sudo )?/, 'sudo ');
   return `${words.ssh(host === NODE ? words.node : shellWord(host))} ${remoteWords(asRoot)}`;
 }
 

@@ -137,6 +137,51 @@ test('steps without a loop are skipped only together with the step that restores
   assert.equal([status, left, nodesOf(calls, 'drain')], [0, [], ['w-2']]);
 });
 
+const PAIR = ['w-1', 'w-2'];
+const inTurn = (...steps: object[]) => ({ each: { nodes: PAIR }, steps });
+const [CORDON, REBOOT, UNCORDON] = ['cordon', 'reboot', 'uncordon'].map((action) => ({ action, nodes: PAIR }));
+
+/** The nodes that were rebooted without a removal of their pods since their last uncordon. */
+function rebootedWithPods(calls: string[]) {
+  const emptied = new Set<string>();
+  return calls.flatMap((call) => {
+    const [, removed, uncordoned, rebooted] =
+      /^ok (?:.*(?:drain |delete pod .*nodeName=)(\S+)|.*uncordon (\S+)|(\S+) systemctl reboot)/.exec(call) ?? [];
+    if (removed) emptied.add(removed);
+    emptied.delete(uncordoned);
+    return rebooted && !emptied.has(rebooted) ? rebooted : [];
+  });
+}
+
+for (const [name, steps] of Object.entries({
+  'drains in turn and a common reboot': [CORDON, inTurn({ action: 'drain' }), REBOOT, UNCORDON],
+  'drains in turn and reboots in turn': [CORDON, inTurn({ action: 'drain' }), inTurn({ action: 'reboot' }, { action: 'uncordon' })],
+  'deletions in turn and a common reboot': [CORDON, { action: 'delete', pods: 'web', nodes: PAIR, batch: 1 }, REBOOT, UNCORDON],
+  'a drain and a reboot in turn': [CORDON, inTurn({ action: 'drain' }, { action: 'reboot' }), UNCORDON],
+}))
+  test(`after a signal at any line, a second run reboots no node with pods: ${name}`, () => {
+    const { script: text } = generated(steps, cluster);
+    for (const variant of interruptions(text, /^# Step/)) {
+      const [first, second] = [lab.run(variant), lab.run(text, { RESUMES: 'yes' })];
+      const calls = [...first.calls, ...second.calls];
+      const isRebooted = (node: string) => calls.includes(`ok ${node} systemctl reboot`);
+      assert.equal([second.status, rebootedWithPods(calls), PAIR.filter(isRebooted)], [0, [], PAIR], variant);
+    }
+  });
+
+test('a second run of a playbook repeats the drains that a rollback has undone', () => {
+  const isSkipped = (...steps: object[]) => generated(steps, cluster).playbook.includes('drains {{ inventory_hostname }}');
+  assert.not.ok(isSkipped(CORDON, { id: 'drains', ...inTurn({ action: 'drain' }) }, REBOOT, UNCORDON));
+  assert.ok(isSkipped(CORDON, { id: 'drains', ...inTurn({ action: 'drain' }, { action: 'reboot' }) }, UNCORDON));
+});
+
+test('a command that has its own sudo gets no second one', () => {
+  const textOf = (command: string) => generated([{ action: 'run', node: 'w-1', command }], cluster).script;
+  assert.match(textOf('sudo apt-get -y upgrade'), 'remote w-1 sudo apt-get -y upgrade\n');
+  assert.match(textOf('sudo -u postgres pg_ctl reload'), 'remote w-1 sudo -u postgres pg_ctl reload\n');
+  assert.match(textOf('apt-get -y upgrade'), 'remote w-1 sudo apt-get -y upgrade\n');
+});
+
 test('the next node waits for the owners of evicted pods, but not for pods that were unready before or elsewhere', () => {
   const drained = (before: string, after: string) => {
     const PODS = `if grep -q drain "$STATE/log"; then printf '%s\\n' ${after}; else printf '%s\\n' ${before}; fi`;
