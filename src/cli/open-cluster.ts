@@ -50,7 +50,7 @@ export async function openFromArguments(
     optionsOf(values),
     progress,
     live ? await liveSnapshot(values, progress, need) : undefined,
-    discovered,
+    live ? undefined : discovered,
   );
   const { context, inventory, warnings, sources } = cluster;
   progress.end();

@@ -174,3 +174,20 @@ export interface Waves extends ClusterAnswer, Order {
   readonly parts: readonly Part[];
   readonly pools: readonly PoolSettings[];
 }
+
+/** Where a node stands in a maintenance. `returned`: it has had its work and its reboot, and only needs to be uncordoned. */
+export type NodeStage = 'pending' | 'interrupted' | 'returned' | 'done' | 'gone';
+
+/** The nodes that may go now, or why none may. */
+export interface NextWave {
+  /** `not yet`: waiting may help. `failed`: the cluster is healthy, but none of the remaining nodes may go. */
+  readonly status: 'go' | 'finished' | 'not yet' | 'failed';
+  readonly nodes: readonly string[];
+  /** Shell commands that precede the drain. */
+  readonly commands: readonly string[];
+  /** The harms of the wave that the forecast or a toleration accepts, and the notes. */
+  readonly harms: readonly Harm[];
+  /** The nodes that were tried and may not go. */
+  readonly refused: readonly LeftOut[];
+  readonly notChecked: readonly string[];
+}

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gateJson, verdictFields } from '../../gate/output/json.js';
-import { describeSafeTime, obstaclesOf, timestamp } from '../../gate/output/phrases.js';
+import { timestamp } from '../../gate/output/phrases.js';
 import { type Conclusion, gateText } from '../../gate/output/text.js';
 import { hasNextStep, passes, type Question, type Verdict } from '../../gate/verdict.js';
 import { conclusionOf } from '../../gate/watch/view.js';
 import { type OpenedGate, openGate } from '../../project/gate/gate.js';
 import { NO_PROGRESS, type Progress } from '../../project/progress.js';
 import { pretty } from '../../report/formats/pretty.js';
-import { type Kubectl, kubectlFor } from '../collect/kubectl.js';
+import type { Kubectl } from '../collect/kubectl.js';
 import { CollectionError } from '../collect/objects.js';
 import type { Target } from '../command.js';
 import { optionsOf } from '../flags/options.js';
@@ -16,17 +16,13 @@ import { liveCluster } from '../gate/live-cluster.js';
 import { checkUsage, type GateValues, timingOf } from '../gate/options.js';
 import { ownChecksOf } from '../gate/own-checks.js';
 import { type Polling, pollGate } from '../gate/poll.js';
+import { limitedKubectl, waitingNotes } from '../gate/waiting.js';
 import { eventDisplay, screenDisplay } from '../gate/watch-display.js';
 import { watchRollout } from '../gate/watch.js';
 import { nodeNameOf } from '../node-name.js';
 import { note, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { terminal } from '../terminal/streams.js';
-
-/** The project's own choices: the time for the first request of a poll, and for any other. */
-const VERSION_TIMEOUT = 30_000;
-const REQUEST_TIMEOUT = 300_000;
-const MOST_NOTES = 3;
 
 /** The exit status is 0 only if the cluster has recovered and the next step is safe. */
 export async function run([word, ...paths]: readonly string[], values: GateValues): Promise<number> {
@@ -69,35 +65,8 @@ async function checkSnapshot(gate: OpenedGate, { ownChecks }: Loop): Promise<Ver
   return comparison && hasNextStep(gate.question) ? gate.checkStep(gate.current!, comparison, checked) : checked;
 }
 
-function limitedKubectl(values: GateValues): Kubectl {
-  const unlimited = kubectlFor(values);
-  return (args, onOutput, timeout) => unlimited(args, onOutput, timeout ?? (args[0] === 'version' ? VERSION_TIMEOUT : REQUEST_TIMEOUT));
-}
-
-/** Polls the live cluster, and says on standard error what it waits for whenever that changes. */
-function poll(gate: OpenedGate, loop: Loop, values: GateValues, progress: Progress): Promise<Verdict> {
-  let said = '';
-  return pollGate({ ...loop, gate, cluster: liveCluster(limitedKubectl(values), gate, Date.now, progress) }, (verdict) => {
-    const obstacles = obstaclesOf(verdict);
-    const restart = verdict.settling === undefined ? undefined : verdict.settleRestarts?.at(-1);
-    // The times in a message change with every poll.
-    const subject = obstacles
-      .map(
-        ({ check, finding, message }) =>
-          finding?.rule ?? (check === 'settle' ? restart?.time : message.replaceAll(/\b\d[\dhms]* ago/g, '')),
-      )
-      .join();
-    if (values.quiet || `${obstacles.length} ${subject}` === said) return;
-    said = `${obstacles.length} ${subject}`;
-    progress.end();
-    if (restart) note(`the settle time restarted: ${restart.cause}`);
-    for (const { message, finding } of obstacles.slice(0, MOST_NOTES))
-      note(
-        finding ? `waiting${describeSafeTime(verdict)?.replace(/^/, ' ') ?? ''}: after the next step, ${message}` : `waiting: ${message}`,
-      );
-    if (obstacles.length > MOST_NOTES) note(`waiting for ${obstacles.length - MOST_NOTES} more`);
-  });
-}
+const poll = (gate: OpenedGate, loop: Loop, values: GateValues, progress: Progress): Promise<Verdict> =>
+  pollGate({ ...loop, gate, cluster: liveCluster(limitedKubectl(values), gate, Date.now, progress) }, waitingNotes(values, progress));
 
 /** Without `--since`, the cluster is compared with its state at the start. Standard output gets the progress, and every target the verdict. */
 async function watch(opened: OpenedGate, loop: Loop, values: GateValues, progress: Progress): Promise<number> {

@@ -9,12 +9,14 @@ import { isComplete, isUsable, wavesJson, wavesLines, wavesMarkdown } from '../.
 import { versionSourceText } from '../../report/sections/readiness.js';
 import { paint } from '../../report/text/paint.js';
 import { CommandError } from '../command.js';
+import type { NextValues } from '../next-wave.js';
 import { note, outputCapabilities, writeOutput } from '../output.js';
 import { selectFromArguments, type SelectionValues } from '../selected-nodes.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
 
-interface WavesValues extends SelectionValues {
+interface WavesValues extends SelectionValues, NextValues {
+  readonly next?: boolean;
   readonly from?: string;
   readonly reboot?: boolean;
   readonly window?: string;
@@ -38,20 +40,28 @@ function windowOf({ window: text }: WavesValues): number | undefined {
   return window;
 }
 
+const ONLY_WITH_NEXT = ['since', 'current', 'forecast', 'marked', 'wait', 'settle', 'interval', 'check', 'alerts', 'accept'] as const;
+const NEVER_WITH_NEXT = ['emit', 'window', 'part', 'from'] as const;
+
 export async function run(words: readonly string[], values: WavesValues): Promise<number> {
   const { run: commands = [], emit, format } = values;
   if (commands.some((command) => command.trim() === '')) throw new CommandError('--run needs a value: COMMAND');
+  const misplaced = (values.next ? NEVER_WITH_NEXT : ONLY_WITH_NEXT).find((name) => values[name] !== undefined);
+  if (misplaced) throw new CommandError(values.next ? `--next and --${misplaced} exclude each other` : `--${misplaced} needs --next`);
   if (emit && format) throw new CommandError('--emit and --format exclude each other');
   const [maxWave, part, window] = [countOf(values, 'max-wave'), countOf(values, 'part'), windowOf(values)];
   if (part !== undefined && !emit) throw new CommandError('--part needs --emit');
   if (values.from !== undefined && values.to === undefined) throw new CommandError('--from needs --to');
+  const reboots = values.reboot === true || (commands.length === 0 && values.to === undefined);
+  const manner = { maxWave, isInPlace: values['in-place'] === true, prepares: values.prepare === true };
+  if (values.next)
+    return (await import('../next-wave.js')).runNextWave(words, values, { ...manner, work: { commands, reboots, upgradesTo: values.to } });
   const progress = terminalProgress(values.quiet === true);
   const { cluster: opened, nodes } = await selectFromArguments(words, values, progress).finally(progress.end);
   const versioned = values.to === undefined ? undefined : withCurrentVersion(opened, values.from);
   const cluster = versioned ?? opened;
   const upgradesTo = versioned && versionOfWaves(versioned, values.to!, nodes);
-  const work = { commands, upgradesTo, reboots: values.reboot === true || (commands.length === 0 && upgradesTo === undefined) };
-  const request = { nodes, work, maxWave, window, isInPlace: values['in-place'] === true, prepares: values.prepare === true };
+  const request = { ...manner, nodes, window, work: { commands, reboots, upgradesTo } };
   const planned = await planWaves(cluster, request, progress).finally(progress.end);
   const assumed = (versioned && versionSourceText(versioned.current.version.text, versioned.current.source)) ?? [];
   const upgrade = versioned && { from: versioned.current.version.text.replace(/^v/, ''), fromSource: versioned.current.source };

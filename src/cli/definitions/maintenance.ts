@@ -1,6 +1,7 @@
 /** The commands that answer from a snapshot alone. */
 import { FORMATS } from '../../report/reporters.js';
 import type { Definition, Option } from '../command.js';
+import { GATE } from './cluster.js';
 import {
   color,
   config,
@@ -38,6 +39,8 @@ const common: readonly Option[] = [...live, { ...format, choices: ['pretty', 'js
 const ARGUMENTS = { least: 0, most: Number.POSITIVE_INFINITY, what: 'NODE' };
 const PATH = 'PATH describes the cluster (default: the configured inventory, or the working directory).';
 
+const withNext = (options: readonly Option[]): Option[] => options.map((one) => ({ ...one, help: `with --next: ${one.help}` }));
+
 export const DRAINABLE: Definition = {
   name: 'drainable',
   usage: 'drainable [NODE ...] [PATH ...]',
@@ -61,9 +64,12 @@ For a managed pool, it prints the largest safe surge and unavailability instead.
 ${PATH}
 
   premortem waves --run 'sudo apt-get -y upgrade' --reboot --emit shell -o patch.sh
+  premortem waves --next --since before.json --wait 15m
 
 Exit status: 0 every node has an order; 1 a node is left out, the order does not pass lint, or
-something is unknown; 2 invalid input or usage.`,
+something is unknown; 2 invalid input or usage.
+With --next: 0 a wave is printed, or nothing if all is done; 1 no remaining node may go;
+3 not yet, because the cluster has not recovered.`,
   options: [
     selector,
     { name: 'run', value: 'COMMAND', repeatable: true, help: 'the work: a command for each node; never executed' },
@@ -76,6 +82,14 @@ something is unknown; 2 invalid input or usage.`,
     { name: 'part', value: 'N', help: 'with --window and --emit: the window to print' },
     { name: 'prepare', help: 'surge Deployments, move primaries and wait for Jobs before a drain' },
     { name: 'in-place', help: 'find an order for the nodes of managed pools too' },
+    { name: 'next', help: 'wait like the gate, and print the nodes of the live cluster that may go now' },
+    ...withNext([
+      { name: 'since', value: 'FILE', help: 'the snapshot from before the maintenance' },
+      { name: 'forecast', value: 'FILE', help: 'accept the harms that this output of waves -f json names' },
+      { name: 'marked', help: 'only the annotation premortem.dev/maintenance shows what is done' },
+      { name: 'wait', value: 'DURATION', help: 'poll for up to this long (default: 0s)' },
+      ...GATE.options.filter(({ name }) => ['settle', 'interval', 'check', 'alerts', 'accept', 'current'].includes(name)),
+    ]),
     failOn,
     ...common,
   ],

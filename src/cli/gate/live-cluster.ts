@@ -32,6 +32,8 @@ export interface Subject {
   readonly before: ClusterState | undefined;
   /** Without `before`: the first observation will stand in for it. */
   readonly isBaseline?: boolean;
+  /** A simulation follows, although the question has no next step. */
+  readonly isSimulated?: boolean;
 }
 
 const FILE = '<cluster>';
@@ -64,7 +66,7 @@ const contentOf = (item: Item): Json => (item instanceof LiveItem ? item.content
 const asText = (item: Item): Item => ({ ...item, json: item.json });
 
 export function liveCluster(kubectl: Kubectl, subject: Subject, now: () => number, progress: Progress): LiveCluster {
-  const { question, before, isBaseline = false } = subject;
+  const { question, before, isBaseline = false, isSimulated = hasNextStep(question) } = subject;
   const hasCommands = question.commands.length > 0;
   const isComparing = before !== undefined || isBaseline;
   const known = subject.resources.filter((resource) => (resource.isForGate ? isComparing : hasCommands || !isOnlyForUpgrades(resource)));
@@ -81,7 +83,7 @@ export function liveCluster(kubectl: Kubectl, subject: Subject, now: () => numbe
     const version = uid && resourceVersion ? `${resource.name} ${stringOf(uid)} ${stringOf(resourceVersion)}` : undefined;
     const isKnown = version !== undefined && earlier.has(version);
     const kept = isKnown ? undefined : keptPartOf(object, resource);
-    const candidates = kept && !kept.isForGate && hasNextStep(question) ? candidatesOf(object, resource.kind) : [];
+    const candidates = kept && !kept.isForGate && isSimulated ? candidatesOf(object, resource.kind) : [];
     const item = isKnown ? earlier.get(version) : kept && new LiveItem(kept.content, kept.isForGate, candidates);
     if (version !== undefined) latest.set(version, item);
     return item;

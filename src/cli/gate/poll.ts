@@ -39,6 +39,7 @@ export function failedPoll(error: unknown, clock: Clock): Verdict {
 export async function pollGate(
   { gate, cluster, ownChecks, timing, clock }: Polling,
   onWaiting: (verdict: Verdict) => void,
+  endsEarly: () => boolean = () => false,
 ): Promise<Verdict> {
   const { wait, settle, interval } = timing;
   const deadline = clock.now() + wait;
@@ -69,7 +70,7 @@ export async function pollGate(
       return failed;
     });
     const verdict = { ...polled, settleRestarts: settle > 0 ? settling.restarts : [] };
-    if (passes(gate.question, verdict)) return verdict;
+    if (passes(gate.question, verdict) || (verdict.unreadable === undefined && endsEarly())) return verdict;
     const isSettling = verdict.settling !== undefined && !(wasOverdue && earlier !== undefined && earlier !== settling.since);
     const end = isSettling ? settling.since! + settle : deadline;
     if (!isSettling && clock.now() >= deadline) return verdict;

@@ -50,19 +50,23 @@ export const fixedSteps = ({ switchovers, jobWaits }: FixedCommands, nodes: read
 export const surgeSteps = (workloads: readonly Workload[], suffix: string, nodes?: readonly string[]): StepDocument[] =>
   workloads.length > 0 ? [{ id: `surge-${suffix}`, action: 'surge', pods: workloads.map(workloadPath), ...(nodes && { nodes }) }] : [];
 
+const objectOf = ({ kind, name }: Workload): string => shellWord(`${kind!.toLowerCase()}/${name}`);
+
+export const rolloutStatus = (workload: Workload): string =>
+  `${kubectlIn(workload.namespace)} rollout status ${objectOf(workload)} --timeout=${ROLLOUT_TIMEOUT}`;
+
 /** What an operator runs before draining these nodes now. */
 export function commandsBeforeDrain(inventory: Inventory, remedies: readonly Remedy[], nodes: readonly string[]): string[] {
   const { switchovers, jobWaits } = fixedCommands(inventory, remedies, [nodes])[0]!;
   const surged = workloadsWith(remedies, 'surge');
   const open = nodes.filter((name) => !isCordoned(findNode(inventory, name)!));
-  const objectOf = ({ name }: Workload): string => shellWord(`deployment/${name}`);
   return [
     ...switchovers,
     ...(surged.length + jobWaits.length > 0 && open.length > 0 ? [`kubectl cordon ${open.map(shellWord).join(' ')}`] : []),
     ...[...groupBy(surged, ({ namespace }) => namespace)].map(
       ([namespace, own]) => `${kubectlIn(namespace)} rollout restart ${own.map(objectOf).join(' ')}`,
     ),
-    ...surged.map((one) => `${kubectlIn(one.namespace)} rollout status ${objectOf(one)} --timeout=${ROLLOUT_TIMEOUT}`),
+    ...surged.map(rolloutStatus),
     ...jobWaits,
   ];
 }

@@ -51,7 +51,7 @@ export async function openCluster(
 ): Promise<Cluster> {
   const config = loadConfiguration(options.config);
   const named = options.inventory ?? (paths.length > 0 ? paths : configuredInventories(config));
-  const found = snapshot ? discoverFacts(named, [], config, progress) : (discovered ?? discoverInputs(named, undefined, config, progress));
+  const found = discovered ?? (snapshot ? discoverFacts(named, [], config, progress) : discoverInputs(named, undefined, config, progress));
   const parsed = [
     ...(snapshot ? [{ ...snapshot, versionFiles: found.parsed.filter(holdsVersionTables) }] : []),
     ...found.parsed.filter(({ runbook }) => !runbook),

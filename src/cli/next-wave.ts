@@ -1,0 +1,99 @@
+/** `premortem waves --next`: waits like the gate, and prints the nodes that may go now. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type NextWaveAnswer, nextWaveJson, nextWaveLines, nextWaveText } from '../gate/output/next-wave.js';
+import { isSelectorString } from '../kubernetes/selector.js';
+import type { NextWave } from '../model/maintenance.js';
+import { quoted } from '../project/errors.js';
+import { type OpenedGate, openGate } from '../project/gate/gate.js';
+import { openRollout, type Rollout, type RolloutRequest } from '../project/maintenance/rollout.js';
+import type { Progress } from '../project/progress.js';
+import { CommandError } from './command.js';
+import { optionsOf } from './flags/options.js';
+import { liveCluster } from './gate/live-cluster.js';
+import { type GateValues, timingOf } from './gate/options.js';
+import { type OwnChecks, ownChecksOf } from './gate/own-checks.js';
+import { pollGate, type Timing } from './gate/poll.js';
+import { limitedKubectl, waitingNotes } from './gate/waiting.js';
+import { nodeNameOf } from './node-name.js';
+import { note, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput } from './output.js';
+import { isPath } from './selected-nodes.js';
+import { terminalProgress } from './terminal/progress.js';
+import { printToStderr } from './terminal/streams.js';
+
+export interface NextValues extends GateValues {
+  readonly live?: boolean;
+  readonly forecast?: string;
+  readonly marked?: boolean;
+}
+
+const EXIT_STATUS: Readonly<Record<NextWave['status'], number>> = { go: 0, finished: 0, failed: 1, 'not yet': 3 };
+
+function checkUsage({ since, current, live, selector, format }: NextValues): void {
+  if (since === undefined) throw new CommandError('--next needs --since', 'collect a snapshot before the first node');
+  if (live && current !== undefined) throw new CommandError('--live and --current exclude each other');
+  if (format === 'markdown') throw new CommandError('--next has no Markdown', 'use --format json');
+  if (selector !== undefined && !isSelectorString(selector))
+    throw new CommandError(`--selector takes a label selector such as pool=general, not ${quoted(selector)}`);
+}
+
+async function decideOnce({ current, question }: OpenedGate, rollout: Rollout, ownChecks: OwnChecks): Promise<NextWaveAnswer> {
+  return rollout.decide((await ownChecks(question))(rollout.gate.compare(current!.state).verdict), () => current!);
+}
+
+/** A node that may not go now may do so later, when a Job has finished for example. So each refusal is followed by a new poll. */
+async function decideLive(
+  rollout: Rollout,
+  ownChecks: OwnChecks,
+  timing: Timing,
+  values: NextValues,
+  progress: Progress,
+): Promise<NextWaveAnswer> {
+  const { gate, hasReturnedNode } = rollout;
+  const cluster = liveCluster(limitedKubectl(values), { ...gate, isSimulated: true }, Date.now, progress);
+  const [onWaiting, deadline] = [waitingNotes(values, progress), Date.now() + timing.wait];
+  for (let said = ''; ; await sleep(timing.interval)) {
+    const remaining = { ...timing, wait: Math.max(0, deadline - Date.now()) };
+    const verdict = await pollGate(
+      { gate, cluster, ownChecks, timing: remaining, clock: { now: Date.now, sleep } },
+      onWaiting,
+      hasReturnedNode,
+    );
+    const answer = await rollout.decide(verdict, cluster.snapshot);
+    if (EXIT_STATUS[answer.status] === 0 || Date.now() >= deadline) return answer;
+    const [first] = answer.refused;
+    const reason = first ? `${first.node} may not go, because ${first.reason}` : said;
+    progress.end();
+    if (reason !== said && !values.quiet) note(`waiting: ${reason}`);
+    said = reason;
+  }
+}
+
+/** Standard output is for the script, and standard error for the person who watches it. */
+export async function runNextWave(
+  words: readonly string[],
+  values: NextValues,
+  request: Pick<RolloutRequest, 'work' | 'maxWave' | 'isInPlace' | 'prepares'>,
+): Promise<number> {
+  checkUsage(values);
+  const { since, current, accept, selector, forecast } = values;
+  const [timing, ownChecks] = [timingOf(values), ownChecksOf(values.check ?? [], values.alerts ?? [])];
+  const progress = terminalProgress(values.quiet === true);
+  try {
+    const options = optionsOf(values);
+    const gate = await openGate([], { ...options, run: undefined, node: undefined, since, current, accept }, progress);
+    if (gate.ruleProblems.length > 0) return printRuleProblems(gate.ruleProblems);
+    const names = words.filter((word) => !isPath(word) || gate.before!.nodes.has(nodeNameOf(word))).map(nodeNameOf);
+    const selection = { names, selector, paths: words.filter(isPath), isMarked: values.marked === true };
+    const rollout = openRollout(gate, { ...request, ...selection, forecast, options }, progress);
+    refuseOverwriting(values.output, rollout.files);
+    const answer = await (gate.current ? decideOnce(gate, rollout, ownChecks) : decideLive(rollout, ownChecks, timing, values, progress));
+    progress.end();
+    const status = EXIT_STATUS[answer.status];
+    if (values.format !== 'json' && (!values.quiet || status !== 0))
+      printToStderr(nextWaveText(answer, { ...outputCapabilities(values), colour: false }));
+    writeOutput(values.format === 'json' ? nextWaveJson(answer) : nextWaveLines(answer), values.output);
+    return status;
+  } finally {
+    progress.end();
+  }
+}

@@ -1,0 +1,55 @@
+/** The JSON of `waves`, read back as the harms that the operator has agreed to. */
+import { compareHarms } from '../../decision/verify.js';
+import { plainHarm } from '../../decision/harms.js';
+import type { Harm } from '../../model/decision.js';
+import { sumOf } from '../../model/sum.js';
+import { numberAt, recordOf, recordsOf, stringOf } from '../../model/values.js';
+import { parseInput } from '../../read/parse.js';
+import { locator } from '../../source/location.js';
+import { normalizePath, readTextFile } from '../discovery/files.js';
+import { CommandError } from '../errors.js';
+import { errorWith } from '../gate/inputs.js';
+
+export interface Forecast {
+  readonly file: string;
+  readonly cluster: string;
+  /** Only downtime and data loss. A blocked drain does not end because somebody has agreed to it. */
+  readonly harms: readonly Harm[];
+  /** Each node's share of the duration of its wave, in milliseconds. */
+  readonly takes: ReadonlyMap<string, number>;
+}
+
+/** Throws a CommandError unless the file is what `waves -f json` prints. */
+export function loadForecast(path: string): Forecast {
+  const file = normalizePath(path);
+  const text = readTextFile(file);
+  if (typeof text !== 'string') throw new CommandError(`cannot read ${file}: ${text.why}`);
+  const { documents, problems, source } = parseInput({ file, text });
+  if (problems.length > 0) throw errorWith(`cannot read the forecast ${file}`, problems, locator(new Map([[file, source]])));
+  const json = recordOf(documents[0]);
+  if (json.version !== 1 || !Array.isArray(json.waves) || typeof json.cluster !== 'string')
+    throw new CommandError(`${file}:1:1: this is not a forecast`, 'create one with premortem waves -f json');
+  const waves = recordsOf(json.waves);
+  const named = [...waves, recordOf(json.controlPlaneUpgrade)].map(({ harms }) => harms).concat(json.possible, json.unavoidable);
+  const harms = named.flatMap(recordsOf).flatMap((harm): Harm[] => {
+    const { result, kind, target, message, seconds } = harm;
+    if (result !== 'downtime' && result !== 'data loss') return [];
+    const lasts = seconds === null ? null : 1000 * (numberAt(harm, 'seconds') ?? 0);
+    return [{ ...plainHarm(result, kind as Harm['kind'], stringOf(target), stringOf(message)), lasts, isPossible: false }];
+  });
+  const takes = waves.flatMap((wave) => {
+    const nodes = [wave.nodes].flat().map(stringOf);
+    return nodes.map((node) => [node, (1000 * (numberAt(wave, 'seconds') ?? 0)) / nodes.length] as const);
+  });
+  return { file, cluster: json.cluster, harms, takes: new Map(takes) };
+}
+
+/** The harms of the likely scenario that count, and that the forecast does not name or gives as clearly shorter. */
+export const unforeseenInLikely = (forecast: Forecast | undefined, harms: readonly Harm[]): readonly Harm[] =>
+  compareHarms(forecast?.harms ?? [], harms).added;
+
+/** The same for all scenarios. A forecast has only likely durations, so here a harm may be as long as it likes, if it ends. */
+export const unforeseenInAny = (forecast: Forecast | undefined, harms: readonly Harm[]): readonly Harm[] =>
+  harms.filter((harm) => unforeseenInLikely(forecast, [harm.lasts === null && !harm.isPossible ? harm : { ...harm, lasts: 0 }]).length > 0);
+
+export const timeLeft = ({ takes }: Forecast, nodes: readonly string[]): number => sumOf(nodes, (node) => takes.get(node) ?? 0);

@@ -1,0 +1,228 @@
+/** `waves --next --current`: one decision on two snapshots, through the command line. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { chooseWave } from '../../src/maintenance/next-wave.js';
+import { folderWith, premortem, root } from '../cli/premortem.js';
+import { budget, cluster, find, type Item, node, reboot, snapshot, unready, workersOnly, workload } from '../gate/cluster.js';
+import { randomOf } from '../lab/differential/generate.js';
+import { closed } from '../report/closed-schema.js';
+
+const test = suite('waves --next');
+
+type Change = (items: Item[]) => unknown;
+
+/** worker-1 and worker-2 run shop/web. The others run nothing. */
+const workers = () => [...workersOnly(), node('worker-4'), node('worker-5')];
+
+function next(args: string, change: Change = () => {}, items = workers(), more: Record<string, string> = {}, minutes = 6) {
+  const health = { sources: {}, items: [] };
+  const before = JSON.stringify({ ...snapshot(items, 0), health });
+  change(items);
+  const { folder, remove } = folderWith({
+    'before.json': before,
+    'now.json': JSON.stringify({ ...snapshot(items, minutes), health }),
+    ...more,
+  });
+  const run = (words: string) => premortem(['waves', ...words.split(' ').filter(Boolean), '--today', '2026-11-24'], { cwd: folder });
+  try {
+    if (args.includes('forecast.json') && !more['forecast.json']) run('before.json -f json -o forecast.json');
+    const result = run(`--next --since before.json --current now.json ${args}`);
+    return { ...result, text: result.stderr.replaceAll(/\s+/g, ' ') };
+  } finally {
+    remove();
+  }
+}
+
+const rebooted =
+  (...numbers: number[]): Change =>
+  (items) =>
+    numbers.map((number) => reboot(items, `worker-${number}`, 2));
+const all =
+  (...changes: Change[]): Change =>
+  (items) =>
+    changes.map((change) => change(items));
+const cordoned =
+  (name: string): Change =>
+  (items) =>
+    (find(items, 'Node', name).spec.unschedulable = true);
+const marked =
+  (name: string, mark: string): Change =>
+  (items) =>
+    (find(items, 'Node', name).metadata.annotations = { 'premortem.dev/maintenance': mark });
+const answerOf = ({ status, stdout }: { status: number | null; stdout: string }) => [status, stdout];
+
+/** A single replica with a Service. */
+function solo(nodeName: string): Item[] {
+  const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'solo', namespace: 'shop' } };
+  return [...workload('Deployment', 'shop/solo', [nodeName]), { ...service, spec: { selector: { app: 'solo' }, ports: [{ port: 80 }] } }];
+}
+
+test('the first wave is one node that runs pods', () => {
+  const result = next('');
+  assert.equal(answerOf(result), [0, 'worker-1\n']);
+  assert.match(result.text, 'NEXT: worker-1; 0 of 5 nodes done');
+});
+
+test('a later wave has all nodes that may go together, up to --max-wave', () => {
+  assert.equal(answerOf(next('', rebooted(3))), [0, 'worker-1 worker-4 worker-5\n']);
+  assert.equal(answerOf(next('--max-wave 2', rebooted(3))), [0, 'worker-1 worker-4\n']);
+  assert.equal(answerOf(next('worker-3 worker-5', rebooted(3))), [0, 'worker-5\n']);
+});
+
+test('finished, not yet and failed have their own statuses, and print no node', () => {
+  const finished = next('', rebooted(1, 2, 3, 4, 5));
+  const notYet = next(
+    '',
+    all(rebooted(1), (items) => unready(find(items, 'Pod', 'web-0'), 'CrashLoopBackOff')),
+  );
+  const failed = next('', rebooted(3, 4, 5), [...workers(), budget(2)]);
+  assert.equal([finished, notYet, failed].map(answerOf), [
+    [0, ''],
+    [3, ''],
+    [1, ''],
+  ]);
+  assert.match(finished.text, 'FINISHED: 5 of 5 nodes done');
+  assert.match(notYet.text, /CrashLoopBackOff.*NOT YET: 1 of 5 nodes done/);
+  assert.match(failed.text, /Not now: worker-1, because .*PodDisruptionBudget.*FAILED/);
+});
+
+test('a fault after the last node is not "finished"', () => {
+  const fault: Change = (items) => unready(find(items, 'Pod', 'web-0'), 'CrashLoopBackOff');
+  assert.is(next('', all(rebooted(1, 2, 3, 4, 5), fault)).status, 3);
+});
+
+test('a change that was made after the forecast keeps its node back, and the others go', () => {
+  const result = next(
+    '--forecast forecast.json',
+    all(rebooted(1), (items) => items.push(...solo('worker-4'))),
+  );
+  assert.equal(answerOf(result), [0, 'worker-2 worker-3 worker-5\n']);
+});
+
+test('only a forecast, a toleration or a preparation lets a harmful node go', () => {
+  const ask = (args: string) => next(`worker-4 ${args}`, undefined, [...workers(), ...solo('worker-4')]);
+  const [plain, foreseen, prepared] = ['', '--forecast forecast.json', '--prepare'].map(ask);
+  assert.equal([plain, foreseen].map(answerOf), [
+    [1, ''],
+    [0, 'worker-4\n'],
+  ]);
+  assert.match(foreseen.text, /Expected: shop\/solo .*about \d+m left/);
+  assert.is(ask(/--tolerate \S+/.exec(plain.text)![0]).stdout, 'worker-4\n');
+  assert.equal(prepared.stdout.split('\n'), [
+    'worker-4',
+    'kubectl cordon worker-4',
+    'kubectl -n shop rollout restart deployment/solo',
+    'kubectl -n shop rollout status deployment/solo --timeout=10m',
+    '',
+  ]);
+});
+
+test('an interrupted node is drained again before any other, and its cordon is no fault', () => {
+  assert.equal(answerOf(next('', all(rebooted(3), cordoned('worker-4')))), [0, 'worker-4\n']);
+  for (const mark of ['started', 'rebooting first'])
+    for (const cordon of [[], [cordoned('worker-4')]])
+      assert.equal(answerOf(next('--marked', all(marked('worker-4', mark), ...cordon))), [0, 'worker-4\n']);
+});
+
+test('a node that has rebooted since its mark is only uncordoned', () => {
+  const { stdout } = next('--marked', all(marked('worker-4', 'rebooting first'), cordoned('worker-4'), rebooted(4)));
+  assert.match(stdout, /^\nkubectl uncordon worker-4\nkubectl annotate --overwrite node worker-4 'premortem.dev\/maintenance=done \S+'\n$/);
+});
+
+test('with marks, neither a crash nor an earlier maintenance counts as done, and a cordon without a mark blocks', () => {
+  const earlier = workers();
+  marked('worker-4', 'done yesterday')(earlier);
+  assert.is(next('worker-4 --marked', rebooted(4), structuredClone(earlier)).stdout, 'worker-4\n');
+  assert.equal(answerOf(next('worker-4 --marked', marked('worker-4', 'done today'), earlier)), [0, '']);
+  assert.is(next('worker-4 --marked', all(marked('worker-4', 'started'), rebooted(4))).stdout, 'worker-4\n');
+  assert.equal(answerOf(next('--marked', cordoned('worker-4'))), [3, '']);
+});
+
+test('a node that was cordoned before is left out, and the maintenance does not finish', () => {
+  const items = workers();
+  cordoned('worker-4')(items);
+  const result = next('', rebooted(1, 2, 3, 5), items);
+  assert.equal(answerOf(result), [1, '']);
+  assert.match(result.text, 'worker-4, because it is cordoned already');
+});
+
+test('the control plane goes last, one node at a time', () => {
+  assert.is(next('', rebooted(1, 2), cluster()).stdout, 'worker-3\n');
+  assert.match(next('', rebooted(1, 2, 3), cluster()).stdout, /^master-\d\n$/);
+});
+
+test('a control-plane node waits for the stale watches that the previous reboot may have left', () => {
+  const inventory = { 'inventory.yaml': readFileSync(join(root, 'examples/master-reboot/inventory.yaml'), 'utf8') };
+  const after = (minutes: number) =>
+    next('master-1 master-3 --fail-on never', (items) => reboot(items, 'master-3', 4), cluster('v1.18.6', 60), inventory, minutes);
+  const [soon, later] = [after(6), after(120)];
+  assert.equal(
+    [soon, later].map(answerOf),
+    [
+      [3, ''],
+      [0, 'master-1\n'],
+    ],
+    soon.stderr + later.stderr,
+  );
+  assert.match(soon.text, 'DNS lookups fail');
+});
+
+test('an upgrade is done by its version, and needs the control plane first', () => {
+  const upgraded: Change = (items) => (find(items, 'Node', 'worker-1').status.nodeInfo.kubeletVersion = 'v1.34.2');
+  assert.equal(answerOf(next('worker-1 --to 1.34.2', upgraded)), [0, '']);
+  const early = next('--to 1.35.0', undefined, cluster());
+  assert.equal(answerOf(early), [1, '']);
+  assert.match(early.text, 'Upgrade the control plane first');
+});
+
+test('the JSON follows its schema', () => {
+  const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(
+    closed(JSON.parse(premortem(['schema', 'next-wave']).stdout)) as Item,
+  );
+  const answer = JSON.parse(
+    next(
+      '-f json --forecast forecast.json',
+      all(rebooted(3), (items) => items.push(node('worker-9'))),
+    ).stdout,
+  );
+  assert.ok(validate(answer), JSON.stringify(validate.errors));
+  assert.equal([answer.status, answer.stages['worker-3'], answer.joined, answer.gate.passed], ['go', 'done', ['worker-9'], true]);
+});
+
+test('wrong usage and a file that is no forecast exit with 2', () => {
+  const cases = {
+    '--emit shell': 'exclude each other',
+    '--run true': 'add --marked',
+    'worker-7': 'neither a node',
+    '--forecast now.json': 'now.json:1:1: this is not a forecast',
+  };
+  for (const [args, message] of Object.entries(cases)) {
+    const { status, stdout, text } = next(args);
+    assert.equal([status, stdout, text.includes(message)], [2, '', true], text);
+  }
+  assert.match(premortem(['waves', '--since', 'x.json']).stderr, '--since needs --next');
+});
+
+test('a chosen wave passes every check, and is empty only if no node passes alone', () => {
+  for (let seed = 1; seed <= 300; seed++) {
+    const { pick, chance } = randomOf(seed);
+    const candidates = Array.from({ length: pick([1, 3, 8, 40]) }, (_, index) => `n${index}`);
+    const checks = [0, 1].map(() => {
+      const [room, share] = [pick([1, 2, 5, 99]), pick([0, 0.2, 0.9])];
+      const bad = candidates.filter(() => chance(share));
+      return (nodes: readonly string[]) => (nodes.length > room || nodes.some((name) => bad.includes(name)) ? [{} as never] : []);
+    });
+    const passes = (nodes: readonly string[]) => checks.every((check) => check(nodes).length === 0);
+    const { nodes, refused } = chooseWave({ candidates, members: new Map(), maxWave: 6, checks });
+    assert.equal(
+      [passes(nodes), nodes.length <= 6, nodes.length > 0, [...refused.keys()].some((name) => passes([name]))],
+      [true, true, candidates.some((name) => passes([name])), false],
+      `seed ${seed}`,
+    );
+  }
+});
+
+test.run();
