@@ -48,7 +48,7 @@ async function decideLive(
   values: NextValues,
   progress: Progress,
 ): Promise<NextWaveAnswer> {
-  const { gate, hasReturnedNode } = rollout;
+  const { gate, resumesAtOnce } = rollout;
   const cluster = liveCluster(limitedKubectl(values), { ...gate, isSimulated: true }, Date.now, progress);
   const [onWaiting, deadline] = [waitingNotes(values, progress), Date.now() + timing.wait];
   for (let said = ''; ; await sleep(timing.interval)) {
@@ -56,7 +56,7 @@ async function decideLive(
     const verdict = await pollGate(
       { gate, cluster, ownChecks, timing: remaining, clock: { now: Date.now, sleep } },
       onWaiting,
-      hasReturnedNode,
+      resumesAtOnce,
     );
     const answer = await rollout.decide(verdict, cluster.snapshot);
     if (EXIT_STATUS[answer.status] === 0 || Date.now() >= deadline) return answer;

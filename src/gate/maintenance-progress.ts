@@ -4,6 +4,7 @@ import type { NodeStage } from '../model/maintenance.js';
 import { MAINTENANCE_MARK, parseMaintenanceMark } from '../model/maintenance-mark.js';
 import { recordOf, stringOf } from '../model/values.js';
 import type { NodeState } from './node-state.js';
+import { blocks, type Difference } from './recovery/difference.js';
 import { CORDONED } from './recovery/nodes.js';
 import type { ClusterState } from './state.js';
 import type { Verdict } from './verdict.js';
@@ -42,6 +43,21 @@ function stageOf(before: NodeState, now: NodeState | undefined, evidence: Eviden
 /** The stage of each of these nodes of `before`. */
 export const nodeStages = (before: ClusterState, now: ClusterState, names: readonly string[], evidence: Evidence): Map<string, NodeStage> =>
   new Map(names.map((name) => [name, stageOf(before.nodes.get(name)!, now.nodes.get(name), evidence)]));
+
+/** Whether a script has emptied this worker and has not got as far as its reboot. Going on stops no pod that could run elsewhere. */
+export function isLeftDrained({ nodes, pods }: ClusterState, name: string): boolean {
+  const node = nodes.get(name)!;
+  const hasPods = pods.some(({ node: on, owner }) => on === name && owner.kind !== 'DaemonSet' && owner.kind !== 'static Pod');
+  return parseMaintenanceMark(markOf(node))?.stage === 'started' && node.isReady && node.isCordoned && !node.isServer && !hasPods;
+}
+
+const SHOWS_PENDING_PODS: ReadonlySet<Difference['check']> = new Set(['workload', 'endpoints', 'event', 'condition', 'addon']);
+
+/** Whether the gate is closed, and only by faults that a pod may cause while it waits for its cordoned node. */
+export function mayWaitForCordonedNode({ differences }: Verdict): boolean {
+  const faults = differences.filter(blocks);
+  return faults.length > 0 && faults.every(({ check }) => SHOWS_PENDING_PODS.has(check));
+}
 
 /** The cordon of an interrupted node is no fault, since that node goes next. */
 export const withOwnCordons = (verdict: Verdict, stages: ReadonlyMap<string, NodeStage>): Verdict => ({

@@ -57,11 +57,12 @@ export async function run(words: readonly string[], values: WavesValues): Promis
   if (values.next)
     return (await import('../next-wave.js')).runNextWave(words, values, { ...manner, work: { commands, reboots, upgradesTo: values.to } });
   const progress = terminalProgress(values.quiet === true);
-  const { cluster: opened, nodes } = await selectFromArguments(words, values, progress).finally(progress.end);
+  const { cluster: opened, nodes, named } = await selectFromArguments(words, values, progress).finally(progress.end);
   const versioned = values.to === undefined ? undefined : withCurrentVersion(opened, values.from);
   const cluster = versioned ?? opened;
   const upgradesTo = versioned && versionOfWaves(versioned, values.to!, nodes);
-  const request = { ...manner, nodes, window, work: { commands, reboots, upgradesTo } };
+  const selection = values.selector === undefined ? named : named.length === 0 ? ['-l', values.selector] : undefined;
+  const request = { ...manner, nodes, selection, window, work: { commands, reboots, upgradesTo } };
   const planned = await planWaves(cluster, request, progress).finally(progress.end);
   const assumed = (versioned && versionSourceText(versioned.current.version.text, versioned.current.source)) ?? [];
   const upgrade = versioned && { from: versioned.current.version.text.replace(/^v/, ''), fromSource: versioned.current.source };
@@ -88,7 +89,7 @@ const NOTABLY_LONGER = 1.1;
 
 /** Undefined if there is nothing that passes `lint`. A plan holds all windows, and a script only one. */
 async function emittedText(
-  { result, plans, emit, mask }: PlannedWaves,
+  { result, plans, emit, loop, mask }: PlannedWaves,
   what: Language | 'plan',
   part?: number,
 ): Promise<string | undefined> {
@@ -97,6 +98,9 @@ async function emittedText(
   if ((part ?? 1) > parts.length) throw new CommandError(`--part ${part} does not exist: the last window is ${parts.length}`);
   if (what === 'plan') return part === undefined ? plans.join('---\n') : plans[part - 1];
   if (part === undefined && parts.length > 1) note(`this is window 1 of ${parts.length}: print the others with --part`);
+  const looped = what === 'shell' ? loop((part ?? 1) - 1) : undefined;
+  if (looped && 'text' in looped) return looped.text;
+  if (looped) note(`the script has a fixed order and does not ask waves --next, because ${looped.obstacle}`);
   const emitted = await emit((part ?? 1) - 1, what);
   const { noun, text, failures, takes = 0 } = emitted;
   const isSlower = takes > parts[(part ?? 1) - 1]!.takes * NOTABLY_LONGER;

@@ -34,12 +34,12 @@ export function failedPoll(error: unknown, clock: Clock): Verdict {
 
 /**
  * Polls until the gate passes or the wait is over. A settle time that has begun is completed, even after the wait. The next step is
- * simulated in the first poll, to report mistakes at once, and then only when its result decides.
+ * simulated in the first poll, to report mistakes at once, and then only when its result decides. `endsEarly` ends the wait for a verdict that does not pass.
  */
 export async function pollGate(
   { gate, cluster, ownChecks, timing, clock }: Polling,
   onWaiting: (verdict: Verdict) => void,
-  endsEarly: () => boolean = () => false,
+  endsEarly: (verdict: Verdict) => boolean = () => false,
 ): Promise<Verdict> {
   const { wait, settle, interval } = timing;
   const deadline = clock.now() + wait;
@@ -70,7 +70,7 @@ export async function pollGate(
       return failed;
     });
     const verdict = { ...polled, settleRestarts: settle > 0 ? settling.restarts : [] };
-    if (passes(gate.question, verdict) || (verdict.unreadable === undefined && endsEarly())) return verdict;
+    if (passes(gate.question, verdict) || (verdict.unreadable === undefined && endsEarly(verdict))) return verdict;
     const isSettling = verdict.settling !== undefined && !(wasOverdue && earlier !== undefined && earlier !== settling.since);
     const end = isSettling ? settling.since! + settle : deadline;
     if (!isSettling && clock.now() >= deadline) return verdict;

@@ -18,10 +18,16 @@ function earlyDrain({ workloads }: Inventory, awaited: readonly string[], node: 
   return awaited.length === 0 ? [] : [drain, ...workloads.filter((one) => awaited.includes(workloadPath(one))).map(rolloutStatus)];
 }
 
-/** Without `prepares`, the plan has only what every loop does: drain, work and uncordon. */
-export function prepareWave(assessor: Assessor, given: Work, nodes: readonly string[], prepares: boolean): PreparedWave {
+/** Without `runsCommands`, the plan has only what every loop does: drain, work and uncordon. */
+export function prepareWave(
+  assessor: Assessor,
+  given: Work,
+  nodes: readonly string[],
+  runsCommands: boolean,
+  prepares: boolean,
+): PreparedWave {
   const { inventory } = assessor;
-  const { work } = prepares ? prepareWork(assessor, given, nodes, true) : { work: given };
+  const { work } = runsCommands ? prepareWork(assessor, given, nodes, prepares) : { work: given };
   const { remedies = [], awaitedOnServer = [] } = work;
   return {
     generated: planOn(inventory, planText('waves', stepsOfWaves(inventory, work, [nodes]))),

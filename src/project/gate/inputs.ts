@@ -58,6 +58,8 @@ const hasLiveObjects = ({ authority, nodes, pods, workloads, budgets, services, 
   authority === 'dumped' &&
   [nodes, pods, workloads, budgets, services, webhooks, resources].some((list) => list !== undefined && list.length > 0);
 
+export const isLiveDump = (parsed: Parsed): boolean => parsed.documents.some(isSnapshot) || readFile(parsed).fragments.some(hasLiveObjects);
+
 /**
  * The files from the paths, else the configuration, else the working directory, as for `lint --run`. Dumps and manifests of API objects are
  * left out, because the gate observes those itself.
@@ -75,7 +77,7 @@ export function discoverFacts(
   const filter = { skips: (file: string) => own.has(canonicalPath(file)), parse: parseInput, walk, mayBeEmpty: true };
   const found = discoverInputs(named, undefined, config, progress, undefined, filter);
   const files = found.parsed.map((one): Parsed => ({ ...one, factsOnly: true }));
-  const dumps = files.filter((one) => one.documents.some(isSnapshot) || readFile(one).fragments.some(hasLiveObjects));
+  const dumps = files.filter(isLiveDump);
   const parsed = files.filter((one) => !dumps.includes(one) && !one.runbook);
   const clusters = new Set(
     [...dumps.filter(({ documents }) => documents.some(isSnapshot)).map(({ file }) => file), ...snapshots].map((file) =>

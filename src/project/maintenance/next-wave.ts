@@ -28,6 +28,7 @@ import type { WavesRequest } from './waves.js';
 
 export interface NextWaveRequest extends Omit<WavesRequest, 'nodes' | 'window'> {
   readonly stages: ReadonlyMap<string, NodeStage>;
+  readonly isMarked: boolean;
   readonly forecast: Forecast | undefined;
   /** The restarts since the earlier snapshot, and the time of the observation. */
   readonly restarts: readonly PastRestart[];
@@ -40,7 +41,7 @@ export const nodesAt = (stages: ReadonlyMap<string, NodeStage>, ...wanted: reado
 export const NO_WAVE = { nodes: [], commands: [], harms: [], refused: [], notChecked: [] } as const;
 
 /** The simulations of a wave, from the cheapest to the dearest. `fleeting` are the harms that only an earlier restart makes possible. */
-function judgesOf(cluster: Cluster, { work, prepares, forecast, restarts, time }: NextWaveRequest) {
+function judgesOf(cluster: Cluster, { work, prepares, isMarked, forecast, restarts, time }: NextWaveRequest) {
   const { inventory, context } = cluster;
   const { today, seed, failOn } = context.options;
   const assessor = assessorOf(cluster);
@@ -51,7 +52,7 @@ function judgesOf(cluster: Cluster, { work, prepares, forecast, restarts, time }
   });
   const [waves, decisions, fleeting] = [new Map<string, PreparedWave>(), new Map<string, Decision>(), new Set<Harm>()];
   const prepared = (nodes: readonly string[]): PreparedWave =>
-    cached(waves, nodes.join(), () => prepareWave(assessor, work, nodes, prepares));
+    cached(waves, nodes.join(), () => prepareWave(assessor, work, nodes, prepares || isMarked, prepares));
   const likely = (nodes: readonly string[]): Decision =>
     cached(decisions, nodes.join(), () => trialOf(assessor, prepared(nodes).generated.plan).decide());
   const isBinding = ({ result, kind }: Harm): boolean => failOn !== 'never' || (result !== 'unknown' && kind !== 'rule');

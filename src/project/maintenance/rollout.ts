@@ -1,5 +1,5 @@
 /** The application behind `waves --next`. It judges observations; the caller decides where they come from and how often. */
-import { type Evidence, nodeStages, withOwnCordons } from '../../gate/maintenance-progress.js';
+import { type Evidence, isLeftDrained, mayWaitForCordonedNode, nodeStages, withOwnCordons } from '../../gate/maintenance-progress.js';
 import type { NextWaveAnswer } from '../../gate/output/next-wave.js';
 import type { ClusterState } from '../../gate/state.js';
 import { passes, type Verdict } from '../../gate/verdict.js';
@@ -35,8 +35,8 @@ export interface RolloutRequest extends Omit<WavesRequest, 'nodes' | 'window'>, 
 export interface Rollout {
   /** The gate, for which the cordon of an interrupted node is no fault. */
   readonly gate: Gate;
-  /** Whether the last observation has a node that only waits to be uncordoned, which the gate must not delay. */
-  readonly hasReturnedNode: () => boolean;
+  /** Whether the last observation has a node that must be finished first. Pods may be Pending until then, so the gate cannot pass. */
+  readonly resumesAtOnce: (verdict: Verdict) => boolean;
   /** The answer for the last observation of `gate`. */
   readonly decide: (verdict: Verdict, observation: () => Observation) => Promise<NextWaveAnswer>;
   /** Every file that was read. */
@@ -73,6 +73,8 @@ export function openRollout(opened: OpenedGate, request: RolloutRequest, progres
   let now: ClusterState | undefined;
   let stages = new Map<string, NodeStage>();
   const returnedNodes = (): string[] => nodesAt(stages, 'returned').filter((name) => now!.nodes.get(name)!.isReady);
+  const drainedNodes = (verdict: Verdict): string[] =>
+    isMarked && mayWaitForCordonedNode(verdict) ? nodesAt(stages, 'interrupted').filter((name) => isLeftDrained(now!, name)) : [];
 
   function compare(state: ClusterState): ReturnType<Gate['compare']> {
     const compared = opened.compare(state);
@@ -92,19 +94,24 @@ export function openRollout(opened: OpenedGate, request: RolloutRequest, progres
         commands: [`kubectl uncordon ${returned}`, `kubectl annotate --overwrite node ${returned} ${mark}`],
       };
     }
-    if (!passes(question, verdict) || nodesAt(stages, 'returned').length > 0) return { ...NO_WAVE, status: 'not yet' };
+    const drained = drainedNodes(verdict);
+    const isOpen = passes(question, verdict) || drained.length > 0;
+    if (!isOpen || nodesAt(stages, 'returned').length > 0) return { ...NO_WAVE, status: 'not yet' };
     const remaining = nodesAt(stages, 'pending', 'interrupted');
     if (remaining.length === 0) return { ...NO_WAVE, status: 'finished' };
     progress.stage('simulating');
     const cluster = await openCluster(paths, options, progress, observation().parsed, facts);
     const upgradesTo = work.upgradesTo && versionOfWaves(withCurrentVersion(cluster, undefined), work.upgradesTo, selected);
     const { restarts, time } = verdict;
-    return cluster.sources.mask(decideNextWave(cluster, { ...request, work: { ...work, upgradesTo }, stages, forecast, restarts, time }));
+    const open = drained.length > 0 ? new Map([...stages].filter(([name]) => drained.includes(name))) : stages;
+    return cluster.sources.mask(
+      decideNextWave(cluster, { ...request, work: { ...work, upgradesTo }, stages: open, forecast, restarts, time }),
+    );
   }
 
   return {
     gate: { ...opened, compare },
-    hasReturnedNode: () => returnedNodes().length > 0,
+    resumesAtOnce: (verdict) => returnedNodes().length + drainedNodes(verdict).length > 0,
     decide: async (verdict, observation) => ({
       ...(await nextWave(verdict, observation)),
       question,

@@ -11,11 +11,9 @@ import { counts, type Harm, worstResult } from '../../model/decision.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import { uniqueBy } from '../../model/group-by.js';
 import type { Part, Wave, Waves } from '../../model/maintenance.js';
-import type { Plan } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import { sumOf } from '../../model/sum.js';
 import { type Work, withLikelyRun } from '../../simulate/explore/work.js';
-import { mapSteps } from '../../simulate/mitigations/recovery.js';
 import { type Emitted, emitPlan, type Language } from '../fix/emit.js';
 import { fixPlan } from '../fix/fix.js';
 import { type LintedVersion, lintPairs, reportOf } from '../fix/linter.js';
@@ -24,9 +22,12 @@ import type { Progress } from '../progress.js';
 import { runWork } from '../workers/run-work.js';
 import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster, withPlan } from './cluster.js';
+import { waveLoopFor, withoutWaitForAllPods } from './wave-loop.js';
 
 export interface WavesRequest {
   readonly nodes: readonly string[];
+  /** The arguments that select the nodes, if kubectl takes them too. */
+  readonly selection?: readonly string[] | undefined;
   readonly work: NodeWork;
   readonly maxWave: number | undefined;
   readonly window: number | undefined;
@@ -41,6 +42,8 @@ export interface PlannedWaves {
   /** The ChangePlan of each part. */
   readonly plans: readonly string[];
   readonly emit: (part: number, language: Language) => Promise<Emitted>;
+  /** The script for a part as a loop around `waves --next`, or why it cannot be one. */
+  readonly loop: (part: number) => ReturnType<typeof waveLoopFor>;
   /** Masks the credentials in the user's commands. */
   readonly mask: <T>(value: T) => T;
 }
@@ -99,12 +102,6 @@ function* lintPart(
     isIncomplete: version.judged[0]!.timeline.coverage!.unrecognized.length > 0,
   };
 }
-
-/** In a script, this wait would never end for a pod that is broken for another reason. Every script waits for the evicted pods anyway. */
-const withoutWaitForAllPods = (plan: Plan): Plan => ({
-  ...plan,
-  steps: mapSteps(plan.steps, (step) => (step.kind === 'action' && step.action === 'uncordon' ? { ...step, gates: [] } : step)),
-});
 
 /** The decision about the whole maintenance, from the harms of the likely scenario and from the linted plans. */
 function conclude(likely: readonly Harm[], parts: readonly Part[]): Pick<Waves, 'result' | 'doubts' | 'possible'> {
@@ -180,6 +177,12 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
       const { files, pairs } = versions[part]!;
       const plan = withoutWaitForAllPods(pairs[0]!.plan);
       return runWork(emitPlan(context, files, { ...pairs[0]!, plan }, { edits: [] }, language), progress);
+    },
+    loop(part) {
+      const { from, to, edits } = parts[part]!;
+      return edits.length > 0
+        ? { obstacle: 'it needs the steps that fix has added' }
+        : waveLoopFor(cluster, request, work, layout.slice(from, to).flat());
     },
     mask: versions[0] ? reportOf(context, versions[0]).sources.mask : cluster.sources.mask,
   };

@@ -7,9 +7,9 @@ import { oneLine, withWords } from '../../procedure/shell.js';
 export const SKIP = '# premortem: skip';
 
 /** Hides all statements of a function from `lint`, for which it then succeeds. */
-const unread = (body: string): string[] => [SKIP, '{', ...body.split('\n').map((line) => `  ${line}`), '}'];
+export const unread = (body: string): string[] => [SKIP, '{', ...body.split('\n').map((line) => `  ${line}`), '}'];
 
-function definition(name: string, comment: string, body: readonly string[]): string[] {
+export function definition(name: string, comment: string, body: readonly string[]): string[] {
   return ['', `# ${comment}.`, `${name}() {`, ...body.map((line) => `  ${line}`), '}'];
 }
 

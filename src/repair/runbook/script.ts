@@ -18,7 +18,7 @@ const loopHead = (variable: string, words: string): string =>
 /** The current batch: one node by name, one in `$node`, or a list of words. */
 type Batch = { readonly name: string } | { readonly variable: 'node' } | { readonly words: string };
 
-function styleOf(site: Site, node: Exclude<Batch, { words: string }> | { variable: 'host' }): ScriptStyle {
+export function styleOf(site: Site, node: Exclude<Batch, { words: string }> | { variable: 'host' }): ScriptStyle {
   if ('name' in node) return { ...literalWords(site, node.name), ssh, declaredNode: node.name };
   const { variable } = node;
   return {
@@ -29,6 +29,9 @@ function styleOf(site: Site, node: Exclude<Batch, { words: string }> | { variabl
     declaredNode: `$${variable}`,
   };
 }
+
+export const addressTable = ({ addresses }: Site): string =>
+  `declare -A address=(${addresses.map(([node, address]) => `[${shellWord(node)}]=${shellWord(address)}`).join(' ')})`;
 
 /** The style of a task, and the nodes to loop over, if there are several. */
 function scopeOf({ command, nodes }: StageTask, batch: Batch, site: Site): { style: ScriptStyle; loop?: string } {
@@ -111,11 +114,10 @@ export function scriptOf(stages: readonly Stage[], site: Site, heading: readonly
   const helpers = [...new Set([...commands, ...undoing])].filter(({ helper }) => helper !== undefined);
   const [progress] = stages.flatMap(({ batchProgress, unitProgress }) => batchProgress ?? unitProgress ?? []);
   const uses = (variable: string): boolean => body.some((line) => line.includes(variable));
-  const addresses = site.addresses.map(([node, address]) => `[${shellWord(node)}]=${shellWord(address)}`).join(' ');
   const definitions = [
     ...(commands.some(({ host, appliance }) => host ?? appliance) ? [`remote() { ${SSH} "$@"; }`] : []),
     ...PRELUDE.flatMap(([isNeeded, text]) => (commands.some(isNeeded) ? text : [])),
-    ...(uses('${address[') && commands.some(({ text }) => text.includes(ADDRESS)) ? [`declare -A address=(${addresses})`] : []),
+    ...(uses('${address[') && commands.some(({ text }) => text.includes(ADDRESS)) ? [addressTable(site)] : []),
     ...(uses('boot_ids[') ? ['declare -A boot_ids'] : []),
     ...(progress ? pendingFunction(progress.file) : []),
     // The place for the user's commands comes last, where it is seen.

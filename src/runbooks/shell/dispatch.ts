@@ -18,6 +18,7 @@ import { afterWriting, runProgram } from './effects.js';
 import { runsOutput, runUnavailable } from './installers.js';
 import { applyUpgradePlans, awaitStaticPods, withSelectedNodes } from './kubectl.js';
 import { runMake } from './make.js';
+import { answerNextWave } from './next-wave.js';
 import { nodeShellFor } from './node-shells.js';
 import { runText } from './processes.js';
 import { query } from './queries.js';
@@ -66,7 +67,7 @@ function runExternal(state: State, program: string, command: SimpleCommand): Sta
   if (lookUp(FILTERS, program) && hasSideEffect(located)) return runProgram(state, located);
   const awaited = awaitStaticPods(state, program, args);
   if (awaited !== undefined) return awaited;
-  if (applyUpgradePlans(state, program, args)) return 0;
+  if (applyUpgradePlans(state, program, args) || answerNextWave(state, program, command)) return 0;
   const output = query(state, program, args);
   if (output || lookUp(FILTERS, program)) {
     print(state, output?.text ?? `${UNKNOWN_OUTPUT}\n`);

@@ -58,14 +58,14 @@ export async function runWavesScript(plane: ControlPlane, seed: number) {
     const script = waves('--emit', 'shell');
     if (script === '') return { answer, verdict: 'no script', why: waves() };
     const env = {
-      PATH: `${join(folder, 'bin')}:${process.env.PATH}`,
+      PATH: [join(folder, 'bin'), join(folder, 'optional'), process.env.PATH].join(':'),
       HOME: folder,
       HOSTS: folder,
       KUBECONFIG: plane.kubeconfig,
       SPEED: `${SPEED}`,
       ...CLIENT_SETTINGS,
     };
-    const child = spawn('bash', ['-c', script.replaceAll('--timeout=15m', '--timeout=1m')], {
+    const child = spawn('bash', ['-c', script.replaceAll('--timeout=15m', '--timeout=1m'), 'script', '--yes', '--wait', '1m'], {
       cwd: folder,
       env,
       stdio: ['ignore', 'ignore', 'pipe'],

@@ -18,7 +18,8 @@ case "$module$*" in
   *boot_id*) cat "$HOSTS/$host.id" ;;
   *'systemctl reboot'*) : >"$HOSTS/$host.down"; exit 255 ;;
   *'/emulated/shutdown -r'*) : >"$HOSTS/$host.down" ;;
-  *whoami* | '') ;;
+  *whoami* | '' | 'sudo -n true') ;;
+  'sudo patch-host') [ ! -e "$HOSTS/$host.fails" ] ;;
   *) echo "not emulated: $module$*" >&2; exit 1 ;;
 esac`;
 
@@ -26,10 +27,16 @@ const PROGRAMS = {
   'bin/ssh': SSH,
   'bin/sleep': 'exec /bin/sleep 0.7',
   // SPEED makes the script's timeouts shorter.
-  'bin/date': 'echo $(($(/bin/date +%s) * SPEED))',
-  'optional/premortem': `[ "$1" != gate ] || set -- "$@" --settle 1s --interval 1s\nexec "${process.execPath}" "${entry}" "$@"`,
+  'bin/date': '[ "$1" = +%s ] || exec /bin/date "$@"\necho $(($(/bin/date +%s) * SPEED))',
+  'optional/premortem': `case " $* " in ' gate '* | *' --next '*) set -- "$@" --settle "\${SETTLE:-1s}" --interval 1s ;; esac\nexec "${process.execPath}" "${entry}" "$@"`,
 };
 const DOWNTIME_MS = 2000;
+
+async function isDrained({ list }: ControlPlane, name: string) {
+  const [node] = await list<{ spec: { unschedulable?: true } }>(`/api/v1/nodes?fieldSelector=metadata.name=${name}`);
+  const pods = await list<{ metadata: { ownerReferences?: { kind: string }[] } }>(`/api/v1/pods?fieldSelector=spec.nodeName=${name}`);
+  return node?.spec.unschedulable === true && pods.every(({ metadata }) => metadata.ownerReferences?.[0].kind === 'DaemonSet');
+}
 
 export function startHosts(plane: ControlPlane, kubelets: Pick<Kubelets, 'down' | 'up'>, names: readonly string[]) {
   const { folder, remove } = folderWith(Object.fromEntries(Object.entries(PROGRAMS).map(([name, text]) => [name, `#!/bin/sh\n${text}\n`])));
@@ -38,6 +45,8 @@ export function startHosts(plane: ControlPlane, kubelets: Pick<Kubelets, 'down' 
   /** These do not return from a reboot. */
   const dead = new Set<string>();
   const reboots: string[] = [];
+  /** The reboots of a node that was schedulable, or still had a pod. */
+  const undrained: string[] = [];
   let stopped = false;
 
   async function boot(name: string) {
@@ -50,6 +59,7 @@ export function startHosts(plane: ControlPlane, kubelets: Pick<Kubelets, 'down' 
       if (!isDown(name)) continue;
       reboots.push(name);
       kubelets.down(name);
+      if (!(await isDrained(plane, name))) undrained.push(name);
       for (await pause(DOWNTIME_MS); dead.has(name) && !stopped; ) await pause(100);
       if (stopped) return;
       // The marker goes first: no one can see the new boot ID while the host still counts as down.
@@ -63,6 +73,7 @@ export function startHosts(plane: ControlPlane, kubelets: Pick<Kubelets, 'down' 
     folder,
     dead,
     reboots,
+    undrained,
     isDown,
     async stop() {
       stopped = true;
