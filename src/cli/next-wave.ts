@@ -59,7 +59,7 @@ async function decideLive(
       resumesAtOnce,
     );
     const answer = await rollout.decide(verdict, cluster.snapshot);
-    if (EXIT_STATUS[answer.status] === 0 || Date.now() >= deadline) return answer;
+    if (EXIT_STATUS[answer.status] === 0 || answer.isFinal || Date.now() >= deadline) return answer;
     const [first] = answer.refused;
     const reason = first ? `${first.node} may not go, because ${first.reason}` : said;
     progress.end();

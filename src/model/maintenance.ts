@@ -182,6 +182,8 @@ export type NodeStage = 'pending' | 'interrupted' | 'returned' | 'done' | 'gone'
 export interface NextWave {
   /** `not yet`: waiting may help. `failed`: the cluster is healthy, but none of the remaining nodes may go. */
   readonly status: 'go' | 'finished' | 'not yet' | 'failed';
+  /** Only an operator can change the answer, so another poll is of no use. */
+  readonly isFinal?: boolean;
   readonly nodes: readonly string[];
   /** Shell commands that precede the drain. */
   readonly commands: readonly string[];

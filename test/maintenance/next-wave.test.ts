@@ -132,6 +132,20 @@ test('a node that has rebooted since its mark is only uncordoned', () => {
   assert.match(stdout, /^\nkubectl uncordon worker-4\nkubectl annotate --overwrite node worker-4 'premortem.dev\/maintenance=done \S+'\n$/);
 });
 
+test('a drained node goes on although its pod is Pending, but not after a fault of another node', () => {
+  const items = () => [...workers(), ...workload('StatefulSet', 'shop/db', ['worker-4'])];
+  const pending: Change = (now) => {
+    const pod = find(now, 'Pod', 'db-0');
+    pod.spec.nodeName = undefined;
+    unready(pod);
+    find(now, 'StatefulSet', 'db').status.readyReplicas = 0;
+  };
+  const interrupted = all(marked('worker-4', 'started'), cordoned('worker-4'), pending);
+  const dead: Change = (now) => (find(now, 'Node', 'worker-5').status.conditions[0].status = 'Unknown');
+  assert.equal(answerOf(next('--marked', interrupted, items())), [0, 'worker-4\n']);
+  assert.equal(answerOf(next('--marked', all(interrupted, dead), items())), [3, '']);
+});
+
 test('with marks, neither a crash nor an earlier maintenance counts as done, and a cordon without a mark blocks', () => {
   const earlier = workers();
   marked('worker-4', 'done yesterday')(earlier);

@@ -107,7 +107,7 @@ export function decideNextWave(cluster: Cluster, request: NextWaveRequest): Next
   const upgradesFirst = work.upgradesTo === undefined ? undefined : upgradeOrder(assessor, work, work.upgradesTo, open).controlPlane;
   if (upgradesFirst && !(platformOf(inventory)?.bundlesKubelet && upgradesFirst.nodes.length > 0)) {
     const why = { reason: `the control plane does not run ${upgradesFirst.to} yet`, remedy: 'Upgrade the control plane first.' };
-    return { ...NO_WAVE, status: 'failed', refused: open.map((node) => ({ node, ...why })) };
+    return { ...NO_WAVE, status: 'failed', isFinal: true, refused: open.map((node) => ({ node, ...why })) };
   }
   const members = membersByNode(limitsUnderPolicy(assessor));
   const [servers, workers] = [true, false].map((is) => open.filter((name) => isServer(inventory, name) === is));
@@ -134,5 +134,5 @@ export function decideNextWave(cluster: Cluster, request: NextWaveRequest): Next
     }
     if (isWaiting) break;
   }
-  return { ...NO_WAVE, status: isWaiting ? 'not yet' : 'failed', refused };
+  return { ...NO_WAVE, status: isWaiting ? 'not yet' : 'failed', isFinal: open.length === 0, refused };
 }

@@ -36,7 +36,8 @@ const checks = ({ cluster, identity }: WaveLoop, usesSsh: boolean): string =>
     `[ "$uid" = ${shellWord(identity.uid)} ] || fail ${shellWord(`The current context is not the cluster ${oneLine(cluster)}.`)}`,
     ...(usesSsh
       ? [
-          `names=$(kubectl get nodes ${itemsOf('nodes')} -o name)`,
+          // A later run may find a node rebooting.
+          `names=''; [ -e "$state/before.json" ] || names=$(kubectl get nodes ${itemsOf('nodes')} -o name)`,
           'for name in $names; do remote "${name#*/}" sudo -n true || fail "${name#*/} does not allow ssh with sudo."; done',
         ]
       : []),

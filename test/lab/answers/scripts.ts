@@ -44,16 +44,13 @@ export async function runWavesScript(plane: ControlPlane, seed: number) {
   const { id, nodes } = generated;
   await createCases(plane, [generated], [id]);
   await removePendingPods(plane, [id]);
-  const hosts = startHosts(
-    plane,
-    { down: () => undefined, up: () => undefined },
-    nodes.map(({ metadata }) => metadata.name),
-  );
+  const names = nodes.map(({ metadata }) => metadata.name);
+  const hosts = startHosts(plane, { down: () => undefined, up: () => undefined }, names);
   try {
     const { folder } = hosts;
     await dumpCases(plane, [id], folder);
     // A predicted outage that no order avoids is accepted, and checked like the others.
-    const waves = (...flags: string[]) => ask(folder, 'waves', `${id}.json`, '--fail-on', 'never', ...flags);
+    const waves = (...flags: string[]) => ask(folder, 'waves', ...names, `${id}.json`, '--fail-on', 'never', ...flags);
     const answer = JSON.parse(waves('-f', 'json'));
     const script = waves('--emit', 'shell');
     if (script === '') return { answer, verdict: 'no script', why: waves() };
