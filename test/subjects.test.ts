@@ -33,6 +33,7 @@ const SUBJECTS = [
     folder: 'addons',
     aliases: 'ceph cnpg',
     exceptions: {
+      'judge/rule/manifest-rules.ts': ['argo-cd', 'the address of a source'],
       'gitops/bumps/declared.ts': ['vault', 'Ansible Vault'],
       'gitops/desired/classify.ts': ['vault', 'Ansible Vault'],
       'runbooks/ansible/documents.ts': ['vault', 'Ansible Vault'],

@@ -8,7 +8,7 @@ import type { NodeTemplate } from '../model/rollout.js';
 import type { Json } from '../model/values.js';
 import type { FieldMap } from '../read/kubectl/allow-lists/fields.js';
 import type { Cursor } from '../read/kubectl/cursor.js';
-import type { HealthReport } from './health.js';
+import type { ConditionReport, HealthReport } from './health.js';
 
 export interface Addon {
   /** The product's name, as in `Installation.addon`. */
@@ -16,6 +16,7 @@ export interface Addon {
   /** The objects that it reads. Budgets owned by one of these API groups belong to it. */
   readonly requests: readonly ResourceRequest[];
   readonly health?: HealthReport;
+  readonly conditions?: ConditionReport;
   /** The image of its controller, which watches the API, and its `role` among the inventory's clients. */
   readonly apiClient?: { readonly image: RegExp; readonly role: string };
   /** The programs with which a script checks its recovery, besides kubectl and curl. */

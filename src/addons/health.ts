@@ -1,4 +1,5 @@
 /** What each add-on reports about its own health in the status of its custom resources. */
+import type { ConditionMeaning } from '../model/condition.js';
 import type { ResourceRequest } from '../model/resource.js';
 import type { Json } from '../model/values.js';
 import type { FieldMap } from '../read/kubectl/allow-lists/fields.js';
@@ -22,10 +23,29 @@ export interface HealthReport extends ResourceRequest {
   readonly addon: string;
   /** Set if it is healthy while members still catch up. Selects their pods by label. */
   readonly omitsResync?: (labels: Readonly<Record<string, string>>) => boolean;
+  /** Set if its objects are storage that workloads of any namespace may use. */
+  readonly isStorage?: true;
   /** What `collect` keeps besides `paths`. */
   readonly kept?: FieldMap;
   readonly symptoms: (object: Json) => readonly Symptom[];
 }
+
+/** The conditions of a custom resource whose names do not say what they mean. */
+export interface ConditionReport {
+  /** `Kind.group`. */
+  readonly kind: string;
+  /** Undefined leaves the meaning to the words of the type. */
+  readonly meaningOf: (type: string, reason: string) => ConditionMeaning | undefined;
+  /** Set if its conditions have no `status`. */
+  readonly isTrueIfPresent?: true;
+  /** Matches the images of the pods that reconcile objects of this kind. */
+  readonly controllerImage?: RegExp;
+}
+
+/** By `Kind.group`. */
+export const CONDITION_REPORTS: ReadonlyMap<string, ConditionReport> = new Map(
+  fromAddons(({ conditions }) => conditions).map((report) => [report.kind, report]),
+);
 
 /** An add-on without a report shows its health through the readiness of its pods. */
 export const HEALTH_REPORTS: readonly HealthReport[] = fromAddons(({ health }) => health);

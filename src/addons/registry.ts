@@ -1,6 +1,7 @@
 import { type Inventory, workloadPath } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import type { Addon, Installation } from './addon.js';
+import { argoCd } from './argo-cd/argo-cd.js';
 import { cloudNativePg } from './cloudnative-pg/cloudnative-pg.js';
 import { elasticsearch } from './elasticsearch/elasticsearch.js';
 import { karpenter } from './karpenter/karpenter.js';
@@ -10,7 +11,7 @@ import { rookCeph } from './rook/rook-ceph.js';
 import { strimzi } from './strimzi/strimzi.js';
 import { vault } from './vault/vault.js';
 
-export const ADDONS: readonly Addon[] = [cloudNativePg, elasticsearch, karpenter, longhorn, metalLb, rookCeph, strimzi, vault];
+export const ADDONS: readonly Addon[] = [argoCd, cloudNativePg, elasticsearch, karpenter, longhorn, metalLb, rookCeph, strimzi, vault];
 
 /** The values of a trait on all add-ons. */
 export const fromAddons = <T>(trait: (addon: Addon) => T | readonly T[] | undefined): T[] => ADDONS.flatMap((addon) => trait(addon) ?? []);

@@ -1,7 +1,7 @@
 /** The settle time, for which the cluster must stay healthy, and what restarts it. */
 import { numberAt, stringOf } from '../model/values.js';
 import { restartCountOf, restartingOwners } from './recovery/containers.js';
-import { blocks, type Comparison } from './recovery/difference.js';
+import { blocks, type Comparison, type Difference, isSetAside } from './recovery/difference.js';
 import { isElection, LEASE } from './recovery/leases.js';
 import { describeRestart, type Restart } from './restarts.js';
 import type { Verdict } from './verdict.js';
@@ -27,13 +27,15 @@ export const NOT_SETTLING: Settling = { since: undefined, marks: undefined, rest
 /** A watch may run for days. */
 const MAX_KEPT = 20;
 
-export function marksOf(comparison: Comparison, restarts: readonly Restart[]): Marks {
+/** An object with a fault that is set aside has no mark. */
+export function marksOf(comparison: Comparison, restarts: readonly Restart[], differences: readonly Difference[] = []): Marks {
   const { before, now, returned } = comparison;
+  const setAside = new Set(differences.filter(isSetAside).flatMap(({ object, related = [] }) => [object, ...related]));
   // A container without a readiness probe can crash and be Ready again between two polls.
   const pods = now.pods.filter(
-    ({ node, isBatch, owner }) => returned.has(node ?? '') && !isBatch && !restartingOwners(before).has(owner.id),
+    ({ id, node, isBatch, owner }) => returned.has(node ?? '') && !isBatch && !setAside.has(id) && !restartingOwners(before).has(owner.id),
   );
-  const leases = now.objects(LEASE).filter((lease) => isElection(lease, comparison));
+  const leases = now.objects(LEASE).filter((lease) => !setAside.has(lease.id) && isElection(lease, comparison));
   return new Map([
     ...restarts.map((restart) => [restart.key, { count: 0, cause: describeRestart(restart), isEvent: true }] as const),
     ...pods.map((pod) => {

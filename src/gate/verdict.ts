@@ -15,6 +15,8 @@ export interface Question {
   readonly since: { readonly file: string; readonly time: number } | undefined;
   /** Patterns for the differences that the user has made on purpose. */
   readonly accept?: readonly string[];
+  /** Every new fault blocks, whether or not the maintenance can have caused it. */
+  readonly strict?: boolean;
 }
 
 export const hasNextStep = ({ node, commands }: Pick<Question, 'node' | 'commands'>): boolean => node !== undefined || commands.length > 0;

@@ -78,3 +78,6 @@ export const installerOf = (inventory: Inventory): string | undefined => invento
 /** Whether a namespace is for the components of Kubernetes or of a platform. */
 export const isSystemNamespace = (namespace: string): boolean =>
   namespace === 'kube-system' || PLATFORMS.some(({ systemNamespaces }) => systemNamespaces?.test(namespace));
+
+/** Whether a platform sets a node condition of this type to True to report a problem. */
+export const isNodeProblem = (type: string): boolean => PLATFORMS.some(({ nodeProblems }) => nodeProblems?.includes(type));

@@ -21,6 +21,8 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly labelDomains?: readonly string[];
   /** Matches the namespaces of its own components, other than kube-system. */
   readonly systemNamespaces?: RegExp;
+  /** The types of the conditions that it sets to True on a node with a problem, unless their words say so. */
+  readonly nodeProblems?: readonly string[];
 
   /** The services of a distribution that runs all components of a node, and the nodes that each is for. */
   readonly services?: Readonly<Record<string, ServiceScope>>;

@@ -7,6 +7,7 @@ import { ownChecksOf } from '../../src/cli/gate/own-checks.js';
 import { watchRollout } from '../../src/cli/gate/watch.js';
 import { clusterStateOf } from '../../src/gate/state.js';
 import { eventsBetween } from '../../src/gate/watch/view.js';
+import { loadConfiguration } from '../../src/project/config/settings.js';
 import { createGate } from '../../src/project/gate/gate.js';
 import { NO_PROGRESS } from '../../src/project/progress.js';
 import type { Item } from '../gate/cluster.js';
@@ -52,7 +53,11 @@ function fakeCluster(workers: number, verbose: boolean) {
 }
 
 async function gateOver(kubectl: Kubectl, node: string | undefined, now: () => number) {
-  const gateSince = (since: Item) => createGate({ question: { node, commands: [], since }, ruleset: { rules: [] } } as Item, since);
+  const gateSince = (since: Item) =>
+    createGate(
+      { question: { node, commands: [], since }, options: {}, config: loadConfiguration(undefined, '.'), ruleset: { rules: [] } } as Item,
+      since,
+    );
   const first = await liveCluster(kubectl, { ...gateSince(undefined), isBaseline: true }, now, NO_PROGRESS).observe();
   const text = JSON.stringify(first.snapshot);
   return () => {

@@ -146,11 +146,20 @@ test('a Kafka broker that has just restarted may still be catching up', () => {
 
 const crashing = states((items) => unready(find(items, 'Pod', 'web-0'), 'CrashLoopBackOff'));
 
+test('a fault blocks by default once a node of its workload has been maintained', () => {
+  const untouched = gate('', crashing);
+  assert.match(untouched.text, /only with --strict: - Deployment shop\/web .* \[out-of-reach\] .*PASSED: 1 new fault does not block/);
+  const files = states((items) => [reboot(items, 'worker-2', 4), unready(find(items, 'Pod', 'web-0'), 'CrashLoopBackOff')]);
+  const [touched, tolerated] = [gate('-f json', files), gate('--tolerate shop=any', files)];
+  assert.equal([untouched.status, touched.status, tolerated.status], [0, 1, 0]);
+  assert.ok(fitsSchema(JSON.parse(touched.stdout)));
+});
+
 test('without NODE only recovery decides, and without --since only the next step', () => {
-  const last = gate('', crashing);
+  const last = gate('--strict', crashing);
   assert.match(
     last.text,
-    /web-0 on worker-1 is in CrashLoopBackOff Compared 9 objects of 6 kinds. DO NOT CONTINUE: the cluster has not recovered/,
+    /web-0 on worker-1 is in CrashLoopBackOff .*--accept 'Deployment shop\/web' Compared 9 objects of 6 kinds. DO NOT CONTINUE: the cluster has not recovered/,
   );
   const first = gate('worker-3', { 'now.json': crashing['now.json'] });
   assert.match(first.text, /Not blocking .*CrashLoopBackOff PASSED/);

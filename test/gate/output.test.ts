@@ -34,7 +34,7 @@ const step = (findings = [], fields = {}, summary = {}) => ({
 const proof = (pods: number, withVolumes = 0, needsVolumes = false) => ({ pods, withVolumes, needsVolumes });
 const lines = (question: object, fields: object, look = {}) =>
   gateText(question, verdict(fields), { columns: 200, colour: false, ...look })
-    .replace(/\n {2,4}(?!-? |After|Fix|and \d)/g, ' ')
+    .replace(/\n {2,4}(?!-? |After|Fix|To go|and \d)/g, ' ')
     .split('\n')
     .filter(Boolean);
 const conclusion = (question: object, fields: object) => lines(question, fields).at(-1);
@@ -116,14 +116,15 @@ const COMPARED = new Map([
 
 test('each difference is in the section of its outcome, and excused changes and events are only counted', () => {
   assert.equal(lines(SINCE, { differences: DIFFERENCES, compared: COMPARED }).slice(0, -1), [
+    'Waiting for the cluster:',
+    '  - workload blocks',
+    "    To go on anyway: --accept 'o'",
     'Changed since before.json:',
     '  - workload listed',
     'Not blocking:',
     '  - workload rollout [rollout]',
     'Accepted with --accept:',
     '  - event accepted',
-    'Waiting for the cluster:',
-    '  - workload blocks',
     'Compared 5 objects of 2 kinds. Excused 4 differences; --verbose lists the rules.',
   ]);
   assert.equal(lines(SINCE, { compared: COMPARED }), ['Compared 5 objects of 2 kinds.', NO_WORSE]);
@@ -131,7 +132,7 @@ test('each difference is in the section of its outcome, and excused changes and 
 
 test('--verbose lists every excused difference, and with --since the rule of each', () => {
   const differences = DIFFERENCES.filter(({ outcome }) => ['listed', 'blocks', 'retried'].includes(outcome));
-  const excused = (question: object) => lines(question, { differences }, { verbose: true }).slice(2, -3);
+  const excused = (question: object) => lines(question, { differences }, { verbose: true }).slice(5, -1);
   assert.equal(excused(SINCE), [
     'Not blocking:',
     '  - event retried [retried]',
@@ -183,13 +184,13 @@ test('a finding names the restarts that it rests on, and its fix only if waiting
     finding('warning', 'w', { remediation: 'x', evidence: [{ place: place('/b') }] }),
   ];
   assert.equal(lines(NEXT, { step: step(findings), restarts: RESTARTS }).slice(0, -1), [
-    'Warnings about the next step:',
-    'warning[r]: w',
-    '  After: etcd restarted on b at an unknown time, assumed to be 02:05:00 UTC',
     'The next step is not safe:',
     'error[r]: e',
     '  After: a rebooted at 02:04:00 UTC',
     '  Fix: add a replica',
+    'Warnings about the next step:',
+    'warning[r]: w',
+    '  After: etcd restarted on b at an unknown time, assumed to be 02:05:00 UTC',
   ]);
   for (const fields of [
     { step: step(findings, { safeFrom: time(15) }) },
@@ -236,7 +237,10 @@ test('JSON has each difference under its outcome, and times only where they are 
     recovered: false,
     safe: false,
     safeFrom: at(15),
-    waitingFor: [entry('workload', 'workload blocks'), { check: 'next-step', rule: 'r', message: 'e' }],
+    waitingFor: [
+      { ...entry('workload', 'workload blocks'), accept: 'o' },
+      { check: 'next-step', rule: 'r', message: 'e' },
+    ],
     notBlocking: [
       { ...entry('workload', 'workload rollout'), excusedBy: 'rollout' },
       { ...entry('event', 'event accepted'), excusedBy: 'accepted' },

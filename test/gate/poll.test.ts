@@ -28,7 +28,8 @@ const loaded = loadRules([{ id: 'outage/drain-blocked', file, text: readFileSync
 function gateFor(node: string | undefined) {
   const state = clusterStateOf('before.json', before);
   const context = {
-    question: { node, commands: [], since: state },
+    // The faults of these tests need no maintenance.
+    question: { node, commands: [], since: state, strict: true },
     options: {},
     config: loadConfiguration(undefined, '.'),
     facts: { parsed: [], problems: [], passedOver: [], inventory: undefined, asked: new Set<string>() },

@@ -7,6 +7,7 @@ import { watchRollout } from '../../src/cli/gate/watch.js';
 import { clusterStateOf } from '../../src/gate/state.js';
 import type { Rollout } from '../../src/gate/watch/rollout.js';
 import { conclusionOf, eventsBetween, screenOf } from '../../src/gate/watch/view.js';
+import { loadConfiguration } from '../../src/project/config/settings.js';
 import { createGate } from '../../src/project/gate/gate.js';
 import { paint } from '../../src/report/text/paint.js';
 import { at, budget, find, type Item, node, reboot, unready, workersOnly } from './cluster.js';
@@ -21,7 +22,7 @@ type Script = (items: Item[], minute: number) => unknown;
 async function watch(script: Script, selector?: string, initial = workersOnly()) {
   const before = clusterStateOf('before.json', snapshotOf(initial, 0));
   const question = { node: undefined, commands: [], since: before };
-  const gate = createGate({ question, ruleset: { rules: [] } } as Item, before);
+  const gate = createGate({ question, options: {}, config: loadConfiguration(undefined, '.'), ruleset: { rules: [] } } as Item, before);
   let minute = 1;
   function observe() {
     const items = structuredClone(initial);
@@ -83,8 +84,16 @@ test('a fault that ends in time is reported, and so is its end', async () => {
   assert.ok(log.includes('9 recovered: Deployment shop/web'));
 });
 
+test('a fault out of the reach of the rollout does not fail it', async () => {
+  const initial = workersOnly();
+  find(initial, 'Node', 'worker-3').metadata.labels.pool = 'spare';
+  const { log, outcome } = await watch((items, minute) => [maintain(items, 'worker-3', 8, minute), crash(items)], 'pool=spare', initial);
+  assert.is(outcome, 'passed at 12');
+  assert.not.match(log.join('\n'), 'WORSE');
+});
+
 test('a fault that comes and goes fails too', async () => {
-  assert.is((await watch((items, minute) => minute % 2 === 0 && crash(items))).outcome, 'failed at 8');
+  assert.is((await watch((items, minute) => [reboot(items, 'worker-1', 0.5), minute % 2 === 0 && crash(items)])).outcome, 'failed at 8');
 });
 
 test('a workload that is short of another pod at each node does not fail', async () => {
@@ -141,7 +150,8 @@ test('it survives an API server that restarts, but not one that stays away', asy
 });
 
 test('a fault keeps its age while the API is unreachable', async () => {
-  assert.is((await watch((items, minute) => (minute >= 3 && minute < 6 ? 'unreachable' : crash(items)))).outcome, 'failed at 6');
+  const script: Script = (items, minute) => (minute >= 3 && minute < 6 ? 'unreachable' : [reboot(items, 'worker-1', 0.5), crash(items)]);
+  assert.is((await watch(script)).outcome, 'failed at 6');
 });
 
 test('a selector names the nodes, and replacements must be Ready', async () => {

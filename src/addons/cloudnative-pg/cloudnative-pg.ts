@@ -3,6 +3,7 @@
  * setPrimaryOnSchedulableNode and enforceFailoverDelay (`replicas.go`), `pkg/postgres/replication/explicit.go`, and "Shutdown control"
  * in `docs/src/instance_manager.md`.
  */
+import { type ConditionMeaning, PHASE } from '../../model/condition.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
@@ -67,6 +68,17 @@ function postgresSymptoms(cluster: Json): Symptom[] {
   return ready < wanted ? [{ key: 'instances', degree: wanted - ready, text: `has ${ready} of ${wanted} instances ready` }] : [];
 }
 
+/** The phases that the operator does not leave by itself (`api/v1/cluster_types.go`). */
+const STUCK_PHASE = /^(?:Cluster (?:cannot|is unrecoverable|has incomplete)|Unable to|Invalid)/;
+
+/** From `api/v1/cluster_types.go`, `api/v1/cluster_conditions.go` and `pkg/reconciler/hibernation/status.go`. */
+function conditionMeaning(type: string, reason: string): ConditionMeaning | undefined {
+  if (type === PHASE) return STUCK_PHASE.test(reason) ? 'bad' : undefined;
+  // LastBackupSucceeded is False while each backup runs.
+  if (type === 'cnpg.io/hibernation' || (type === 'LastBackupSucceeded' && reason === 'BackupStarted')) return 'activity';
+  return ['ContinuousArchiving', 'ConsistentSystemID', 'SyncReplicationTopologySatisfied'].includes(type) ? 'good' : undefined;
+}
+
 export const cloudNativePg: Addon = {
   name: 'CloudNativePG',
   requests: [CLUSTER],
@@ -78,6 +90,7 @@ export const cloudNativePg: Addon = {
     paths: ['spec.instances', 'status.readyInstances'],
     symptoms: postgresSymptoms,
   },
+  conditions: { kind: 'Cluster.postgresql.cnpg.io', meaningOf: conditionMeaning },
   refine(workload, inventory) {
     if (!isDatabase(workload)) return undefined;
     return { shutdownSeconds: shutdownSecondsOf(findResource(inventory, CLUSTER, workload.namespace, workload.name)?.content) };

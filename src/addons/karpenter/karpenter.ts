@@ -3,6 +3,7 @@
  * BuildDisruptionBudgetMapping (`pkg/controllers/disruption`). `steps.ts` makes steps of this.
  */
 import { amountOf } from '../../kubernetes/quantity.js';
+import type { ConditionMeaning } from '../../model/condition.js';
 import { milliseconds } from '../../model/duration.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
@@ -70,9 +71,19 @@ const PROTECTED_NODES: ResourceRequest = { group: '', kind: 'Node', paths: [], w
 export const mayDriftAfterUpgrade = (node: Node): boolean =>
   node.labels?.[POOL_LABEL] !== undefined && providerOfVersion(node.kubeletVersion)?.hasVersionedImages === true;
 
+/** From `pkg/apis/v1/nodeclaim_status.go`. The consistency controller adds its condition at a scan after the NodeClaim has become Ready. */
+const CLAIM_CONDITIONS: ReadonlyMap<string, ConditionMeaning> = new Map([
+  ['Launched', 'good'],
+  ['ConsistentStateFound', 'good'],
+  ['DisruptionReason', 'activity'],
+  ['Drained', 'activity'],
+  ['VolumesDetached', 'activity'],
+]);
+
 export const karpenter: Addon = {
   name: 'Karpenter',
   requests: [NODE_POOL, NODE_CLAIM, EC2_NODE_CLASS, PROTECTED_PODS, PROTECTED_NODES],
+  conditions: { kind: `NodeClaim.${group}`, meaningOf: (type) => CLAIM_CONDITIONS.get(type) },
   provisioner: {
     poolLabel: POOL_LABEL,
     leavingTaint: DISRUPTED,

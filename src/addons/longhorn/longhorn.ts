@@ -32,6 +32,7 @@ export const longhorn: Addon = {
     kind: 'Volume',
     plural: 'volumes',
     paths: ['status.robustness'],
+    isStorage: true,
     // A detached volume is `unknown` (VolumeRobustness in the API types of longhorn/longhorn-manager).
     symptoms: (volume) => graded(volume, 'status.robustness', ['degraded', 'faulted'], 'is'),
   },

@@ -56,5 +56,6 @@ export const CEPH_HEALTH: HealthReport = {
   plural: 'cephclusters',
   paths: [HEALTH],
   kept: { status: { ceph: { details: { [OTHER_FIELDS]: cephSeverities } } } },
+  isStorage: true,
   symptoms: cephSymptoms,
 };

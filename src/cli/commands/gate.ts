@@ -40,8 +40,8 @@ export async function run([word, ...paths]: readonly string[], values: GateValue
   const targets = outputTargets(values);
   const progress = terminalProgress(values.quiet === true);
   try {
-    const { since, current, accept } = values;
-    const gate = await openGate(paths, { ...optionsOf(values), node, since, current, accept }, progress);
+    const { since, current, accept, strict } = values;
+    const gate = await openGate(paths, { ...optionsOf(values), node, since, current, accept, strict }, progress);
     if (gate.ruleProblems.length > 0) return printRuleProblems(gate.ruleProblems);
     for (const { output } of targets) refuseOverwriting(output, gate.files);
     if (values.watch) return await watch(gate, loop, values, progress);

@@ -47,8 +47,8 @@ export const GATE: Definition = {
   name: 'gate',
   usage: 'gate [NODE [PATH ...]]',
   summary: 'check that the live cluster has recovered and that the next node is safe',
-  details: `Only reads, using your kubectl. Passes if nothing is worse than in --since, and draining and
-rebooting NODE has no error. Without NODE, it is the check after the last node.
+  details: `Only reads, using your kubectl. Passes if the maintenance has made nothing worse than in --since,
+and draining and rebooting NODE has no error. Without NODE, it is the check after the last node.
 PATH holds load balancer files and inventories (default: as for lint --run).
 
   premortem collect -o before.json
@@ -66,6 +66,7 @@ Exit status: 0 continue; 1 not recovered, not safe, or the cluster could not be 
     { name: 'check', value: 'COMMAND', repeatable: true, help: 'run this shell command in every poll; it must exit with 0' },
     { name: 'alerts', value: 'URL', repeatable: true, help: 'block on new alerts of this Prometheus or Alertmanager' },
     { name: 'accept', value: 'PATTERN', repeatable: true, help: 'do not block on this object or message; * matches any text' },
+    { name: 'strict', help: 'also block on faults that the maintenance cannot have caused' },
     { name: 'watch', help: 'follow a rollout that a provider or operator runs, until all nodes are done' },
     { name: 'selector', short: 'l', value: 'SELECTOR', help: 'with --watch: the labels of the nodes in the rollout (default: all)' },
     { name: 'current', value: 'FILE', help: 'check this snapshot once instead of the live cluster' },

@@ -15,6 +15,7 @@ export interface GateValues extends Values, KubectlTarget {
   readonly check?: readonly string[];
   readonly alerts?: readonly string[];
   readonly accept?: readonly string[];
+  readonly strict?: boolean;
   readonly watch?: boolean;
   readonly selector?: string;
 }

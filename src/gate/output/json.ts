@@ -2,6 +2,7 @@ import { countBy } from '../../model/group-by.js';
 import { json, printJson } from '../../report/formats/json.js';
 import { decisionJson } from '../../report/maintenance/harms.js';
 import type { DisplayOptions } from '../../report/reporter.js';
+import { acceptPatternOf } from '../accept.js';
 import { blocks } from '../recovery/difference.js';
 import { hasRecovered, passes, type Question, type Verdict } from '../verdict.js';
 import { isExcusedFault, obstaclesOf, timestamp, warningsOf } from './phrases.js';
@@ -29,7 +30,15 @@ export function verdictFields(question: Question, verdict: Verdict): Record<stri
     safe: step && step.blocking.length === 0,
     decision: step && decisionJson(step.decision),
     safeFrom: step?.safeFrom === undefined ? undefined : timestamp(step.safeFrom),
-    waitingFor: obstaclesOf(verdict).map(({ check, object, finding, message }) => ({ check, object, rule: finding?.rule, message })),
+    waitingFor: obstaclesOf(verdict).map(({ check, object, finding, message, fault }) => ({
+      check,
+      object,
+      rule: finding?.rule,
+      message,
+      cause: fault?.cause,
+      reason: fault?.reason,
+      accept: fault && acceptPatternOf(fault),
+    })),
     notBlocking: differences
       .filter(isExcusedFault)
       .map(({ check, object, message, outcome }) => ({ check, object, message, excusedBy: outcome })),

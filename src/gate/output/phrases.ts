@@ -3,7 +3,7 @@ import { approximateDuration, describeDuration } from '../../model/duration.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import { plural } from '../../report/text/phrases.js';
 import type { Proof } from '../proof.js';
-import { blocks, type Difference } from '../recovery/difference.js';
+import { blocks, type Difference, isSetAside } from '../recovery/difference.js';
 import type { StepResult, Verdict } from '../verdict.js';
 
 export const timestamp = (time: number): string => new Date(Math.ceil(time / 1000) * 1000).toISOString().replace('.000', '');
@@ -16,6 +16,7 @@ interface Obstacle {
   readonly message: string;
   readonly object?: string;
   readonly finding?: Finding;
+  readonly fault?: Difference;
 }
 
 /** Leaves out the findings that only follow from others. */
@@ -27,7 +28,7 @@ function withoutConsequences(findings: readonly Finding[], step: StepResult | un
 export function obstaclesOf({ unreadable, differences, step, settling }: Verdict): Obstacle[] {
   return [
     ...(unreadable === undefined ? [] : [{ check: 'read' as const, message: unreadable }]),
-    ...differences.filter(blocks),
+    ...differences.filter(blocks).map((fault) => ({ check: fault.check, object: fault.object, message: fault.message, fault })),
     ...withoutConsequences(step?.blocking ?? [], step).map((finding) => ({
       check: 'next-step' as const,
       message: finding.message,
@@ -50,5 +51,8 @@ export function describeProof({ pods, withVolumes, needsVolumes }: Proof): strin
 }
 
 /** Something that is unhealthy, as opposed to a change or an event. */
-export const isExcusedFault = ({ outcome, check }: Difference): boolean =>
-  outcome !== 'blocks' && outcome !== 'listed' && ((check !== 'object' && check !== 'event') || outcome === 'accepted');
+export function isExcusedFault(difference: Difference): boolean {
+  const { outcome, check } = difference;
+  if (outcome === 'accepted' || isSetAside(difference)) return true;
+  return outcome !== 'blocks' && outcome !== 'listed' && check !== 'object' && check !== 'event';
+}

@@ -1,4 +1,4 @@
-/** The verdict for a terminal or a log. What decides comes last. */
+/** The verdict for a terminal or a log. What blocks comes first, and the conclusion last. */
 import { isTolerated } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { countBy } from '../../model/group-by.js';
@@ -11,14 +11,16 @@ import { joinSections, type Line, line, paint, type Style } from '../../report/t
 import { plural } from '../../report/text/phrases.js';
 import { columnsOf, hang } from '../../report/text/wrap.js';
 import type { PastRestart } from '../next-step.js';
-import { blocks, type Difference, EXCUSES, type Excuse } from '../recovery/difference.js';
+import { blocks, type Difference, EXCUSES, type Excuse, isSetAside } from '../recovery/difference.js';
 import { describeRestart } from '../restarts.js';
 import { hasNextStep, hasRecovered, passes, type Question, type Verdict } from '../verdict.js';
+import { type Cause, causesOf } from './faults.js';
 import { describeProof, describeSafeTime, isExcusedFault, obstaclesOf, timeOfDay, warningsOf } from './phrases.js';
 
 /** Without `--verbose`. */
 const MOST_SHOWN = 6;
 const MOST_FAULTS_SHOWN = 30;
+const MOST_OPTIONS_SHOWN = 10;
 
 const describePast = (restart: PastRestart): string =>
   `${describeRestart(restart)} ${restart.isExact ? `at ${timeOfDay(restart.time)}` : `at an unknown time, assumed to be ${timeOfDay(restart.time)}`}`;
@@ -47,17 +49,43 @@ export function gateText(question: Question, verdict: Verdict, look: DisplayOpti
       ...(hasFix ? entry('  Fix: ', finding.remediation!.replaceAll(/\s+/g, ' ').trim(), undefined, 4) : []),
     ];
   }
+  function causeLines({ text, reason, effects, options }: Cause): Line[] {
+    // The options are not wrapped, so that they can be pasted.
+    const lift =
+      look.verbose || options.length <= MOST_OPTIONS_SHOWN ? options.join(' ') : `--verbose prints the ${options.length} options`;
+    return [
+      ...item(text),
+      ...(look.verbose ? effects.flatMap((effect) => entry('    - ', effect, undefined, 6)) : []),
+      ...(reason === undefined ? [] : entry('    Blocks because ', reason, undefined, 6)),
+      ...(options.length === 0 ? [] : [line(`    To go on anyway: ${escape(lift)}`)]),
+    ];
+  }
 
   const obstacles = obstaclesOf(verdict);
+  const waits = obstacles.flatMap(({ finding, fault, message }) =>
+    (finding ?? fault) ? [] : { text: message, reason: undefined, effects: [], options: [] },
+  );
   const withRule = ({ message, outcome }: Difference): string =>
     question.since || outcome === 'accepted' ? `${message} [${outcome}]` : message;
   const excused = differences.filter((one) => (look.verbose ? !blocks(one) && one.outcome !== 'listed' : isExcusedFault(one)));
-  const [accepted, others] = [true, false].map((is) => excused.filter(({ outcome }) => (outcome === 'accepted') === is));
+  const [accepted, others] = [true, false].map((is) => excused.filter((one) => !isSetAside(one) && (one.outcome === 'accepted') === is));
   const proofs = [...returned].sort(
     ([, a], [, b]) => Math.sign(a.pods) - Math.sign(b.pods) || Math.sign(a.withVolumes) - Math.sign(b.withVolumes),
   );
   const rules = [...countBy(excused, ({ outcome }) => outcome as Excuse).keys()].map((rule) => `${rule}: ${EXCUSES[rule]}`);
   const sections = [
+    section('Waiting for the cluster:', [...causesOf(differences), ...waits], causeLines, MOST_FAULTS_SHOWN),
+    section(
+      step?.decision.result === 'unknown' ? 'It is unknown whether the next step is safe:' : 'The next step is not safe:',
+      obstacles.flatMap(({ finding }) => finding ?? []),
+      findingLines,
+    ),
+    section(
+      'To go on anyway:',
+      step?.blocking.length && step.safeFrom === undefined ? howToTolerate(step.decision.harms) : [],
+      (option) => [line(`  ${escape(option)}`)],
+    ),
+    items('New faults that block only with --strict:', differences.filter(isSetAside).map(withRule), MOST_FAULTS_SHOWN),
     items(
       `Changed since ${question.since?.file ?? 'the start'}:`,
       differences.flatMap(({ outcome, message }) => (outcome === 'listed' ? message : [])),
@@ -80,21 +108,6 @@ export function gateText(question: Question, verdict: Verdict, look: DisplayOpti
     items('The settle time restarted:', settleRestarts.map(({ time, cause }) => `at ${timeOfDay(time)}: ${cause}`).reverse()),
     items('The drain will wait for pods that are starting:', step?.awaitedPods ?? []),
     section('Warnings about the next step:', warningsOf(verdict), findingLines, Number.POSITIVE_INFINITY),
-    items(
-      'Waiting for the cluster:',
-      obstacles.flatMap(({ finding, message }) => (finding ? [] : message)),
-      MOST_FAULTS_SHOWN,
-    ),
-    section(
-      step?.decision.result === 'unknown' ? 'It is unknown whether the next step is safe:' : 'The next step is not safe:',
-      obstacles.flatMap(({ finding }) => finding ?? []),
-      findingLines,
-    ),
-    section(
-      'To go on anyway:',
-      step?.blocking.length && step.safeFrom === undefined ? howToTolerate(step.decision.harms) : [],
-      (option) => [line(`  ${escape(option)}`)],
-    ),
     items('Tolerated:', step?.decision.harms.filter(isTolerated).map(describeHarm) ?? []),
     [
       ...describeComparison(question, verdict).flatMap((text) => entry('', text)),
@@ -122,13 +135,18 @@ export interface Conclusion {
 const isOwn = ({ check }: Difference): boolean => check === 'user-check' || check === 'alert' || check === 'read';
 
 /** What a verdict without faults claims. */
-export function describeRecovery({ since }: Question, { returned, unseen = [] }: Verdict): string[] {
+export function describeRecovery({ since }: Question, { differences, returned, unseen = [] }: Verdict): string[] {
+  const setAside = differences.filter(isSetAside).length;
   const unproven = [...(returned ?? [])].flatMap(([node, { pods }]) => (pods === 0 ? node : []));
   const limits = [
     ...(unproven.length > 0 ? [`${firstOf(unproven, 3)} ${unproven.length === 1 ? 'is' : 'are'} unproven`] : []),
     ...(unseen.length > 0 ? ['not everything could be compared'] : []),
   ];
-  return since ? [`nothing that was compared is worse than in ${since.file}${limits.length > 0 ? ` (${limits.join('; ')})` : ''}`] : [];
+  const subject =
+    setAside > 0
+      ? `${plural(setAside, 'new fault')} ${setAside === 1 ? 'does' : 'do'} not block, and nothing else that was compared`
+      : 'nothing that was compared';
+  return since ? [`${subject} is worse than in ${since.file}${limits.length > 0 ? ` (${limits.join('; ')})` : ''}`] : [];
 }
 
 function conclusionOf(question: Question, verdict: Verdict): Conclusion {

@@ -29,6 +29,8 @@ export function addressDifferences({ before, now, next }: Comparison): Differenc
     const lost = had.filter((address) => !has.includes(address));
     if (lost.length === 0)
       return added.length === 0 ? [] : differenceOf('endpoints', object, 'address', `has the new address ${added.join(', ')}`, 'listed');
+    // An object that was created again, or a Service of another type, gets other addresses.
+    const isShared = object.metadata.uid === earlier.metadata.uid && object.spec.type === earlier.spec.type;
     return lost.map((address) => {
       const node = nodeAt.get(address);
       const hasMoved =
@@ -38,7 +40,7 @@ export function addressDifferences({ before, now, next }: Comparison): Differenc
             other !== object.spec.clusterIP && (node === next || added.includes(other) || now.nodes.get(node)?.isLeaving !== false),
         );
       const predicate = `lost the address ${address}${added.length === 0 ? '' : `, and has ${added.join(', ')} instead`}`;
-      return { ...differenceOf('endpoints', object, address, predicate, hasMoved ? 'listed' : 'blocks'), node };
+      return { ...differenceOf('endpoints', object, address, predicate, hasMoved ? 'listed' : 'blocks'), node, isShared };
     });
   });
 }

@@ -3,12 +3,13 @@
  * `contributors/devel/sig-architecture/api-conventions.md`, "Typical status properties"), so the words of the name decide. These are the
  * project's own lists, and a name with none of their words is not understood.
  */
+import type { ConditionMeaning } from '../../model/condition.js';
 import { memoizeRecent } from '../../model/memoize.js';
+import { isNodeProblem } from '../../platforms/detect.js';
 
 export const NOT_UNDERSTOOD = 'unknown';
 
-/** `good`: healthy if True. `bad`: unhealthy if True. `activity`: it comes and goes while the object is healthy. */
-export type Meaning = 'good' | 'bad' | 'activity' | typeof NOT_UNDERSTOOD;
+export type Meaning = ConditionMeaning | typeof NOT_UNDERSTOOD;
 
 const words = (list: string): RegExp => new RegExp(` (?:${list.trim().replaceAll(/\s+/g, '|')}) `);
 
@@ -32,6 +33,7 @@ const split = (name: string): string =>
 const MAX_CACHED = 2000;
 
 export const meaningOf = memoizeRecent((type): Meaning => {
+  if (isNodeProblem(type)) return 'bad';
   const name = split(type).replace(' read only ', ' readonly ');
   const isNegated = NEGATION.test(name);
   if (BAD.test(name)) return isNegated ? 'good' : 'bad';

@@ -2,23 +2,29 @@
  * The status of any object, by the API conventions and with no code for a kind: its conditions, its phase, and whether its controller has
  * observed its generation (kubernetes-sigs/cli-utils `pkg/kstatus/status/generic.go`).
  */
+import { CONDITION_REPORTS } from '../../addons/health.js';
+import { PHASE } from '../../model/condition.js';
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
 import { type Json, recordsOf, stringOf } from '../../model/values.js';
 import { type ClusterState, type ListedObject, timeOf } from '../state.js';
-import { meaningOf, namesFailure, NOT_UNDERSTOOD } from './condition-meaning.js';
+import { type Meaning, meaningOf, namesFailure, NOT_UNDERSTOOD } from './condition-meaning.js';
 import { type Comparison, type Difference, differenceOf, type Excuse, START_ALLOWANCE } from './difference.js';
 
-/** The phase is treated as one more condition. */
-const PHASE = 'phase';
+type Condition = Json & { readonly meaning: Meaning };
 
-const conditionsOf = ({ status }: ListedObject): Json[] => [
-  ...recordsOf(status.conditions),
-  ...(typeof status.phase === 'string' ? [{ type: PHASE, reason: status.phase }] : []),
-];
+/** The conditions and the phase of an object. What its add-on says about their meaning replaces what their words say. */
+function conditionsOf({ kind, status }: ListedObject): Condition[] {
+  const report = CONDITION_REPORTS.get(kind);
+  const phase: Json[] = typeof status.phase === 'string' ? [{ type: PHASE, status: 'True', reason: status.phase }] : [];
+  return [...recordsOf(status.conditions), ...phase].map((condition) => {
+    const type = stringOf(condition.type);
+    const meaning = report?.meaningOf(type, stringOf(condition.reason)) ?? (type === PHASE ? 'activity' : meaningOf(type));
+    return { ...(report?.isTrueIfPresent && { status: 'True' }), ...condition, meaning };
+  });
+}
 
-function isUnhealthy({ type, status, reason }: Json): boolean {
-  const meaning = type === PHASE ? 'activity' : meaningOf(stringOf(type));
+function isUnhealthy({ meaning, status, reason }: Condition): boolean {
   if (meaning === 'good') return status !== 'True';
   return meaning === 'bad' ? status === 'True' : namesFailure(stringOf(reason));
 }
@@ -48,16 +54,16 @@ const hasSucceeded = (object: ListedObject): boolean =>
 /** Why an unhealthy condition that the object did not have before does not block. */
 function excuseOf(
   object: ListedObject,
-  condition: Json,
+  condition: Condition,
   earlier: ListedObject | undefined,
   { before, now, next }: Comparison,
 ): Excuse | undefined {
-  const { name, metadata } = object;
+  const { metadata, status } = object;
+  // Add-ons keep an object for each node, under its name or with the name in its status.
+  const name = stringOf(status.nodeName) || object.name;
   const isRecent = (time: number): boolean => now.time - time < START_ALLOWANCE;
   const node = now.nodes.get(name);
-  // Add-ons keep an object for each node, under its name.
-  if (node?.isLeaving || (metadata.deletionTimestamp != null && meaningOf(stringOf(condition.type)) === 'good'))
-    return node ? 'node-leaving' : 'scaled-down';
+  if (node?.isLeaving || (metadata.deletionTimestamp != null && condition.meaning === 'good')) return node ? 'node-leaving' : 'scaled-down';
   if (node?.isCordoned && name === next) return 'next-node';
   if (condition.status === 'Unknown' && isRecent(timeOf(condition.lastTransitionTime))) return 'reconciling';
   const isOwned = recordsOf(metadata.ownerReferences).length > 0;
@@ -71,7 +77,7 @@ function excuseOf(
   if (earlier) return undefined;
   const failedAlike = (other: ListedObject): boolean => conditionsOf(other).some((one) => one.type === condition.type && isUnhealthy(one));
   if (families(before).get(familyOf(object))?.some(failedAlike)) return 'recurring';
-  const isFailure = meaningOf(stringOf(condition.type)) === 'bad' || namesFailure(stringOf(condition.reason));
+  const isFailure = condition.meaning === 'bad' || namesFailure(stringOf(condition.reason));
   return !isFailure && isRecent(createdAt(object)) ? 'starting' : undefined;
 }
 
@@ -89,7 +95,7 @@ function statusDifferences(object: ListedObject, hasOwnCheck: boolean, compariso
   const vanished = ['Ready', 'Available'].filter(
     (type) => former.get(type)?.status === 'True' && !current.some((one) => one.type === type || isUnhealthy(one)),
   );
-  return [...current, ...vanished.map((type): Json => ({ type }))].flatMap((condition) => {
+  return [...current, ...vanished.map((type): Condition => ({ type, meaning: 'good' }))].flatMap((condition) => {
     const type = stringOf(condition.type);
     const was = former.get(type);
     const difference = (outcome: Difference['outcome'], more = ''): Difference =>
@@ -98,11 +104,9 @@ function statusDifferences(object: ListedObject, hasOwnCheck: boolean, compariso
       // A condition that reports a problem is often absent until it is true.
       const hasAppeared = condition.status === 'True' && ['Ready', 'Available'].some((one) => former.get(one)?.status === 'True');
       const hasChanged = was ? was.status !== condition.status && !isUnhealthy(was) : hasAppeared && before.hasHealth;
-      if (!hasChanged || meaningOf(type) !== NOT_UNDERSTOOD) return [];
-      return difference(
-        excuseOf(object, condition, earlier, comparison) ?? 'blocks',
-        `, which was ${was ? stringOf(was.status) : 'absent'}; whether that is healthy is unknown`,
-      );
+      if (!hasChanged || condition.meaning !== NOT_UNDERSTOOD) return [];
+      const change = `, which was ${was ? stringOf(was.status) : 'absent'}; whether that is healthy is unknown`;
+      return { ...difference(excuseOf(object, condition, earlier, comparison) ?? 'blocks', change), mayBeHealthy: true };
     }
     if (hasOwnCheck && meaningOf(type) === 'good') return [];
     // Where the earlier snapshot lacks the condition, its own time shows whether it is new.

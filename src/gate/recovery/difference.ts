@@ -20,6 +20,9 @@ export const EXCUSES = {
   retried: 'the controller retries a write that conflicted',
   'controller-managed': 'a controller creates, updates and deletes these objects',
   'status-update': 'the field does not report health',
+  'out-of-reach': 'the maintenance has touched neither it nor what it relies on',
+  'owner-change': 'its owner has changed it',
+  tolerated: 'any downtime of its workload is tolerated',
   accepted: 'given with --accept',
 } as const;
 
@@ -56,9 +59,20 @@ export interface Difference {
   /** Other objects whose Warning events may explain it. */
   readonly related?: readonly string[];
   readonly place?: Place;
+  /** It is a change in a condition whose meaning is unknown. */
+  readonly mayBeHealthy?: true;
+  /** It blocks in any namespace: it is a fault of a part that everything relies on, or it would keep evicted pods from starting. */
+  readonly isShared?: boolean;
+  /** Why the maintenance can have caused it, unless the message shows that. One sentence without a full stop. */
+  readonly reason?: string | undefined;
+  /** The same for the faults that have one cause. */
+  readonly cause?: string;
 }
 
 export const blocks = ({ outcome }: Difference): boolean => outcome === 'blocks';
+/** Whether it is a new fault that does not block only because the maintenance has not caused it, or because it is tolerated. */
+export const isSetAside = ({ outcome }: Difference): boolean =>
+  outcome === 'out-of-reach' || outcome === 'owner-change' || outcome === 'tolerated';
 export const keyOf = ({ check, object, aspect }: Difference): string => `${check} ${object} ${aspect}`;
 
 /** `predicate` completes a sentence about the object. */

@@ -14,7 +14,7 @@ const isHeld = (lease: ListedObject, { time }: ClusterState): boolean =>
   stringOf(lease.spec.holderIdentity) !== '' && !(expiryOf(lease) < time);
 
 /** Whether a name, such as that of a holder, is made from another. */
-const isNamed = (text: string, own: string): boolean =>
+export const isNamed = (text: string, own: string): boolean =>
   text.includes(own) && (text === own || ['-', '_', '.'].some((mark) => text.endsWith(mark + own) || text.startsWith(own + mark)));
 
 /** Why nothing needs to hold a Lease any more. */

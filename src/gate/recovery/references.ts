@@ -51,7 +51,7 @@ export function deletedButNeeded(comparison: Comparison): Difference[] {
       objects.map((object) => object.id),
       3,
     )} still ${objects.length === 1 ? 'needs' : 'need'} it`;
-    return differenceOf('reference', { id, place: objects[0]!.place }, 'deleted', predicate, 'blocks');
+    return { ...differenceOf('reference', { id, place: objects[0]!.place }, 'deleted', predicate, 'blocks'), isShared: true };
   });
 }
 

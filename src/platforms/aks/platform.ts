@@ -22,6 +22,8 @@ export const aks: Platform = {
   isManaged: true,
   // AKS reserves the prefix of these labels.
   signs: { labels: ['kubernetes.azure.com/cluster', AGENT_POOLS.poolLabel] },
+  // https://learn.microsoft.com/azure/aks/node-problem-detector
+  nodeProblems: ['VMEventScheduled'],
   pools: { aks: AGENT_POOLS },
   clusterCommand: /az aks /,
   poolUpgradeCommand: /aks nodepool upgrade/,

@@ -5,7 +5,10 @@ import { type Resource, RESOURCES } from '../../collect/resources.js';
 import type { PastRestart } from '../../gate/next-step.js';
 import { withAccepted } from '../../gate/accept.js';
 import { proofsOf } from '../../gate/proof.js';
-import type { Comparison } from '../../gate/recovery/difference.js';
+import { withAttribution } from '../../gate/reach/attribution.js';
+import { withCauses } from '../../gate/reach/causes.js';
+import { maintainedNodes } from '../../gate/reach/maintained-nodes.js';
+import type { Comparison, Difference } from '../../gate/recovery/difference.js';
 import { startingPods } from '../../gate/recovery/pod-groups.js';
 import { differencesOf } from '../../gate/recovery/recovery.js';
 import { marksOf } from '../../gate/settle.js';
@@ -26,6 +29,7 @@ import type { Progress } from '../progress.js';
 import { loadRuleset } from '../rules/ruleset.js';
 import { discoverFacts, loadSnapshot, NO_FACTS, type Observation } from './inputs.js';
 import { checkCommands, checkNextStep, type StepContext } from './step.js';
+import { toleratesIn } from './tolerations.js';
 
 interface GateOptions extends RunOptions {
   readonly node: string | undefined;
@@ -33,6 +37,7 @@ interface GateOptions extends RunOptions {
   readonly since: string | undefined;
   readonly current: string | undefined;
   readonly accept?: readonly string[] | undefined;
+  readonly strict?: boolean | undefined;
 }
 
 export interface Gate {
@@ -57,7 +62,7 @@ export interface OpenedGate extends Gate {
 
 /** Reads everything but the cluster. Throws a CommandError for invalid options and snapshots. */
 export async function openGate(paths: readonly string[], options: GateOptions, progress: Progress): Promise<OpenedGate> {
-  const { node, run: commands = [], accept = [] } = options;
+  const { node, run: commands = [], accept = [], strict = false } = options;
   checkCommands(commands);
   const before = options.since === undefined ? undefined : checkedBaseline(loadSnapshot(options.since, progress).state);
   const current = options.current === undefined ? undefined : loadSnapshot(options.current, progress);
@@ -70,7 +75,7 @@ export async function openGate(paths: readonly string[], options: GateOptions, p
     [current?.state.file ?? '.', ...facts.parsed.map(({ file }) => file)].flatMap((file) => config.of(relativeToCwd(file)).rules),
   );
   function gateSince(state: ClusterState | undefined): Gate {
-    const question = { node, commands, accept, since: state && { file: state.file, time: state.time } };
+    const question = { node, commands, accept, strict, since: state && { file: state.file, time: state.time } };
     return createGate({ question, options, config, facts, ruleset, progress }, state);
   }
   return {
@@ -89,6 +94,9 @@ export function createGate(context: StepContext, before: ClusterState | undefine
   let firstSeen = new Map<string, number>();
   let returned: Comparison['returned'] | undefined;
   let previous: Verdict | undefined;
+  // A node that one poll finds cordoned may show no sign of its maintenance in the next.
+  const maintained = new Set<string>();
+  let differences: readonly Difference[] = [];
 
   function compare(now: ClusterState): ReturnType<Gate['compare']> {
     const { time } = now;
@@ -106,9 +114,13 @@ export function createGate(context: StepContext, before: ClusterState | undefine
     );
     returned = proofsOf(before ?? now, now, found, returned);
     const comparison = { before: before ?? now, now, next: node, returned };
-    const differences = withAccepted(differencesOf(comparison), question.accept);
+    const all = withAccepted(differencesOf(comparison), question.accept);
+    for (const name of maintainedNodes(comparison, all)) maintained.add(name);
+    const reach = { comparison, maintained };
+    const attributed = before && !question.strict ? withAttribution(all, differences, reach, toleratesIn(context, now.file)) : all;
+    differences = withCauses(attributed, reach);
     const scope = before && { compared: countBy(now.all, ({ kind }) => kind), unseen: unseenIn(before, now) };
-    return { comparison, verdict: { time, differences, restarts, returned, marks: marksOf(comparison, found), ...scope } };
+    return { comparison, verdict: { time, differences, restarts, returned, marks: marksOf(comparison, found, differences), ...scope } };
   }
 
   return {

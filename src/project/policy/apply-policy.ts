@@ -38,7 +38,11 @@ export interface Policy {
 }
 
 /** The tolerations for the findings in a file. A lock overrides all of them. */
-export function tolerationsFor(inventory: Inventory, settings: Settings, { tolerations, ignores, today }: Policy): Tolerations {
+export function tolerationsFor(
+  inventory: Inventory,
+  settings: Settings,
+  { tolerations, ignores, today }: Pick<Policy, 'tolerations' | 'ignores' | 'today'>,
+): Tolerations {
   const configured = ignores ? settings.tolerations.filter(({ until = today }) => until >= today) : [];
   return { inventory, listed: [...configured, ...tolerations], readsAnnotations: ignores };
 }

@@ -32,7 +32,7 @@ const KNOWN: readonly { readonly image: RegExp; readonly role: string; readonly 
   { image: /(metrics-server|kube-state-metrics)(-amd64|-arm64)?$/, role: 'metrics' },
   {
     image:
-      /(prometheus-operator|cert-manager-controller|cluster-autoscaler|external-dns|argocd|argo-cd|argoexec|application-controller|source-controller|kustomize-controller|helm-controller)$/,
+      /(prometheus-operator|cert-manager-controller|cluster-autoscaler|external-dns|argoexec|application-controller|source-controller|kustomize-controller|helm-controller)$/,
     role: 'operator',
   },
   { image: /(csi-(attacher|provisioner|resizer|snapshotter)|snapshot-controller|local-path-provisioner)$/, role: 'storage' },
