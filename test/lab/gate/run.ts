@@ -5,9 +5,9 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { entry } from '../../cli/premortem.js';
 import { missing } from '../controllers/control-plane.js';
-import { KINDS, kindOf, ROUNDS, runSeed } from './scenario.js';
+import { KINDS, kindOf, roundsOf, runSeed, TENANT_KINDS } from './scenario.js';
 
-const USAGE = 'usage: npm run lab:gate -- FIRST COUNT [--kind NAME] [--cli PATH] [--speed N] [--keep]';
+const USAGE = 'usage: npm run lab:gate -- FIRST COUNT [--kind NAME | --tenants] [--cli PATH] [--speed N] [--keep]';
 
 function stop(problem: string): never {
   console.error(problem);
@@ -17,6 +17,7 @@ function stop(problem: string): never {
 const { values, positionals } = parseArgs({
   options: {
     kind: { type: 'string' },
+    tenants: { type: 'boolean', default: false },
     cli: { type: 'string', default: entry },
     speed: { type: 'string', default: '3' },
     keep: { type: 'boolean', default: false },
@@ -25,7 +26,10 @@ const { values, positionals } = parseArgs({
 });
 const [first, count] = positionals;
 if (!/^\d+ [1-9]\d*$/.test(positionals.join(' ')) || !/^[123]$/.test(values.speed)) stop(USAGE);
-if (values.kind !== undefined && !KINDS.includes(values.kind)) stop(`--kind must be one of: ${KINDS.join(' ')}`);
+const kinds = [...KINDS, ...TENANT_KINDS];
+if (values.kind !== undefined && !kinds.includes(values.kind)) stop(`--kind must be one of: ${kinds.join(' ')}`);
+const kindFor = (seed: number) => values.kind ?? (values.tenants ? TENANT_KINDS[seed % TENANT_KINDS.length]! : kindOf(seed));
+const ROUNDS = roundsOf(kindFor(Number(first)));
 const cli = resolve(values.cli);
 if (!existsSync(cli)) stop(`${cli} does not exist: run npm run build`);
 const reason = missing();
@@ -36,10 +40,10 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop(`stopp
 const kept = mkdtempSync(join(tmpdir(), 'premortem-gate-'));
 const results: Awaited<ReturnType<typeof runSeed>>[] = [];
 for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
-  const kind = values.kind ?? kindOf(seed);
+  const kind = kindFor(seed);
   const options = { seed, kind, cli, folder: join(kept, `${seed}`), speed: Number(values.speed), keep: values.keep };
   const result = await runSeed(options, (round, { verdict, details }, folder) => {
-    const head = `${seed} ${round === 'fault' ? kind : round}: ${verdict}`;
+    const head = `${seed} ${round === 'churn' ? round : kind}: ${verdict}`;
     console.log([head, ...details, ...(verdict === 'right' && !values.keep ? [] : [folder])].join(' | ').replace(/\s+/g, ' '));
   });
   results.push(result);

@@ -15,6 +15,7 @@ import type { Fault, Scene } from './faults/fault.js';
 import { NODE_FAULTS } from './faults/nodes.js';
 import { POD_FAULTS } from './faults/pods.js';
 import { STORAGE_FAULTS } from './faults/storage.js';
+import { createTenants, TENANT_FAULTS } from './faults/tenants.js';
 import type { Host } from './nodes.js';
 import { dice as diceOf, type Dice, type Lab, startLab } from './lab.js';
 
@@ -22,12 +23,23 @@ const FAULTS = { ...NODE_FAULTS, ...POD_FAULTS, ...STORAGE_FAULTS, ...CONTROL_PL
 export const KINDS = Object.keys(FAULTS);
 export const kindOf = (seed: number) => KINDS[seed % KINDS.length]!;
 
+export const TENANT_KINDS = Object.keys(TENANT_FAULTS);
+
+/** These faults strike a workload whether or not it had a pod on the maintained node, so they are judged with `--strict`. */
+const UNCAUSED = `restarts-but-ready never-ready-again rollout-stuck unschedulable cronjob-fails left-scaled-to-zero workload-pruned
+  quota-exhausted pods-forbidden leader-hangs leader-flaps custom-resource-unhealthy service-selects-nothing service-deleted`.split(/\s+/);
+/** So are these, if they strike another node. */
+const UNCAUSED_ELSEWHERE = ['node-problem', 'system-oom'];
+/** A new version of one of these puts the whole cluster within reach, so the churn leaves them alone while tenants fail. */
+const sharedParts = ({ workloads }: Cluster) =>
+  [...workloads].filter(([, { id }]) => /^(?:kube-system|edge|operators)\//.test(id)).map(([app]) => app);
+
 /** The gate's options, in the cluster's seconds. The settle time and the interval are close to its defaults. */
 const GATE = { settle: 60, interval: 15, churnWait: 900, faultWait: 90 };
 
 export interface Options {
   readonly seed: number;
-  /** The kind of fault. */
+  /** The kind of fault. One of `TENANT_KINDS` has a single round. */
   readonly kind: string;
   readonly cli: string;
   readonly folder: string;
@@ -65,6 +77,12 @@ function judge({ status, stdout, stderr }: Output, names?: readonly string[]): R
   if (naming) return { verdict: 'right', details: [line(naming)] };
   return { verdict: names ? 'not named' : 'false block', details: waitingFor.map(line) };
 }
+
+/** The faults that would have blocked with `--strict`. */
+const setAside = ({ stdout }: Output): string[] =>
+  (stdout.startsWith('{') ? JSON.parse(stdout).gate.notBlocking : [])
+    .filter(({ excusedBy }) => excusedBy === 'out-of-reach' || excusedBy === 'owner-change')
+    .map(({ excusedBy, message }) => `${excusedBy}: ${message}`);
 
 /** The commands have the role of docs/collect.md, and may list the custom resources. */
 async function grantRole(lab: Lab, folder: string) {
@@ -129,31 +147,44 @@ async function maintain({ lab, host, nodes }: Scene, { chance, between }: Dice, 
   if (fault && !fault.delayed) await lab.until('the fault to show', fault.shows);
 }
 
-export const ROUNDS = ['churn', 'fault'] as const;
-type Round = (typeof ROUNDS)[number];
+export type Round = 'churn' | 'fault' | 'tenants';
+export const roundsOf = (kind: string): Round[] => (TENANT_KINDS.includes(kind) ? ['tenants'] : ['churn', 'fault']);
 
 /** Maintains one node while churn goes on, and judges the gate. The first round also collects the snapshot for both. */
 async function runRound(cluster: Cluster, options: Options, round: Round, host: Host): Promise<Result> {
   const { lab, workers } = cluster;
   const { seed, kind, folder } = options;
   const dice = diceOf(seed, `maintenance ${round}`);
-  const next = dice.chance(1 / 3) ? dice.pick(workers.filter((other) => other !== host)) : undefined;
-  const anyHost = dice.chance(2 / 3) ? host : dice.pick(workers.filter((other) => other !== host && other !== next));
+  const isOfTenants = round === 'tenants';
+  const next = !isOfTenants && dice.chance(1 / 3) ? dice.pick(workers.filter((other) => other !== host)) : undefined;
+  const anyHost = !isOfTenants && dice.chance(2 / 3) ? host : dice.pick(workers.filter((other) => other !== host && other !== next));
   const scene = { ...cluster, dice: diceOf(seed, 'fault'), host, anyHost };
-  const fault = round === 'fault' ? FAULTS[kind]!(scene) : undefined;
+  if (isOfTenants) await createTenants(scene);
+  const fault = round === 'churn' ? undefined : { ...FAULTS, ...TENANT_FAULTS }[kind]!(scene);
+  const mustBlock = round === 'fault';
+  const isStrict = mustBlock && (UNCAUSED.includes(kind) || (UNCAUSED_ELSEWHERE.includes(kind) && anyHost !== host));
   lab.log(`the cluster is healthy, with ${[...cluster.nodes.hosts.keys()].join(', ')}`);
-  if (fault) lab.log(`the gate will have to name one of ${fault.names.join(', ')}`);
+  if (mustBlock) lab.log(`the gate will have to name one of ${fault!.names.join(', ')}`);
 
   lab.instant = false;
-  const churn = startChurn(cluster, diceOf(seed, `churn ${round}`), fault?.names ?? [], fault !== undefined);
+  const churn = startChurn(cluster, diceOf(seed, `churn ${round}`), isOfTenants ? sharedParts(cluster) : (fault?.names ?? []), mustBlock);
   let output: Output;
   try {
-    await churn.begin(() => fault ?? collect(options, 'before.json'));
+    await churn.begin(() => mustBlock || collect(options, 'before.json'));
     await maintain(scene, dice, folder, fault);
-    const wait = fault ? GATE.faultWait : GATE.churnWait;
+    const wait = mustBlock ? GATE.faultWait : GATE.churnWait;
     const duration = (seconds: number) => `${Math.round(lab.ms(seconds) / 1000)}s`;
     const timing = ['--wait', duration(wait), '--settle', duration(GATE.settle), '--interval', duration(GATE.interval)];
-    const args = ['gate', ...(next ? [next.name] : []), '--since', 'before.json', '-f', 'json', ...timing];
+    const args = [
+      'gate',
+      ...(next ? [next.name] : []),
+      '--since',
+      'before.json',
+      '-f',
+      'json',
+      ...timing,
+      ...(isStrict ? ['--strict'] : []),
+    ];
     lab.log(args.join(' '));
     output = await premortem(options, args, lab.ms(wait + GATE.settle) + 300_000);
     lab.log(`the gate exits with ${output.status}`);
@@ -161,7 +192,7 @@ async function runRound(cluster: Cluster, options: Options, round: Round, host: 
     churn.stop();
   }
   const persists = fault?.shows();
-  const { verdict, details } = judge(output, fault?.names);
+  const { verdict, details } = judge(output, mustBlock ? fault!.names : undefined);
   writeFileSync(join(folder, `${round}.json`), output.stdout);
   writeFileSync(join(folder, `${round}.log`), output.stderr);
   if (options.keep) await collect(options, `after-${round}.json`);
@@ -177,37 +208,42 @@ async function runRound(cluster: Cluster, options: Options, round: Round, host: 
   }
   const [failure] = [...lab.plane.exited().map((program) => `${program} exited`), ...lab.failures];
   if (failure) throw new Error(failure);
-  return { verdict, details: [...(fault ? [fault.what] : []), ...details] };
+  return {
+    verdict,
+    details: [...(fault ? [fault.what] : []), ...(isStrict ? ['with --strict'] : []), ...details, ...(isOfTenants ? setAside(output) : [])],
+  };
 }
 
-/** Every run has a control plane of its own. Its folder is kept unless both results are right. */
-async function runScenario(options: Options): Promise<Record<Round, Result>> {
+/** Every run has a control plane of its own. Its folder is kept unless all results are right. */
+async function runScenario(options: Options): Promise<Partial<Record<Round, Result>>> {
   const { seed, folder, speed = 3 } = options;
   mkdirSync(join(folder, '.home/.kube'), { recursive: true });
   let lab: Lab | undefined;
   let cluster: Cluster | undefined;
-  let churn: Result | undefined;
-  let fault: Result;
+  const rounds = roundsOf(options.kind);
+  const results: Partial<Record<Round, Result>> = {};
   try {
     lab = await startLab(speed);
     cluster = await planCluster(lab, seed);
     await createCluster(cluster);
     await grantRole(lab, folder);
     const { pick } = diceOf(seed, 'hosts');
-    const first = pick(cluster.workers);
-    churn = await runRound(cluster, options, 'churn', first);
-    fault = await runRound(cluster, options, 'fault', pick(cluster.workers.filter((other) => other !== first)));
+    let host: Host | undefined;
+    for (const round of rounds) {
+      host = pick(cluster.workers.filter((other) => other !== host));
+      results[round] = await runRound(cluster, options, round, host);
+    }
   } catch (error) {
-    fault = { verdict: 'lab failure', details: [(error as Error).message, ...(lab?.plane.exited() ?? []).map((name) => `${name} exited`)] };
-    churn ??= fault;
+    const details = [(error as Error).message, ...(lab?.plane.exited() ?? []).map((name) => `${name} exited`)];
+    for (const round of rounds) results[round] ??= { verdict: 'lab failure', details };
   }
   cluster?.servers.stop();
   lab?.stop();
-  const results = [churn, fault].flatMap(({ verdict, details }) => [verdict, ...details]);
-  writeFileSync(join(folder, 'actions.log'), [...(lab?.actions ?? []), ...results, ''].join('\n'));
-  const isRight = churn.verdict === 'right' && fault.verdict === 'right';
+  const lines = Object.values(results).flatMap(({ verdict, details }) => [verdict, ...details]);
+  writeFileSync(join(folder, 'actions.log'), [...(lab?.actions ?? []), ...lines, ''].join('\n'));
+  const isRight = Object.values(results).every(({ verdict }) => verdict === 'right');
   rmSync(isRight && !options.keep ? folder : join(folder, '.home'), { recursive: true });
-  return { churn, fault };
+  return results;
 }
 
 const ATTEMPTS = 3;
@@ -216,12 +252,13 @@ const ATTEMPTS = 3;
 export async function runSeed(options: Options, onResult: (round: Round, result: Result, folder: string) => void) {
   const results: Partial<Record<Round, Result>> = {};
   const isOpen = (round: Round) => (results[round]?.verdict ?? 'lab failure') === 'lab failure';
-  for (let attempt = 1; attempt <= ATTEMPTS && ROUNDS.some(isOpen); attempt++) {
+  const rounds = roundsOf(options.kind);
+  for (let attempt = 1; attempt <= ATTEMPTS && rounds.some(isOpen); attempt++) {
     const folder = attempt === 1 ? options.folder : `${options.folder}-attempt-${attempt}`;
     const latest = await runScenario({ ...options, folder });
-    for (const round of ROUNDS.filter(isOpen)) {
-      results[round] = latest[round];
-      onResult(round, latest[round], folder);
+    for (const round of rounds.filter(isOpen)) {
+      results[round] = latest[round]!;
+      onResult(round, latest[round]!, folder);
     }
   }
   return results as Record<Round, Result>;
