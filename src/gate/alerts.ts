@@ -1,5 +1,6 @@
 /** The alerts of Prometheus or Alertmanager as differences from the time of the earlier snapshot. */
-import { type Json, isRecord, recordOf, recordsOf, stringOf, textAt, valueAt } from '../model/values.js';
+import { type Json, isRecord, listAt, recordOf, recordsOf, stringOf, textAt, valueAt } from '../model/values.js';
+import { maskedMessage } from '../read/kubectl/allow-lists/messages.js';
 import { withoutSecrets } from '../source/secrets/find.js';
 import type { Difference } from './recovery/difference.js';
 import { timeOf } from './state.js';
@@ -23,6 +24,16 @@ const identityOf = (labels: Json): string => `${stringOf(labels.alertname)} ${la
 export function seriesOf(answer: unknown): Json[] | undefined {
   const isVector = textAt(answer, 'status') === 'success' && textAt(answer, 'data.resultType') === 'vector';
   return isVector ? recordsOf(valueAt(answer, 'data.result')).map(({ metric }) => recordOf(metric)) : undefined;
+}
+
+/**
+ * Why the answer to a query may lack series, masked. Thanos answers with status 200 and `warnings` if a store fails or none matches
+ * (thanos-io/thanos `docs/components/query.md`, "Partial Response"). A cluster of VictoriaMetrics sets `isPartial`.
+ */
+export function gapIn(answer: unknown): string | undefined {
+  const [warning] = ['warnings', 'data.warnings'].flatMap((path) => listAt(answer, path));
+  if (warning !== undefined) return maskedMessage(stringOf(warning)) || 'it has a warning';
+  return valueAt(answer, 'isPartial') === true ? 'it is marked as partial' : undefined;
 }
 
 /** From the series `ALERTS` at two times. kured reads the same series (kubereboot/kured, `ActiveAlerts`). */

@@ -1,5 +1,5 @@
 /** `--alerts`: the requests to Prometheus or Alertmanager. */
-import { type Alert, alertDifferences, alertmanagerAlerts, prometheusAlerts, seriesOf } from '../../gate/alerts.js';
+import { type Alert, alertDifferences, alertmanagerAlerts, gapIn, prometheusAlerts, seriesOf } from '../../gate/alerts.js';
 import type { Difference } from '../../gate/recovery/difference.js';
 import { CommandError } from '../command.js';
 
@@ -45,25 +45,26 @@ async function get({ url, authorization }: AlertServer, path: string, parameters
   }
 }
 
-async function alertsOf(server: AlertServer, since: number | undefined): Promise<Alert[]> {
-  const query = async (time?: number) =>
-    seriesOf(await get(server, 'api/v1/query', { query: 'ALERTS', ...(time !== undefined && { time: String(time / 1000) }) }));
-  const current = await query();
-  const earlier = current && since !== undefined ? await query(since) : [];
+/** `gap` says why current alerts may be missing. A gap in the earlier answer hides nothing: it only makes more alerts count as new. */
+async function alertsOf(server: AlertServer, since: number | undefined): Promise<{ alerts: Alert[]; gap: string | undefined }> {
+  const query = (time?: number) =>
+    get(server, 'api/v1/query', { query: 'ALERTS', ...(time !== undefined && { time: String(time / 1000) }) });
+  const answer = await query();
+  const current = seriesOf(answer);
+  const earlier = current && since !== undefined ? seriesOf(await query(since)) : [];
   const alerts = current ? earlier && prometheusAlerts(current, earlier) : alertmanagerAlerts(await get(server, 'api/v2/alerts'), since);
   if (!alerts) throw new Error('it answers like neither Prometheus nor Alertmanager');
-  return alerts;
+  return { alerts, gap: gapIn(answer) };
 }
 
-/** A server that cannot be read blocks. Without `since`, every firing alert does. */
+/** A server that cannot be read, or only in part, blocks. Without `since`, every firing alert does. */
 export async function checkAlerts(server: AlertServer, since: number | undefined): Promise<Difference[]> {
+  const unread = (message: string): Difference => ({ check: 'read', object: server.name, aspect: '', message, outcome: 'blocks' });
   try {
-    return alertDifferences(await alertsOf(server, since));
+    const { alerts, gap } = await alertsOf(server, since);
+    return [...(gap === undefined ? [] : [unread(`the answer of ${server.name} may lack alerts: ${gap}`)]), ...alertDifferences(alerts)];
   } catch (error) {
     const { message, cause } = error as Error & { cause?: NodeJS.ErrnoException };
-    const why = cause?.message || cause?.code || message;
-    return [
-      { check: 'read', object: server.name, aspect: '', message: `cannot read the alerts of ${server.name}: ${why}`, outcome: 'blocks' },
-    ];
+    return [unread(`cannot read the alerts of ${server.name}: ${cause?.message || cause?.code || message}`)];
   }
 }
