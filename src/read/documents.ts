@@ -3,6 +3,7 @@ import { VERSION_KINDS } from '../generated/versions.js';
 import { recordOf, stringOf } from '../model/values.js';
 import { identified } from '../model/wording.js';
 import { pendingPlan } from '../runbooks/expand.js';
+import { isDocument } from '../source/file-names.js';
 import { didYouMean } from '../source/nearest.js';
 import { KUBECTL_ERROR } from '../source/terminal.js';
 import { ADAPTERS } from './adapters.js';
@@ -30,14 +31,18 @@ export const isRecognized = (parsed: Parsed): boolean =>
 export const holdsFacts = (parsed: Parsed): boolean =>
   parsed.documents.some((document) => !isPlan(document) && !isVersionTable(document) && adapterFor(document, parsed));
 
+const OWN_KIND = `kind["']?\\s*:\\s*["']?(?:${KINDS.join('|')})\\b`;
+const MENTIONS_OWN_FORMAT = new RegExp(`premortem\\.dev/|\\b${OWN_KIND}`);
+/** The key starts a line or follows a brace or comma, unlike one in an excerpt behind a line number. */
+const DECLARES_OWN_FORMAT = new RegExp(`(?:^|[{,])[ \\t"'-]{0,40}(?:apiVersion["']?\\s*:\\s*["']?premortem\\.dev/|${OWN_KIND})`, 'm');
+
 /**
  * Whether an unparsable file was meant as input: it names one of premortem's kinds or a kubectl list. Other files in a folder, such as
- * templates, may be invalid.
+ * templates, may be invalid. A text file must declare the kind, because a saved report or log mentions it too.
  */
-export const looksLikeInput = ({ source: { text }, syntax, problems }: Parsed): boolean =>
+export const looksLikeInput = ({ file, source: { text }, syntax, problems }: Parsed): boolean =>
   problems.length > 0 &&
-  (/premortem\.dev\//.test(text) ||
-    new RegExp(`\\bkind["']?\\s*:\\s*["']?(?:${KINDS.join('|')})\\b`).test(text) ||
+  ((isDocument(file) ? MENTIONS_OWN_FORMAT : DECLARES_OWN_FORMAT).test(text) ||
     ((syntax === 'json' || KUBECTL_ERROR.test(text)) && /"kind"\s*:\s*"(?:\w*List|Node|Pod|Deployment|DaemonSet|ConfigMap)"/.test(text)));
 
 /** The facts and plans of one file, before they are joined with others. */
