@@ -80,6 +80,23 @@ function excuseOf(
   return WHILE_STARTING.test(reason) ? excusedPods(comparison).get(object) : undefined;
 }
 
+/**
+ * After a burst of 25 events about one object, client-go sends one every five minutes and drops the others (kubernetes/client-go
+ * `tools/record/events_cache.go`, `defaultSpamBurst` and `defaultSpamQPS`).
+ */
+const SPAM_BURST = 25;
+const SPAM_INTERVAL = 300_000;
+/** Normal events may use up a part of the burst, and are not collected. The project's own allowance for those of a start. */
+const NORMAL_EVENTS = 10;
+
+/** The objects with so many warnings, of all reasons together, that client-go may be dropping further ones. */
+const throttledObjects = memoize((state: ClusterState): ReadonlySet<string> => {
+  const isThrottled = (warnings: readonly Warning[]): boolean => totalOf(warnings) >= SPAM_BURST - NORMAL_EVENTS;
+  return new Set([...groupBy(warningsOf(state), ({ object }) => object)].flatMap(([object, all]) => (isThrottled(all) ? object : [])));
+});
+
+const totalOf = (warnings: readonly Warning[]): number => warnings.reduce((sum, { count }) => sum + count, 0);
+
 /** A warning of a new kind is listed, and blocks while it keeps recurring. `explained` are the objects of other faults. */
 export function eventDifferences(comparison: Comparison, explained: ReadonlySet<string>): Difference[] {
   const { before, now } = comparison;
@@ -90,8 +107,10 @@ export function eventDifferences(comparison: Comparison, explained: ReadonlySet<
     const open = all.filter((warning) => excuseOf(warning, comparison, pods) === undefined);
     const counted = open.length > 0 ? open : all;
     const latest = counted[0]!;
-    const count = counted.reduce((sum, warning) => sum + warning.count, 0);
-    const recurs = count > 1 && isOngoing({ first: Math.min(...counted.map(({ first }) => first)), last: latest.last, count }, now.time);
+    const count = totalOf(counted);
+    const unreported = counted.some(({ object }) => throttledObjects(now).has(object)) ? SPAM_INTERVAL : 0;
+    const series = { first: Math.min(...counted.map(({ first }) => first)), last: latest.last, count };
+    const recurs = count > 1 && isOngoing(series, now.time - unreported);
     return {
       check: 'event',
       object: latest.object,
