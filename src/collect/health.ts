@@ -4,8 +4,10 @@ import { qualifiedKind } from '../model/resource.js';
 import { type Json, listAt, recordOf, recordsOf, textAt, valueAt } from '../model/values.js';
 import { type FieldMap, OTHER_FIELDS, pickFields, whole } from '../read/kubectl/allow-lists/fields.js';
 import { maskedMessage } from '../read/kubectl/allow-lists/messages.js';
+import { isKindForNodes, NODE_FIELDS } from './node-references.js';
 import { mergeFields, withRequests } from './requests.js';
 import type { Resource } from './resources.js';
+import { SIGNING_REQUESTS } from './signing-requests.js';
 
 export const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io';
 
@@ -28,19 +30,23 @@ const CONTAINER: FieldMap = {
   lastState: { terminated: whole('reason finishedAt') },
 };
 
-/** Set on a definition whose objects cannot have the fields of `STATUS`, so that they are not listed. */
+/** Set on a definition whose objects can neither have the fields of `STATUS` nor report on a node, so that they are not listed. */
 const LACKS_STATUS = 'premortem.dev/lacksStatus';
 
-function mayHaveStatus({ schema }: Json): boolean {
+function mayHaveStatus({ schema }: Json, kind: string): boolean {
   const root = recordOf(valueAt(schema, 'openAPIV3Schema'));
   const status = valueAt(root, 'properties.status');
   const isOpen = (object: unknown): boolean => recordOf(object)['x-kubernetes-preserve-unknown-fields'] === true;
   if (status === undefined) return schema === undefined || isOpen(root);
-  return isOpen(status) || Object.keys(STATUS).some((field) => valueAt(status, `properties.${field}`) !== undefined);
+  const hasField = (path: string): boolean => valueAt(root, `properties.${path.replaceAll('.', '.properties.')}`) !== undefined;
+  if (isKindForNodes(kind) || NODE_FIELDS.some(hasField)) return true;
+  return isOpen(status) || Object.keys(STATUS).some((field) => hasField(`status.${field}`));
 }
 
 const definitionFlag = (definition: unknown): Json =>
-  recordsOf(valueAt(definition, 'spec.versions')).some((version) => version.served !== false && mayHaveStatus(version))
+  recordsOf(valueAt(definition, 'spec.versions')).some(
+    (version) => version.served !== false && mayHaveStatus(version, textAt(definition, 'spec.names.kind') ?? ''),
+  )
     ? {}
     : { [LACKS_STATUS]: true };
 
@@ -92,6 +98,7 @@ export const GATE_RESOURCES: readonly Resource[] = [
   }),
   forGate('storage.k8s.io', 'CSINode', 'csinodes', { spec: { drivers: whole('name') } }),
   forGate('', 'ResourceQuota', 'resourcequotas', { spec: whole('hard'), status: whole('hard used') }),
+  SIGNING_REQUESTS,
 ];
 
 function withStatus(resource: Resource): Resource {

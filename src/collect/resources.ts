@@ -12,6 +12,8 @@ export interface Resource extends Pick<Kind, 'group' | 'kind' | 'fields' | 'when
   readonly isForGate?: true;
   /** What is kept of an object that only `gate` reads. */
   readonly gateFields?: FieldMap;
+  /** The names of the cluster's nodes, if they are known before this resource is listed. */
+  readonly nodeNames?: ReadonlySet<string>;
   readonly fieldSelector?: string;
   /** Only for a resource that also has a field selector, and so is listed alone. */
   readonly labelSelector?: string;

@@ -1,5 +1,6 @@
 import { memoize } from '../model/memoize.js';
 import { trimForGate } from './health.js';
+import { withNodeDetails } from './node-details.js';
 import { type FieldMap, pickFields } from '../read/kubectl/allow-lists/fields.js';
 import { type Json, recordOf, stringOf } from '../model/values.js';
 import { METADATA, METADATA_WITH_WRITERS } from '../read/kubectl/allow-lists/metadata.js';
@@ -24,7 +25,7 @@ const withMetadata = memoize((fields: FieldMap): FieldMap => mergeFields({ metad
 export function keptPartOf(object: Json, resource: Resource): { readonly content: Json; readonly isForGate: boolean } | undefined {
   const trimmed = resource.isForGate ? undefined : trimObject(object, resource);
   const content = trimmed ?? trimForGate(object, resource);
-  return content && { content, isForGate: !trimmed };
+  return content && { content: resource.gateFields ? withNodeDetails(content, object, resource) : content, isForGate: !trimmed };
 }
 
 /** A ReplicaSet that a Deployment keeps only for rollbacks. */

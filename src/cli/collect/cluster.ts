@@ -97,7 +97,11 @@ export async function collectSnapshot(
     throw new CommandError('this user is forbidden to list any resource', 'grant the role in docs/collect.md; nothing was written');
   const definitions = lists.find(({ name }) => name === DEFINITIONS)?.items.map(({ json }) => JSON.parse(json) as Json) ?? [];
   progress.stage('collecting the status of custom resources');
-  const custom = await listTogether(kubectl, customResourcesOf(definitions, resources));
+  const nodeNames = new Set(lists.find(({ name }) => name === 'nodes')?.items.map(({ name }) => name));
+  const custom = await listTogether(
+    kubectl,
+    customResourcesOf(definitions, resources).map((resource) => ({ ...resource, nodeNames })),
+  );
   const details = await collectDetails(kubectl, serverVersion, lists, scope, progress);
   return { ...details, collectedAt, serverVersion, sources: withReferences([...lists, ...details.sources, ...custom]) };
 }

@@ -73,12 +73,15 @@ export function liveCluster(kubectl: Kubectl, subject: Subject, now: () => numbe
   let lists = new Map<string, Source>();
   let details: Details | undefined;
   let definitions = definitionsIn(before);
+  /** Every node that has been seen. It only grows, so its size tells whether an object must be trimmed again. */
+  const nodeNames = new Set(before?.nodes.keys());
   /** By uid and resource version: the objects of the last poll, and of this one. */
   let [earlier, latest] = [new Map<string, Item | undefined>(), new Map<string, Item | undefined>()];
 
   const keep: Keep = (object, resource) => {
     const { uid, resourceVersion } = recordOf(object.metadata);
-    const version = uid && resourceVersion ? `${resource.name} ${stringOf(uid)} ${stringOf(resourceVersion)}` : undefined;
+    const version =
+      uid && resourceVersion ? `${resource.name} ${resource.nodeNames?.size} ${stringOf(uid)} ${stringOf(resourceVersion)}` : undefined;
     const isKnown = version !== undefined && earlier.has(version);
     const kept = isKnown ? undefined : keptPartOf(object, resource);
     const candidates = kept && !kept.isForGate && hasNextStep(question) ? candidatesOf(object, resource.kind) : [];
@@ -103,7 +106,7 @@ export function liveCluster(kubectl: Kubectl, subject: Subject, now: () => numbe
     const defined = new Set(definitions!.items.map(({ name }) => name));
     const formerDefinitions = before?.objects(DEFINITION).flatMap(({ name, content }) => (defined.has(name) ? [] : [content])) ?? [];
     const custom = isComparing ? customResourcesOf([...definitions!.items.map(contentOf), ...formerDefinitions], known) : [];
-    const resources = [...known, ...custom].filter(({ name }) => name !== DEFINITIONS);
+    const resources = [...known, ...custom.map((resource) => ({ ...resource, nodeNames }))].filter(({ name }) => name !== DEFINITIONS);
     const statusOf = ({ name }: Resource): unknown => lists.get(name)?.status ?? before?.sources[name] ?? (defined.has(name) && 'empty');
     function reused({ name, isForGate }: Resource): Source | undefined {
       if (was(name, 'not-served') && isListed(definitions!.status) && !defined.has(name))
@@ -121,6 +124,11 @@ export function liveCluster(kubectl: Kubectl, subject: Subject, now: () => numbe
       (resource) => listResource(kubectl, resource, keep),
     );
     const listed = new Map([...together, ...alone].map((source) => [source.name, source]));
+    const knownCount = nodeNames.size;
+    for (const { name } of listed.get('nodes')?.items ?? []) nodeNames.add(name);
+    // What is kept of a custom resource depends on whether it is about a node.
+    const stale = wanted.filter((one) => nodeNames.size > knownCount && one.nodeNames && listed.get(one.name)!.items.length > 0);
+    for (const source of await listTogether(kubectl, stale, keep)) listed.set(source.name, source);
     return [...resources.map((resource) => listed.get(resource.name) ?? reused(resource)!), definitions!];
   }
 
