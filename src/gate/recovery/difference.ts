@@ -17,6 +17,7 @@ export const EXCUSES = {
   'node-leaving': 'the node is being removed',
   'node-joining': 'the node is new, and no other node is missing',
   autoscaled: 'an autoscaler or the provider may have removed the node',
+  unselected: 'no selector names the label',
   retried: 'the controller retries a write that conflicted',
   'controller-managed': 'a controller creates, updates and deletes these objects',
   'status-update': 'the field does not report health',
