@@ -37,20 +37,26 @@ const wordsInSelectors = memoize(({ all }: ClusterState): ReadonlySet<string> =>
   const specs = all.filter(
     ({ kind, metadata }) => kind !== 'Node' && (kind !== 'Pod' || recordsOf(metadata.ownerReferences)[0]?.kind !== 'ReplicaSet'),
   );
-  return new Set(specs.flatMap(({ spec }) => (JSON.stringify(spec).match(SELECTOR) ?? []).join().match(/[\w./-]+/g) ?? []));
+  return new Set(
+    specs.flatMap(
+      ({ spec, content }) =>
+        (JSON.stringify([spec, content.scheduling, content.allowedTopologies]).match(SELECTOR) ?? []).join().match(/[\w./-]+/g) ?? [],
+    ),
+  );
 });
 
-/** Many labels record a version and change with it. A new value matters if it is the topology, or if some object names the key. */
-const labels: Property = (node, earlier, { before }) =>
+/** Kubernetes and its cloud providers read these labels without a selector (https://kubernetes.io/docs/reference/labels-annotations-taints/). */
+const WELL_KNOWN_LABEL = /^(?:node\.|node-role\.)?kubernetes\.io\//;
+
+/** Many labels record a version or a feature of the kernel, and change with it. A label matters if it is the topology, or if some object names the key. */
+const labels: Property = (node, earlier, { before, now }) =>
   changedEntries(earlier.labels, node.labels).map(([key, from, to]) => {
     if (from === undefined)
       return change(`label ${key}`, `has the new label ${key}=${to}`, key.endsWith('/exclude-from-external-load-balancers'));
-    if (to === undefined) return change(`label ${key}`, `lost the label ${key}=${from}`, true);
-    return change(
-      `label ${key}`,
-      `has the label ${key}=${to} instead of ${from}`,
-      key.startsWith('topology.') || wordsInSelectors(before).has(key),
-    );
+    const isSelected = key.startsWith('topology.') || wordsInSelectors(before).has(key);
+    if (to !== undefined) return change(`label ${key}`, `has the label ${key}=${to} instead of ${from}`, isSelected);
+    const isNeeded = isSelected || WELL_KNOWN_LABEL.test(key) || wordsInSelectors(now).has(key);
+    return { aspect: `label ${key}`, predicate: `lost the label ${key}=${from}`, outcome: isNeeded ? 'blocks' : 'unselected' };
   });
 
 /** These repeat a condition or the cordon (kubernetes/api `core/v1/well_known_taints.go`). */

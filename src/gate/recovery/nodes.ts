@@ -10,6 +10,7 @@ import type { ClusterState } from '../state.js';
 import { type Comparison, type Difference, differenceOf, MIN_QUIET_TIME } from './difference.js';
 import { meaningOf, NOT_UNDERSTOOD } from './condition-meaning.js';
 import { isOlderVersion, propertyDifferences } from './node-properties.js';
+import { returnedNodeDifferences } from './returned-node/returned-node.js';
 
 export const CORDONED = 'is cordoned';
 
@@ -32,7 +33,7 @@ export const nodeDifference = (node: NodeState, aspect: string, predicate: strin
 });
 
 /** Nodes may come and go. A node that is still joining counts only while it has to make up for one that is gone. */
-export function nodeDifferences(comparison: Comparison): Difference[] {
+function stateDifferences(comparison: Comparison): Difference[] {
   const { before, now, next } = comparison;
   const isShort = countNodes(now, isUsable) < countNodes(before, isUsable);
   const usualSymptoms = new Set([...before.nodes.values()].filter(isUsable).flatMap(symptomsOf));
@@ -53,6 +54,12 @@ export function nodeDifferences(comparison: Comparison): Difference[] {
     ];
   });
 }
+
+/** The state of every node, and all that describes a returned one. */
+export const nodeDifferences = (comparison: Comparison): Difference[] => [
+  ...stateDifferences(comparison),
+  ...returnedNodeDifferences(comparison),
+];
 
 /** A node that keeps losing its readiness may be Ready in every poll. The restart of an upgraded kubelet does not count. */
 export const flappingNodes = ({ before, now, returned }: Comparison): Difference[] =>
