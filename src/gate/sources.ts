@@ -5,6 +5,7 @@ import type { Resource } from '../collect/resources.js';
 import { qualifiedKind } from '../model/resource.js';
 import { isGraphSource } from '../read/kubectl/snapshot-sources.js';
 import { type Comparison, type Difference } from './recovery/difference.js';
+import { unseenOfNodes } from './recovery/returned-node/descriptions.js';
 import { groupBy } from '../model/group-by.js';
 import { firstOf } from '../model/list.js';
 import { recordOf, stringOf } from '../model/values.js';
@@ -75,6 +76,7 @@ export function unseenIn(before: ClusterState, now: ClusterState): string[] {
       ? ['the custom resources, other than those of known add-ons, are unknown without their definitions']
       : []),
     ...(unknown.length > 0 ? [`${before.file} lacks ${firstOf(unknown, 6)}, so only their own times show what is new`] : []),
+    ...unseenOfNodes(before, now),
     ...(!now.hasHealth ? [`${now.file} is from an earlier version of collect, which left out ${HEALTH}`] : []),
     ...(now.hasHealth && !before.hasHealth
       ? [`${before.file} is from an earlier version of collect, which left out ${HEALTH}: only their own times show what is new`]

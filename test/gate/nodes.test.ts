@@ -28,7 +28,8 @@ const selectsDisk: Change = (items) => [
 
 /** The earlier state, the change, and what is said of worker-1. */
 const CASES: [Change, Change, string][] = [
-  [label('disk', 'ssd'), label('disk'), 'blocks: lost the label disk=ssd'],
+  [selectsDisk, label('disk'), 'blocks: lost the label disk=ssd'],
+  [label('disk', 'ssd'), label('disk'), 'unselected: lost the label disk=ssd'],
   [selectsDisk, label('disk', 'hdd'), 'blocks: has the label disk=hdd instead of ssd'],
   [label('image', '1'), label('image', '2'), 'listed: has the label image=2 instead of 1'],
   [

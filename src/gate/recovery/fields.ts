@@ -19,7 +19,7 @@ const EVERY_KIND: Table = {
     'it records how the object was written',
     'metadata.managedFields metadata.resourceVersion metadata.annotations.kubectl.kubernetes.io/last-applied-configuration',
   ),
-  ...irrelevant('it is derived from other fields', 'references'),
+  ...irrelevant('it is derived from other fields', 'references premortem.dev/node'),
   ...by('condition', 'status.conditions status.phase status.observedGeneration metadata.generation'),
 };
 
@@ -27,6 +27,7 @@ const OF_ENDPOINTS = 'it is copied from the Service, its pods and their nodes, w
 
 const BY_KIND: Readonly<Record<string, Table>> = {
   Node: {
+    ...by('node', 'metadata.annotations'),
     ...by('node', 'metadata.labels metadata.uid spec.taints spec.unschedulable status.allocatable status.addresses status.conditions'),
     ...by(
       'node',
@@ -67,6 +68,7 @@ export const WHOLE_KINDS: Readonly<Record<string, Check>> = {
   Endpoints: 'endpoints',
   'EndpointSlice.discovery.k8s.io': 'endpoints',
   'Lease.coordination.k8s.io': 'lease',
+  'CertificateSigningRequest.certificates.k8s.io': 'node',
   Event: 'event',
   'Event.events.k8s.io': 'event',
 };
