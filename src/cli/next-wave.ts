@@ -75,12 +75,12 @@ export async function runNextWave(
   request: Pick<RolloutRequest, 'work' | 'maxWave' | 'isInPlace' | 'prepares'>,
 ): Promise<number> {
   checkUsage(values);
-  const { since, current, accept, selector, forecast } = values;
+  const { since, current, accept, strict, selector, forecast } = values;
   const [timing, ownChecks] = [timingOf(values), ownChecksOf(values.check ?? [], values.alerts ?? [])];
   const progress = terminalProgress(values.quiet === true);
   try {
     const options = optionsOf(values);
-    const gate = await openGate([], { ...options, run: undefined, node: undefined, since, current, accept }, progress);
+    const gate = await openGate([], { ...options, run: undefined, node: undefined, since, current, accept, strict }, progress);
     if (gate.ruleProblems.length > 0) return printRuleProblems(gate.ruleProblems);
     const names = words.filter((word) => !isPath(word) || gate.before!.nodes.has(nodeNameOf(word))).map(nodeNameOf);
     const selection = { names, selector, paths: words.filter(isPath), isMarked: values.marked === true };

@@ -89,6 +89,20 @@ test('finished, not yet and failed have their own statuses, and print no node', 
   assert.match(failed.text, /Not now: worker-1, because .*PodDisruptionBudget.*FAILED/);
 });
 
+test('a lost label that nothing selects blocks only with --strict', () => {
+  const ask = (args: string) => {
+    const items = workers();
+    const { labels } = find(items, 'Node', 'worker-3').metadata;
+    labels['example.com/kernel-feature'] = 'true';
+    return next(
+      args,
+      all(rebooted(3), () => delete labels['example.com/kernel-feature']),
+      items,
+    ).status;
+  };
+  assert.equal(['', '--strict'].map(ask), [0, 3]);
+});
+
 test('a fault after the last node is not "finished"', () => {
   const fault: Change = (items) => unready(find(items, 'Pod', 'web-0'), 'CrashLoopBackOff');
   assert.is(next('', all(rebooted(1, 2, 3, 4, 5), fault)).status, 3);

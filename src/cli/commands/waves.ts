@@ -40,7 +40,19 @@ function windowOf({ window: text }: WavesValues): number | undefined {
   return window;
 }
 
-const ONLY_WITH_NEXT = ['since', 'current', 'forecast', 'marked', 'wait', 'settle', 'interval', 'check', 'alerts', 'accept'] as const;
+const ONLY_WITH_NEXT = [
+  'since',
+  'current',
+  'forecast',
+  'marked',
+  'wait',
+  'settle',
+  'interval',
+  'check',
+  'alerts',
+  'accept',
+  'strict',
+] as const;
 const NEVER_WITH_NEXT = ['emit', 'window', 'part', 'from'] as const;
 
 export async function run(words: readonly string[], values: WavesValues): Promise<number> {

@@ -88,7 +88,7 @@ With --next: 0 a wave is printed, or nothing if all is done; 1 no remaining node
       { name: 'forecast', value: 'FILE', help: 'accept the harms that this output of waves -f json names' },
       { name: 'marked', help: 'only the annotation premortem.dev/maintenance shows what is done' },
       { name: 'wait', value: 'DURATION', help: 'poll for up to this long (default: 0s)' },
-      ...GATE.options.filter(({ name }) => ['settle', 'interval', 'check', 'alerts', 'accept', 'current'].includes(name)),
+      ...GATE.options.filter(({ name }) => ['settle', 'interval', 'check', 'alerts', 'accept', 'strict', 'current'].includes(name)),
     ]),
     failOn,
     ...common,

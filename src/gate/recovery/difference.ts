@@ -71,9 +71,9 @@ export interface Difference {
 }
 
 export const blocks = ({ outcome }: Difference): boolean => outcome === 'blocks';
-/** Whether it is a new fault that does not block only because the maintenance has not caused it, or because it is tolerated. */
+/** Whether it is a new fault that does not block only because the maintenance has not caused it, it is tolerated, or nothing selects its label. */
 export const isSetAside = ({ outcome }: Difference): boolean =>
-  outcome === 'out-of-reach' || outcome === 'owner-change' || outcome === 'tolerated';
+  outcome === 'out-of-reach' || outcome === 'owner-change' || outcome === 'tolerated' || outcome === 'unselected';
 export const keyOf = ({ check, object, aspect }: Difference): string => `${check} ${object} ${aspect}`;
 
 /** `predicate` completes a sentence about the object. */

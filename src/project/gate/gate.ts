@@ -8,7 +8,7 @@ import { proofsOf } from '../../gate/proof.js';
 import { withAttribution } from '../../gate/reach/attribution.js';
 import { withCauses } from '../../gate/reach/causes.js';
 import { maintainedNodes } from '../../gate/reach/maintained-nodes.js';
-import type { Comparison, Difference } from '../../gate/recovery/difference.js';
+import { type Comparison, type Difference, isSetAside } from '../../gate/recovery/difference.js';
 import { startingPods } from '../../gate/recovery/pod-groups.js';
 import { differencesOf } from '../../gate/recovery/recovery.js';
 import { marksOf } from '../../gate/settle.js';
@@ -114,7 +114,8 @@ export function createGate(context: StepContext, before: ClusterState | undefine
     );
     returned = proofsOf(before ?? now, now, found, returned);
     const comparison = { before: before ?? now, now, next: node, returned };
-    const all = withAccepted(differencesOf(comparison), question.accept);
+    const asStrict = (one: Difference): Difference => (question.strict && isSetAside(one) ? { ...one, outcome: 'blocks' } : one);
+    const all = withAccepted(differencesOf(comparison).map(asStrict), question.accept);
     for (const name of maintainedNodes(comparison, all)) maintained.add(name);
     const reach = { comparison, maintained };
     const attributed = before && !question.strict ? withAttribution(all, differences, reach, toleratesIn(context, now.file)) : all;

@@ -3,15 +3,13 @@ import { OWNER_ANNOTATIONS, DEPENDS_ON } from '../references/owners.js';
 import { parseDeclaration } from '../../../kubernetes/dependencies/object-name.js';
 import { REDACTED, type FieldMap, pick, whole } from './fields.js';
 import { openText } from '../../../source/open.js';
-import { MAINTENANCE_MARK } from '../../../model/maintenance-mark.js';
 import { stringOf } from '../../../model/values.js';
 
 /** Asks Prometheus to scrape an object (prometheus-community/helm-charts `charts/prometheus/README.md`). */
 export const SCRAPE = 'prometheus.io/scrape';
 
 const SETTINGS = whole(`kubernetes.io/config.source kubernetes.io/config.mirror cluster.x-k8s.io/owner-kind
-  controller.kubernetes.io/pod-deletion-cost volume.kubernetes.io/selected-node cluster.x-k8s.io/owner-name ${SCRAPE}
-  ${MAINTENANCE_MARK}`);
+  controller.kubernetes.io/pod-deletion-cost volume.kubernetes.io/selected-node cluster.x-k8s.io/owner-name ${SCRAPE}`);
 const ANNOTATIONS: FieldMap = { ...SETTINGS, ...OWNER_MARKS, ...whole(OWNER_ANNOTATIONS.join(' ')), [DEPENDS_ON]: declaredDependencies };
 
 /** Keeps the items that name an object or an address. */
