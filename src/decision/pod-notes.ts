@@ -9,11 +9,16 @@ import { describeLength, plainHarm } from './harms.js';
 /** The time from the stop of a workload's last Ready pod until its replacement is Ready. */
 export function gapOf({ workload, stoppedAt = 0, readyAt, servesFor = 0 }: StepPod, timeline: Timeline): Harm {
   const lasts = readyAt === undefined ? null : readyAt - stoppedAt;
-  const message =
-    lasts !== null && lasts <= servesFor
-      ? `${workload} relies on its terminating pod, so requests fail if the replacement takes over ${approximateDuration(servesFor)} to start`
-      : `${workload} has no Ready pod ${describeLength(lasts, timeline)}`;
-  return { ...plainHarm('safe', 'no-ready-pod', workload, message, stoppedAt), lasts, isAlone: true };
+  const isBridged = lasts !== null && lasts <= servesFor;
+  const message = isBridged
+    ? `${workload} relies on its terminating pod, so requests fail if the replacement takes over ${approximateDuration(servesFor)} to start`
+    : `${workload} has no Ready pod ${describeLength(lasts, timeline)}`;
+  return {
+    ...plainHarm('safe', 'no-ready-pod', workload, message, stoppedAt),
+    lasts,
+    isAlone: true,
+    ...(isBridged && { cause: 'terminating-pod' }),
+  };
 }
 
 export const lossOf = ({ workload, loses, stoppedAt }: StepPod): Harm => ({
@@ -28,15 +33,20 @@ const LOCAL_FAILURES = {
 } as const;
 
 function failedRequestsOf({ stoppedAt, unprobedFor = [], localFor = [] }: StepPod): Harm[] {
-  const noteOn = (service: string, when: string): Harm => ({
+  const noteOn = (service: string, cause: NonNullable<Harm['cause']>, when: string): Harm => ({
     ...plainHarm('safe', 'failed-requests', service, `requests to ${service} ${when}`, stoppedAt),
     isPossible: true,
+    cause,
   });
   return [
     ...unprobedFor.map((service) =>
-      noteOn(service, 'may fail while a pod starts: without a readinessProbe it is Ready before it listens, and no budget prevents that'),
+      noteOn(
+        service,
+        'no-readiness-probe',
+        'may fail while a pod starts: without a readinessProbe it is Ready before it listens, and no budget prevents that',
+      ),
     ),
-    ...localFor.map(({ service, policy }) => noteOn(service, `fail ${LOCAL_FAILURES[policy]} (${policy}: Local)`)),
+    ...localFor.map(({ service, policy }) => noteOn(service, 'local-policy', `fail ${LOCAL_FAILURES[policy]} (${policy}: Local)`)),
   ];
 }
 

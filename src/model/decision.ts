@@ -29,6 +29,8 @@ export interface Harm {
   readonly isAlone: boolean;
   /** The namespace/name under which a toleration applies to the harm. Absent if the harm concerns the whole cluster. */
   readonly subject?: string;
+  /** Why a note says that requests may fail. */
+  readonly cause?: 'terminating-pod' | 'no-readiness-probe' | 'local-policy';
   /** The lost data is that of an emptyDir. */
   readonly isEmptyDir?: true;
   /** What keeps an evicted pod of a blocked or failed drain in the API. */

@@ -18,6 +18,13 @@ test('a preStop sleep that covers the start keeps the only replica reachable, wi
   assert.is(drain.pods[0].servesFor, 15);
 });
 
+test('waves names a replica that relies on its terminating pod, and --prepare surges it', () => {
+  const waves = (...args: string[]) => run(filesOf([served([1], { sleep: 15 })]), 'waves', 'worker-1', 'cluster.json', ...args).stdout;
+  assert.match(waves(), 'Note: shop/web relies on its terminating pod');
+  assert.match(waves('--prepare'), 'The steps before each drain protect shop/web');
+  assert.not.match(waves('--prepare'), 'relies on');
+});
+
 test('a shorter sleep only delays the gap', () => {
   const [harm] = rowOf(served([1], { sleep: 5, start: 20 })).harms;
   assert.equal([harm.result, harm.seconds], ['downtime', 15]);

@@ -116,6 +116,12 @@ test('a change that was made after the forecast keeps its node back, and the oth
   assert.equal(answerOf(result), [0, 'worker-2 worker-3 worker-5\n']);
 });
 
+test('the nodes go in the order of the forecast', () => {
+  const waves = ['worker-2', 'worker-1'].map((name) => ({ nodes: [name], seconds: 60 }));
+  const forecast = { 'forecast.json': JSON.stringify({ version: 1, cluster: 'cluster', waves }) };
+  assert.equal(answerOf(next('--forecast forecast.json', undefined, undefined, forecast)), [0, 'worker-2\n']);
+});
+
 test('only a forecast, a toleration or a preparation lets a harmful node go', () => {
   const ask = (args: string) => next(`worker-4 ${args}`, undefined, [...workers(), ...solo('worker-4')]);
   const [plain, foreseen, prepared] = ['', '--forecast forecast.json', '--prepare'].map(ask);

@@ -31,6 +31,9 @@ function awaitedBeforeApiStops(assessor: Assessor, work: Work, nodes: readonly s
   );
 }
 
+/** A terminating pod bridges the gap only if its replacement starts as fast as before, and a surge does not depend on that. */
+const asAvoidable = (harm: Harm): Harm => (harm.cause === 'terminating-pod' ? { ...harm, result: 'downtime' } : harm);
+
 /** Without `usesRemedies`, nothing is restarted or promoted, and no Job is awaited. */
 export function prepareWork(
   assessor: Assessor,
@@ -40,7 +43,7 @@ export function prepareWork(
 ): { readonly work: Work; readonly preparation: Waves['preparation'] } {
   const work = { ...given, awaitedOnServer: awaitedBeforeApiStops(assessor, given, nodes) };
   if (!usesRemedies || nodes.length === 0) return { work, preparation: undefined };
-  const harmsOf = (trial: Trial): Harm[] => withBlockedWorkloads(trial.decide().harms, trial);
+  const harmsOf = (trial: Trial): Harm[] => withBlockedWorkloads(trial.decide().harms.map(asAvoidable), trial);
   const { remedies, ...preparation } = chooseRemedies(assessor.inventory, harmsOf(impatientTrial(assessor, work, nodes)), (some) => {
     const trial = impatientTrial(assessor, { ...work, remedies: some }, nodes);
     return trial.run.stuck && trial.run.steps.at(-1)!.action === 'surge' ? undefined : harmsOf(trial);

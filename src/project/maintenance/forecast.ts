@@ -15,7 +15,7 @@ export interface Forecast {
   readonly cluster: string;
   /** Only downtime and data loss. A blocked drain does not end because somebody has agreed to it. */
   readonly harms: readonly Harm[];
-  /** Each node's share of the duration of its wave, in milliseconds. */
+  /** Each node's share of the duration of its wave, in milliseconds, in the order of the waves. */
   readonly takes: ReadonlyMap<string, number>;
 }
 

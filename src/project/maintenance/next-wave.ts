@@ -111,10 +111,12 @@ export function decideNextWave(cluster: Cluster, request: NextWaveRequest): Next
   }
   const members = membersByNode(limitsUnderPolicy(assessor));
   const [servers, workers] = [true, false].map((is) => open.filter((name) => isServer(inventory, name) === is));
-  // The first node goes alone and should run pods, so that a bad patch shows early.
+  // The first node goes alone and should run pods, so that a bad patch shows early. The order of a forecast has precedence.
   const isFirst = interrupted.length === 0 && nodesAt(stages, 'done').length === 0;
+  const positions = new Map([...(forecast?.takes.keys() ?? [])].map((name, index) => [name, index]));
+  const positionOf = (name: string): number => positions.get(name) ?? positions.size + Number(!members.has(name));
   const ofWorkers = {
-    candidates: workers!.toSorted((a, b) => Number(members.has(b)) - Number(members.has(a))),
+    candidates: workers!.toSorted((a, b) => positionOf(a) - positionOf(b)),
     maxWave: isFirst ? 1 : (request.maxWave ?? workers!.length),
   };
   const ofServers = { candidates: servers!, maxWave: 1 };

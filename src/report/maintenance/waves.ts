@@ -187,8 +187,19 @@ function verdictOf({ parts, leftOut, pools, window, result, doubts, acceptsDoubt
   return [`This order passes lint${caveat}. Print it with --emit plan, shell or ansible.`];
 }
 
+/** The workloads without a readiness probe have a note for the whole cluster. */
+function requestRemarks({ waves }: Waves, { clauses }: Room): string[] {
+  const notes = waves.flatMap(({ harms }) => harms).filter(({ cause }) => cause !== undefined && cause !== 'no-readiness-probe');
+  return notes.length > 0 ? [`Note: ${firstClauses([...new Set(notes.map(describeHarm))], clauses)}.`] : [];
+}
+
 function sectionsOf(answer: Waves, room: Room): string[][] {
-  const ending = [...clusterRemarks(answer, room.clauses), ...doubtRemarks(answer, room), ...verdictOf(answer)];
+  const ending = [
+    ...requestRemarks(answer, room),
+    ...clusterRemarks(answer, room.clauses),
+    ...doubtRemarks(answer, room),
+    ...verdictOf(answer),
+  ];
   return [orderRemarks(answer, room), ...answer.pools.map((pool) => poolRemarks(pool, room)), ending];
 }
 
