@@ -36,7 +36,7 @@ const WELL_BUILT: Workload = {
 withNodes('a well-built workload is safe and loses no request, and a single slow replica has the predicted downtime', async () => {
   const { folder, remove } = folderWith({});
   try {
-    await runInSandbox({ batches: [[WELL_BUILT, SINGLE]], folder, withAdvice: false }, 'ignore');
+    await runInSandbox('main.ts', { batches: [[WELL_BUILT, SINGLE]], folder, withAdvice: false }, 'ignore');
     const { results, problems } = await judgeFolder(folder);
     const [wellBuilt, single] = results;
     assert.equal(problems, []);

@@ -43,7 +43,7 @@ const FLAGS = {
 const WARM_UP_MS = 10_000;
 
 /** `logs` is the folder for the logs of the nodes. */
-export async function startCluster(logs: string): Promise<Cluster> {
+export async function startCluster(logs: string, nodes: readonly string[] = NODES): Promise<Cluster> {
   createBridge();
   mkdirSync(logs, { recursive: true });
   const plane = await startControlPlane(FLAGS);
@@ -69,7 +69,7 @@ export async function startCluster(logs: string): Promise<Cluster> {
     switches.delete(node);
   }
 
-  await Promise.all(NODES.map(powerOn));
+  await Promise.all(nodes.map(powerOn));
   await pause(WARM_UP_MS);
   return { ...plane, powerOn, powerOff };
 }

@@ -61,20 +61,27 @@ export const untilServing = (cluster: Cluster, seconds: number) =>
     return outstanding.flat();
   });
 
-/** Places the pods by cordoning, so that no constraint remains in their specs. */
-export async function deploy(cluster: Cluster, workloads: readonly Workload[], drainedNode: string) {
+const slowestFirst = (workloads: readonly Workload[]) => workloads.toSorted((a, b) => b.startSeconds - a.startSeconds);
+
+/** Leaves the placement to the scheduler. */
+export async function createWorkloads(cluster: Cluster, workloads: readonly Workload[]) {
   await cluster.call('POST', '/api/v1/namespaces', { metadata: { name: NAMESPACE } });
   await untilNone('no service account', 60, async () =>
     (await cluster.list(pathOf('v1', 'ServiceAccount'))).length > 0 ? [] : ['default'],
   );
-  const slowestFirst = workloads.toSorted((a, b) => b.startSeconds - a.startSeconds);
-
-  await scheduleOn(cluster, [drainedNode]);
-  for (const workload of slowestFirst) {
-    for (const object of manifestsOf({ ...workload, replicas: workload.onDrainedNode }))
-      await send(cluster, 'POST', pathOf(object.apiVersion, object.kind), object);
-    await pause(STAGGER_MS_PER_POD * workload.onDrainedNode);
+  for (const workload of slowestFirst(workloads)) {
+    for (const object of manifestsOf(workload)) await send(cluster, 'POST', pathOf(object.apiVersion, object.kind), object);
+    await pause(STAGGER_MS_PER_POD * workload.replicas);
   }
+}
+
+/** Places the pods by cordoning, so that no constraint remains in their specs. */
+export async function deploy(cluster: Cluster, workloads: readonly Workload[], drainedNode: string) {
+  await scheduleOn(cluster, [drainedNode]);
+  await createWorkloads(
+    cluster,
+    workloads.map((workload) => ({ ...workload, replicas: workload.onDrainedNode })),
+  );
   await untilNone('not scheduled', 120, async () => {
     const placement = await placementOf(cluster, workloads);
     return workloads.filter(({ name, onDrainedNode }) => placement[name].length < onDrainedNode).map(({ name }) => name);
@@ -82,7 +89,7 @@ export async function deploy(cluster: Cluster, workloads: readonly Workload[], d
 
   const otherNodes = NODES.filter((node) => node !== drainedNode);
   await scheduleOn(cluster, otherNodes);
-  for (const { name, kind, replicas, onDrainedNode } of slowestFirst) {
+  for (const { name, kind, replicas, onDrainedNode } of slowestFirst(workloads)) {
     await send(cluster, 'PATCH', `${pathOf('apps/v1', kind)}/${name}/scale`, { spec: { replicas } });
     await pause(STAGGER_MS_PER_POD * (replicas - onDrainedNode));
   }

@@ -54,7 +54,7 @@ export function judgeDrain(harms: readonly Harm[], measurement: Measurement): Ve
   return counting.flatMap((harm) => judgeHarm(harm, measurement));
 }
 
-export const judgeAdvice = (kind: Exclude<Round['kind'], 'drain'>, measurement: Measurement): Verdict =>
+export const judgeAdvice = (kind: Extract<Round['kind'], 'preparation' | 'fix'>, measurement: Measurement): Verdict =>
   `${kind}: ${outcomeOf(measurement)}`;
 
 /** The targets that the verdicts of a run miss. */

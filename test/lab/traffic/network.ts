@@ -3,11 +3,13 @@ import { execFileSync } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 
 export const NODES = ['w1', 'w2', 'w3'];
+/** A further node that only sends requests, for a run in which all of `NODES` reboot. */
+export const CLIENT_NODE = 'client';
 /** The address of the control plane and of the emulated load balancer. */
 export const BRIDGE_ADDRESS = '10.50.0.1';
 export const SERVICE_RANGE = '10.96.0.0/16';
 
-const numberOf = (node: string) => NODES.indexOf(node) + 1;
+const numberOf = (node: string) => [...NODES, CLIENT_NODE].indexOf(node) + 1;
 export const addressOf = (node: string) => `10.50.0.${10 + numberOf(node)}`;
 export const podRangeOf = (node: string) => `10.244.${numberOf(node)}.0/24`;
 

@@ -23,8 +23,8 @@ export interface EndpointEvent {
 }
 
 export interface Round {
-  /** A plain drain, or a drain after one kind of advice. */
-  readonly kind: 'drain' | 'preparation' | 'fix';
+  /** A plain drain, a drain after one kind of advice, or the maintenance of all nodes. */
+  readonly kind: 'drain' | 'preparation' | 'fix' | 'patch';
   readonly node: string;
   readonly workloads: readonly Workload[];
   /** The workloads, as namespace/name, that the advice promised to protect. */
@@ -34,6 +34,8 @@ export interface Round {
   /** The node of each pod when the traffic began, by workload. */
   readonly placement: Readonly<Record<string, readonly string[]>>;
   readonly startedAt: string;
+  /** How long the commands took. */
+  readonly seconds: number;
   /** Commands that failed, and waits that timed out. */
   readonly problems: readonly string[];
   /** The highest one-minute load average during the traffic. */

@@ -28,7 +28,7 @@ async function runRounds(first: number, count: number, folder: string, withAdvic
   const workloads = Array.from({ length: count }, (_, index) => workloadOf(first + index));
   const batches = [];
   while (workloads.length > 0) batches.push(workloads.splice(0, WORKLOADS_PER_ROUND));
-  await runInSandbox({ batches, folder, withAdvice });
+  await runInSandbox('main.ts', { batches, folder, withAdvice });
 }
 
 function lineOf({ workload, harms, measurement: { failed, total, gap, stillFailing }, verdicts }: Result) {

@@ -1,18 +1,9 @@
-/** Starts `main.ts` in new network, mount and PID namespaces. */
+/** Starts a program of the lab in new network, mount and PID namespaces. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { root } from '../../cli/premortem.js';
 import { CLI } from './premortem.js';
-import type { Workload } from './workloads.js';
-
-export interface Job {
-  /** The workloads of one batch share their rounds. */
-  readonly batches: readonly (readonly Workload[])[];
-  /** An absolute path, for the records. */
-  readonly folder: string;
-  readonly withAdvice: boolean;
-}
 
 /** The command that runs a TypeScript file of this folder, from the project's root. */
 export const commandFor = (file: string) => [process.execPath, '--import', 'tsx', join(root, 'test/lab/traffic', file)];
@@ -24,10 +15,10 @@ mkdir /run/lab
 for point in $(awk '$3 ~ /^cgroup/ { print $2 }' /proc/mounts); do mount -o remount,bind,ro "$point"; done
 "$@" || exit`;
 
-/** The death of this process kills `unshare`, and so PID 1 of the lab, and so every process and mount of the lab. */
-export async function runInSandbox(job: Job, progress: 'inherit' | 'ignore' = 'inherit'): Promise<void> {
+/** `job` goes to the standard input of `file`. The death of this process kills `unshare`, and so PID 1 of the lab, and so every process and mount of the lab. */
+export async function runInSandbox(file: string, job: object, progress: 'inherit' | 'ignore' = 'inherit'): Promise<void> {
   const unshare = ['unshare', '--net', '--mount', '--pid', '--fork', '--mount-proc', '--kill-child'];
-  const child = spawn('setpriv', ['--pdeathsig', 'KILL', ...unshare, 'sh', '-c', INIT, 'init', ...commandFor('main.ts')], {
+  const child = spawn('setpriv', ['--pdeathsig', 'KILL', ...unshare, 'sh', '-c', INIT, 'init', ...commandFor(file)], {
     cwd: root,
     env: { PATH: process.env.PATH, PREMORTEM: CLI, HOME: '/run/lab', TMPDIR: '/run/lab' },
     stdio: ['pipe', progress, 'pipe'],

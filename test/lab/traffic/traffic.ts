@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Cluster } from './cluster.js';
 import { pathOf } from './deploy.js';
-import { NODES, onNode } from './network.js';
+import { onNode } from './network.js';
 import { OUTSIDE, type Request } from './records.js';
 import { commandFor } from './sandbox.js';
 
@@ -13,9 +13,6 @@ interface Service {
   readonly metadata: { name: string };
   readonly spec: { clusterIP: string; ports: { port: number; nodePort: number }[]; healthCheckNodePort?: number };
 }
-
-/** The node that sends the requests to Services without a local internal policy. */
-const CLIENT_NODE = NODES.at(-1)!;
 
 async function startClient(name: string, targets: readonly Target[]) {
   const [program, ...args] = [...(name === OUTSIDE ? [] : onNode(name)), ...commandFor('client.ts'), name, JSON.stringify(targets)];
@@ -33,13 +30,13 @@ async function startClient(name: string, targets: readonly Target[]) {
   };
 }
 
-/** `localClients` names the client nodes of the Services that do not use the default. Returns a function that stops the traffic. */
-export async function startTraffic(cluster: Cluster, localClients: Readonly<Record<string, readonly string[]>>) {
+/** `clientsOf` gives the nodes that send requests to a workload. Returns a function that stops the traffic. */
+export async function startTraffic(cluster: Cluster, clientsOf: (workload: string) => readonly string[]) {
   const targets = new Map<string, Target[]>();
   const add = (client: string, target: Target) => targets.set(client, [...(targets.get(client) ?? []), target]);
   for (const { metadata, spec } of await cluster.list<Service>(pathOf('v1', 'Service'))) {
     const [workload, { port, nodePort }] = [metadata.name, spec.ports[0]];
-    for (const node of new Set(localClients[workload] ?? [CLIENT_NODE])) add(node, { workload, host: spec.clusterIP, port });
+    for (const node of new Set(clientsOf(workload))) add(node, { workload, host: spec.clusterIP, port });
     if (spec.healthCheckNodePort) add(OUTSIDE, { workload, port: nodePort, healthCheckPort: spec.healthCheckNodePort });
   }
   const stops = await Promise.all([...targets].map(([name, own]) => startClient(name, own)));
