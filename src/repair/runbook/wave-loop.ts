@@ -55,7 +55,7 @@ trap '[ -z "$wave" ] || echo "Left as they are, and maybe cordoned: $wave. Run t
 const BEGIN = `if [ -e "$state/before.json" ]; then echo "Continuing. To start from the beginning, delete $state." >&2; else
   mkdir -p "$state" && premortem collect --no-kubelets -o "$state/new.json"
   ${WAVES} --live -f json -o "$state/forecast.json" || [ $? -eq 1 ]
-  ${WAVES} --live -o "$state/forecast.txt" || [ $? -eq 1 ]
+  ${WAVES} --live --verbose -o "$state/forecast.txt" || [ $? -eq 1 ]
 fi
 cat "$state/forecast.txt"
 [ "$mode" = --yes ] || { read -r -p 'Go on, and accept the harms above? [y/N] ' reply && [ "$reply" = y ]; } || fail 'Nothing was changed.'
@@ -129,9 +129,13 @@ export function waveLoopOf(cycle: NodeCycle, loop: WaveLoop): string {
       'begin',
       'Check the cluster and the access, take the lock, show the forecast, and ask',
       unread(
-        [checks(loop, usesSsh), `[ "$mode" != --dry-run ] || exec ${WAVES} --live`, 'me="$(id -un)@$(uname -n) $$"', TAKE_LOCK, BEGIN].join(
-          '\n',
-        ),
+        [
+          checks(loop, usesSsh),
+          `[ "$mode" != --dry-run ] || exec ${WAVES} --live --verbose`,
+          'me="$(id -un)@$(uname -n) $$"',
+          TAKE_LOCK,
+          BEGIN,
+        ].join('\n'),
       ),
     ),
     '',
