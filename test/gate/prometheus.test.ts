@@ -68,7 +68,7 @@ requiresPrograms(test, 'prometheus')('Prometheus: only an alert that began after
       await fetch(`${url}/-/reload`, { method: 'POST' });
       await until(`${url}/api/v1/query?query=ALERTS`, 'New');
       const { status, stdout } = gate();
-      assert.match(stdout, /alert Old is firing \[there-before\].*Waiting for the cluster:\s+- alert New is firing/s);
+      assert.match(stdout, /Waiting for the cluster:\s+- alert New is firing.*alert Old is firing \[there-before\]/s);
       assert.equal([status, gate('--accept', 'alert New').status], [1, 0]);
       await stop();
       assert.match(gate().stdout, /cannot read the alerts of.*DO NOT CONTINUE/s);
