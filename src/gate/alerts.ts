@@ -28,7 +28,8 @@ export function seriesOf(answer: unknown): Json[] | undefined {
 
 /**
  * Why the answer to a query may lack series, masked. Thanos answers with status 200 and `warnings` if a store fails or none matches
- * (thanos-io/thanos `docs/components/query.md`, "Partial Response"). A cluster of VictoriaMetrics sets `isPartial`.
+ * (thanos-io/thanos `docs/components/query.md`, "Partial Response"). A cluster of VictoriaMetrics sets `isPartial`
+ * (https://docs.victoriametrics.com/cluster-victoriametrics/).
  */
 export function gapIn(answer: unknown): string | undefined {
   const [warning] = ['warnings', 'data.warnings'].flatMap((path) => listAt(answer, path));

@@ -45,7 +45,7 @@ const wordsInSelectors = memoize(({ all }: ClusterState): ReadonlySet<string> =>
   );
 });
 
-/** Kubernetes and its cloud providers read these labels without a selector (https://kubernetes.io/docs/reference/labels-annotations-taints/). */
+/** Kubernetes reserves these prefixes (https://kubernetes.io/docs/reference/labels-annotations-taints/), so its components may read such a label without a selector. */
 const WELL_KNOWN_LABEL = /^(?:node\.|node-role\.)?kubernetes\.io\//;
 
 /** Many labels record a version or a feature of the kernel, and change with it. A label matters if it is the topology, or if some object names the key. */
