@@ -30,6 +30,15 @@ export interface HealthReport extends ResourceRequest {
   readonly symptoms: (object: Json) => readonly Symptom[];
 }
 
+/** An unhealthy state that an object reports about what it has deployed. */
+export interface ReportedHealth {
+  readonly state: string;
+  /** When the state began, as a timestamp. */
+  readonly since: string | undefined;
+  /** Where the deployed workloads run. */
+  readonly namespace: string | undefined;
+}
+
 /** The conditions of a custom resource whose names do not say what they mean. */
 export interface ConditionReport {
   /** `Kind.group`. */
@@ -40,6 +49,8 @@ export interface ConditionReport {
   readonly isTrueIfPresent?: true;
   /** Matches the images of the pods that reconcile objects of this kind. */
   readonly controllerImage?: RegExp;
+  /** Set if it reports health outside of its conditions. `collect` keeps the text at `paths`, masked. */
+  readonly health?: { readonly paths: readonly string[]; readonly unhealthyState: (object: Json) => ReportedHealth | undefined };
 }
 
 /** By `Kind.group`. */

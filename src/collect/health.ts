@@ -1,11 +1,11 @@
 /** What a snapshot keeps for `gate`, beyond what `lint` reads. */
-import { HEALTH_REPORTS } from '../addons/health.js';
+import { CONDITION_REPORTS, HEALTH_REPORTS } from '../addons/health.js';
 import { qualifiedKind } from '../model/resource.js';
 import { type Json, listAt, recordOf, recordsOf, textAt, valueAt } from '../model/values.js';
 import { type FieldMap, OTHER_FIELDS, pickFields, whole } from '../read/kubectl/allow-lists/fields.js';
 import { maskedMessage } from '../read/kubectl/allow-lists/messages.js';
 import { isKindForNodes, NODE_FIELDS } from './node-references.js';
-import { mergeFields, withRequests } from './requests.js';
+import { fieldsOfPath, mergeFields, withRequests } from './requests.js';
 import type { Resource } from './resources.js';
 import { SIGNING_REQUESTS } from './signing-requests.js';
 
@@ -22,6 +22,10 @@ const STATUS: FieldMap = {
 };
 const IDENTITY: FieldMap = { ...whole('name namespace uid creationTimestamp deletionTimestamp'), ownerReferences: whole('kind name') };
 const STATUS_ONLY: FieldMap = { metadata: { ...IDENTITY, generation: true }, status: STATUS };
+
+/** The fields in which an add-on reports the health of this kind outside of its conditions. */
+const reportedFields = (resource: Pick<Resource, 'group' | 'kind'>): FieldMap =>
+  (CONDITION_REPORTS.get(qualifiedKind(resource))?.health?.paths ?? []).map((path) => fieldsOfPath(path, word)).reduce(mergeFields, {});
 
 /** A container's own messages are left out: they can quote its output. */
 const CONTAINER: FieldMap = {
@@ -107,6 +111,7 @@ function withStatus(resource: Resource): Resource {
   const own = [
     GATE_RESOURCES.find((one) => one.name === name)?.gateFields,
     HEALTH_REPORTS.find((one) => one.kind === kind && one.group === group)?.kept,
+    reportedFields(resource),
   ];
   const merged = [FIELDS[name] ?? CONVENTIONS, ...own].reduce<FieldMap>((all, more) => mergeFields(all, more ?? {}), fields);
   // A status that is kept whole has messages too.
@@ -134,7 +139,7 @@ export const customResourcesOf = (definitions: readonly Json[], known: readonly 
       known.some((other) => other.name === name)
     )
       return [];
-    return { name, group, kind, isForGate: true as const, gateFields: STATUS_ONLY };
+    return { name, group, kind, isForGate: true as const, gateFields: mergeFields(STATUS_ONLY, reportedFields({ group, kind })) };
   });
 
 /** What the gate reads of an object that `lint` does not need: one of its own kinds, or one with conditions, such as a finished Job. */

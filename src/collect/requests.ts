@@ -21,7 +21,8 @@ function plainValue(value: unknown): unknown {
 
 const booleanOnly = (value: unknown): unknown => (typeof value === 'boolean' ? value : REDACTED);
 
-function fieldsOfPath(path: string, kept: Fields = plainValue): FieldMap {
+/** The allow-list for one path, whose value `kept` rewrites. */
+export function fieldsOfPath(path: string, kept: Fields = plainValue): FieldMap {
   const keys = pathKeys(path);
   const leaf = keys.some((key) => isSecretKey(key) || FREE_FORM.test(key)) ? booleanOnly : kept;
   return keys.reduceRight<Fields>((below, key) => ({ [key]: below }), leaf) as FieldMap;

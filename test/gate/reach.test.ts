@@ -255,6 +255,18 @@ test('a status that the pods of its object do not explain blocks, unless its con
   assertListed('out-of-reach', error, { earlier: argoOn('worker-3') });
 });
 
+test('the health of an Argo CD Application blocks if its destination namespace had a pod on a maintained node', () => {
+  const deploysTo = (node: string) =>
+    add(
+      item('argoproj.io/v1alpha1', 'Application', 'argocd/app', { 'spec.destination.namespace': 'team-d' }),
+      ...workload('Deployment', 'argocd/repo-server', ['worker-3'], undefined, 'quay.io/argoproj/argocd:v3.1.0'),
+      ...workload('Deployment', 'team-d/d-api', [node]),
+    );
+  const degraded = edit('Application', 'app', { 'status.health.status': 'Degraded' });
+  assertBlocks('it has a pod on worker-1', degraded, { earlier: deploysTo('worker-1') });
+  assertListed('out-of-reach', degraded, { earlier: deploysTo('worker-3') });
+});
+
 test('a pod of a new revision blocks if it has replaced one that a drain may have evicted', () => {
   const revision = (minutes: number) =>
     add(

@@ -13,13 +13,19 @@ import { type Comparison, type Difference, differenceOf, type Excuse, START_ALLO
 
 type Condition = Json & { readonly meaning: Meaning };
 
+/** How the type starts under which the unhealthy state that an add-on reports is treated as one more condition. */
+export const HEALTH = 'the health ';
+
 /** The conditions and the phase of an object. What its add-on says about their meaning replaces what their words say. */
-function conditionsOf({ kind, status }: ListedObject): Condition[] {
+function conditionsOf({ kind, status, content }: ListedObject): Condition[] {
   const report = CONDITION_REPORTS.get(kind);
   const phase: Json[] = typeof status.phase === 'string' ? [{ type: PHASE, status: 'True', reason: status.phase }] : [];
-  return [...recordsOf(status.conditions), ...phase].map((condition) => {
+  const health = report?.health?.unhealthyState(content);
+  const reported: Json[] = health ? [{ type: HEALTH + health.state, status: 'True', lastTransitionTime: health.since }] : [];
+  return [...recordsOf(status.conditions), ...phase, ...reported].map((condition) => {
     const type = stringOf(condition.type);
-    const meaning = report?.meaningOf(type, stringOf(condition.reason)) ?? (type === PHASE ? 'activity' : meaningOf(type));
+    const declared = type.startsWith(HEALTH) ? 'bad' : report?.meaningOf(type, stringOf(condition.reason));
+    const meaning = declared ?? (type === PHASE ? 'activity' : meaningOf(type));
     return { ...(report?.isTrueIfPresent && { status: 'True' }), ...condition, meaning };
   });
 }
@@ -31,6 +37,7 @@ function isUnhealthy({ meaning, status, reason }: Condition): boolean {
 
 function describe({ type, status, reason, message }: Json): string {
   if (type === PHASE) return `is in the phase ${stringOf(reason)}`;
+  if (stringOf(type).startsWith(HEALTH)) return `has ${stringOf(type)}`;
   const details = [reason, message].map(stringOf).filter(Boolean).join(': ');
   return `has the condition ${stringOf(type)}=${stringOf(status) || 'Unknown'}${details && ` (${details})`}`;
 }
