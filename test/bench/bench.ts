@@ -17,6 +17,7 @@ import { fleet } from './fleet.js';
 import { changeInOne, gitopsRuns } from './gitops.js';
 import type * as Gate from './gate.js';
 import { judging } from './judge.js';
+import type * as NextWave from './next-wave.js';
 import { answers, largeDump, production } from './production.js';
 import type { inProcess as InProcess } from './simulate.js';
 import { longScript } from './runbook.js';
@@ -96,6 +97,11 @@ async function gate(workers = 500): Promise<void> {
   await gateMemory(1000);
 }
 
+async function nextWave(workers = 500): Promise<void> {
+  const { waveDecisions } = (await import(await bundled('next-wave'))) as typeof NextWave;
+  await waveDecisions(folder, workers);
+}
+
 /** `import` reads a runbook without simulating it. */
 function runbook(): void {
   const script = join(folder, 'long.sh');
@@ -140,6 +146,7 @@ const SCALE_BENCHMARKS: Record<string, (size?: number) => unknown> = {
   dump: (workers = 5000) => largeDump(cli, folder, workers),
   fix: (workers = 200) => fixing(cli, folder, workers),
   gate,
+  'next-wave': nextWave,
   screening: async (seeds = 1) => (await import('./screening.js')).screening(seeds),
 };
 const scaleBenchmark = SCALE_BENCHMARKS[process.argv[2] ?? ''];

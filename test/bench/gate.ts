@@ -17,11 +17,12 @@ import { clusterObjects } from './production-cluster.js';
 /** A pipe delivers so many characters at a time. */
 const CHUNK = 65_536;
 
-function fakeCluster(workers: number, verbose: boolean) {
+export function fakeCluster(workers: number, verbose: boolean) {
   const objects = [...clusterObjects({ workers, mixed: true, verbose })].map((object: Item, index) => ({
     ...object,
     metadata: { ...object.metadata, uid: `uid-${index}`, resourceVersion: '1' },
   }));
+  for (const { status } of objects.filter(({ kind }) => kind === 'Node')) status.nodeInfo.bootID = 'first';
   const entries = objects.map((object) => ({ object, name: resourceOf(object).name, text: JSON.stringify(object, undefined, 4) }));
   const outputs = new Map<string, string[]>();
   const listOf = (some: typeof entries) => `{"items": [${some.map(({ text }) => text).join(',\n')}]}`;
@@ -49,7 +50,17 @@ function fakeCluster(workers: number, verbose: boolean) {
     for (const entry of [pod, node]) entry.text = JSON.stringify(entry.object, undefined, 4);
     outputs.clear();
   }
-  return { kubectl, churn, dump: () => Buffer.from(listOf(entries)).toString() };
+  /** Gives the first workers a new boot ID. */
+  function reboot(count: number) {
+    for (const entry of entries
+      .filter(({ name, object }) => name === 'nodes' && object.metadata.name.startsWith('worker-'))
+      .slice(0, count)) {
+      entry.object.status.nodeInfo.bootID = 'second';
+      entry.text = JSON.stringify(entry.object, undefined, 4);
+    }
+    outputs.clear();
+  }
+  return { kubectl, churn, reboot, dump: () => Buffer.from(listOf(entries)).toString() };
 }
 
 async function gateOver(kubectl: Kubectl, node: string | undefined, now: () => number) {
@@ -66,13 +77,13 @@ async function gateOver(kubectl: Kubectl, node: string | undefined, now: () => n
   };
 }
 
-async function cpuTime(work: () => unknown) {
+export async function cpuTime(work: () => unknown) {
   const started = process.cpuUsage();
   await work();
   const { user, system } = process.cpuUsage(started);
   return (user + system) / 1000;
 }
-const median = (numbers: number[]) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1]!;
+export const median = (numbers: number[]) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1]!;
 
 /** `verbose`: the pods have the fields of real ones. Without it, nearly every field is kept, which is the worst case. */
 export async function gatePolls(workers: number, verbose: boolean) {
