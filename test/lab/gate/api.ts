@@ -44,9 +44,10 @@ export interface ApiObject {
     storageClassName?: string;
     source?: { persistentVolumeName: string };
     drivers?: { name: string }[] | null;
+    username?: string;
     renewTime?: string;
     leaseTransitions?: number;
-    jobTemplate?: { spec: object };
+    jobTemplate?: { spec: { template: { spec: object } } };
   };
   status?: {
     phase?: string;
@@ -63,6 +64,7 @@ export interface ApiObject {
     addresses?: { type: string }[];
     nodeInfo?: Labels;
     volumesAttached?: { name: string }[];
+    certificate?: string;
     attached?: boolean;
     attachError?: object;
     detachError?: object;
@@ -108,6 +110,7 @@ const API_VERSIONS = {
   ClusterRoleBinding: 'rbac.authorization.k8s.io/v1',
   Database: 'lab.example.com/v1',
   BackupLocation: 'lab.example.com/v1',
+  HostReport: 'lab.example.com/v1',
 };
 export type Kind = keyof typeof API_VERSIONS;
 
@@ -150,14 +153,15 @@ export function connect(kubeconfig: string, onError: (error: unknown) => void) {
   const copies = new Map<Kind, Map<string, ApiObject>>();
   let closed = false;
 
-  const open = (method: string, path: string, body = '', type = 'application/json') =>
+  const open = (method: string, path: string, body = '', more: Labels = {}) =>
     new Promise<IncomingMessage>((resolve, reject) => {
       if (closed) throw new Error('the run has ended');
-      const headers = { authorization: `Bearer ${users[0].user.token}`, 'content-type': type, 'content-length': Buffer.byteLength(body) };
+      const content = { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) };
+      const headers = { authorization: `Bearer ${users[0].user.token}`, ...content, ...more };
       request(`${clusters[0].cluster.server}${path}`, { agent, method, headers }, resolve).on('error', reject).end(body);
     });
-  async function send(method: string, path: string, body: object, type?: string): Promise<ApiObject> {
-    const response = await open(method, path, JSON.stringify(body), type);
+  async function send(method: string, path: string, body: object, headers?: Labels): Promise<ApiObject> {
+    const response = await open(method, path, JSON.stringify(body), headers);
     const answer = await text(response);
     const status = response.statusCode!;
     if (status >= 300) throw Object.assign(new ApiError(`${method} ${path}: ${status} ${answer.slice(0, 400)}`), { status });
@@ -165,7 +169,7 @@ export function connect(kubeconfig: string, onError: (error: unknown) => void) {
   }
   const isNewer = (object: ApiObject, than: ApiObject) => Number(object.metadata.resourceVersion) > Number(than.metadata.resourceVersion);
   async function patch(kind: Kind, id: string, body: object, subresource = '', type = 'merge') {
-    const object = await send('PATCH', pathOf(kind, id) + subresource, body, `application/${type}-patch+json`);
+    const object = await send('PATCH', pathOf(kind, id) + subresource, body, { 'content-type': `application/${type}-patch+json` });
     const known = copies.get(kind)?.get(id);
     if (known && isNewer(object, known)) copies.get(kind)!.set(id, object);
   }
@@ -197,11 +201,17 @@ export function connect(kubeconfig: string, onError: (error: unknown) => void) {
     /** The first read of a kind starts its watch, and finds nothing. */
     all: (kind: Kind) => [...copyOf(kind).values()],
     get: (kind: Kind, id: string) => copyOf(kind).get(id),
-    create(kind: Kind, id: string, { metadata, ...rest }: { metadata?: object; [field: string]: unknown } = {}) {
+    /** With `user`, the request is made under that name. */
+    create(kind: Kind, id: string, { metadata, ...rest }: { metadata?: object; [field: string]: unknown } = {}, user?: string) {
       const object = { apiVersion: API_VERSIONS[kind], kind, metadata: { name: nameOf(id), ...metadata }, ...rest };
-      return send('POST', collectionOf(kind, namespaceOf(id)), object);
+      return send(
+        'POST',
+        collectionOf(kind, namespaceOf(id)),
+        object,
+        user === undefined ? {} : { 'impersonate-user': user, 'impersonate-group': 'system:masters' },
+      );
     },
-    patch: (kind: Kind, id: string, body: object) => patch(kind, id, body),
+    patch: (kind: Kind, id: string, body: object, subresource?: string) => patch(kind, id, body, subresource),
     /** Merges the conditions of nodes and pods by type, and replaces those of other kinds. */
     setStatus: (kind: Kind, id: string, status: object, uid?: string) =>
       patch(kind, id, { metadata: { uid }, status }, '/status', kind === 'Node' || kind === 'Pod' ? 'strategic-merge' : 'merge'),

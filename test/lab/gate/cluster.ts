@@ -1,7 +1,8 @@
-/** A seeded cluster with a managed control plane. Any one node can be drained: what serves requests has replicas and a budget. */
+/** A seeded cluster with a managed control plane. Any one node can be drained: what serves requests has replicas and a budget, or is a DaemonSet. */
 import { startAddons } from './addons.js';
 import { conditionOf, idOf, isTrue, type Kind, nameOf } from './api.js';
 import { type Dice, dice as diceOf, type Lab } from './lab.js';
+import { startNodeAgents } from './node-agents.js';
 import { CSI_DRIVER, type Host, startNodes } from './nodes.js';
 import { appOf, startPods } from './pods.js';
 import { startServers } from './servers.js';
@@ -11,7 +12,18 @@ export const INGRESS_LABEL = 'example.com/ingress';
 export const METRICS_API = 'v1beta1.metrics.k8s.io';
 /** What is broken from the start lives here. */
 const SANDBOX = 'sandbox';
-const WATCHED: Kind[] = ['Lease', 'Event', 'ConfigMap', 'CronJob', 'Namespace', 'CSINode', 'PersistentVolume', 'EndpointSlice'];
+const WATCHED: Kind[] = [
+  'Lease',
+  'Event',
+  'ConfigMap',
+  'CronJob',
+  'Namespace',
+  'CSINode',
+  'PersistentVolume',
+  'EndpointSlice',
+  'HostReport',
+  'CertificateSigningRequest',
+];
 
 export const nodeLabels = (pool: string, index: number) => ({
   'example.com/pool': pool,
@@ -89,7 +101,7 @@ async function createDefinitions(lab: Lab) {
   const condition = { type: 'object', properties: { type: text, status: text, reason: text, message: text, lastTransitionTime: text } };
   const define = (kind: string, scope: string, status: object) => {
     const properties = {
-      spec: { type: 'object', properties: { size: { type: 'integer' } } },
+      spec: { type: 'object', properties: { size: { type: 'integer' }, nodeName: text } },
       status: { type: 'object', properties: status },
     };
     const schema = { openAPIV3Schema: { type: 'object', properties } };
@@ -100,8 +112,10 @@ async function createDefinitions(lab: Lab) {
   };
   await define('Database', 'Namespaced', { observedGeneration: { type: 'integer' }, conditions: { type: 'array', items: condition } });
   await define('BackupLocation', 'Cluster', { phase: text });
+  const open = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
+  await define('HostReport', 'Cluster', { diskStatus: open, interfaces: { type: 'array', items: open }, state: text });
   const established = () => lab.api.all('CustomResourceDefinition').filter((definition) => isTrue(definition, 'Established'));
-  await lab.until('the custom resource definitions', () => established().length === 2);
+  await lab.until('the custom resource definitions', () => established().length === 3);
 }
 
 async function createPlatform({ api }: Lab, { port, caBundle }: { port: number; caBundle: string }) {
@@ -179,6 +193,7 @@ export function unhealthy({ lab: { api }, nodes, workloads, addons }: Cluster): 
     ...failing('Job', (job) => !isTrue(job, 'Failed')),
     ...failing('Database', (database) => isTrue(database, 'Ready')),
     ...failing('BackupLocation', ({ status }) => status?.phase === 'Available'),
+    ...failing('CertificateSigningRequest', ({ status }) => status?.certificate),
     ...failing('VolumeAttachment', ({ status }) => status?.attached),
     ...failing('APIService', (service) => isTrue(service, 'Available')),
     ...failing('HorizontalPodAutoscaler', (autoscaler) => isTrue(autoscaler, 'ScalingActive')),
@@ -200,7 +215,9 @@ export async function planCluster(lab: Lab, seed: number) {
   });
   if (dice.chance(0.4)) nodes.add('burst-1', nodeLabels('burst', 0));
   const workloads = new Map(workloadsOf(dice).map((workload) => [nameOf(workload.id), workload]));
-  return { lab, dice, nodes, workers, pods, workloads, addons: startAddons(lab, pods), servers: await startServers(lab, pods) };
+  const servers = await startServers(lab, pods);
+  const agents = startNodeAgents(lab, hosts, servers.caBundle);
+  return { lab, dice, nodes, workers, pods, workloads, addons: startAddons(lab, pods), servers, agents };
 }
 export type Cluster = Awaited<ReturnType<typeof planCluster>>;
 

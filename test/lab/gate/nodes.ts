@@ -34,6 +34,7 @@ function newHost(name: string, labels: Labels, index: number) {
     registersCsiDriver: true,
     kernelVersion: '6.8.0-51-generic',
     kubeletVersion: 'v1.34.2',
+    runtimeHandlers: [{ name: 'runc', features: { userNamespaces: true } }, { name: 'runsc' }],
     memoryKi: 32_863_284,
     maxPods: 110,
     devices: {} as Labels,
@@ -70,6 +71,7 @@ export function startNodes(lab: Lab, hosts: Map<string, Host>, pods: PodFacts) {
       allocatable: { ...capacity, cpu: '7910m', memory: `${host.memoryKi - 1_048_576}Ki` },
       addresses: [...(host.address ? [{ type: 'InternalIP', address: host.address }] : []), { type: 'Hostname', address: host.name }],
       nodeInfo: { bootID, machineID, kernelVersion, kubeletVersion, containerRuntimeVersion: 'containerd://2.1.4', ...system },
+      runtimeHandlers: host.runtimeHandlers,
       volumesInUse: pods.volumesInUse(host.name),
       conditions: [...new Map([...HEALTHY, ...host.conditions, ready].map((condition) => [condition.type, condition])).values()],
     };

@@ -14,33 +14,37 @@ import { CONTROL_PLANE_FAULTS } from './faults/control-plane.js';
 import type { Fault, Scene } from './faults/fault.js';
 import { NODE_FAULTS } from './faults/nodes.js';
 import { POD_FAULTS } from './faults/pods.js';
+import { RETURNED_NODE_FAULTS } from './faults/returned-node.js';
 import { STORAGE_FAULTS } from './faults/storage.js';
 import { createTenants, TENANT_FAULTS } from './faults/tenants.js';
 import type { Host } from './nodes.js';
 import { dice as diceOf, type Dice, type Lab, startLab } from './lab.js';
 
-const FAULTS = { ...NODE_FAULTS, ...POD_FAULTS, ...STORAGE_FAULTS, ...CONTROL_PLANE_FAULTS, ...ADDON_FAULTS };
+const FAULTS = { ...NODE_FAULTS, ...POD_FAULTS, ...STORAGE_FAULTS, ...CONTROL_PLANE_FAULTS, ...ADDON_FAULTS, ...RETURNED_NODE_FAULTS };
 export const KINDS = Object.keys(FAULTS);
-export const kindOf = (seed: number) => KINDS[seed % KINDS.length]!;
-
+/** The control plane runs on no node, so no node's maintenance can make it hang. */
+export const CAUSED_KINDS = KINDS.filter((kind) => kind !== 'scheduler-hangs' && kind !== 'controller-manager-hangs');
 export const TENANT_KINDS = Object.keys(TENANT_FAULTS);
 
-/** These faults strike a workload whether or not it had a pod on the maintained node, so they are judged with `--strict`. */
-const UNCAUSED = `restarts-but-ready never-ready-again rollout-stuck unschedulable cronjob-fails left-scaled-to-zero workload-pruned
-  quota-exhausted pods-forbidden leader-hangs leader-flaps custom-resource-unhealthy service-selects-nothing service-deleted`.split(/\s+/);
-/** So are these, if they strike another node. */
-const UNCAUSED_ELSEWHERE = ['node-problem', 'system-oom'];
+/** These faults need not block if their target is out of the maintenance's reach, and are then judged with `--strict`. */
+const CONFINED = `restarts-but-ready never-ready-again rollout-stuck unschedulable cronjob-fails left-scaled-to-zero workload-pruned
+  quota-exhausted pods-forbidden leader-hangs leader-flaps custom-resource-unhealthy service-selects-nothing service-deleted
+  node-problem system-oom`.split(/\s+/);
 /** A new version of one of these puts the whole cluster within reach, so the churn leaves them alone while tenants fail. */
 const sharedParts = ({ workloads }: Cluster) =>
   [...workloads].filter(([, { id }]) => /^(?:kube-system|edge|operators)\//.test(id)).map(([app]) => app);
 
 /** The gate's options, in the cluster's seconds. The settle time and the interval are close to its defaults. */
 const GATE = { settle: 60, interval: 15, churnWait: 900, faultWait: 90 };
+/** The emulated machines stop without a graceful shutdown, so a reboot does fail connections to the ingress DaemonSet. This excuses no fault. */
+const TOLERATED_IN_NEXT_STEP = 'edge/ingress-nginx=1m';
 
 export interface Options {
   readonly seed: number;
   /** The kind of fault. One of `TENANT_KINDS` has a single round. */
   readonly kind: string;
+  /** A single round, in which the fault's target is the maintained node or has a pod on it. */
+  readonly isCaused?: boolean;
   readonly cli: string;
   readonly folder: string;
   readonly speed?: number;
@@ -73,7 +77,8 @@ function judge({ status, stdout, stderr }: Output, names?: readonly string[]): R
     one.check === 'settle' ? { ...one, message: gate.settleRestarts.at(-1)?.cause ?? one.message } : one,
   );
   const line = ({ check, message }: (typeof waitingFor)[number]) => `${check}: ${message}`;
-  const naming = waitingFor.find(({ message }) => names?.some((name) => mentions(message, name)));
+  // A harm of the next step may name a victim by chance.
+  const naming = waitingFor.find(({ check, message }) => check !== 'next-step' && names?.some((name) => mentions(message, name)));
   if (naming) return { verdict: 'right', details: [line(naming)] };
   return { verdict: names ? 'not named' : 'false block', details: waitingFor.map(line) };
 }
@@ -147,8 +152,23 @@ async function maintain({ lab, host, nodes }: Scene, { chance, between }: Dice, 
   if (fault && !fault.delayed) await lab.until('the fault to show', fault.shows);
 }
 
-export type Round = 'churn' | 'fault' | 'tenants';
-export const roundsOf = (kind: string): Round[] => (TENANT_KINDS.includes(kind) ? ['tenants'] : ['churn', 'fault']);
+export type Round = 'churn' | 'fault' | 'caused' | 'tenants';
+export const roundsOf = ({ kind, isCaused }: Pick<Options, 'kind' | 'isCaused'>): Round[] =>
+  TENANT_KINDS.includes(kind) ? ['tenants'] : isCaused ? ['caused'] : ['churn', 'fault'];
+
+/** Whether the target of a fault is the maintained node, or a workload that serves from it now. */
+const isTiedToHost = ({ host, pods }: Scene, { names, target = names[0]! }: Fault) =>
+  target === host.name || pods.serving(target).some(({ spec }) => spec.nodeName === host.name);
+
+/** A node whose maintenance reaches the fault of this seed. There may be none if the target's only pod runs in the autoscaled pool. */
+function hostOfCausedFault(cluster: Cluster, { seed, kind }: Options): Host {
+  const tied = cluster.workers.filter((host) => {
+    const scene = { ...cluster, dice: diceOf(seed, 'fault'), host, anyHost: host };
+    return isTiedToHost(scene, FAULTS[kind]!(scene));
+  });
+  if (tied.length === 0) throw new Error('the target of the fault has no pod on a worker');
+  return diceOf(seed, 'hosts').pick(tied);
+}
 
 /** Maintains one node while churn goes on, and judges the gate. The first round also collects the snapshot for both. */
 async function runRound(cluster: Cluster, options: Options, round: Round, host: Host): Promise<Result> {
@@ -157,27 +177,34 @@ async function runRound(cluster: Cluster, options: Options, round: Round, host: 
   const dice = diceOf(seed, `maintenance ${round}`);
   const isOfTenants = round === 'tenants';
   const next = !isOfTenants && dice.chance(1 / 3) ? dice.pick(workers.filter((other) => other !== host)) : undefined;
-  const anyHost = !isOfTenants && dice.chance(2 / 3) ? host : dice.pick(workers.filter((other) => other !== host && other !== next));
+  const anyHost =
+    round === 'caused' || (!isOfTenants && dice.chance(2 / 3))
+      ? host
+      : dice.pick(workers.filter((other) => other !== host && other !== next));
   const scene = { ...cluster, dice: diceOf(seed, 'fault'), host, anyHost };
   if (isOfTenants) await createTenants(scene);
   const fault = round === 'churn' ? undefined : { ...FAULTS, ...TENANT_FAULTS }[kind]!(scene);
-  const mustBlock = round === 'fault';
-  const isStrict = mustBlock && (UNCAUSED.includes(kind) || (UNCAUSED_ELSEWHERE.includes(kind) && anyHost !== host));
+  const mustBlock = round === 'fault' || round === 'caused';
   lab.log(`the cluster is healthy, with ${[...cluster.nodes.hosts.keys()].join(', ')}`);
   if (mustBlock) lab.log(`the gate will have to name one of ${fault!.names.join(', ')}`);
 
   lab.instant = false;
-  const churn = startChurn(cluster, diceOf(seed, `churn ${round}`), isOfTenants ? sharedParts(cluster) : (fault?.names ?? []), mustBlock);
+  const spared = isOfTenants ? sharedParts(cluster) : [...(fault?.names ?? []), fault?.target ?? []].flat();
+  const churn = startChurn(cluster, diceOf(seed, `churn ${round}`), spared, mustBlock);
   let output: Output;
+  let isStrict: boolean;
   try {
-    await churn.begin(() => mustBlock || collect(options, 'before.json'));
+    await churn.begin(() => round === 'fault' || collect(options, 'before.json'));
+    const isTied = mustBlock && isTiedToHost(scene, fault!);
+    if (round === 'caused' && !isTied) throw new Error(`the target of the fault left ${host.name} before the drain`);
+    isStrict = mustBlock && !isTied && CONFINED.includes(kind);
     await maintain(scene, dice, folder, fault);
     const wait = mustBlock ? GATE.faultWait : GATE.churnWait;
     const duration = (seconds: number) => `${Math.round(lab.ms(seconds) / 1000)}s`;
     const timing = ['--wait', duration(wait), '--settle', duration(GATE.settle), '--interval', duration(GATE.interval)];
     const args = [
       'gate',
-      ...(next ? [next.name] : []),
+      ...(next ? [next.name, '--tolerate', TOLERATED_IN_NEXT_STEP] : []),
       '--since',
       'before.json',
       '-f',
@@ -220,7 +247,7 @@ async function runScenario(options: Options): Promise<Partial<Record<Round, Resu
   mkdirSync(join(folder, '.home/.kube'), { recursive: true });
   let lab: Lab | undefined;
   let cluster: Cluster | undefined;
-  const rounds = roundsOf(options.kind);
+  const rounds = roundsOf(options);
   const results: Partial<Record<Round, Result>> = {};
   try {
     lab = await startLab(speed);
@@ -230,7 +257,7 @@ async function runScenario(options: Options): Promise<Partial<Record<Round, Resu
     const { pick } = diceOf(seed, 'hosts');
     let host: Host | undefined;
     for (const round of rounds) {
-      host = pick(cluster.workers.filter((other) => other !== host));
+      host = round === 'caused' ? hostOfCausedFault(cluster, options) : pick(cluster.workers.filter((other) => other !== host));
       results[round] = await runRound(cluster, options, round, host);
     }
   } catch (error) {
@@ -252,7 +279,7 @@ const ATTEMPTS = 3;
 export async function runSeed(options: Options, onResult: (round: Round, result: Result, folder: string) => void) {
   const results: Partial<Record<Round, Result>> = {};
   const isOpen = (round: Round) => (results[round]?.verdict ?? 'lab failure') === 'lab failure';
-  const rounds = roundsOf(options.kind);
+  const rounds = roundsOf(options);
   for (let attempt = 1; attempt <= ATTEMPTS && rounds.some(isOpen); attempt++) {
     const folder = attempt === 1 ? options.folder : `${options.folder}-attempt-${attempt}`;
     const latest = await runScenario({ ...options, folder });

@@ -42,12 +42,16 @@ export function jobSpec(app: string, seconds: number, { failsOnce = false, resta
   return { template: templateOf(app, { restartPolicy }, {}, annotations) };
 }
 
-/** As `kubectl create job --from`. */
-export function runCronJob({ api }: Lab, id: string, suffix: string) {
+/** As `kubectl create job --from`. `pod` is added to the spec of its pods. */
+export function runCronJob({ api }: Lab, id: string, suffix: string, pod: object = {}) {
   const cronJob = api.get('CronJob', id)!;
   const ownerReferences = [{ ...referenceTo(cronJob), controller: true }];
   const metadata = { ownerReferences, annotations: { 'cronjob.kubernetes.io/instantiate': 'manual' } };
-  return api.create('Job', `${id}-${suffix}`, { metadata, spec: cronJob.spec.jobTemplate!.spec });
+  const { template, ...spec } = cronJob.spec.jobTemplate!.spec;
+  return api.create('Job', `${id}-${suffix}`, {
+    metadata,
+    spec: { ...spec, template: { ...template, spec: { ...template.spec, ...pod } } },
+  });
 }
 
 export const scale = ({ api }: Lab, { kind, id }: Workload, replicas: number) => api.patch(kind, id, { spec: { replicas } });

@@ -2,6 +2,8 @@
 import { conditionOf, nameOf } from '../api.js';
 import { type Faults, isExpired, recovered, repeat } from './fault.js';
 
+const backendOf = (service: string) => (nameOf(service) === 'kube-dns' ? 'coredns' : nameOf(service));
+
 export const ADDON_FAULTS: Faults = {
   'leader-hangs'(scene) {
     const election = scene.dice.pick(Object.values(scene.addons.elections));
@@ -40,6 +42,7 @@ export const ADDON_FAULTS: Faults = {
     return {
       what: `the operator holds its Lease but has lost its watch, and never sees a change of Database ${id}`,
       names: [nameOf(id), 'db-operator'],
+      target: 'db-operator',
       async inject() {
         addons.broken.operatorHangs = true;
         await api.patch('Database', id, { spec: { size: 1000 } });
@@ -59,6 +62,7 @@ export const ADDON_FAULTS: Faults = {
     return {
       what: `Database ${id} reports ${condition.type}=${condition.status}`,
       names: [nameOf(id)],
+      target: 'db-operator',
       inject: () => addons.broken.databases.set(id, [condition]),
       shows: () => conditionOf(api.get('Database', id), condition.type)?.status === condition.status,
     };
@@ -69,6 +73,7 @@ export const ADDON_FAULTS: Faults = {
     return {
       what: `BackupLocation offsite has the phase ${phase}`,
       names: ['offsite'],
+      target: 'db-operator',
       inject: () => (addons.broken.backups = phase),
       shows: () => api.get('BackupLocation', 'offsite')!.status!.phase === phase,
     };
@@ -83,6 +88,7 @@ export const ADDON_FAULTS: Faults = {
     return {
       what: `${kind} ${id} loses its external address`,
       names: [nameOf(id)],
+      target: kind === 'Ingress' ? 'ingress-nginx' : nameOf(id),
       inject: () => addons.broken.addresses.add(id),
       shows: () => !api.get(kind, id)!.status!.loadBalancer?.ingress,
     };
@@ -94,6 +100,7 @@ export const ADDON_FAULTS: Faults = {
     return {
       what: `a chart upgrade gives Service ${id} a selector that no pod matches`,
       names: [nameOf(id)],
+      target: backendOf(id),
       inject: () => api.patch('Service', id, { spec: { selector: { 'app.kubernetes.io/component': 'server' } } }),
       shows: () => slices().every(({ endpoints }) => !endpoints?.length),
     };
@@ -104,6 +111,7 @@ export const ADDON_FAULTS: Faults = {
     return {
       what: `Service ${id} is deleted, but not what depends on it`,
       names: [nameOf(id), ...users],
+      target: backendOf(id),
       inject: () => api.remove('Service', id),
       shows: () => !api.get('Service', id),
     };

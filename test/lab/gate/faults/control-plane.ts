@@ -79,6 +79,7 @@ export const CONTROL_PLANE_FAULTS: Faults = {
         ? 'the API server cannot reach the Ready metrics-server'
         : 'metrics-server cannot scrape the kubelets, and has no metrics',
       names: [METRICS_API, 'metrics-server', 'storefront'],
+      target: 'metrics-server',
       async inject() {
         servers.state.metrics = isDown ? 'reset' : 'empty';
         // The availability controller checks every 30 seconds, which no flag scales, and whenever the object changes.

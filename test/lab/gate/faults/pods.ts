@@ -140,12 +140,13 @@ export const POD_FAULTS: Faults = {
     };
   },
 
-  'cronjob-fails': ({ lab, pods }) => ({
-    what: 'every Job of CronJob batch/billing-export fails',
+  'cronjob-fails': ({ lab, pods, anyHost }) => ({
+    what: `every Job of CronJob batch/billing-export fails, the first on ${anyHost.name}`,
     names: ['billing-export'],
+    target: anyHost.name,
     async inject() {
       pods.troubles.push((pod) => appOf(pod) === 'billing-export' && { at: 'run', seconds: 4, exitCode: 1, reason: 'Error' });
-      await runCronJob(lab, 'batch/billing-export', 'next');
+      await runCronJob(lab, 'batch/billing-export', 'next', { nodeSelector: { 'kubernetes.io/hostname': anyHost.name } });
     },
     shows: () => lab.api.all('Job').some((job) => job.metadata.name.startsWith('billing-export') && isTrue(job, 'Failed')),
   }),
