@@ -5,10 +5,11 @@ import type { Mention } from '../model/cluster-object.js';
 import type { Inventory } from '../model/inventory.js';
 import { memoizeRecent } from '../model/memoize.js';
 import { joinFragments } from '../read/join/join.js';
+import { child, quietCursor } from '../read/kubectl/cursor.js';
 import { readDocument } from '../read/kubectl/kubectl.js';
 import { groupOf } from '../read/kubectl/objects.js';
-import { formatMention, STORED_MENTIONS } from '../read/kubectl/references/mentions.js';
-import { clusterObjectOf, podObjectOf } from '../read/kubectl/references/object.js';
+import { annotationMentions, formatMention, podMentions, STORED_MENTIONS } from '../read/kubectl/references/mentions.js';
+import { clusterObjectOf } from '../read/kubectl/references/object.js';
 import { type Json, recordOf, stringOf } from '../model/values.js';
 import type { Item, Source } from './snapshot.js';
 import { LISTED_KINDS } from '../read/kubectl/kinds.js';
@@ -18,14 +19,23 @@ const NOWHERE = { file: '', pointer: '' };
 /** Replicas follow each other, and share one list. */
 const shared = memoizeRecent((json) => JSON.parse(json) as readonly Mention[]);
 
-/** The words of an untrimmed object that may be addresses. They stay in memory until all entities are known. */
+/** A pod's spec as JSON, without what differs between replicas and holds no address: its placement and the name of its token's volume. */
+const commonSpecOf = ({ spec }: Json): string =>
+  JSON.stringify({ ...recordOf(spec), nodeName: undefined, hostname: undefined, affinity: undefined }).replaceAll(
+    /"name":"kube-api-access-\w{5}"/g,
+    '"name":"kube-api-access"',
+  );
+const specMentions = memoizeRecent((json) => podMentions(quietCursor(JSON.parse(json) as Json)));
+
+/** The words of an untrimmed object that may be addresses. They stay in memory until all entities are known. Their pointers are not used. */
 export function candidatesOf(object: Json, kind: string): readonly Mention[] {
   const name = stringOf(recordOf(object.metadata).name);
   if (name === '') return [];
-  const read =
-    kind === 'Pod'
-      ? podObjectOf(object, { kind, name }, NOWHERE)
-      : clusterObjectOf(object, groupOf(stringOf(object.apiVersion)), kind, () => NOWHERE);
+  if (kind === 'Pod') {
+    const [ofSpec, annotated] = [specMentions(commonSpecOf(object)), annotationMentions(child(quietCursor(object), 'metadata'))];
+    return annotated.length === 0 ? ofSpec : shared(JSON.stringify([...ofSpec, ...annotated]));
+  }
+  const read = clusterObjectOf(object, groupOf(stringOf(object.apiVersion)), kind, () => NOWHERE);
   return shared(JSON.stringify(read?.mentions ?? []));
 }
 
