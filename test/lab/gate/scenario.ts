@@ -105,10 +105,17 @@ async function grantRole(lab: Lab, folder: string) {
   writeFileSync(join(folder, '.home/.kube/config'), JSON.stringify(config));
 }
 
-async function premortem({ cli, folder }: Options, args: string[], timeout = 300_000): Promise<Output> {
+/** Why the lab itself has failed, such as a controller that lost its Lease on a busy machine. */
+const failureOf = ({ plane, failures }: Lab): string | undefined => [...plane.exited().map((name) => `${name} exited`), ...failures][0];
+
+/** The command is stopped once `isInVain` holds. */
+async function premortem({ cli, folder }: Options, args: string[], timeout = 300_000, isInVain = () => false): Promise<Output> {
   const env = { PATH: process.env.PATH, HOME: join(folder, '.home'), ...CLIENT_SETTINGS };
   const child = spawn(process.execPath, [cli, ...args], { cwd: folder, env, timeout, stdio: ['ignore', 'pipe', 'pipe'] });
-  const [stdout, stderr, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
+  const timer = setInterval(() => isInVain() && child.kill(), 1000);
+  const [stdout, stderr, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]).finally(() =>
+    clearInterval(timer),
+  );
   return { status, stdout, stderr };
 }
 
@@ -213,7 +220,7 @@ async function runRound(cluster: Cluster, options: Options, round: Round, host: 
       ...(isStrict ? ['--strict'] : []),
     ];
     lab.log(args.join(' '));
-    output = await premortem(options, args, lab.ms(wait + GATE.settle) + 300_000);
+    output = await premortem(options, args, lab.ms(wait + GATE.settle) + 300_000, () => failureOf(lab) !== undefined);
     lab.log(`the gate exits with ${output.status}`);
   } finally {
     churn.stop();
@@ -225,16 +232,16 @@ async function runRound(cluster: Cluster, options: Options, round: Round, host: 
   if (options.keep) await collect(options, `after-${round}.json`);
 
   // Whatever the gate said, the round counts only if it was what it was meant to be.
-  if (fault && !persists) throw new Error('the API did not show the fault when the gate ended');
-  if (!fault) {
+  if (!fault && !failureOf(lab)) {
     lab.instant = true;
     await lab.until(
       () => `the churn to end well: ${unhealthy(cluster).join(', ')}`,
       () => unhealthy(cluster).length === 0 && churn.hasEnded(),
     );
   }
-  const [failure] = [...lab.plane.exited().map((program) => `${program} exited`), ...lab.failures];
+  const failure = failureOf(lab);
   if (failure) throw new Error(failure);
+  if (fault && !persists) throw new Error('the API did not show the fault when the gate ended');
   return {
     verdict,
     details: [...(fault ? [fault.what] : []), ...(isStrict ? ['with --strict'] : []), ...details, ...(isOfTenants ? setAside(output) : [])],
