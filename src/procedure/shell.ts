@@ -40,12 +40,13 @@ export const oneLine = (text: string): string => text.replace(/[\p{Cc}\u2028\u20
 /** A command for ssh, whose other side parses it again. */
 export const remoteWords = (text: string): string => (/^[\w./:=,@%+ -]+$/.test(text) ? text : shellWord(text));
 
-/** The command, on its host. */
+/** The command, on its host. A variable for the node is expanded before ssh, outside the quotes of the command. */
 function invocation({ text, host }: Command, words: Words): string {
-  const own = withWords(text, words);
-  if (host === undefined) return own;
+  if (host === undefined) return withWords(text, words);
+  const own = withWords(text, { ...words, ...(words.node.includes('$') && { node: NODE }) });
   const asRoot = needsShell(own) ? `sudo sh -c ${shellWord(own)}` : own.replace(/^(?:sudo )?/, 'sudo ');
-  return `${words.ssh(host === NODE ? words.node : shellWord(host))} ${remoteWords(asRoot)}`;
+  const parts = asRoot.split(NODE).map((part) => part && shellWord(part));
+  return `${words.ssh(host === NODE ? words.node : shellWord(host))} ${parts.length > 1 ? parts.join(words.node) : remoteWords(asRoot)}`;
 }
 
 /** The command as a statement whose status says whether it has succeeded. ssh exits with 255 when its connection breaks. */

@@ -7,11 +7,12 @@ import { awaitedReboot, hasSsh } from './hosts.js';
 
 const PLACEHOLDER = /\$NODE\b|\$\{NODE\}|\{\{\s*node\s*\}\}/g;
 
-/** Replaces the placeholder for the step's node. Inside quotes a variable would change the meaning, so the name is written out. */
+/** Replaces the placeholder for the step's node. Inside the quotes of a local command a variable would change the meaning, so the name is written out. */
 export function userCommand(text: string, node: string, isRemote = false): string {
   if (!/^[\w.-]+$/.test(node)) return text;
+  if (isRemote) return text.replace(PLACEHOLDER, NODE);
   const bare = text.replace(/"(\$NODE|\$\{NODE\})"/g, '$1');
-  return isRemote || /["'\\]/.test(bare) ? text.replace(PLACEHOLDER, node) : bare.replace(PLACEHOLDER, NODE);
+  return /["'\\]/.test(bare) ? text.replace(PLACEHOLDER, node) : bare.replace(PLACEHOLDER, NODE);
 }
 
 /** A step as its own command. */

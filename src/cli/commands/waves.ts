@@ -110,11 +110,11 @@ async function emittedText(
   if ((part ?? 1) > parts.length) throw new CommandError(`--part ${part} does not exist: the last window is ${parts.length}`);
   if (what === 'plan') return part === undefined ? plans.join('---\n') : plans[part - 1];
   if (part === undefined && parts.length > 1) note(`this is window 1 of ${parts.length}: print the others with --part`);
-  const looped = what === 'shell' ? loop((part ?? 1) - 1) : undefined;
-  if (looped && 'text' in looped) return looped.text;
-  if (looped) note(`the script has a fixed order and does not ask waves --next, because ${looped.obstacle}`);
+  const looped = loop((part ?? 1) - 1, what);
+  if ('text' in looped) return looped.text;
   const emitted = await emit((part ?? 1) - 1, what);
   const { noun, text, failures, takes = 0 } = emitted;
+  note(`the ${noun} has a fixed order and does not ask waves --next, because ${looped.obstacle}`);
   const isSlower = takes > parts[(part ?? 1) - 1]!.takes * NOTABLY_LONGER;
   if (isSlower)
     note(

@@ -1,13 +1,18 @@
-/** Writes the script of `waves` as a loop around `waves --next`, where the input and the work allow that. */
-import { planOn, planText } from '../../maintenance/plans.js';
+/** Writes the script or playbook of `waves` as a loop around `waves --next`, where the input and the work allow that. */
+import { planOn, planText, type StepDocument } from '../../maintenance/plans.js';
 import { workloadsWith } from '../../maintenance/preparation/commands.js';
+import type { UpgradeOrder } from '../../maintenance/upgrade-order.js';
 import { batchSteps, isServer, type Work } from '../../maintenance/wave-steps.js';
 import { workloadPath } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import { recordOf, recordsOf, stringOf } from '../../model/values.js';
-import { nodeCycleOf } from '../../procedure/node-cycle.js';
-import { type WaveLoop, waveLoopOf } from '../../repair/runbook/wave-loop.js';
+import { platformOf } from '../../platforms/detect.js';
+import { nodeCycleOf, openingOf } from '../../procedure/node-cycle.js';
+import type { WaveLoop } from '../../repair/runbook/wave-loop.js';
+import { wavePlaybookOf } from '../../repair/runbook/wave-playbook.js';
+import { waveScriptOf } from '../../repair/runbook/wave-script.js';
 import { mapSteps } from '../../simulate/mitigations/recovery.js';
+import type { Language } from '../fix/emit.js';
 import { isLiveDump } from '../gate/inputs.js';
 import type { Cluster } from './cluster.js';
 import type { WavesRequest } from './waves.js';
@@ -29,48 +34,80 @@ function identityOf({ files }: Cluster): WaveLoop['identity'] | undefined {
   return known.find(({ object }) => object.startsWith('namespace/')) ?? known[0];
 }
 
-/** The request and the policy as arguments. The live cluster replaces the dumps among the files. */
-function optionsOf({ context: { options }, files }: Cluster, { work, maxWave, isInPlace, prepares }: WavesRequest): string[] {
-  const facts = files.parsed.flatMap((one) => (isLiveDump(one) ? [] : one.file));
-  const valued = {
-    run: work.commands,
-    'max-wave': maxWave,
-    tolerate: options.tolerate,
-    'fail-on': options.failOn,
-    config: options.config,
-    inventory: facts,
-  };
-  const switches = { reboot: work.reboots, prepare: prepares, 'in-place': isInPlace, 'no-ignores': options.noIgnores };
-  return [
-    ...Object.entries(valued).flatMap(([name, values]) => [values ?? []].flat().flatMap((value) => [`--${name}`, String(value)])),
-    ...Object.entries(switches).flatMap(([name, isSet]) => (isSet ? `--${name}` : [])),
-  ];
+type Options = Readonly<Record<string, boolean | number | string | readonly string[] | undefined>>;
+
+const argumentsOf = (options: Options): string[] =>
+  Object.entries(options).flatMap(([name, values]) =>
+    [values ?? []].flat().flatMap((value) => (typeof value !== 'boolean' ? [`--${name}`, String(value)] : value ? `--${name}` : [])),
+  );
+
+/** The live cluster replaces the dumps among the files. */
+function policyOf({ context: { options }, files }: Cluster): string[] {
+  const { tolerate, failOn, config, noIgnores } = options;
+  const inventory = files.parsed.flatMap((one) => (isLiveDump(one) ? [] : one.file));
+  return argumentsOf({ tolerate, 'fail-on': failOn, config, inventory, 'no-ignores': noIgnores });
 }
 
-/** Either the script, or why the order must be written out instead. `work` has the remedies of the forecast. */
+const optionsOf = ({ work, maxWave, isInPlace, prepares }: WavesRequest): string[] =>
+  argumentsOf({
+    run: work.commands,
+    to: work.upgradesTo,
+    'max-wave': maxWave,
+    reboot: work.reboots,
+    prepare: prepares,
+    'in-place': isInPlace,
+  });
+
+/** What one maintenance window does. */
+export interface WindowOrder {
+  /** The nodes of its waves. */
+  readonly nodes: readonly string[];
+  /** The upgrade, if its steps for the control plane open this window. */
+  readonly upgrade: UpgradeOrder | undefined;
+  /** The remedies of the forecast. */
+  readonly remedies: Work['remedies'];
+}
+
+const WRITERS = { shell: waveScriptOf, ansible: wavePlaybookOf } as const;
+
+/** Either the script or playbook, or why the order must be written out instead. */
 export function waveLoopFor(
   cluster: Cluster,
   request: WavesRequest,
-  work: Work,
-  nodes: readonly string[],
+  { nodes: inWaves, upgrade, remedies = [] }: WindowOrder,
+  language: Language,
 ): { readonly text: string } | { readonly obstacle: string } {
   const { inventory } = cluster;
   const identity = identityOf(cluster);
   if (!identity) return { obstacle: 'the input is not from a live cluster' };
-  if (work.upgradesTo !== undefined) return { obstacle: 'it upgrades the control plane in steps of its own' };
+  const planOf = (steps: readonly StepDocument[]): Plan => withoutWaitForAllPods(planOn(inventory, planText('waves', steps)).plan);
+  const [servers, firstSteps] = [upgrade?.controlPlane?.nodes ?? [], upgrade?.steps ?? []];
+  // Where the kubelet is a part of the server, `waves --next` names the servers first.
+  const isBundled = platformOf(inventory)?.bundlesKubelet === true && servers.length > 0;
+  const nodes = isBundled ? [...servers, ...inWaves] : inWaves;
+  // The forecast refuses to upgrade only workers while the control plane is behind.
+  if (nodes.length === 0 || (servers.length > 0 && !nodes.some((name) => isServer(inventory, name))))
+    return { obstacle: 'this window upgrades the control plane, but none of its kubelets' };
   const steps = [false, true].flatMap((isOne, index) => {
     const own = nodes.filter((name) => isServer(inventory, name) === isOne);
     return own.length > 0 ? batchSteps(inventory, request.work, `${index + 1}`, own, 1) : [];
   });
-  const cycle = nodeCycleOf(withoutWaitForAllPods(planOn(inventory, planText('waves', steps)).plan), inventory);
-  if (!cycle) return { obstacle: 'the nodes need different commands' };
-  const isAsSelected = nodes.length === request.nodes.length && request.selection !== undefined;
-  const text = waveLoopOf(cycle, {
+  const cycle = nodeCycleOf(planOf(steps), inventory);
+  if ('obstacle' in cycle) return cycle;
+  const before = firstSteps.filter(({ action }) => !isBundled || action === 'backup');
+  const opening = before.length > 0 ? openingOf(planOf(before), inventory) : { backup: [], servers: [], upgrade: [] };
+  if (!opening) return { obstacle: 'the nodes need different commands' };
+  const selection = (nodes.length === request.nodes.length ? request.selection : undefined) ?? nodes;
+  const surges = workloadsWith(remedies, 'surge').map(workloadPath);
+  const loop = {
     cluster: inventory.name,
     identity,
-    selection: isAsSelected ? request.selection! : nodes,
-    options: optionsOf(cluster, request),
-    surges: workloadsWith(work.remedies ?? [], 'surge').map(workloadPath),
-  });
-  return { text };
+    selection,
+    options: optionsOf(request),
+    policy: policyOf(cluster),
+    surges,
+    opening,
+    cycle,
+  };
+  return { text: WRITERS[language](loop) };
 }

@@ -42,8 +42,8 @@ export interface PlannedWaves {
   /** The ChangePlan of each part. */
   readonly plans: readonly string[];
   readonly emit: (part: number, language: Language) => Promise<Emitted>;
-  /** The script for a part as a loop around `waves --next`, or why it cannot be one. */
-  readonly loop: (part: number) => ReturnType<typeof waveLoopFor>;
+  /** The script or playbook for a part as a loop around `waves --next`, or why it cannot be one. */
+  readonly loop: (part: number, language: Language) => ReturnType<typeof waveLoopFor>;
   /** Masks the credentials in the user's commands. */
   readonly mask: <T>(value: T) => T;
 }
@@ -178,11 +178,10 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
       const plan = withoutWaitForAllPods(pairs[0]!.plan);
       return runWork(emitPlan(context, files, { ...pairs[0]!, plan }, { edits: [] }, language), progress);
     },
-    loop(part) {
+    loop(part, language) {
       const { from, to, edits } = parts[part]!;
-      return edits.length > 0
-        ? { obstacle: 'it needs the steps that fix has added' }
-        : waveLoopFor(cluster, request, work, layout.slice(from, to).flat());
+      const own = { nodes: layout.slice(from, to).flat(), upgrade: part === 0 ? upgrade : undefined, remedies: work.remedies };
+      return edits.length > 0 ? { obstacle: 'it needs the steps that fix has added' } : waveLoopFor(cluster, request, own, language);
     },
     mask: versions[0] ? reportOf(context, versions[0]).sources.mask : cluster.sources.mask,
   };

@@ -20,8 +20,8 @@ export interface TaskScope {
   readonly isRescued?: boolean;
 }
 
-/** Keeps Ansible from reading a text as a template. */
-export const literal = (text: string): string => text.replace(/\{[{%#]/g, (opening) => `{{ '${opening}' }}`);
+/** Keeps Ansible from reading a text as a template. `NODE` becomes a template later, which no brace may precede. */
+export const literal = (text: string): string => text.replace(/\{[{%#]|\{(?=\uFDE0)/g, (opening) => `{{ '${opening}' }}`);
 
 export const listItem = (lines: readonly string[]): string[] => lines.map((line, index) => (index === 0 ? '- ' : '  ') + line);
 export const nested = (key: string, lines: readonly string[]): string[] => [`${key}:`, ...lines.map((line) => `  ${line}`)];
@@ -34,7 +34,8 @@ function moduleOf(command: Command, text: string, title: string): Record<string,
   return { [needsShell(command.text) ? 'ansible.builtin.shell' : 'ansible.builtin.command']: text };
 }
 
-function keywordsOf({ timeout, bootId, mayTimeOut, disconnects, host }: Command): Record<string, unknown> {
+/** How a task records its result, is retried, or survives the loss of its connection. */
+export function keywordsOf({ timeout, bootId, mayTimeOut, disconnects, host }: Command): Record<string, unknown> {
   if (bootId === 'record') return { register: 'old_boot_id', changed_when: false };
   if (disconnects === 'other')
     return host === undefined ? { register: 'task_result', failed_when: 'task_result.rc not in [0, 255]' } : { ignore_unreachable: true };

@@ -21,20 +21,14 @@ const requiredVariable = ({ variable, maker }: Appliance): string =>
 /** How long a script waits for the operator, in seconds. Our own choice, stated in docs/fix.md. */
 export const PROMPT_TIMEOUT = 4 * 3600;
 
+/** `retry` pauses between two attempts, and exits once the time of `set_timeout` is over. */
+export const RETRY = `set_timeout() { deadline=$(($(date +%s) + $1)); }
+retry() { [ "$(date +%s)" -lt "$deadline" ] || { echo "Timed out: $1" >&2; exit 1; }; sleep ${INTERVAL}; }`;
+
 /** The definitions that generated lines use, and the commands that need each. */
 export const PRELUDE: readonly (readonly [(command: Command) => boolean, string])[] = [
   ...APPLIANCES.map((one) => [({ appliance }: Command) => appliance === one, `: ${requiredVariable(one)}`] as const),
-  [
-    ({ timeout }) => timeout !== undefined,
-    `set_timeout() { deadline=$(($(date +%s) + $1)); }
-retry() {
-  if [ "$(date +%s)" -ge "$deadline" ]; then
-    echo "Timed out: $1" >&2
-    exit 1
-  fi
-  sleep ${INTERVAL}
-}`,
-  ],
+  [({ timeout }) => timeout !== undefined, RETRY],
   [({ manual }) => manual === true, `by_hand() { read -r -t ${PROMPT_TIMEOUT} -p "$1. Then press Enter. "; }`],
 ];
 

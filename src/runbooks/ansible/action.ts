@@ -55,11 +55,21 @@ function withRetryLimit(call: Call, steps: readonly RunbookStep[]): readonly Run
   return steps.map((step) => (typeof step.document['gate'] === 'string' && !waitsItself ? limit(step) : step));
 }
 
+/** In a `premortem:` comment, `$NODE` is the node of the play's host, and `"$name"` is the value of a variable. */
+function expandDirective({ task, scope, target, environment }: Call): string | undefined {
+  return task.directive
+    ?.replace(/\$NODE\b/g, () => nodeOf(scope.batch, target.host))
+    .replace(/"\$(\w+)"/g, (written, name: string) => {
+      const value = environment.variable(name);
+      return value instanceof Missing ? written : JSON.stringify(listOf(value).map(textOf).join(' '));
+    });
+}
+
 function perform(call: Call): Outcome {
   const { task, run, node, at } = call;
   noteTaskRun(run, task);
   noteRepository(call);
-  const directive = task.directive?.replace(/\$NODE\b/g, () => nodeOf(call.scope.batch, call.target.host));
+  const directive = expandDirective(call);
   const declared = directive && directiveSteps(directive, at, node === undefined ? undefined : [node]);
   const outcome = declared ? { steps: declared } : runModule(call);
   markCredentials(call, outcome);

@@ -17,6 +17,8 @@ export interface NodeChange {
   readonly upgrades?: number;
   /** Its Node object has been deleted, and may have been registered again. */
   readonly wasDeleted?: boolean;
+  /** `premortem waves --next` has named the node. */
+  readonly wasInWave?: boolean;
   /** A component has been stopped. */
   readonly hasStopped?: boolean;
   /** Its host has been shut down, and may have been started again. */

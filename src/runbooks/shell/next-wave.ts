@@ -1,6 +1,8 @@
 /** `premortem waves --next` in a script. The real command decides on the live cluster, so one node at a time stands for its waves. */
 import { matchesSelectorString } from '../../kubernetes/selector.js';
+import { isSince } from '../../kubernetes/versions.js';
 import { isControlPlane } from '../../model/inventory.js';
+import { platformOf } from '../../platforms/detect.js';
 import { hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { parseArguments } from '../commands/flags.js';
 import { commandSteps } from '../commands/steps.js';
@@ -28,8 +30,14 @@ export function answerNextWave(state: State, program: string, { words }: SimpleC
       ? named.length === 0 || named.includes(one)
       : named.includes(one) || matchesSelectorString(one.node.labels ?? {}, selector),
   );
-  const remaining = selected.filter(({ name, node }) => node.ready !== false && !node.unschedulable && !state.changes.has(name));
-  const next = remaining.find(({ node }) => !isControlPlane(node)) ?? remaining[0];
+  const to = value('to');
+  // An upgrade of the control plane changes its nodes, but leaves their kubelets to the loop.
+  const isDone = ({ name, node }: (typeof all)[number]): boolean =>
+    to === undefined ? state.changes.has(name) : isSince(node.kubeletVersion, to) || state.changes.get(name)?.wasInWave === true;
+  const remaining = selected.filter((one) => one.node.ready !== false && !one.node.unschedulable && !isDone(one));
+  const serversGoFirst = to !== undefined && platformOf(inventory)?.bundlesKubelet === true;
+  const next = remaining.find(({ node }) => isControlPlane(node) === serversGoFirst) ?? remaining[0];
+  if (next) state.changes = new Map(state.changes).set(next.name, { ...state.changes.get(next.name), wasInWave: true });
 
   const timing = ['since', 'wait', 'settle'].flatMap((name) => (value(name) === undefined ? [] : [`--${name}`, value(name)!]));
   const gate = { words: ['premortem', 'gate', ...timing], environment: {}, writes: [] };
