@@ -14,7 +14,7 @@ import { requires } from '../requires.js';
 import { CLIENT_SETTINGS, type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 import { type Kubelets, startFakeKubelets } from './controllers/kubelets.js';
 import { isReady, type Pod } from './controllers/objects.js';
-import { startHosts } from './scripts/hosts.js';
+import { ANSIBLE_SETTINGS, startHosts } from './scripts/hosts.js';
 
 const test = suite('lab: generated scripts');
 const reason = missing();
@@ -32,13 +32,15 @@ let script: string;
 async function run(program: string, args: string[], { speed = 1, hasGate = false } = {}) {
   const { folder } = hosts;
   const PATH = [join(folder, 'bin'), ...(hasGate ? [join(folder, 'optional')] : []), process.env.PATH].join(':');
-  const ansible = {
-    LC_ALL: 'C.UTF-8',
-    ANSIBLE_PIPELINING: '1',
-    ANSIBLE_SSH_ARGS: '-o BatchMode=yes',
-    ANSIBLE_PYTHON_INTERPRETER: '/usr/bin/python3',
+  const env = {
+    PATH,
+    HOME: folder,
+    HOSTS: folder,
+    KUBECONFIG: plane.kubeconfig,
+    SPEED: `${speed}`,
+    ...ANSIBLE_SETTINGS,
+    ...CLIENT_SETTINGS,
   };
-  const env = { PATH, HOME: folder, HOSTS: folder, KUBECONFIG: plane.kubeconfig, SPEED: `${speed}`, ...ansible, ...CLIENT_SETTINGS };
   const child = spawn(program, args, { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'], timeout: 300_000 });
   const [stdout, stderr, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   return { status, stdout, stderr, output: stdout + stderr };

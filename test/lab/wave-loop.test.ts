@@ -1,15 +1,17 @@
-/** The script of `waves`, run against a real control plane. The tests share it, and run in order. */
-import { rmSync, writeFileSync } from 'node:fs';
+/** The script and the playbook of `waves`, run against a real control plane. The tests share it, and run in order. */
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { locate } from '../procedure/stubs.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
-import { interruptAndResume, type LoopLab, NODES, startLoopLab } from './scripts/wave-loop.js';
+import { interruptAndResume, type LoopLab, NODES, OUTAGES, outcomeOf, restartApiServerUnder, startLoopLab } from './scripts/wave-loop.js';
 
 const all = suite('lab: the script of waves');
 const reason = missing();
 const test = requires(all, `a control plane (${reason})`, !reason);
+const ansibleTest = requires(all, 'a control plane and ansible-playbook', !reason && locate('ansible-playbook') !== undefined);
 
 const PAIR = NODES.slice(0, 2);
 let lab: LoopLab;
@@ -64,6 +66,41 @@ for (const [text, signal, change] of [
     const { result, output, wasInterrupted } = await interruptAndResume(lab, script, { line: lineOf(text), signal, change });
     assert.equal([wasInterrupted, result], [true, { status: 0, reboots: PAIR, undrained: [], cordoned: [] }], output);
   });
+
+test('the script and gate --watch go on when the API server restarts during a drain', async () => {
+  const { result, output, wasInterrupted } = await restartApiServerUnder(lab, script, PAIR, OUTAGES.drain);
+  assert.equal([wasInterrupted, result], [false, { status: 0, reboots: PAIR, undrained: [], cordoned: [], watched: 0 }], output);
+});
+
+ansibleTest('a playbook locks the script out, and continues after Ctrl-C and after failed work', async () => {
+  await lab.reset();
+  const { folder } = lab.hosts;
+  const playbook = (await lab.emit(PAIR, 'ansible')).replaceAll('delay: 5', 'delay: 1');
+  const interrupt = '- ansible.builtin.shell: bash script.sh --yes >locked.log 2>&1; kill -INT 0\n        ';
+  writeFileSync(join(folder, 'script.sh'), script);
+  writeFileSync(join(folder, 'roll.yml'), playbook);
+  writeFileSync(join(folder, 'interrupted.yml'), playbook.replace('- { name: Wait until the node has rebooted', `${interrupt}$&`));
+  const play = (...args: string[]) => lab.bash('exec ansible-playbook -e ansible_become=false "$@"', args);
+  const [dry, unconfirmed] = [await play('roll.yml', '--check'), await play('roll.yml')];
+  assert.equal([dry.status, unconfirmed.status, lab.hosts.reboots, await lab.cordoned()], [0, 2, [], []], dry.output + unconfirmed.output);
+  assert.match(dry.stdout, '"WAVE');
+
+  const interrupted = await play('interrupted.yml', '-e', 'assume_yes=true');
+  const [first] = lab.hosts.reboots;
+  assert.equal([interrupted.status, await lab.cordoned()], [99, [first]], interrupted.output);
+  assert.match(readFileSync(join(folder, 'locked.log'), 'utf8'), 'Cannot take the lock of');
+
+  const second = PAIR.find((name) => name !== first);
+  writeFileSync(join(folder, `${second}.fails`), '');
+  const failed = await play('roll.yml', '-e', 'assume_yes=true');
+  rmSync(join(folder, `${second}.fails`));
+  assert.equal(await outcomeOf(lab, failed.status), { status: 2, reboots: [first], undrained: [], cordoned: [second] }, failed.output);
+
+  const { status, output } = await play('roll.yml', '-e', `assume_yes=true next_options="--wait 1m --check 'touch checked'"`);
+  assert.equal(await outcomeOf(lab, status), { status: 0, reboots: PAIR, undrained: [], cordoned: [] }, output);
+  assert.equal([await lockHolder(), existsSync(join(folder, 'checked'))], ['', true]);
+  assert.match(output, 'FINISHED: 2 of 2 nodes done');
+});
 
 test('a node that somebody uncordons during its work is not rebooted', async () => {
   await lab.reset();

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { Agent, request } from 'node:https';
 import { tmpdir } from 'node:os';
@@ -57,6 +58,8 @@ export interface ControlPlane {
   /** Holds the logs and the self-signed certificates, until `stop`. */
   readonly folder: string;
   readonly signal: (program: string, signal: NodeJS.Signals) => void;
+  /** Kills the API server, starts it again after so many milliseconds, and waits until it is ready. */
+  readonly restartApiServer: (downtime: number) => Promise<void>;
   /** The programs that have ended. */
   readonly exited: () => string[];
   readonly stop: () => void;
@@ -115,7 +118,7 @@ export async function startControlPlane({
     'initial-advertise-peer-urls': `http://127.0.0.1:${peer}`,
     'initial-cluster': `default=http://127.0.0.1:${peer}`,
   });
-  start('kube-apiserver', {
+  const apiServerFlags = {
     'etcd-servers': `http://127.0.0.1:${client}`,
     'bind-address': '127.0.0.1',
     'secure-port': `${secure}`,
@@ -124,7 +127,8 @@ export async function startControlPlane({
     ...(rbac && { 'authorization-mode': 'RBAC' }),
     ...FLAGS['kube-apiserver'],
     ...serverFlags,
-  });
+  };
+  start('kube-apiserver', apiServerFlags);
   const config = file('kubeconfig', kubeconfig(`https://127.0.0.1:${secure}`));
 
   const agent = new Agent({ keepAlive: true, maxSockets: 16, rejectUnauthorized: false });
@@ -178,10 +182,22 @@ export async function startControlPlane({
     stop();
     throw new Error(`${program} does not answer:\n${why}`);
   };
-  await until('kube-apiserver', async () => (await call('GET', '/readyz')) === 200);
+  const untilReady = () => until('kube-apiserver', async () => (await call('GET', '/readyz')) === 200);
+  await untilReady();
+  async function restartApiServer(downtime: number) {
+    const [server] = children.splice(
+      children.findIndex(({ spawnfile }) => spawnfile === 'kube-apiserver'),
+      1,
+    );
+    server!.kill('SIGKILL');
+    await Promise.all([once(server!, 'exit'), pause(downtime)]);
+    if (stopped) return;
+    start('kube-apiserver', apiServerFlags);
+    await untilReady();
+  }
   const signal: ControlPlane['signal'] = (program, name) => void children.find(({ spawnfile }) => spawnfile === program)?.kill(name);
   const exited = () => children.filter(({ exitCode, signalCode }) => (exitCode ?? signalCode) !== null).map(({ spawnfile }) => spawnfile);
-  const plane = { call, ask, list, kubectl, stop, kubeconfig: config, lag: () => lag, folder, signal, exited };
+  const plane = { call, ask, list, kubectl, stop, kubeconfig: config, lag: () => lag, folder, signal, restartApiServer, exited };
   if (!controllers) return plane;
   start('kube-controller-manager', {
     kubeconfig: config,

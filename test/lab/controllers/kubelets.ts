@@ -174,7 +174,7 @@ export function startFakeKubelets(
     up(name) {
       away.delete(name);
       back.set(name, Date.now());
-      void ready(name);
+      ready(name).catch(() => undefined);
     },
     stop() {
       ended = true;

@@ -10,9 +10,11 @@ import type { Kubelets } from '../controllers/kubelets.js';
 const SSH = `while :; do case $1 in -[oO]) shift 2 ;; -*) shift ;; *) break ;; esac; done
 host=$1; shift
 [ ! -e "$HOSTS/$host.down" ] || exit 255
-module=; case "$*" in *python*) module=$(grep -E -o 'ansible[.]modules[.][a-z]+|boot_id' | sort -u | tr '\\n' ' ') ;; esac
+module=; case "$*" in *python*) module=$(grep -E -o 'ansible[.]modules[.][a-z]+|boot_id|patch-host' | sort -u | tr '\\n' ' ') ;; esac
 case "$module$*" in
   *modules.setup*) echo '{"ansible_facts":{"ansible_distribution":"Ubuntu","ansible_distribution_version":"24.04","ansible_os_family":"Debian"}}' ;;
+  *modules.ping*) echo '{"ping":"pong"}' ;;
+  *modules.command*patch-host*) [ ! -e "$HOSTS/$host.fails" ] && echo '{"rc":0}' || echo '{"rc":1,"failed":true}' ;;
   *modules.find*) echo '{"files":[{"path":"/emulated/shutdown"}]}' ;;
   *modules.command*boot_id*) echo "{\\"rc\\":0,\\"stdout\\":\\"$(cat "$HOSTS/$host.id")\\"}" ;;
   *boot_id*) cat "$HOSTS/$host.id" ;;
@@ -29,6 +31,13 @@ const PROGRAMS = {
   // SPEED makes the script's timeouts shorter.
   'bin/date': '[ "$1" = +%s ] || exec /bin/date "$@"\necho $(($(/bin/date +%s) * SPEED))',
   'optional/premortem': `case " $* " in ' gate '* | *' --next '*) set -- "$@" --settle "\${SETTLE:-1s}" --interval 1s ;; esac\nexec "${process.execPath}" "${entry}" "$@"`,
+};
+/** The environment in which Ansible speaks to the emulated `ssh`. */
+export const ANSIBLE_SETTINGS = {
+  LC_ALL: 'C.UTF-8',
+  ANSIBLE_PIPELINING: '1',
+  ANSIBLE_SSH_ARGS: '-o BatchMode=yes',
+  ANSIBLE_PYTHON_INTERPRETER: '/usr/bin/python3',
 };
 const DOWNTIME_MS = 2000;
 
@@ -49,9 +58,19 @@ export function startHosts(plane: ControlPlane, kubelets: Pick<Kubelets, 'down' 
   const undrained: string[] = [];
   let stopped = false;
 
+  /** Repeats a request while the API server restarts. */
+  async function persist<T>(request: () => Promise<T>): Promise<T | undefined> {
+    for (; !stopped; await pause(200)) {
+      const answer = await request().catch(() => undefined);
+      if (answer !== undefined) return answer;
+    }
+    return undefined;
+  }
   async function boot(name: string) {
     const bootID = `${name}-${reboots.length}-${Date.now()}`;
-    await plane.call('PATCH', `/api/v1/nodes/${name}/status`, { status: { nodeInfo: { bootID } } }, 'application/merge-patch+json');
+    const report = () =>
+      plane.call('PATCH', `/api/v1/nodes/${name}/status`, { status: { nodeInfo: { bootID } } }, 'application/merge-patch+json');
+    await persist(async () => (await report()) === 200 || undefined);
     writeFileSync(join(folder, `${name}.id`), `${bootID}\n`);
   }
   async function serve(name: string) {
@@ -59,7 +78,7 @@ export function startHosts(plane: ControlPlane, kubelets: Pick<Kubelets, 'down' 
       if (!isDown(name)) continue;
       reboots.push(name);
       kubelets.down(name);
-      if (!(await isDrained(plane, name))) undrained.push(name);
+      if (!(await persist(() => isDrained(plane, name)))) undrained.push(name);
       for (await pause(DOWNTIME_MS); dead.has(name) && !stopped; ) await pause(100);
       if (stopped) return;
       // The marker goes first: no one can see the new boot ID while the host still counts as down.
