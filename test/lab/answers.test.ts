@@ -23,6 +23,9 @@ withControlPlane('no node is falsely safe, and the script of waves empties no Se
     assert.ok(new Set(results.map(({ answer }) => answer.result)).size > 1, 'several results occur');
     const { verdict, served, stderr } = await runWavesScript(plane, 3001);
     assert.equal([verdict, served! > 0], ['right', true], stderr);
+    // In this cluster, the scheduler's random choices decide whether every node can be drained.
+    const tight = await runWavesScript(plane, 4);
+    assert.equal([['right', 'refused'].includes(tight.verdict), tight.served! > 0], [true, true], tight.stderr);
   } finally {
     plane.stop();
     remove();

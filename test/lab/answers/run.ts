@@ -35,7 +35,9 @@ async function tallyOnCluster(plane: ControlPlane) {
       console.log(JSON.stringify(result));
     }
   for (const seed of seeds) {
-    const { answer, ...result } = await runWavesScript(plane, seed);
+    const { answer, dumps = {}, ...result } = await runWavesScript(plane, seed);
+    if (result.verdict !== 'right')
+      for (const [when, dump] of Object.entries<string>(dumps)) writeFileSync(join(folder, `case${seed}-${when}.json`), dump);
     tally(result.verdict);
     const waves = answer.waves.map(({ nodes }: { nodes: string[] }) => nodes.length);
     console.log(JSON.stringify({ seed, waves, leftOut: answer.leftOut.length, ...result }));

@@ -1,11 +1,12 @@
 /** Runs the script of `waves` on a generated cluster, and watches its EndpointSlices. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { CLIENT_SETTINGS, type ControlPlane } from '../controllers/control-plane.js';
-import { actAsKubelet, listAll, pathOf } from '../differential/cluster.js';
+import { actAsKubelet, isRunning, listAll, pathOf } from '../differential/cluster.js';
 import { createCases, deleteCase, removePendingPods } from '../differential/observe.js';
 import { startHosts } from '../scripts/hosts.js';
 import { ask, caseWithServices, dumpCases } from './cases.js';
@@ -73,9 +74,25 @@ export async function runWavesScript(plane: ControlPlane, seed: number) {
     const unpredicted = emptied.filter((name) => !harms.some(({ result, target }) => result === 'downtime' && target === name));
     const isDone =
       child.exitCode === 0 && answer.waves.every((wave: { nodes: string[] }) => wave.nodes.every((node) => hosts.reboots.includes(node)));
-    const verdict = unpredicted.length > 0 ? 'UNPREDICTED OUTAGE' : isDone ? 'right' : 'the script stopped';
+    // The scheduler may place an evicted pod so that no remaining node is safe. The script must then stop, and leave the cluster whole.
+    const isWhole = (await listAll(plane, [id], 'Node', 'Pod')).every((one) =>
+      one.kind === 'Pod' ? isRunning(one) : !('unschedulable' in one.spec),
+    );
+    const isRefused = stderr.includes('FAILED: no remaining node may go') && isWhole && hosts.undrained.length === 0;
+    const verdict = unpredicted.length > 0 ? 'UNPREDICTED OUTAGE' : isDone ? 'right' : isRefused ? 'refused' : 'the script stopped';
     const pods = isDone ? '' : (await plane.kubectl(['get', 'events', '-n', id, '--field-selector', 'reason=FailedScheduling'])).out;
-    return { answer, verdict, served, emptied, unpredicted, stderr: isDone ? '' : stderr.slice(-600) + pods.slice(-1200) };
+    const dump = () => readFileSync(join(folder, `${id}.json`), 'utf8');
+    const before = dump();
+    await dumpCases(plane, [id], folder);
+    return {
+      answer,
+      dumps: { before, after: dump() },
+      verdict,
+      served,
+      emptied,
+      unpredicted,
+      stderr: isDone ? '' : stderr.slice(-600) + pods.slice(-1200),
+    };
   } finally {
     await hosts.stop();
     await deleteCase(plane, id);
