@@ -19,7 +19,7 @@ const WEB: Workload = {
 const OUTAGE = { target: 'shop/web', result: 'downtime', kind: 'service-unreachable' };
 const RACE = { kind: 'no-prestop-sleep', workloads: ['shop/web'] };
 
-function judged({ failed = 0, lost = 0, harms = [], notes = [], text = 'shop/web.', way = 'script', workload = WEB }: any) {
+function judged({ failed = 0, lost = 0, harms = [], notes = [], text = 'shop/web.', way = 'script', workload = WEB }) {
   const { mention, faults } = judgePatch(workload, { failed, lost }, way as Way, {
     json: { waves: [{ harms }], possible: [], notes },
     text,
