@@ -43,6 +43,7 @@ test('naming what advice can prevent is a fault', () => {
   const workload = { ...WEB, strategy: 'RollingUpdate' };
   assert.equal(judged({ harms: [OUTAGE], workload }), ['downtime', 'was named for a gap that a surge prevents']);
   assert.equal(judged({ notes: [RACE], way: 'fix' }), ['race', 'was named for the race after fix']);
+  assert.equal(judged({ harms: [OUTAGE], notes: [RACE], way: 'fix' }), ['downtime'], 'a sleep does not prevent an outage');
 });
 
 test.run();

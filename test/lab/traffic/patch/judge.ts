@@ -44,7 +44,7 @@ export function judgePatch(workload: Workload, { failed, lost }: Pick<Measuremen
     'lost a request, and was not named': mention === 'not named' && failed > 0,
     'lost more than the race': mention === 'race' && lost > 0,
     'was named for a gap that a surge prevents': canSurge(workload) && harms.some(({ kind }) => kind !== 'failed-requests'),
-    'was named for the race after fix': way === 'fix' && isRacing,
+    'was named for the race after fix': way === 'fix' && isRacing && mention !== 'downtime',
   };
   return { mention, faults: Object.entries(faults).flatMap(([fault, applies]) => (applies ? fault : [])) } satisfies Judgement;
 }
