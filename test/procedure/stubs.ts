@@ -68,7 +68,8 @@ export function stubs() {
       cwd: folder,
       encoding: 'utf8',
       input: '',
-      timeout: 60_000,
+      // In CI these tests yield the cores to the lab.
+      timeout: 600_000,
     });
     const calls = readFileSync(join(folder, 'log'), 'utf8').split('\n').filter(Boolean);
     const cordoned = [...(stdout + stderr).matchAll(/([\w-]+) is left cordoned/g)].map(([, node]) => node);
