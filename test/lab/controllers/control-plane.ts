@@ -132,7 +132,7 @@ export async function startControlPlane({
   const config = file('kubeconfig', kubeconfig(`https://127.0.0.1:${secure}`));
 
   const agent = new Agent({ keepAlive: true, maxSockets: 16, rejectUnauthorized: false });
-  const ask = (method: string, path: string, body: unknown, type: string) =>
+  const ask: ControlPlane['ask'] = (method, path, body, type) =>
     new Promise<Answer>((resolve, reject) => {
       const sent = body === undefined ? '' : JSON.stringify(body);
       // Node gives a DELETE no length, so the server would take its body for the next request on the connection, and answer that with 400.
@@ -140,9 +140,12 @@ export async function startControlPlane({
       const asked = request({ host: '127.0.0.1', port: secure, agent, method, path, headers }, (answer) => {
         let text = '';
         answer.setEncoding('utf8').on('data', (more: string) => (text += more));
+        // Without a listener, an answer that a killed server has cut off neither ends nor fails.
+        answer.on('error', reject);
         answer.on('end', () => resolve({ status: answer.statusCode ?? 0, text, warnings: answer.headersDistinct['warning'] ?? [] }));
       });
-      asked.on('error', reject);
+      // The server may close an idle connection while a synchronous command blocks this process.
+      asked.on('error', (error) => (asked.reusedSocket ? resolve(ask(method, path, body, type)) : reject(error)));
       asked.end(sent);
     });
   const call: ControlPlane['call'] = async (method, path, body, type = 'application/json') => (await ask(method, path, body, type)).status;
