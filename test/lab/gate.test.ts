@@ -84,7 +84,8 @@ async function useDocumentedRole() {
 
 function workload(name: string, spec: object, pod: object = {}) {
   const labels = { app: name };
-  const containers = [{ name, image: 'registry.k8s.io/pause:3.10' }];
+  // All replicas may land on the first node that loses its not-ready taint. Their budget protects them only with a readiness probe.
+  const containers = [{ name, image: 'registry.k8s.io/pause:3.10', readinessProbe: { tcpSocket: { port: 80 } } }];
   return {
     metadata: { name },
     spec: { ...spec, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers, ...pod } } },
