@@ -23,7 +23,9 @@ mount --bind boot_id /proc/sys/kernel/random/boot_id
 echo 1 >/proc/sys/net/ipv4/ip_forward
 
 PATH=$PWD/bin:$PATH containerd --config containerd.toml >>"$logs/$name-containerd.log" 2>&1 &
-ctr --connect-timeout 60s --namespace k8s.io images import "$images"
+# ctr waits for a socket that is missing, but not for one that does not listen yet.
+for _ in {1..60}; do ctr version >/dev/null 2>&1 && break || sleep 0.5; done
+ctr --namespace k8s.io images import "$images"
 kubelet --config=kubelet.json --kubeconfig=kubeconfig --hostname-override="$name" --node-ip="$address" --v=2 >>"$logs/$name-kubelet.log" 2>&1 &
 # With the zeros, kube-proxy leaves the machine's conntrack settings alone.
 kube-proxy --kubeconfig=kubeconfig --hostname-override="$name" --proxy-mode=iptables --oom-score-adj=0 --v=2 \
