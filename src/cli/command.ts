@@ -45,6 +45,7 @@ export interface Values {
   readonly gitops?: boolean;
   readonly 'allow-remote'?: boolean;
   readonly 'show-diff'?: boolean;
+  readonly 'show-uncommitted'?: boolean;
   readonly 'render-timeout'?: string;
   readonly 'no-ignores'?: boolean;
   readonly tolerate?: readonly string[];

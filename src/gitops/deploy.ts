@@ -74,7 +74,7 @@ export class Deployments {
   private readonly pending: readonly Task[][] = [[], [], []];
   private readonly followed = new Set<string>();
   private readonly locations = new Map<Deployer, Location>();
-  private readonly byKind = new Map<string, DesiredObject[]>();
+  private readonly byKind = new Map<string, DeployedObject[]>();
   private readonly providers = new ProviderIndex();
   /** The deployments that were postponed, by all that identifies their task. */
   private readonly staged = new Map<string, Staged>();
@@ -188,7 +188,15 @@ export class Deployments {
 
   private complete(task: Task, context: RenderContext, objects: readonly DesiredObject[]): void {
     const deployer = this.register(task, context, 'complete', objects.length === 0);
-    this.renderings.push({ owner: task.owner, target: task.target, context });
+    this.renderings.push({
+      owner: task.owner,
+      target: task.target,
+      context,
+      objects,
+      deployer,
+      neighbours: (kind) => this.byKind.get(`${task.host}\n${kind}`) ?? [],
+      repeat: (again, parent) => renderOrRecord(again, parent ? { ...task, render: (own) => follow(own, parent) } : task),
+    });
     for (const file of context.used) this.rendered.add(file);
     for (const object of objects) this.add(object, deployer, task);
     const files = [...context.used, task.place.file, ...(task.parent?.inputs ?? [])];
@@ -256,6 +264,7 @@ function renderOrRecord(context: RenderContext, task: Task): DesiredObject[] {
     context.gaps.push({
       place: task.place,
       content: contentOf(context, task),
+      error: error.message,
       kind: omitted ? 'incomplete' : 'failed',
       reason: omitted ? `${omitted.reason}, and the rest does not render: ${error.message}` : error.message,
     });

@@ -43,6 +43,10 @@ export interface Tree {
   /** The files at or below a path. */
   list(path: string, options?: { readonly dotFiles?: boolean }): readonly string[];
   text(file: string): string | undefined;
+  /** The text that git stores, or undefined for an untracked file. Outside a git checkout, it is the text itself. */
+  storedText(file: string): string | undefined;
+  /** The same tree, with another text for each file that the function gives one for. */
+  withTexts(textOf: (file: string) => string | undefined): Tree;
   bytes(file: string): Uint8Array;
   parsed(file: string): Parsed;
   role(file: string): FileRole;

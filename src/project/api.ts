@@ -18,6 +18,7 @@ export async function lint(paths: readonly string[] = [], options: LintOptions =
     failure: result.failure,
     report: result.report,
     sources: withRepairs(result),
+    ...(result.published && { published: result.published }),
     about: toolMetadata(result.rules),
     simulated: result.simulated.map(({ plan, inventory }) => ({ plan: result.sources.mask?.(plan) ?? plan, inventory })),
     inventories: result.inventories,

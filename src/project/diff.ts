@@ -24,7 +24,7 @@ import {
 import { findRegressions, type AnalyzedSide, suppressionMatcher } from './changes/sides.js';
 import { unchangedPairMatcher } from './changes/unchanged-pairs.js';
 import { withSharedInventory } from './gitops/shared-snapshot.js';
-import { mergeEffects } from '../gitops/merge/effects.js';
+import type { View } from './gitops/publication.js';
 import { isFullyRendered } from '../gitops/unjudged.js';
 import { onlyRolloutOutages } from '../gitops/merge/rollout-plan.js';
 import { withRolloutPlans } from './gitops/desired-state.js';
@@ -97,14 +97,12 @@ export async function diffProject(base: string, head: string, given: ProjectOpti
     const lost = [...(facts.length === 0 ? [] : [removedFactsRemark(facts)]), ...changedRulesRemarks(rewritten)];
     const apart = left === 0 ? [] : [`${left} plans and drills were not simulated because this change does not affect them.`];
     const besides = new Set([...gitops.remarks, ...lost, ...apart, ...opened.flatMap((where) => where.remarks), ...borrowed.flat()]);
-    const effects = mergeEffects(gitops.change.clusters);
     const hasRemarks = [remarks, lost, ...opened.map((where) => where.remarks)].some(({ length }) => length > 0);
     const passOrFail = failing.length > 0 ? 1 : 0;
-    return {
+    const result: DiffResult = {
       status: now.isInvalid || hidden.length > 0 ? 2 : passOrFail,
       differences: differences.map(gitops.attribute),
-      effects,
-      reachesNoCluster: effects.length === 0 && !hasRemarks && isFullyRendered(gitops.change, gitops.unjudged),
+      reachesNoCluster: !hasRemarks && isFullyRendered(gitops.change, gitops.unjudged),
       unjudged: gitops.unjudged,
       before: { report: old.report, sources: old.sources, unread: old.unread },
       after: { report: now.report, sources: { ...now.sources, spot: spotIn(written, now.sources.locate) }, unread: now.unread },
@@ -114,9 +112,27 @@ export async function diffProject(base: string, head: string, given: ProjectOpti
       baseInvalid: old.isInvalid,
       ruleProblems: uniqueProblems([...old.ruleProblems, ...now.ruleProblems, ...(recalled?.ruleProblems ?? [])]),
     };
+    const { local, published } = gitops.views;
+    return { ...inView(result, local), ...(published && { published: inView(result, published) }) };
   } finally {
     for (const { remove } of opened) remove();
   }
+}
+
+function inView(result: DiffResult, view: View): DiffResult {
+  const [masked, effects] = [view.mask(result), view.effects()];
+  const maskUnread = (side: DiffResult['after']): DiffResult['after'] => ({
+    ...side,
+    unread: new Map([...side.unread].map(([file, why]) => [file, view.mask(why)])),
+  });
+  return {
+    ...masked,
+    effects,
+    reachesNoCluster: result.reachesNoCluster === true && effects.length === 0,
+    before: maskUnread(masked.before),
+    after: { ...maskUnread(masked.after), sources: view.sources(result.after.sources) },
+    remarks: [...view.remarks, ...masked.remarks],
+  };
 }
 
 const filesOf = ({ parsed, configuration }: Analysis): Parsed[] => [...withIncludes(parsed), ...configuration.parsed()];

@@ -6,11 +6,20 @@ import type { Report } from '../model/report.js';
 import type { RunOptions } from './options.js';
 import type { Progress } from './progress.js';
 import type { LintResult } from './results.js';
+import type { Views } from './gitops/publication.js';
+import { withRepairs } from './reporting/repairs.js';
+import { maskReport } from './reporting/secrets.js';
 
 function scopeOf(hasManifests: boolean, isChange: boolean): Report['scope'] {
   if (hasManifests) return isChange ? 'changed manifests' : 'manifests';
   return isChange ? 'changed plans' : undefined;
 }
+
+const inViews = (analysis: Analysis, { local, published }: Views): Analysis & Pick<LintResult, 'published'> => ({
+  ...analysis,
+  report: maskReport(analysis.report, local.mask),
+  published: published && { report: maskReport(analysis.report, published.mask), sources: published.sources(withRepairs(analysis)) },
+});
 
 /** Analyzes a project and decides whether it passes. Both the command and the library call this. */
 export async function lintProject(
@@ -18,14 +27,15 @@ export async function lintProject(
   options: RunOptions,
   progress: Progress,
   hooks: Pick<AnalysisHooks, 'onFilesRead'> = {},
-): Promise<Analysis & Pick<LintResult, 'status' | 'failure'>> {
+): Promise<Analysis & Pick<LintResult, 'status' | 'failure' | 'published'>> {
   const desired = options.gitops ? (await import('./gitops/gitops.js')).prepareLint(paths, options) : undefined;
   const analysis = await analyzeProject(paths, options, progress, { ...hooks, desired });
   const checked = await enforceBasePolicy(analysis, paths, options, progress, { desired });
   const scope = !options.shard && scopeOf(desired?.hasObjects ?? false, options.changedSince !== undefined);
-  const result = scope && checked.report.timelines.length === 0 ? { ...checked, report: { ...checked.report, scope } } : checked;
+  const scoped = scope && checked.report.timelines.length === 0 ? { ...checked, report: { ...checked.report, scope } } : checked;
+  const result = desired ? inViews(scoped, desired.views) : scoped;
   if (result.isInvalid) return { ...result, status: 2, failure: undefined };
-  const { report, configuration, touched } = result;
+  const { report, configuration, touched } = scoped;
   const limitOf = (finding: Finding) => thresholdOf({ options, config: configuration }, finding);
   const failure = failureReason(report, { limitOf, touched }, options.failOnUnknown ?? false);
   return { ...result, status: failure === undefined ? 0 : 1, failure };

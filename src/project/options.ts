@@ -26,6 +26,8 @@ export interface ProjectOptions extends RenderOptions {
   readonly noIgnores?: boolean | undefined;
   /** Downtime and data loss that do not count, each as for `--tolerate`: `30s`, `dev-*=any` or `shop/cache=data-loss`. */
   readonly tolerate?: readonly string[] | undefined;
+  /** Show the values of manifests that git does not store in every format, and not only in `pretty`. */
+  readonly showUncommitted?: boolean | undefined;
 }
 
 export interface LintOptions extends ProjectOptions {
@@ -82,6 +84,7 @@ export const PROJECT_OPTIONS: Readonly<Record<keyof ProjectOptions, OptionType>>
     accepts: (value) => Array.isArray(value) && value.every((item) => typeof item === 'string' && parseTolerateOption(item)),
   },
   allowRemote: SWITCH,
+  showUncommitted: SWITCH,
   renderTimeout: {
     expected: 'a whole number of seconds, at least 1',
     accepts: (value) => Number.isSafeInteger(value) && Number(value) > 0,

@@ -21,6 +21,8 @@ export interface LintResult extends Outcome {
   readonly failure: string | undefined;
   /** Resolves places in the report to lines and columns. */
   readonly sources: Sources;
+  /** With `gitops`: both without the values that git does not store, if there are any. Every format but `pretty` prints them. */
+  readonly published?: Pick<LintResult, 'report' | 'sources'> | undefined;
   /** The version and the rule descriptions, for reporters. */
   readonly about: ToolInfo;
   /** The plan and the cluster of each timeline, in the order of `report.timelines`. */
@@ -37,6 +39,8 @@ export interface DiffResult extends Outcome, Shown {
   readonly differences: readonly Difference[];
   /** Part of the base could not be read; the rest was compared. */
   readonly baseInvalid: boolean;
+  /** The result without the values that git does not store, if there are any. Every format but `pretty` prints it. */
+  readonly published?: DiffResult;
 }
 
 /** Several runs over the same files report the same problems. */

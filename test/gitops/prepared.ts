@@ -1,6 +1,5 @@
 /** Renders a change in this process, without the analysis that follows. */
 import { join } from 'node:path';
-import { mergeEffects } from '../../src/gitops/merge/effects.js';
 import { locateSide } from '../../src/project/changes/load-side.js';
 import { prepareDiff } from '../../src/project/gitops/gitops.js';
 import { folderWith } from '../cli/premortem.js';
@@ -15,7 +14,7 @@ export function prepared(base: Files, changes: Files, scope: 'reached' | 'all' =
       findings(catalogueRules).map(({ severity, rule, cluster, message }) => `${severity} ${rule} ${cluster}: ${message}`),
     ) as [string[], string[]];
     const { clusters } = diff.change;
-    const effects = mergeEffects(clusters);
+    const effects = diff.views.local.effects();
     return {
       clusters,
       effects,

@@ -23,14 +23,18 @@ export async function run(paths: readonly string[], values: Values): Promise<num
       for (const { output } of targets) refuseOverwriting(output, inputPaths(parsed, config));
     },
   });
-  const { report, unrecognizedFiles, ignored } = result;
+  const { report, published, unrecognizedFiles, ignored } = result;
   const [sources, about] = [withRepairs(result), toolMetadata(result.rules)];
 
   /** `room`: the most characters that the text may have. */
   async function render(format: string, output: string | undefined, room?: number): Promise<string> {
-    if (format === 'partial') return serializePartial({ ...result, sources }, about);
+    if (format === 'partial') return serializePartial({ ...result, sources, ...published }, about);
     const display = outputCapabilities({ ...values, ...(output !== undefined && { output }) });
-    return formatReport({ report, sources, about: { ...about, ...(room !== undefined && { room }) } }, format as ReportFormat, display);
+    return formatReport(
+      { report, sources, published, about: { ...about, ...(room !== undefined && { room }) } },
+      format as ReportFormat,
+      display,
+    );
   }
 
   progress.stage('printing');

@@ -18,6 +18,7 @@ export const optionsOf = (values: Values): RunOptions => ({
   tolerate: tolerationsOf(values),
   gitops: values.gitops,
   allowRemote: values['allow-remote'],
+  showUncommitted: values['show-uncommitted'],
   renderTimeout: renderTimeoutOf(values),
   run: values.run,
   drill: values.drill,

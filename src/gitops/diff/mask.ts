@@ -10,7 +10,7 @@ import { parseYaml } from '../../source/yaml/parse.js';
 import { type Secrecy, secrecyOf, secretScalars } from './secrecy.js';
 
 /** Of one length, so that it does not tell that of a credential. */
-const MASK = '********';
+export const MASK = '********';
 
 /** A value as it may be shown. */
 export type Mask = (value: unknown, secrecy: Secrecy) => unknown;

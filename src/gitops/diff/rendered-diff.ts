@@ -1,7 +1,7 @@
 /** The rendered diff of a cluster, by object and field, without credentials, chart labels and checksums. */
 import { uniqueBy } from '../../model/group-by.js';
 import type { FieldDiff, ObjectDiff } from '../../model/merge.js';
-import { isRecord, type Json, listAt, recordAt, recordOf } from '../../model/values.js';
+import { isRecord, listAt, recordAt, recordOf } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { changedFields, childrenOf, type FieldPath, fieldText } from '../desired/changed-fields.js';
 import { kindOf, nameOf, namespaceOf } from '../desired/object.js';
@@ -9,9 +9,12 @@ import { omit } from '../desired/values.js';
 import { replacedKey } from '../generated-names.js';
 import { nameIn } from '../merge/sides.js';
 import { storedSides } from '../merge/stored-changes.js';
-import { type Mask, maskFor } from './mask.js';
+import { maskFor } from './mask.js';
 import { noiseOf } from './noise.js';
 import { type Secrecy, secrecyOf } from './secrecy.js';
+import type { DeployedObject } from '../delivery.js';
+import { maskDifferences } from '../disclosure/control.js';
+import type { Disclosure } from '../disclosure/disclosure.js';
 
 interface Field {
   readonly value: unknown;
@@ -48,36 +51,46 @@ function shownPath(path: FieldPath, old: unknown, now: unknown): FieldPath {
   return path;
 }
 
-function changedFieldsOf(cluster: ClusterChange, keys: readonly [old: string, now: string], mask: Mask): FieldDiff[] {
+/** Masks a part of an object. The part is at `path`, and has this secrecy. */
+type MaskPart = (object: DeployedObject, path: FieldPath, part: Field) => unknown;
+
+/** Keys can be private too. */
+function mapTexts(value: unknown, replace: (text: string) => string): unknown {
+  if (Array.isArray(value)) return value.map((item) => mapTexts(item, replace));
+  if (isRecord(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [replace(key), mapTexts(item, replace)]));
+  return typeof value === 'string' ? replace(value) : value;
+}
+
+function changedFieldsOf(cluster: ClusterChange, keys: readonly [old: string, now: string], mask: MaskPart): FieldDiff[] {
   const stored = [storedSides(cluster, keys[0])[0], storedSides(cluster, keys[1])[1]];
+  const objects = [cluster.base.get(keys[0])!, cluster.head.get(keys[1])!];
   // A default is shown as it is written. The two fields of a Secret's data are one.
-  const sides = [cluster.base, cluster.head].map((side, index) =>
-    keys[0].startsWith('Secret ') ? stored[index] : side.get(keys[index]!)!.value,
-  );
+  const sides = keys[0].startsWith('Secret ') ? stored : objects.map(({ value }) => value);
   const paths = changedFields(stored[0], stored[1]).flatMap((path) =>
     noiseOf(path) || path[0] === 'sops' ? [] : [shownPath(path, sides[0], sides[1])],
   );
   return uniqueBy(paths, JSON.stringify).map((path) => {
-    const [before, after] = sides.map((side) => fieldAt(side, path)).map(({ value, secrecy }) => mask(withoutNoise(value, path), secrecy));
+    const [before, after] = sides.map((side, index) => mask(objects[index]!, path, fieldAt(side, path)));
     return { path: fieldText(path), ...(before !== undefined && { before }), ...(after !== undefined && { after }) };
   });
 }
 
 /** The fields of an added or removed object, without those that its name tells, and without the schema of a definition. */
-function wholeFields(value: Json, side: 'before' | 'after', mask: Mask): FieldDiff[] {
+function wholeFields(object: DeployedObject, side: 'before' | 'after', mask: MaskPart): FieldDiff[] {
+  const { value } = object;
   const versions = listAt(value, 'spec.versions').map((version) => omit(recordOf(version), ['schema']));
   const own = {
     ...omit(value, ['status', 'sops']),
     metadata: omit(recordAt(value, 'metadata'), ['name', 'namespace', 'creationTimestamp']),
     ...(kindOf({ value }) === 'CustomResourceDefinition' && { spec: { ...recordAt(value, 'spec'), versions } }),
   };
-  return Object.entries(recordOf(mask(withoutNoise(own, []), 'none')))
+  return Object.entries(recordOf(mask(object, [], { value: own, secrecy: 'none' })))
     .filter(([path, item]) => path !== 'kind' && item !== undefined && !(path === 'metadata' && Object.keys(recordOf(item)).length === 0))
     .map(([path, item]) => ({ path, [side]: item }));
 }
 
 /** Leaves out what was only derived from chart values, and what the base may have had in a part that was not rendered. */
-export function renderedDiff(cluster: ClusterChange): ObjectDiff[] {
+export function renderedDiff(cluster: ClusterChange, { controlOf, maskText }: Disclosure): ObjectDiff[] {
   const { base, head, changed, maybeOld } = cluster;
   const keys = changed.filter((key) => !maybeOld.has(key) && !base.get(key)?.partial && !head.get(key)?.partial);
   if (keys.length === 0) return [];
@@ -86,17 +99,21 @@ export function renderedDiff(cluster: ClusterChange): ObjectDiff[] {
   const sources = all.filter(
     ([key, { value }]) => (shown.has(key) || value.kind === 'Secret') && value.kind !== 'CustomResourceDefinition',
   );
-  const mask = maskFor(
+  const maskCredentials = maskFor(
     sources.map(([, { value }]) => value),
     new Set(all.flatMap(([, object]) => [nameOf(object), namespaceOf(object)])),
   );
+  const mask: MaskPart = (object, path, { value, secrecy }) => {
+    const agreed = maskDifferences(withoutNoise(value, path), fieldAt(controlOf(object), path).value);
+    return mapTexts(maskCredentials(agreed, secrecy), maskText);
+  };
   const replaced = new Set(keys.map((key) => replacedKey(cluster, key)));
   return keys.flatMap((key): ObjectDiff[] => {
     if (replaced.has(key)) return [];
     const oldKey = replacedKey(cluster, key) ?? key;
     const [old, now, object] = [base.get(oldKey), head.get(key), nameIn(cluster, key)];
-    if (!old) return [{ object, change: 'added', fields: wholeFields(now!.value, 'after', mask) }];
-    if (!now) return [{ object, change: 'removed', fields: wholeFields(old.value, 'before', mask) }];
+    if (!old) return [{ object, change: 'added', fields: wholeFields(now!, 'after', mask) }];
+    if (!now) return [{ object, change: 'removed', fields: wholeFields(old, 'before', mask) }];
     const fields = changedFieldsOf(cluster, [oldKey, key], mask);
     return fields.length === 0 ? [] : [{ object, change: 'changed', fields }];
   });

@@ -7,7 +7,7 @@ export type Secrecy = 'none' | 'named' | 'all';
 
 /** Keys whose value only refers to a Secret or configures its use. */
 const REFERENCE = /Refs?$|^existing\w*Secret$|^imagePullSecrets$|^secret(?:Name|Key)$|^serviceAccountToken$/;
-const PUBLIC = /^(?:kind|defaultMode|optional|items|mountPath)$/;
+const PUBLIC = /^(?:kind|defaultMode|optional|items|mountPath|verbs|operations|permissions|scopes|roles)$/;
 /** Beside these, `key` is the key of a label, a taint or an entry. */
 const SELECTING = ['operator', 'effect', 'name', 'path', 'property', 'value', 'values'];
 
@@ -18,7 +18,8 @@ function namesCredential(parent: Json, key: string): boolean {
   if (key === 'key') return !SELECTING.some((sibling) => sibling in parent);
   // In an ExternalSecret, `secretKey` is the name of an entry.
   if (key === 'secretKey') return !('remoteRef' in parent);
-  if (REFERENCE.test(key)) return false;
+  // As a mapping, `authorization` holds permissions. As text, it is the HTTP header.
+  if (REFERENCE.test(key) || (/authorization$/i.test(key) && [parent[key]].flat().every(isRecord))) return false;
   return isSecretWord(key) || isKeyName(key) || (isSecretKey(key) && !isDescriptive(key)) || (key === 'secrets' && isRecord(parent[key]));
 }
 

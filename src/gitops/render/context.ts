@@ -2,7 +2,8 @@ import type { Place } from '../../model/place.js';
 import type { ReleaseValues } from '../desired/chart-values.js';
 import type { DesiredObject } from '../desired/object.js';
 import type { Json } from '../../model/values.js';
-import type { InstalledChart } from '../delivery.js';
+import type { DeployedObject, Deployer, InstalledChart } from '../delivery.js';
+import { alterCredentials } from '../disclosure/credentials.js';
 import type { OverrideSet } from '../overrides/override.js';
 import type { RemoteChart, Tools } from './tools.js';
 import type { Tree } from '../tree.js';
@@ -19,6 +20,8 @@ export interface Gap {
   readonly content: unknown;
   /** The files beside that of `place` that the content comes from. */
   readonly inputs?: readonly string[];
+  /** The part of `reason` that says why a render failed. */
+  readonly error?: string;
   /** No object is missing from the result because of it. */
   readonly hasAllObjects?: true;
 }
@@ -47,6 +50,12 @@ export interface RenderContext {
   readonly kubernetesVersion: string | undefined;
   /** The files that were read. */
   readonly used: Set<string>;
+  /** The other files that a template can read. */
+  readonly readable: string[];
+  /** The values and variables that templates were given. */
+  readonly received: Json[];
+  /** Set in a control render, which alters credentials. */
+  readonly isControl?: boolean;
   readonly gaps: Gap[];
   readonly charts: InstalledChart[];
   readonly overrides: OverrideSet[];
@@ -62,19 +71,36 @@ export interface RenderContext {
 }
 
 /** The records of a deployment before it is rendered. */
-export const emptyRecords = (): Pick<RenderContext, 'used' | 'gaps' | 'charts' | 'overrides' | 'refusals'> => ({
+export const emptyRecords = (): Pick<RenderContext, 'used' | 'readable' | 'received' | 'gaps' | 'charts' | 'overrides' | 'refusals'> => ({
   used: new Set(),
+  readable: [],
+  received: [],
   gaps: [],
   charts: [],
   overrides: [],
   refusals: [],
 });
 
+/** Records values or variables on their way to a template, and returns them as the template gets them. */
+export function receiveValues({ received, isControl }: RenderContext, values: Json): Json {
+  received.push(values);
+  return isControl ? alterCredentials(values) : values;
+}
+
+export interface Rendered {
+  readonly context: RenderContext;
+  readonly objects: readonly DesiredObject[];
+}
+
 /** A deployment after rendering. `owner` is as in `DesiredObject.owners`. */
-export interface Rendering {
+export interface Rendering extends Rendered {
   readonly owner: string;
   readonly target: string;
-  readonly context: RenderContext;
+  readonly deployer: Deployer;
+  /** The rendered objects of a kind beside the deployer. */
+  readonly neighbours: (kind: string) => readonly DeployedObject[];
+  /** Renders the deployment again, with another version of the object that declares it. */
+  readonly repeat: (context: RenderContext, parent: DesiredObject | undefined) => DesiredObject[];
 }
 
 /** Whether the result lacks objects because of one of these gaps. */

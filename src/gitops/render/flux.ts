@@ -4,7 +4,7 @@ import { apiGroupOf, type DesiredObject, isKind, kindOf, nameOf, namespaceOf } f
 import { mapStrings, mergeValues, pick, scalarOf } from '../desired/values.js';
 import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { variableOverrides } from '../overrides/flux-variables.js';
-import { omitsObjects, type RenderContext, skip } from './context.js';
+import { omitsObjects, receiveValues, type RenderContext, skip } from './context.js';
 import { fieldsOf } from '../fields.js';
 import { componentsAt, renderResources, resourcesAt } from './kustomize.js';
 import { sourceIgnore } from './source-ignore.js';
@@ -100,7 +100,8 @@ function substituteVariables(context: RenderContext, parent: DesiredObject, obje
   const postBuild = valueAt(parent.value, 'spec.postBuild');
   const references = listAt(postBuild, 'substituteFrom').filter((reference) => textAt(reference, 'kind') === 'ConfigMap');
   const sources = references.flatMap((reference) => resolveObject(context, reference, parent, objects) ?? []);
-  const variables = [...sources.map(({ value }) => recordAt(value, 'data')), recordAt(postBuild, 'substitute')].reduce(mergeValues);
+  const layers = [...sources.map(({ value }) => recordAt(value, 'data')), recordAt(postBuild, 'substitute')];
+  const variables = receiveValues(context, layers.reduce(mergeValues));
   const substitute = (text: string): unknown => {
     const replaced = text.replace(VARIABLE, (whole, name: string, fallback?: string) =>
       String(valueAt(variables, name) ?? fallback ?? whole),

@@ -4,25 +4,24 @@ import { type DesiredObject, generatedPlace, keyOf, objectsIn, withDefaultNamesp
 import { changedValues, mergeValues } from '../desired/values.js';
 import { uniqueBy } from '../../model/group-by.js';
 import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
-import { type Release, type RenderContext, skip } from './context.js';
+import { receiveValues, type Release, type RenderContext, skip } from './context.js';
 import { MAX_DEPTH, runHelm, type StagedChart } from './helm-run.js';
 import { readValues, withParameters } from './helm-values.js';
 import { resolveReference } from './kustomize-stage.js';
 import { type RemoteChart, RenderError } from './tools.js';
 import { joinPath } from '../tree.js';
+import { isEqual } from '../../model/equal.js';
 
 interface ChartCopy extends StagedChart {
   /** Objects of dependencies that are not available, derived from their values. */
   readonly derived: DesiredObject[];
   /** The files in `crds` folders. */
   readonly crds: string[];
-  /** Files that count as inputs only if a template reads them. */
-  readonly readable: string[];
 }
 
 /** Renders a release with `helm template`, or derives what it can from the values. Throws a RenderError. */
 export function renderRelease(context: RenderContext, given: Release): DesiredObject[] {
-  const release = { ...given, values: withParameters(given.values, given.parameters ?? []) };
+  const release = { ...given, values: receiveValues(context, withParameters(given.values, given.parameters ?? [])) };
   const { chart, name, namespace, values } = release;
   const source = typeof chart === 'string' ? { chart, version: undefined } : { chart: chart.name, version: chart.version };
   context.charts.push({ name, namespace, values, ...source });
@@ -33,11 +32,10 @@ export function renderRelease(context: RenderContext, given: Release): DesiredOb
     absent: [],
     derived: [],
     crds: [],
-    readable: [],
   };
   if (typeof chart === 'string') copyChart(context, { ...release, chart }, 'chart', copy);
   else copy.downloads.set('chart', chart);
-  const inputs = [...release.inputs, ...context.used, ...copy.readable];
+  const inputs = [...release.inputs, ...context.used, ...context.readable];
   const paths = [...copy.files.keys()];
   const hasTemplates = copy.downloads.size > 0 || paths.some((file) => /\/templates\/|\.tgz$/.test(file));
   if (hasTemplates && !paths.some((file) => file.endsWith('.tgz'))) {
@@ -104,14 +102,16 @@ function copyChart(context: RenderContext, release: Release & { readonly chart: 
     // Alternative values files only count for the releases that name them.
     const isForeign = /^(?!values\.yaml)[^/]*values[^/]*\.ya?ml$|(?:^|\/)\.(?!helmignore)/.test(name) || tree.role(file) === 'input';
     if (isForeign && !readsFiles) continue;
-    if (isForeign && !posix.basename(name).startsWith('.')) copy.readable.push(file);
+    if (isForeign && !posix.basename(name).startsWith('.')) context.readable.push(file);
     else used.add(file);
     if (/^(?:charts\/[^/]+\/)*crds\/.+\.(?:ya?ml|json)$/.test(name)) copy.crds.push(file);
     names.push(name);
     copy.files.set(`${target}/${name}`, tree.bytes(file));
   }
-  if (defaults) copy.files.set(`${target}/values.yaml`, JSON.stringify(defaults));
-  const values = mergeValues(defaults ?? optional('values.yaml'), release.values);
+  const written = defaults ?? optional('values.yaml');
+  const received = receiveValues(context, written);
+  if (defaults || !isEqual(received, written)) copy.files.set(`${target}/values.yaml`, JSON.stringify(received));
+  const values = mergeValues(received, release.values);
   const provide = (dependency: unknown, index: number): boolean => {
     const chart = {
       name: textAt(dependency, 'name') ?? '',

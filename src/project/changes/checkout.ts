@@ -6,6 +6,7 @@ import { isInputOrConfigName } from '../discovery/files.js';
 import { git, gitText, namesIn, readGitObjects, resolveCommit } from './git.js';
 import { CHECKOUT_PREFIX } from './checkout-root.js';
 import { temporaryFolder } from './temporary-folder.js';
+import type { StoredFiles } from './stored-files.js';
 
 /** A temporary checkout of a revision's documents. */
 export interface Checkout {
@@ -15,12 +16,13 @@ export interface Checkout {
   readonly root: string;
   /** Sentences about submodules, links and sparse paths that could not be compared. */
   readonly remarks: readonly string[];
+  readonly stored: StoredFiles;
   /** Checks out the remaining files too, for when a document refers to one. */
   readonly complete: () => void;
   readonly remove: () => void;
 }
 
-interface Filled extends Pick<Checkout, 'remarks'> {
+interface Filled extends Pick<Checkout, 'remarks' | 'stored'> {
   readonly patterns: readonly string[];
   readonly others: (() => void)[];
 }
@@ -47,11 +49,11 @@ export function checkOutRevision(revision: string, asHere: boolean): Checkout {
   try {
     const home = top === undefined ? root : join(root, relative(parse(top).root, top));
     mkdirSync(home, { recursive: true });
-    const { remarks, others } = fill({ top, home, name: '', asHere }, commit);
+    const { remarks, others, stored } = fill({ top, home, name: '', asHere }, commit);
     if (top !== undefined) surround(top, root);
     const folder = join(home, prefix);
     mkdirSync(folder, { recursive: true });
-    return { folder, root, remarks, complete: () => others.splice(0).forEach((write) => write()), remove };
+    return { folder, root, remarks, stored, complete: () => others.splice(0).forEach((write) => write()), remove };
   } catch (error) {
     remove();
     throw error;
@@ -105,6 +107,10 @@ function fill(repository: Repository, commit: string): Filled {
       ...below.flatMap((one) => one.remarks),
     ],
     patterns,
+    stored: new Map([
+      ...entries.map(({ path, object }) => [join(home, path), { object, repository: top ?? process.cwd() }] as const),
+      ...below.flatMap((one) => [...one.stored]),
+    ]),
     others: [others, ...below.flatMap((one) => one.others)],
   };
 }
@@ -160,7 +166,7 @@ export function link(target: string, file: string): void {
 /** Checks out a submodule at its recorded commit, or links its current state if that commit is not available. */
 function submodule({ top, home, name, asHere }: Repository, path: string, commit: string): Filled {
   const own: Repository = { top: top && join(top, path), home: join(home, path), name: name === '' ? path : `${name}/${path}`, asHere };
-  const quiet = (remark: string): Filled => ({ remarks: [remark], patterns: [], others: [] });
+  const quiet = (remark: string): Filled => ({ remarks: [remark], patterns: [], others: [], stored: new Map() });
   if (own.top === undefined || !existsSync(join(own.top, '.git')))
     return quiet(`The submodule ${own.name} is not checked out here: nothing in it was compared.`);
   try {

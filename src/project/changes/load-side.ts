@@ -11,6 +11,7 @@ import { type AnalyzedSide, missingInputLookup, unreadableFiles } from './sides.
 import type { LoadedSide } from './unchanged-pairs.js';
 import type { Progress } from '../progress.js';
 import type { ProjectOptions } from '../options.js';
+import type { StoredFiles } from './stored-files.js';
 
 /** Where one side of a comparison is read. */
 export interface SideLocation {
@@ -18,6 +19,8 @@ export interface SideLocation {
   readonly paths: readonly string[];
   /** For a revision, the root of its checkout. */
   readonly root?: string;
+  /** For a revision, the blobs of its files. */
+  readonly stored?: StoredFiles;
   readonly remarks: readonly string[];
   /** For a revision, checks out the files that are not named like documents. */
   readonly complete?: () => void;

@@ -25,11 +25,14 @@ import { lendSnapshots } from './shared-snapshot.js';
 import { InstalledTools } from './tools.js';
 import { FolderTree } from './tree.js';
 import { type Unjudged, unjudgedFiles, unjudgedRemarks } from '../../gitops/unjudged.js';
+import { indexedFiles } from '../changes/stored-files.js';
+import { createViews, type Views } from './publication.js';
 
 export interface GitOpsDiff {
   readonly change: RepositoryChange;
   readonly base: DesiredState;
   readonly head: DesiredState;
+  readonly views: Views;
   /** The snapshot files of the clusters whose manifests changed. */
   readonly changedSnapshots: ReadonlySet<string>;
   readonly unjudged: readonly Unjudged[];
@@ -69,7 +72,7 @@ export function prepareDiff(
   return {
     change,
     base: desiredState(change, 'base', versions),
-    head: closing(tools, () => desiredState(change, 'head', versions, derived)),
+    ...closing(tools, () => ({ head: desiredState(change, 'head', versions, derived), views: createViews(change) })),
     changedSnapshots: new Set(change.clusters.flatMap(({ changed, snapshot }) => (snapshot && changed.length > 0 ? [snapshot.file] : []))),
     unjudged,
     remarks: [...derived.remarks, ...guessedSnapshotRemarks(change), ...snapshotRemarks(change), ...unjudgedRemarks(unjudged)],
@@ -77,7 +80,7 @@ export function prepareDiff(
   };
 }
 
-/** The check of overrides renders again. */
+/** The check of overrides and the views render again. */
 function closing<T>(tools: InstalledTools, use: () => T): T {
   try {
     return use();
@@ -87,23 +90,25 @@ function closing<T>(tools: InstalledTools, use: () => T): T {
 }
 
 /** The manifests of the working directory. With `changedSince`, only the hazards in them that are new since then. */
-export function prepareLint(paths: readonly string[], options: LintOptions): DesiredState {
+export function prepareLint(paths: readonly string[], options: LintOptions): DesiredState & { readonly views: Views } {
   if (paths.includes('-')) throw new CommandError('--gitops cannot read standard input', 'save the manifests in a file');
   const here = { ...locateSide('.', true), paths };
   if (options.changedSince === undefined) {
     const repository = openSide(here, options, cachingParser());
-    const state = compareRepositories(repository, repository, repository.settings, new InstalledTools(options), 'all');
-    return desiredState(state, 'head', clusterVersions(state, declaredSides(state).head));
+    const tools = new InstalledTools(options);
+    const state = compareRepositories(repository, repository, repository.settings, tools, 'all');
+    const views = closing(tools, () => createViews(state));
+    return { ...desiredState(state, 'head', clusterVersions(state, declaredSides(state).head)), views };
   }
   const revision = locateSide(changedSince(options.changedSince).base, true);
   try {
-    const { base, head } = prepareDiff({ ...revision, paths: paths.map((path) => relativeToCwd(path)) }, here, options);
+    const { base, head, views } = prepareDiff({ ...revision, paths: paths.map((path) => relativeToCwd(path)) }, here, options);
     const identity = (finding: Finding): string => finding.severity + identityOf(finding);
     const findings: DesiredState['findings'] = (rules) => {
       const known = new Set(base.findings(rules).map(identity));
       return head.findings(rules).filter((finding) => !known.has(identity(finding)));
     };
-    return { ...head, extraPlans: () => [], findings };
+    return { ...head, extraPlans: () => [], findings, views };
   } finally {
     revision.remove();
   }
@@ -114,7 +119,8 @@ function openSide(side: SideLocation, options: ProjectOptions, parse: Parser): R
   side.complete?.();
   return inFolder(side.folder, () => {
     const config = loadConfiguration(named, side.root);
-    const tree = new FolderTree(side.folder, side.paths.map(relativeToCwd), parse);
+    const stored = options.showUncommitted ? undefined : (side.stored ?? indexedFiles(side.folder));
+    const tree = new FolderTree(side.folder, side.paths.map(relativeToCwd), parse, stored);
     return {
       settings: config.of('.').gitops ?? { clusters: [], exclude: [] },
       ...openRepository(tree, side.paths, options.inventory, config),
@@ -149,6 +155,7 @@ const DECLARED_FIELDS: ReadonlySet<string> = new Set<keyof Inventory>([
   'nodes',
   'apiUses',
   'noBudgets',
+  'resources',
 ]);
 
 function attribute(change: RepositoryChange, difference: Difference): Difference {

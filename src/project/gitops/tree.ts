@@ -21,6 +21,7 @@ import {
   type TreeReads,
 } from '../../gitops/tree.js';
 import type { Parser } from '../../gitops/parser.js';
+import { readStoredText, type StoredFiles } from '../changes/stored-files.js';
 
 /** Dot folders in which tools and people keep manifests. */
 const DEPLOYMENT_FOLDER = /^\.(?:k8s|kubernetes|helm|deploy|argo(?:cd)?|flux)$/;
@@ -46,8 +47,12 @@ export class FolderTree implements Tree {
   private readonly declaring = new Map<string, boolean>();
   private reads: TreeReads[number][] | undefined;
   private readonly texts = new Map<string, string | undefined>();
+  private readonly storedTexts = new Map<string, string | undefined>();
+  private readonly stored: StoredFiles | undefined;
 
-  constructor(folder: string, paths: readonly string[], parse: Parser) {
+  /** Without `stored`, every file counts as stored. */
+  constructor(folder: string, paths: readonly string[], parse: Parser, stored?: StoredFiles) {
+    this.stored = stored;
     this.folder = realpathSync(folder);
     this.root = repositoryRoot(this.folder);
     this.prefix = normalizePath(relative(this.root, this.folder));
@@ -136,6 +141,20 @@ export class FolderTree implements Tree {
     });
     this.reads?.push((other) => other.text(file) === text);
     return text;
+  }
+
+  storedText(file: string): string | undefined {
+    const [text, stored] = [this.text(file), this.stored];
+    return stored && text !== undefined ? cached(this.storedTexts, file, () => readStoredText(stored, this.absolute(file), text)) : text;
+  }
+
+  withTexts(textOf: (file: string) => string | undefined): Tree {
+    const replaced: Pick<Tree, 'text' | 'bytes' | 'role'> = {
+      text: (file) => textOf(file) ?? this.text(file),
+      bytes: (file) => (textOf(file) === undefined ? this.bytes(file) : Buffer.from(textOf(file)!)),
+      role: (file) => this.role(file),
+    };
+    return Object.assign(Object.create(this) as Tree, replaced);
   }
 
   bytes(file: string): Buffer {

@@ -10,9 +10,10 @@ export type DiffFormat = 'pretty' | 'markdown' | 'github' | 'json';
 const PRINTERS = { pretty: differenceText, markdown: differenceMarkdown, github: differenceGithub, json: differenceJson };
 
 /** A result of `diff` as the command prints it. */
-export function formatDiff(result: DiffResult, format: DiffFormat = 'pretty'): string {
+export function formatDiff(given: DiffResult, format: DiffFormat = 'pretty'): string {
   if (!Object.hasOwn(PRINTERS, format))
     throw new CommandError(`unknown format ${quoted(format)}`, `one of ${Object.keys(PRINTERS).join(', ')}`);
+  const result = format === 'pretty' ? given : { ...given, ...given.published };
   const after = format === 'github' ? { ...result.after, sources: withRepositoryPaths(format, result.after.sources) } : result.after;
   return PRINTERS[format](result.differences, { ...result, after });
 }

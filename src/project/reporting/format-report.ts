@@ -10,11 +10,12 @@ export type ReportFormat = 'pretty' | Format;
 
 /** A result of `lint` as the command prints it. */
 export async function formatReport(
-  { report, sources, about }: Pick<LintResult, 'report' | 'sources' | 'about'>,
+  result: Pick<LintResult, 'report' | 'sources' | 'about' | 'published'>,
   format: ReportFormat = 'pretty',
   display: Partial<DisplayOptions> = {},
 ): Promise<string> {
   if (!FORMATS.includes(format)) throw new CommandError(`unknown format ${quoted(format)}`, `one of ${FORMATS.join(', ')}`);
+  const { report, sources, about } = format === 'pretty' ? result : { ...result, ...result.published };
   const print = isFormat(format) ? await reporters[format]() : pretty;
   return print(report, withRepositoryPaths(format, sources), { ...PLAIN_DISPLAY, ...display }, await withHtmlAssets(about, format));
 }

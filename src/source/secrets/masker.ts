@@ -61,11 +61,16 @@ export function createMasker(secrets: readonly Secret[], isName: (value: string)
   }
   if (offsets.size === 0) return (data) => data;
   const find = finder(offsets);
+  return maskingStrings((text) => maskSpans(text, find(text)));
+}
+
+/** Applies a mask to every string of plain data that may hold a user's text. */
+export function maskingStrings(maskText: (text: string) => string): Masker {
   // An object that is reached twice has one copy, because steps are compared by identity.
   const copies = new Map<unknown, unknown>();
 
   function copyOf(data: string | object): unknown {
-    if (typeof data === 'string') return maskSpans(data, find(data));
+    if (typeof data === 'string') return maskText(data);
     if (!Array.isArray(data) && Object.getPrototypeOf(data) !== Object.prototype) return data;
     const entries = Object.entries(data);
     const masked = entries.map(([key, value]) => (KEYS.has(key) && typeof value === 'string' ? value : visit(value)));

@@ -39,9 +39,13 @@ function inSentence(text: string, at: number, mayBeWord: boolean): Value | undef
   return !isOrdinary(word) || (mayBeWord && endsClause(text, value.end) && !PARTICIPLE.test(word)) ? value : undefined;
 }
 
+/** Whether a line consists of a name and one value, as in `requirepass VALUE`. */
+const isDirective = (text: string, name: string, at: number): boolean =>
+  startsLine(text, text.lastIndexOf(name, at - name.length)) && /^(?:"[^"\n]*"|[^\s;{]+)[ \t]*(?:[\r\n#]|$)/.test(text.slice(at, at + 400));
+
 function afterSpace(text: string, name: string, at: number, { syntax }: Dialect): Value | undefined {
   if (name.startsWith('-')) return text[at] === '-' ? undefined : valueAt(text, at);
-  if (syntax === 'settings') return isSecretKey(name) ? valueAt(text, at) : undefined;
+  if (syntax === 'settings') return isSecretKey(name) || isDirective(text, name, at) ? valueAt(text, at) : undefined;
   LINK.lastIndex = at;
   const isLinked = LINK.test(text);
   const value = inSentence(text, isLinked ? LINK.lastIndex : at, isLinked && /pass/i.test(name) && !text.endsWith('to ', LINK.lastIndex));
