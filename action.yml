@@ -152,6 +152,8 @@ runs:
           text = part[2] " " part[3]; sub(/^[^ ]* [^=]*=.*,title=/, "", text); sub(/%0A.*/, "", text)
           if (NR == FNR) { seen[place]; seen[text] } else if (place in seen || text in seen) next
         } NF > 0' <(printf '%s\n' "$compared") <(printf '%s\n' "$linted")
+        # Rendered manifests stay out of the cache that other pull requests can read.
+        rm -rf "$XDG_CACHE_HOME/premortem/renders"
         if [ "$(downloads)" != "$restored" ]; then echo "downloaded=true" >> "$GITHUB_OUTPUT"; fi
         {
           echo "status=$status"

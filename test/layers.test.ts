@@ -19,7 +19,7 @@ const MAY: Record<string, string> = {
   read: 'model kubernetes source platforms addons balancers runbooks',
   runbooks: 'model kubernetes source platforms addons balancers/registry read gitops/desired/object gitops/versions/sources',
   gitops:
-    'model kubernetes source platforms addons/autoscaler read judge compare report/text/phrases runbooks/documents runbooks/runbook runbooks/terraform/outcomes runbooks/terraform/plan runbooks/terraform/values',
+    'model kubernetes source platforms addons/autoscaler addons/registry read judge compare report/text/phrases runbooks/documents runbooks/runbook runbooks/terraform/outcomes runbooks/terraform/plan runbooks/terraform/values',
   collect: 'model kubernetes source addons/health addons/registry read',
   procedure: 'model kubernetes/versions platforms balancers/registry balancers/vendor',
   simulate: 'model kubernetes platforms addons balancers procedure',

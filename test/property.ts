@@ -75,11 +75,14 @@ export function samplers(longRun?: LongRun) {
 /** The runner sets this for a long run. */
 const longRun: LongRun | undefined = process.env.PREMORTEM_LONG_RUN ? JSON.parse(process.env.PREMORTEM_LONG_RUN) : undefined;
 
-/** Registers property tests in a suite. They run in `npm test`, and with more cases in `npm run test:properties`. */
+/** Registers property tests in a suite. They run in `npm test`, or in `test:programs` if they need one, and with more cases in `npm run test:properties`. */
 export const propertyTests =
-  <T>(test: Test<T>) =>
+  <T>(test: Test<T>, programs?: { readonly needs: string; readonly available: boolean }) =>
   (title: string, body: (given: ReturnType<typeof samplers>) => void) =>
-    declaring(test, { groups: ['node', 'properties'] })(title, () => body(samplers(longRun)));
+    declaring(test, { groups: [programs ? 'programs' : 'node', 'properties'], missing: programs?.available ? undefined : programs?.needs })(
+      title,
+      () => body(samplers(longRun)),
+    );
 
 /** Numbers in [0, 1) from a seed: mulberry32 (Tommy Ettinger, public domain). */
 export function random(seed: number): () => number {

@@ -80,6 +80,7 @@ const names = testFiles(parts).filter((name) => groups.includes(groupOfFile(name
 
 mkdirSync(join(root, '.tmp'), { recursive: true });
 const folder = mkdtempSync(join(root, '.tmp/tests-'));
+process.env.XDG_CACHE_HOME = join(folder, 'cache');
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop(`stopped by ${signal}`));
 

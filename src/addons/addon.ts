@@ -53,6 +53,30 @@ export interface Provisioner {
   readonly controller: { readonly name: string; readonly image: string };
   /** Whether it may replace a node by itself after an upgrade of the control plane. */
   readonly mayReplaceAfterUpgrade: (node: Node) => boolean;
+  /** The nodes that it replaces when an object changes. `objects` are those of the cluster afterwards, and `nodes` come from a snapshot. */
+  readonly replacementsAfter: (
+    change: ObjectChange,
+    objects: () => readonly Json[],
+    nodes: readonly Node[] | undefined,
+  ) => NodeReplacement[];
+}
+
+export interface ObjectChange {
+  readonly before: Json;
+  readonly after: Json;
+}
+
+export interface NodeReplacement {
+  /** Such as `NodePool default`. */
+  readonly pool: string;
+  /** The changed fields that cause it. */
+  readonly fields: readonly string[];
+  /** Undefined without a snapshot. */
+  readonly nodes: number | undefined;
+  /** Undefined if it depends on the unknown size of the pool. */
+  readonly atOnce: number | undefined;
+  /** False if the nodes may still fit the new settings. */
+  readonly isCertain: boolean;
 }
 
 /** A pod of an add-on. It keeps its identity when the pod is replaced. */

@@ -21,10 +21,25 @@ const PARTICIPLES: Readonly<Record<MergeAction, string>> = {
 
 /** Limits that keep a comment short. JSON has everything. */
 const MAX_ROWS: Readonly<Record<MergeAction, number>> = { reject: 10, delete: 10, replace: 10, restart: 8, update: 6, create: 4, skip: 3 };
-const MAX_DETAILED_CLUSTERS = 3;
+export const MAX_DETAILED_CLUSTERS = 3;
 const MAX_CLUSTERS = 10;
 const MAX_NAMES = 5;
 const MAX_REASONS = 5;
+
+/** Names some clusters. The clusters that several installations of Argo CD select by the same labels are named together. */
+export function describeClusters(clusters: readonly string[], most: number): string {
+  const parts = [...new Set(clusters)].map((name) => /^every cluster of (.+?)( with .+)/.exec(name) ?? [name]);
+  const names = [...groupBy(parts, ([name, , labels]) => labels ?? name!).values()].map((group) => {
+    const [name, , labels] = group[0]!;
+    return labels === undefined
+      ? name!
+      : `every cluster of ${firstOf(
+          group.map(([, host]) => host!),
+          most,
+        )}${labels}`;
+  });
+  return firstOf(names, most);
+}
 
 /** Clusters with the same effect share a section. Those with the most drastic effect come first. */
 export function mergeSections(effects: readonly MergeEffect[]): MergeSection[] {
@@ -32,7 +47,7 @@ export function mergeSections(effects: readonly MergeEffect[]): MergeSection[] {
   const same = groupBy(effects, ({ objects, unknown }) => JSON.stringify([objects, unknown]));
   const groups = [...same.values()].toSorted((a, b) => rankOf(a) - rankOf(b));
   const namesOf = (group: readonly MergeEffect[]): string =>
-    firstOf(
+    describeClusters(
       group.map(({ cluster }) => cluster),
       MAX_NAMES,
     );

@@ -8,10 +8,11 @@ import { inline } from '../report/text/markdown.js';
 import type { Sources } from '../report/reporter.js';
 import { plural } from '../report/text/phrases.js';
 import type { Acceptance, Difference } from './difference.js';
-import { mergeLines, type MergeSection, mergeSections } from './merge-summary.js';
+import { MAX_DETAILED_CLUSTERS, mergeLines, type MergeSection, mergeSections } from './merge-summary.js';
 import { hasRenderedDiff, isUnjudgedRemark, renderedDiffMarkdown, renderedDiffSummary, renderedDiffText } from './rendered-diff.js';
 import { describeAcceptance, sentence } from './sentence.js';
 import { acceptedOf, isKnown, verdict } from './verdict.js';
+import { mergeOverview } from './merge-overview.js';
 
 /** The data needed to print one side of a comparison. */
 export interface ShownSide {
@@ -69,6 +70,8 @@ const NOTES_LENGTH = 500;
 const SHORT_ROWS = 5;
 const SHORT_LENGTH = 160;
 const MAX_ROW_LENGTH = 500;
+/** A comment with more lines of findings and effects opens with an overview. */
+const SCREEN_LINES = 20;
 const MAX_SENTENCES = 12;
 const MAX_SENTENCE_LENGTH = 300;
 
@@ -101,10 +104,12 @@ export function differenceMarkdown(differences: readonly Difference[], shown: Sh
   const shownWords =
     sentences.length > MAX_SENTENCES ? [...sentences.slice(0, MAX_SENTENCES), `and ${sentences.length - MAX_SENTENCES} more`] : sentences;
   const [title, ...remarks] = shownWords.map((one) => inline(one, MAX_SENTENCE_LENGTH));
-  const head = ['<!-- premortem diff -->', `### ${title}`];
+  const sections = mergeSections(shown.effects ?? []).map(sectionPiece);
+  const lines = [...pieces, ...sections].flatMap(({ full }) => full.split('\n'));
+  const isLong = sections.length > 0 && (lines.length > SCREEN_LINES || sections.length > MAX_DETAILED_CLUSTERS);
+  const head = ['<!-- premortem diff -->', `### ${title}`, ...(isLong ? [sectionPiece(mergeOverview(shown.effects!)).full] : [])];
   const summarized = still.map((one) => inline(one, MAX_SENTENCE_LENGTH));
   const room = (shown.room ?? LIMIT) - [...head, ...remarks, ...summarized].join('\n\n').length - NOTES_LENGTH;
-  const sections = mergeSections(shown.effects ?? []).map(sectionPiece);
   const findings = fitToLimit(pieces, room - sections.map(({ short }) => short).join('\n\n').length - 3);
   const effects = fitToLimit(sections, room - findings.text.length);
   const cut = [

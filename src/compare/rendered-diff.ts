@@ -1,18 +1,21 @@
 /** The rendered diff of all clusters, and beside it what was not judged. */
 import { groupBy } from '../model/group-by.js';
-import { firstOf } from '../model/list.js';
 import type { MergeEffect, ObjectDiff } from '../model/merge.js';
 import { escape } from '../report/text/escape.js';
 import { fenced, inline } from '../report/text/markdown.js';
 import { objectDiffLines } from '../report/text/object-diff.js';
 import { plural } from '../report/text/phrases.js';
 import { fitToLimit, type Piece } from '../report/text/size-limit.js';
+import { describeClusters } from './merge-summary.js';
 import type { Shown } from './print.js';
 
 /** How a remark that names what was not judged starts. */
 export const NOT_JUDGED = 'Not judged: ';
 
-export const isUnjudgedRemark = (remark: string): boolean => remark.startsWith(NOT_JUDGED);
+export const UNDEPLOYED = 'not part of any deployment that was rendered';
+
+/** Whether a remark belongs into the collapsed block. That nothing deploys a manifest stays in view. */
+export const isUnjudgedRemark = (remark: string): boolean => remark.startsWith(NOT_JUDGED) && !remark.endsWith(`(${UNDEPLOYED}).`);
 
 export const hasRenderedDiff = ({ effects = [] }: Shown): boolean => effects.some(({ diff = [] }) => diff.length > 0);
 
@@ -25,7 +28,7 @@ function entriesOf(effects: readonly MergeEffect[]): { readonly title: string; r
   const entries = [...groupBy(all, ({ diff }) => JSON.stringify(diff)).values()].map((group) => {
     const { diff } = group[0]!;
     const clusters = group.map(({ cluster }) => cluster);
-    return { title: `${diff.object}, ${diff.change}${effects.length > 1 ? ` on ${firstOf(clusters, MAX_NAMES)}` : ''}`, diff };
+    return { title: `${diff.object}, ${diff.change}${effects.length > 1 ? ` on ${describeClusters(clusters, MAX_NAMES)}` : ''}`, diff };
   });
   return entries.toSorted((a, b) => ORDER.indexOf(a.diff.change) - ORDER.indexOf(b.diff.change));
 }

@@ -3,7 +3,8 @@ import { isDocument } from '../source/file-names.js';
 import { type ClusterChange, clusterChanges } from './clusters.js';
 import type { Deployments } from './deploy.js';
 import { renderReached, type Simulated } from './reach.js';
-import { isSnapshotOf, renderRepository, SHARED } from './targets.js';
+import { SHARED } from './target-names.js';
+import { isSnapshotOf, renderRepository } from './targets.js';
 import type { Tools } from './render/tools.js';
 import { mayAffectCluster } from './unjudged.js';
 
@@ -23,7 +24,13 @@ export interface RepositoryChange {
 
 /** A manifest that no longer parses is broken, even if it now looks like a template or like no manifest at all. */
 function isDamaged(file: string, before: Repository, { tree }: Repository): boolean {
-  if (before.tree.text(file) === tree.text(file) || before.tree.role(file) !== 'manifest' || tree.role(file) === 'encrypted') return false;
+  if (
+    tree.kind(file) !== 'file' ||
+    before.tree.text(file) === tree.text(file) ||
+    before.tree.role(file) !== 'manifest' ||
+    tree.role(file) === 'encrypted'
+  )
+    return false;
   const { problems, source } = tree.parsed(file);
   return problems.length > 0 && /^\s*[^\s#-]/m.test(source.text);
 }
@@ -61,12 +68,18 @@ export function compareRepositories(
     ...repository,
     deployments: renderRepository(repository, (earlier ? before : after).tree, settings, tools, isLazy, earlier),
   });
+  const markDamaged = (files: Iterable<string>): void => {
+    for (const file of files) if (isDamaged(file, before, after)) after.tree.reclassify(file, 'invalid');
+  };
   let base: RenderedRepository;
   let head: RenderedRepository;
   try {
+    markDamaged(before.tree.files.filter(isDocument));
     base = render(before);
-    for (const file of base.deployments.used) if (isDamaged(file, before, after)) after.tree.reclassify(file, 'invalid');
+    markDamaged(base.deployments.used);
     head = before === after ? base : render(after, base.deployments);
+    base.deployments.addClustersOf(head.deployments);
+    head.deployments.addClustersOf(base.deployments);
     renderReached(base.deployments, head.deployments, simulatedTargets(head, settings));
   } finally {
     tools.close();

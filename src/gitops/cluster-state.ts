@@ -27,13 +27,13 @@ export interface ClusterState {
 /** The findings of these rules are caused by the change, wherever their subject is declared. */
 const CAUSED_BY_CHANGE = /^(?:manifest\/(?:budget-removed|service-without-pods)|input\/rule)$/;
 
-/** `validated` tells whether all objects are validated, or only those that the change affects. */
+/** `validated` tells whether all objects are validated, or only those that the change affects. With `none`, no object is judged by itself. */
 export function clusterState(
   cluster: ClusterChange,
   side: 'base' | 'head',
   snapshot: Snapshot | undefined,
   declaredVersion: string | undefined,
-  validated: 'all' | 'affected',
+  validated: 'all' | 'affected' | 'none',
 ): ClusterState {
   const manifests = manifestsOf(cluster, side, snapshot);
   const results = new Map<string, Applied>();
@@ -54,7 +54,12 @@ export function clusterState(
   const pruned =
     side === 'head' && cluster.afterPruning ? clusterState(cluster.afterPruning, side, snapshot, declaredVersion, validated) : undefined;
   const findings: ClusterState['findings'] = (rules) => {
-    const all = [...hazards(rules), ...invalid(), ...(side === 'head' ? [...mergeOf(cluster).findings, ...claimConflicts(cluster)] : [])];
+    const own = validated === 'none' ? [] : [...hazards(rules), ...invalid()];
+    const all = [
+      ...own,
+      ...cluster.conflicts[side],
+      ...(side === 'head' ? [...mergeOf(cluster).findings, ...claimConflicts(cluster)] : []),
+    ];
     const merged = all.map((finding) => ({ ...finding, cluster: name }));
     return [...merged, ...onlyAfterPruning(cluster, pruned?.findings(rules) ?? [], merged)];
   };

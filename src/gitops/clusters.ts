@@ -9,7 +9,10 @@ import { compareObjects } from './compare-objects.js';
 import type { DeployedObject, Deployer, Move, Removal } from './delivery.js';
 import { type Deployments, isDeployer, type OwnedGap } from './deploy.js';
 import { removalLookup } from './removal.js';
-import { environmentOf, isSnapshotOf, SHARED, snapshotNames, UNNAMED } from './targets.js';
+import { SHARED, UNNAMED } from './target-names.js';
+import { environmentOf, isSnapshotOf, snapshotNames } from './targets.js';
+import type { Finding } from '../model/finding.js';
+import { sharedObjectFindings } from './shared-objects.js';
 
 /** The desired state of one cluster before and after a change. Objects are keyed by `keyOf`. */
 export interface ClusterChange {
@@ -33,6 +36,8 @@ export interface ClusterChange {
   readonly afterPruning?: ClusterChange;
   /** What deploys to the cluster, by id. */
   readonly deployers: Readonly<Record<'base' | 'head', ReadonlyMap<string, Deployer>>>;
+  /** The warnings about objects that have several deployers. */
+  readonly conflicts: Readonly<Record<'base' | 'head', readonly Finding[]>>;
   /** The keys of added, changed and deleted objects. */
   readonly changed: readonly string[];
   /** The changed keys that the head declares several times, with different content. */
@@ -84,11 +89,13 @@ export function clusterChanges(
     const maybeOld = new Set([...now].flatMap(([key, objects]) => (!old.has(key) && objects.some(isHidden) ? [key] : [])));
     const isOwn = (target: string): boolean => target === SHARED || targets.includes(target);
     const gaps = { base: base.gaps.filter(({ target }) => isOwn(headName(target))), head: head.gaps.filter(({ target }) => isOwn(target)) };
+    const conflicts = { base: sharedObjectFindings(old.values(), base), head: sharedObjectFindings(now.values(), head) };
     const compare = (deleted: readonly Removal['outcome'][]): ClusterChange => ({
       ...cluster,
       deployers,
       maybeOld,
       gaps,
+      conflicts,
       ...compareObjects(old, now, removalOf, deleted),
     });
     const merged = compare(['deleted']);

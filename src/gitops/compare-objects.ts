@@ -2,6 +2,7 @@
 import { isEqual } from '../model/equal.js';
 import type { ClusterChange } from './clusters.js';
 import type { DeployedObject, Move, Removal } from './delivery.js';
+import { isGoneAfterSync } from './hooks.js';
 
 type Declared = ReadonlyMap<string, readonly DeployedObject[]>;
 
@@ -18,17 +19,17 @@ export function compareObjects(
   const [changed, ambiguous]: [string[], string[]] = [[], []];
   for (const key of [...new Set([...before.keys(), ...after.keys()])].sort()) {
     const [oldOnes, newOnes] = [before.get(key) ?? [], after.get(key) ?? []];
-    const old = choose(oldOnes, newOnes);
-    const removal = old && newOnes.length === 0 ? removalOf(old) : undefined;
+    const [old, declared] = pair(oldOnes, newOnes);
+    const removal = old && (declared ? removalAsHook(old, declared) : removalOf(old));
     if (removal) removals.set(key, removal);
-    const now = removal && !deleted.includes(removal.outcome) ? old : choose(newOnes, oldOnes);
+    const now = removal ? (deleted.includes(removal.outcome) ? undefined : old) : declared;
     if (old) base.set(key, old);
     if (now) head.set(key, now);
     const move = moveOf(oldOnes, newOnes, removalOf);
     if (move) moves.set(key, move);
     if (isEqual(old?.value, now?.value)) continue;
     changed.push(key);
-    if (newOnes.some(({ value }) => !isEqual(value, now?.value))) ambiguous.push(key);
+    if (now && newOnes.some(({ value }) => !isEqual(value, now.value))) ambiguous.push(key);
   }
   // Changed workloads are scheduled last, so that all others land on the same nodes on both sides.
   for (const side of [base, head])
@@ -37,6 +38,19 @@ export function compareObjects(
       if (object && side.delete(key)) side.set(key, object);
     }
   return { base, head, removals, moves, changed, ambiguous };
+}
+
+/** An object that others may rely on is deleted if it becomes a hook that each sync removes. */
+const removalAsHook = (old: DeployedObject, now: DeployedObject): Removal | undefined =>
+  isGoneAfterSync(now) && !isGoneAfterSync(old) && now.value.kind !== 'Job' ? { outcome: 'deleted', withDeployer: undefined } : undefined;
+
+/** Among several declarations, one is compared with that of the same deployment. */
+function pair(oldOnes: readonly DeployedObject[], newOnes: readonly DeployedObject[]): (DeployedObject | undefined)[] {
+  if (oldOnes.length <= 1 && newOnes.length <= 1) return [oldOnes[0], newOnes[0]];
+  const predecessors = (now: DeployedObject): DeployedObject[] => oldOnes.filter(({ owners }) => isEqual(owners, now.owners));
+  const edited = newOnes.filter((now) => predecessors(now).length > 0 && !predecessors(now).some(({ value }) => isEqual(value, now.value)));
+  const now = choose(edited.length > 0 ? edited : newOnes, oldOnes);
+  return [choose(edited.length > 0 ? predecessors(now!) : oldOnes, newOnes), now];
 }
 
 /** A folder has no identity, so moving a file between two of them moves no object. */

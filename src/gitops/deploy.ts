@@ -1,24 +1,24 @@
 import { hash } from 'node:crypto';
 import { cached } from '../model/cached.js';
-import type { Place } from '../model/place.js';
 import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from './desired/object.js';
 import { isEqual } from '../model/equal.js';
-import { textAt, valueAt } from '../model/values.js';
-import { isApplicationSet, renderApplicationSet } from './render/application-set.js';
-import { destinationOf, isApplication, renderApplication } from './render/argo.js';
-import { BuildSources } from './render/build-sources.js';
+import { isApplicationSet } from './render/application-set.js';
+import { isApplication } from './render/argo.js';
+import { BuildSources, SourceTexts } from './render/build-sources.js';
 import { emptyRecords, type Gap, type RenderContext, type Rendering, type StagedBuild, startOf } from './render/context.js';
 import type { DeployedObject, Deployer } from './delivery.js';
 import { fieldsOf } from './fields.js';
-import { isFluxKustomization, renderFluxKustomization } from './render/flux.js';
-import { isHelmRelease, renderHelmRelease } from './render/helm-release.js';
-import { isHelmChart, renderHelmChart } from './render/helm-controller.js';
+import { isFluxKustomization } from './render/flux.js';
+import { isHelmRelease } from './render/helm-release.js';
+import { isHelmChart } from './render/helm-controller.js';
 import { deliveryOf, policyOf } from './policies.js';
 import { isSameOn, type Lookup, ProviderIndex, type Staged } from './postponed.js';
 import { renderUnit } from './render/render-unit.js';
-import { RenderError, type Tools } from './render/tools.js';
+import type { Tools } from './render/tools.js';
 import type { Tree } from './tree.js';
 import type { Unit } from './render/units.js';
+import { targetOfDeployer } from './target-names.js';
+import { follow, type Location, phaseOf, renderOrRecord, startAhead, type Task, unappliedGaps } from './task.js';
 
 export interface OwnedGap extends Gap {
   /** The deployment, as in `DesiredObject.owners`. */
@@ -29,29 +29,12 @@ export interface OwnedGap extends Gap {
   readonly files: readonly string[];
 }
 
-interface Location {
-  /** The target that gets the objects. */
-  readonly target: string;
-  /** The target that has the deployer, with its sources and ConfigMaps. */
-  readonly host: string;
-}
-
-interface Task extends Location {
-  readonly owner: string;
-  readonly place: Place;
-  readonly parent?: DeployedObject;
-  readonly render: (context: RenderContext) => DesiredObject[];
-}
-
 interface Postponed extends Task {
   readonly sources: BuildSources;
 }
 
 export const isDeployer = (object: DesiredObject): boolean =>
   isFluxKustomization(object) || isHelmRelease(object) || isApplication(object) || isApplicationSet(object) || isHelmChart(object);
-
-/** Deeper chains of Kustomizations and Applications are taken for a loop. The project's own limit. */
-const MAX_DEPTH = 12;
 
 /** Renders units and follows the Flux and Argo CD objects in them, as their controllers would. */
 export class Deployments {
@@ -73,11 +56,14 @@ export class Deployments {
   /** One queue for each phase. */
   private readonly pending: readonly Task[][] = [[], [], []];
   private readonly followed = new Set<string>();
-  private readonly locations = new Map<Deployer, Location>();
+  private readonly tasks = new Map<Deployer, Task>();
+  private readonly started = new Set<Task>();
+  private readonly texts: SourceTexts;
   private readonly byKind = new Map<string, DeployedObject[]>();
   private readonly providers = new ProviderIndex();
   /** The deployments that were postponed, by all that identifies their task. */
   private readonly staged = new Map<string, Staged>();
+  private readonly stagedInBase: ReadonlyMap<string, Staged> | undefined;
   private readonly base: Deployments | undefined;
   private readonly tools: Tools;
   private readonly versionOf: (target: string) => string | undefined;
@@ -92,25 +78,53 @@ export class Deployments {
     this.tools = tools;
     this.versionOf = versionOf;
     this.isLazy = isLazy;
-    this.base = isEqual(base?.tree.charts, tree.charts) ? base : undefined;
+    this.base = base;
+    this.texts = base?.texts ?? new SourceTexts();
+    this.stagedInBase = isEqual(base?.tree.charts, tree.charts) ? base?.staged : undefined;
   }
 
   deploy(units: readonly Unit[], targetOf: (unit: Unit) => string): void {
-    for (const unit of units) {
+    const tasks = units.map((unit): Task => {
       const target = targetOf(unit);
-      const render: Task['render'] = (context) => renderUnit(context, unit);
-      this.start({ target, host: target, owner: unit.values ?? unit.path, place: startOf(unit.file), render });
-    }
+      return {
+        target,
+        host: target,
+        owner: unit.values ?? unit.path,
+        place: startOf(unit.file),
+        render: (context) => renderUnit(context, unit),
+      };
+    });
+    this.pending[0]!.push(...tasks);
     this.runPending();
   }
 
   resume(signatures: Iterable<string>): void {
-    for (const signature of signatures) this.runPostponed(signature);
+    for (const queue = [...signatures]; queue.length > 0; ) {
+      const next = queue.slice(1, 1 + this.tools.lanes).flatMap((signature) => this.postponed.get(signature) ?? []);
+      this.startAhead(next, () => false);
+      this.runPostponed(queue.shift()!);
+    }
+    this.runPending();
+  }
+
+  /** A cluster that a merge generator names only on the other side is registered on this side too, and gets the defaults. */
+  addClustersOf(other: Deployments): void {
+    const idOf = ({ target, owner }: Rendering): string => `${target}\n${owner}`;
+    const named = new Map(other.renderings.map((rendering) => [idOf(rendering), rendering.context.namedClusters]));
+    for (const [index, rendering] of this.renderings.entries()) {
+      const { context, deployer, objects } = rendering;
+      const otherClusters = named.get(idOf(rendering)) ?? [];
+      if (otherClusters.length === 0 || isEqual(otherClusters, context.namedClusters)) continue;
+      const known = new Set(objects.map(keyOf));
+      const all = rendering.repeat({ ...context, ...emptyRecords(), otherClusters }, undefined);
+      this.renderings[index] = { ...rendering, objects: all, context: { ...context, otherClusters } };
+      for (const object of all) if (!known.has(keyOf(object))) this.add(object, deployer, this.tasks.get(deployer)!);
+    }
     this.runPending();
   }
 
   locationOf(deployer: Deployer): Location {
-    return this.locations.get(deployer)!;
+    return this.tasks.get(deployer)!;
   }
 
   private runPending(): void {
@@ -126,7 +140,19 @@ export class Deployments {
     if (name !== undefined)
       for (const { signature, sources } of this.providers.of(host, kind))
         if (this.postponed.has(signature) && sources.declares(name, kind)) this.runPostponed(signature);
+    return this.findRendered(host, kind, name);
+  }
+
+  private findRendered(host: string, kind: string, name?: string): readonly DeployedObject[] {
     return (this.byKind.get(`${host}\n${kind}`) ?? []).filter((object) => name === undefined || nameOf(object) === name);
+  }
+
+  /** Lets the other cores work on the tasks that come next. The results stay in the order of the tasks. */
+  private startAhead(tasks: readonly Task[], postpones: RenderContext['postpones']): void {
+    for (const task of tasks.filter((one) => !this.started.has(one))) {
+      this.started.add(task);
+      startAhead({ ...this.contextOf(task), find: (kind, name) => this.findRendered(task.host, kind, name), postpones }, task);
+    }
   }
 
   private contextOf({ parent, target, host }: Task): RenderContext {
@@ -146,7 +172,7 @@ export class Deployments {
     const { parent, target, host, owner, place } = task;
     const settings = JSON.stringify([parent?.value.metadata, parent?.value.spec]);
     const identity = JSON.stringify([target, host, owner, place, parent?.owners, this.versionOf(target)]) + settings;
-    const earlier = this.base?.staged.get(identity);
+    const earlier = this.stagedInBase?.get(identity);
     const isSame = earlier && isSameOn(earlier, this.tree, (kind, name) => this.find(host, kind, name));
     const staged = isSame ? earlier : this.stageOrRender(task, settings);
     if (!staged) return;
@@ -171,17 +197,19 @@ export class Deployments {
       return undefined;
     }
     const referenced = lookups.flatMap(({ name, found }) => (name === undefined ? [] : found.map(({ value }) => JSON.stringify(value))));
-    const sources = new BuildSources([settings, ...referenced], builds);
+    const sources = new BuildSources([settings, ...referenced], builds, this.texts);
     if (objects.length > 0 || sources.leadsFurther(this.tree)) {
       this.render(task);
       return undefined;
     }
     const names = JSON.stringify([task.target, task.owner, task.parent?.owners, builds.map(({ paths }) => paths)]);
-    const signature = hash('sha256', [names, settings, ...referenced, ...builds.flatMap(({ texts }) => texts)].join('\0'));
+    const signature = hash('sha256', names + sources.digests());
     return { signature, sources, reads, lookups, used: context.used, charts: context.charts, gaps: context.gaps };
   }
 
   private render(task: Task): void {
+    const next = this.pending.find((tasks) => tasks.length > 0)?.slice(0, this.tools.lanes) ?? [];
+    this.startAhead(next, (build) => this.isLazy && !new BuildSources([], [build], this.texts).leadsFurther(this.tree));
     const context = this.contextOf(task);
     this.complete(task, context, renderOrRecord(context, task));
   }
@@ -194,7 +222,7 @@ export class Deployments {
       context,
       objects,
       deployer,
-      neighbours: (kind) => this.byKind.get(`${task.host}\n${kind}`) ?? [],
+      neighbours: (kind) => this.findRendered(task.host, kind),
       repeat: (again, parent) => renderOrRecord(again, parent ? { ...task, render: (own) => follow(own, parent) } : task),
     });
     for (const file of context.used) this.rendered.add(file);
@@ -221,7 +249,7 @@ export class Deployments {
     };
     cached(this.targets, target, () => []);
     cached(this.deployers, target, () => new Map()).set(owner, deployer);
-    this.locations.set(deployer, task);
+    this.tasks.set(deployer, task);
     return deployer;
   }
 
@@ -234,54 +262,11 @@ export class Deployments {
     const identity = JSON.stringify([target, object.value]);
     if (this.followed.has(identity)) return;
     this.followed.add(identity);
-    const remote = destinationOf(object) ?? textAt(object.value, 'spec.kubeConfig.secretRef.name')?.replace(/-kubeconfig$/, '');
-    const task = { target: remote ?? target, host: target, owner: keyOf(object), place: object.place, parent: object };
-    this.pending[phaseOf(object)]!.push({ ...task, render: (context) => follow(context, object) });
+    // A deployer that is not updated goes on with its former settings.
+    const existing = object.delivery.update === 'never' ? this.base?.findRendered(target, kindOf(object), nameOf(object)) : undefined;
+    const former = existing?.find((other) => keyOf(other) === keyOf(object));
+    const applied = former ? { ...object, value: former.value } : object;
+    const task = { target: targetOfDeployer(applied, target), host: target, owner: keyOf(object), place: object.place, parent: applied };
+    this.pending[phaseOf(object)]!.push({ ...task, render: (context) => follow(context, applied) });
   }
-}
-
-function follow(context: RenderContext, deployer: DesiredObject): DesiredObject[] {
-  if (deployer.owners.length > MAX_DEPTH) throw new RenderError(`deployments are nested more than ${MAX_DEPTH} levels deep`);
-  if (isHelmRelease(deployer)) return renderHelmRelease(context, deployer);
-  if (isHelmChart(deployer)) return renderHelmChart(context, deployer);
-  if (isApplicationSet(deployer)) return renderApplicationSet(context, deployer);
-  return isApplication(deployer) ? renderApplication(context, deployer) : renderFluxKustomization(context, deployer);
-}
-
-const contentOf = ({ tree, used }: RenderContext, { parent }: Task): unknown[] => [
-  parent?.value,
-  ...[...used].map((file) => tree.text(file)),
-];
-
-/** A failure becomes a gap. */
-function renderOrRecord(context: RenderContext, task: Task): DesiredObject[] {
-  try {
-    return task.render(context);
-  } catch (error) {
-    if (!(error instanceof RenderError)) throw error;
-    // If a part was left out, such as a remote base that a patch needs, the failure may be ours.
-    const omitted = context.gaps.find(({ hasAllObjects }) => !hasAllObjects);
-    context.gaps.push({
-      place: task.place,
-      content: contentOf(context, task),
-      error: error.message,
-      kind: omitted ? 'incomplete' : 'failed',
-      reason: omitted ? `${omitted.reason}, and the rest does not render: ${error.message}` : error.message,
-    });
-    return [];
-  }
-}
-
-/** A field that was not applied may alter the effect of any change to the deployment. */
-function unappliedGaps(context: RenderContext, task: Task): Gap[] {
-  if (context.unapplied.length === 0) return [];
-  const paths = [...new Set(context.unapplied.map(({ path }) => `spec.${path}`))];
-  const reason = `${paths.join(' and ')} ${paths.length === 1 ? 'is' : 'are'} not applied`;
-  return [{ place: task.place, kind: 'skipped', hasAllObjects: true, reason, content: contentOf(context, task) }];
-}
-
-/** Deployments that read ConfigMaps and sources wait for those that may create them. */
-function phaseOf(object: DesiredObject): number {
-  if (isHelmRelease(object)) return 2;
-  return valueAt(object.value, 'spec.postBuild.substituteFrom') === undefined ? 0 : 1;
 }

@@ -2,6 +2,7 @@
 import { type DesiredObject, kindOf, namespaceOf } from './desired/object.js';
 import { recordAt, textAt, textsAt, valueAt } from '../model/values.js';
 import type { Delivery, DeliveryPolicy, DeployedObject, Deployer, UpdateMethod } from './delivery.js';
+import { isIdleHook, isSyncHook } from './hooks.js';
 
 type DeployerPolicy = DeliveryPolicy & Pick<Deployer, 'kind' | 'sync' | 'createsNamespace'>;
 
@@ -37,7 +38,7 @@ export function policyOf(object: DesiredObject | undefined, isEmpty: boolean): D
     case 'Application':
       return applicationPolicy(object, isEmpty);
     case 'ApplicationSet':
-      return { ...DEFAULT, kind: 'ApplicationSet' };
+      return applicationSetPolicy(object);
     default:
       return { ...DEFAULT, kind: 'HelmChart', createsNamespace: spec.createNamespace === true ? namespace : undefined };
   }
@@ -45,6 +46,22 @@ export function policyOf(object: DesiredObject | undefined, isEmpty: boolean): D
 
 /** With it, deleting an Application deletes its objects. It may end in `/foreground` or `/background`. */
 export const RESOURCES_FINALIZER = 'resources-finalizer.argocd.argoproj.io';
+
+/**
+ * `Reconcile` in argoproj/argo-cd `applicationset/controllers/applicationset_controller.go`, with the controller's default flags. Only a
+ * finalizer lets the controller release the Applications before the garbage collector deletes them.
+ */
+function applicationSetPolicy({ value }: DesiredObject): DeployerPolicy {
+  const policy = textAt(value, 'spec.syncPolicy.applicationsSync') ?? 'sync';
+  const deletes = /sync|delete/.test(policy);
+  return {
+    ...DEFAULT,
+    kind: 'ApplicationSet',
+    pruning: deletes ? 'automatic' : 'never',
+    cascades: deletes || !textsAt(value, 'metadata.finalizers').includes(RESOURCES_FINALIZER),
+    update: /sync|update/.test(policy) ? 'patch' : 'never',
+  };
+}
 
 /** argoproj/argo-cd `docs/user-guide/auto_sync.md` and `sync-options.md`. */
 function applicationPolicy({ value }: DesiredObject, isEmpty: boolean, annotated: readonly string[] = []): DeployerPolicy {
@@ -91,14 +108,16 @@ function fluxExceptions({ value }: DesiredObject): Partial<DeliveryPolicy> {
   };
 }
 
-/** `shouldBeDeleted` in argoproj/argo-cd `controller/appcontroller.go`. A hook is recreated for each sync. */
+/** `shouldBeDeleted` in argoproj/argo-cd `controller/appcontroller.go`. A hook is recreated for each sync, and never pruned. */
 function argoExceptions(deployer: Deployer, object: DesiredObject): DeliveryPolicy {
   const { pruning, cascades, update } = applicationPolicy(deployer.object!, false, syncOptionsOf(object));
   const isKept = itemsOf(annotationOf(object, RESOURCE_POLICY)).includes('keep') || kindOf(object) === 'CustomResourceDefinition';
+  if (isIdleHook(object.value)) return { ...KEPT, update: 'never' };
+  if (isSyncHook(object.value)) return { pruning: 'never', cascades: cascades && !isKept, update: 'recreate' };
   return {
     pruning: pruning === 'automatic' && deployer.pruning === 'manual' ? 'manual' : pruning,
     cascades: cascades && !isKept,
-    update: isHook(object) ? 'recreate' : update,
+    update,
   };
 }
 

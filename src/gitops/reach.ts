@@ -5,14 +5,14 @@ import { fromPlatforms } from '../platforms/names.js';
 import { type DesiredObject, isKind, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from './desired/object.js';
 import { isEqual } from '../model/equal.js';
 import { textAt } from '../model/values.js';
-import { BuildSources } from './render/build-sources.js';
+import { BuildSources, SourceTexts } from './render/build-sources.js';
 import { type Deployments, isDeployer } from './deploy.js';
 import { type Relation, relationsOf } from './object-relations.js';
-import { SHARED } from './targets.js';
+import { SHARED } from './target-names.js';
 
 const VERSION_GROUPS = fromPlatforms(({ controller, configurationKinds }) => controller?.group ?? configurationKinds?.[0]?.group);
-/** What any object of a cluster may depend on: custom resource definitions, admission, DNS and the version of Kubernetes. */
-const CLUSTER_WIDE = regex`kind\W+(?:CustomResourceDefinition|\w+WebhookConfiguration)\b|coredns|kube-dns|dns\S*autoscaler|${VERSION_GROUPS}`;
+/** What any object of a cluster may depend on: DNS and the version of Kubernetes. */
+const CLUSTER_WIDE = regex`coredns|kube-dns|dns\S*autoscaler|${VERSION_GROUPS}`;
 
 /** The kinds that pass a change on: a budget selects a workload, which another budget or an autoscaler selects too. */
 const passesOn = (object: DesiredObject): boolean =>
@@ -30,7 +30,7 @@ export function renderReached(base: Deployments, head: Deployments, simulated: S
     if (head.postponed.size === 0) return;
     const related = new Set(
       [...new Set([...base.targets.keys(), ...head.targets.keys()])].flatMap((target) => {
-        if (!searches.has(target)) searches.set(target, { seen: new Set(), relations: [] });
+        if (!searches.has(target)) searches.set(target, { seen: new Set(), namespaces: new Set(), relations: [] });
         return relatedBuilds(base, head, target, searches.get(target)!, simulated(target));
       }),
     );
@@ -60,6 +60,8 @@ function inChangedProjects(base: Deployments, head: Deployments): string[] {
 interface Search {
   /** The objects whose relations have been collected. */
   readonly seen: Set<DesiredObject['value']>;
+  /** Their namespaces. Only a workload in one of these can be selected, and so pass the change on. */
+  readonly namespaces: Set<string>;
   readonly relations: Relation[];
 }
 
@@ -67,7 +69,7 @@ function relatedBuilds(
   base: Deployments,
   head: Deployments,
   target: string,
-  { seen, relations }: Search,
+  { seen, namespaces, relations }: Search,
   isSimulated: ReturnType<Simulated>,
 ): string[] {
   const objectsOf = ({ targets }: Deployments): DesiredObject[] => [
@@ -78,6 +80,7 @@ function relatedBuilds(
   const add = (object: DesiredObject, followsReferences: boolean): void => {
     if (seen.has(object.value)) return;
     seen.add(object.value);
+    namespaces.add(namespaceOf(object));
     relations.push(...relationsOf(object, followsReferences));
   };
   // The references of a deployer are resolved when it is rendered.
@@ -88,7 +91,8 @@ function relatedBuilds(
   const candidates = after.filter(passesOn).map((object) => ({ object, sources: sourcesOf(object) }));
   for (let index = 0; index < relations.length; index++)
     for (const { object, sources } of candidates)
-      if (!seen.has(object.value) && relations[index]!(sources)) add(object, !isWorkload(object));
+      if (!seen.has(object.value) && (!isWorkload(object) || namespaces.has(namespaceOf(object))) && relations[index]!(sources))
+        add(object, !isWorkload(object));
   return [...head.postponed]
     .filter(([, build]) => build.target === target || build.target === SHARED)
     .filter(([, { sources }]) => sources.matches(CLUSTER_WIDE) || relations.some((relation) => relation(sources)))
@@ -99,6 +103,7 @@ const sourcesOf = (object: DesiredObject): BuildSources =>
   new BuildSources(
     [namespaceOf(object)],
     [{ texts: [JSON.stringify(object.value)], names: () => [{ kind: kindOf(object), name: nameOf(object) }] }],
+    new SourceTexts(),
   );
 
 function missingFrom(others: readonly DesiredObject[], objects: readonly DesiredObject[]): DesiredObject[] {

@@ -10,6 +10,7 @@ import { embeddedSyntaxFindings } from './overrides/embedded-documents.js';
 import { overrideFindings } from './overrides/findings.js';
 import type { Refusal, Rendering } from './render/context.js';
 import { differingGaps } from './unjudged.js';
+import { undeployedFindings } from './undeployed.js';
 
 /**
  * What rendering the head shows: errors for deployments that the change breaks, warnings for those that it touches and that cannot be
@@ -22,7 +23,7 @@ export function renderFindings(change: RepositoryChange): Finding[] {
     return unique([...all.map((gap) => notRendered(gap, gap.kind === 'skipped' ? 'info' : 'warning')), ...refusedValues(renderings, [])]);
   const gaps = differingGaps(all, base.deployments.gaps).filter(({ kind }) => kind !== 'skipped');
   const failures = gaps.flatMap((gap) => (isBrokenByChange(change, gap) ? errorsOf(change, gap) : [notRendered(gap, 'warning')]));
-  const errors = [...failures, ...refusedValues(renderings, base.deployments.renderings)];
+  const errors = [...failures, ...undeployedFindings(change), ...refusedValues(renderings, base.deployments.renderings)];
   const places = new Set(errors.map(({ evidence }) => JSON.stringify(evidence[0].place)));
   const warnings = [...overrideFindings(change), ...embeddedSyntaxFindings(change)];
   return unique([...errors, ...warnings.filter(({ evidence }) => !places.has(JSON.stringify(evidence[0].place)))]);
@@ -49,10 +50,24 @@ function refusedValues(renderings: readonly Rendering[], earlier: readonly Rende
 
 const unique = (findings: readonly Finding[]): Finding[] => uniqueBy(findings, JSON.stringify);
 
-function isBrokenByChange({ base }: RepositoryChange, { kind, owner, place }: OwnedGap): boolean {
+/** What helm says of a chart's own files, and of a kustomize build's syntax. No omitted part or value can cause these errors. */
+const SYNTAX_ERROR = /^(?:validation: |parse error|cannot load |error converting YAML)|MalformedYAMLError/;
+/** What helm says if a template needs a helper or a default of an omitted dependency. */
+const NEEDS_OMITTED = /no template|nil pointer/;
+
+function isBrokenByChange({ base, head, changedFiles }: RepositoryChange, { kind, owner, target, place, error, files }: OwnedGap): boolean {
+  const isOwn = (gap: Pick<OwnedGap, 'owner' | 'target'>): boolean =>
+    gap.owner === owner && (gap.target === target || !base.deployments.targets.has(target));
+  if (error === undefined || base.deployments.gaps.some((gap) => isOwn(gap) && gap.error !== undefined)) return false;
+  const isInvalid = (file: string): boolean =>
+    changedFiles.has(file) && error.startsWith(`${file}: `) && head.tree.parsed(file).problems.length > 0;
+  if (SYNTAX_ERROR.test(error) || files.some(isInvalid)) return true;
+  const hasRendered = base.deployments.renderings.some(isOwn);
   // A chart that nothing installs may require values that only its users give.
-  const isBareChart = place.file.endsWith('Chart.yaml');
-  return kind === 'failed' && !isBareChart && !base.deployments.gaps.some((gap) => gap.owner === owner && gap.kind === 'failed');
+  if (kind === 'failed') return !place.file.endsWith('Chart.yaml') || (hasRendered && !error.startsWith('execution error'));
+  const omissions = head.deployments.gaps.filter((gap) => isOwn(gap) && !gap.hasAllObjects && gap.error === undefined);
+  const lacksOnlyCharts = omissions.length > 0 && omissions.every(({ reason }) => reason.startsWith('a remote chart'));
+  return hasRendered && lacksOnlyCharts && error.includes('/templates/') && !NEEDS_OMITTED.test(error);
 }
 
 function errorsOf({ head: { tree }, changedFiles }: RepositoryChange, gap: OwnedGap): readonly Finding[] {

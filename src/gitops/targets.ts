@@ -6,13 +6,11 @@ import { startOf } from './render/context.js';
 import { Deployments, type OwnedGap } from './deploy.js';
 import type { Tools } from './render/tools.js';
 import { isBelow, joinPath, type Tree } from './tree.js';
-import { type Unit, unitsOf, valuesUnitsOf } from './render/units.js';
+import { allUnits, deploysOwnFolder, type Unit, unitsOf, valuesUnitsOf } from './render/units.js';
 import { bootstrapUnits, deployedUnits } from './unused-units.js';
-
-/** The target of manifests that belong to every cluster. */
-export const SHARED = '';
-/** The target of a Flux or Argo CD installation whose path does not name a cluster. */
-export const UNNAMED = 'default';
+import { nameRivals } from './rival-overlays.js';
+import { SHARED, UNNAMED } from './target-names.js';
+import { doubtfulEntries } from './render/entry-points.js';
 
 const GROUPING_FOLDER = /^(?:clusters|overlays?|envs?|environments)$/;
 const SHARED_FOLDER = /^(?:_?base|common|shared|all|flux-system)$/;
@@ -86,7 +84,10 @@ export function renderRepository(
     snapshots.find((snapshot) => snapshots.length === 1 || isSnapshotOf(snapshot, target, settings))?.inventory.kubernetesVersion;
   const deployments = new Deployments(tree, tools, versionOf, isLazy, base);
   deployments.gaps.push(...linkGaps(tree, snapshots, settings));
-  const files = tree.files.filter((file) => !settings.exclude.some((pattern) => matchesPath(file, pattern)));
+  const isIncluded = (file: string): boolean => !settings.exclude.some((pattern) => matchesPath(file, pattern));
+  const files = tree.files.filter(isIncluded);
+  const includedUnits = (side: Tree): readonly Unit[] =>
+    settings.exclude.length > 0 ? unitsOf(side, side.files.filter(isIncluded)) : allUnits(side);
   const listed = settings.clusters.filter(({ paths }) => paths.length > 0);
   for (const { name, paths } of listed) {
     const own = files.filter((file) => paths.some((path) => path === '.' || matchesPath(file, path)));
@@ -95,18 +96,36 @@ export function renderRepository(
   if (listed.length > 0) return deployments;
 
   const names = new Set(snapshots.flatMap(snapshotNames));
-  const units = deployedUnits(unitsOf(tree, files), tree, other);
-  const entries = bootstrapUnits(units, tree, other);
+  const units = deployedUnits(includedUnits(tree), tree, other);
+  const otherUnits = other === tree ? units : deployedUnits(includedUnits(other), other, tree);
+  const [entries, otherEntries] = [bootstrapUnits(units, tree, other, tools), bootstrapUnits(otherUnits, other, tree, tools)];
+  /** A rival has the same cluster on both sides, also where it has no rival yet. */
+  const withRivals = (byPath: (unit: Unit) => string, own: readonly Unit[], others: readonly Unit[]): typeof byPath => {
+    const rivals = [...nameRivals(tree, own, byPath), ...nameRivals(other, others, byPath)];
+    const longest = new Map(rivals.sort(([, a], [, b]) => a.length - b.length));
+    return (unit) => longest.get(unit.path) ?? byPath(unit);
+  };
   // Flux applies the whole folder that it is bootstrapped from.
   const folders = entries.flatMap(({ file }) => /^(?:.*\/)?(?:clusters\/[^/]+|flux)(?=\/)/.exec(file) ?? []);
   const isApplied = (unit: Unit): boolean => folders.some((folder) => isBelow(unit.path, folder));
   const isUnused = ({ file }: Unit): boolean => !deployments.used.has(file);
-  const entryTarget = (unit: Unit): string => targetByPath(unit, names) ?? /([^/]+)\/flux-system\//.exec(unit.file)?.[1] ?? UNNAMED;
+  const namedTarget = (unit: Unit): string | undefined => targetByPath(unit, names) ?? /([^/]+)\/flux-system\//.exec(unit.file)?.[1];
+  // A Kustomization that is applied by hand goes to the only installation of Flux.
+  const [flux, ...otherFluxes] = new Set(entries.filter(({ file }) => file.includes('flux-system/')).map(namedTarget));
+  const fluxOf = ({ file }: Unit): string | undefined => (otherFluxes.length === 0 && deploysOwnFolder(tree, file) ? flux : undefined);
+  const entryTarget = withRivals((unit) => namedTarget(unit) ?? fluxOf(unit) ?? UNNAMED, entries, otherEntries);
+  const wasDeployedByOther = ({ file, path }: Unit): boolean =>
+    base?.used.has(file) === true && !base.renderings.some(({ owner }) => owner === path);
+  const doubtful = entries.length > 1 ? doubtfulEntries(tree, entries) : [];
   const entrySet = new Set(entries);
   const entryFolders = new Set(entries.map(({ path }) => posix.dirname(path)));
   const isBeside = (unit: Unit): boolean => entryFolders.has(posix.dirname(unit.path)) && isApplied(unit);
   deployments.deploy(
-    units.filter((unit) => entrySet.has(unit) || isBeside(unit)),
+    units.filter((unit) => (entrySet.has(unit) || isBeside(unit)) && !doubtful.includes(unit)),
+    entryTarget,
+  );
+  deployments.deploy(
+    doubtful.filter((unit) => isUnused(unit) && !wasDeployedByOther(unit)),
     entryTarget,
   );
   // A chart of Applications is installed once for each of its values files.
@@ -118,7 +137,7 @@ export function renderRepository(
   if (deployments.hasController || base?.hasController) return deployments;
 
   // Charts come last, because a HelmRelease or a kustomization may install them with its own values.
-  const targetOf = (unit: Unit): string => targetByValues(unit, names) ?? targetByPath(unit, names) ?? SHARED;
+  const targetOf = withRivals((unit) => targetByValues(unit, names) ?? targetByPath(unit, names) ?? SHARED, units, otherUnits);
   deployments.deploy(
     units.filter((unit) => unit.kind !== 'chart' && isUnused(unit)),
     targetOf,

@@ -1,9 +1,8 @@
 /** Says what a change touches that was not judged. */
 import { posix } from 'node:path';
-import { NOT_JUDGED } from '../compare/rendered-diff.js';
+import { NOT_JUDGED, UNDEPLOYED } from '../compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
 import { type DesiredObject } from './desired/object.js';
-import { omitsObjects } from './render/context.js';
 import { refusalOf } from './validation/admission.js';
 import { groupBy, uniqueBy } from '../model/group-by.js';
 import { isEqual } from '../model/equal.js';
@@ -61,15 +60,13 @@ export function unjudgedFiles(change: RepositoryChange): Unjudged[] {
   return uniqueBy(all, (one) => `${one.file}\n${one.reason}`);
 }
 
-const UNDEPLOYED = 'not part of any deployment that was rendered';
+/** Whether each changed file was rendered in full. */
+export const isFullyRendered = ({ base, head, changedFiles }: RepositoryChange, unjudged: readonly Unjudged[]): boolean =>
+  unjudged.length === 0 && [...changedFiles].every((file) => [base, head].some(({ deployments }) => deployments.used.has(file)));
 
-/** Whether each changed file was rendered in full, or is a manifest that nothing deploys. What was not rendered might deploy it. */
-export function isFullyRendered({ base, head, changedFiles }: RepositoryChange, unjudged: readonly Unjudged[]): boolean {
-  if (unjudged.some(({ reason }) => reason !== UNDEPLOYED)) return false;
-  if (unjudged.length > 0 && omitsObjects(head.deployments.gaps)) return false;
-  const undeployed = new Set(unjudged.map(({ file }) => file));
-  return [...changedFiles].every((file) => undeployed.has(file) || [base, head].some(({ deployments }) => deployments.used.has(file)));
-}
+/** The changed files of the head that look deployable, and that no deployment reads. */
+export const undeployedFiles = (change: RepositoryChange): string[] =>
+  [...change.changedFiles].filter((file) => change.head.tree.kind(file) === 'file' && whyUnread(change, file) === UNDEPLOYED);
 
 function whyUnread({ base, head, settings }: RepositoryChange, file: string): string | undefined {
   if (base.ownFiles.has(file) || head.ownFiles.has(file) || settings.exclude.some((pattern) => matchesPath(file, pattern)))
@@ -109,7 +106,8 @@ const NAMED = 10;
 const filesOf = (entries: readonly Unjudged[]): string => firstOf([...new Set(entries.map(({ file }) => file))], NAMED);
 
 export function unjudgedRemarks(entries: readonly Unjudged[]): string[] {
-  const groups = [...groupBy(entries, ({ reason }) => reason)];
+  const byReason = groupBy(entries, ({ reason }) => reason);
+  const groups = [...byReason].sort(([a], [b]) => Number(b === UNDEPLOYED) - Number(a === UNDEPLOYED));
   const shown = groups.length > NAMED + 1 ? groups.slice(0, NAMED) : groups;
   const others = groups.slice(shown.length).flatMap(([, group]) => group);
   return [

@@ -3,7 +3,9 @@ import { posix } from 'node:path';
 import { groupBy } from '../model/group-by.js';
 import { memoize } from '../model/memoize.js';
 import { isRecord, textsAt } from '../model/values.js';
-import { entryPoints, type Unit, unitsOf } from './render/units.js';
+import { entryPoints, hasDeployers } from './render/entry-points.js';
+import type { Tools } from './render/tools.js';
+import { allUnits, type Unit } from './render/units.js';
 import { isBelow, isKustomization, joinPath, type Tree } from './tree.js';
 
 const BASE_FOLDER = /(?:^|\/)_?bases?(?=\/|$)/;
@@ -38,13 +40,13 @@ export function deployedUnits(units: readonly Unit[], tree: Tree, other: Tree): 
  * The units that Flux or Argo CD is bootstrapped from. One that another entry point deploys on the other side was switched on or off by
  * the change, as long as the two sides have an entry point in common. Otherwise the change replaces the way that it is deployed.
  */
-export function bootstrapUnits(units: readonly Unit[], tree: Tree, other: Tree): Unit[] {
-  const entries = entryPoints(tree, units);
+export function bootstrapUnits(units: readonly Unit[], tree: Tree, other: Tree, tools: Tools): Unit[] {
+  const entries = entryPoints(tree, units, tools);
   if (other === tree || entries.length < 2) return entries;
-  const others = unitsOf(other, other.files);
-  const otherEntries = new Set(entryPoints(other, others).map(({ path }) => path));
+  const others = allUnits(other);
+  const otherEntries = new Set(entryPoints(other, others, tools).map(({ path }) => path));
   if (!entries.some(({ path }) => otherEntries.has(path))) return entries;
   const deployedThere = new Set(entries.filter(({ path }) => !otherEntries.has(path)).map(({ path }) => path));
-  const switched = others.filter((unit) => deployedThere.has(unit.path) && entryPoints(other, [unit]).length > 0);
+  const switched = others.filter((unit) => deployedThere.has(unit.path) && hasDeployers(other, unit));
   return entries.filter(({ path }) => !switched.some((unit) => unit.path === path));
 }

@@ -20,7 +20,7 @@ export interface ObjectEffect {
   /** The objects that are deleted with it. */
   readonly cascades?: readonly string[];
   readonly data?: DataOutcome;
-  /** It depends on which of two controllers is faster. */
+  /** It depends on something that the manifests do not show, such as which of two controllers is faster. */
   readonly uncertain?: true;
   /** Only chart labels or checksums change. */
   readonly incidental?: true;

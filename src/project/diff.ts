@@ -48,7 +48,7 @@ export async function diffProject(base: string, head: string, given: ProjectOpti
     const [was, is] = [open(base), open(head)];
     const options = withSharedInventory(given, [was, is]);
     progress.stage('rendering manifests');
-    const gitops = prepareDiff(was, is, options);
+    const gitops = prepareDiff(was, is, options, 'reached', progress);
     const first = await readSide(was, options, progress, { desired: gitops.base });
     const { settingsOf } = first;
     const headHooks: AnalysisHooks = { baseSettings: settingsOf, desired: withRolloutPlans(gitops.head, gitops.change.clusters) };

@@ -28,7 +28,7 @@ export async function lintProject(
   progress: Progress,
   hooks: Pick<AnalysisHooks, 'onFilesRead'> = {},
 ): Promise<Analysis & Pick<LintResult, 'status' | 'failure' | 'published'>> {
-  const desired = options.gitops ? (await import('./gitops/gitops.js')).prepareLint(paths, options) : undefined;
+  const desired = options.gitops ? (await import('./gitops/gitops.js')).prepareLint(paths, options, progress) : undefined;
   const analysis = await analyzeProject(paths, options, progress, { ...hooks, desired });
   const checked = await enforceBasePolicy(analysis, paths, options, progress, { desired });
   const scope = !options.shard && scopeOf(desired?.hasObjects ?? false, options.changedSince !== undefined);

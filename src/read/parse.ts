@@ -15,7 +15,7 @@ import { isMetrics } from './metrics.js';
 import { isReadableText } from './tables/tables.js';
 
 /** A text that starts with `apiVersion:`, after any comments, is YAML, so no other syntax is tried. */
-const STARTS_WITH_API_VERSION = /^(?:[ \t]*(?:#.*)?\r?\n)*apiVersion:/;
+const STARTS_WITH_API_VERSION = /^(?:(?:---)?[ \t]*(?:#.*)?\r?\n)*apiVersion:/;
 
 type OpenedInput = Pick<Parsed, 'source' | 'syntax' | 'documents' | 'cutOff'> & { readonly problems: readonly SyntaxProblem[] };
 

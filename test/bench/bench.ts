@@ -14,7 +14,7 @@ import { addedByChecks } from './checks.js';
 import { clusterList, plan } from './cluster.js';
 import { fixing } from './fix.js';
 import { fleet } from './fleet.js';
-import { changeInOne, gitopsRuns } from './gitops.js';
+import { changeInFleet, changeInOne, gitopsRuns } from './gitops.js';
 import type * as Gate from './gate.js';
 import { judging } from './judge.js';
 import type * as NextWave from './next-wave.js';
@@ -26,6 +26,9 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const cli = join(root, 'dist/cli.cjs');
 const folder = mkdtempSync(join(tmpdir(), 'premortem-bench-'));
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+
+// No cache can be created below a file, so every run renders.
+process.env.XDG_CACHE_HOME = cli;
 
 /** One fresh process; 0 and 1 are its only honest ends. */
 function node(...args: string[]) {
@@ -128,6 +131,14 @@ if (process.argv[2] === 'fleet') {
 
 if (process.argv[2] === 'gitops') {
   compare('diff, 400 / 40 kustomizations', [cli, ...changeInOne(folder, 400)], [cli, ...changeInOne(folder, 40)], 5, 2);
+  for (const where of ['overlay', 'base'] as const)
+    compare(
+      `diff of one ${where}, 2,000 / 200 Applications`,
+      [cli, ...changeInFleet(folder, 50, where)],
+      [cli, ...changeInFleet(folder, 5, where)],
+      3,
+      10,
+    );
   for (const { name, diff, baseline } of gitopsRuns(folder)) compare(name, [cli, ...diff], baseline, 3, 3);
   process.exit();
 }

@@ -32,6 +32,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { loadAll } from ${JSON.stringify(import.meta.resolve('js-yaml'))};
+import { fleet, overlayOf } from '../gitops/fleet.js';
 for (const side of process.argv.slice(2)) {
   const files = readdirSync(side, { recursive: true }).map((name) => join(side, name));
   const builds = files.filter((file) => file.endsWith('kustomization.yaml'));
@@ -75,5 +76,14 @@ function fluxRepository(size: number, replicas: number): Files {
 export function changeInOne(folder: string, size: number) {
   const sides = ['base', 'head'].map((side) => join(folder, `flux-${size}`, side));
   for (const [index, side] of sides.entries()) put(side, texts(fluxRepository(size, 2 - index)));
+  return ['diff', ...sides];
+}
+
+/** The arguments of `diff` for 40 components on this many clusters. A change of an overlay reaches one cluster, and one of a base all. */
+export function changeInFleet(folder: string, clusters: number, where: 'overlay' | 'base') {
+  const sides = ['base', 'head'].map((side) => join(folder, `fleet-${clusters}-${where}`, side));
+  const inBase = { 'components/part0/base/kustomization.yaml': { resources: ['all.yaml'], commonAnnotations: { team: 'a' } } };
+  for (const side of sides) put(side, texts(fleet(40, clusters)));
+  put(sides[1], texts(where === 'base' ? inBase : overlayOf('part0', 'site0', '3')));
   return ['diff', ...sides];
 }

@@ -120,10 +120,9 @@ test('a change that reaches no cluster has no comment, unless a changed file was
   assert.match(comment(base, { 'apps/web.jsonnet': '{ replicas: 0 }\n' }), 'Not judged');
 });
 
-test('a manifest that nothing deploys has no comment, unless a chart that was not rendered may deploy it', () => {
-  const spare = { 'spare/web.yaml': web() };
-  assert.is(comment(repository({}), spare), '');
-  assert.match(comment(repository({ db: release('db') }), spare), 'not part of any deployment that was rendered');
+test('a manifest that nothing deploys is named in a comment', () => {
+  for (const base of [repository({}), repository({ db: release('db') })])
+    assert.match(comment(base, { 'spare/web.yaml': web() }), 'not part of any deployment that was rendered');
 });
 
 test('a folder that git ignores is no change', () => {

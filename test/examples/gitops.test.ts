@@ -19,7 +19,13 @@ withShell('check.sh fails a branch that makes the plan worse, explains why in th
     chmodSync(join(folder, 'bin/premortem'), 0o755);
     repository(folder);
     const check = (more: Record<string, string> = {}) => {
-      const env = { ...more, PATH: [join(folder, 'bin'), process.env.PATH].join(delimiter), LANG: 'C', HOME: folder };
+      const env = {
+        ...more,
+        PATH: [join(folder, 'bin'), process.env.PATH].join(delimiter),
+        LANG: 'C',
+        HOME: folder,
+        XDG_CACHE_HOME: process.env.XDG_CACHE_HOME,
+      };
       const { status, stdout, stderr } = spawnSync('sh', ['ci/check.sh', 'main'], { cwd: folder, encoding: 'utf8', env });
       return { status, stdout, stderr, comment: readFileSync(join(folder, 'comment.md'), 'utf8') };
     };
@@ -76,7 +82,7 @@ withShell('comment.sh updates its own comment, found by marker and author, and s
     'empty.md': '',
   });
   try {
-    const gh = `#!/bin/sh\necho "$@" >> calls\n[ -z "$FORK" ] || exit 1\ncase $* in *--jq*) echo "$FOUND" ;; esac\n`;
+    const gh = `#!/bin/sh\necho "$@" >> calls\n[ -z "$FORK" ] || exit 1\ncase $* in 'api user'*) [ -n "$USER_ID" ] && echo "$USER_ID" ;; *--jq*) echo "$FOUND" ;; esac\n`;
     writeFileSync(join(folder, 'gh'), gh);
     chmodSync(join(folder, 'gh'), 0o755);
     const post = (env: Record<string, string>, file = 'comment.md') => {
@@ -100,6 +106,7 @@ withShell('comment.sh updates its own comment, found by marker and author, and s
     assert.match(first.calls, 'select(.user.type == "Bot" and (.body | startswith("<!-- premortem diff -->")))');
     assert.match(first.calls, /--method POST repos\/o\/r\/issues\/7\/comments --field body=@comment\.md/);
     assert.match(post({ FOUND: '41\n42' }).calls, /--method PATCH repos\/o\/r\/issues\/comments\/41 --field body=@comment\.md/);
+    assert.match(post({ USER_ID: '583', FOUND: '41' }).calls, /select\(\.user\.id == 583 and .*--method PATCH/s);
     assert.not.match(post({}, 'empty.md').calls, '--method');
     assert.match(post({ FOUND: '41' }, 'empty.md').calls, /PATCH \S+\/41 --raw-field body=<!-- premortem diff -->\nThis change no longer/);
     const fork = post({ FORK: '1' });

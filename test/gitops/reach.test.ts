@@ -52,6 +52,49 @@ rendering('rendering only what a change affects gives the same findings as a ful
   }
 });
 
+rendering('a definition, a webhook and a Service in another namespace are rendered only for the objects that need them', () => {
+  const schema = {
+    openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties: { size: { type: 'integer' } } } } },
+  };
+  const definition = object(
+    'apiextensions.k8s.io/v1',
+    'CustomResourceDefinition',
+    'widgets.acme.dev',
+    {
+      group: 'acme.dev',
+      scope: 'Namespaced',
+      names: { kind: 'Widget', plural: 'widgets' },
+      versions: [{ name: 'v1', served: true, storage: true, schema }],
+    },
+    'operators',
+  );
+  const webhook = {
+    ...object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', 'check', undefined, 'operators'),
+    webhooks: [{ name: 'check.acme.org', failurePolicy: 'Fail', clientConfig: { service: { namespace: 'shop', name: 'entry' } } }],
+  };
+  const service = object('v1', 'Service', 'feed', { ports: [{ port: 80 }] }, 'blog');
+  const more = { ...base, ...unit('other', definition), ...unit('guards', webhook), ...unit('far', service) };
+  const client = deployment(
+    2,
+    { containers: [{ name: 'a', image: 'a', env: [{ name: 'URL', value: 'http://feed.blog:81' }] }] },
+    'reader',
+    'news',
+  );
+  for (const [change, needed] of [
+    [unit('front', [deployment(2), object('acme.dev/v1', 'Widget', 'a', { size: 'big' }, 'news')]), 'other'],
+    [unit('front', deployment(1)), 'guards'],
+    [unit('front', [deployment(2), client]), 'far'],
+  ] as const) {
+    const [partial, full] = (['reached', 'all'] as const).map((scope) => prepared(more, change, scope));
+    assert.equal([partial.fresh, partial.unjudged], [full.fresh, full.unjudged]);
+    const rendered = [...partial.clusters[0].deployers.head.values()].filter(({ rendering }) => rendering !== 'unrelated');
+    assert.equal(
+      rendered.flatMap(({ id }) => /other|guards|far/.exec(id) ?? []),
+      [needed],
+    );
+  }
+});
+
 rendering('a changed cluster with a snapshot is rendered whole, and other clusters are not', () => {
   const clusters = { ...base, 'snapshots/prod/all.json': snapshot(), 'clusters/test/apps.yaml': fluxKustomization('other') };
   const rendered = prepared(clusters, CHANGES[0]![0]).clusters.map(({ head }) => head.has('Deployment shop/x-db'));

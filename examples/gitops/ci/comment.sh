@@ -1,7 +1,8 @@
 #!/bin/sh
 # Posts or updates the comment on a pull request. Usage: comment.sh NUMBER FILE. Needs gh, GH_TOKEN and GITHUB_REPOSITORY.
 #
-# Only a bot's comment that starts with premortem's marker is overwritten. A pull request from a fork has a read-only token (docs.github.com,
+# Only a comment of the token's user, or else of a bot, that starts with premortem's marker is overwritten.
+# A pull request from a fork has a read-only token (docs.github.com,
 # "Events that trigger workflows"). The script then succeeds without posting, because the check has already written the job summary.
 set -u
 number=$1 file=$2
@@ -12,7 +13,10 @@ case $mark in '<!-- premortem -->' | '<!-- premortem diff -->') ;; *) echo "$fil
 
 post() {
   comments=repos/$GITHUB_REPOSITORY/issues/$number/comments
-  id=$(gh api --paginate "$comments" --jq ".[] | select(.user.type == \"Bot\" and (.body | startswith(\"$mark\"))) | .id") || return 1
+  # Only a personal token has a user.
+  user=$(gh api user --jq .id 2>/dev/null) || user=''
+  case $user in '' | *[!0-9]*) author='.user.type == "Bot"' ;; *) author=".user.id == $user" ;; esac
+  id=$(gh api --paginate "$comments" --jq ".[] | select($author and (.body | startswith(\"$mark\"))) | .id") || return 1
   id=$(printf '%s\n' "$id" | head -n 1)
   own=repos/$GITHUB_REPOSITORY/issues/comments/$id
   if [ ! -s "$file" ]; then

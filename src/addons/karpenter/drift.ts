@@ -1,16 +1,13 @@
 /**
  * Which nodes a patch of a NodePool makes drift: areStaticFieldsDrifted and areRequirementsDrifted of kubernetes-sigs/karpenter v1.14.1.
  */
-import { matchesExtendedRequirement } from '../../kubernetes/selector.js';
-import { labelOf, type Node } from '../../model/inventory.js';
+import type { Node } from '../../model/inventory.js';
 import type { Resource } from '../../model/resource.js';
 import { textAt, valuesAt } from '../../model/values.js';
 import { openText } from '../../source/open.js';
-import { REQUIREMENTS } from './karpenter.js';
-import { requirementOf } from '../members.js';
+import { failsRequirements, REQUIREMENTS } from './node-pool.js';
 
 const POINTER = `/${REQUIREMENTS.replaceAll('.', '/')}`;
-const OPERATOR = /^(?:In|NotIn|Exists|DoesNotExist|Gt|Lt)$/;
 
 /** Applies an add, replace or remove operation of RFC 6902. Returns whether it could. */
 function apply(root: unknown, keys: readonly string[], operation: unknown): boolean {
@@ -54,7 +51,5 @@ function patchedRequirements(pool: Resource | undefined, patch: unknown): unknow
 /** A change of requirements drifts only the nodes whose labels no longer meet them. Any other change of the template drifts all. */
 export function driftsAfter(pool: Resource | undefined, patch: string | undefined): (node: Node) => boolean {
   const { documents, problems } = openText('patch.yaml', patch ?? '');
-  const requirements = problems.length === 0 ? patchedRequirements(pool, documents[0])?.map(requirementOf) : undefined;
-  if (!requirements?.every(({ operator }) => OPERATOR.test(operator))) return () => true;
-  return (node) => !requirements.every((requirement) => matchesExtendedRequirement(labelOf(node, requirement.key), requirement));
+  return failsRequirements(problems.length === 0 ? patchedRequirements(pool, documents[0]) : undefined);
 }

@@ -13,19 +13,16 @@ import { providerOfVersion } from '../../platforms/detect.js';
 import type { Addon } from '../addon.js';
 import { findResource } from '../members.js';
 import { shellWord } from '../../model/shell-words.js';
+import { BUDGETS, NODE_CLASS, POOL_LABEL, REQUIREMENTS } from './node-pool.js';
+import { replacementsAfter } from './replacements.js';
 
-export const POOL_LABEL = 'karpenter.sh/nodepool';
-export const NODE_CLASS = 'spec.template.spec.nodeClassRef.name';
 export const TERMINATION_GRACE = 'spec.template.spec.terminationGracePeriod';
-export const REQUIREMENTS = 'spec.template.spec.requirements';
 /** The value that the Terminator gives the label that excludes a node from load balancers. It taints the node, and never cordons it. */
 export const TERMINATING = 'karpenter';
 /** From `pkg/apis/v1/taints.go`. */
 export const DISRUPTED = 'karpenter.sh/disrupted';
 const DO_NOT_DISRUPT = 'karpenter.sh/do-not-disrupt';
 const LIMITED = ['cpu', 'memory', 'nodes'];
-const BUDGETS = 'spec.disruption.budgets';
-const DEFAULT_BUDGET = { nodes: '10%' };
 
 const group = 'karpenter.sh';
 export const NODE_POOL: ResourceRequest = {
@@ -90,6 +87,7 @@ export const karpenter: Addon = {
     annotation: DO_NOT_DISRUPT,
     controller: { name: 'karpenter', image: '/karpenter/controller' },
     mayReplaceAfterUpgrade: mayDriftAfterUpgrade,
+    replacementsAfter,
   },
   detect: (inventory) =>
     resourcesOf(inventory, NODE_POOL).map((pool) => ({
@@ -105,18 +103,6 @@ export const karpenter: Addon = {
       },
     })),
 };
-
-/** How many of a pool's nodes drift replaces at once. Budgets with a schedule may be inactive, so they set no limit. */
-export function driftBudget(pool: Resource | undefined, total: number): number {
-  const declared = valuesAt(pool?.content, BUDGETS);
-  const limits = (declared.length > 0 ? declared : [DEFAULT_BUDGET]).map((budget) => {
-    const reasons = valuesAt(budget, 'reasons');
-    const [, amount, percent] = /^(\d+)(%?)$/.exec(scalarAt(budget, 'nodes') ?? DEFAULT_BUDGET.nodes) ?? [];
-    if (amount === undefined || scalarAt(budget, 'schedule') || (reasons.length > 0 && !reasons.includes('Drifted'))) return total;
-    return percent ? Math.ceil((total * Number(amount)) / 100) : Number(amount);
-  });
-  return Math.min(total, ...limits);
-}
 
 /** A resource of which a pool uses its whole limit, so that it can launch no replacement. */
 export const exhaustedLimit = (pool: Resource | undefined): string | undefined =>

@@ -18,19 +18,17 @@ import { soleEffect } from '../../runbooks/commands/run-step.js';
 import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
 import {
   DISRUPTED,
-  driftBudget,
   exhaustedLimit,
   followsControlPlane,
   mayDriftAfterUpgrade,
   NODE_CLAIM,
-  NODE_CLASS,
   NODE_POOL,
-  POOL_LABEL,
   protectedNodes,
   protectedPods,
   TERMINATING,
   TERMINATION_GRACE,
 } from './karpenter.js';
+import { driftBudget, NODE_CLASS, POOL_LABEL } from './node-pool.js';
 
 const poolNameOf = ({ labels }: Node): string | undefined => labels?.[POOL_LABEL];
 const poolOf = (node: Node, inventory: Inventory): Resource | undefined =>

@@ -9,7 +9,8 @@ import { matchesPath } from '../../source/paths.js';
 import { changedPlace } from '../blame.js';
 import type { RepositoryChange } from '../change.js';
 import type { Snapshot } from '../repository.js';
-import { environmentOf, isSnapshotOf, snapshotNames, UNNAMED } from '../targets.js';
+import { UNNAMED } from '../target-names.js';
+import { environmentOf, isSnapshotOf, snapshotNames } from '../targets.js';
 import type { DeclaredSides, DeclaredVersion } from './declared.js';
 
 export interface Bump extends DeclaredVersion {

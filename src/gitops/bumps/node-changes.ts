@@ -11,7 +11,7 @@ import { isPlanJson, passive, readChanges, type ResourceChange } from '../../run
 import { matchesPath } from '../../source/paths.js';
 import type { RepositoryChange } from '../change.js';
 import type { Snapshot } from '../repository.js';
-import { UNNAMED } from '../targets.js';
+import { UNNAMED } from '../target-names.js';
 import type { Unjudged } from '../unjudged.js';
 import type { DeclaredVersion } from './declared.js';
 import { type Bump, snapshotOf } from './find.js';

@@ -40,7 +40,17 @@ export function roleOf(parsed: Parsed): FileRole {
 const OTHER_TOP_LEVEL =
   /^(?![ \r\n#]|$|- |---\s*$|(?:apiVersion|kind|metadata|spec|data|stringData|binaryData|type|immutable|rules|subjects|roleRef|webhooks):)/m;
 const BALANCER_GROUPS = BALANCER_READER.flatMap(({ apiGroup }) => apiGroup ?? []);
-const MAY_BE_OBSERVED = regex`\b(?:uid|resourceVersion|nodeName)\b|\bkind\W+(?:Node|Config|\w*List)\b|premortem\.|${KUBEADM_GROUP}|\.config\.k8s|${BALANCER_GROUPS}`;
+const MAY_BE_OBSERVED = regex`(?:^|\n)kind\W+(?:Node|Config|\w*List)\b|premortem\.|${KUBEADM_GROUP}|\.config\.k8s|${BALANCER_GROUPS}`;
+const OBSERVED_FIELD = /\b(?:uid|resourceVersion|nodeName)\b/;
+
+/** Whether `metadata` or `spec` may have such a field itself. Dashboards and schemas have them further down. */
+const mayHaveObservedField = (text: string): boolean =>
+  OBSERVED_FIELD.test(text) &&
+  text.split(/^(?=[a-z])/m).some((block) => {
+    if (!/^(?:metadata|spec):/.test(block)) return false;
+    const indent = /^\w+:\r?\n( +)\w+:/.exec(block)?.[1];
+    return indent === undefined || new RegExp(`^${indent}(?:[^\\w\\s#-]|${OBSERVED_FIELD.source})`, 'm').test(block);
+  });
 const TYPED_KEYS = [/^apiVersion: +["']?[a-z][\w./-]*\d/m, /^kind: +["']?[A-Z][a-z]/m];
 
 /**
@@ -51,6 +61,7 @@ export const onlyDeclaresObjects = (text: string): boolean =>
   TYPED_KEYS[0]!.test(text) &&
   !OTHER_TOP_LEVEL.test(text) &&
   !MAY_BE_OBSERVED.test(text) &&
+  !mayHaveObservedField(text) &&
   text.split(/^---/m).every((document) => TYPED_KEYS.every((key) => key.test(document)) || !/^ *[^\s#]/m.test(document));
 
 const isInTemplateFolder = ({ file }: Parsed): boolean => /(?:^|\/)templates\/|\.(?:j2|tmpl|tpl)\./.test(file);

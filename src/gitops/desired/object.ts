@@ -18,6 +18,11 @@ export interface DesiredObject {
   readonly partial?: true;
   /** Its deployment does not prune, so it stays in the cluster when it leaves the repository. */
   readonly retained?: true;
+  /**
+   * Set on an Application of a cluster generator, whose real destination is not known. With a `selector`, which may be empty, it stands
+   * for the Applications of all matching clusters but the exceptions.
+   */
+  readonly registered?: { readonly selector: string | undefined; readonly exceptions: readonly string[] };
 }
 
 type HasValue = Pick<DesiredObject, 'value'>;

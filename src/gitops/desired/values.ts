@@ -62,3 +62,11 @@ export function changedValues(before: unknown, after: unknown, path: readonly st
 }
 
 const childrenOf = (value: unknown): Json | undefined => (typeof value === 'object' && value !== null ? (value as Json) : undefined);
+
+/** The keys and scalars of plain data. */
+export function textsIn(data: unknown, found = new Set<string>()): Set<string> {
+  if (typeof data === 'string' || typeof data === 'number') return found.add(String(data));
+  if (typeof data !== 'object' || data === null) return found;
+  for (const item of Array.isArray(data) ? data : Object.entries(data).flat()) textsIn(item, found);
+  return found;
+}

@@ -12,7 +12,8 @@ import schemas from '../validation/kubernetes-schemas.json' with { type: 'json' 
 import { alterUnstored } from './alter.js';
 import { renderControls } from './control.js';
 import { credentialsIn } from './credentials.js';
-import { maskingTerms, termsIn, textsIn } from './words.js';
+import { maskingTerms, termsIn } from './words.js';
+import { textsIn } from '../desired/values.js';
 
 export interface Disclosure {
   /** The counterpart of a changed object in the control render. */
@@ -67,7 +68,7 @@ export function disclose(change: RepositoryChange, hides: 'credentials' | 'unsto
         : undefined;
     const controls = renderControls(deployments, unstored.length > 0 ? tree.withTexts(alter) : undefined);
     const changed = change.clusters.flatMap((cluster) =>
-      cluster.changed.flatMap((key) => cluster[side === change.head ? 'head' : 'base'].get(key) ?? []),
+      [...cluster.changed, ...cluster.removals.keys()].flatMap((key) => cluster[side === change.head ? 'head' : 'base'].get(key) ?? []),
     );
     for (const object of changed) controlled.set(object, controls.counterpart(object)?.value);
     for (const { documents, problems, source } of unstored.map((file) => tree.parsed(file)))

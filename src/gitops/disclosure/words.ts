@@ -8,14 +8,6 @@ const COMPOUND = /[\p{L}\p{N}]+(?:[._-][\p{L}\p{N}]+)*/gu;
 /** A message may cut a word short. A start of this length is recognized. The project's own limit. */
 const START_LENGTH = 4;
 
-/** The keys and scalars of plain data. */
-export function textsIn(data: unknown, found = new Set<string>()): Set<string> {
-  if (typeof data === 'string' || typeof data === 'number') return found.add(String(data));
-  if (typeof data !== 'object' || data === null) return found;
-  for (const item of Array.isArray(data) ? data : Object.entries(data).flat()) textsIn(item, found);
-  return found;
-}
-
 /** The words and compounds of some texts, in lower case. */
 export function termsIn(texts: Iterable<string>): Set<string> {
   const terms = new Set<string>();

@@ -5,7 +5,7 @@ import { memoize } from '../../model/memoize.js';
 import { MERGE_ACTIONS, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../../model/merge.js';
 import { fieldNames } from '../desired/changed-fields.js';
 import { isJudgedAsWhole, unjudgedFields } from '../desired/judged-fields.js';
-import { isWorkload, kindOf } from '../desired/object.js';
+import { type DesiredObject, isWorkload, kindOf } from '../desired/object.js';
 import type { ClusterChange } from '../clusters.js';
 import { brokenDependencies } from './broken-dependencies.js';
 import { forcedKeys } from './forced-syncs.js';
@@ -21,6 +21,7 @@ import { unknownEffects } from './unknown-effects.js';
 import { opaqueDeployers } from './unknown-sources.js';
 import { unmetNeedsOf } from './unmet-needs.js';
 import { type Update, updateOutcome } from './updates.js';
+import { nodeReplacements } from './node-replacements.js';
 
 export interface Merge extends MergeEffect {
   readonly unknown: readonly UnknownEffect[];
@@ -42,8 +43,12 @@ export const mergeOf = memoize((cluster: ClusterChange): Merge => {
     const own = installers.has(key) && update?.effect.action !== 'reject' ? undefined : update;
     return [withMove(own, moves.get(key)) ?? []].flat();
   });
-  const outcomes = [...releases, ...updates, ...(hasChanges ? deletionOutcomes(cluster) : []), ...leftBehind(cluster)];
-  const objects = outcomes.map(({ effect }) => withDeclaredKinds(effect, cluster));
+  const nodes = cluster.changed.flatMap((key) => nodeReplacements(cluster, key));
+  const outcomes = [...nodes, ...releases, ...updates, ...(hasChanges ? deletionOutcomes(cluster) : []), ...leftBehind(cluster)];
+  const scopes = new Map(
+    cluster.changed.map((key) => [shortName(key), (cluster.head.get(key) ?? cluster.base.get(key))!.delivery.deployer.object?.registered]),
+  );
+  const objects = outcomes.map(({ effect }) => withDeclaredKinds(withClusters(effect, scopes.get(effect.object)), cluster));
   return {
     cluster: cluster.name,
     objects: objects.toSorted((a, b) => MERGE_ACTIONS.indexOf(a.action) - MERGE_ACTIONS.indexOf(b.action)),
@@ -64,6 +69,14 @@ function withMove(update: Update | undefined, move: Outcome | undefined): Update
   if (MERGE_ACTIONS.indexOf(update.effect.action) <= MERGE_ACTIONS.indexOf('replace')) return { ...update, findings };
   const details = [...move.effect.details, ...(move.effect.uncertain ? update.effect.details : [])];
   return { ...update, effect: { ...move.effect, details }, findings };
+}
+
+/** Says which clusters of a generator get an effect, unless the name of the target does. */
+function withClusters(effect: ObjectEffect, registered: DesiredObject['registered']): ObjectEffect {
+  const { selector, exceptions = [] } = registered ?? {};
+  if (selector === undefined || (selector !== '' && exceptions.length === 0)) return effect;
+  const clause = `on every ${selector === '' ? 'registered' : 'such'} cluster${exceptions.length > 0 ? ` except ${firstOf(exceptions, LISTED)}` : ''}`;
+  return { ...effect, details: [...effect.details, clause] };
 }
 
 /** An Argo Rollout has the key of a Deployment. */

@@ -10,6 +10,7 @@ import { deletionsOf } from './deletions.js';
 import { LISTED, type Outcome } from './outcome.js';
 import { shortName, sidesOf } from './sides.js';
 import { type AffectedData, affectedData } from './volumes.js';
+import { isGoneAfterSync } from '../hooks.js';
 
 /** What a reviewer most needs to see among the objects that are deleted together. */
 const NOTABLE = ['Namespace', 'CustomResourceDefinition', 'PersistentVolumeClaim', 'StatefulSet', 'Release', 'Deployment', 'DaemonSet'];
@@ -80,9 +81,9 @@ const WHY_KEPT = {
   kept: 'no longer declared; it stays, because it is not pruned',
 } as const;
 
-export const leftBehind = ({ removals }: ClusterChange): Outcome[] =>
-  [...removals].flatMap(([key, { outcome }]) =>
-    outcome === 'pending' || outcome === 'kept'
-      ? [{ effect: { action: 'skip' as const, object: shortName(key), details: [WHY_KEPT[outcome]] }, findings: [] }]
-      : [],
-  );
+export const leftBehind = ({ removals, base }: ClusterChange): Outcome[] =>
+  [...removals].flatMap(([key, { outcome }]): Outcome[] => {
+    if (outcome !== 'pending' && outcome !== 'kept') return [];
+    const why = isGoneAfterSync(base.get(key)!) ? 'a hook that no longer runs' : WHY_KEPT[outcome];
+    return [{ effect: { action: 'skip', object: shortName(key), details: [why] }, findings: [] }];
+  });

@@ -20,6 +20,7 @@ import { hasNewTemplate, type Restart, restartOf, restartOutcome } from './resta
 import { shortName, sidesOf } from './sides.js';
 import { storedChanges } from './stored-changes.js';
 import { affectedData, observedObjects } from './volumes.js';
+import { isIdleHook, isSyncHook } from '../hooks.js';
 
 export type Update = Outcome & { readonly restart?: Restart };
 
@@ -33,7 +34,12 @@ export function updateOutcome(cluster: ClusterChange, key: string): Update | und
   const mistake = refusalOf(cluster, 'head', key);
   if (mistake) return plain('reject', mistake);
   if (cluster.maybeOld.has(key)) return undefined;
-  if (!old) return observedObjects(cluster).has(key) ? plain('update', 'it exists already and is now managed here') : plain('create');
+  const isOfApplication = now.delivery.deployer.kind === 'Application';
+  if (isOfApplication && isIdleHook(now.value)) return plain('skip', 'a hook that a successful sync does not apply');
+  // A hook does not put its Application out of sync: `CompareAppState` in argoproj/argo-cd `controller/state.go`.
+  const hook = isOfApplication && isSyncHook(now.value) ? ['a hook, which is created with the next sync'] : [];
+  if (!old)
+    return observedObjects(cluster).has(key) ? plain('update', 'it exists already and is now managed here') : plain('create', ...hook);
   const method = updateMethod(old, now);
   const fields = storedChanges(cluster, key);
   const changes = describeChanges(old, now, fields);
@@ -46,13 +52,14 @@ export function updateOutcome(cluster: ClusterChange, key: string): Update | und
   if (kindOf(old) !== kindOf(now)) return plain('replace', `it takes the place of the ${kindOf(old)} of the same name`);
   const immutable = wasRefused ? undefined : changedImmutableField(old, now, observedObjects(cluster).get(key));
   if (immutable && method !== 'recreate') return refusal(cluster, key, immutable);
+  if (immutable && hook.length > 0 && kindOf(now) === 'Job') return plain('replace', ...hook, ...changes);
   if (immutable) return recreation(cluster, key, reasonOf(immutable), placeOfField(now, immutable), []);
   const restart = restartOf(cluster, key, false);
   if (restart) return { ...restartOutcome(restart, cluster, changes), restart };
   if (isWorkload(now) && hasNewTemplate(old, now))
     return plain('restart', 'its pods are replaced in the steps of its strategy', ...changes);
   if (fields.every(noiseOf)) return { effect: { ...plain('update', ...changes).effect, incidental: true }, findings: [] };
-  return plain('update', ...changes, ...describeReaders(cluster, key));
+  return plain('update', ...changes, ...hook, ...describeReaders(cluster, key));
 }
 
 const reasonOf = ({ path, reason = 'is immutable' }: ImmutableField): string => `${path} ${reason}`;

@@ -52,7 +52,7 @@ function ineffectiveAmong(uses: readonly Use[], earlier: readonly Use[], isWritt
   };
   const matchesAsBefore = (use: Use): boolean =>
     use.override.matchedBy !== undefined &&
-    predecessorsOf(use).every(({ override }) => override.matchedBy?.() === use.override.matchedBy!());
+    predecessorsOf(use).some(({ override }) => override.matchedBy?.() === use.override.matchedBy!());
   const mayHaveStopped = (use: Use): boolean =>
     !matchesAsBefore(use) &&
     !use.set.leavesTrace(use.override) &&

@@ -50,6 +50,7 @@ export function releaseOf(context: RenderContext, application: DesiredObject, so
     values: mergeValues(readValues(context, files), inline),
     parameters,
     hasUnknownValues,
+    keepsHooks: true,
     skipsCrds: helm.skipCrds === true,
     skipsSchema: helm.skipSchemaValidation === true,
     patches: application.inputs,

@@ -43,12 +43,28 @@ function renderSource(context: RenderContext, application: DesiredObject, source
     return renderRelease(context, releaseOf(context, application, source, chart));
   }
   if (declared === undefined && !source.plugin) return [];
+  // `IsOCI` in argoproj/argo-cd `pkg/apis/application/v1alpha1/types.go`: the path lies in the image, which may be a chart.
+  if (url.startsWith('oci://')) {
+    if (!source.helm || joinPath(declared ?? '.') !== '.') return skip(context, place, 'its source is an OCI image', source);
+    const chart = { name: posix.basename(url), repository: posix.dirname(url), version: textAt(source, 'targetRevision') };
+    return renderRelease(context, releaseOf(context, application, source, chart));
+  }
   const path = tree.fromRoot(declared ?? '.');
   if (tree.kind(path) === 'outside') throw new RenderError(`${path} is outside the repository`);
-  if (tree.kind(path) === 'missing') return skip(context, place, 'its source path is not in this repository', source);
+  if (tree.kind(path) === 'missing' || (path === '.' && isOtherRepository(context, url)))
+    return skip(context, place, 'its source path is not in this repository', source);
   const merged = withOverrides(context, source, path, nameOf(application));
   const overrideFiles = [...context.used].filter((file) => posix.basename(file).startsWith('.argocd-source'));
   return renderPath(context, application, merged, path).map((object) => ({ ...object, inputs: [...object.inputs, ...overrideFiles] }));
+}
+
+/** Every repository has a root. A URL is that of another one if Applications take the folders of this one only from other URLs. */
+function isOtherRepository({ tree, find }: RenderContext, url: string): boolean {
+  const nameIn = (address: string): string => posix.basename(address, '.git').toLowerCase();
+  const local = find('Application')
+    .flatMap(sourcesOf)
+    .filter((source) => /[^./]/.test(textAt(source, 'path') ?? '') && tree.kind(tree.fromRoot(String(source.path))) === 'folder');
+  return local.length > 0 && local.every((source) => nameIn(textAt(source, 'repoURL') ?? url) !== nameIn(url));
 }
 
 /** `mergeSourceParameters` in argoproj/argo-cd `reposerver/repository/repository.go`. A null removes a field. */

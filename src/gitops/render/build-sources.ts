@@ -2,10 +2,14 @@
 import { posix } from 'node:path';
 import type { StagedBuild } from './context.js';
 import type { Tree } from '../tree.js';
+import { hash } from 'node:crypto';
+import { cached } from '../../model/cached.js';
 
 /** Prefixes, suffixes, variables and templates assemble names from parts. */
 const ASSEMBLES_NAMES = /[pP]refix|[sS]uffix\W|\$\{|\{\{|delimiter/;
-const DEPLOYER = /kustomize\.toolkit\.fluxcd\.io\/v\d|kind\W+(?:Application(?:Set)?|AppProject|ArtifactGenerator)\b|kubeConfig/;
+const DEPLOYER = /kustomize\.toolkit\.fluxcd\.io\/v\d|kind\W+ArtifactGenerator\b/;
+const ARGO_KIND = /kind\W+(?:Application(?:Set)?|AppProject)\b/;
+const ARGO_VERSION = /argoproj\.io\/(?:v\d|\W)/;
 const WORD = /[\w-]/;
 const PART = /[a-z\d]/i;
 
@@ -17,21 +21,44 @@ function hasDelimited(text: string, word: string, inside: RegExp): boolean {
 
 type Build = Pick<StagedBuild, 'texts' | 'names'>;
 
-const hasKind = ({ texts }: Build, kind: string): boolean => texts.some((text) => hasDelimited(text, kind, WORD));
+/** A text with the results of its searches. */
+interface SourceText {
+  readonly text: string;
+  readonly results: Map<RegExp | string, boolean>;
+  digest?: string;
+}
+
+/** Hundreds of builds may share a file, which is then searched and digested once. */
+export class SourceTexts {
+  private readonly known = new Map<string, SourceText>();
+  readonly of = (text: string): SourceText => cached(this.known, text, () => ({ text, results: new Map() }));
+}
+
+function includes(texts: readonly SourceText[], word: string, inside: RegExp): boolean {
+  const key = inside.source + word;
+  return texts.some(({ text, results }) => cached(results, key, () => hasDelimited(text, word, inside)));
+}
 
 export class BuildSources {
-  private readonly texts: readonly string[];
-  private readonly builds: readonly Build[];
+  private readonly texts: readonly SourceText[];
+  private readonly declaring: readonly SourceText[];
+  private readonly names: readonly Build['names'][];
   private assemblesNames: boolean | undefined;
 
   /** `settings` shape the output of the builds, and declare no objects. */
-  constructor(settings: readonly string[], builds: readonly Build[]) {
-    this.texts = [...settings, ...builds.flatMap(({ texts }) => texts)];
-    this.builds = builds;
+  constructor(settings: readonly string[], builds: readonly Build[], shared: SourceTexts) {
+    this.declaring = builds.flatMap(({ texts }) => texts.map(shared.of));
+    this.texts = [...settings.map(shared.of), ...this.declaring];
+    this.names = builds.map(({ names }) => names);
+  }
+
+  /** Equal for equal sources. */
+  digests(): string {
+    return this.texts.map((source) => (source.digest ??= hash('sha256', source.text))).join();
   }
 
   matches(pattern: RegExp): boolean {
-    return this.texts.some((text) => pattern.test(text));
+    return this.texts.some(({ text, results }) => cached(results, pattern, () => pattern.test(text)));
   }
 
   /** Whether the output may contain this name. */
@@ -46,31 +73,31 @@ export class BuildSources {
       previous === undefined ||
       this.has(`${previous}-${part}`, PART) ||
       this.has(`-${part}`, WORD) ||
-      this.texts.some((text) => text.includes(`${previous}-$`) || text.includes('-{{') || text.includes('%s-'));
+      this.texts.some(({ text }) => text.includes(`${previous}-$`) || text.includes('-{{') || text.includes('%s-'));
     return parts.every((part, index) => (/^\d+$/.test(part) ? hasNumber(part, parts[index - 1]) : this.has(part, PART)));
   }
 
   /** Whether the output may contain an object of this kind. */
   declaresKind(kind: string): boolean {
-    return this.builds.some((build) => hasKind(build, kind));
+    return includes(this.declaring, kind, WORD);
   }
 
   /** Whether the output may contain an object of this name, and of this kind if one is given. */
   declares(name: string, kind?: string): boolean {
     if ((kind !== undefined && !this.declaresKind(kind)) || !this.mentions(name)) return false;
-    return this.builds.some(
-      ({ names }) =>
-        names?.().some((own) => (kind ?? own.kind) === own.kind && (name.includes(own.name) || own.name.includes('${'))) ?? true,
+    return this.names.some(
+      (names) => names?.().some((own) => (kind ?? own.kind) === own.kind && (name.includes(own.name) || own.name.includes('${'))) ?? true,
     );
   }
 
   /** Whether the output may deploy further files of the repository, or deploy to another cluster. */
   leadsFurther({ charts }: Tree): boolean {
-    if (this.matches(DEPLOYER)) return true;
-    return this.has('HelmRelease', WORD) && charts.some((chart) => chart === '.' || this.mentions(posix.basename(chart)));
+    if (this.matches(DEPLOYER) || (this.matches(ARGO_KIND) && this.matches(ARGO_VERSION))) return true;
+    if (!this.has('HelmRelease', WORD)) return false;
+    return this.has('kubeConfig', WORD) || charts.some((chart) => chart === '.' || this.mentions(posix.basename(chart)));
   }
 
   private has(word: string, inside: RegExp): boolean {
-    return this.texts.some((text) => hasDelimited(text, word, inside));
+    return includes(this.texts, word, inside);
   }
 }

@@ -54,6 +54,9 @@ export interface RenderContext {
   readonly readable: string[];
   /** The values and variables that templates were given. */
   readonly received: Json[];
+  /** The clusters that the merge generators of an ApplicationSet name, and those that they name on the other side of the change. */
+  readonly namedClusters: Json[];
+  readonly otherClusters?: readonly Json[];
   /** Set in a control render, which alters credentials. */
   readonly isControl?: boolean;
   readonly gaps: Gap[];
@@ -71,10 +74,14 @@ export interface RenderContext {
 }
 
 /** The records of a deployment before it is rendered. */
-export const emptyRecords = (): Pick<RenderContext, 'used' | 'readable' | 'received' | 'gaps' | 'charts' | 'overrides' | 'refusals'> => ({
+export const emptyRecords = (): Pick<
+  RenderContext,
+  'used' | 'readable' | 'received' | 'namedClusters' | 'gaps' | 'charts' | 'overrides' | 'refusals'
+> => ({
   used: new Set(),
   readable: [],
   received: [],
+  namedClusters: [],
   gaps: [],
   charts: [],
   overrides: [],
@@ -130,6 +137,8 @@ export interface Release extends ReleaseValues {
   readonly parameters?: readonly Parameter[];
   /** Takes the place of the chart's values.yaml. */
   readonly defaults?: Json | undefined;
+  /** Argo CD applies hooks itself, and leaves them in the cluster. */
+  readonly keepsHooks?: boolean;
   readonly skipsCrds?: boolean;
   readonly skipsSchema?: boolean;
   readonly kubernetesVersion?: string | undefined;

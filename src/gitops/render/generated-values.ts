@@ -7,7 +7,7 @@ import { isRecord, type Json, recordAt, textAt } from '../../model/values.js';
 import { keyOf, kindOf, nameOf } from '../desired/object.js';
 import { omit } from '../desired/values.js';
 import { type Replacement, replaceCalls } from './template-calls.js';
-import { type StagedFiles, textOf, unlessFailing } from './tools.js';
+import { type StagedFiles, textOf, unlessRefused } from './tools.js';
 
 /** Runs `helm template` on the folder `chart`. */
 export type Template = (files: StagedFiles) => readonly Json[];
@@ -99,7 +99,7 @@ export function withLookups(template: Template, files: StagedFiles, objects: rea
   const store = JSON.stringify(JSON.stringify(Object.fromEntries(installed)));
   const helper = `{{- define "premortem.lookup" }}{{ get (fromJson ${store}) (join "/" .) | default dict | toJson }}{{ end -}}`;
   const answering = installed.length === 0 ? files : withCalls(files, /\blookup\b/, LOOKUP, 'lookup', helper);
-  const upgraded = answering === files ? undefined : unlessFailing(() => renderConstant(template, answering));
+  const upgraded = answering === files ? undefined : unlessRefused(() => renderConstant(template, answering));
   const byKey = new Map(upgraded?.map((value) => [keyOf({ value }), value]));
   return objects.map((value) => byKey.get(keyOf({ value })) ?? value);
 }

@@ -7,7 +7,7 @@ import { omitsObjects, type Release, type RenderContext } from './context.js';
 import { renderConstant, type Template, withLookups, withoutGenerators } from './generated-values.js';
 import { passesSchema } from './helm-schema-check.js';
 import { integerFlags } from './helm-values.js';
-import { type RemoteChart, RenderError, type StagedFiles, type Tools, unlessFailing } from './tools.js';
+import { type RemoteChart, RenderError, type StagedFiles, type Tools, unlessRefused } from './tools.js';
 import { withConfinedSchemas } from './values-schema.js';
 
 /**
@@ -89,7 +89,7 @@ export function runHelm(context: RenderContext, release: Release, { files: stage
 
   const template = isValid ? validating : templateWith([...integerFlags(parameters), SKIP_SCHEMA]);
   // A chart may refuse the constants, and an error should quote its own text.
-  const files = unlessFailing(() => template(constant)) ? constant : written;
+  const files = unlessRefused(() => template(constant)) ? constant : written;
   const output = renderConstant(template, files);
   const render: ChartRun['render'] = (edited, more) => renderConstant(templateWith([...more, SKIP_SCHEMA]), edited);
   context.overrides.push(valueOverrides(tree, release, { files, run: template(files), output, render, hasUnknownValues, absent }));

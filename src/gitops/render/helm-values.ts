@@ -7,19 +7,22 @@ import type { Parameter, RenderContext } from './context.js';
 import { requireFile } from './kustomize-stage.js';
 import { RenderError } from './tools.js';
 import { asYaml11 } from './yaml-1-1.js';
+import { memoize } from '../../model/memoize.js';
 
 function valuesIn(name: string, { documents, problems, source }: Parsed | ReturnType<typeof parseYaml>): Json {
   if (problems[0] && documents.length === 0 && /^\s*[^\s#-]/m.test(source.text)) throw new RenderError(`${name}: ${problems[0].message}`);
   return documents.map((document, index) => recordOf(asYaml11(document, `/${index}`, source))).reduce(mergeValues, {});
 }
 
+const valuesOfFile = memoize((parsed: Parsed): Json => valuesIn(parsed.file, parsed));
+
 /** Merges values files in order. Throws a RenderError. */
 export function readValues(context: RenderContext, files: readonly string[]): Json {
   const read = (file: string): Json => {
     requireFile(context, file);
-    return context.tree.role(file) === 'encrypted' ? {} : valuesIn(file, context.tree.parsed(file));
+    return context.tree.role(file) === 'encrypted' ? {} : valuesOfFile(context.tree.parsed(file));
   };
-  return files.map(read).reduce(mergeValues, {});
+  return files.length === 1 ? read(files[0]!) : files.map(read).reduce(mergeValues, {});
 }
 
 /** Reads values that an object holds as text. Throws a RenderError. */

@@ -8,9 +8,10 @@ import { receiveValues, type Release, type RenderContext, skip } from './context
 import { MAX_DEPTH, runHelm, type StagedChart } from './helm-run.js';
 import { readValues, withParameters } from './helm-values.js';
 import { resolveReference } from './kustomize-stage.js';
-import { type RemoteChart, RenderError } from './tools.js';
+import { type RemoteChart, RenderError, textOf } from './tools.js';
 import { joinPath } from '../tree.js';
 import { isEqual } from '../../model/equal.js';
+import { isIdleHook } from '../hooks.js';
 
 interface ChartCopy extends StagedChart {
   /** Objects of dependencies that are not available, derived from their values. */
@@ -39,7 +40,7 @@ export function renderRelease(context: RenderContext, given: Release): DesiredOb
   const paths = [...copy.files.keys()];
   const hasTemplates = copy.downloads.size > 0 || paths.some((file) => /\/templates\/|\.tgz$/.test(file));
   if (hasTemplates && !paths.some((file) => file.endsWith('.tgz'))) {
-    const texts = [...[...copy.files.values()].map(String), JSON.stringify([name, namespace, context.gaps])];
+    const texts = [...[...copy.files.values()].map(textOf), JSON.stringify([name, namespace, context.gaps])];
     if (context.postpones({ paths, texts, names: undefined })) return [];
   }
   const output = hasTemplates ? runHelm(context, release, copy) : { objects: [], crds: [] };
@@ -54,11 +55,12 @@ export function renderRelease(context: RenderContext, given: Release): DesiredOb
 }
 
 /** Hooks are not part of a release. Those that run during an upgrade are named when they change. */
-function withoutHooks({ gaps }: RenderContext, { place }: Release, objects: readonly Json[]): Json[] {
+function withoutHooks({ gaps }: RenderContext, { place, keepsHooks }: Release, objects: readonly Json[]): Json[] {
+  const isKept = (value: Json): boolean => keepsHooks === true && !isIdleHook(value);
   const hookOf = (value: Json): unknown => recordAt(value, 'metadata.annotations')['helm.sh/hook'];
-  const content = objects.filter((value) => /pre-|post-/.test(String(hookOf(value))));
+  const content = objects.filter((value) => !isKept(value) && /pre-|post-/.test(String(hookOf(value))));
   if (content.length > 0) gaps.push({ place, kind: 'skipped', hasAllObjects: true, reason: 'Helm hooks are not simulated', content });
-  return objects.filter((value) => hookOf(value) === undefined);
+  return objects.filter((value) => isKept(value) || hookOf(value) === undefined);
 }
 
 const objectOf = (value: Json, { place, inputs, namespace }: Release): DesiredObject =>
@@ -111,7 +113,8 @@ function copyChart(context: RenderContext, release: Release & { readonly chart: 
   const written = defaults ?? optional('values.yaml');
   const received = receiveValues(context, written);
   if (defaults || !isEqual(received, written)) copy.files.set(`${target}/values.yaml`, JSON.stringify(received));
-  const values = mergeValues(received, release.values);
+  const dependencies = listAt(metadata, 'dependencies');
+  const values = dependencies.length > 0 ? mergeValues(received, release.values) : {};
   const provide = (dependency: unknown, index: number): boolean => {
     const chart = {
       name: textAt(dependency, 'name') ?? '',
@@ -138,7 +141,6 @@ function copyChart(context: RenderContext, release: Release & { readonly chart: 
     }
     return true;
   };
-  const dependencies = listAt(metadata, 'dependencies');
   const available = dependencies.filter(provide);
   for (const dependency of dependencies.filter((one) => !available.includes(one))) {
     const conditions = textAt(dependency, 'condition')?.split(/\s*,\s*/) ?? [];

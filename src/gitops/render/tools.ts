@@ -1,4 +1,5 @@
 import type { Json } from '../../model/values.js';
+import { memoize } from '../../model/memoize.js';
 
 /** The repository's content cannot be rendered, or must not be. */
 export class RenderError extends Error {
@@ -11,12 +12,18 @@ export class RenderError extends Error {
   }
 }
 
+/** A program was stopped at its time limit, so nothing follows from its failure. */
+export class TimedOut extends RenderError {}
+
+/** The runs before this one have used up the time for all runs. */
+export class NoTimeLeft extends TimedOut {}
+
 export type StagedFiles = Map<string, string | Uint8Array>;
 
-const decoder = new TextDecoder();
+const decode = memoize((bytes: Uint8Array): string => new TextDecoder().decode(bytes));
 
 /** The content of a staged file as text. Empty if there is no such file. */
-export const textOf = (content: string | Uint8Array = ''): string => (typeof content === 'string' ? content : decoder.decode(content));
+export const textOf = (content: string | Uint8Array = ''): string => (typeof content === 'string' ? content : decode(content));
 
 export interface RemoteChart {
   readonly name: string;
@@ -31,12 +38,26 @@ export interface Tools {
   find(name: string): string | undefined;
   /** The objects that a program prints. Identical input is rendered once. Throws a RenderError. */
   render(program: string, args: readonly string[], files: StagedFiles): readonly Json[];
+  /** Begins a run whose result `render` will be asked for. */
+  start(program: string, args: readonly string[], files: StagedFiles): void;
+  /** How many runs to start ahead. */
+  readonly lanes: number;
   /** The archive of a chart in an HTTP(S) or OCI repository, from the cache if it is there. Throws a RenderError. */
   download(helm: string, chart: RemoteChart): Uint8Array;
   /** The files of a chart archive, by their path in the chart. Throws a RenderError. */
   unpack(archive: Uint8Array): StagedFiles;
   /** Removes temporary files. Results stay cached. */
   close(): void;
+}
+
+/** The result of a render, or undefined if its input is refused. A timeout is thrown, because the two sides must get like input. */
+export function unlessRefused<T>(render: () => T): T | undefined {
+  try {
+    return render();
+  } catch (error) {
+    if (error instanceof RenderError && !(error instanceof TimedOut)) return undefined;
+    throw error;
+  }
 }
 
 /** The result of a render, or undefined if it fails. */

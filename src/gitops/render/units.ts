@@ -1,12 +1,13 @@
 import { posix } from 'node:path';
-import { groupBy } from '../../model/group-by.js';
+import { cached } from '../../model/cached.js';
+import { isDocument } from '../../source/file-names.js';
 import { memoize } from '../../model/memoize.js';
 import { KNOWN_CHARTS } from '../desired/known-charts.js';
-import type { DesiredObject } from '../desired/object.js';
+import { type DesiredObject, nameOf } from '../desired/object.js';
 import { isRecord, listAt, textAt, textsAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isApplicationSet } from './application-set.js';
-import { isApplication, sourcesOf } from './argo.js';
+import { isApplication } from './argo.js';
 import { isFluxKustomization } from './flux.js';
 import { plainObjects } from './kustomize.js';
 import { isBelow, isKustomization, joinPath, type Tree } from '../tree.js';
@@ -36,13 +37,18 @@ export function unitsOf(tree: Tree, files: readonly string[]): Unit[] {
     heads
       .filter((file) => !referenced.has(posix.dirname(file)) && isStandalone(file))
       .map((file) => ({ kind, file, path: posix.dirname(file) }));
+  const isAppliedByHand = (file: string): boolean => deployersIn(tree, file).some(isApplication) || deploysOwnFolder(tree, file);
+  // Nothing fills in the name of a deployer that nothing deploys, so its file is a template to copy.
   const isLoose = (file: string): boolean =>
     !referenced.has(file) &&
+    (!managed.has(posix.dirname(file)) || isAppliedByHand(file)) &&
     ['manifest', 'invalid'].includes(tree.role(file)) &&
-    (!managed.has(posix.dirname(file)) || plainObjects(tree.parsed(file)).some(isApplication));
+    !deployersIn(tree, file).some((object) => /[$<{]|__/.test(nameOf(object)));
   const manifests = files.filter(isLoose).map((file): Unit => ({ kind: 'manifest', file, path: file }));
   return [...folderUnits('kustomization', kustomizations), ...folderUnits('chart', charts), ...manifests];
 }
+
+export const allUnits = memoize((tree: Tree): readonly Unit[] => unitsOf(tree, tree.files));
 
 /** The well-known chart that a values file is named after, by itself or by its folder. */
 export function chartNamedBy(file: string): string | undefined {
@@ -57,57 +63,30 @@ export const valuesUnitsOf = (tree: Tree, files: readonly string[]): Unit[] =>
     .filter((file) => chartNamedBy(file) !== undefined && tree.role(file) === 'other' && !tree.charts.some((chart) => isBelow(file, chart)))
     .map((file) => ({ kind: 'values', file, path: file }));
 
-const referencesOf = memoize(({ file, documents }: Parsed): readonly string[] => {
+export const referencesOf = memoize(({ file, documents }: Parsed): readonly string[] => {
   const document = documents.find(isRecord);
   const listed = ['resources', 'bases', 'components', 'patchesStrategicMerge', 'transformers', 'generators'].flatMap((key) =>
     textsAt(document, key),
   );
-  const patches = listAt(document, 'patches').flatMap((patch) => textAt(patch, 'path') ?? []);
+  const patches = [...listAt(document, 'patches'), ...listAt(document, 'patchesJson6902')].flatMap((patch) => textAt(patch, 'path') ?? []);
   return [...listed, ...patches].map((reference) => joinPath(posix.dirname(file), reference));
 });
 
-const DEPLOYER_GROUP = /kustomize\.toolkit\.fluxcd\.io|argoproj\.io/;
-
-/** The objects in those files of a unit that mention Flux or Argo CD, before rendering. */
-function declaredObjects(tree: Tree, path: string, seen: Set<string>): readonly DesiredObject[] {
-  if (seen.has(path)) return [];
-  seen.add(path);
-  if (tree.kind(path) === 'file') return DEPLOYER_GROUP.test(tree.text(path) ?? '') ? plainObjects(tree.parsed(path)) : [];
-  const kustomization = tree.kustomizationIn(path);
-  return kustomization === undefined ? [] : referencesOf(tree.parsed(kustomization)).flatMap((child) => declaredObjects(tree, child, seen));
-}
-
-/** The paths that the Flux and Argo CD objects in a unit deploy. Undefined if it has no such object. */
-function deployedPaths(tree: Tree, { kind, path }: Unit): string[] | undefined {
-  if (kind === 'chart')
-    return tree.list(joinPath(path, 'templates')).some((file) => /^kind: Application(?:Set)?\b/m.test(tree.text(file) ?? ''))
-      ? []
-      : undefined;
-  const objects = declaredObjects(tree, path, new Set()).filter(
-    (object) => isFluxKustomization(object) || isApplication(object) || isApplicationSet(object),
+/** Whether a file has a Flux Kustomization that deploys the file's own folder. Unless that folder lists it, it is applied by hand. */
+export const deploysOwnFolder = (tree: Tree, file: string): boolean =>
+  deployersIn(tree, file).some(
+    (object) => isFluxKustomization(object) && tree.fromRoot(textAt(object.value, 'spec.path') ?? '.') === posix.dirname(file),
   );
-  const sources = objects.flatMap((object) => [object.value.spec, ...sourcesOf(object)]);
-  return objects.length === 0
-    ? undefined
-    : sources.flatMap((source) => textAt(source, 'path') ?? []).map((declared) => tree.fromRoot(declared));
-}
 
-/** The units that Flux or Argo CD is bootstrapped from: they deploy other paths, and nothing else deploys them. */
-export function entryPoints(tree: Tree, units: readonly Unit[]): Unit[] {
-  const candidates = units.flatMap((unit) => {
-    const paths = deployedPaths(tree, unit);
-    return paths ? [{ unit, paths: paths.filter((path) => path !== '.') }] : [];
-  });
-  type Candidate = (typeof candidates)[number];
-  const deploys = (parent: Candidate, child: Candidate): boolean => parent.paths.some((path) => isBelow(child.unit.path, path));
-  const byPath = groupBy(
-    candidates.flatMap((parent) => parent.paths.map((path) => ({ path, parent }))),
-    ({ path }) => path,
+/** An ApplicationSet without generators is a patch. */
+export const deploysPaths = (object: DesiredObject): boolean =>
+  isFluxKustomization(object) || isApplication(object) || (isApplicationSet(object) && listAt(object.value, 'spec.generators').length > 0);
+
+const DEPLOYER_GROUP = /kustomize\.toolkit\.fluxcd\.io\/v\d|argoproj\.io\/v\d/;
+const deployersByFile = memoize((_tree: Tree) => new Map<string, readonly DesiredObject[]>());
+
+/** The Kustomizations, Applications and ApplicationSets that a file declares. */
+export const deployersIn = (tree: Tree, file: string): readonly DesiredObject[] =>
+  cached(deployersByFile(tree), file, () =>
+    isDocument(file) && DEPLOYER_GROUP.test(tree.text(file) ?? '') ? plainObjects(tree.parsed(file)).filter(deploysPaths) : [],
   );
-  const parentsOf = ({ unit }: Candidate): Candidate[] =>
-    unit.path
-      .split('/')
-      .flatMap((_, index, parts) => byPath.get(parts.slice(0, index + 1).join('/')) ?? [])
-      .map(({ parent }) => parent);
-  return candidates.filter((child) => parentsOf(child).every((parent) => deploys(child, parent))).map(({ unit }) => unit);
-}

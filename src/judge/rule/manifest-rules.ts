@@ -74,6 +74,16 @@ export const MANIFEST_RULES: readonly Description[] = [
     why: 'Each controller prunes what it no longer declares, unless the new owner has taken the object over by then. Renaming an owner moves all of its objects. A Namespace takes its contents along, and a claim its data.',
     fix: 'Turn off pruning for the former owner, or for the object, in a change of its own. Then move the object, and turn pruning on again afterwards.',
   }),
+  rule('deployed-twice', 'warning', {
+    what: 'Two Kustomizations, Applications or releases deploy the same object',
+    why: 'Each overwrites what the other has applied, and may delete the object when it no longer declares it.',
+    fix: 'Rename one of the objects, or declare the object only once.',
+  }),
+  rule('not-listed', 'warning', {
+    what: 'A new manifest lies beside a kustomization that does not list it',
+    why: 'kustomize reads only the files that a kustomization names, so the manifest never reaches the cluster.',
+    fix: 'Add the file to resources or patches of the kustomization, or move it out of the folder.',
+  }),
   rule('path-missing', 'error', {
     what: 'A Kustomization or Application refers to a path that its repository does not have',
     why: 'The controller stops at the missing path. What it deployed keeps running, but is no longer updated or pruned. This is a warning for a new object.',

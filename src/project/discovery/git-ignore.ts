@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
+import { memoizeRecent } from '../../model/memoize.js';
 
 /** The patterns of one file, and the folder they apply to. */
 interface Level {
@@ -63,10 +64,12 @@ function patternsOf(file: string): readonly string[] {
  * `ignore` excludes everything below a folder that its patterns match, but another file may have included that folder again. Callers
  * have already checked the parents of a path against all files, so each matcher includes the parents and tests only the path itself.
  */
-export function levelOf(folder: string, patterns: readonly string[]): Level {
+const matchersOf = memoizeRecent((patterns): Level['matcherAt'] => {
   const options = { ignoreCase: false, allowRelativePaths: true };
   const own = ignore(options).add(patterns);
   const parents = (depth: number): string[] => Array.from({ length: depth }, (_, i) => `!/${'*/'.repeat(i + 1)}`);
   const matchers: Ignore[] = [];
-  return { folder, matcherAt: (depth) => (matchers[depth] ??= ignore(options).add(own).add(parents(depth))) };
-}
+  return (depth) => (matchers[depth] ??= ignore(options).add(own).add(parents(depth)));
+});
+
+export const levelOf = (folder: string, patterns: readonly string[]): Level => ({ folder, matcherAt: matchersOf(patterns.join('\n')) });

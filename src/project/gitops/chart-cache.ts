@@ -1,13 +1,13 @@
 /** Downloads charts with helm, and keeps them and the indexes of their repositories across runs. */
-import { hash, randomUUID } from 'node:crypto';
-import { accessSync, constants, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { isAbsolute, join } from 'node:path';
+import { hash } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { type RemoteChart, RenderError, type StagedFiles, unlessFailing } from '../../gitops/render/tools.js';
 import { recordsOf, textAt } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { unpackChart } from './chart-archive.js';
 import type { HelmCredentials } from './helm-credentials.js';
+import { ageOf, cacheFolder, store } from './cache-folder.js';
 
 type Helm = (args: readonly string[]) => string;
 /** Provides helm in a temporary folder with these files. */
@@ -16,37 +16,6 @@ export type HelmSession = <T>(files: StagedFiles, use: (helm: Helm, folder: stri
 /** How long an index or a resolved version range is used, in milliseconds. The project's own limit. */
 const MAX_AGE = 60 * 60 * 1000;
 const EXACT_VERSION = /^v?\d+\.\d+\.\d+(?:-[\w.-]+)?(?:\+[\w.-]+)?$/;
-
-/** Infinite if the file is missing, or is dated in the future by more than the clocks of a file system can differ. */
-function ageOf(file: string): number {
-  const age = Date.now() - (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? -Infinity);
-  return age < -MAX_AGE ? Infinity : age;
-}
-
-/** Undefined if it cannot be written. A relative XDG_CACHE_HOME is invalid, and would lie in the pull request. */
-function cacheFolder(): string | undefined {
-  try {
-    const configured = process.env['XDG_CACHE_HOME'] ?? '';
-    const folder = join(isAbsolute(configured) ? configured : join(homedir(), '.cache'), 'premortem');
-    if (!isAbsolute(folder)) return undefined;
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
-    accessSync(folder, constants.W_OK);
-    return folder;
-  } catch {
-    return undefined;
-  }
-}
-
-/** The cache may be shared by concurrent runs. */
-function store(file: string, content: Uint8Array | string): void {
-  try {
-    const partial = `${file}.${randomUUID()}`;
-    writeFileSync(partial, content);
-    renameSync(partial, file);
-  } catch {
-    // A full cache only costs another download.
-  }
-}
 
 /** An entry lies in a folder that is named by the digest of its repository's URL, and nothing that a server sends chooses a name. */
 export class ChartCache {

@@ -53,7 +53,15 @@ export function desiredState(
       const named = snapshots.filter(({ inventory }) => inventory.name === cluster.snapshot?.inventory.name);
       const isSameFile = ({ file }: { readonly file: string }): boolean => file === cluster.snapshot?.file;
       const snapshot = named.find(isSameFile) ?? named[0] ?? snapshots.find(isSameFile);
-      return clusterState(cluster, side, snapshot, versions.get(cluster), change.base === change.head ? 'all' : 'affected');
+      // Builds are only postponed if the findings of an unchanged cluster cannot differ.
+      const isUnreached = deployments.postponed.size > 0 && cluster.changed.length + cluster.removals.size === 0;
+      return clusterState(
+        cluster,
+        side,
+        snapshot,
+        versions.get(cluster),
+        change.base === change.head ? 'all' : isUnreached ? 'none' : 'affected',
+      );
     });
   const rendering = side === 'head' ? renderFindings(change) : [];
   const files = [...deployments.used].filter((file) => tree.kind(file) === 'file' && (isDocument(file) || change.changedFiles.has(file)));

@@ -27,6 +27,7 @@ import { FolderTree } from './tree.js';
 import { type Unjudged, unjudgedFiles, unjudgedRemarks } from '../../gitops/unjudged.js';
 import { indexedFiles } from '../changes/stored-files.js';
 import { createViews, type Views } from './publication.js';
+import type { Progress } from '../progress.js';
 
 export interface GitOpsDiff {
   readonly change: RepositoryChange;
@@ -47,6 +48,7 @@ export function prepareDiff(
   head: SideLocation,
   options: ProjectOptions,
   scope: 'reached' | 'all' = 'reached',
+  progress?: Progress,
 ): GitOpsDiff {
   const parse = cachingParser();
   const [committed, after] = [openSide(base, options, parse), openSide(head, options, parse)];
@@ -56,7 +58,7 @@ export function prepareDiff(
   const exclude = before.settings.exclude.filter((pattern) => after.settings.exclude.includes(pattern));
   const listsPaths = before.settings.clusters.some(({ paths }) => paths.length > 0);
   const settings = { exclude, clusters: listsPaths ? clusters : clusters.map((cluster) => ({ ...cluster, paths: [] })) };
-  const tools = new InstalledTools(options);
+  const tools = new InstalledTools(options, progress);
   const compare = (wanted: typeof scope) => {
     const change = compareRepositories(before, after, settings, tools, wanted);
     const declared = declaredSides(change);
@@ -90,19 +92,25 @@ function closing<T>(tools: InstalledTools, use: () => T): T {
 }
 
 /** The manifests of the working directory. With `changedSince`, only the hazards in them that are new since then. */
-export function prepareLint(paths: readonly string[], options: LintOptions): DesiredState & { readonly views: Views } {
+export function prepareLint(paths: readonly string[], options: LintOptions, progress?: Progress): DesiredState & { readonly views: Views } {
   if (paths.includes('-')) throw new CommandError('--gitops cannot read standard input', 'save the manifests in a file');
   const here = { ...locateSide('.', true), paths };
   if (options.changedSince === undefined) {
     const repository = openSide(here, options, cachingParser());
-    const tools = new InstalledTools(options);
+    const tools = new InstalledTools(options, progress);
     const state = compareRepositories(repository, repository, repository.settings, tools, 'all');
     const views = closing(tools, () => createViews(state));
     return { ...desiredState(state, 'head', clusterVersions(state, declaredSides(state).head)), views };
   }
   const revision = locateSide(changedSince(options.changedSince).base, true);
   try {
-    const { base, head, views } = prepareDiff({ ...revision, paths: paths.map((path) => relativeToCwd(path)) }, here, options);
+    const { base, head, views } = prepareDiff(
+      { ...revision, paths: paths.map((path) => relativeToCwd(path)) },
+      here,
+      options,
+      'reached',
+      progress,
+    );
     const identity = (finding: Finding): string => finding.severity + identityOf(finding);
     const findings: DesiredState['findings'] = (rules) => {
       const known = new Set(base.findings(rules).map(identity));

@@ -1,19 +1,31 @@
-import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { delimiter, dirname, isAbsolute, join } from 'node:path';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
 import { cached } from '../../model/cached.js';
 import { describeDuration } from '../../model/duration.js';
 import { objectsIn } from '../../gitops/desired/object.js';
 import type { Json } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type TemporaryFolder, temporaryFolder } from '../changes/temporary-folder.js';
-import { type RemoteChart, RenderError, type StagedFiles, type Tools } from '../../gitops/render/tools.js';
+import {
+  NoTimeLeft,
+  type RemoteChart,
+  RenderError,
+  type StagedFiles,
+  TimedOut,
+  type Tools,
+  unlessFailing,
+} from '../../gitops/render/tools.js';
 import { asYaml11 } from '../../gitops/render/yaml-1-1.js';
-import { memoize } from '../../model/memoize.js';
+import { lazy, memoize } from '../../model/memoize.js';
 import { unpackChart } from './chart-archive.js';
 import { ChartCache, type HelmSession } from './chart-cache.js';
 import { HelmCredentials } from './helm-credentials.js';
+import { NO_PROGRESS, type Progress } from '../progress.js';
+import { VERSION } from '../version.js';
+import { type Ended, openProcessRunner, type ProcessRunner } from './process-runner.js';
+import { openRenderCache } from './render-cache.js';
 
 export interface RenderOptions {
   /** Let kustomize and helm download remote bases and charts. */
@@ -25,52 +37,91 @@ export interface RenderOptions {
 const DEFAULT_TIMEOUT = 60;
 /** All runs together may take this many time limits. */
 const TOTAL_TIMEOUTS = 10;
+/** Each run holds a copy of its files and may need much memory. The project's own limit. */
+const MAX_LANES = 4;
 const MAX_OUTPUT = 256 * 1024 * 1024;
 const NETWORK_VARIABLE = /^(?:PATH|(?:HTTPS?|NO)_PROXY|SSL_CERT_(?:FILE|DIR))$/i;
 
 /** Runs kustomize and helm on copies of the files that they need, without the user's plugins, credentials or environment. */
 export class InstalledTools implements Tools {
   readonly allowRemote: boolean;
+  readonly lanes = Math.min(availableParallelism(), MAX_LANES);
+  private readonly progress: Progress;
   private readonly timeout: number;
   private remaining: number;
   private folder: TemporaryFolder | undefined;
   private readonly programs = new Map<string, string | undefined>();
   private readonly results = new Map<string, readonly Json[] | RenderError>();
   private readonly archives = new Map<string, Uint8Array | RenderError>();
+  /** The runs that have been started, as functions that wait for their objects. */
+  private readonly running = new Map<string, () => readonly Json[]>();
+  private readonly cache = lazy(openRenderCache);
+  private runner: ProcessRunner | undefined;
   private charts: ChartCache | undefined;
 
-  constructor({ allowRemote = false, renderTimeout = DEFAULT_TIMEOUT }: RenderOptions) {
+  constructor({ allowRemote = false, renderTimeout = DEFAULT_TIMEOUT }: RenderOptions, progress: Progress = NO_PROGRESS) {
+    this.progress = progress;
     this.allowRemote = allowRemote;
     this.timeout = renderTimeout * 1000;
     this.remaining = this.timeout * TOTAL_TIMEOUTS;
   }
 
   /** Relative entries of PATH are skipped: they would find programs in the pull request. */
-  find(name: string): string | undefined {
-    return cached(this.programs, name, () => {
+  readonly find = (name: string): string | undefined =>
+    cached(this.programs, name, () => {
       const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => isAbsolute(folder));
       const files = folders.map((folder) => join(folder, process.platform === 'win32' ? `${name}.exe` : name));
       return files.find((file) => existsSync(file));
     });
-  }
 
-  close(): void {
+  readonly close = (): void => {
+    for (const digest of this.running.keys()) unlessFailing(() => this.finish(digest));
+    this.runner?.close();
     this.folder?.remove();
-    this.folder = undefined;
-  }
+    [this.runner, this.folder] = [undefined, undefined];
+  };
 
-  render(program: string, args: readonly string[], files: StagedFiles): readonly Json[] {
-    const hash = createHash('sha256').update(JSON.stringify([program, args]));
+  /** Returns the digest of all input. */
+  readonly start = (program: string, args: readonly string[], files: StagedFiles): string => {
+    const { size, mtimeMs } = statSync(program);
+    const hash = createHash('sha256').update(JSON.stringify([VERSION, program, size, mtimeMs, args]));
     for (const [name, content] of files) hash.update(`\0${name}\0${content.length}\0`).update(content);
-    return once(this.results, hash.digest('hex'), () => this.inCopy(files, (folder) => objectsOf(this.run(program, args, folder))));
+    const digest = hash.digest('hex');
+    if (this.results.has(digest) || this.running.has(digest)) return digest;
+    // A remote base is no part of the digest. The files of a downloaded chart are.
+    const cache = this.allowRemote && args[0] !== 'template' ? undefined : this.cache();
+    const kept = cache?.read(digest);
+    if (kept) this.results.set(digest, kept);
+    else {
+      const folder = this.copy(files);
+      const wait = this.run(program, args, folder);
+      this.running.set(digest, () => {
+        const objects = objectsOf(removing(folder, wait));
+        cache?.write(digest, objects);
+        return objects;
+      });
+    }
+    return digest;
+  };
+
+  readonly render = (program: string, args: readonly string[], files: StagedFiles): readonly Json[] =>
+    this.finish(this.start(program, args, files));
+
+  private finish(digest: string): readonly Json[] {
+    const wait = this.running.get(digest);
+    if (this.running.delete(digest)) this.progress.stage(`rendering manifests: build ${this.results.size + 1}`);
+    return once(this.results, digest, wait!);
   }
 
-  download(helm: string, chart: RemoteChart): Uint8Array {
-    const session: HelmSession = (files, use) => this.inCopy(files, (folder) => use((args) => this.run(helm, args, folder), folder));
+  readonly download = (helm: string, chart: RemoteChart): Uint8Array => {
+    const session: HelmSession = (files, use) => {
+      const folder = this.copy(files);
+      return removing(folder, () => use((args) => this.run(helm, args, folder)(), folder));
+    };
     this.charts ??= new ChartCache(new HelmCredentials(helm, this.timeout), session, () => this.scratch());
     const { charts } = this;
     return once(this.archives, JSON.stringify([chart.repository, chart.name, chart.version]), () => charts.archiveOf(chart));
-  }
+  };
 
   readonly unpack = memoize(unpackChart);
 
@@ -78,31 +129,29 @@ export class InstalledTools implements Tools {
     return (this.folder ??= temporaryFolder('premortem-render-')).path;
   }
 
-  private inCopy<T>(files: StagedFiles, use: (folder: string) => T): T {
+  private copy(files: StagedFiles): string {
     const folder = mkdtempSync(join(this.scratch(), 'run-'));
-    try {
-      for (const [name, content] of files) writeCopy(folder, name, content);
-      return use(folder);
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
+    for (const [name, content] of files) writeCopy(folder, name, content);
+    return folder;
   }
 
-  private run(program: string, args: readonly string[], cwd: string): string {
+  /** Starts a program, and returns the function that waits for its output. */
+  private run(program: string, args: readonly string[], cwd: string): () => string {
     if (args.some((argument) => argument.includes('\0'))) throw new RenderError('a name contains a null character');
-    const timedOut = new RenderError(`rendering exceeded the time limit of ${describeDuration(this.timeout)} (--render-timeout)`);
-    if (this.remaining <= 0) throw timedOut;
-    const started = performance.now();
+    const exceeded = (limit: number): string => `exceeded the time limit of ${describeDuration(limit)} (--render-timeout)`;
+    if (this.remaining <= 0) throw new NoTimeLeft(`all builds together ${exceeded(this.timeout * TOTAL_TIMEOUTS)}`);
     const limits = { timeout: this.timeout, killSignal: 'SIGKILL', maxBuffer: MAX_OUTPUT } as const;
-    const { status, stdout, stderr, error } = spawnSync(program, args, { cwd, env: this.environment(cwd), encoding: 'utf8', ...limits });
-    this.remaining -= performance.now() - started;
-    if (error) throw (error as NodeJS.ErrnoException).code === 'ETIMEDOUT' ? timedOut : new RenderError(error.message);
-    if (status === 0) return stdout;
-    const message = stderr.slice(Math.max(0, stderr.search(/^error:/im))).replace(/^error: |Use --debug.*/gim, '');
-    // kustomize wraps the cause in one prefix for each level of nesting.
-    const cause = message.split(/(?:recursed accumulation of path '[^']*'|accumulating resources): /).at(-1)!;
-    const relative = cause.replaceAll(`${cwd}/repository/`, '').replaceAll(cwd, '.');
-    throw new RenderError(relative.replace(/\s+/g, ' ').trim().slice(0, 400), stderr);
+    const wait = (this.runner ??= openProcessRunner()).start(program, args, { cwd, env: this.environment(cwd), ...limits });
+    return () => {
+      const started = performance.now();
+      const ended = wait();
+      this.remaining -= performance.now() - started;
+      if (ended.hasTimedOut) throw new TimedOut(`rendering ${exceeded(this.timeout)}`);
+      if (typeof ended.code !== 'number')
+        throw new RenderError(`${basename(program)} did not finish: ${ended.code ?? 'a signal ended it'}`);
+      if (ended.code !== 0) throw failureOf(ended, cwd);
+      return ended.stdout;
+    };
   }
 
   private environment(folder: string): NodeJS.ProcessEnv {
@@ -120,6 +169,22 @@ export class InstalledTools implements Tools {
       HELM_PLUGINS: home,
       KUBECONFIG: join(home, 'none'),
     };
+  }
+}
+
+function failureOf({ stderr }: Ended, cwd: string): RenderError {
+  const message = stderr.slice(Math.max(0, stderr.search(/^error:/im))).replace(/^error: |Use --debug.*/gim, '');
+  // kustomize wraps the cause in one prefix for each level of nesting.
+  const cause = message.split(/(?:recursed accumulation of path '[^']*'|accumulating resources): /).at(-1)!;
+  const relative = cause.replaceAll(`${cwd}/repository/`, '').replaceAll(cwd, '.');
+  return new RenderError(relative.replace(/\s+/g, ' ').trim().slice(0, 400), stderr);
+}
+
+function removing<T>(folder: string, use: () => T): T {
+  try {
+    return use();
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
   }
 }
 

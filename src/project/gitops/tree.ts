@@ -47,6 +47,7 @@ export class FolderTree implements Tree {
   private readonly declaring = new Map<string, boolean>();
   private reads: TreeReads[number][] | undefined;
   private readonly texts = new Map<string, string | undefined>();
+  private readonly contents = new Map<string, Buffer>();
   private readonly storedTexts = new Map<string, string | undefined>();
   private readonly stored: StoredFiles | undefined;
 
@@ -158,7 +159,7 @@ export class FolderTree implements Tree {
   }
 
   bytes(file: string): Buffer {
-    return this.text(file) === undefined ? Buffer.alloc(0) : readFileSync(resolve(this.folder, file));
+    return this.text(file) === undefined ? Buffer.alloc(0) : cached(this.contents, file, () => readFileSync(resolve(this.folder, file)));
   }
 
   parsed(file: string): Parsed {

@@ -39,8 +39,8 @@ function objectDenial(project: Json, destination: unknown, { object, definition 
 
 /** `ValidatePermissions` in `util/argo/argo.go`, then the objects. `contents` may include those of a namesake in another cluster. */
 export function denialsOf(application: DesiredObject, project: Json, contents: readonly Content[]): Denial[] {
-  const destination = valueAt(application.value, 'spec.destination');
-  const namespace = textAt(destination, 'namespace') ?? '';
+  const namespace = textAt(application.value, 'spec.destination.namespace') ?? '';
+  const destination = application.registered ? { namespace } : valueAt(application.value, 'spec.destination');
   const sources = sourcesOf(application).flatMap((source): Denial[] => {
     const url = textAt(source, 'repoURL');
     return url === undefined || permitsSource(project, url) ? [] : [{ field: 'source', text: 'its repository', detail: url }];

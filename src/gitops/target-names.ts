@@ -1,0 +1,16 @@
+/** A target is the name of a cluster or an environment. */
+import { textAt } from '../model/values.js';
+import type { DesiredObject } from './desired/object.js';
+import { destinationOf } from './render/argo.js';
+
+/** The target of manifests that belong to every cluster. */
+export const SHARED = '';
+/** The target of a Flux or Argo CD installation whose path does not name a cluster. */
+export const UNNAMED = 'default';
+
+/** The target that a deployer in `host` deploys to. */
+export function targetOfDeployer(object: DesiredObject, host: string): string {
+  const selector = object.registered?.selector;
+  if (selector) return `every cluster${host === UNNAMED || host === SHARED ? '' : ` of ${host}`} with ${selector}`;
+  return destinationOf(object) ?? textAt(object.value, 'spec.kubeConfig.secretRef.name')?.replace(/-kubeconfig$/, '') ?? host;
+}
