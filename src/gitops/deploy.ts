@@ -118,7 +118,8 @@ export class Deployments {
       const known = new Set(objects.map(keyOf));
       const all = rendering.repeat({ ...context, ...emptyRecords(), otherClusters }, undefined);
       this.renderings[index] = { ...rendering, objects: all, context: { ...context, otherClusters } };
-      for (const object of all) if (!known.has(keyOf(object))) this.add(object, deployer, this.tasks.get(deployer)!);
+      for (const { registered, ...object } of all.filter((one) => !known.has(keyOf(one))))
+        this.add({ ...object, ...(registered && { registered: { ...registered, isAssumed: true } }) }, deployer, this.tasks.get(deployer)!);
     }
     this.runPending();
   }

@@ -10,7 +10,13 @@ export const UNNAMED = 'default';
 
 /** The target that a deployer in `host` deploys to. */
 export function targetOfDeployer(object: DesiredObject, host: string): string {
-  const selector = object.registered?.selector;
-  if (selector) return `every cluster${host === UNNAMED || host === SHARED ? '' : ` of ${host}`} with ${selector}`;
+  const { selector, isListed } = object.registered ?? {};
+  const installation = host === UNNAMED || host === SHARED ? '' : ` of ${host}`;
+  if (selector) return `every cluster${installation} with ${selector}`;
+  // Several installations may list a cluster, although only one of them has it.
+  if (isListed && destinationOf(object) !== undefined) return destinationOf(object) + installation;
   return destinationOf(object) ?? textAt(object.value, 'spec.kubeConfig.secretRef.name')?.replace(/-kubeconfig$/, '') ?? host;
 }
+
+/** The name that a snapshot of a target's cluster would have. */
+export const clusterOfTarget = (target: string): string => target.replace(/^(\S+) of .*/, '$1');

@@ -9,7 +9,7 @@ import { isBelow, joinPath, type Tree } from './tree.js';
 import { allUnits, deploysOwnFolder, type Unit, unitsOf, valuesUnitsOf } from './render/units.js';
 import { bootstrapUnits, deployedUnits } from './unused-units.js';
 import { nameRivals } from './rival-overlays.js';
-import { SHARED, UNNAMED } from './target-names.js';
+import { clusterOfTarget, SHARED, UNNAMED } from './target-names.js';
 import { doubtfulEntries } from './render/entry-points.js';
 
 const GROUPING_FOLDER = /^(?:clusters|overlays?|envs?|environments)$/;
@@ -28,7 +28,7 @@ export function snapshotNames({ inventory, file }: Snapshot): string[] {
 export function isSnapshotOf(snapshot: Snapshot, target: string, { clusters }: GitOpsSettings): boolean {
   const configured = clusters.filter(({ name }) => name === target).flatMap(({ inventory }) => inventory);
   if (configured.length > 0) return configured.some((path) => snapshot.inventory.files.some((file) => matchesPath(file, path)));
-  return snapshotNames(snapshot).some((name) => (environmentOf(name) ?? name) === (environmentOf(target) ?? target));
+  return snapshotNames(snapshot).some((name) => (environmentOf(name) ?? name) === (environmentOf(target) ?? clusterOfTarget(target)));
 }
 
 function targetByPath({ file }: Unit, snapshots: ReadonlySet<string>): string | undefined {

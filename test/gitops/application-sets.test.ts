@@ -38,8 +38,21 @@ test('every cluster gets the defaults of a merge, and a listed cluster its own p
 
 test('a cluster that leaves or joins the list of a merge changes between its own path and the default', () => {
   const [listed, unlisted] = [list(NORTH), list()].map((own) => set(merge(clusters('common'), own)));
-  assert.equal(workloads(prepared({ ...apps, ...listed }, unlisted)), ['north: update replicas 5 to 2']);
-  assert.equal(workloads(prepared({ ...apps, ...unlisted }, listed)), ['north: update replicas 2 to 5']);
+  assert.equal(workloads(prepared({ ...apps, ...listed }, unlisted)), [
+    'north: update replicas 5 to 2; if the cluster is registered already',
+  ]);
+  assert.equal(workloads(prepared({ ...apps, ...unlisted }, listed)), [
+    'north: update replicas 2 to 5; if the cluster is registered already',
+  ]);
+});
+
+test('a listed cluster whose folder exists only in another environment is not registered here, and a misspelt folder is an error', () => {
+  const base = { 'apps/staging/common/web.yaml': deployment(2), 'apps/production/north/web.yaml': deployment(5) };
+  const staging = (...dirs: string[]) =>
+    set(merge(clusters('staging/common'), list(...dirs.map((dir) => ({ name: 'north', 'values.dir': `staging/${dir}` })))));
+  const elsewhere = prepared({ ...base, ...staging() }, staging('north'));
+  assert.equal([elsewhere.actions, elsewhere.fresh], [['update ApplicationSet argocd/web'], []]);
+  assert.match(prepared({ ...base, ...staging() }, staging('nroth')).fresh.join(), 'error manifest/path-missing');
 });
 
 test('the clusters of different selectors are different clusters', () => {

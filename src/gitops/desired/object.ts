@@ -22,7 +22,14 @@ export interface DesiredObject {
    * Set on an Application of a cluster generator, whose real destination is not known. With a `selector`, which may be empty, it stands
    * for the Applications of all matching clusters but the exceptions.
    */
-  readonly registered?: { readonly selector: string | undefined; readonly exceptions: readonly string[] };
+  readonly registered?: {
+    readonly selector: string | undefined;
+    readonly exceptions: readonly string[];
+    /** Only the list of a merge generator names the cluster. */
+    readonly isListed: boolean;
+    /** It does so only on the other side of the change. */
+    readonly isAssumed?: true;
+  };
 }
 
 type HasValue = Pick<DesiredObject, 'value'>;

@@ -67,8 +67,11 @@ export function disclose(change: RepositoryChange, hides: 'credentials' | 'unsto
         ? cached(texts, file, () => alterUnstored(tree, file, (word) => vocabulary().has(word.toLowerCase())))
         : undefined;
     const controls = renderControls(deployments, unstored.length > 0 ? tree.withTexts(alter) : undefined);
-    const changed = change.clusters.flatMap((cluster) =>
-      [...cluster.changed, ...cluster.removals.keys()].flatMap((key) => cluster[side === change.head ? 'head' : 'base'].get(key) ?? []),
+    // A generated ConfigMap is compared with the removed one that it replaces, even if that one is not pruned.
+    const changed = change.clusters.flatMap(({ base, head, changed: keys, removals }) =>
+      side === change.head
+        ? keys.flatMap((key) => head.get(key) ?? [])
+        : [...keys, ...removals.keys()].flatMap((key) => base.get(key) ?? []),
     );
     for (const object of changed) controlled.set(object, controls.counterpart(object)?.value);
     for (const { documents, problems, source } of unstored.map((file) => tree.parsed(file)))

@@ -46,7 +46,10 @@ export const mergeOf = memoize((cluster: ClusterChange): Merge => {
   const nodes = cluster.changed.flatMap((key) => nodeReplacements(cluster, key));
   const outcomes = [...nodes, ...releases, ...updates, ...(hasChanges ? deletionOutcomes(cluster) : []), ...leftBehind(cluster)];
   const scopes = new Map(
-    cluster.changed.map((key) => [shortName(key), (cluster.head.get(key) ?? cluster.base.get(key))!.delivery.deployer.object?.registered]),
+    cluster.changed.map((key) => {
+      const [old, now] = [cluster.base, cluster.head].map((side) => side.get(key)?.delivery.deployer.object?.registered);
+      return [shortName(key), old?.isAssumed ? old : (now ?? old)];
+    }),
   );
   const objects = outcomes.map(({ effect }) => withDeclaredKinds(withClusters(effect, scopes.get(effect.object)), cluster));
   return {
@@ -74,6 +77,7 @@ function withMove(update: Update | undefined, move: Outcome | undefined): Update
 /** Says which clusters of a generator get an effect, unless the name of the target does. */
 function withClusters(effect: ObjectEffect, registered: DesiredObject['registered']): ObjectEffect {
   const { selector, exceptions = [] } = registered ?? {};
+  if (registered?.isAssumed && !selector) return { ...effect, details: [...effect.details, 'if the cluster is registered already'] };
   if (selector === undefined || (selector !== '' && exceptions.length === 0)) return effect;
   const clause = `on every ${selector === '' ? 'registered' : 'such'} cluster${exceptions.length > 0 ? ` except ${firstOf(exceptions, LISTED)}` : ''}`;
   return { ...effect, details: [...effect.details, clause] };

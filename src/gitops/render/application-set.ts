@@ -4,9 +4,10 @@ import { mapStrings } from '../desired/values.js';
 import { fieldOf, isRecord, type Json, listAt, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
 import { type RenderContext, skip } from './context.js';
 import { RESOURCES_FINALIZER } from '../policies.js';
-import { EVERY_CLUSTER, EXCEPTIONS } from './generators/clusters.js';
-import { generateParameters } from './generators/generate.js';
+import { EVERY_CLUSTER, EXCEPTIONS, existsOnlyElsewhere, LISTED_AS } from './generators/clusters.js';
+import { generateParameters, hasClusters } from './generators/generate.js';
 import { fill } from './generators/parameters.js';
+import { sourcesOf } from './argo.js';
 
 export const isApplicationSet = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'ApplicationSet');
 
@@ -22,17 +23,22 @@ export function renderApplicationSet(context: RenderContext, { value, place }: D
     const template = own.reduce(overridden, shared) as Json;
     const sets = generateParameters({ context, template, clusters: [], selectors }, generator) ?? unsupported();
     const inputs = [...context.used];
-    return sets.flatMap((parameters) => {
+    const isPerCluster =
+      hasClusters(generator) && ['name', 'server'].some((key) => textAt(template, `spec.destination.${key}`)?.includes('{{'));
+    return sets.flatMap((parameters): DesiredObject[] => {
       const filled = mapStrings(template, (text) => fill(text, parameters)) as Json;
       if (JSON.stringify([filled.spec, valueAt(filled, 'metadata.name')]).includes('{{')) return unsupported();
       // The namespace of a template is ignored: `GenerateApplications` in `applicationset/controllers/template/template.go`.
       const metadata = { ...recordAt(filled, 'metadata'), namespace: textAt(value, 'metadata.namespace') };
       const application = { ...filled, metadata, apiVersion: value.apiVersion, kind: 'Application' };
-      const isPerCluster = ['name', 'server'].some((key) => textAt(template, `spec.destination.${key}`)?.includes('{{'));
+      const generated = { value: application, place: generatedPlace(place, application), inputs, owners: [] };
+      if (!isPerCluster) return [generated];
+      const listed = parameters[LISTED_AS] as Json | undefined;
+      const isRegistered = context.otherClusters?.some((other) => other.name === listed?.name) === true;
+      if (listed && !isRegistered && sourcesOf(generated).some(({ path }) => existsOnlyElsewhere(context.tree, String(path)))) return [];
+      if (listed) context.namedClusters.push(listed);
       const selector = parameters[EVERY_CLUSTER] as string | undefined;
-      const isRegistered = isPerCluster && JSON.stringify(generator).includes('"clusters":');
-      const registered = isRegistered && { registered: { selector, exceptions: textsAt(parameters, EXCEPTIONS) } };
-      return [{ value: application, place: generatedPlace(place, application), inputs, owners: [], ...registered }];
+      return [{ ...generated, registered: { selector, exceptions: textsAt(parameters, EXCEPTIONS), isListed: listed !== undefined } }];
     });
   });
 }

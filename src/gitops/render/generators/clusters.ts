@@ -4,11 +4,15 @@ import { type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../../
 import { joinPath, type Tree } from '../../tree.js';
 import { foldersOf } from './git.js';
 import { fill, PARAMETER } from './parameters.js';
+import { groupBy } from '../../../model/group-by.js';
+import { memoize } from '../../../model/memoize.js';
 
 /** The parameter of a set that stands for all clusters that a selector matches. Its value is that selector as text, which may be empty. */
 export const EVERY_CLUSTER = 'every cluster';
 /** The parameter with the names of the clusters that such a set does not stand for, because they have sets of their own. */
 export const EXCEPTIONS = 'every cluster except';
+/** The parameter with the identity of a cluster that is known only because a merge has an override for it. */
+export const LISTED_AS = 'listed as';
 export const IDENTITY_KEYS: readonly string[] = ['name', 'nameNormalized', 'server'];
 
 export const namedCluster = (name: string): Json => ({ name, nameNormalized: name, server: name });
@@ -44,4 +48,16 @@ export function everyCluster(selector: string, selectors: Set<string>): Json {
   if (selector === '') return { ...namedCluster('in-cluster'), server: 'https://kubernetes.default.svc', [EVERY_CLUSTER]: '' };
   const index = [...selectors.add(selector)].indexOf(selector);
   return { ...namedCluster(`any-cluster${index === 0 ? '' : `-${index + 1}`}`), [EVERY_CLUSTER]: selector };
+}
+
+const foldersByName = memoize((tree: Tree) => groupBy(foldersOf(tree), (folder) => posix.basename(folder)));
+
+/**
+ * Whether a folder is missing, and exists beside its parent, as `production/north` does for `staging/north`. Installations of Argo CD often
+ * share one list of overrides, and such a cluster is registered with another installation.
+ */
+export function existsOnlyElsewhere(tree: Tree, declared: string): boolean {
+  const path = tree.fromRoot(declared);
+  const namesakes = tree.kind(path) === 'missing' ? (foldersByName(tree).get(posix.basename(path)) ?? []) : [];
+  return namesakes.some((folder) => joinPath(folder, '../..') === joinPath(path, '../..'));
 }

@@ -4,7 +4,16 @@ import { isRecord, type Json, listAt, recordAt, textAt, textsAt, valueAt } from 
 import { mapStrings, mergeValues, pick } from '../../desired/values.js';
 import type { RenderContext } from '../context.js';
 import { RenderError } from '../tools.js';
-import { clustersByPath, describeSelector, EVERY_CLUSTER, everyCluster, EXCEPTIONS, IDENTITY_KEYS, namedCluster } from './clusters.js';
+import {
+  clustersByPath,
+  describeSelector,
+  EVERY_CLUSTER,
+  everyCluster,
+  EXCEPTIONS,
+  IDENTITY_KEYS,
+  LISTED_AS,
+  namedCluster,
+} from './clusters.js';
 import { gitParameters } from './git.js';
 import { fill, parameterOf } from './parameters.js';
 
@@ -16,7 +25,7 @@ export interface Scope {
   readonly selectors: Set<string>;
 }
 
-const hasClusters = (generator: unknown): boolean => JSON.stringify(generator).includes('"clusters":');
+export const hasClusters = (generator: unknown): boolean => JSON.stringify(generator).includes('"clusters":');
 /** The labels, annotations and project of a registered cluster are not known. */
 const isUnknownKey = (key: string): boolean => /^(?:metadata\.|project$)/.test(key);
 
@@ -58,7 +67,7 @@ function clusterSets({ context, template, clusters, selectors }: Scope, options:
   const own = clustersByPath(context.tree, template, recordAt(options, 'values')) ?? [
     { ...everyCluster(describeSelector(options.selector), selectors), [EXCEPTIONS]: [...new Set(exceptions)] },
   ];
-  return uniqueBy([...own, ...clusters], ({ name }) => String(name));
+  return uniqueBy([...own, ...clusters.map((cluster): Json => ({ ...cluster, [LISTED_AS]: cluster }))], ({ name }) => String(name));
 }
 
 /** The second generator can use the parameters of the first. */
@@ -85,8 +94,7 @@ function mergeSets(scope: Scope, [first, ...others]: readonly unknown[], keys: r
     const name = clusterKey && textAt(set, clusterKey)?.replace(/^https?:\/\/|[:/].*/g, '');
     return name ? [{ ...namedCluster(name), ...pick(set, [...IDENTITY_KEYS, EVERY_CLUSTER]) }] : [];
   });
-  const { namedClusters, otherClusters = [] } = scope.context;
-  namedClusters.push(...named);
+  const { otherClusters = [] } = scope.context;
   const clusters = clusterKey === undefined ? scope.clusters : [...named, ...scope.clusters, ...otherClusters];
   return generateParameters({ ...scope, clusters }, first)?.map((base) =>
     overrides
