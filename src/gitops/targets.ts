@@ -5,12 +5,13 @@ import type { GitOpsSettings, Repository, Snapshot } from './repository.js';
 import { startOf } from './render/context.js';
 import { Deployments, type OwnedGap } from './deploy.js';
 import type { Tools } from './render/tools.js';
-import { isBelow, joinPath, type Tree } from './tree.js';
+import { isBelow, type Tree } from './tree.js';
 import { allUnits, deploysOwnFolder, type Unit, unitsOf, valuesUnitsOf } from './render/units.js';
 import { bootstrapUnits, deployedUnits } from './unused-units.js';
 import { nameRivals } from './rival-overlays.js';
 import { clusterOfTarget, SHARED, UNNAMED } from './target-names.js';
 import { doubtfulEntries } from './render/entry-points.js';
+import { needsEnvironment, selectEnvironments, valuesName, variantsOf } from './values-files.js';
 
 const GROUPING_FOLDER = /^(?:clusters|overlays?|envs?|environments)$/;
 const SHARED_FOLDER = /^(?:_?base|common|shared|all|flux-system)$/;
@@ -36,21 +37,6 @@ function targetByPath({ file }: Unit, snapshots: ReadonlySet<string>): string | 
   const grouped = folders.find((name, index) => GROUPING_FOLDER.test(folders[index - 1] ?? '') && !SHARED_FOLDER.test(name));
   return folders.findLast((name) => snapshots.has(name)) ?? grouped ?? folders.find(environmentOf);
 }
-
-const SHARED_VALUES = /^(?:_?base|common|shared|all|default|global|example|sample|schema)s?$/;
-
-/** The NAME of `values-NAME.yaml`, `NAME-values.yaml` or `values/NAME.yaml`. */
-function valuesName({ kind, file, values = kind === 'values' ? file : '' }: Unit): string | undefined {
-  const [, before, after] = /(?:^|\/)(?:([^/]+)[-._]values|values[-._/]([^/]+))\.ya?ml$/.exec(values) ?? [];
-  return before ?? after;
-}
-
-const variantsOf = (charts: readonly Unit[], files: readonly string[]): (Unit & { readonly values: string })[] =>
-  charts.flatMap((chart) =>
-    files
-      .filter((file) => [chart.path, joinPath(chart.path, 'values')].includes(posix.dirname(file)))
-      .map((values) => ({ ...chart, values })),
-  );
 
 /** A snapshot may be linked from elsewhere. Whatever else a link leads to is not deployed by Flux or Argo CD, and is not read. */
 const linkGaps = ({ outsideLinks }: Tree, snapshots: readonly Snapshot[], { exclude }: GitOpsSettings): OwnedGap[] =>
@@ -121,7 +107,7 @@ export function renderRepository(
   const entryFolders = new Set(entries.map(({ path }) => posix.dirname(path)));
   const isBeside = (unit: Unit): boolean => entryFolders.has(posix.dirname(unit.path)) && isApplied(unit);
   deployments.deploy(
-    units.filter((unit) => (entrySet.has(unit) || isBeside(unit)) && !doubtful.includes(unit)),
+    units.filter((unit) => (entrySet.has(unit) || isBeside(unit)) && !doubtful.includes(unit) && !needsEnvironment(tree, unit, files)),
     entryTarget,
   );
   deployments.deploy(
@@ -131,8 +117,7 @@ export function renderRepository(
   // A chart of Applications is installed once for each of its values files.
   const appsOfApps = entries.filter(({ kind }) => kind === 'chart');
   const installations = variantsOf(appsOfApps, files).filter((unit) => !deployments.used.has(unit.values));
-  const installationTarget = (unit: Unit): string | undefined => valuesName(unit)?.replace(SHARED_VALUES, '') || undefined;
-  deployments.deploy(installations.filter(installationTarget), (unit) => installationTarget(unit)!);
+  deployments.deploy(selectEnvironments(tree, installations), (unit) => valuesName(unit)!);
   // What a controller stops deploying is not deployed by hand instead.
   if (deployments.hasController || base?.hasController) return deployments;
 

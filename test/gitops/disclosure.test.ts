@@ -85,7 +85,9 @@ function published(folder: string, ...more: string[]) {
   };
   try {
     return (
-      run(['diff', 'HEAD^'], ['markdown', 'json']) + run(['lint', '--gitops'], ['markdown', 'json', 'sarif', 'junit', 'gitlab', 'html'])
+      run(['diff', 'HEAD^'], ['markdown', 'json']) +
+      run(['diff', 'HEAD', 'HEAD^'], ['markdown', 'json']) +
+      run(['lint', '--gitops'], ['markdown', 'json', 'sarif', 'junit', 'gitlab', 'html'])
     );
   } finally {
     out.remove();
@@ -134,6 +136,26 @@ property('a private marker is in no published output, and a committed one is sho
     }
   }),
 );
+
+rendering('an ignored values file is used on both sides, and masked on both', () => {
+  const template = (suffix: string) => ({ 'chart/templates/sink.yaml': configMap({ mode: `{{ .Values.mode }} ${suffix}` }) });
+  const files = {
+    ...argo({ valueFiles: ['/own.yaml'] }),
+    'chart/Chart.yaml': CHART,
+    '.gitignore': 'own.yaml\n',
+    'own.yaml': { mode: 'marigold' },
+  };
+  const { folder, remove } = folderWith(texts({ ...files, ...template('old') }));
+  try {
+    repository(folder);
+    put(folder, texts(template('new')));
+    git(folder, 'commit', '-qam', 'change');
+    assert.match(premortem(['diff', 'HEAD^', '--show-diff'], { cwd: folder }).stdout, /marigold old.*marigold new/s);
+    assert.not.match(published(folder), 'marigold');
+  } finally {
+    remove();
+  }
+});
 
 test('an uncommitted edit is judged in every format, and shown only in the terminal or on request', () => {
   const web = (replicas: number, value: string) => deployment(replicas, { containers: [{ name: 'web', image: `web:${value}` }] });

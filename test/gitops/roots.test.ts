@@ -47,6 +47,29 @@ test('overlays that declare the same workload are separate clusters, unless thei
   assert.equal(byCluster(prepared(base, overlay('south', 'blog'))), ['production: create Deployment blog/web']);
 });
 
+rendering('the environments of a chart of Applications are the values files that name themselves', () => {
+  const files = (values: object) => ({
+    'root/Chart.yaml': { apiVersion: 'v2', name: 'root', version: '1.0.0' },
+    'root/templates/web.yaml': application({ path: 'web' }),
+    'root/values-west.yaml': { site: 'west' },
+    'root/values-east.yaml': { site: 'east' },
+    'root/values-base.yaml': values,
+    'web/web.yaml': deployment(2),
+  });
+  const clusters = (values: object) => prepared(files(values), { 'web/web.yaml': deployment(3) }).effects.map(({ cluster }) => cluster);
+  assert.equal(clusters({ site: 'base' }).sort(), ['base', 'east', 'west']);
+  assert.equal(clusters({ site: 'unset' }), ['east', 'west']);
+});
+
+rendering('a chart whose values file is missing is not installed by itself', () => {
+  const files = {
+    'app.yaml': application({ path: 'chart', helm: { valueFiles: ['own.yaml'] } }),
+    'chart/Chart.yaml': { apiVersion: 'v2', name: 'web', version: '1.0.0' },
+    'chart/templates/map.yaml': { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'map' } },
+  };
+  assert.not.match(prepared(files, { 'chart/own.yaml': { a: 1 } }).actions.join(), 'default/map');
+});
+
 rendering('a path that only a patch of a root names is not a root itself', () => {
   const patch = JSON.stringify([{ op: 'replace', path: '/spec/source/path', value: 'sets/large' }]);
   const base = {

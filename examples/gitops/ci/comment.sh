@@ -2,8 +2,8 @@
 # Posts or updates the comment on a pull request. Usage: comment.sh NUMBER FILE. Needs gh, GH_TOKEN and GITHUB_REPOSITORY.
 #
 # Only a comment of the token's user, or else of a bot, that starts with premortem's marker is overwritten.
-# A pull request from a fork has a read-only token (docs.github.com,
-# "Events that trigger workflows"). The script then succeeds without posting, because the check has already written the job summary.
+# A pull request from a fork has a read-only token (docs.github.com, "Events that trigger workflows").
+# The script then succeeds without posting, because the check has already written the job summary.
 set -u
 number=$1 file=$2
 [ -f "$file" ] || { echo "there is no $file: see the error of the check" >&2; exit 2; }

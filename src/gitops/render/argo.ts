@@ -89,7 +89,11 @@ function renderPath(context: RenderContext, application: DesiredObject, source: 
     const pointer = `/spec/${index < 0 ? 'source' : `sources/${index}`}/kustomize`;
     return renderResources(context, { resources: [path], components, overrides: kustomizeFields(options), pointer, path, place });
   }
-  if (isChart) return renderRelease(context, releaseOf(context, application, source, path));
+  if (isChart) {
+    // The chart has a deployer even if its values cannot be read.
+    context.used.add(joinPath(path, 'Chart.yaml'));
+    return renderRelease(context, releaseOf(context, application, source, path));
+  }
   const files = tree.list(path).filter((file) => isIncluded(posix.relative(path, file), recordAt(source, 'directory')));
   const programs = files.filter((file) => file.endsWith('.jsonnet')).map((file) => tree.text(file));
   if (programs.length > 0) skip(context, place, 'Jsonnet is not evaluated', programs);

@@ -59,7 +59,8 @@ function outermost(tree: Tree, candidates: readonly Candidate[]): Candidate[] {
       .split('/')
       .flatMap((_, index, parts) => byPath.get(parts.slice(0, index + 1).join('/')) ?? [])
       .map(({ parent }) => parent);
-  // A folder with a kustomization hides its other files from every deployer above it.
+  // A folder with a kustomization hides its other files from every deployer: `scanManifests` in fluxcd/pkg
+  // `kustomize/kustomize_generator.go`.
   const isUnlisted = ({ unit: { kind, file } }: Candidate): boolean =>
     kind === 'manifest' && tree.kustomizationIn(posix.dirname(file)) !== undefined && deploysOwnFolder(tree, file);
   return candidates.filter((child) => isUnlisted(child) || parentsOf(child).every((parent) => deploys(child, parent)));

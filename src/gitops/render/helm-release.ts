@@ -20,6 +20,8 @@ export function renderHelmRelease(outer: RenderContext, object: DesiredObject): 
   const target = textAt(spec, 'targetNamespace');
   const { chart, template } = chartOf(outer, object);
   const context = typeof chart === 'string' ? inArtifact(outer, template.sourceRef, object) : outer;
+  // The chart has a deployer even if its values cannot be read.
+  if (typeof chart === 'string') context.used.add(joinPath(chart, 'Chart.yaml'));
   const defaults = defaultsOf(context, chart, template);
   let values: Json = {};
   let hasUnknownValues = typeof chart !== 'string' && textsAt(template, 'valuesFiles').length > 0;

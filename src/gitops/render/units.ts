@@ -68,9 +68,21 @@ export const referencesOf = memoize(({ file, documents }: Parsed): readonly stri
   const listed = ['resources', 'bases', 'components', 'patchesStrategicMerge', 'transformers', 'generators'].flatMap((key) =>
     textsAt(document, key),
   );
-  const patches = [...listAt(document, 'patches'), ...listAt(document, 'patchesJson6902')].flatMap((patch) => textAt(patch, 'path') ?? []);
-  return [...listed, ...patches].map((reference) => joinPath(posix.dirname(file), reference));
+  return [...listed, ...patchPaths(document)].map((reference) => joinPath(posix.dirname(file), reference));
 });
+
+const patchPaths = (kustomization: unknown): string[] =>
+  ['patches', 'patchesJson6902'].flatMap((key) => listAt(kustomization, key)).flatMap((patch) => textAt(patch, 'path') ?? []);
+
+/** The patches of kustomizations and the values files of charts, found without parsing those files. */
+export function findOverrideFiles(tree: Tree): string[] {
+  const charts = new Set(tree.charts);
+  return tree.files.flatMap((file) => {
+    const folder = posix.dirname(file);
+    if (isKustomization(file)) return patchPaths(tree.parsed(file).documents.find(isRecord)).map((path) => joinPath(folder, path));
+    return charts.has(folder) && /^values(?:[-._].*)?\.ya?ml$/.test(posix.basename(file)) ? file : [];
+  });
+}
 
 /** Whether a file has a Flux Kustomization that deploys the file's own folder. Unless that folder lists it, it is applied by hand. */
 export const deploysOwnFolder = (tree: Tree, file: string): boolean =>

@@ -17,6 +17,7 @@ export interface Checkout {
   /** Sentences about submodules, links and sparse paths that could not be compared. */
   readonly remarks: readonly string[];
   readonly stored: StoredFiles;
+  readonly workingTree: string | undefined;
   /** Checks out the remaining files too, for when a document refers to one. */
   readonly complete: () => void;
   readonly remove: () => void;
@@ -53,7 +54,7 @@ export function checkOutRevision(revision: string, asHere: boolean): Checkout {
     if (top !== undefined) surround(top, root);
     const folder = join(home, prefix);
     mkdirSync(folder, { recursive: true });
-    return { folder, root, remarks, stored, complete: () => others.splice(0).forEach((write) => write()), remove };
+    return { folder, root, remarks, stored, workingTree: top, complete: () => others.splice(0).forEach((write) => write()), remove };
   } catch (error) {
     remove();
     throw error;
@@ -197,7 +198,7 @@ function ignored(top: string, home: string, known: readonly string[]): string[] 
     const inside = folders.length === 0 ? [] : names('--', ...folders.map((name) => `:(literal)${name}`));
     return [...all.filter((name) => !folders.includes(name)), ...inside].filter((name) => !known.includes(name));
   };
-  const all = list().filter((name) => isInside(name.replace(/\/$/, '')) && (name.endsWith('/') || isInputOrConfigName(name)));
+  const all = list().filter((name) => isInside(name.replace(/\/$/, '')));
   const everywhere = new Set(list('-c', `core.excludesFile=${process.platform === 'win32' ? 'NUL' : '/dev/null'}`));
   for (const name of all) if (basename(name) !== 'node_modules') link(join(top, name), join(home, name.replace(/\/$/, '')));
   return all.filter((name) => everywhere.has(name) && !name.includes('\n')).map((name) => `/${literal(name)}`);

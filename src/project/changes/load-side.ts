@@ -21,6 +21,8 @@ export interface SideLocation {
   readonly root?: string;
   /** For a revision, the blobs of its files. */
   readonly stored?: StoredFiles;
+  /** For a revision, the working tree that its ignored files are linked from. */
+  readonly workingTree?: string;
   readonly remarks: readonly string[];
   /** For a revision, checks out the files that are not named like documents. */
   readonly complete?: () => void;

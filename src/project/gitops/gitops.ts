@@ -128,7 +128,7 @@ function openSide(side: SideLocation, options: ProjectOptions, parse: Parser): R
   return inFolder(side.folder, () => {
     const config = loadConfiguration(named, side.root);
     const stored = options.showUncommitted ? undefined : (side.stored ?? indexedFiles(side.folder));
-    const tree = new FolderTree(side.folder, side.paths.map(relativeToCwd), parse, stored);
+    const tree = new FolderTree(side.folder, side.paths.map(relativeToCwd), parse, stored, side.workingTree);
     return {
       settings: config.of('.').gitops ?? { clusters: [], exclude: [] },
       ...openRepository(tree, side.paths, options.inventory, config),

@@ -16,6 +16,7 @@ import { walk, type WalkResult } from '../discovery/files.js';
 import { isDocument } from '../../source/file-names.js';
 import { NO_PROGRESS } from '../progress.js';
 import { plainObjects } from '../../gitops/render/kustomize.js';
+import { findOverrideFiles } from '../../gitops/render/units.js';
 import { isBelow, type Tree } from '../../gitops/tree.js';
 
 export const holdsPlan = ({ documents }: Parsed): boolean =>
@@ -35,10 +36,15 @@ export function openRepository(
     .filter((file) => posix.basename(file) === 'rule.yaml' && tree.role(file) === 'other')
     .map((file) => posix.dirname(file));
   const isRuleFile = (file: string): boolean => ruleFolders.some((folder) => isBelow(file, folder));
-  const documents = tree.files.filter((file) => isDocument(file) && !isRuleFile(file));
+  // Patches and values are most of the files of a large repository, and are neither plans nor snapshots.
+  const overrides = new Set(
+    findOverrideFiles(tree).filter((file) => !/apiVersion|kind\W+(?:ChangePlan|Drill)/.test(tree.text(file) ?? '')),
+  );
+  const documents = tree.files.filter((file) => isDocument(file) && !isRuleFile(file) && !overrides.has(file));
   const withheld = new Set(documents.filter((file) => tree.onlyDeclaresObjects(file) || !['input', 'other'].includes(tree.role(file))));
   const hasManifests = withheld.size > 0;
   if (hasManifests) for (const file of documents) if (!withheld.has(file) && isUnrelated(tree, file)) withheld.add(file);
+  for (const file of overrides) withheld.add(file);
   const filter = { parse: tree.parse, walk: cachingWalk(tree), skips: (file: string) => withheld.has(relativeToCwd(file)) };
   const { parsed } = discoverInputs(paths, inventory, config, NO_PROGRESS, undefined, filter);
   const hasPlans = parsed.some(holdsPlan);

@@ -10,16 +10,7 @@ import { type Ignores, ignoresOf, inFolder, isIgnored } from '../discovery/git-i
 import { trackedIgnoredFiles } from '../changes/git.js';
 import { cached } from '../../model/cached.js';
 import { memoize } from '../../model/memoize.js';
-import {
-  isBelow,
-  isKustomization,
-  joinPath,
-  KUSTOMIZATION_NAMES,
-  NORMALIZED,
-  type PathKind,
-  type Tree,
-  type TreeReads,
-} from '../../gitops/tree.js';
+import { isKustomization, joinPath, KUSTOMIZATION_NAMES, NORMALIZED, type PathKind, type Tree, type TreeReads } from '../../gitops/tree.js';
 import type { Parser } from '../../gitops/parser.js';
 import { readStoredText, type StoredFiles } from '../changes/stored-files.js';
 
@@ -50,9 +41,11 @@ export class FolderTree implements Tree {
   private readonly contents = new Map<string, Buffer>();
   private readonly storedTexts = new Map<string, string | undefined>();
   private readonly stored: StoredFiles | undefined;
+  private readonly workingTree: string | undefined;
 
-  /** Without `stored`, every file counts as stored. */
-  constructor(folder: string, paths: readonly string[], parse: Parser, stored?: StoredFiles) {
+  /** Without `stored`, every file counts as stored. The checkout of a revision has links to the ignored files of `workingTree`. */
+  constructor(folder: string, paths: readonly string[], parse: Parser, stored?: StoredFiles, workingTree?: string) {
+    this.workingTree = workingTree;
     this.stored = stored;
     this.folder = realpathSync(folder);
     this.root = repositoryRoot(this.folder);
@@ -88,7 +81,8 @@ export class FolderTree implements Tree {
     const absolute = resolve(this.folder, path);
     if (!this.contains(absolute)) return 'outside';
     if (!existsSync(absolute)) return 'missing';
-    if (!this.contains(realpathSync(absolute))) return 'outside';
+    const real = realpathSync(absolute);
+    if (!this.contains(real) && !this.contains(real, this.workingTree)) return 'outside';
     const stats = statSync(absolute);
     if (stats.isDirectory()) return 'folder';
     return stats.isFile() ? 'file' : 'missing';
@@ -183,7 +177,8 @@ export class FolderTree implements Tree {
   private classify(file: string): FileRole {
     if (isKustomization(file)) return 'tool';
     if (!isDocument(file)) return 'other';
-    if (this.charts.some((chart) => ['templates', 'crds'].some((part) => isBelow(file, joinPath(chart, part))))) return 'template';
+    for (const { index } of file.matchAll(/(?:^|\/)(?:templates|crds)(?=\/)/g))
+      if (this.charts.includes(file.slice(0, index) || '.')) return 'template';
     return this.isInBundle(file) ? 'input' : cachedRoleOf(this.parsed(file));
   }
 
@@ -213,8 +208,8 @@ export class FolderTree implements Tree {
       : joinPath(this.prefix, file);
   }
 
-  private contains(absolute: string): boolean {
-    const path = relative(this.root, absolute);
+  private contains(absolute: string, root: string = this.root): boolean {
+    const path = relative(root, absolute);
     return !isAbsolute(path) && !path.split(sep).some((part) => part === '..' || part.toLowerCase() === '.git');
   }
 }

@@ -59,5 +59,6 @@ const foldersByName = memoize((tree: Tree) => groupBy(foldersOf(tree), (folder) 
 export function existsOnlyElsewhere(tree: Tree, declared: string): boolean {
   const path = tree.fromRoot(declared);
   const namesakes = tree.kind(path) === 'missing' ? (foldersByName(tree).get(posix.basename(path)) ?? []) : [];
-  return namesakes.some((folder) => joinPath(folder, '../..') === joinPath(path, '../..'));
+  const grandparent = (folder: string): string => posix.dirname(posix.dirname(folder));
+  return namesakes.map(grandparent).includes(grandparent(path));
 }
