@@ -43,6 +43,9 @@ export interface Addon {
 
 /** An add-on that adds and removes nodes. */
 export interface Provisioner {
+  readonly title: string;
+  /** The setting that lets the provisioner replace this many nodes of a pool at once, and a command that simulates such a rollout. */
+  readonly rolloutWith: (pool: string, batch: number) => { readonly setting: string; readonly command: string };
   /** The node label that names the pool, which is one of its cluster-scoped resources. */
   readonly poolLabel: string;
   /** The key of the taint on a node that it is removing. */

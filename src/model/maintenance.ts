@@ -114,6 +114,8 @@ export interface PoolBatch {
   readonly takes: number;
   /** What prevents a larger one. Absent if it has all nodes that the provider updates at once. */
   readonly limitedBy: string | undefined;
+  /** Why the pool accepts no such setting, as a clause. */
+  readonly refusal?: string;
 }
 
 export interface PoolSettings {
@@ -124,6 +126,8 @@ export interface PoolSettings {
   readonly unavailable: PoolBatch;
   /** With one surge node. */
   readonly harms: readonly Harm[];
+  /** The nodes that are not replaced, and the settings that are not simulated. */
+  readonly warnings: readonly string[];
   readonly serial: SerialHarms;
 }
 

@@ -22,6 +22,8 @@ export interface RolloutSettings {
   readonly soak?: string;
   /** The pause after each batch. */
   readonly interval?: string;
+  /** The pause after the last batch of a blue-green upgrade. */
+  readonly finalSoak?: string;
   /** Whether the next batch waits until the nodes are Ready. */
   readonly waitForNodes?: boolean;
   readonly zones?: readonly string[];
@@ -51,6 +53,8 @@ export interface DescribedPool extends Located {
   readonly name: string;
   readonly template: PoolTemplate;
   readonly settings: RolloutOptions;
+  /** The fields that affect a rollout and are not simulated. */
+  readonly unsimulated?: readonly string[];
 }
 
 /** A pool as the command that creates it describes it. */

@@ -158,6 +158,24 @@ export interface AddedTaint extends NodeRoleChange {
   readonly former: string;
 }
 
+/** One setting of a managed pool, under the names that the provider's API, Terraform and the command line have for the setting. */
+export interface PoolSetting {
+  /** The path in the API. */
+  readonly field: string;
+  /** The path in Terraform, unless that is `field` in snake case. */
+  readonly attribute?: string;
+  readonly flag?: string;
+  /** The key within the value of the flag. */
+  readonly key?: string;
+  /** Flags without a value, and the value of the field that each stands for. */
+  readonly switches?: Readonly<Record<string, string>>;
+  /** A pool with another strategy ignores the field. */
+  readonly strategy?: NonNullable<RolloutOptions['strategy']>;
+  readonly affectsDeletion?: true;
+  /** Undefined for a value that is not simulated. */
+  readonly read: (text: string) => RolloutOptions | undefined;
+}
+
 /** How a platform updates and deletes the nodes of a pool. docs/model.md shows the defaults of each. */
 export interface PoolTraits {
   readonly title: string;
@@ -176,11 +194,15 @@ export interface PoolTraits {
   readonly replacesTerminatedMachines?: true;
   /** Whether a node surges by default. */
   readonly surgesByDefault?: (node: Node) => boolean;
-  /** Nodes with this label are drained before their surge nodes are Ready. */
-  readonly spotLabel?: string;
+  /** Nodes with this label do not wait for surge nodes, and `update` overrides their settings. */
+  readonly spot?: { readonly label: string; readonly value: string; readonly update?: RolloutOptions };
+  /** The settings of a pool that affect its rollout. The strategy precedes the settings that depend on the strategy. */
+  readonly settings?: readonly PoolSetting[];
+  /** Why the provider refuses these settings for the pool of a node, as a clause. */
+  readonly refusalOf?: (node: Node, options: RolloutOptions) => string | undefined;
   readonly maxBatch?: number;
   /** The arguments of its command for a pool's settings that make it update this many nodes at once, with surge nodes or without. */
-  readonly batchArguments?: (batch: number, surges: boolean) => string;
+  readonly batchArguments?: (batch: number, surges: boolean, current: RolloutOptions) => string;
   readonly surgesControlPlane?: true;
   readonly oneZoneAtATime?: true;
   /** What must hold before the next batch. */

@@ -3,9 +3,9 @@
  */
 import type { Node } from '../../model/inventory.js';
 import type { Resource } from '../../model/resource.js';
-import { textAt, valuesAt } from '../../model/values.js';
+import { recordOf, textAt, valuesAt } from '../../model/values.js';
 import { openText } from '../../source/open.js';
-import { failsRequirements, REQUIREMENTS } from './node-pool.js';
+import { BUDGETS, failsRequirements, REQUIREMENTS } from './node-pool.js';
 
 const POINTER = `/${REQUIREMENTS.replaceAll('.', '/')}`;
 
@@ -46,6 +46,12 @@ function patchedRequirements(pool: Resource | undefined, patch: unknown): unknow
     if (!`${path}/`.startsWith(`${POINTER}/`) || !apply(root, keys, operation)) return undefined;
   }
   return valuesAt(root, 'list');
+}
+
+/** The patch in place of the NodePool, if the patch replaces the disruption budgets. */
+export function patchedBudgets(patch: string | undefined): Pick<Resource, 'content'> | undefined {
+  const content = recordOf(openText('patch.yaml', patch ?? '').documents[0]);
+  return valuesAt(content, BUDGETS).length > 0 ? { content } : undefined;
 }
 
 /** A change of requirements drifts only the nodes whose labels no longer meet them. Any other change of the template drifts all. */

@@ -13,7 +13,7 @@ import { providerOfVersion } from '../../platforms/detect.js';
 import type { Addon } from '../addon.js';
 import { findResource } from '../members.js';
 import { shellWord } from '../../model/shell-words.js';
-import { BUDGETS, NODE_CLASS, POOL_LABEL, REQUIREMENTS } from './node-pool.js';
+import { BUDGETS, NODE_CLASS, POOL_LABEL, REQUIREMENTS, rolloutWith } from './node-pool.js';
 import { replacementsAfter } from './replacements.js';
 
 export const TERMINATION_GRACE = 'spec.template.spec.terminationGracePeriod';
@@ -82,6 +82,8 @@ export const karpenter: Addon = {
   requests: [NODE_POOL, NODE_CLAIM, EC2_NODE_CLASS, PROTECTED_PODS, PROTECTED_NODES],
   conditions: { kind: `NodeClaim.${group}`, meaningOf: (type) => CLAIM_CONDITIONS.get(type) },
   provisioner: {
+    title: 'Karpenter',
+    rolloutWith,
     poolLabel: POOL_LABEL,
     leavingTaint: DISRUPTED,
     annotation: DO_NOT_DISRUPT,

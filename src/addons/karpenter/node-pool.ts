@@ -3,6 +3,8 @@ import type { Resource } from '../../model/resource.js';
 import { scalarAt, valuesAt } from '../../model/values.js';
 import { matchesExtendedRequirement } from '../../kubernetes/selector.js';
 import { labelOf, type Node } from '../../model/inventory.js';
+import { shellWord } from '../../model/shell-words.js';
+import type { Provisioner } from '../addon.js';
 import { requirementOf } from '../members.js';
 
 export const POOL_LABEL = 'karpenter.sh/nodepool';
@@ -22,6 +24,18 @@ export function driftBudget(pool: Pick<Resource, 'content'> | undefined, total: 
   });
   return Math.min(total, ...limits);
 }
+
+/**
+ * The setting is one entry and not a patch, because a patch would replace the other budgets. The most restrictive budget applies
+ * (kubernetes-sigs/karpenter `pkg/apis/v1/nodepool.go`).
+ */
+export const rolloutWith: Provisioner['rolloutWith'] = (pool, batch) => {
+  const spec = { disruption: { budgets: [{ nodes: String(batch) }] }, template: { metadata: { annotations: { rollout: 'next' } } } };
+  return {
+    setting: `{ nodes: "${batch}", reasons: [Drifted] } in ${BUDGETS}, where the strictest disruption budget applies`,
+    command: `kubectl patch nodepool ${shellWord(pool)} --type merge -p ${shellWord(JSON.stringify({ spec }))}`,
+  };
+};
 
 const OPERATOR = /^(?:In|NotIn|Exists|DoesNotExist|Gt|Lt)$/;
 

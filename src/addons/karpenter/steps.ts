@@ -1,5 +1,5 @@
 /** Expands the commands that make Karpenter replace nodes: drift after a patch or an EKS upgrade, and deletion of a Node or NodeClaim. */
-import { driftsAfter } from './drift.js';
+import { driftsAfter, patchedBudgets } from './drift.js';
 import { installationsOf } from '../registry.js';
 import { findResource } from '../members.js';
 import { EXCLUDE_LABEL } from '../../kubernetes/external-load-balancers.js';
@@ -118,7 +118,9 @@ function rollPool(step: ActionStep, nodes: readonly Node[], isDrift: boolean, in
   const all = nodes.map((node) => node.name);
   // A deleted node is drained even if a pod then keeps it from terminating.
   const replaced = isDrift ? nodes.filter((node) => !isKept(node.name)) : nodes;
-  const size = isDrift ? driftBudget(pool, inventory.nodes.filter((node) => poolNameOf(node) === name).length) : all.length;
+  const drifts = callsOf(step)[0]?.drifts;
+  const budgets = patchedBudgets(drifts?.kind === 'pool' ? drifts.patch : undefined) ?? pool;
+  const size = isDrift ? driftBudget(budgets, inventory.nodes.filter((node) => poolNameOf(node) === name).length) : all.length;
   const batches: Step[] = [];
   for (let first = 0; size > 0 && first < replaced.length; first += size)
     batches.push(...replacement(step, `${step.id}/${name}-${first / size + 1}`, replaced.slice(first, first + size), pool, isDrift));
@@ -149,7 +151,7 @@ function rollPool(step: ActionStep, nodes: readonly Node[], isDrift: boolean, in
       `the disruption budget of NodePool ${name} is 0, so no drifted node is replaced`,
       'allow one node for the reason Drifted',
     );
-  if (isDrift && !pool)
+  if (isDrift && !budgets)
     warn(
       'unknown-pool',
       `NodePool ${name} is not in the input, so its default disruption budget is assumed`,

@@ -8,7 +8,7 @@ import { isOnlyOne } from '../../model/impacts/severity.js';
 import { countOf, isControlPlane, type Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
-import { isOnlyFailures } from '../../model/plan.js';
+import { actionsOf, isOnlyFailures } from '../../model/plan.js';
 import { sumOf } from '../../model/sum.js';
 import type { Impact, ImpactKind } from '../../model/timeline.js';
 import type { World } from '../relation.js';
@@ -89,10 +89,40 @@ function forTwoMembers({ inventory: { etcd, nodes }, timeline }: World): string 
 const stopsOnlyNode = ({ timeline }: World): boolean =>
   timeline.nodes === 1 && timeline.steps.some(({ action }) => action === 'reboot' || action === 'shutdown' || action === 'drain');
 
+const SECOND_POOL =
+  'The node pool is deleted before its replacement exists. Create a second pool first, move the pods there node by node, and delete the old pool last.';
+const NEEDS_ROOM: readonly ImpactKind[] = [
+  'dns-resolution',
+  'service-unreachable',
+  'workload-below-budget',
+  'pods-pending',
+  'drain-blocked',
+];
+
+/** Whether an impact begins while a pool is deleted whose pods have to wait for a pool that the plan creates later. */
+function awaitsNewPool({ kind, from, target }: Impact, { plan, timeline }: World): boolean {
+  if (!NEEDS_ROOM.includes(kind)) return false;
+  const actions = actionsOf(plan.steps);
+  const earlier = actions.slice(
+    0,
+    Math.max(
+      0,
+      actions.findIndex(({ newNodes }) => newNodes),
+    ),
+  );
+  const deletions = earlier.filter(({ action }) => action === 'remove').map(({ id }) => id);
+  const lacksNode = ({ cause }: Impact): boolean => cause.some(({ event }) => event.includes('cannot be scheduled'));
+  return (
+    timeline.steps.some(({ step: { pool }, from: start }) => pool && deletions.includes(pool.id) && start <= from) &&
+    timeline.impacts.some((other) => other.target === target && lacksNode(other))
+  );
+}
+
 /** The remedy that fits these impacts of an outage rule, whose own `fix` covers every possible cause. Undefined if there is none. */
 export function specificRemedy(rule: string, impacts: readonly Impact[], world: World): string | undefined {
   const own = impacts.filter(({ kind }) => rule === `outage/${kind}`);
   if (own[0] && isOnlyFailures(world.plan) && FAILURE_REMEDIES[own[0].kind]) return FAILURE_REMEDIES[own[0].kind];
+  if (own[0] && awaitsNewPool(own[0], world)) return SECOND_POOL;
   return own[0] && REMEDIES[own[0].kind]?.(own, world);
 }
 

@@ -1,4 +1,5 @@
 import type { Platform, PoolTraits } from '../platform.js';
+import { refusalOf, SETTINGS, SPOT } from './settings.js';
 
 /**
  * https://learn.microsoft.com/javascript/api/@azure/arm-containerservice/agentpoolupgradesettings
@@ -11,7 +12,11 @@ export const AGENT_POOLS = {
   // https://learn.microsoft.com/azure/aks/use-labels lists these as reserved.
   ownLabels: /^(?:agentpool|storageprofile|storagetier|accelerator)$/,
   roundsUnavailableUp: true,
-  batchArguments: (batch, surges) => (surges ? `--max-surge ${batch}` : `--max-surge 0 --max-unavailable ${batch}`),
+  spot: SPOT,
+  settings: SETTINGS,
+  refusalOf,
+  batchArguments: (batch, surges, { maxUnavailable }) =>
+    surges ? `--max-surge ${batch}${maxUnavailable ? ' --max-unavailable 0' : ''}` : `--max-surge 0 --max-unavailable ${batch}`,
   update: { maxSurge: '10%', drainTimeout: '30m', onDrainTimeout: 'fail' },
   deletion: { drainTimeout: '30m', onDrainTimeout: 'fail' },
 } as const satisfies PoolTraits;

@@ -1,5 +1,4 @@
 /** https://learn.microsoft.com/cli/azure/aks/nodepool */
-import { parseAmount, type PartialOptions } from '../../read/pools/configuration.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import type { StepDocument } from '../../runbooks/runbook.js';
 import {
@@ -33,9 +32,11 @@ import {
   upgrade,
   upgradePool,
   withParsedFlags,
+  withSettings,
   withWaitGates,
 } from '../../runbooks/commands/programs/node-pools.js';
 import { onMachines, POWER_ON, REBOOT, REQUEST_SHUTDOWN, SHUT_DOWN } from '../../runbooks/commands/programs/power.js';
+import { MODE_LABEL, SPOT_TAINT } from './settings.js';
 
 const DEFAULT_POOL_SIZE = 3;
 const UPGRADE_FLAGS = 'max-surge= max-unavailable= drain-timeout= node-soak-duration=';
@@ -43,26 +44,11 @@ const UPGRADE_FLAGS = 'max-surge= max-unavailable= drain-timeout= node-soak-dura
 const UNDRAINABLE_FLAGS = 'undrainable-node-behavior= max-blocked-nodes=';
 /** The pool, or in some subcommands the cluster. */
 const NAME = 'n|nodepool-name|name=';
-/** https://learn.microsoft.com/azure/aks/spot-node-pool */
-const SPOT_TAINT = { key: 'kubernetes.azure.com/scalesetpriority', value: 'spot', effect: 'NoSchedule' } as const;
 /** The zone label of nodes that are in no availability zone is a fault domain, such as 0. */
 export const NO_ZONES = ['0'];
 const COMMON_FLAGS = 'g|resource-group= subscription= y|yes o|output= query= debug verbose only-show-errors';
 const FORCE_FLAGS = 'enable-force-upgrade disable-force-upgrade';
 const WAIT_FLAGS = 'created updated deleted exists custom= interval= timeout=';
-
-const parseMinutes = (text: string): string | undefined => (/^\d+$/.test(text) ? `${text}m` : undefined);
-
-const upgradeSettings = (parsed: FlagParser): PartialOptions => ({
-  maxSurge: parsed('max-surge', parseAmount),
-  maxUnavailable: parsed('max-unavailable', parseAmount),
-  drainTimeout: parsed('drain-timeout', parseMinutes),
-  soak: parsed('node-soak-duration', parseMinutes),
-});
-
-/** A forced upgrade bypasses PodDisruptionBudgets (https://learn.microsoft.com/azure/aks/upgrade-options). */
-const forceSettings = ({ has }: Arguments): PartialOptions =>
-  has('enable-force-upgrade', 'disable-force-upgrade') ? { respectBudgets: !has('enable-force-upgrade') } : {};
 
 function addPool(args: Arguments, parsed: FlagParser): Reading {
   const { has, value } = args;
@@ -72,7 +58,7 @@ function addPool(args: Arguments, parsed: FlagParser): Reading {
     maxSize: parsed('max-count', parseCount),
     labels: {
       'kubernetes.io/os': value('os-type')?.toLowerCase() ?? 'linux',
-      'kubernetes.azure.com/mode': value('mode')?.toLowerCase() ?? 'user',
+      [MODE_LABEL]: value('mode')?.toLowerCase() ?? 'user',
       ...labels,
     },
     hasOtherLabels,
@@ -94,30 +80,30 @@ const read = defineProgram({
       modelled: `k|kubernetes-version= control-plane-only node-image-only ${FORCE_FLAGS}`,
       // An upgrade of the control plane alone drains nothing.
       irrelevant: `${NAME} ${FORCE_FLAGS}`,
-      read(args) {
-        const { has, value } = args;
+      read: withSettings('aks', ({ has, value }, options) => {
         const version = value('kubernetes-version');
         if (has('control-plane-only')) return { ...upgrade('control-plane', version), unknownFlags: has('no-wait') ? ['--no-wait'] : [] };
-        const rollout = rolloutOf('aks', { ...forceSettings(args), returnsImmediately: has('no-wait') });
+        const rollout = rolloutOf('aks', { ...options, returnsImmediately: has('no-wait') });
         return upgrade(has('node-image-only') ? 'kubelet' : 'cluster', version, { nodes: ['*'], rollout });
-      },
+      }),
     },
-    'aks update': { modelled: FORCE_FLAGS, irrelevant: `${NAME} no-wait`, read: (args) => configurePool('aks', '*', forceSettings(args)) },
+    'aks update': {
+      modelled: FORCE_FLAGS,
+      irrelevant: `${NAME} no-wait`,
+      read: withSettings('aks', (_, options) => configurePool('aks', '*', options)),
+    },
     'aks nodepool upgrade': {
       modelled: `k|kubernetes-version= ${UPGRADE_FLAGS}`,
       unsimulated: 'snapshot-id=',
       irrelevant: `node-image-only ${UNDRAINABLE_FLAGS}`,
-      read: withParsedFlags(({ has, value }, parsed) =>
-        upgradePool('aks', value('name'), value('kubernetes-version'), {
-          ...upgradeSettings(parsed),
-          returnsImmediately: has('no-wait'),
-        }),
+      read: withSettings('aks', ({ has, value }, options) =>
+        upgradePool('aks', value('name'), value('kubernetes-version'), { ...options, returnsImmediately: has('no-wait') }),
       ),
     },
     'aks nodepool update': {
       modelled: UPGRADE_FLAGS,
       irrelevant: `no-wait ${UNDRAINABLE_FLAGS}`,
-      read: withParsedFlags(({ value }, parsed) => configurePool('aks', value('name'), upgradeSettings(parsed))),
+      read: withSettings('aks', ({ value }, options) => configurePool('aks', value('name'), options)),
     },
     'aks nodepool add': {
       modelled: 'c|node-count= max-count= s|node-vm-size= z|zones= labels= node-taints= os-type= priority= mode= m|max-pods=',

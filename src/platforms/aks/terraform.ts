@@ -4,9 +4,10 @@ import { machineModel } from '../../runbooks/terraform/machines.js';
 import { managedModels } from '../../runbooks/terraform/managed.js';
 import type { Problem, ResourceModel } from '../../runbooks/terraform/resource.js';
 import { NO_ZONES } from './programs.js';
+import { MODE_LABEL, SPOT_TAINT } from './settings.js';
 import { RESOURCES } from './versions.js';
 
-const { cluster, pool, settings } = RESOURCES;
+const { cluster, pool } = RESOURCES;
 
 /**
  * `cycleNodePoolProperties`, with the names of versions 3 and 4. The plan shows an update in place, but the provider creates a temporary
@@ -37,7 +38,9 @@ export const terraform: readonly ResourceModel[] = [
     pool: {
       ...pool,
       platform: 'aks',
-      settings,
+      // One request carries all changes of a pool, and follows the update of the cluster.
+      requests: [],
+      inherited: { block: 'upgrade_override', expiry: 'upgrade_override.effective_until' },
       labels: 'node_labels',
       taints: 'node_taints',
       size: 'node_count',
@@ -51,8 +54,16 @@ export const terraform: readonly ResourceModel[] = [
       describe: ({ after, isUnknown }) => ({
         size: numericAt(after, 'node_count') || numericAt(after, 'min_count'),
         maxSize: numericAt(after, 'max_count'),
-        labels: { 'kubernetes.io/os': textAt(after, 'os_type')?.toLowerCase() ?? 'linux' },
-        taints: valueAt(after, 'only_critical_addons_enabled') === true ? [CRITICAL_ADDONS] : [],
+        labels: {
+          'kubernetes.io/os': textAt(after, 'os_type')?.toLowerCase() ?? 'linux',
+          ...(textAt(after, 'mode') && { [MODE_LABEL]: textAt(after, 'mode')!.toLowerCase() }),
+        },
+        taints:
+          valueAt(after, 'only_critical_addons_enabled') === true
+            ? [CRITICAL_ADDONS]
+            : textAt(after, 'priority') === 'Spot'
+              ? [SPOT_TAINT]
+              : [],
         zones: isUnknown('zones') ? undefined : textsAt(after, 'zones').length > 0 ? textsAt(after, 'zones') : NO_ZONES,
         instanceType: textAt(after, 'vm_size'),
         maxPods: numericAt(after, 'max_pods') || undefined,

@@ -1,5 +1,6 @@
 import type { ProviderSchema, VersionSources } from '../../gitops/versions/declaration.js';
-import { upgradeSettings } from '../../gitops/versions/managed.js';
+import { readAttributes } from '../../read/pools/settings.js';
+import { AGENT_POOLS } from './platform.js';
 
 export const RESOURCES: ProviderSchema = {
   provider: 'aks',
@@ -10,7 +11,7 @@ export const RESOURCES: ProviderSchema = {
     pools: 'default_node_pool',
   },
   pool: { type: 'azurerm_kubernetes_cluster_node_pool', version: 'orchestrator_version', name: 'name', cluster: 'kubernetes_cluster_id' },
-  settings: upgradeSettings,
+  settings: (pool) => readAttributes(AGENT_POOLS, () => pool).options,
 };
 
 export const versions: VersionSources = { terraform: RESOURCES };

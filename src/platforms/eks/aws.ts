@@ -1,6 +1,6 @@
 /** https://docs.aws.amazon.com/cli/latest/reference/eks, ec2 and autoscaling. Every change returns while it is still in progress. */
-import type { NewPool } from '../../model/rollout.js';
-import { parseAmount, type PartialOptions } from '../../read/pools/configuration.js';
+import type { NewPool, RolloutOptions } from '../../model/rollout.js';
+import { fieldOf } from '../../read/pools/settings.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import {
   clusterStep,
@@ -25,11 +25,11 @@ import {
   awaitPool,
   configurePool,
   deletePool,
-  fieldOf,
   type FlagParser,
   upgrade,
   upgradePool,
   withParsedFlags,
+  withSettings,
   withWaitGates,
 } from '../../runbooks/commands/programs/node-pools.js';
 import { onMachines, POWER_ON, powerCommand, REBOOT, REQUEST_SHUTDOWN } from '../../runbooks/commands/programs/power.js';
@@ -46,15 +46,6 @@ export function osImageOf(ami = ''): string | undefined {
 /** The architecture label of the nodes of an AMI type, if that names one. */
 export const architectureOf = (ami = ''): Record<string, string> =>
   /_(?:ARM|x86)_64/.test(ami) ? { 'kubernetes.io/arch': ami.includes('_ARM_') ? 'arm64' : 'amd64' } : {};
-
-function parseUpdateConfig(text: string): PartialOptions | undefined {
-  const percentage = fieldOf(text, 'maxUnavailablePercentage');
-  const amount = percentage === undefined ? fieldOf(text, 'maxUnavailable') : `${percentage}%`;
-  const strategy = fieldOf(text, 'updateStrategy');
-  const maxUnavailable = parseAmount(amount);
-  if ((amount && maxUnavailable === undefined) || (strategy && !/^(?:DEFAULT|MINIMAL)$/.test(strategy))) return undefined;
-  return { maxUnavailable, maxSurge: strategy && (strategy === 'MINIMAL' ? 0 : '100%') };
-}
 
 const sizeIn = (scaling: string | undefined, field: string): number | undefined => parseCount(fieldOf(scaling ?? '', field) ?? '');
 
@@ -99,9 +90,9 @@ function addTaint(group: string | undefined, text: string): Reading {
   return clusterStep({ action: 'taint', nodes, taint: `${taint.key}${taint.value ? `=${taint.value}` : ''}:${taint.effect}` });
 }
 
-function updateGroup({ value, has }: Arguments, parsed: FlagParser): Reading {
+function updateGroup({ value, has }: Arguments, options: RolloutOptions): Reading {
   if (has('taints')) return has('scaling-config', 'update-config') ? UNKNOWN : addTaint(value('nodegroup-name'), value('taints')!);
-  if (!has('scaling-config')) return configurePool('eks', value('nodegroup-name'), parsed('update-config', parseUpdateConfig) ?? {});
+  if (!has('scaling-config')) return configurePool('eks', value('nodegroup-name'), options);
   const resizing = resizePool('eks', value('nodegroup-name'), sizeIn(value('scaling-config'), 'desiredSize'), true);
   return has('update-config') && resizing.effect.kind !== 'unknown' ? { ...resizing, unknownFlags: ['--update-config'] } : resizing;
 }
@@ -151,18 +142,15 @@ export const aws: Program = withWaitGates(
         'eks update-nodegroup-version': {
           modelled: 'kubernetes-version= force launch-template=',
           irrelevant: 'no-force release-version=',
-          read: ({ has, value }) => ({
+          read: withSettings('eks', ({ has, value }, options) => ({
             ...(has('launch-template') && { unreadContent: 'the new launch template' }),
-            ...upgradePool('eks', value('nodegroup-name'), value('kubernetes-version'), {
-              onDrainTimeout: has('force') ? 'continue' : undefined,
-              returnsImmediately: true,
-            }),
-          }),
+            ...upgradePool('eks', value('nodegroup-name'), value('kubernetes-version'), { ...options, returnsImmediately: true }),
+          })),
         },
         'eks update-nodegroup-config': {
           modelled: 'update-config= scaling-config= taints=',
           irrelevant: 'node-repair-config=',
-          read: withParsedFlags(updateGroup),
+          read: withSettings('eks', updateGroup),
         },
         'eks create-nodegroup': {
           modelled: 'scaling-config= ami-type= subnets= instance-types= labels= taints= launch-template= capacity-type=',

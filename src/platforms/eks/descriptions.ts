@@ -1,5 +1,5 @@
 /** The output of `aws eks describe-nodegroup` (the shape Nodegroup in boto/botocore `botocore/data/eks`). */
-import { numericAt, textAt, valueAt } from '../../model/values.js';
+import { valueAt } from '../../model/values.js';
 import type { PoolFormat } from '../../read/pools/configuration.js';
 
 export const descriptions: PoolFormat = {
@@ -10,12 +10,5 @@ export const descriptions: PoolFormat = {
   taints: 'nodegroup.taints',
   // The user data of a launch template can pass labels and taints to the kubelet.
   hasOtherLabels: (document) => valueAt(document, 'nodegroup.launchTemplate') !== undefined,
-  settings(document) {
-    const config = valueAt(document, 'nodegroup.updateConfig');
-    const percentage = numericAt(config, 'maxUnavailablePercentage');
-    return {
-      maxUnavailable: percentage ? `${percentage}%` : numericAt(config, 'maxUnavailable') || undefined,
-      maxSurge: textAt(config, 'updateStrategy') === 'MINIMAL' ? 0 : undefined,
-    };
-  },
+  root: 'nodegroup',
 };

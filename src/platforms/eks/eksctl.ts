@@ -13,6 +13,7 @@ import {
   upgrade,
   upgradePool,
   withParsedFlags,
+  withSettings,
 } from '../../runbooks/commands/programs/node-pools.js';
 import { NODE_GROUPS } from './platform.js';
 
@@ -93,13 +94,13 @@ export const eksctl: Program = defineProgram({
     'upgrade nodegroup': {
       modelled: 'kubernetes-version= force-upgrade wait launch-template-version=',
       irrelevant: 'release-version=',
-      read: (args) => ({
+      read: withSettings('eksctl', (args, options) => ({
         ...(args.has('launch-template-version') && { unreadContent: 'the new launch template' }),
         ...upgradePool('eksctl', groupOf(args), args.value('kubernetes-version'), {
-          onDrainTimeout: args.has('force-upgrade') ? 'continue' : undefined,
+          ...options,
           returnsImmediately: args.value('wait') === 'false',
         }),
-      }),
+      })),
     },
     'update addon': { modelled: 'version=', read: ({ value, has }) => updateAddon(value('name'), has('version')) },
     'create nodegroup': createGroup,

@@ -1,5 +1,6 @@
 import type { Platform, PoolTraits } from '../platform.js';
 import { EKSCTL_CONFIG, eksctlOptions } from './configuration.js';
+import { SETTINGS } from './settings.js';
 
 /** https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html and delete-managed-node-group.html */
 export const NODE_GROUPS = {
@@ -9,6 +10,7 @@ export const NODE_GROUPS = {
   surgeIsSeparate: true,
   cordonsFirst: true,
   replacesTerminatedMachines: true,
+  settings: SETTINGS,
   maxBatch: 100,
   batchArguments: (batch, surges) => `--update-config maxUnavailable=${batch},updateStrategy=${surges ? 'DEFAULT' : 'MINIMAL'}`,
   update: { maxSurge: '100%', maxUnavailable: 1, drainTimeout: '15m', onDrainTimeout: 'fail', soak: '60s' },

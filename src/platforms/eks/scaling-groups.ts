@@ -4,7 +4,7 @@
  */
 import { type Inventory, isControlPlane, namesOfNode, type Node } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
-import { listAt, numericAt, scalarAt, textAt, valuesAt } from '../../model/values.js';
+import { hasContent, listAt, numericAt, recordOf, scalarAt, textAt, valuesAt } from '../../model/values.js';
 import type { StepDocument } from '../../runbooks/runbook.js';
 import { withoutDrain } from '../../runbooks/terraform/machines.js';
 import type { ResourceChange } from '../../runbooks/terraform/plan.js';
@@ -17,6 +17,7 @@ import {
   type ResourceModel,
   type Surroundings,
   unknownChanges,
+  unsimulatedSettings,
 } from '../../runbooks/terraform/resource.js';
 import { NODE_GROUPS } from './platform.js';
 
@@ -95,6 +96,15 @@ function refresh({ after }: ResourceChange, nodes: readonly string[]): StepDocum
   return { id: 'instance-refresh', action: 'replace', mode: 'abrupt', nodes, batch: Math.max(1, Math.floor((nodes.length * range) / 100)) };
 }
 
+/** The preferences that pause a refresh, roll it back or spare instances, and those that the plan does not show. */
+function unsimulatedPreferences({ after, isUnknown }: ResourceChange): string[] {
+  const block = 'instance_refresh.preferences';
+  const set = Object.entries(recordOf(valuesAt(after, block)[0])).filter(
+    ([name, value]) => !name.endsWith('_healthy_percentage') && hasContent(value) && value !== 'Ignore',
+  );
+  return [...set.map(([name]) => `${block}.${name}`), ...[block, 'instance_maintenance_policy'].filter(isUnknown)];
+}
+
 function update(change: ResourceChange, nodes: readonly string[], inventory: Inventory): Outcome {
   const sizeAt = (field: string): number | undefined => (changesAny(change, field) ? numericAt(change.after, field) : undefined);
   const size = Math.min(sizeAt('desired_capacity') ?? nodes.length, sizeAt('max_size') ?? Infinity);
@@ -107,7 +117,10 @@ function update(change: ResourceChange, nodes: readonly string[], inventory: Inv
       ...withoutDrain({ ...change, actions: ['create'] }, nodes, newNames(change, Math.max(0, size - nodes.length)), inventory),
       ...(startsRefresh(change) && kept.length > 0 ? [refresh(change, kept)] : []),
     ],
-    problems: removed.length > 0 && kept.length > 0 ? [choice] : [],
+    problems: [
+      ...(removed.length > 0 && kept.length > 0 ? [choice] : []),
+      ...unsimulatedSettings(startsRefresh(change) ? unsimulatedPreferences(change) : []),
+    ],
   };
 }
 

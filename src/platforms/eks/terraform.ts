@@ -1,13 +1,15 @@
 /** hashicorp/terraform-provider-aws: `internal/service/eks/node_group.go` and `internal/service/ec2/ec2_instance.go`. */
-import { listAt, numericAt, textAt, textsAt } from '../../model/values.js';
-import { machineModel } from '../../runbooks/terraform/machines.js';
+import { listAt, numericAt, textAt, textsAt, valueAt } from '../../model/values.js';
+import { POWER_OFF, POWER_ON, SHUT_DOWN } from '../../runbooks/commands/programs/power.js';
+import { resolveInstance } from '../../runbooks/hosts.js';
+import { machineModel, switchPower } from '../../runbooks/terraform/machines.js';
 import { managedModels } from '../../runbooks/terraform/managed.js';
 import type { ResourceModel } from '../../runbooks/terraform/resource.js';
 import { architectureOf, osImageOf } from './aws.js';
 import { scalingGroup } from './scaling-groups.js';
 import { RESOURCES } from './versions.js';
 
-const { cluster, pool, settings } = RESOURCES;
+const { cluster, pool } = RESOURCES;
 
 export const terraform: readonly ResourceModel[] = [
   ...managedModels({
@@ -15,7 +17,8 @@ export const terraform: readonly ResourceModel[] = [
     pool: {
       ...pool,
       platform: 'eks',
-      settings,
+      // `resourceNodeGroupUpdate` waits for the version update, and only then updates the configuration.
+      requests: ['version release_version launch_template force_update_version'],
       labels: 'labels',
       taints: 'taint',
       size: 'scaling_config.desired_size',
@@ -46,6 +49,18 @@ export const terraform: readonly ResourceModel[] = [
     harmless:
       'tags tags_all volume_tags monitoring disable_api_termination disable_api_stop user_data_replace_on_change public_ip public_dns root_block_device.tags root_block_device.tags_all',
   }),
+  // `website/docs/r/ec2_instance_state.html.markdown`.
+  {
+    types: 'aws_ec2_instance_state',
+    read(change, { inventory }) {
+      const { after } = change;
+      if (!after) return { unread: ['state'] };
+      const state = textAt(after, 'state');
+      const node = resolveInstance(inventory, textAt(after, 'instance_id') ?? '');
+      const stop = valueAt(after, 'force') === true ? POWER_OFF : SHUT_DOWN;
+      return switchPower(change, 'state', node, state === 'stopped' ? stop : state === 'running' ? POWER_ON : undefined);
+    },
+  },
   // These reach nodes only through the groups that use them.
   { types: 'aws_launch_template aws_launch_configuration', read: () => ({}) },
 ];

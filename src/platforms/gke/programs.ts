@@ -1,5 +1,5 @@
 /** https://cloud.google.com/sdk/gcloud/reference/container/clusters/upgrade, container/node-pools and compute/instances */
-import { parseAmount, type PartialOptions } from '../../read/pools/configuration.js';
+import type { RolloutOptions } from '../../model/rollout.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import { defineProgram, type Program, type ProgramGroup, programGroup, type Reading } from '../../runbooks/commands/program.js';
 import {
@@ -15,37 +15,21 @@ import {
   awaitPool,
   configurePool,
   deletePool,
-  fieldOf,
   type FlagParser,
-  parseDuration,
   rolloutOf,
   upgrade,
   upgradePool,
   withParsedFlags,
+  withSettings,
   withWaitGates,
 } from '../../runbooks/commands/programs/node-pools.js';
 import { onMachines, POWER_ON, powerCommand, REQUEST_SHUTDOWN, RESET, SHUT_DOWN } from '../../runbooks/commands/programs/power.js';
+import { RESPECT_BUDGETS } from './settings.js';
 
 /** In each zone. */
 const DEFAULT_POOL_SIZE = 3;
-const RESPECT_BUDGETS = 'respect-pdb-during-node-pool-deletion';
 
-function parseRolloutPolicy(text: string): PartialOptions | undefined {
-  const fraction = fieldOf(text, 'batch-percent');
-  const maxUnavailable = parseAmount(fraction ? `${Math.round(Number(fraction) * 100)}%` : fieldOf(text, 'batch-node-count'));
-  const interval = parseDuration(fieldOf(text, 'batch-soak-duration') ?? '0');
-  return maxUnavailable === undefined || interval === undefined ? undefined : { maxUnavailable, interval };
-}
-
-function updatePool({ operands: [pool], has }: Arguments, parsed: FlagParser): Reading {
-  const options: PartialOptions = {
-    maxSurge: parsed('max-surge-upgrade', parseAmount),
-    maxUnavailable: parsed('max-unavailable-upgrade', parseAmount),
-    ...(has('enable-surge-upgrade') && { strategy: 'rolling' }),
-    ...(has('enable-blue-green-upgrade') && { strategy: 'blue-green' }),
-    ...parsed('standard-rollout-policy', parseRolloutPolicy),
-    ...(has(RESPECT_BUDGETS, `no-${RESPECT_BUDGETS}`) && { respectBudgetsOnDeletion: has(RESPECT_BUDGETS) }),
-  };
+function updatePool({ operands: [pool], has }: Arguments, options: RolloutOptions): Reading {
   if (!has('machine-type', 'disk-type', 'disk-size')) return configurePool('gke', pool, options);
   // The nodes are recreated, but their new size is unknown.
   const rollout = upgradePool('gke', pool, undefined, { ...options, returnsImmediately: has('async') });
@@ -88,9 +72,9 @@ const read = defineProgram({
     },
     'container node-pools update': {
       modelled: `max-surge-upgrade= max-unavailable-upgrade= enable-surge-upgrade enable-blue-green-upgrade standard-rollout-policy=
-        ${RESPECT_BUDGETS} no-${RESPECT_BUDGETS} machine-type= disk-type= disk-size=`,
-      irrelevant: 'node-pool-soak-duration= async',
-      read: withParsedFlags(updatePool),
+        ${RESPECT_BUDGETS} no-${RESPECT_BUDGETS} machine-type= disk-type= disk-size= node-pool-soak-duration=`,
+      irrelevant: 'async',
+      read: withSettings('gke', updatePool),
     },
     'container node-pools create': {
       modelled: 'num-nodes= max-nodes= total-max-nodes= m|machine-type= node-locations= node-labels= node-taints= max-pods-per-node=',

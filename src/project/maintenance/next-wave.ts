@@ -5,7 +5,7 @@ import { hasAftereffects, judgeNextStep, type PastRestart } from '../../gate/nex
 import { isManifestRule } from '../../gitops/relations/judge.js';
 import { chooseWave, type Objections } from '../../maintenance/next-wave.js';
 import { outOfService } from '../../maintenance/order.js';
-import { poolsOf } from '../../maintenance/pools.js';
+import { managedPoolsOf } from '../../maintenance/pool-rollouts.js';
 import { type PreparedWave, prepareWave } from '../../maintenance/preparation/one-wave.js';
 import { hasRemedy } from '../../maintenance/preparation/remedies.js';
 import { limitsUnderPolicy, trialOf } from '../../maintenance/trials.js';
@@ -96,7 +96,7 @@ export function decideNextWave(cluster: Cluster, request: NextWaveRequest): Next
   if (forecast && forecast.cluster !== inventory.name)
     throw new CommandError(`${forecast.file} is a forecast for ${forecast.cluster}, and this cluster is ${inventory.name}`);
   const [interrupted, pending] = [nodesAt(stages, 'interrupted'), nodesAt(stages, 'pending')];
-  const [pool] = request.isInPlace ? [] : poolsOf(inventory, [...interrupted, ...pending]);
+  const [pool] = request.isInPlace ? [] : managedPoolsOf(inventory, [...interrupted, ...pending]);
   if (pool)
     throw new CommandError(`the provider replaces the nodes of the pool ${pool.name} itself`, 'add --in-place, or use gate --watch');
   const refused = pending.flatMap((name) => outOfService(inventory, name));

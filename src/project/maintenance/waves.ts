@@ -2,7 +2,8 @@
 import { decide, topicOf } from '../../decision/decide.js';
 import { findOrder, outOfService, type SimulatedPlan } from '../../maintenance/order.js';
 import { planOn, planText } from '../../maintenance/plans.js';
-import { poolsOf, settingsOf } from '../../maintenance/pools.js';
+import { poolsOf } from '../../maintenance/pool-rollouts.js';
+import { settingsOf } from '../../maintenance/pools.js';
 import { hasRemedy } from '../../maintenance/preparation/remedies.js';
 import { prepareWork } from '../../maintenance/preparation/waves.js';
 import { upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';

@@ -8,7 +8,7 @@ import { POOL_CREATION } from '../../runbooks/commands/resolve/pool-sizes.js';
 import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
 import { awaitedBy, type BackgroundRollout, waitFor } from '../pools/background.js';
 import { groupsOf, poolOf, scaled, selectNodes, sizedGroup, sizeOf } from '../pools/groups.js';
-import { backgroundSequence, deletionSteps, derivedStep, updateSteps } from '../pools/steps.js';
+import { backgroundSequence, deletionSteps, derivedStep, finalSoakOf, updateSteps } from '../pools/steps.js';
 
 interface Rollout {
   readonly platform: PoolTraits;
@@ -126,7 +126,8 @@ function update(written: ActionStep, rollout: Rollout): Step[] {
     const steps = updateSteps({ ...step, id }, platform, group);
     const each: Step = { kind: 'each', id, at: step.at, gates: [], nodes: target, batch: group.batch, unwritten: true, steps };
     // Surge nodes take the evicted pods, so that the early cordon only matters to add-ons (`PoolRollout.cordonsBy`).
-    return group.cordonsFirst && group.surge === 0 ? [derivedStep({ id, at: step.at }, 'cordon', { nodes: target }), each] : [each];
+    const cordon = group.cordonsFirst && group.surge === 0 ? [derivedStep({ id, at: step.at }, 'cordon', { nodes: target })] : [];
+    return [...cordon, each, ...finalSoakOf(each, group.options)];
   });
 }
 

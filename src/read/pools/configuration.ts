@@ -10,6 +10,8 @@ export function parseAmount(text = ''): NodeAmount | undefined {
   return /^\d+$/.test(text) ? Number(text) : undefined;
 }
 
+export const parseDuration = (text: string): string | undefined => (text === '0' ? '0s' : /^(?:\d+(?:ms|[hms]))+$/.exec(text)?.[0]);
+
 /** What a platform's `descriptions.ts` exports: where its command line prints the facts of a node pool. Strings are paths. */
 export interface PoolFormat {
   /** A key of `pools` of the platform. */
@@ -19,5 +21,6 @@ export interface PoolFormat {
   readonly labels: string;
   readonly taints: string;
   readonly hasOtherLabels?: (document: unknown) => boolean;
-  readonly settings: (document: unknown) => PartialOptions;
+  /** The field that wraps the pool. */
+  readonly root?: string;
 }

@@ -3,10 +3,12 @@ import { readingOf } from '../../balancers/reading.js';
 import { PLATFORM_DESCRIPTIONS } from '../../generated/platforms/descriptions.js';
 import { pathKeys, textAt, valueAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
+import { poolTraitsOf } from '../../platforms/rollouts.js';
 import { problem } from '../explain/problem.js';
 import type { Adapter } from '../fragment.js';
-import { definedOptions, type PoolFormat } from './configuration.js';
+import type { PoolFormat } from './configuration.js';
 import { labelsIn, taintsIn } from './label-fields.js';
+import { readApiFields } from './settings.js';
 
 const formatOf = (item: unknown): PoolFormat | undefined =>
   PLATFORM_DESCRIPTIONS.find(({ name, accepts }) => textAt(item, name) !== undefined && accepts(item));
@@ -29,11 +31,13 @@ export const poolDescriptions: Adapter = {
         const message = identified(`${field} of the pool ${name} must be ${expected}`, 'pools/invalid-field', field, name);
         return problem('input/schema', { file, pointer: `${pointer}/${pointerOf(field)}` }, message, 'save the description again');
       }
+      const { options, unsimulated } = readApiFields(poolTraitsOf(format.platform), valueAt(item, format.root ?? ''));
       return {
         platform: format.platform,
         name,
         template: { labels, taints, hasOtherLabels: format.hasOtherLabels?.(item) ?? false },
-        settings: definedOptions(format.settings(item)),
+        settings: options,
+        unsimulated,
         at: { file, pointer, fields: { '': pointerOf(format.name) } },
       };
     });

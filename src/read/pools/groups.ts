@@ -38,7 +38,15 @@ export function sizedGroup(platform: PoolTraits, nodes: readonly Node[], given: 
   const lacksDefaultSurge = platform.surgesByDefault && !nodes.some(platform.surgesByDefault);
   const hasControlPlane = nodes.some(isControlPlane);
   const interval = hasControlPlane ? given.controlPlaneInterval : given.workerInterval;
-  const options = { ...platform.update, ...(lacksDefaultSurge && { maxSurge: 0 }), ...given, ...(interval && { interval }) };
+  const { spot } = platform;
+  const isSpot = spot && nodes.some((node) => labelOf(node, spot.label) === spot.value);
+  const options = {
+    ...platform.update,
+    ...(lacksDefaultSurge && { maxSurge: 0 }),
+    ...given,
+    ...(interval && { interval }),
+    ...(isSpot && spot.update),
+  };
   const size = sizeOf(nodes);
   const isBlueGreen = options.strategy === 'blue-green';
   const canSurge = !platform.inPlace && options.waitForNodes !== false && (platform.surgesControlPlane || !hasControlPlane);
@@ -46,7 +54,6 @@ export function sizedGroup(platform: PoolTraits, nodes: readonly Node[], given: 
   const unavailable = scaled(options.maxUnavailable ?? 0, size, platform.roundsUnavailableUp ? Math.ceil : Math.floor);
   const allowed = Math.max(1, unavailable + (platform.surgeIsSeparate || isBlueGreen ? 0 : surge));
   const concurrency = batch ?? Math.min(allowed, platform.maxBatch ?? allowed);
-  const isSpot = nodes.some((node) => platform.spotLabel && labelOf(node, platform.spotLabel) === 'true');
   return {
     name: (nodes[0] && poolOf(platform, nodes[0])) ?? (hasControlPlane ? 'control-plane' : 'nodes'),
     nodes,
@@ -73,6 +80,7 @@ const canMerge = (group: NodeGroup, first: NodeGroup): boolean =>
   group.surge === first.surge &&
   (group.surge === 0 ? !group.cordonsFirst : !group.nodes.some(isControlPlane)) &&
   !group.options.zones?.length &&
+  !group.options.finalSoak &&
   JSON.stringify(group.options) === JSON.stringify(first.options);
 
 function byZone(group: NodeGroup): NodeGroup[] {

@@ -73,6 +73,10 @@ export function updateSteps(step: ActionStep, platform: PoolTraits, group: NodeG
   return steps.with(-1, { ...steps.at(-1)!, gates: allGates, ...(wait ? { wait } : pause(options.interval)) });
 }
 
+/** A blue-green upgrade keeps the drained nodes for a while, and is not finished until then. */
+export const finalSoakOf = (step: Step, { strategy, finalSoak }: RolloutOptions): ActionStep[] =>
+  strategy === 'blue-green' && finalSoak ? [derivedStep(step, 'wait', { duration: range(finalSoak)! })] : [];
+
 const inPlaceSteps = (step: ActionStep, isCordoned: boolean): ActionStep[] => [
   { ...(step.action === 'reboot' && { mode: 'graceful' }), ...step, id: `${step.id}/${step.action}` },
   ...(isCordoned ? [derivedStep(step, 'uncordon')] : []),

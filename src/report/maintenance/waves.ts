@@ -146,22 +146,25 @@ function orderRemarks(answer: Waves, room: Room): string[] {
   ];
 }
 
-function batchText(title: string, { nodes, arguments: flags, takes, limitedBy }: PoolBatch): string {
+function batchText(title: string, { nodes, arguments: flags, takes, limitedBy, refusal }: PoolBatch): string {
+  if (refusal) return `${title}: not available, because ${refusal}.`;
   if (nodes === 0) return `${title}: not safe, because of ${limitedBy}.`;
   const limit = limitedBy === undefined ? '' : ` More is prevented by ${limitedBy}.`;
   return `${title}: ${plural(nodes, 'node')} at once, about ${approximateDuration(takes)}${flags ? ` (${flags})` : ''}.${limit}`;
 }
 
-const poolRemarks = ({ name, provider, size, surge, unavailable, serial }: PoolSettings, room: Room): string[] => [
-  `${provider} replaces the ${plural(size, 'node')} of the pool ${name} in its own order. The largest safe settings:`,
-  batchText('With surge nodes', surge),
-  batchText('Without surge nodes', unavailable),
+const poolRemarks = ({ name, provider, size, surge, unavailable, serial, warnings }: PoolSettings, room: Room): string[] => [
+  `${provider} replaces the ${plural(size, 'node')} of the pool ${name} in its own order.${surge.refusal ? '' : ' The largest safe settings:'}`,
+  ...(surge.refusal ? [`${surge.refusal}.`] : [batchText('With surge nodes', surge), batchText('Without surge nodes', unavailable)]),
+  ...warnings.map((warning) => `Warning: ${warning}.`),
   ...harmRemarks(serial, [], room),
 ];
 
 /** Whether every selected node has a safe order or setting. */
 export const isComplete = (answer: Waves): boolean =>
-  answer.leftOut.length === 0 && isUsable(answer) && answer.pools.every(({ surge }) => surge.nodes > 0);
+  answer.leftOut.length === 0 &&
+  isUsable(answer) &&
+  answer.pools.every(({ surge, harms, warnings }) => warnings.length === 0 && (surge.refusal ? !harms.some(counts) : surge.nodes > 0));
 
 /** Whether the order may be printed as a plan or script. */
 export const isUsable = ({ parts, doubts, acceptsDoubts }: Waves): boolean =>

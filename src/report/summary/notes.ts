@@ -22,12 +22,17 @@ export function decisiveAssumptions({ timeline, columns }: Context): Line[] {
   return assumed.length === 0 ? [] : labelled('The verdict assumes: ', firstOf(assumed, MAX_LISTED), columns);
 }
 
-/** Findings of severity info. If `compact`, only their rules are named. */
+/** Findings of severity info. If `compact`, only their rules are named, except for the notes on a step that causes an impact. */
 export function noteLines(findings: readonly Finding[], context: Context, compact: boolean): Line[] {
   const skipped = findings.filter(({ rule }) => rule === 'input/ignored');
   const gaps = findings.filter((finding) => finding.impacts && impactsOf(finding, context.timeline).every(isBackground));
   const notes = findings.filter((finding) => !skipped.includes(finding) && !gaps.includes(finding) && finding.missing === undefined);
-  const shown = compact ? [] : notes.filter(({ rule }, i) => rule !== notes[i - 1]?.rule).slice(0, MAX_LISTED);
+  const isOnCause = ({ rule, evidence: [{ place }] }: Finding): boolean =>
+    rule === 'input/plan' &&
+    (context.timeline?.impacts ?? []).some(({ cause }) =>
+      cause.some(({ place: { file, pointer } }) => file === place.file && pointer.startsWith(`${place.pointer}/`)),
+    );
+  const shown = notes.filter((note, i) => (compact ? isOnCause(note) : note.rule !== notes[i - 1]?.rule)).slice(0, MAX_LISTED);
   const rest = notes.filter((finding) => !shown.includes(finding));
   const rules = firstOf([...new Set(rest.map(({ rule }) => rule))], MAX_LISTED);
   return [

@@ -14,6 +14,8 @@ interface MachineSchema {
   readonly restarts?: string;
   /** Changing one leaves the machine running. */
   readonly harmless?: string;
+  /** The attribute that turns the machine on and off, and the step for each value. */
+  readonly power?: { readonly attribute: string; readonly states: ReadonlyMap<unknown, StepDocument> };
 }
 
 /** This block configures Terraform, and not the machine. */
@@ -44,16 +46,28 @@ export function withoutDrain(
   });
 }
 
-function readMachine(change: ResourceChange, inventory: Inventory, { restarts = '', harmless = '' }: MachineSchema): Outcome {
+/** `step` is undefined for a state that is unknown or not simulated. A new resource that keeps a machine running changes nothing. */
+export function switchPower(change: ResourceChange, attribute: string, node: string | undefined, step: StepDocument | undefined): Outcome {
+  const old = textAt(change.before, attribute);
+  if (step?.['action'] === 'start' && (node === undefined || old === undefined || old === textAt(change.after, attribute))) return {};
+  if (node === undefined) return { problems: [matchesNoNode(change, 'no node has the ID of its machine')] };
+  return step ? { steps: [{ ...step, nodes: [node] }] } : { problems: unknownChanges({ ...change, changed: [attribute] }, '') };
+}
+
+function readMachine(change: ResourceChange, inventory: Inventory, { restarts = '', harmless = '', power }: MachineSchema): Outcome {
   const isHarmless = change.changed.every((path) => isAmong(path, `${TIMEOUTS} ${harmless}`));
   if (!has(change, 'delete') && isHarmless) return {};
   const node = nodeOf(change, inventory);
   if (node === undefined) return { problems: [matchesNoNode(change, 'no node has its ID, name or address')] };
   if (change.actions.join() === 'delete,create') return { steps: [{ action: 'replace', mode: 'abrupt', nodes: [node] }] };
   if (has(change, 'delete')) return { steps: withoutDrain(change, [node], [`${node}-new`], inventory) };
+  const { steps, problems = [] }: Outcome =
+    power && changesAny(change, power.attribute)
+      ? switchPower(change, power.attribute, node, power.states.get(textAt(change.after, power.attribute)))
+      : {};
   return {
-    steps: changesAny(change, restarts) ? [{ action: 'reboot', nodes: [node] }] : [],
-    problems: unknownChanges(change, `${TIMEOUTS} ${harmless} ${restarts}`),
+    steps: steps ?? (changesAny(change, restarts) ? [{ action: 'reboot', nodes: [node] }] : []),
+    problems: [...problems, ...unknownChanges(change, `${TIMEOUTS} ${harmless} ${restarts} ${power?.attribute ?? ''}`)],
   };
 }
 

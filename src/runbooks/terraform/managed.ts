@@ -3,7 +3,9 @@ import { isSince } from '../../kubernetes/versions.js';
 import { listAt, scalarAt, textAt } from '../../model/values.js';
 import { mayBeManagedBy } from '../../platforms/rollouts.js';
 import { passive, type ResourceChange } from './plan.js';
-import { type PoolSchema, readPool, UNKNOWN_VERSION, versionAt } from './pools.js';
+import type { PoolSchema } from './pool-schema.js';
+import { UNKNOWN_VERSION, versionAt } from './pool-updates.js';
+import { readPool } from './pools.js';
 import {
   changesAny,
   has,
@@ -27,6 +29,8 @@ interface ServiceSchema {
     readonly pools?: string;
     /** The space-separated attributes whose change may recreate nodes. */
     readonly reachesNodes?: string;
+    /** The pools inside the cluster are updated before the control plane. */
+    readonly updatesPoolsFirst?: true;
   };
   readonly isMinimumVersion?: true | undefined;
   readonly pool: PoolSchema & { readonly type: string; readonly cluster: string };
@@ -78,26 +82,33 @@ export function managedModels(schema: ServiceSchema): ResourceModel[] {
       });
     if (!has(change, 'update')) return {};
     const isRegrouped = listAt(change.before, block).length !== listAt(change.after, block).length;
-    const pools = isRegrouped ? [] : inlinePools(change, block).map((one) => readPool(one, pool, surroundings, isOnlyPool(surroundings)));
+    const pools = isRegrouped
+      ? []
+      : inlinePools(change, block).map((one) => readPool(one, pool, surroundings.inventory, isOnlyPool(surroundings), change));
     const upgrade = controlPlaneUpgrade(change, schema, surroundings);
     const risky = change.changed.filter((path) => isAmong(path, isRegrouped ? `${reachesNodes} ${block}` : reachesNodes));
     return {
       ...upgrade,
+      upgradesLast: cluster.updatesPoolsFirst === true && upgrade.controlPlane !== undefined,
       steps: pools.flatMap(({ steps = [] }) => steps),
       problems: [...[upgrade, ...pools].flatMap(({ problems = [] }) => problems), ...unknownChanges({ ...change, changed: risky }, '')],
       unread: change.changed.filter(
-        (path) => !isAmong(path, `${cluster.version} ${cluster.running} ${block} ${reachesNodes} tags tags_all timeouts`),
+        (path) =>
+          !isAmong(
+            path,
+            `${cluster.version} ${cluster.running} ${block} ${reachesNodes} ${pool.inherited?.block ?? ''} tags tags_all timeouts`,
+          ),
       ),
     };
   }
 
+  const parentOf = ({ after }: ResourceChange, { resources }: Surroundings): ResourceChange | undefined =>
+    resources.find((other) => other.type === cluster.type && other.after && textAt(other.after, 'name') === clusterOf(after));
+
   /** The pools of a cluster that the plan creates take no pods of an existing one. */
-  const isInNewCluster = (change: ResourceChange, { resources }: Surroundings): boolean =>
+  const isInNewCluster = (change: ResourceChange, surroundings: Surroundings): boolean =>
     change.actions.join() === 'create' &&
-    (change.isUnknown(pool.cluster) ||
-      resources.some(
-        (other) => other.type === cluster.type && has(other, 'create') && textAt(other.after, 'name') === clusterOf(change.after),
-      ));
+    (change.isUnknown(pool.cluster) || parentOf(change, surroundings)?.actions.includes('create') === true);
 
   return [
     { types: cluster.type, clusterOf: (values) => textAt(values, 'name'), read: readCluster },
@@ -105,7 +116,9 @@ export function managedModels(schema: ServiceSchema): ResourceModel[] {
       types: pool.type,
       clusterOf,
       read: (change, surroundings) =>
-        isInNewCluster(change, surroundings) ? {} : readPool(change, pool, surroundings, isOnlyPool(surroundings)),
+        isInNewCluster(change, surroundings)
+          ? {}
+          : readPool(change, pool, surroundings.inventory, isOnlyPool(surroundings), parentOf(change, surroundings)),
     },
   ];
 }

@@ -4,10 +4,11 @@ import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { textAt } from '../../model/values.js';
 import { resolveInstance } from '../hosts.js';
+import { OTHER_SERVICES } from '../other-services.js';
 import type { RunbookProblem, RunbookStep, StepDocument } from '../runbook.js';
 import { OTHER_MACHINES } from './machines.js';
 import { passive, type ResourceChange } from './plan.js';
-import { has, type Outcome, type ResourceModel, SUPPRESS, type Surroundings } from './resource.js';
+import { forcedReplacement, has, type Outcome, type ResourceModel, SUPPRESS, type Surroundings } from './resource.js';
 import { isAmong } from './values.js';
 
 export type ResourceOutcome = Outcome & { readonly change: ResourceChange };
@@ -20,18 +21,22 @@ const MODELS: ReadonlyMap<string, ResourceModel> = new Map(
 const MAY_HOLD_NODES =
   /(?:node|worker|agent|machine|instance)_?(?:pool|group|deployment)(?:_manager)?(?:_v\d)?$|scal(?:ing|e)_?(?:group|set)$|_(?:instance|server|vm|virtual_machine|machine|node|host|fleet|fleet_request|instance_request|machine_configuration_apply|fargate_profile|cluster|ocean\w*|elastigroup\w*|stack|template_deployment|kubernetes|k8s\w*)(?:_v\d|_from_template)?$/;
 const WRAPPED_NODES = /\/(?:managedClusters|virtualMachine)|Node(?:Pool|Class)\b|\bMachine(?:Deployment|Pool|Set)\b/;
-/** Services whose instances, servers and clusters are never nodes. */
-const OTHER_SERVICES =
-  /(?:^|_)(?:db|rds|docdb|neptune|redshift\w*|\w*sql|mariadb|database|redis|elasticache|memorydb|memcache|mongodb\w*|kafka|msk|emr|ecs|dax|dms|spanner|bigtable|alloydb|filestore|dataproc|sagemaker|transfer|kusto|iam|argocd)_/;
 /** Creating one of these changes the cluster, or runs commands. */
-const ACTS_WHEN_CREATED = /^(?:helm|kubernetes|kubectl)_|^(?:null_resource|terraform_data)$|_addon$/;
+const ACTS_WHEN_CREATED =
+  /^action\.|^(?:helm|kubernetes|kubectl)_|^(?:null_resource|terraform_data)$|_(?:addon|action|command|invocation|apply|power\w*|instance_state|autoscaling_schedule|ssm_association|extension)$/;
 
 export const clusterOf = ({ type, before, after }: ResourceChange): string | undefined => MODELS.get(type)?.clusterOf?.(before ?? after);
 
-function readOther(change: ResourceChange, inventory: Inventory | undefined): Outcome {
+const refersToNode = (value: unknown, inventory: Inventory): boolean =>
+  typeof value === 'string'
+    ? resolveInstance(inventory, value) !== undefined
+    : Object.values(value ?? {}).some((item) => refersToNode(item, inventory));
+
+function readOther(change: ResourceChange, inventory: Inventory): Outcome {
   const { type, before, changed } = change;
-  if (change.actions.join() === 'create') return ACTS_WHEN_CREATED.test(type) ? { unread: [] } : {};
-  const isNode = inventory && resolveInstance(inventory, textAt(before, 'id') ?? '') !== undefined;
+  if (change.actions.join() === 'create')
+    return ACTS_WHEN_CREATED.test(type) || refersToNode(change.after, inventory) ? { unread: [] } : {};
+  const isNode = resolveInstance(inventory, textAt(before, 'id') ?? '') !== undefined;
   // A generic resource names what it stands for in an attribute.
   const wrapsNodes = WRAPPED_NODES.test(`${textAt(before, 'type')} ${textAt(before, 'kind')} ${textAt(before, 'manifest.kind')}`);
   if (!isNode && !wrapsNodes && (!MAY_HOLD_NODES.test(type) || OTHER_SERVICES.test(type)))
@@ -41,12 +46,15 @@ function readOther(change: ResourceChange, inventory: Inventory | undefined): Ou
   };
 }
 
-export const outcomeOf = (change: ResourceChange, surroundings: Surroundings): ResourceOutcome => ({
-  ...(change.actions.length === 0
-    ? {}
-    : (MODELS.get(change.type)?.read(change, surroundings) ?? readOther(change, surroundings.inventory))),
-  change,
-});
+export function outcomeOf(change: ResourceChange, surroundings: Surroundings): ResourceOutcome {
+  const { actions, type, forcedBy } = change;
+  if (actions.length === 0) return { change };
+  const outcome = MODELS.get(type)?.read(change, surroundings) ?? readOther(change, surroundings.inventory);
+  const { steps = [], problems = [] } = outcome;
+  if (forcedBy === undefined || steps.length + problems.length === 0) return { ...outcome, change };
+  const order = actions[0] === 'delete' ? 'deleted before its replacement is created' : 'deleted after its replacement is created';
+  return { ...outcome, change, problems: [...problems, forcedReplacement(order, forcedBy)] };
+}
 
 export const problemsOf = ({ change, problems = [] }: ResourceOutcome): RunbookProblem[] =>
   problems.map((problem) => ({ ...problem, at: change.at, message: `${change.address} ${problem.message}` }));
@@ -105,7 +113,9 @@ export function branchesOf(outcomes: readonly ResourceOutcome[]): RunbookStep[] 
 
 /** The upgrade of the control plane, and then the changes of nodes. `inSequence`: as with `-parallelism=1`. */
 export function stepsOf(outcomes: readonly ResourceOutcome[], inSequence: boolean): RunbookStep[] {
-  const upgrades = outcomes.flatMap((one) => located(one, one.controlPlane ? [one.controlPlane] : []));
-  const branches = branchesOf(outcomes);
+  const upgrades = outcomes.flatMap((one) =>
+    located(one, [...(one.upgradesLast ? one.steps! : []), ...(one.controlPlane ? [one.controlPlane] : [])]),
+  );
+  const branches = branchesOf(outcomes.filter(({ upgradesLast }) => !upgradesLast));
   return [...upgrades, ...(inSequence ? branches : grouped('parallel', branches))];
 }

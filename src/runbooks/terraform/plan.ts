@@ -1,4 +1,5 @@
 /** The resource changes of `terraform show -json PLAN` (hashicorp/terraform `website/docs/internals/json-format.mdx`). */
+import { firstOf } from '../../model/list.js';
 import { isRecord, type Json, listAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import type { Input } from '../../read/fragment.js';
 import { parseJson } from '../../source/json/parse.js';
@@ -22,6 +23,10 @@ export interface ResourceChange {
   readonly isUnknown: (path: string) => boolean;
   /** The resources that it depends on according to the state, as addresses without instance keys. */
   readonly dependsOn: readonly string[];
+  /** What forces a replacement, as a noun phrase, if the plan says so. */
+  readonly forcedBy?: string | undefined;
+  /** When the plan was made, in RFC 3339. */
+  readonly plannedAt?: string | undefined;
 }
 
 /** As in `aws_instance.a is replaced`. */
@@ -33,6 +38,23 @@ export const isPlanJson = (text: string): boolean => isTerraformJson(text) && /"
 /** `forget` removes a resource from the state and leaves it running. */
 const ACTIONS = /^(?:no-op|read|create|update|delete|forget|create,(?:delete|forget)|(?:delete|forget),create)$/;
 const HOW = 'save the output of terraform show -json PLAN';
+/** The lines that the wrapper of hashicorp/setup-terraform prints around the output. */
+const WRAPPER_LINE = /^(?:\[command\]|::(?:debug|set-output)\b)/m;
+const WRAPPED = 'the wrapper of the GitHub action setup-terraform has added lines to this plan: set terraform_wrapper: false';
+
+const REPLACEMENT_REASONS: ReadonlyMap<unknown, string> = new Map([
+  ['replace_because_tainted', 'its tainted state'],
+  ['replace_by_request', 'the option -replace'],
+  ['replace_by_triggers', 'replace_triggered_by'],
+]);
+
+/** A path is cut down to the names of the schema, which stand first or after the index of a block. The key of a map is the user's text. */
+function explainReplacement(entry: unknown): string | undefined {
+  const isName = (key: unknown, index: number, keys: readonly unknown[]): boolean =>
+    typeof key === 'string' && /^\w+$/.test(key) && (index === 0 || typeof keys[index - 1] === 'number');
+  const paths = listAt(entry, 'change.replace_paths').flatMap((path) => [path].flat().filter(isName).join('.') || []);
+  return paths.length > 0 ? `the change of ${firstOf([...new Set(paths)], 5)}` : REPLACEMENT_REASONS.get(textAt(entry, 'action_reason'));
+}
 
 /** The changes of managed resources. Throws a `RunbookError` if the text is not a complete plan. */
 export function readChanges({ file, text }: Input): ResourceChange[] {
@@ -42,7 +64,7 @@ export function readChanges({ file, text }: Input): ResourceChange[] {
     const { start } = spanOf(pointer);
     throw new RunbookError({ file, start, end: start + 1 }, message);
   };
-  if (problems[0]) throw new RunbookError({ file, ...problems[0].span }, problems[0].message);
+  if (problems[0]) throw new RunbookError({ file, ...problems[0].span }, WRAPPER_LINE.test(text) ? WRAPPED : problems[0].message);
   const [plan] = documents;
   if (valueAt(plan, '@module') !== undefined) refuse('/0', `this is the log of terraform plan -json: ${HOW}`);
   if (documents.length > 1) refuse('/1', 'a file may contain only one Terraform plan');
@@ -54,7 +76,7 @@ export function readChanges({ file, text }: Input): ResourceChange[] {
   if (!Array.isArray(entries)) return refuse('/0/resource_changes', 'resource_changes must be a list');
 
   const dependencies = new Map(storedResources(valueAt(plan, 'prior_state.values.root_module')));
-  return entries.flatMap((entry: unknown, index): ResourceChange[] => {
+  const changes = entries.flatMap((entry: unknown, index): ResourceChange[] => {
     const pointer = `/0/resource_changes/${index}`;
     const required = (field: string): string =>
       textAt(entry, field) ?? refuse(`${pointer}/${field}`, `a resource change must have a string in ${field}`);
@@ -81,9 +103,26 @@ export function readChanges({ file, text }: Input): ResourceChange[] {
         changed: actions.includes('update') ? changedPaths(change['before'], change['after'], change['after_unknown']) : [],
         isUnknown: (path) => isMarked(change['after_unknown'], path) || isMarked(change['after_sensitive'], path),
         dependsOn: dependencies.get(address) ?? [],
+        forcedBy: actions.length > 1 ? explainReplacement(entry) : undefined,
+        plannedAt: textAt(plan, 'timestamp'),
       },
     ];
   });
+  // An action, which can stop a machine, counts as a new resource (hashicorp/terraform `internal/command/jsonplan/action_invocations.go`).
+  const invocations = listAt(plan, 'action_invocations').map(
+    (entry, index): ResourceChange => ({
+      address: textAt(entry, 'address') ?? 'action',
+      type: `action.${textAt(entry, 'type')}`,
+      at: spanOf(`/0/action_invocations/${index}/address`),
+      actions: ['create'],
+      before: undefined,
+      after: undefined,
+      changed: [],
+      isUnknown: () => true,
+      dependsOn: [],
+    }),
+  );
+  return [...changes, ...invocations];
 }
 
 const storedResources = (module: unknown): (readonly [string | undefined, readonly string[]])[] => [

@@ -9,8 +9,10 @@ export type Problem = Pick<RunbookProblem, 'severity' | 'message' | 'advice'>;
 
 /** What the change of one resource does to a cluster. Messages follow the resource's address. */
 export interface Outcome {
-  /** An upgrade that precedes all changes of nodes. */
+  /** An upgrade that precedes the changes of other resources. */
   readonly controlPlane?: StepDocument;
+  /** The steps of this resource precede that upgrade. */
+  readonly upgradesLast?: boolean;
   /** In order. */
   readonly steps?: readonly StepDocument[];
   readonly problems?: readonly Problem[];
@@ -45,6 +47,19 @@ export const matchesNoNode = (change: ResourceChange, reason: string): Problem =
   message: `${passive(change)}, but ${reason}, so it is not simulated`,
   advice: 'collect the cluster again; if the resource has none of its nodes, suppress this finding',
 });
+
+/** `how` completes "is", and `cause` is a noun phrase. */
+export const forcedReplacement = (how: string, cause: string): Problem => ({
+  severity: 'info',
+  message: `is ${how}: ${cause} forces the replacement`,
+  advice: 'to move the pods gradually, add a second resource first, drain the old nodes, and remove this resource in a later apply',
+});
+
+/** Reports the settings of a rollout whose values are hidden or not simulated. */
+export function unsimulatedSettings(paths: readonly string[]): Problem[] {
+  const message = `is simulated without ${firstOf(paths, 5)}, which can change how its nodes are replaced`;
+  return paths.length === 0 ? [] : [{ severity: 'warning', message, advice: SUPPRESS }];
+}
 
 /** Reports the changed attributes other than the `known` ones. */
 export function unknownChanges({ changed }: ResourceChange, known: string): Problem[] {

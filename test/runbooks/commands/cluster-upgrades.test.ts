@@ -46,6 +46,30 @@ test('terraform apply is not simulated unless it sets the version of a managed c
   assert.is(on([{ name: 'a', roles: ['control-plane'] }], 'terraform apply -var cluster_version=1.34').steps, 'run');
 });
 
+test('one node at a time stands in for an unknown tool that upgrades the cluster', () => {
+  for (const command of [
+    'vultr-cli kubernetes upgrades start 7c1f --version v1.34.1+1',
+    'scw k8s cluster upgrade 7c1f version=1.34.1 --wait',
+    'linode-cli lke cluster-update 12 --k8s_version 1.34',
+    'rosa upgrade cluster -c live',
+    'ksail cluster update',
+    'sudo hetzner-k3s upgrade --new-k3s-version v1.34.1+k3s1',
+    './bin/upgrade-cluster.sh live',
+  ])
+    assert.is(on(EKS, command).steps, 'run; drain; reboot; uncordon', command);
+  for (const command of [
+    'vultr-cli kubernetes upgrades list 7c1f',
+    'rosa upgrade cluster --dry-run',
+    'scw redis cluster upgrade 7c1f',
+    'acme cluster update --label team=a',
+    'acme cluster create --kubernetes-version 1.34',
+    './upgrade-cluster-autoscaler.sh',
+    'istioctl upgrade',
+    'logger upgrade cluster',
+  ])
+    assert.is(on(EKS, command).steps, 'run', command);
+});
+
 test('k0sctl restarts the controllers, then drains and restarts the workers', () => {
   assert.equal(readSteps(run('k0sctl apply -c k0sctl.yaml')).lines, [
     'upgrade k0s apiserver-ready',

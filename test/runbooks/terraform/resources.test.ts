@@ -40,10 +40,10 @@ test('a rolling update has the settings of the pool, and a new pool its labels a
   const settings = {
     release_version: 'new',
     force_update_version: true,
-    update_config: [{ max_unavailable: 0, max_unavailable_percentage: 50 }],
   };
+  const before = { ...NODE_GROUP, update_config: [{ max_unavailable: 0, max_unavailable_percentage: 50 }] };
   const template = { labels: { tier: 'front' }, taints: [], hasOtherLabels: false };
-  assert.equal(on(EKS, group('update', settings)).steps[0].rollout, {
+  assert.equal(on(EKS, resource('aws_eks_node_group', 'update', before, settings)).steps[0].rollout, {
     platform: 'eks',
     maxUnavailable: '50%',
     onDrainTimeout: 'continue',
@@ -71,7 +71,7 @@ test('GKE recreates nodes for a new configuration, but not for labels', () => {
         min_master_version: '1.34',
         node_pool: [{ name: 'other' }, { ...before, version: '1.34.1-gke.2' }],
       }),
-      'upgrade control-plane 1.34; upgrade kubelet 1.34.1-gke.2 a b c',
+      'upgrade kubelet 1.34.1-gke.2 a b c; upgrade control-plane 1.34',
     ],
   ]);
 });
@@ -90,13 +90,17 @@ test('AKS cycles a pool through a temporary one, although the plan shows an upda
           'azurerm_kubernetes_cluster',
           'update',
           { name: 'live', default_node_pool: [before] },
-          { default_node_pool: [{ ...before, max_pods: 50 }] },
+          { default_node_pool: [{ ...before, vm_size: 'D4' }] },
         ),
         cycle,
       ],
     ],
-    ["warning: is simulated with a drain, but the provider's documentation says that cycling a pool does not drain its nodes"],
+    [
+      "warning: is simulated with a drain, but the provider's documentation says that cycling a pool does not drain its nodes",
+      'info: is cycled through a temporary pool: the change of vm_size forces the replacement',
+    ],
   );
+  assert.is(on(aks, pool({ max_pods: 50 })).line, cycle);
   assert.match(
     on(aks, pool({ vm_size: 'D4', temporary_name_for_rotation: null })).problems[0],
     /^error: .* has no temporary_name_for_rotation/,

@@ -1,8 +1,9 @@
 /** The steps that the command lines of node pool platforms have in common. */
-import type { RolloutSettings } from '../../../model/rollout.js';
+import type { RolloutOptions, RolloutSettings } from '../../../model/rollout.js';
 import { poolTraitsOf } from '../../../platforms/rollouts.js';
 import { formatCommand, hasUnknown } from '../../../source/shell.js';
 import { definedOptions, type PartialOptions } from '../../../read/pools/configuration.js';
+import { readFlags } from '../../../read/pools/settings.js';
 import type { Arguments } from '../flags.js';
 import { clusterStep, type Program, type Reading, UNKNOWN } from '../program.js';
 
@@ -66,8 +67,13 @@ export const withParsedFlags =
     return unknownFlags.length > 0 ? { ...reading, unknownFlags: [...(reading.unknownFlags ?? []), ...unknownFlags] } : reading;
   };
 
-export const parseDuration = (text: string): string | undefined => (text === '0' ? '0s' : /^(?:\d+(?:ms|[hms]))+$/.exec(text)?.[0]);
+export { parseDuration } from '../../../read/pools/configuration.js';
 
-/** A field of a value written as `key=value,...` or as JSON. */
-export const fieldOf = (text: string, key: string): string | undefined =>
-  new RegExp(`\\b${key}(?:=|"\\s*:\\s*"?)([^,}"\\s]+)`).exec(text)?.[1];
+/** Reads the flags in the platform's table of settings, and reports those whose values are not simulated. */
+export const withSettings =
+  (platform: string, read: (args: Arguments, options: RolloutOptions) => Reading) =>
+  (args: Arguments): Reading => {
+    const { options, unsimulated } = readFlags(poolTraitsOf(platform), (flag) => (args.has(flag) ? (args.value(flag) ?? '') : undefined));
+    const reading = read(args, options);
+    return unsimulated.length > 0 ? { ...reading, unknownFlags: [...(reading.unknownFlags ?? []), ...unsimulated] } : reading;
+  };

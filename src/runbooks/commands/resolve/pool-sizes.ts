@@ -47,6 +47,7 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
   const pools = new Map<string, { readonly names: readonly string[]; readonly template: NodeTemplate }>();
   if (!actions.some(({ rollout }) => rollout?.creates ?? rollout?.configuredGroups ?? rollout?.size !== undefined)) return plan;
   const taken = new Set(inventory.nodes.flatMap(namesOf));
+  const scaledAway = new Set<string>();
 
   function add(step: ActionStep, rollout: RolloutSettings, pool: string, template: NodeTemplate, size: number): ActionStep {
     const names: string[] = [];
@@ -98,6 +99,7 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
     if (growth >= 0) return [add(step, rollout, pool, { ...template, count: growth, maxZones: growth }, growth)];
     const removed = busiestFirst(names, inventory).slice(0, -growth);
     pools.set(pool, { names: names.filter((name) => !removed.includes(name)), template });
+    for (const name of removed) scaledAway.add(name);
     const removal = { ...step, nodes: { names: removed }, rollout: { ...platform.scaleDown, ...rollout } };
     return [size === 0 ? removal : withCaveat(removal, chosenByPlatform(pool, removed, names.length))];
   }
@@ -105,6 +107,11 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
   return rewriteActions(plan, (step) => {
     const { rollout, nodes } = step;
     if (rollout?.creates ?? rollout?.configuredGroups) return create(step, rollout);
+    if (rollout && nodes && scaledAway.size > 0 && (step.action === 'upgrade' || step.action === 'replace')) {
+      const selected = selectNodes(inventory, nodes).flatMap((node) => (node.count === 1 ? node.name : namesOf(node)));
+      const names = selected.filter((name) => !scaledAway.has(name));
+      if (names.length < selected.length) return [names.length > 0 ? { ...step, nodes: { names } } : unchanged(step)];
+    }
     const pool = POOL_LABELS.flatMap((label) => nodes?.labels?.[label] ?? [])[0];
     if (pool === undefined) return undefined;
     if (rollout?.size !== undefined) return resize(step, rollout, pool, rollout.size);

@@ -18,6 +18,7 @@ import { withSelectedWorkloads } from './workloads.js';
 import { withRecoveryGates } from './recovery.js';
 import { withRolloutTargets } from './rollout-targets.js';
 import { withRollouts } from './rollouts.js';
+import { withUnknownUpgrades } from './unknown-upgrades.js';
 
 const PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
   ...PLATFORM_STEPS,
@@ -40,6 +41,7 @@ const PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
   withScriptedReboots,
   withRollouts,
   withEdits,
+  withUnknownUpgrades,
 ];
 
 /** Replaces the commands whose effect depends on the cluster or on other steps. */

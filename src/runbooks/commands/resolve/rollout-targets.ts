@@ -1,8 +1,11 @@
+import { uniqueBy } from '../../../model/group-by.js';
 import type { Inventory } from '../../../model/inventory.js';
-import type { Caveat, Plan } from '../../../model/plan.js';
+import { list } from '../../../model/list.js';
+import type { Caveat, NodeTarget, Plan } from '../../../model/plan.js';
+import type { RolloutSettings } from '../../../model/rollout.js';
 import { EVERY_NODE } from '../../../model/targets.js';
-import { poolTraitsOf } from '../../../platforms/rollouts.js';
-import { poolOf } from '../../../read/pools/groups.js';
+import { describedPoolOf, poolTraitsOf } from '../../../platforms/rollouts.js';
+import { poolOf, selectNodes } from '../../../read/pools/groups.js';
 import { rewriteActions } from './rewrite.js';
 
 const missingPool = (pool: string): Caveat => ({
@@ -12,8 +15,27 @@ const missingPool = (pool: string): Caveat => ({
   advice: 'check the name, and that the nodes in the input have their labels',
 });
 
+/** Reports the settings of a step that the provider refuses, and the described settings of its pools that are not simulated. */
+function checkSettings(rollout: RolloutSettings, target: NodeTarget | undefined, inventory: Inventory): Caveat[] {
+  const traits = poolTraitsOf(rollout.platform);
+  if (!traits.settings) return [];
+  return uniqueBy(target ? selectNodes(inventory, target) : inventory.nodes, (node) => poolOf(traits, node) ?? '').flatMap((node) => {
+    const pool = poolOf(traits, node);
+    if (pool === undefined || rollout.pools?.includes(pool) === false) return [];
+    const warn = (key: string, message: string, advice: string): Caveat[] => [
+      { key: `${key}/${pool}`, severity: 'warning', message, advice },
+    ];
+    const refusal = traits.refusalOf?.(node, rollout);
+    if (refusal) return warn('refused', `the settings for the pool ${pool} are refused: ${refusal}`, 'remove the setting');
+    const fields = (target && describedPoolOf(inventory, node)?.unsimulated) ?? [];
+    const advice = 'review the setting, then suppress this finding with a reason';
+    return fields.length > 0 ? warn('settings', `the pool ${pool} is simulated without ${list(fields)}`, advice) : [];
+  });
+}
+
 /** Applies an upgrade without nodes to all of them, and reports the pools that have none. */
-export function withRolloutTargets(plan: Plan, { nodes }: Inventory): Plan {
+export function withRolloutTargets(plan: Plan, inventory: Inventory): Plan {
+  const { nodes } = inventory;
   return rewriteActions(plan, (step, batch) => {
     const { action, component, rollout, caveats = [] } = step;
     if (!rollout || action === 'add') return undefined;
@@ -23,7 +45,11 @@ export function withRolloutTargets(plan: Plan, { nodes }: Inventory): Plan {
       {
         ...step,
         ...(needsNodes && { nodes: EVERY_NODE, component: component ?? 'cluster' }),
-        caveats: [...caveats, ...missing.map(missingPool)],
+        caveats: [
+          ...caveats,
+          ...missing.map(missingPool),
+          ...checkSettings(rollout, needsNodes ? EVERY_NODE : (step.nodes ?? batch), inventory),
+        ],
       },
     ];
   });

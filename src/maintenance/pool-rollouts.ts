@@ -1,0 +1,71 @@
+/** The pools whose nodes a provider or a provisioner replaces, and the settings that each pool accepts. */
+import { PROVISIONERS } from '../addons/registry.js';
+import { groupBy } from '../model/group-by.js';
+import { findNode, type Inventory, labelOf, namesOfNode, type Node } from '../model/inventory.js';
+import { describedPoolOf, MANAGED_POOLS, POOL_TRAITS } from '../platforms/rollouts.js';
+import { readFlags } from '../read/pools/settings.js';
+import type { StepDocument } from './plans.js';
+
+export interface Offer {
+  /** The rollout with the offered setting, or without that setting if it is refused. */
+  readonly step: StepDocument;
+  readonly arguments?: string;
+  /** Why the pool does not accept the setting, as a clause. */
+  readonly refusal?: string;
+}
+
+export interface Pool {
+  readonly name: string;
+  readonly provider: string;
+  /** All of its nodes, selected or not. */
+  readonly nodes: readonly string[];
+  readonly maxBatch?: number | undefined;
+  readonly offer: (batch: number, surges: boolean) => Offer;
+}
+
+function groupsWith(inventory: Inventory, selected: readonly string[], label: string): [string, Node[]][] {
+  const entries = new Set(selected.map((name) => findNode(inventory, name)));
+  const groups = groupBy(inventory.nodes, (node) => labelOf(node, label) ?? '');
+  return [...groups].filter(([name, nodes]) => name !== '' && nodes.some((node) => entries.has(node)));
+}
+
+/** The managed pools that have any of these nodes. The arguments of an offer are read like those of the provider's command. */
+export const managedPoolsOf = (inventory: Inventory, selected: readonly string[]): Pool[] =>
+  MANAGED_POOLS.flatMap((traits) =>
+    groupsWith(inventory, selected, traits.poolLabel!).map(([name, nodes]) => {
+      const platform = Object.keys(POOL_TRAITS).find((key) => POOL_TRAITS[key] === traits);
+      const step = { action: 'replace', nodes: { labels: { [traits.poolLabel!]: name } }, rollout: { platform } };
+      function offer(batch: number, surges: boolean): Offer {
+        const flags = traits.batchArguments?.(batch, surges, describedPoolOf(inventory, nodes[0]!)?.settings ?? {});
+        if (flags === undefined) return { step, refusal: `the settings of ${traits.title} are not known` };
+        const values = new Map([...flags.matchAll(/--(\S+)(?: (?!-)(\S+))?/g)].map(([, flag, value = '']) => [flag, value]));
+        const { options } = readFlags(traits, (flag) => values.get(flag));
+        const refusal = traits.refusalOf?.(nodes[0]!, options);
+        return refusal ? { step, refusal } : { step: { ...step, rollout: { platform, ...options } }, arguments: flags };
+      }
+      return { name, provider: traits.title, nodes: nodes.flatMap(namesOfNode), maxBatch: traits.maxBatch, offer };
+    }),
+  );
+
+/** The rollout of a provisioner is simulated only for nodes that are listed one by one. */
+const provisionedPoolsOf = (inventory: Inventory, selected: readonly string[]): Pool[] =>
+  PROVISIONERS.flatMap(({ title, poolLabel, rolloutWith }) =>
+    groupsWith(inventory, selected, poolLabel)
+      .filter(([, nodes]) => nodes.every(({ count }) => count === undefined))
+      .map(([name, nodes]) => {
+        function offer(batch: number, surges: boolean): Offer {
+          const { setting, command } = rolloutWith(name, batch);
+          const step = { action: 'run', command };
+          return surges ? { step, arguments: setting } : { step, refusal: `${title} launches replacements before it drains a node` };
+        }
+        return { name, provider: title, nodes: nodes.flatMap(namesOfNode), offer };
+      }),
+  );
+
+/** The pools that have any of these nodes. A node of a provisioner is in no managed pool, whatever its other labels say. */
+export function poolsOf(inventory: Inventory, selected: readonly string[]): Pool[] {
+  const provisioned = provisionedPoolsOf(inventory, selected);
+  const taken = new Set(provisioned.flatMap(({ nodes }) => nodes));
+  const others = selected.filter((name) => !taken.has(name));
+  return [...managedPoolsOf(inventory, others), ...provisioned];
+}
