@@ -35,7 +35,7 @@ const MAY: Record<string, string> = {
   review: 'model decision kubernetes source report repair',
   gate: 'model source/secrets/find kubernetes platforms/detect platforms/rollouts addons read collect simulate judge check.ts report',
   maintenance:
-    'model kubernetes addons/registry platforms/detect platforms/rollouts platforms/platform read runbooks/commands/resolve/resolve simulate decision repair/write',
+    'model kubernetes addons/registry platforms/detect platforms/rollouts read runbooks/commands/resolve/resolve simulate decision repair/write',
   patches: `model kubernetes decision read addons/registry addons/unknown-operators gitops/desired/scheduler gitops/validation/formats repair
     source/yaml/write`,
   project: `model source platforms/detect platforms/names balancers/detect balancers/registry read runbooks gitops collect procedure simulate judge check.ts

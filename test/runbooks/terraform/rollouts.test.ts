@@ -82,7 +82,7 @@ test('a command, a description and a Terraform plan give the same rollout', () =
     const upgrade = { action: 'upgrade', to: 'v1.33.5', rollout: { platform } };
     const { rollout } = on(inventory, update(asAttributes(fields), {})).steps[0];
     assert.equal(
-      [rolloutOf([`${command} ${flags}`, upgrade]), rolloutOf([upgrade], [describe(fields)]), rolloutOf([{ ...upgrade, rollout }])],
+      [rolloutOf([`${command} ${String(flags)}`, upgrade]), rolloutOf([upgrade], [describe(fields)]), rolloutOf([{ ...upgrade, rollout }])],
       [expected, expected, expected],
       flags,
     );
@@ -159,7 +159,7 @@ test('a setting that is hidden or not simulated is reported', () => {
       'instance_refresh.preferences.checkpoint_delay',
     ],
   ])
-    assert.match(on(inventory, change).problems.join(), `is simulated without ${name}, which`);
+    assert.match(on(inventory, change).problems.join(), `is simulated without ${String(name)}, which`);
   const described = { name: 'a', id: '/agentPools/a', upgradeStrategy: 'BlueGreen' };
   assert.match(load({ nodes: pool('a', 2) }, ['az aks nodepool upgrade -n a'], [described]).warnings.join(), 'without upgradeStrategy');
 });
