@@ -22,7 +22,7 @@ export interface SideLocation {
   /** For a revision, the blobs of its files. */
   readonly stored?: StoredFiles;
   /** For a revision, the working tree that its ignored files are linked from. */
-  readonly workingTree?: string;
+  readonly workingTree?: string | undefined;
   readonly remarks: readonly string[];
   /** For a revision, checks out the files that are not named like documents. */
   readonly complete?: () => void;
