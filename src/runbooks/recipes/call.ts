@@ -9,11 +9,12 @@ import { ignoresFailure } from '../shell/effects.js';
 import { askFor, variableAdvice } from '../shell/unknowns.js';
 import { awaitJobs, capture, inSubshell, runScript, startJob } from '../shell/processes.js';
 import { absolutePath, loadScript, pathIn } from '../shell/script.js';
-import { bounded, fork, report, type Script, spender, type State, type Status, succeeded, UNKNOWN_OUTPUT } from '../shell/state.js';
+import { bounded, fork, print, report, type Script, spender, type State, type Status, succeeded, UNKNOWN_OUTPUT } from '../shell/state.js';
 import { scalarOf, setVariable, unsetValue } from '../shell/variables.js';
 import { splitLines } from '../text/evaluation.js';
 import type { Command, Host } from './host.js';
 import runTaskRunner from './task-runners.js';
+import { withPipe } from '../shell/streams.js';
 
 class Refusal extends Error {
   readonly at: FileSpan | undefined;
@@ -71,7 +72,7 @@ function start(state: State, command: Command, overrides: Partial<State> = {}): 
     return runScript(child, script);
   };
   const isTyped = state.isTyped && isLast && script.statements.length === 1;
-  return capture(state, run, { directory, args, options: new Set(options), isTyped, ...overrides });
+  return capture(state, run, { directory, args, options: new Set(options), isTyped, ...withPipe(state), ...overrides });
 }
 
 function runCommand(call: Call, command: Command): void {
@@ -83,7 +84,7 @@ function runCommand(call: Call, command: Command): void {
   if (failure) return reportFailure(failure);
   const child = start(state, command, command.ignoresFailure ? { isTolerated: true } : {});
   // It may have printed something and succeeded on a path that was not taken.
-  state.stdout += child.stdout || (child.mayHaveExited && child.jump ? `${UNKNOWN_OUTPUT}\n` : '');
+  print(state, child.stdout || (child.mayHaveExited && child.jump ? `${UNKNOWN_OUTPUT}\n` : ''));
   state.producer = child.producer;
   if (command.ignoresFailure) return;
   // A query can fail only because the inventory is incomplete, and that must not hide the rest of the recipe.

@@ -22,6 +22,7 @@ import { not, testWords } from './tests.js';
 import { emptyInputs } from './unknowns.js';
 import { entriesOf, setVariable, valueOf } from './variables.js';
 import { jobs, sleep, wait } from './waiting.js';
+import { inputOf } from './streams.js';
 
 const set: Builtin = (state, args) => {
   const options = new Set(state.options);
@@ -90,7 +91,7 @@ const seq: Builtin = (state, args) => {
 /** Only with options that leave one column. */
 const comm: Builtin = (state, args) => {
   const { operands, has } = parseArguments(args, '*');
-  const texts = operands.map((path) => (path === '-' ? state.stdin : readFile(state, path)) ?? UNKNOWN_OUTPUT);
+  const texts = operands.map((path) => (path === '-' ? inputOf(state) : readFile(state, path)) ?? UNKNOWN_OUTPUT);
   const columns = ['1', '2', '3'].filter((column) => !has(column));
   if (texts.length !== 2 || texts.some(hasUnknown) || columns.length !== 1) return print(state, `${UNKNOWN_OUTPUT}\n`);
   const [own = [], other] = (columns[0] === '2' ? texts.toReversed() : texts).map(splitLines);

@@ -5,8 +5,9 @@ import { parseArguments } from '../commands/flags.js';
 import { isTopLevel, logIn } from './pasted-lines.js';
 import { inSubshell, runScript } from './processes.js';
 import { absolutePath, embeddedScript, findFile, scriptFile } from './script.js';
-import { type Executable, report, scoped, type Script, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { type Executable, print, report, scoped, type Script, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { REFERENCE } from './variables.js';
+import { inputOf, outputOf, withInput } from './streams.js';
 
 export const SHELL_SHEBANG = /^\uFEFF?#!.{0,80}\b(?:ba|da|a|k|z)?sh\b/;
 export const isShellFile = (file: string, text: string): boolean => SHELL_SHEBANG.test(text) || /\.(?:sh|bash)$/i.test(file);
@@ -36,6 +37,7 @@ export function callFunction(state: State, { body, script }: { body: Executable;
     { script, args, at: state.at, caller: state.at, shadowed: new Map(), mayHaveReturned: false, isTyped: false, leavesLoop: false },
     () => {
       const { stdout, guard } = state;
+      const output = outputOf(state);
       const status = context.nested(state.at, () => execute(state, body));
       // The caller names the output, because another call of the function may print something else.
       const [local] = args.length > 0 ? (/^\uFDD0(\w+)\uFDD1\n?$/.exec(state.stdout.slice(stdout.length))?.slice(1) ?? []) : [];
@@ -48,7 +50,7 @@ export function callFunction(state: State, { body, script }: { body: Executable;
       // The function may have succeeded on a path that was not taken, so its failure is not certain.
       if (state.mayHaveReturned && status !== 0) {
         state.jump = undefined;
-        if (state.stdout === stdout) state.stdout += `${UNKNOWN_OUTPUT}\n`;
+        if (outputOf(state) === output) print(state, `${UNKNOWN_OUTPUT}\n`);
       }
       // Nor is the empty line that stands for "nothing found".
       if (state.mayHaveReturned && state.stdout === `${stdout}\n`) state.stdout = `${stdout}${UNKNOWN_OUTPUT}\n`;
@@ -125,8 +127,9 @@ export function shellInvocation(state: State, args: readonly string[]): (() => S
     const script = findScript(state, first);
     return script && (() => callScript(state, script, rest, undefined, options));
   }
-  if (state.stdin === undefined && isTopLevel(state)) return () => (logIn(state, undefined), 0);
-  const { stdin = '' } = state;
+  if (inputOf(state) === undefined && isTopLevel(state)) return () => (logIn(state, undefined), 0);
+  const stdin = inputOf(state) ?? '';
   if (hasUnknown(stdin.slice(0, 1))) return undefined;
-  return () => scoped(state, { stdin: undefined }, () => callScript(state, embeddedScript(state, stdin), operands, undefined, options));
+  return () =>
+    scoped(state, withInput(state, undefined), () => callScript(state, embeddedScript(state, stdin), operands, undefined, options));
 }

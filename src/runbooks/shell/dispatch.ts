@@ -34,6 +34,7 @@ import { TOOLS } from './tools.js';
 import { givenOutput } from './unknowns.js';
 import { withEnvironment } from './variables.js';
 import { date, killsOwnJobs } from './waiting.js';
+import { inputOf, leaveInput } from './streams.js';
 
 /** Whether the status of a filter depends on its input. */
 const mayFail = (program: string, args: readonly string[]): boolean =>
@@ -101,7 +102,8 @@ function runExternal(state: State, program: string, command: SimpleCommand): Sta
 
 function withGivenOutput(state: State, command: SimpleCommand): SimpleCommand {
   if (state.session.context.variables.size === 0) return command;
-  if (command.words[0] === 'xargs' && state.stdin) state.stdin = givenOutput(state, state.stdin)?.replaceAll(' ', '\n') ?? state.stdin;
+  const input = command.words[0] === 'xargs' && inputOf(state);
+  if (input) leaveInput(state, givenOutput(state, input)?.replaceAll(' ', '\n') ?? input);
   return { ...command, words: command.words.map((word) => givenOutput(state, word) ?? word) };
 }
 

@@ -5,6 +5,7 @@ import { leavesOf } from '../groups.js';
 import { splitLines } from '../text/evaluation.js';
 import { type Executable, report, spanOf, spender, type State } from './state.js';
 import { isDisruptive } from './steps.js';
+import { inputOf, leaveInput } from './streams.js';
 
 /** Why a script ends, as a clause, and how to prevent it. */
 export interface Cause {
@@ -62,23 +63,24 @@ export function expandsUnset(state: State, name: string): void {
     report(state, 'warning', `${name} is not set yet, so set -u ends the script here unless the environment sets it`, advice);
 }
 
-/** ssh sends all of its input to the host, whether the remote command reads it or not (ShellCheck reports it as SC2095). */
-export function consumeInput(state: State): void {
-  if (!state.stdin) return;
-  state.session.consumed = { at: state.at, input: state.stdin };
-  state.stdin = '';
+/** Records that a program has read all of its standard input. */
+export function consumeInput(state: State, program: string): void {
+  const input = inputOf(state);
+  if (!input) return;
+  state.session.consumed.set(state.descriptors.get(0)!, { at: state.at, program, input });
+  leaveInput(state, '');
 }
 
 /** Call it after an iteration that began at the step `start`, with the `input` that was left for the later ones. */
 export function reportConsumedInput(state: State, input: string | undefined, start: number): void {
-  const { consumed } = state.session;
-  if (!input?.trim() || state.stdin !== '' || consumed?.input !== input || state.fails) return;
-  const items = splitLines(input).length;
+  const consumed = inputOf(state) === '' ? state.session.consumed.get(state.descriptors.get(0)!) : undefined;
+  if (!consumed?.input.trim() || !input?.endsWith(consumed.input) || state.fails) return;
+  const items = splitLines(consumed.input).length;
   report(
     state,
     leavesOf(state.steps.slice(start)).some(isDisruptive) ? 'error' : 'warning',
-    `ssh consumes the input of its loop, so the remaining ${items === 1 ? 'line is' : `${items} lines are`} not reached`,
-    'write ssh -n, or redirect its input from /dev/null',
+    `${consumed.program} consumes the input of its loop, so the remaining ${items === 1 ? 'line is' : `${items} lines are`} not reached`,
+    `${consumed.program === 'ssh' ? 'write ssh -n, or ' : ''}redirect its input from /dev/null`,
     consumed.at,
   );
 }

@@ -7,6 +7,7 @@ import { configurationFile } from '../edits/files.js';
 import { readFile } from './script.js';
 import { spender, type State, UNKNOWN_OUTPUT } from './state.js';
 import { scalarOf } from './variables.js';
+import { inputOf } from './streams.js';
 
 /** The whole pipeline, if it edits a ConfigMap. */
 function pipelineText(state: State, last: SimpleCommand): string | undefined {
@@ -26,9 +27,9 @@ function contentOf(state: State, command: SimpleCommand): Content {
   const copied = copiedFile(program, words);
   if (copied) return { target: copied.target, text: configurationFile(copied.target) && readFile(state, copied.source) };
   if (program === 'cat' && command.writes.length === 1 && words.length <= 1)
-    return { target: command.writes[0], text: words[0] ? readFile(state, words[0]) : state.stdin, isAppended: command.appends === true };
+    return { target: command.writes[0], text: words[0] ? readFile(state, words[0]) : inputOf(state), isAppended: command.appends === true };
   const applied = appliedFile(command);
-  const text = applied && applied.path !== '-' ? readFile(state, applied.path) : state.stdin;
+  const text = applied && applied.path !== '-' ? readFile(state, applied.path) : inputOf(state);
   if (applied) return { target: configMapIn(text ?? '', applied.namespace), text };
   const { edit } = program === 'tee' ? editOfCall(program, { ...command, input: '' }) : {};
   return { target: edit?.target, text, isAppended: edit?.kind === 'append' };

@@ -4,7 +4,7 @@ import type { Comment } from '../../source/source.js';
 import { directiveSteps } from '../directive.js';
 import { calculate } from './arithmetic.js';
 import { runAndOr, runCase, runIf } from './branches.js';
-import { redirected, runCommand } from './command.js';
+import { runCommand } from './command.js';
 import { causeOfFailure } from './early-ends.js';
 import { afterWriting } from './effects.js';
 import { expandText } from './expand.js';
@@ -18,6 +18,8 @@ import { traceSyntax } from './trace.js';
 import { variableAdvice } from './unknowns.js';
 import { arrayOf, scalarOf } from './variables.js';
 import { isReadOnlyCommand } from '../commands/steps.js';
+import { redirected } from './redirections.js';
+import { withInput, withPipe } from './streams.js';
 
 export function execute(state: State, node: Executable): Status {
   state.session.context.spend(state.at, 0.2);
@@ -135,13 +137,14 @@ function runPipeline(state: State, { commands, prefixes }: Syntax.Pipeline): Sta
 }
 
 function pipe(state: State, commands: readonly Syntax.CommandNode[]): Status {
-  let { stdin } = state;
+  let piped: string | undefined;
   let producer: string | undefined;
   let status: Status = 0;
   const statuses: string[] = [];
   for (const command of commands) {
+    const input = piped === undefined ? { descriptors: state.descriptors } : withInput(state, piped);
     const child = capture(state, (inner) => execute(inner, command), {
-      stdin,
+      ...(command === commands.at(-1) ? input : withPipe(input)),
       producer,
       pipedFrom: state.script.text.slice(commands[0]!.pos, command.pos),
       listsCommands: false,
@@ -150,12 +153,12 @@ function pipe(state: State, commands: readonly Syntax.CommandNode[]): Status {
     const [download, install] = state.steps.slice(-2).map(({ document }) => document['command']);
     if (producer && download === producer && String(install).startsWith(`${producer} | `)) state.steps.splice(-2, 1);
     statuses.push(child.status?.toString() ?? UNKNOWN_OUTPUT);
-    stdin = child.stdout;
+    piped = child.stdout;
     producer = child.producer;
     // A failure that is certain stays one, whatever a later command returns.
     if (!state.options.has('pipefail') || (child.status !== 0 && (child.status !== undefined || !status))) status = child.status;
   }
   if (state.script.text.includes('PIPESTATUS')) state.variables.set('PIPESTATUS', arrayOf(statuses));
-  state.stdout += stdin ?? '';
+  state.stdout += piped ?? '';
   return status;
 }

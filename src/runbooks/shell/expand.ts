@@ -9,6 +9,7 @@ import { type Expander, expandParameter } from './parameters.js';
 import { capture, runStatements, runText } from './processes.js';
 import { bounded, spender, type State, UNKNOWN_OUTPUT } from './state.js';
 import { scalarOf, splitFields } from './variables.js';
+import { withInput, withPipe } from './streams.js';
 
 type Word = Pick<Syntax.Word, 'value' | 'parts'>;
 
@@ -20,10 +21,11 @@ const expanderOf = (state: State): Expander => ({
   words: (word) => expandWords(state, [word]),
 });
 
-function substitute(state: State, script: Syntax.ParsedScript | undefined): string {
+function substitute(state: State, script: Syntax.ParsedScript | undefined, inherited: Pick<State, 'descriptors'> = state): string {
   if (!script) return UNKNOWN_OUTPUT;
   const { source, commands } = script;
   const child = capture(state, (inner) => (source === undefined ? runStatements(inner, commands) : runText(inner, source)), {
+    ...withPipe(inherited),
     isTested: true,
   });
   state.status = child.status;
@@ -61,7 +63,7 @@ function expandPart(state: State, part: Syntax.WordPart): readonly string[] {
     }
     case 'ProcessSubstitution': {
       const path = `/dev/fd/${part.pos}`;
-      const text = substitute(state, part.script);
+      const text = substitute(state, part.script, part.operator === '>' ? withInput(state, undefined) : state);
       state.written = new Map(state.written).set(path, text);
       return [path];
     }

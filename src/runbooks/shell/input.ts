@@ -10,9 +10,7 @@ import { prompt } from './prompts.js';
 import { type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { setItem } from './unknowns.js';
 import { arrayOf, entriesOf, givenValue, scalarOf, setVariable, splitFields } from './variables.js';
-
-/** Where the text behind a file descriptor is kept among the variables. */
-export const descriptorVariable = (descriptor: string | number): string => `<&${descriptor}`;
+import { inputOf, leaveInput } from './streams.js';
 
 /** The lines that `--var` supplies for the input. Where an item is only a node, the other fields of its line are unknown. */
 function givenLines(state: State, input: string, names: readonly string[], separator: string): string | undefined {
@@ -35,17 +33,16 @@ function setFields(state: State, names: readonly string[], values: readonly stri
 
 export function read(state: State, args: readonly string[]): Status {
   const options = parseArguments(args, 'a= d= n= N= p= t= u= i= *');
-  const source = options.has('u') ? descriptorVariable(options.value('u')!) : undefined;
+  const descriptor = Number(options.value('u') ?? 0);
   const names = options.operands.length > 0 ? options.operands : ['REPLY'];
-  const available = source === undefined ? state.stdin : scalarOf(state, source);
+  const available = inputOf(state, descriptor);
   if (available === undefined) prompt(state, options.value('p'));
   const separators = scalarOf(state, 'IFS') ?? ' \t\n';
   const isLines = available !== undefined && (available.trim() === UNKNOWN_OUTPUT || !options.has('a', 'd'));
   const input = (isLines ? givenLines(state, available, names, separators[0] ?? ' ') : undefined) ?? available ?? UNKNOWN_OUTPUT;
   const end = input.indexOf((options.value('d') ?? '\n') || '\0');
   const [line, rest] = end < 0 ? [input, ''] : [input.slice(0, end), input.slice(end + 1)];
-  if (available !== undefined && source !== undefined) state.variables.set(source, rest);
-  else if (available !== undefined) state.stdin = rest;
+  leaveInput(state, rest, descriptor);
 
   const fields = splitFields(line, separators).filter((field) => field !== '' || !/\s/.test(separators));
   const missing = fields.length === 1 && hasUnknown(line) ? fields[0]! : '';
@@ -61,8 +58,10 @@ export function read(state: State, args: readonly string[]): Status {
 
 export function mapfile(state: State, args: readonly string[]): Status {
   const options = parseArguments(args, 'd= n= O= s= u= *');
-  const input = options.value('d') === '' ? UNKNOWN_OUTPUT : (state.stdin ?? UNKNOWN_OUTPUT);
-  const lines = options.has('n', 'O', 's', 'u')
+  const descriptor = Number(options.value('u') ?? 0);
+  const input = options.value('d') === '' ? UNKNOWN_OUTPUT : (inputOf(state, descriptor) ?? UNKNOWN_OUTPUT);
+  if (!options.has('n')) leaveInput(state, '', descriptor);
+  const lines = options.has('n', 'O', 's')
     ? [UNKNOWN_OUTPUT]
     : (givenNodeList(state, input) ?? splitLines(input.replaceAll(options.value('d') || '\n', '\n')));
   setVariable(state, options.operands[0] ?? 'MAPFILE', arrayOf(options.has('t') ? lines : lines.map((line) => `${line}\n`)));

@@ -8,6 +8,7 @@ import { report, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { addSteps } from './steps.js';
 import { NAME_THE_HOST, variableAdvice } from './unknowns.js';
 import { scalarOf } from './variables.js';
+import { inputOf } from './streams.js';
 
 /** `eval`, `source` or `sh -c` of a program's output on a node. Undefined for any other command. */
 export function runsOutput(state: State, program: string, [first = '', second = '']: readonly string[]): Status {
@@ -29,7 +30,7 @@ export function runsOutput(state: State, program: string, [first = '', second = 
 
 export function runUnavailable(state: State, shell: SimpleCommand): Status {
   const { at, hosts, producer, session } = state;
-  const isPiped = state.stdin !== undefined && !shell.words.slice(1).some((word) => /\.(?:ba)?sh$/.test(word));
+  const isPiped = inputOf(state) !== undefined && !shell.words.slice(1).some((word) => /\.(?:ba)?sh$/.test(word));
   const settings = [...state.variables.keys()].filter((name) => isPiped && isInstallerSetting(name));
   const environment = { ...Object.fromEntries(settings.map((name) => [name, scalarOf(state, name) ?? ''])), ...shell.environment };
   const command = [(isPiped && producer) || [], formatCommand({ ...shell, environment })].flat().join(' | ');

@@ -19,6 +19,7 @@ import { ignoresFailure } from './effects.js';
 import { readFile } from './script.js';
 import { report, spender, type State, type Status, viewOf } from './state.js';
 import { addSteps } from './steps.js';
+import { inputOf } from './streams.js';
 
 /** Replaces a selector by the nodes that it matches, if it is set-based or the script has changed labels. */
 export function withSelectedNodes(state: State, program: string, command: SimpleCommand): SimpleCommand {
@@ -83,7 +84,7 @@ export function applyUpgradePlans(state: State, program: string, args: readonly 
     return false;
   const options = parseArguments(args, 'f= filename= n= namespace= context= kubeconfig= *');
   const paths = options.all('f', 'filename');
-  const text = paths.length !== 1 || options.has('dry-run') ? undefined : paths[0] === '-' ? state.stdin : readFile(state, paths[0]!);
+  const text = paths.length !== 1 || options.has('dry-run') ? undefined : paths[0] === '-' ? inputOf(state) : readFile(state, paths[0]!);
   if (!text?.includes(`${PLAN_GROUP}/`) || OTHER_KIND.test(text)) return false;
   spender(state)(text.length / 20);
   const { steps, caveats } = upgradePlanSteps(text, inventory);

@@ -9,6 +9,7 @@ import { spanOf, type State, succeeded, textOf } from './state.js';
 import { not } from './tests.js';
 import { emptyInputs, setItem } from './unknowns.js';
 import { entriesOf, givenValue, inputFor } from './variables.js';
+import { inputOf } from './streams.js';
 
 export type LoopNode = Syntax.For | Syntax.Select | Syntax.ArithmeticFor | Syntax.While;
 
@@ -36,7 +37,7 @@ export function loopOf(state: State, node: LoopNode): Loop {
   state.at = at;
   if (node.type === 'While') {
     const clause = textOf(state, node.clause);
-    if (state.stdin?.trim() === '' && /\bread\s/.test(clause)) noteEmptyLoop(state, node, '');
+    if (inputOf(state)?.trim() === '' && /\bread\s/.test(clause)) noteEmptyLoop(state, node, '');
     const enter = (inner: State): boolean | undefined => {
       const holds = succeeded(runTested(inner, node.clause));
       return node.kind === 'while' ? holds : not(holds);

@@ -11,6 +11,7 @@ import { isDisruptive } from './steps.js';
 import { askFor, unknownInputs } from './unknowns.js';
 import { lastsUntilTimeLimit } from './time-limits.js';
 import { watchesJob } from './waiting.js';
+import { inputOf } from './streams.js';
 
 function leave(state: State): Status {
   const { jump } = state;
@@ -57,7 +58,8 @@ function unroll(state: State, loop: Loop): number[] {
     if (index > LIMITS.iterations) throw new RunbookError(loop.at, `this loop does not end within ${LIMITS.iterations} iterations`);
     const before = isOpenEnded ? fork(state) : state;
     const observed = state.observations.length;
-    const { guesses, stdin: input } = state;
+    const { guesses } = state;
+    const input = inputOf(state);
     starts.push(state.steps.length);
     const enters = loop.enter(state, index);
     // A drain whose success ends the loop is repeated until it succeeds.
@@ -65,7 +67,7 @@ function unroll(state: State, loop: Loop): number[] {
       for (const step of state.steps.splice(starts.at(-1)!))
         state.steps.push(step.document['action'] === 'drain' ? { ...step, document: { ...step.document, repeats: true } } : step);
     if (enters === false || state.jump) return starts;
-    const { stdin } = state;
+    const stdin = inputOf(state);
     if ((enters || index === 0) && runBody(state, loop)) return starts;
     if (stdin !== input) reportConsumedInput(state, stdin, starts.at(-1)!);
     if (loop.mayRetry && state.guesses !== guesses && triesAgain(state, starts)) {
@@ -85,7 +87,7 @@ function unroll(state: State, loop: Loop): number[] {
       isOpenEnded &&
       (looks || isEndless) &&
       state.args === before.args &&
-      state.stdin === before.stdin &&
+      [...state.descriptors.keys()].every((descriptor) => inputOf(state, descriptor) === inputOf(before, descriptor)) &&
       repeats(state, starts, before.variables);
     if (isStuck) state.steps.length = starts.pop()!;
     // A loop that only counts and waits for something that the script's view of the cluster never shows.

@@ -8,6 +8,7 @@ import { matchesShellGlob } from '../text/patterns.js';
 import { inSubshell, runText, startJob } from './processes.js';
 import { onHost, onHosts, type Runner, ssh } from './runners.js';
 import { spender, type State } from './state.js';
+import { inputOf } from './streams.js';
 
 /** `own` are the words before `--`, and `command` those after it. Undefined if the call runs nothing on a node. */
 type NodeShell = (own: readonly string[], command: readonly string[], state: State) => Runner | undefined;
@@ -17,11 +18,11 @@ const withWords = (host: string | undefined, words: readonly string[]): Runner |
 const withText = (host: string | undefined, text: string | undefined): Runner | undefined =>
   host === undefined || text === undefined ? undefined : (state) => onHost(state, host, (remote) => runText(remote, text));
 
-const kubectl: NodeShell = (own, command, { stdin }) => {
+const kubectl: NodeShell = (own, command, state) => {
   if (!own.includes('debug') && !own.includes('node-shell')) return undefined;
   const [verb, ...operands] = kubectlOptions(own).operands;
   const debugged = verb === 'debug' ? operands.find((operand) => /^(?:no|nodes?)\//.test(operand))?.split('/')[1] : undefined;
-  return withWords(verb === 'node-shell' ? operands[0] : debugged, command.length === 0 && stdin ? ['sh'] : command);
+  return withWords(verb === 'node-shell' ? operands[0] : debugged, command.length === 0 && inputOf(state) ? ['sh'] : command);
 };
 
 const gcloud: NodeShell = (own, command) => {

@@ -7,6 +7,7 @@ import { type Loop, runBody } from './loop-forms.js';
 import { analyzePoll, type Iteration, type Poll } from './polling.js';
 import { fork, report, type State, textOf } from './state.js';
 import { not } from './tests.js';
+import { mergeStreams } from './streams.js';
 
 /** A loop that waits for more pods than this is analyzed once, and not again for every node. */
 const MANY_OBSERVATIONS = 50;
@@ -96,6 +97,7 @@ export function runAsGate(state: State, loop: Loop): boolean {
   if (isCostly(poll) && isClusterWide && loop.at !== state.caller) clusterPolls.set(loop.node, apply);
   apply(state);
   state.written = written;
+  mergeStreams(state, poll.final);
   state.changes = poll.steps
     .filter(onlyWaits)
     .reduce((all, { document }) => afterStep({ changes: all, inventory: undefined }, document), changes);

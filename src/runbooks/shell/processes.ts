@@ -5,6 +5,7 @@ import { inParallel, onlyWaits } from '../groups.js';
 import { reportEarlyEnd, severityOfLoss } from './early-ends.js';
 import { embeddedScript } from './script.js';
 import { fork, type Job, mergeEffects, report, scoped, type Script, type State, type Status } from './state.js';
+import { mergeStreams } from './streams.js';
 
 export function runStatements(state: State, statements: readonly Syntax.Statement[]): Status {
   for (const statement of statements) if (!state.jump) state.session.execute(state, statement);
@@ -53,8 +54,7 @@ export function spawn(state: State, run: (child: State) => Status, overrides: Pa
 /** Runs a child process in the foreground. Jobs that it leaves behind keep running. */
 export function capture(state: State, run: (child: State) => Status, overrides: Partial<State> = {}): State {
   const child = spawn(state, run, overrides);
-  // A child shares the input of its parent.
-  if (child.stdin === '' && state.stdin !== undefined && (overrides.stdin ?? state.stdin) === state.stdin) state.stdin = '';
+  mergeStreams(state, child);
   if (child.jobs.length > 0)
     state.jobs = [...state.jobs, ...child.jobs.map((job) => ({ ...job, id: ORPHAN, position: job.position + state.steps.length }))];
   for (const step of child.steps) state.steps.push(step);

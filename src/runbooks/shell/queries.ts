@@ -13,6 +13,8 @@ import { withUnknownFields } from './records.js';
 import { readFile } from './script.js';
 import { bounded, spender, type State, UNKNOWN_OUTPUT, viewOf } from './state.js';
 import { scalarOf } from './variables.js';
+import { consumeInput } from './early-ends.js';
+import { inputOf } from './streams.js';
 
 const MAX_CACHED_INPUT = 10_000;
 
@@ -39,16 +41,22 @@ const searchesKnownLines = (pattern: string, input = ''): boolean =>
   (input.startsWith(UNIT_HEADING) && UNIT_PATTERN.test(pattern)) ||
   (input.startsWith('Name:') && /InternalIP|\^Name:|Hostname:|Roles|Unschedulable:/i.test(pattern));
 
+/** Whether a filter can end before its input does. The input is then assumed to stay unread, so that no iteration of a loop is lost. */
+const mayLeaveInput = (program: string, args: readonly string[]): boolean =>
+  /^(?:head|sed|g?awk|[jy]q)$/.test(program) || (program.endsWith('grep') && args.some((arg) => /^--?[a-z]*[qml]/i.test(arg)));
+
 function filter(state: State, program: string, args: readonly string[]): Output | undefined {
   if (args.some((arg) => hasUnknown(arg) && !state.written.has(arg))) return undefined;
   if (program === 'cat' && args.length > 1 && args.every((arg) => !arg.startsWith('-')))
     return run(state, program, [], bounded(state, args.map((path) => readFile(state, path) ?? `${UNKNOWN_OUTPUT}\n`).join('')));
+  const stream = state.descriptors.get(0);
+  // GNU tac seeks back to the start of a regular file.
+  const input = program === 'tac' && stream?.path !== undefined ? stream.text : inputOf(state);
   const needsOnlyKnownLines =
-    program === 'yq' || (!args.some((arg) => /^-[a-z]*[vABC]/.test(arg)) && args.some((arg) => searchesKnownLines(arg, state.stdin)));
-  return (
-    run(state, program, args, needsOnlyKnownLines ? state.stdin?.replaceAll(OMITTED_LINES, '') : state.stdin) ??
-    run(state, program, args.slice(0, -1), readFile(state, args.at(-1) ?? ''))
-  );
+    program === 'yq' || (!args.some((arg) => /^-[a-z]*[vABC]/.test(arg)) && args.some((arg) => searchesKnownLines(arg, input)));
+  const output = run(state, program, args, needsOnlyKnownLines ? input?.replaceAll(OMITTED_LINES, '') : input);
+  if (output && !mayLeaveInput(program, args)) consumeInput(state, program);
+  return output ?? run(state, program, args.slice(0, -1), readFile(state, args.at(-1) ?? ''));
 }
 
 /** Stands for the producer of a list of pods, workloads or namespaces. */

@@ -10,12 +10,13 @@ import { filesAfterLeaving, filesOn } from './host-files.js';
 import { sequence } from './expand.js';
 import { givenNodeList } from './input-names.js';
 import { logIn } from './pasted-lines.js';
-import { awaitJobs, inSubshell, runText, spawn, startJob } from './processes.js';
+import { awaitJobs, capture, inSubshell, runText, spawn, startJob } from './processes.js';
 import { readFile } from './script.js';
-import { observe, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { isDisruptive } from './steps.js';
 import { outputName } from './unknowns.js';
 import { isAnonymous } from './variables.js';
+import { inputOf, withInput, withPipe } from './streams.js';
 
 /** Runs a command that is already split into words. */
 export type Call = (state: State, words: readonly string[]) => Status;
@@ -34,7 +35,8 @@ export function onHost(state: State, destination: string, run: (remote: State) =
   const { length } = state.steps;
   const written = filesOn(state, host);
   const outer = state.written;
-  const status = inSubshell(state, run, {
+  const { status, stdout } = capture(state, run, {
+    ...withPipe(withInput({ descriptors: new Map() }, inputOf(state))),
     hosts,
     written,
     variables: new Map(),
@@ -45,6 +47,7 @@ export function onHost(state: State, destination: string, run: (remote: State) =
     isTested,
   });
   state.written = filesAfterLeaving(host, outer, written, state.written);
+  print(state, stdout);
   if (node === undefined && state.steps.slice(length).some((step) => isDisruptive(step) && namedNodes(step.document).includes(host)))
     suggestAlias(state, host);
   return status;
@@ -70,28 +73,27 @@ export const ssh: Runner = (state, args) => {
   }
   if (
     after.operands.length === 0 &&
-    state.stdin === undefined &&
+    inputOf(state) === undefined &&
     logIn(state, nodeBehind(state, destination) ?? destination.split('@').at(-1))
   )
     return 0;
-  const command = after.operands.join(' ') || (state.stdin ?? '');
+  const command = after.operands.join(' ') || (inputOf(state) ?? '');
   const run = (inner: State): Status =>
     onHost(inner, destination, (remote) =>
-      runText(after.operands.length > 0 ? remote : Object.assign(remote, { stdin: undefined }), command),
+      runText(after.operands.length > 0 ? remote : Object.assign(remote, withInput(remote, undefined)), command),
     );
   if (before.has('f') || after.has('f')) return inSubshell(state, (inner) => startJob(inner, run));
   const ignoresInput = [before, after].some(({ has, all }) => has('n') || all('o').some((option) => /^StdinNull[= ]yes$/i.test(option)));
-  if (ignoresInput) return scoped(state, { stdin: state.stdin && '' }, () => run(state));
-  const { stdin } = state;
+  if (ignoresInput) return scoped(state, withInput(state, inputOf(state) && ''), () => run(state));
   const status = run(state);
-  state.stdin = stdin;
-  if (status !== SSH_FAILURE) consumeInput(state);
+  // ssh sends all of its input to the host, whether the remote command reads that input or not (ShellCheck SC2095).
+  if (status !== SSH_FAILURE) consumeInput(state, 'ssh');
   return status;
 };
 
 /** Runs something for each item. A limit that is absent, zero or unknown means all at once. */
 function fanOut<T>(state: State, items: readonly T[], limit: string | undefined, run: (child: State, item: T) => Status): Status {
-  const children = items.map((item) => spawn(state, (child) => run(child, item), { stdin: undefined }));
+  const children = items.map((item) => spawn(state, (child) => run(child, item), withInput(state, undefined)));
   for (const child of children) {
     awaitJobs(child);
     state.stdout += child.stdout;
@@ -115,7 +117,8 @@ function chunks(items: readonly string[], size: number): string[][] {
 
 const xargs: Runner = (state, args, call) => {
   const options = parseArguments(args, `${XARGS_FLAGS} a= *`, true);
-  const input = (options.has('a') ? readFile(state, options.value('a')!) : state.stdin) ?? UNKNOWN_OUTPUT;
+  const input = (options.has('a') ? readFile(state, options.value('a')!) : inputOf(state)) ?? UNKNOWN_OUTPUT;
+  if (!options.has('a')) consumeInput(state, 'xargs');
   const delimiter = options.value('d');
   const lines = (givenNodeList(state, input) ?? splitLines((delimiter ? input.replaceAll(delimiter, '\n') : input).replaceAll(/["']/g, '')))
     .map((line) => line.trim())
@@ -141,7 +144,7 @@ const parallel: Runner = (state, args) => {
   const listed = operands.slice(separator + 1);
   if (has('nonall')) return onHosts(state, (value('S', 'sshlogin') ?? UNKNOWN_OUTPUT).split(','), value('j', 'jobs'), template);
   const file = operands[separator] === '::::' ? listed[0] : value('a');
-  const items = operands[separator] === ':::' ? listed : splitLines((file ? readFile(state, file) : state.stdin) ?? UNKNOWN_OUTPUT);
+  const items = operands[separator] === ':::' ? listed : splitLines((file ? readFile(state, file) : inputOf(state)) ?? UNKNOWN_OUTPUT);
   const placeholder = value('I') || (template.includes('{1}') ? '{1}' : '{}');
   return fanOut(state, listed.includes(':::') ? [UNKNOWN_OUTPUT] : items, value('j', 'P', 'jobs', 'max-procs'), (child, item) => {
     const word = hasUnknown(item) || template === '' ? item : quoteWord(item);
@@ -184,7 +187,7 @@ const pdsh: Runner = (state, args) => {
 const pssh: Runner = (state, args) => {
   const { operands, all, value } = parseArguments(args, 'h= H= l= p= o= e= t= O= x= X= hosts= host= user= par= timeout= *', true);
   const hosts = [...all('h', 'hosts').flatMap((path) => hostFile(state, path)), ...all('H', 'host').flatMap(splitWords)];
-  return onHosts(state, hosts, value('p', 'par'), operands.join(' ') || (state.stdin ?? ''));
+  return onHosts(state, hosts, value('p', 'par'), operands.join(' ') || (inputOf(state) ?? ''));
 };
 
 export const RUNNERS: Readonly<Record<string, Runner>> = {

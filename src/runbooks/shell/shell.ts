@@ -9,6 +9,7 @@ import { awaitJobs, runExitTrap, runScript } from './processes.js';
 import { loadScript } from './script.js';
 import { folderOf } from '../../source/paths.js';
 import { fork, type Script, type Session, type State, type Status, succeeded } from './state.js';
+import { withPipe } from './streams.js';
 
 export interface ShellOptions {
   readonly variables?: ReadonlyMap<string, string>;
@@ -71,6 +72,7 @@ export function initialState(
       lookedUp: new Set(),
       foundUnset: new Set(),
       maybeSet: new Set(),
+      consumed: new WeakMap(),
       rebootJobs: new Map(),
       machines: new Map(),
       absentLabels: new Set(),
@@ -110,7 +112,8 @@ export function initialState(
     guard: '',
     guardAt: undefined,
     outerGuard: '',
-    stdin: undefined,
+    ...withPipe({ descriptors: new Map() }),
+    buffers: new Map(),
     stdout: '',
     producer: undefined,
     commandText: '',

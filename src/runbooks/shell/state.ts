@@ -8,6 +8,7 @@ import { type FileSpan, type RunbookContext, RunbookError, type RunbookProblem, 
 import type { Output, Spend } from '../text/evaluation.js';
 import type { Cause } from './early-ends.js';
 import type { openShell } from './shell.js';
+import { type Stream, write } from './streams.js';
 
 /** An exit status; undefined if it is known only at run time. */
 export type Status = number | undefined;
@@ -54,8 +55,8 @@ export interface Session {
   readonly foundUnset: Set<string>;
   /** The variables that only a discarded branch sets; `*` after code that is not available. */
   readonly maybeSet: Set<string>;
-  /** The last program that has read all of its input. */
-  consumed?: { readonly at: FileSpan; readonly input: string };
+  /** The program that has read the rest of each stream. */
+  readonly consumed: WeakMap<Stream, { readonly at: FileSpan; readonly program: string; readonly input: string }>;
   /** By name, the node of each Job that reboots it and can only complete afterwards. */
   readonly rebootJobs: Map<string, string>;
   /** The nodes behind the IDs of virtual machines. */
@@ -153,7 +154,12 @@ export interface State {
   /** The condition around that one. */
   outerGuard: string;
 
-  stdin: string | undefined;
+  /** A descriptor without a stream reads from the terminal, and its output is discarded. */
+  descriptors: ReadonlyMap<number, Stream | undefined>;
+  /** The rest of each input that is partly read, and the output for the pipes of parent processes. */
+  buffers: ReadonlyMap<Stream, string>;
+  /** The stream whose output is collected in `stdout`. */
+  pipe: Stream;
   stdout: string;
   /** The program whose output is being piped. */
   producer: string | undefined;
@@ -212,7 +218,7 @@ export function bounded(state: State, text: string): string {
 }
 
 export function print(state: State, text: string): 0 {
-  state.stdout += bounded(state, text);
+  write(state, state.descriptors.get(1), bounded(state, text));
   return 0;
 }
 
