@@ -1,6 +1,7 @@
 /** Selects the hosts of a play, also where they are chosen at run time. */
 import { matchesGlob } from '../../source/paths.js';
 import type { FileSpan } from '../runbook.js';
+import type { Advice } from '../shell/state.js';
 import { deriveGroups } from './derived-groups.js';
 import { OPTIONAL_GROUPS } from './group-names.js';
 import { matchHosts } from './inventory.js';
@@ -36,6 +37,12 @@ const withHostNames = <T>({ inventory, context }: Run, pattern: T): T | string =
 
 const groupSettings = (terms: readonly string[]): string[] => terms.map((term) => `groups.${term.replace(/\[.*/, '')}=HOST,HOST`);
 
+/** Ansible takes a string for a list of its characters, as in `hosts | join(',')` with `-e hosts=NAME`. */
+const adviseOnUnmatched = (terms: readonly string[]): Advice =>
+  terms.length > 2 && terms.every((term) => term.length === 1)
+    ? 'a string is used as a list of hosts: set the variable to a list, such as ["HOST"]'
+    : asking(groupSettings(terms), (options) => `check the name, pass the inventory with -- -i FILE, or list the hosts with ${options}`);
+
 /** The hosts of a pattern within `--limit`. */
 export function selectHosts(run: Run, written: unknown, at: FileSpan): string[] {
   const pattern = withAllCandidates(run, withHostNames(run, written), at);
@@ -54,16 +61,7 @@ export function selectHosts(run: Run, written: unknown, at: FileSpan): string[] 
   if (unmatched.length > 0 && (hosts.length === 0 || run.inventory.isDerived)) {
     // Ansible skips the play too, provided that this is the inventory that it will use.
     const severity = run.options.last('inventory') ? 'info' : run.inventory.isDerived && hosts.length === 0 ? 'error' : 'warning';
-    report(
-      run,
-      severity,
-      at,
-      `${unmatched.join(', ')} matches no host of the Ansible inventory`,
-      asking(
-        groupSettings(unmatched),
-        (options) => `check the name, pass the inventory with -- -i FILE, or list the hosts with ${options}`,
-      ),
-    );
+    report(run, severity, at, `${unmatched.join(', ')} matches no host of the Ansible inventory`, adviseOnUnmatched(unmatched));
   }
   const empty = hosts.length > 0 ? [] : namesOf(pattern).filter((name) => run.inventory.groups.has(name) && !OPTIONAL_GROUPS.has(name));
   if (empty.length > 0) run.omissions.push({ at, what: 'this play', settings: groupSettings(empty) });

@@ -6,6 +6,7 @@ import {
   isUnknown,
   isWhollyUnknown,
   lazyMapping,
+  memberOf,
   Missing,
   namesOf,
   OpenMapping,
@@ -46,10 +47,13 @@ export function asInput({ required, context }: Run, name: string, value: unknown
 }
 
 /** The value of a path such as `k8s.version`. The names of unknown values have no dots, so `--var k8s_version` also supplies it. */
-export function attributeOf({ context, attributePaths }: Run, path: readonly string[], value: unknown): unknown {
+export function attributeOf({ context, attributePaths, inventory }: Run, path: readonly string[], value: unknown): unknown {
   const [root] = path;
   const dotted = path.join('.');
   if (root !== 'groups' && context.variables.has(dotted)) return typed(context.variables.get(dotted)!);
+  // An index selects one of the given hosts, not a letter of a name.
+  const hosts = /^\w+\.-?\d+$/.test(dotted) ? namesOf(context.variables.get(root!)) : [];
+  if (hosts.length > 0 && hosts.every((host) => inventory.hosts.has(host))) return memberOf(hosts, path[1]);
   if (root === 'item' && value instanceof Missing) return new Missing('expression');
   const name = dotted.replaceAll(/\W/g, '_');
   const parent = path.slice(0, -1).join('_').replaceAll(/\W/g, '_');

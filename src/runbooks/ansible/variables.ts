@@ -6,7 +6,7 @@ import type { FileSpan } from '../runbook.js';
 import { markVariable } from '../secrets.js';
 import { merge } from './documents.js';
 import { factOf } from './facts.js';
-import { asInput, attributeOf, withAttributes } from './inputs.js';
+import { asInput, asList, attributeOf, withAttributes } from './inputs.js';
 import { isLocalhost, matchHosts } from './inventory.js';
 import { type Environment, isTemplate, render } from './jinja/evaluate.js';
 import {
@@ -202,6 +202,7 @@ export function environmentOf(scope: Scope, { host, loopVariables }: Target, at:
       if (!values.has(name)) values.set(name, unknownValue(name)).set(name, asInput(run, name, resolve(name)));
       return values.get(name);
     },
+    asList: (value) => asList(run, value),
     attribute: (path, value) => attributeOf(run, path, value),
     lookup(plugin, written, options = {}) {
       // Ansible renders the terms of a lookup once more.

@@ -239,4 +239,20 @@ test("models Kubespray's remove-node.yml", () => {
   assert.equal(timelineOf(text, { variables: { node: 'worker-1' } }).slice(0, 2), ['drain worker-1', 'stop kubelet worker-1']);
 });
 
+test('a --var that is used as a list has hosts as its items, not letters', () => {
+  const on = (hosts) => `- { hosts: "${hosts}", tasks: [${REBOOT}] }`;
+  const joined = on("{{ targets | join(',') }}");
+  assert.equal(asked(joined), ['targets=VALUE']);
+  assert.equal(asked(joined, { args: ['-e', 'targets=worker-1'] }), []);
+  for (const hosts of [
+    "{{ targets | default([]) | join(':') }}",
+    '{{ targets | list }}',
+    '{{ targets | first }}',
+    '{{ targets[0] }}',
+    '{{ groups.all | intersect(targets) }}',
+    '{% for host in targets %}{{ host }},{% endfor %}',
+  ])
+    assert.equal(timelineOf(on(hosts), { variables: { targets: 'worker-1' } }), ['reboot worker-1'], hosts);
+});
+
 test.run();

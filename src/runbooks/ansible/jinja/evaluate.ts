@@ -1,7 +1,7 @@
 /** Interprets Jinja syntax trees. Whatever is not supported evaluates to an unknown value; no text is ever run as JavaScript. */
 import { unknownValue } from '../../../source/shell.js';
 import { hasEffect, isMutatingMethod, mutable, mutate, setAttribute, UnknownAssignment, withDoubt } from './assignments.js';
-import { applyFilter, parseJson } from './filters.js';
+import { applyFilter, parseJson, takesList } from './filters.js';
 import { applyOperator, negate } from './operators.js';
 import { type Expression, parseTemplate } from './parse.js';
 import { candidatesOf, either } from './selections.js';
@@ -27,6 +27,8 @@ export interface Environment {
   readonly variable: (name: string) => unknown;
   /** Sees the value of a path such as `a.b.c`, and may replace it. */
   readonly attribute?: (path: readonly string[], value: unknown) => unknown;
+  /** Sees a value that is used as a list, and may replace that value. */
+  readonly asList?: (value: unknown) => unknown;
   /** Decides an unknown condition of `if`. Without it, the text of both branches counts. */
   readonly decide?: (condition: unknown) => boolean;
   /** Runs a lookup plugin; undefined if its result is unknown. */
@@ -212,8 +214,9 @@ function argumentsOf(nodes: readonly Expression[], environment: Environment): [u
   ];
 }
 
-function filter(name: string, value: unknown, nodes: readonly Expression[], environment: Environment): unknown {
-  const [args, options] = argumentsOf(nodes, environment);
+function filter(name: string, operand: unknown, nodes: readonly Expression[], environment: Environment): unknown {
+  const [written, options] = argumentsOf(nodes, environment);
+  const [value, ...args] = [operand, ...written].map((one, index) => (takesList(name, index) ? (environment.asList?.(one) ?? one) : one));
   if (isList(value)) environment.spend(value.length * (OPERATIONS_PER_NODE + (args.find(isList)?.length ?? 0) * OPERATIONS_PER_ITEM));
   const result = applyFilter(name, value, args, options);
   return result === undefined ? unknownFrom([value, ...args].find(isUnknown)) : result;
@@ -251,7 +254,7 @@ function call({ callee, args: nodes }: NodeOf<'CallExpression'>, environment: En
 
 function loop({ loopvar, iterable, body, defaultBlock }: NodeOf<'For'>, environment: Environment): unknown {
   const source = evaluate(iterable.type === 'SelectExpression' ? iterable.lhs : iterable, environment);
-  const items = candidatesOf(source) ?? (isUnknown(source) ? undefined : itemsOf(source));
+  const items = candidatesOf(source) ?? (isUnknown(source) ? undefined : itemsOf(environment.asList?.(source) ?? source));
   if (!items) {
     if (body.some(hasEffect)) throw new UnknownAssignment();
     return unknownFrom(source);

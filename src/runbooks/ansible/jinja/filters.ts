@@ -149,6 +149,12 @@ const ON_ANY: Filters<unknown> = {
 
 const ALIASES: Readonly<Record<string, string>> = { d: 'default', count: 'length', keys: 'list', strip: 'trim', to_json: 'string' };
 
+/** Whether a filter expects a list as its operand (position 0) or as an argument. `length`, `index` and `reverse` are also used on strings. */
+export const takesList = (name: string, position: number): boolean =>
+  position === 0
+    ? !/^(?:length|index|reverse)$/.test(name) && (own(ON_ITEMS, name) ?? own(ON_KNOWN_ITEMS, name)) !== undefined
+    : /^(?:union|intersect|(?:symmetric_)?difference|zip|product)$/.test(name);
+
 /** Quotes a shell word. Unknown values in it stay unknown values. */
 export const quote = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'"'"'`)}'`);
 
