@@ -27,11 +27,22 @@ export function matchesRequirement(value: string | undefined, { operator, values
   }
 }
 
+/** As Go's `strconv.ParseInt(text, 10, 64)`. */
+function parseInteger(text: string | undefined): bigint | undefined {
+  const integer = text !== undefined && /^[-+]?\d+$/.test(text) ? BigInt(text) : undefined;
+  return integer !== undefined && BigInt.asIntN(64, integer) === integer ? integer : undefined;
+}
+
+/** False unless both texts are 64-bit decimal integers (kubernetes `apimachinery/pkg/labels/selector.go`, Requirement.Matches). */
+export function compareIntegers(value: string | undefined, operator: 'Gt' | 'Lt', bound: string | undefined): boolean {
+  const [left, right] = [parseInteger(value), parseInteger(bound)];
+  return left !== undefined && right !== undefined && (operator === 'Gt' ? left > right : left < right);
+}
+
 /** Like `matchesRequirement`, with the additional operators `Gt` and `Lt` of node selectors and selector strings. */
 export function matchesExtendedRequirement(value: string | undefined, requirement: Requirement): boolean {
   const { operator, values } = requirement;
-  if (operator === 'Gt') return Number(value) > Number(values?.[0]);
-  if (operator === 'Lt') return Number(value) < Number(values?.[0]);
+  if (operator === 'Gt' || operator === 'Lt') return values?.length === 1 && compareIntegers(value, operator, values[0]);
   return matchesRequirement(value, requirement) ?? false;
 }
 
@@ -51,7 +62,10 @@ export function matchesLabelSelector(labels: LabelMap, { matchLabels, matchExpre
 
 /** A comma inside parentheses separates values, not requirements. */
 const SEPARATOR = /,(?![^(]*\))/;
-const REQUIREMENT = /^\s*(!)?\s*([^\s=!<>(),]+)\s*(?:(==?|!=|[<>]|(?:not)?in(?=\s*\())\s*(.*?))?\s*$/;
+const REQUIREMENT = /^(!\s*)?([^\s=!<>(),]+)(?:\s*(==?|!=|[<>])(.*)|\s+(in|notin)\s*\((.*)\))?$/s;
+/** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
+const LABEL_NAME = /^[a-z\d](?:[-\w.]{0,61}[a-z\d])?$/i;
+const LABEL_PREFIX = /^(?=[^/]{1,253}\/)[a-z\d]+(?:(?:-+|\.)[a-z\d]+)*\//;
 /** kubernetes `apimachinery/pkg/labels/selector.go`. */
 const OPERATORS: Readonly<Record<string, string>> = {
   '=': 'In',
@@ -64,15 +78,23 @@ const OPERATORS: Readonly<Record<string, string>> = {
 };
 
 function parseRequirement(text: string): Requirement | undefined {
-  const [, negated, key, symbol, operand = ''] = REQUIREMENT.exec(text) ?? [];
-  if (key === undefined) return undefined;
-  if (symbol === undefined) return { key, operator: negated ? 'DoesNotExist' : 'Exists' };
-  const values = operand.replace(/^\(|\)$/g, '').split(',');
-  return { key, operator: OPERATORS[symbol]!, values: values.map((value) => value.trim()) };
+  const [, negated, key = '', symbol, single, word, set] = REQUIREMENT.exec(text.trim()) ?? [];
+  if (!LABEL_NAME.test(key.replace(LABEL_PREFIX, ''))) return undefined;
+  const operator = OPERATORS[symbol ?? word ?? ''];
+  if (operator === undefined) return { key, operator: negated ? 'DoesNotExist' : 'Exists' };
+  // The parser takes commas in pairs, and expects a value after a pair (parseIdentifiersList).
+  if (set !== undefined && /(?:^|[^,])(?:,,)+$/.test(set.replaceAll(/\s/g, ''))) return undefined;
+  const values = (set?.split(',') ?? [single!]).map((value) => value.trim());
+  if (negated || values.some((value) => value !== '' && !LABEL_NAME.test(value))) return undefined;
+  return operator.endsWith('In') || parseInteger(values[0]) !== undefined ? { key, operator, values } : undefined;
 }
 
+/** Whether a text is a valid label selector with at least one requirement. */
 export const isSelectorString = (selector: string): boolean =>
   selector.split(SEPARATOR).every((part) => parseRequirement(part) !== undefined);
+
+/** Whether kubectl accepts a label selector. An empty selector matches everything. */
+export const isValidSelector = (selector: string): boolean => selector.trim() === '' || isSelectorString(selector);
 
 /**
  * Matches kubectl's syntax, as in `--pod-selector`. Unknown labels, a missing selector and a malformed requirement count as matches,

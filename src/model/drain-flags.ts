@@ -4,8 +4,8 @@ import type { Impact } from './timeline.js';
 interface DrainFlag {
   /** As it is added to the command. */
   readonly text: string;
-  /** Its field in a plan, and the field that it replaces. */
-  readonly field: string;
+  /** Its field in a plan, and the field that it replaces. Absent if only the user knows the right value. */
+  readonly field?: string;
   readonly replaces?: string;
   readonly drawback: string;
   readonly advice: string;
@@ -36,6 +36,11 @@ const FLAGS = {
     field: 'force',
     drawback: 'pods without a controller are deleted permanently',
     advice: 'Add --force if the pods without a controller may be lost: nothing recreates them.',
+  },
+  selector: {
+    text: 'a valid --pod-selector',
+    drawback: 'pods that do not match stay on the node',
+    advice: "Write --pod-selector as a label selector, such as 'app=web' or '!job-name'.",
   },
 } as const;
 

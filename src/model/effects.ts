@@ -2,7 +2,7 @@
  * What the command of a `run` step does. Commands are parsed in `runbooks/commands/`; later stages use these effects and only print the text.
  */
 import type { CallContent } from './edits.js';
-import type { ActionStep, NodeTarget } from './plan.js';
+import type { ActionStep, Caveat, NodeTarget } from './plan.js';
 
 /** Effects that are not simulated, but that rules can check for. */
 export const EFFECT_TAGS = [
@@ -192,6 +192,10 @@ export interface Call extends CallContent {
   readonly staticPods?: readonly string[];
   /** What stands for the target version of an upgrade that is simulated without it; empty if the program chooses the version. */
   readonly unknownVersion?: string;
+  /** The program refuses its arguments, and exits with an error. */
+  readonly fails?: true;
+  /** What to report about this call. */
+  readonly caveat?: Caveat;
   /** Flags that were neither read nor declared as irrelevant. */
   readonly unknownFlags?: readonly string[];
 }

@@ -43,7 +43,8 @@ function upgradeCluster(variables: Json, to: string, inventory: Inventory): Roll
     deleteEmptydirData: true,
     gracePeriod: Math.floor(numberAt(variables, 'drain_grace_period') ?? DRAIN_GRACE_SECONDS),
     timeout: durationAt(variables, 'drain_timeout') ?? DRAIN_TIMEOUT,
-    podSelector: textAt(variables, 'drain_pod_selector'),
+    // A template is not rendered here, and may select any pod.
+    podSelector: textAt(variables, 'drain_pod_selector')?.replace(/^.*\{[{%].*/s, ''),
   };
   const drains = drainsNodes(variables);
   const play = (id: string, nodes: readonly Node[], batch: number, gate: readonly string[]): Json[] => {

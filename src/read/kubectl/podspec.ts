@@ -117,7 +117,7 @@ export const tolerationsOf = (spec: Cursor): Toleration[] =>
     const operator = text(toleration, 'operator');
     return known<Toleration>({
       key: text(toleration, 'key'),
-      operator: operator === 'Exists' || operator === 'Equal' ? operator : undefined,
+      operator: (['Exists', 'Equal', 'Gt', 'Lt'] as const).find((name) => name === operator),
       value: text(toleration, 'value'),
       effect: text(toleration, 'effect'),
       tolerationSeconds: integer(toleration, 'tolerationSeconds'),

@@ -7,6 +7,7 @@ import { renderJsonPath, valuesAt } from '../text/jsonpath.js';
 import { type Arguments, parseArguments } from '../commands/flags.js';
 import { type Listed, listNamespaces, listNodes, listPods, listWorkloads } from './objects.js';
 import type { ClusterView } from './view.js';
+import { refuseSelector } from '../commands/programs/kubectl/selectors.js';
 
 const FLAGS = `n= namespace= l= selector= o= output= field-selector= sort-by= template= L= label-columns= context= kubeconfig= request-timeout=
   s= server= as= raw= A all-namespaces no-headers show-labels ignore-not-found insecure-skip-tls-verify *`;
@@ -116,7 +117,7 @@ function print(items: readonly Item[], kind: string, isSingle: boolean, options:
 }
 
 export function kubectlGet(options: Arguments, view: ClusterView): string {
-  const [, first = '', ...rest] = options.unknown.length > 0 ? giveUp() : options.operands.map(known);
+  const [, first = '', ...rest] = options.unknown.length > 0 || refuseSelector(options) ? giveUp() : options.operands.map(known);
   const names = (first.includes('/') ? [first, ...rest] : rest).map((name) => name.slice(name.indexOf('/') + 1));
   const [, kind, list] = RESOURCES.find(([spelling]) => spelling.test(first.split('/')[0]!)) ?? giveUp();
   const listed = list(view, names);

@@ -5,7 +5,9 @@ import { showUnknown, unknownNames } from '../../source/shell.js';
 
 /** The ways in which the simulation of a command falls short of it. */
 export const commandCaveats = ({ calls }: CommandEffects): Caveat[] =>
-  [flagCaveats, versionCaveats, contentCaveats].flatMap((of) => calls.flatMap(of));
+  [flagCaveats, versionCaveats, contentCaveats, ({ caveat }: Call): Caveat[] => (caveat ? [caveat] : [])].flatMap((of) =>
+    calls.flatMap(of),
+  );
 
 function contentCaveats({ program, unreadContent }: Call): Caveat[] {
   if (unreadContent === undefined) return [];

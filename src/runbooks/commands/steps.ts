@@ -24,6 +24,9 @@ export const looksDisruptive = (text: string): boolean => parseCommand(text).cal
 /** Whether a command changes something that its node or Kubernetes depends on. */
 export const endangersNode = (text: string): boolean => parseCommand(text).calls.some((call) => call.endangersNode);
 
+/** Whether a program refuses the arguments of a command. */
+export const isRefused = (text: string): boolean => parseCommand(text).calls.some((call) => call.fails);
+
 /** Whether a command downloads the binary of a component, which a later one may install. */
 export const downloadsBinary = (text: string): boolean => parseCommand(text).calls.some((call) => call.downloads);
 

@@ -6,7 +6,7 @@ import { findNode } from '../../model/inventory.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { isNodePath } from '../commands/node-paths.js';
 import { isTool, traitsOf } from '../commands/programs.js';
-import { commandSteps, downloadsBinary, endangersNode } from '../commands/steps.js';
+import { commandSteps, downloadsBinary, endangersNode, isRefused } from '../commands/steps.js';
 import { gatesOf, hasTarget, namedNodes } from '../groups.js';
 import type { StepDocument } from '../runbook.js';
 import { HYPERVISOR } from './aliases.js';
@@ -112,6 +112,13 @@ export function runProgram(state: State, called: SimpleCommand): Status {
   }
   const stopped = idiomStep(state, command);
   state.producer = formatCommand(command);
+  if (documents.length > 0 && isRefused(state.producer)) {
+    addSteps(
+      state,
+      documents.map((document) => ({ at, document })),
+    );
+    return 1;
+  }
   print(state, `${UNKNOWN_OUTPUT}\n`);
   if (stopped) {
     addSteps(state, [{ at, document: stopped }]);

@@ -6,6 +6,7 @@ import type { SelectedPod } from '../workload/pod-set.js';
 import { drainRefusals } from './filters.js';
 import { removedFlagRefusal } from './removed-flag.js';
 import type { Drain, DrainRefusal } from './types.js';
+import { isValidSelector } from '../../kubernetes/selector.js';
 
 const areBudgetsKnown = memoize(
   ({ workloads, dns, noBudgets }: Inventory): boolean =>
@@ -30,6 +31,14 @@ function unlistedDaemonSetRefusal({ world: { inventory, choices }, step, batch, 
   return index === 0 ? [] : [{ target: 'a DaemonSet', subject: 'DaemonSet', flag: 'daemonSets', event, label, place }];
 }
 
+/** Undefined unless the pod selector is invalid. */
+function selectorRefusal({ step, flags: { podSelector } }: Drain): DrainRefusal[] | undefined {
+  if (typeof podSelector !== 'string' || isValidSelector(podSelector)) return undefined;
+  const label = '--pod-selector is not a valid label selector';
+  const place = placeOf(step, 'flags/podSelector');
+  return [{ target: 'the selection of pods', subject: 'kubectl', flag: 'selector', event: `kubectl drain fails: ${label}`, label, place }];
+}
+
 /** Why kubectl refuses to begin, if it does. A step without `flags` is assumed to use the required ones, and the report names them. */
 export function preflight(drain: Drain, pods: readonly SelectedPod[]): readonly DrainRefusal[] {
   const { world, step, flags, reason } = drain;
@@ -41,7 +50,8 @@ export function preflight(drain: Drain, pods: readonly SelectedPod[]): readonly 
       why: 'the input has no PodDisruptionBudgets; list them with kubectl get poddisruptionbudgets -A',
       place: reason.place,
     });
-  const refusals = removedFlagRefusal(world, step) ?? [...drainRefusals(drain, pods), ...unlistedDaemonSetRefusal(drain)];
+  const refusals = removedFlagRefusal(world, step) ??
+    selectorRefusal(drain) ?? [...drainRefusals(drain, pods), ...unlistedDaemonSetRefusal(drain)];
   if (step.flags) return refusals;
   for (const { flag, target } of refusals)
     world.assume({

@@ -175,4 +175,13 @@ test('each node gets the reason of the first filter that rejects it, and the mes
   );
 });
 
+test('a toleration with Gt or Lt compares the value of the taint as an integer', () => {
+  const tolerated = (operator) =>
+    ['90', '900', '1000', '01000', '9.5', undefined].filter((value) =>
+      tolerates({ key: GPU.key, operator, value: '900' }, { ...GPU, value }),
+    );
+  assert.equal(tolerated('Gt'), ['1000']);
+  assert.equal(tolerated('Lt'), ['90']);
+});
+
 test.run();

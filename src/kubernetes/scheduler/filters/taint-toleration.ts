@@ -1,5 +1,6 @@
 import { isControlPlane, type Node, type Workload } from '../../../model/inventory.js';
 import type { Filter, PodTemplate, Taint } from '../framework.js';
+import { compareIntegers } from '../../selector.js';
 
 type Toleration = NonNullable<Workload['tolerations']>[number];
 
@@ -7,11 +8,19 @@ type Toleration = NonNullable<Workload['tolerations']>[number];
 export const CORDON: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 const CONTROL_PLANE: Taint = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
 
+/** Unlike node affinity, tolerations accept no leading zero or plus sign (kubernetes/apimachinery, IsDecimalInteger). */
+const CANONICAL_INTEGER = /^(?:0|-?[1-9]\d*)$/;
+
 /** Whether a toleration covers a taint (kubernetes `staging/src/k8s.io/api/core/v1/toleration.go`, ToleratesTaint). */
 export function tolerates(toleration: Toleration, taint: Taint): boolean {
   if (toleration.effect !== undefined && toleration.effect !== '' && toleration.effect !== taint.effect) return false;
   if (toleration.key !== undefined && toleration.key !== '' && toleration.key !== taint.key) return false;
   if (toleration.operator === 'Exists') return true;
+  if (toleration.operator === 'Gt' || toleration.operator === 'Lt')
+    return (
+      [taint, toleration].every(({ value = '' }) => CANONICAL_INTEGER.test(value)) &&
+      compareIntegers(taint.value, toleration.operator, toleration.value)
+    );
   return toleration.key !== undefined && (toleration.value ?? '') === (taint.value ?? '');
 }
 

@@ -46,7 +46,9 @@ function withFlags(
 
 /** Adds the flags that kubectl asks for to all drains, because the next one would fail in the same way. */
 export const addRequiredDrainFlags: Proposer = (situation) => {
-  const flags = missingFlags(failing(situation).map(({ impact }) => impact));
+  const flags = missingFlags(failing(situation).map(({ impact }) => impact)).flatMap(({ field, ...flag }) =>
+    field === undefined ? [] : { ...flag, field },
+  );
   if (flags.length === 0) return [];
   const lacksOne = ({ action, flags: own = {} }: ActionStep): boolean =>
     action === 'drain' && flags.some(({ field, replaces }) => (replaces === undefined ? own[field] !== true : own[replaces] === true));

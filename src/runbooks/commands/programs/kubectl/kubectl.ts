@@ -2,11 +2,12 @@
 import { ADDON_COMMANDS } from '../../../../generated/addons/commands.js';
 import { CONTROLLER_MANIFEST } from '../../../../platforms/system-upgrade-controller/platform.js';
 import { hasUnknown } from '../../../../source/shell.js';
-import type { Arguments } from '../../flags.js';
+import { type Arguments, parseArguments } from '../../flags.js';
 import {
-  type DeclaredFlags,
   aliases,
   always,
+  type DeclaredFlags,
+  declaredFlags,
   defineProgram,
   described,
   INERT,
@@ -24,6 +25,7 @@ import { patchedUpgradePlan } from '../../../../platforms/system-upgrade-control
 import { OPENSHIFT_COMMANDS, patchedClusterVersion } from '../../../../platforms/openshift/oc-adm.js';
 import { rolloutStatus, wait } from './wait.js';
 import { changeTemplate, rollout, scale, setImage, setTemplate, undo } from './workloads.js';
+import { refuseSelector } from './selectors.js';
 
 export const KUBECTL_FLAGS: DeclaredFlags = {
   modelled: 'n|namespace= dry-run h|help',
@@ -156,4 +158,8 @@ const read = defineProgram({
   },
 });
 
-export const kubectl: Program = withWaitGates(read);
+const SELECTOR_FLAGS = `${declaredFlags(KUBECTL_FLAGS)} A l|selector= pod-selector= field-selector=`;
+
+export const kubectl: Program = withWaitGates(
+  (args, command) => refuseSelector(parseArguments(args, SELECTOR_FLAGS)) ?? read(args, command),
+);
