@@ -22,7 +22,12 @@ export interface OwnerMarks {
   /** The annotation that allows the loss of the pod's local volumes: of those that it names, or else of all. */
   readonly disposable?: { readonly annotation: string; readonly volumes?: readonly string[] };
 }
-export type Pod = documents.PodDocument & { readonly claims?: readonly string[] } & OwnerMarks & Located;
+export type Pod = documents.PodDocument & {
+  readonly claims?: readonly string[];
+  /** What the scheduler counts for a pod of a dump. A resize makes this differ from the requests of its workload. */
+  readonly requests?: documents.Resources | undefined;
+} & OwnerMarks &
+  Located;
 export type Budget = documents.BudgetDocument & Located;
 export type Dns = Omit<documents.DnsDocument, 'pods' | 'budget'> & { pods?: Pod[]; budget?: Budget } & Located;
 export type Service = Omit<documents.ServiceDocument, 'endpoints'> & { endpoints?: Pod[] } & Located;

@@ -92,6 +92,8 @@ export interface ListedPod extends Located, model.OwnerMarks {
   readonly requiredLabels?: string[];
   readonly nodeAffinity?: model.Workload['nodeAffinity'];
   readonly requests?: model.Workload['requests'];
+  /** During an in-place resize, the smaller of the requests in its spec and in its status. */
+  readonly leastRequests?: model.Workload['requests'];
   readonly priority?: number;
   readonly volumes?: model.Workload['volumes'];
   /** The names of its PersistentVolumeClaims. */

@@ -43,6 +43,11 @@ const BY_KIND: Readonly<Record<string, Table>> = {
   Pod: {
     ...by('workload', 'status.conditions status.phase status.containerStatuses status.initContainerStatuses'),
     ...by('container', 'status.reason metadata.deletionTimestamp'),
+    ...irrelevant(
+      'only the simulation of scheduling uses the resources of a resized pod',
+      `status.containerStatuses.allocatedResources status.containerStatuses.resources
+      status.initContainerStatuses.allocatedResources status.initContainerStatuses.resources`,
+    ),
     ...irrelevant('it explains the status, which is compared', 'status.conditions.reason'),
   },
   Endpoints: irrelevant(

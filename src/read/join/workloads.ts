@@ -14,6 +14,7 @@ import { workloadPods } from './pods.js';
 import { evidence } from './remarks.js';
 import { TERMINAL_PHASES, type Budget, type Workload } from '../../model/inventory.js';
 import { withBoundVolumes } from './volumes.js';
+import { amountsOf, resourcesOf } from '../../kubernetes/quantity.js';
 
 const keyOf = (namespace: string | undefined, kind: string | undefined, name: string): string => `${namespace ?? ''}/${kind ?? ''}/${name}`;
 
@@ -48,7 +49,7 @@ export function joinWorkloads(cluster: Cluster): Workload[] {
       workloads.push({ ...merged, pods: [] });
       continue;
     }
-    workloads.push(own && !said.some(({ written, value }) => written && value.requests) ? asking(merged, own[0]!) : merged);
+    workloads.push(own && !said.some(({ written, value }) => written && value.requests) ? asking(merged, own) : merged);
   }
   for (const own of alone.values()) workloads.push({ ...ofPods(own), ...unlistedDaemonSet(own, cluster) });
   const podsOf: PodsOf = ({ namespace, kind, name }) => pods.get(keyOf(namespace, kind, name)) ?? [];
@@ -80,11 +81,22 @@ function withPods(subject: Subject, sources: readonly InputSource<Workload>[], p
 type PodsOf = (workload: Workload) => readonly ListedPod[];
 
 /** A workload whose pods ask for what they were seen to: admission adds sidecars and defaults to what the template says. */
-function asking(workload: Workload, pod: ListedPod): Workload {
-  const { requests, priority } = pod;
+function asking(workload: Workload, pods: readonly ListedPod[]): Workload {
+  const pod = typicalPodOf(pods);
+  const { leastRequests, priority } = pod;
+  // A replacement is created from the template, which a resize does not change.
+  const requests = leastRequests && workload.requests ? largerRequests(workload.requests, leastRequests) : pod.requests;
   const prior = priority !== undefined && workload.priority === undefined ? { ...workload, priority } : workload;
   if (!requests || areSameRequests(workload.requests, requests)) return prior;
   return { ...prior, requests, at: { ...workload.at, fields: { ...workload.at.fields, requests: placeOf(pod, 'requests') } } };
+}
+
+/** The first pod that is not being resized, if there is one. */
+const typicalPodOf = (pods: readonly ListedPod[]): ListedPod => pods.find(({ leastRequests }) => !leastRequests) ?? pods[0]!;
+
+function largerRequests(...lists: NonNullable<Workload['requests']>[]): Workload['requests'] {
+  const ascending = lists.flatMap((list) => Object.entries(amountsOf(list))).sort(([, a], [, b]) => a - b);
+  return resourcesOf(Object.fromEntries(ascending));
 }
 
 const areSameRequests = (a: Workload['requests'], b: NonNullable<Workload['requests']>): boolean =>
@@ -146,7 +158,7 @@ const OWN_LABELS =
 const POD_FIELDS = { pods: '', kind: 'metadata/ownerReferences', name: 'metadata/ownerReferences', budget: 'metadata/labels' } as const;
 
 function ofPods(pods: readonly ListedPod[]): Workload {
-  const first = pods[0]!;
+  const first = typicalPodOf(pods);
   const { file, pointer } = first.at;
   // What differs from pod to pod is its own name, or what it does just now: the primary of a database.
   const isCommon = ([label, value]: [string, string]) => !OWN_LABELS.test(label) && pods.every((pod) => pod.labels?.[label] === value);

@@ -13,7 +13,8 @@ import { TERMINAL_PHASES } from '../../model/inventory.js';
 import { POD_SPEC } from './allow-lists/pod-spec.js';
 import type { Kind } from './kind.js';
 import { CONTAINER_START, podStartOf } from './pod-start.js';
-import { whole } from './allow-lists/fields.js';
+import { type FieldMap, whole } from './allow-lists/fields.js';
+import { readResize, STATUS_RESOURCES } from './resize.js';
 
 const FIELDS = {
   ...NAME_FIELDS,
@@ -74,6 +75,7 @@ function readPod({ cursor, name, metadata }: NamedObject, draft: Draft): void {
     ...(own && { static: true as const }),
     ...(owner === undefined && isGuard(metadata, labels) && { recreated: true as const }),
     ...facts,
+    ...(spec && status && readResize(spec.value, status.value)),
     ...(claims.length > 0 && { claims }),
     ...(start ? { start } : status?.value.containerStatuses != null && { hasStatuses: true as const }),
     ...marksOfPod(metadata.value),
@@ -113,6 +115,8 @@ function readyOf(status: Cursor, phase: string | undefined, node: string | undef
 const isGuard = (metadata: Cursor, labels: Readonly<Record<string, string>> | undefined): boolean =>
   labels?.app === 'guard' && isSystemNamespace(text(metadata, 'namespace') ?? '');
 
+const CONTAINER_STATUS: FieldMap = { name: true, ...CONTAINER_START, ...STATUS_RESOURCES };
+
 export const PODS: Kind = {
   group: '',
   kind: 'Pod',
@@ -120,10 +124,11 @@ export const PODS: Kind = {
   fields: {
     spec: POD_SPEC,
     status: {
-      ...whole('phase podIP nominatedNodeName'),
+      ...whole('phase podIP nominatedNodeName resize'),
+      ...STATUS_RESOURCES,
       conditions: whole('type status reason lastTransitionTime'),
-      containerStatuses: CONTAINER_START,
-      initContainerStatuses: CONTAINER_START,
+      containerStatuses: CONTAINER_STATUS,
+      initContainerStatuses: CONTAINER_STATUS,
     },
   },
   read: withName(readPod),

@@ -10,7 +10,7 @@ type Sum = Record<string, number>;
  * pod-level requests, plus the overhead (kubernetes `staging/src/k8s.io/component-helpers/resource/helpers.go`, PodRequests). A container's
  * limit stands in for a missing request (`pkg/apis/core/v1/defaults.go`, SetDefaults_Pod). Undefined if a value is not a quantity.
  */
-export function requestsOf({ value: spec }: Cursor): Workload['requests'] {
+export function requestsOf({ value: spec }: Pick<Cursor, 'value'>): Workload['requests'] {
   // No cursors: dumps have tens of thousands of pods, and no position is needed.
   const { containers, initContainers, overhead, resources } = spec;
   if (!Array.isArray(containers)) return undefined;

@@ -125,8 +125,8 @@ export function createFreeResources(population: Population): FreeResources {
       if (!arrives && pod.host === undefined) fullAtShare.clear();
       if (!arrives) onFreed?.(pod.host);
       if (!facts.requests || (pod.host === undefined && pod.nodeClass === undefined)) return;
-      const requests = podRequestsOf(facts.requests);
       const isOnInitialNode = pod.host !== undefined && pod.inventoryEntry?.node === pod.host;
+      const requests = podRequestsOf((isOnInitialNode && pod.inventoryEntry?.requests) || facts.requests);
       if (!isOnInitialNode) rescheduled.add(requests, pod, arrives ? 1 : -1);
       if (pod.host === undefined) headroom = 0;
       const host = pod.host === undefined ? undefined : of(pod.host);

@@ -32,11 +32,11 @@ export function requestsByNode(
 ): ReadonlyMap<string, Amounts> {
   const totals = new Map<string, Totals>();
   for (const { requests = NO_REQUESTS, pods = [] } of workloads)
-    for (const { node } of pods)
+    for (const { node, requests: own } of pods)
       if (node !== undefined)
         addAmounts(
           cached(totals, node, () => ({})),
-          podRequestsOf(requests),
+          podRequestsOf(own ?? requests),
         );
   return totals;
 }
