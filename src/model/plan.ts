@@ -151,6 +151,8 @@ export interface ActionStep extends StepBase {
   readonly wipesEphemeral?: true;
   /** `upgrade`: the program whose command the step stands for. */
   readonly installer?: string;
+  /** The platform of its rollout moves the etcd member to the new machine. The inventory need not show that platform. */
+  readonly keepsEtcdMember?: true;
   /** `upgrade`: an earlier step has installed the version, and this one only restarts the component. */
   readonly onlyRestarts?: true;
   /** `restart`: the containers of the nodes stop with the component. */

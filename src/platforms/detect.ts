@@ -49,6 +49,9 @@ type ClusterFacts = Pick<Inventory, 'nodes'> & {
 };
 
 const platformOfAnyOs = memoize((nodes: readonly Node[]) => nodes.map(platformOfOs).find(Boolean));
+const platformOfAnyLabel = memoize((nodes: readonly Node[]) =>
+  INSTALLERS.find(({ signs }) => signs?.labels?.some((key) => nodes.some(({ labels }) => labels?.[key] !== undefined))),
+);
 
 /**
  * The installer or distribution of a cluster; undefined if nothing shows it. The operating system decides first, because the configuration
@@ -56,7 +59,13 @@ const platformOfAnyOs = memoize((nodes: readonly Node[]) => nodes.map(platformOf
  */
 export function platformOf({ controlPlane, kubernetesVersion, nodes }: ClusterFacts): Platform | undefined {
   const declared = controlPlane?.installer === undefined ? undefined : platformNamed(controlPlane.installer);
-  return platformOfAnyOs(nodes) ?? declared ?? platformOfVersion(kubernetesVersion) ?? platformOfVersion(nodes[0]?.kubeletVersion);
+  return (
+    platformOfAnyOs(nodes) ??
+    declared ??
+    platformOfVersion(kubernetesVersion) ??
+    platformOfVersion(nodes[0]?.kubeletVersion) ??
+    platformOfAnyLabel(nodes)
+  );
 }
 
 /** The distribution whose service runs a node. The node's own version decides first, because a cluster may be moving to another. */

@@ -11,8 +11,8 @@ import { stepsOf } from '../runbooks/helpers.js';
 const test = suite('platform detection');
 const document = (kind, spec) => JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'small' }, spec });
 
-function lint({ installer, osImage, build = '', etcd = { topology: 'stacked' } }, steps) {
-  const node = { kubeletVersion: `v1.32.4${build}`, osImage };
+function lint({ installer, osImage, labels, build = '', etcd = { topology: 'stacked' } }, steps) {
+  const node = { kubeletVersion: `v1.32.4${build}`, osImage, labels };
   const nodes = [...['cp-1', 'cp-2', 'cp-3'].map((name) => ({ ...node, name, roles: ['control-plane'] })), { ...node, name: 'w-1' }];
   const inventory = document('ClusterInventory', { kubernetesVersion: 'v1.32.4', controlPlane: { installer }, etcd, nodes });
   const text = `${inventory}\n---\n${document('ChangePlan', { steps })}`;
@@ -32,7 +32,8 @@ const PLANS = [
 for (const { name, title, signs, isManaged } of PLATFORMS)
   if (signs && !isManaged)
     test(`${title} gets the same findings whether it is declared or detected from its nodes`, () => {
-      const shown = { osImage: signs.osImage, build: signs.version && `${signs.version}1` };
+      const labels = signs.labels && { [signs.labels[0]]: 'a' };
+      const shown = { labels, osImage: signs.osImage, build: signs.version && `${signs.version}1` };
       for (const steps of PLANS) {
         const declared = lint({ installer: name, build: shown.build }, steps).filter((one) => !one.includes('input/unknown'));
         assert.equal(

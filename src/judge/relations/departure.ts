@@ -32,7 +32,7 @@ export const departure = relation({
       const { action, step, id } = execution;
       if (!hasTrait(action, 'discardsHost')) return [];
       const names = serversOf(execution, world.inventory);
-      const removed = names.map((name) => isRemoved(name, execution, world));
+      const removed = names.map((name) => step.keepsEtcdMember || isRemoved(name, execution, world));
       left.push(...names.filter((name, index) => !removed[index] && !left.includes(name)));
       // Only the executions of this phase become rows, but earlier ones count towards `left`.
       if (!world.timeline.steps.some((own) => own.id === id)) return [];

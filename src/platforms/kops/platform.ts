@@ -24,7 +24,9 @@ export const INSTANCE_GROUPS = {
 export const kops: Platform = {
   name: 'kops',
   title: 'kops',
-  // It adds and removes the members, and backs etcd up every 15 minutes (kubernetes/kops `docs/operations/etcd_backup_restore_encryption.md`).
+  signs: { labels: [INSTANCE_GROUPS.poolLabel] },
+  // A new control-plane machine mounts the etcd volume of the old machine, so the member returns (`docs/boot-sequence.md`).
+  // etcd-manager adds and removes the members, and backs etcd up every 15 minutes (kubernetes/kops `docs/operations/etcd_backup_restore_encryption.md`).
   etcdManager: { image: /^etcd-manager/, keeper: 'etcd-manager' },
   // `docs/cli/kops_rolling-update_cluster.md`
   drainsBeforeReplacing: true,

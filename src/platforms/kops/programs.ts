@@ -9,6 +9,7 @@ import {
   programGroup,
   READ_ONLY,
   type Reading,
+  SLOW_INERT,
   UNKNOWN,
 } from '../../runbooks/commands/program.js';
 import { configurePool, type FlagParser, parseDuration, rolloutOf, withParsedFlags } from '../../runbooks/commands/programs/node-pools.js';
@@ -49,6 +50,18 @@ function rollingUpdate(args: Arguments, parsed: FlagParser): Reading {
   return clusterStep({ action: 'replace', nodes: Object.keys(selector).length > 0 ? selector : ['*'], rollout });
 }
 
+/** Instances keep their specification until a rolling update replaces them (`docs/cli/kops_update_cluster.md`). */
+const UPDATES_CLOUD: Reading = {
+  ...SLOW_INERT,
+  caveat: {
+    key: 'kops update cluster',
+    severity: 'info',
+    message:
+      'kops update cluster replaces no node; its changes to cloud resources, such as the sizes of instance groups, are not simulated',
+    advice: 'review the changes by running the command without --yes',
+  },
+};
+
 const kops: Program = defineProgram({
   modelled: 'h|help',
   irrelevant: 'name= state= config= v=',
@@ -66,7 +79,11 @@ const kops: Program = defineProgram({
       modelled: 'y|yes kubernetes-version=',
       read: ({ has, value }) => (has('yes') ? configurePool('kops', '*', { version: value('kubernetes-version') ?? '' }) : READ_ONLY),
     },
-    'update cluster': { modelled: 'y|yes', read: ({ has }) => (has('yes') ? UNKNOWN : READ_ONLY) },
+    'update cluster': {
+      modelled: 'y|yes',
+      irrelevant: 'admin create-kube-config internal user= out= target= instance-group= instance-group-roles= allow-kops-downgrade',
+      read: ({ has }) => (has('yes') ? UPDATES_CLOUD : READ_ONLY),
+    },
     'delete instance': {
       modelled: 'y|yes cloudonly surge fail-on-drain-error post-drain-delay=',
       irrelevant: 'validate-count= validation-timeout= fail-on-validate-error',

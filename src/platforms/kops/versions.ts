@@ -25,7 +25,7 @@ const kops: VersionSource = (document) => {
       scope: 'cluster',
       field: 'spec.kubernetesVersion',
       cluster,
-      drainsWorkers: true,
+      drainsWorkers: drainsWorkers(document),
       fits,
       rollout,
     },
@@ -35,10 +35,27 @@ const kops: VersionSource = (document) => {
 const instanceGroupOf = (node: Node): string =>
   labelOf(node, `${GROUP}/instancegroup`) ?? (isControlPlane(node) ? 'control-plane' : 'nodes');
 
+const groupsOf = (cluster: SourceDocument): SourceDocument[] =>
+  cluster
+    .others()
+    .filter(
+      (other) => isKind(other, GROUP, 'InstanceGroup') && recordAt(other.value, 'metadata.labels')[`${GROUP}/cluster`] === nameOf(cluster),
+    );
+
+const strategyOf = (cluster: SourceDocument, group: SourceDocument | undefined): Json => ({
+  ...recordAt(cluster.value, 'spec.rollingUpdate'),
+  ...recordAt(group?.value, 'spec.rollingUpdate'),
+});
+
+/** Without any InstanceGroup of workers, the settings of the Cluster decide. */
+function drainsWorkers(cluster: SourceDocument): boolean {
+  const workers = groupsOf(cluster).filter(({ value }) => (recordAt(value, 'spec').role ?? 'Node') === 'Node');
+  return (workers.length > 0 ? workers : [undefined]).some((group) => strategyOf(cluster, group).drainAndTerminate !== false);
+}
+
 function upgradeGroup(cluster: SourceDocument, name: string, nodes: readonly Node[], to: string): Json[] {
-  const isOfCluster = ({ value }: SourceDocument): boolean => recordAt(value, 'metadata.labels')[`${GROUP}/cluster`] === nameOf(cluster);
-  const group = cluster.others().find((other) => isKind(other, GROUP, 'InstanceGroup') && nameOf(other) === name && isOfCluster(other));
-  const strategy = { ...recordAt(cluster.value, 'spec.rollingUpdate'), ...recordAt(group?.value, 'spec.rollingUpdate') };
+  const group = groupsOf(cluster).find((other) => nameOf(other) === name);
+  const strategy = strategyOf(cluster, group);
   if (strategy.drainAndTerminate === false) return [];
   const maxSurge = nodes.some(isControlPlane) ? 0 : amountAt(strategy, 'maxSurge');
   return upgradePool(name, nodes, to, { platform: 'kops', maxSurge, maxUnavailable: amountAt(strategy, 'maxUnavailable') });

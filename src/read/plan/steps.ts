@@ -14,6 +14,7 @@ import { partsOf, type Surroundings } from '../../runbooks/run-step.js';
 import { canonicalComponent, canonicalRole } from '../native/spellings.js';
 import { listField } from '../../runbooks/documents.js';
 import { problemFinding } from '../../runbooks/problems.js';
+import { platformNamed } from '../../platforms/detect.js';
 
 type Bag = Readonly<Record<string, unknown>>;
 
@@ -130,6 +131,7 @@ export function stepsOf(
     if (own) commands.set(id, { ...own, isDeclared: written['affects'] !== undefined });
     const pods = filled['pods'];
     const keep = <T>(field: string): T | undefined => filled[field] as T | undefined;
+    const rollout = keep<NonNullable<ActionStep['rollout']>>('rollout');
     const step: ActionStep = {
       kind: 'action',
       // Written out: what is spread and then added to is of a kind of its own for V8 (11.3), and each later look at it takes a microsecond.
@@ -140,7 +142,8 @@ export function stepsOf(
       ...defined('join', keep<NonNullable<ActionStep['join']>>('join')),
       ...defined('batch', keep<number>('batch')),
       ...defined('maxUnavailable', keep<number | string>('maxUnavailable')),
-      ...defined('rollout', keep<NonNullable<ActionStep['rollout']>>('rollout')),
+      ...defined('rollout', rollout),
+      ...(rollout && platformNamed(rollout.platform).etcdManager && { keepsEtcdMember: true }),
       ...defined('osImage', keep<string>('osImage')),
       ...defined('fault', keep<true>('unplanned')),
       ...defined('mode', keep<'graceful' | 'abrupt'>('mode')),

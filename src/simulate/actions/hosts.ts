@@ -175,7 +175,7 @@ export const replace: ActionHandler = {
         place: placeOf(step, 'action'),
       });
     const end = stopAndStartHosts(true).begin(world, step, batch, execution);
-    if (leavesStaleMembers(world.inventory()))
+    if (leavesStaleMembers(world.inventory()) && !step.keepsEtcdMember)
       for (const host of batch.hosts) world.etcd?.markReplaced(host, stillListed(world, host, step));
     return () => {
       // A host whose member was removed beforehand joins as a new member (kubeadm join).
