@@ -23,6 +23,8 @@ export interface PlatformCommands {
   readonly hasEtcdPods?: true;
   /** The certificate flags of etcdctl. */
   readonly etcdCertificates?: string;
+  /** A program on the etcd hosts that runs etcdctl with the certificate flags. */
+  readonly etcdctlWrapper?: string;
   /** Saves a snapshot on a server, in place of etcdctl. */
   readonly etcdSnapshot?: string;
   readonly nodeApi?: NodeApi;

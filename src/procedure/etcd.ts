@@ -20,7 +20,8 @@ const word = (host: string): string => (host === NODE ? NODE : shellWord(host));
 
 function etcdctl(site: Site, host: string | undefined, args: string): Pick<Command, 'text' | 'host'> | undefined {
   if (host === undefined || site.etcd === 'embedded') return undefined;
-  const text = `etcdctl ${platformCommands(site).etcdCertificates ?? DEFAULT_PLATFORM.commands!.etcdCertificates} ${args}`;
+  const { etcdctlWrapper, etcdCertificates = DEFAULT_PLATFORM.commands!.etcdCertificates } = platformCommands(site);
+  const text = `${etcdctlWrapper ?? `etcdctl ${etcdCertificates}`} ${args}`;
   return site.etcd === 'external'
     ? { text: withLocalPath(text), host }
     : { text: `kubectl -n kube-system exec etcd-${word(host)} -- ${text}` };

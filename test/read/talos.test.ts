@@ -32,6 +32,8 @@ test('talosctl upgrade drains, reboots and uncordons the node, after an etcd che
 test('talosctl reset removes the node, and removes its etcd member only if it is graceful', () => {
   assert.equal(read('talosctl reset -n cp-3'), ['drain cp-3', 'etcd-member cp-3', 'remove cp-3 graceful']);
   assert.equal(read('talosctl reset -n cp-3 --graceful=false --reboot'), ['remove cp-3 graceful']);
+  const both = '--system-labels-to-wipe STATE --system-labels-to-wipe EPHEMERAL';
+  assert.equal(read(`talosctl reset -n w-3 ${both} --reboot`), ['drain w-3', 'remove w-3 graceful']);
   assert.equal(read('talosctl reset -n w-3 --system-labels-to-wipe EPHEMERAL --reboot'), ['drain w-3', 'replace w-3 graceful']);
 });
 

@@ -26,6 +26,7 @@ export const XANMANNING_K3S: RoleModel = {
           register: 'k3s_node_list',
           until: "'NotReady' not in k3s_node_list.stdout",
           when: [
+            'k3s_build_cluster | default(true)',
             'k3s_control_node | default(false)',
             'not (k3s_skip_validation | default(false) or k3s_skip_post_checks | default(false))',
             "(k3s_server | default({})).get('flannel-backend') != 'none'",

@@ -48,8 +48,12 @@ export const kubeadmLayout: PlatformCommands = {
   units: 'packages',
   hasManifests: true,
   hasAnonymousReadyz: true,
-  // https://kubernetes.io/docs/reference/setup-tools/kubeadm/generated/kubeadm_init_phase_certs_etcd-healthcheck-client/
-  etcdCertificates: etcdCertificateFlags('/etc/kubernetes/pki/etcd', 'ca', 'healthcheck-client'),
 };
 
-export const kubeadmCommands: PlatformCommands = { ...kubeadmLayout, hasEtcdPods: true, upgrade };
+export const kubeadmCommands: PlatformCommands = {
+  ...kubeadmLayout,
+  hasEtcdPods: true,
+  // https://kubernetes.io/docs/reference/setup-tools/kubeadm/generated/kubeadm_init_phase_certs_etcd-healthcheck-client/
+  etcdCertificates: etcdCertificateFlags('/etc/kubernetes/pki/etcd', 'ca', 'healthcheck-client'),
+  upgrade,
+};

@@ -23,6 +23,9 @@ const DISRUPTIONS: Readonly<Record<string, NodeApiCall['disruptions']>> = {
   shutdown: ['drain', 'shutdown'],
 };
 
+/** A repeated flag adds to these lists (siderolabs/talos `cmd/talosctl/cmd/talos/reset.go`). */
+const LIST_FLAGS: ReadonlySet<string> = new Set(['system-labels-to-wipe']);
+
 const call = (verb: string, modelled = '', irrelevant = ''): Subcommand => ({
   modelled,
   irrelevant,
@@ -30,7 +33,7 @@ const call = (verb: string, modelled = '', irrelevant = ''): Subcommand => ({
     const nodes = all('nodes')
       .flatMap((list) => list.split(','))
       .filter(Boolean);
-    const flags = Object.fromEntries(given.map(([name]) => [name, value(name)!]));
+    const flags = Object.fromEntries(given.map(([name]) => [name, LIST_FLAGS.has(name) ? all(name).join() : value(name)!]));
     return {
       effect: {
         kind: 'node-api',

@@ -33,6 +33,7 @@ test('xanmanning.k3s restarts the primary node, then all others at once', () => 
     'restart k3s worker-1 cp-2',
     'node-ready',
   ]);
+  assert.is(read(text, hosts, { variables: { k3s_build_cluster: 'false' } }).lines.at(-1), 'restart k3s worker-1 cp-2');
   assert.equal(read(text, hosts, { variables: { k3s_state: 'uninstalled' } }), { lines: [], severities: ['error'] });
 });
 
