@@ -1,3 +1,4 @@
+import { parseCommand } from '../../src/runbooks/commands/parse.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { actionsOf } from '../../src/model/plan.js';
@@ -90,7 +91,16 @@ test('eksctl creates the new groups of its configuration', () => {
   assert.ok(migrates(selective, create, config({ labels: { tier: 'web' } })));
   assert.not.ok(migrates(selective, create, config({})));
   assert.not.ok(migrates(cluster(), create, config({ taints: [{ key: 'gpu', effect: 'NoSchedule' }] })));
+  const described = { nodegroup: { nodegroupName: 'b', clusterName: 'c' } };
+  assert.match(load(cluster(), [create], [...config({}), described]).warnings[0], 'no ClusterConfig with a new node group');
   assert.match(load(cluster(), [create]).warnings[0], 'no ClusterConfig');
+});
+
+test('eksctl refuses --approve without a configuration file', () => {
+  for (const verb of ['drain', 'delete']) {
+    const fails = (flags) => parseCommand(`eksctl ${verb} nodegroup ${flags}`).calls[0].fails === true;
+    assert.equal(['--name a --approve', '--name a', '-f a.yaml --approve'].map(fails), [true, false, false]);
+  }
 });
 
 const RESIZE = [

@@ -4,7 +4,7 @@ import type { Fragment } from '../../read/fragment.js';
 import type { Rollout } from './rollout.js';
 
 /** What one pod of a workload takes from its node. */
-export const podRequests = ({ requests = {} }: Workload): Record<string, number> => ({ ...amountsOf(requests), pods: 1 });
+export const podRequests = ({ requests = {} }: Pick<Pod, 'requests'>): Record<string, number> => ({ ...amountsOf(requests), pods: 1 });
 
 /** Updates the total requests of each observed node by the pods that left it and those that arrived. */
 export function withUpdatedRequests(
@@ -16,8 +16,11 @@ export function withUpdatedRequests(
     observedNodes.flatMap(({ name, requested }) => (requested ? [[name, { ...amountsOf(requested) }] as const] : [])),
   );
   const add = (workload: Workload, pods: readonly Pod[], sign: 1 | -1): void => {
-    for (const total of pods.map(({ node = '' }) => totals.get(node)).filter((known) => known !== undefined))
-      for (const [name, amount] of Object.entries(podRequests(workload))) total[name] = Math.max(0, (total[name] ?? 0) + sign * amount);
+    for (const pod of pods) {
+      const total = totals.get(pod.node ?? '') ?? {};
+      for (const [name, amount] of Object.entries(podRequests(pod.requests ? pod : workload)))
+        total[name] = Math.max(0, (total[name] ?? 0) + sign * amount);
+    }
   };
   for (const { workload, observed, pods } of rollouts) {
     if (!pods) continue;

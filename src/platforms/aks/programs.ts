@@ -185,6 +185,7 @@ const virtualMachines = defineProgram({
     'vm restart': onVirtualMachine(REBOOT),
     ...aliases('vm stop, vm deallocate', onVirtualMachine(SHUT_DOWN, REQUEST_SHUTDOWN)),
     'vm start': onVirtualMachine(POWER_ON),
+    // az waits for the operation, but the operating system is not known to be up by then.
     'vmss restart': onScaleSet(REBOOT),
     ...aliases('vmss stop, vmss deallocate', onScaleSet(REQUEST_SHUTDOWN)),
     'vmss start': onScaleSet(POWER_ON),

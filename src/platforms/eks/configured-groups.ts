@@ -37,9 +37,10 @@ function poolOf(group: unknown): NewPool {
   };
 }
 
-/** The groups that match one of the globs and have no nodes yet, by name. */
+/** The groups that match one of the globs and do not exist yet, by name. */
 export function configuredPools(inventory: Inventory, globs: readonly string[]): Map<string, NewPool> {
   const existing = new Set(inventory.nodes.flatMap((node) => poolLabelsOf(NODE_GROUPS).map((label) => labelOf(node, label))));
+  for (const { name } of inventory.pools ?? []) existing.add(name);
   const groups = resourcesOf(inventory, EKSCTL_CONFIG).flatMap(({ content }) =>
     ['managedNodeGroups', 'nodeGroups'].flatMap((field) => valuesAt(content, field)),
   );

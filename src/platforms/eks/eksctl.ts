@@ -1,7 +1,16 @@
 /** https://docs.aws.amazon.com/eks/latest/eksctl/cluster-upgrade.html; eksctl-io/eksctl `pkg/ctl/{upgrade,delete,drain}/nodegroup.go` */
 import type { PartialOptions } from '../../read/pools/configuration.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
-import { clusterStep, defineProgram, type Program, READ_ONLY, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
+import {
+  clusterStep,
+  defineProgram,
+  INERT,
+  type Program,
+  READ_ONLY,
+  type Reading,
+  type Subcommand,
+  UNKNOWN,
+} from '../../runbooks/commands/program.js';
 import { DEFAULT_NODE_GROUP_SIZE, osImageOf, updateAddon } from './aws.js';
 import { createPool, labelsOf, parseCount, parseList, resizePool, soleItem } from '../../runbooks/commands/programs/new-pools.js';
 import {
@@ -58,22 +67,32 @@ const scaleGroup: Subcommand = {
   read: (args) => resizePool('eks', groupOf(args), parseCount(args.value('nodes') ?? ''), !args.has('wait')),
 };
 
+/** eksctl-io/eksctl `pkg/ctl/cmdutils/configfile.go`. `--config-file` is among the unknown flags. */
+function refuseApproval({ has, unknown }: Arguments): Reading | undefined {
+  if (!has('approve') || unknown.length > 0) return undefined;
+  const message = 'this command fails and has no effect: eksctl refuses --approve without --config-file';
+  return { ...INERT, fails: true, caveat: { key: 'eksctl --approve', severity: 'error', message, advice: 'remove --approve' } };
+}
+
 const deleteGroup: Subcommand = {
-  modelled: 'drain disable-eviction parallel= w|wait',
-  irrelevant: 'w|wait approve update-auth-configmap pod-eviction-wait-period=',
-  read: withParsedFlags((args, parsed) =>
-    args.value('drain') === 'false'
-      ? deletePool('eks', groupOf(args), { returnsImmediately: !args.has('wait') })
-      : deletePool('eksctl', groupOf(args), { ...drainSettings(args, parsed), maxUnavailable: parsed('parallel', parseBatch) }),
+  modelled: 'approve drain disable-eviction parallel= w|wait',
+  irrelevant: 'w|wait update-auth-configmap pod-eviction-wait-period=',
+  read: withParsedFlags(
+    (args, parsed) =>
+      refuseApproval(args) ??
+      (args.value('drain') === 'false'
+        ? deletePool('eks', groupOf(args), { returnsImmediately: !args.has('wait') })
+        : deletePool('eksctl', groupOf(args), { ...drainSettings(args, parsed), maxUnavailable: parsed('parallel', parseBatch) })),
   ),
 };
 
 const drainGroup: Subcommand = {
-  modelled: 'undo disable-eviction parallel= node-drain-wait-period=',
-  irrelevant: 'approve pod-eviction-wait-period=',
+  modelled: 'approve undo disable-eviction parallel= node-drain-wait-period=',
+  irrelevant: 'pod-eviction-wait-period=',
   read: withParsedFlags((args, parsed) => {
     const group = groupOf(args);
-    if (group === undefined) return UNKNOWN;
+    const refusal = refuseApproval(args);
+    if (refusal || group === undefined) return refusal ?? UNKNOWN;
     if (args.has('undo')) return clusterStep({ action: 'uncordon', nodes: { labels: { [NODE_GROUPS.poolLabel]: group } } });
     return onPool('eksctl', group, drainSettings(args, parsed), { action: 'drain', batch: parsed('parallel', parseBatch) ?? 1 });
   }),
