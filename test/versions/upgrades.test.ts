@@ -55,7 +55,9 @@ test('a regression is reported if the cluster uses what it breaks, and unknown i
 });
 
 test('the conditions for Windows nodes and aggregated APIs follow the input', () => {
-  const nodes = (os: string) => ({ nodes: [{ name: 'a', kubeProxyVersion: 'v1.33.13', labels: { 'kubernetes.io/os': os } }] });
+  const nodes = (os: string) => ({
+    nodes: [{ name: 'a', kubeProxyVersion: 'v1.33.13', kubeProxyMode: 'iptables', labels: { 'kubernetes.io/os': os } }],
+  });
   const of = (os: string) => findings(REGRESSION, cluster('v1.33.13', nodes(os)), upgrade('v1.34.1', 'kube-proxy'));
   assert.match(of('windows'), /^warning: .*kube-proxy on Windows/);
   assert.is(of('linux'), '');
@@ -64,6 +66,17 @@ test('the conditions for Windows nodes and aggregated APIs follow the input', ()
   const texts = [cluster('v1.27.9'), upgrade('v1.28.2', 'kube-apiserver')];
   assert.match(findings(REGRESSION, ...texts), /^info: .*if the cluster has aggregated APIs/);
   assert.match(findings(REGRESSION, ...texts, service), /^warning: .*aggregated API is added/);
+});
+
+test('a regression of one kube-proxy mode follows the mode, and one that a patch introduced follows the patch', () => {
+  const nodes = (kubeProxyMode) => [{ name: 'a', kubeProxyVersion: 'v1.33.13', kubeProxyMode, labels: { 'kubernetes.io/os': 'linux' } }];
+  const of = (mode) => findings(REGRESSION, cluster('v1.33.13', { nodes: nodes(mode) }), upgrade('v1.34.1', 'kube-proxy'));
+  assert.equal(
+    ['ipvs', 'iptables', undefined].map((mode) => of(mode).split(':')[0]),
+    ['warning', '', 'info'],
+  );
+  const crashes = (to) => findings(REGRESSION, cluster('v1.29.3'), upgrade(to)).includes('the scheduler can crash');
+  assert.equal(['v1.29.4', 'v1.29.5', 'v1.29.6'].map(crashes), [false, true, false]);
 });
 
 test('conditions and new rows leave the identity of a regression as it was released', () => {

@@ -1,5 +1,5 @@
-# Regressions of a Kubernetes minor that a patch fixed. From the notes of all patches from 1.27 up to those in releases.yaml. For older
-# minors, only the most severe.
+# Regressions of a Kubernetes minor that a patch fixed, and that can harm workloads or the control plane. For minors before 1.29,
+# only the most severe. `npm run versions:regressions` lists the upstream notes that no row cites.
 apiVersion: premortem.dev/v1alpha1
 kind: Defects
 metadata:
@@ -28,6 +28,7 @@ spec:
       from: "1.32"
       sources:
         - https://github.com/kubernetes/kubernetes/pull/127162
+        - https://github.com/kubernetes/kubernetes/pull/126543
         - https://github.com/kubernetes/kubernetes/pull/127204
         - https://github.com/kubernetes/kubernetes/pull/127203
         - https://github.com/kubernetes/kubernetes/pull/127202
@@ -70,6 +71,7 @@ spec:
       from: "1.36"
       sources:
         - https://github.com/kubernetes/kubernetes/pull/136490
+        - https://github.com/kubernetes/kubernetes/pull/136325
         - https://github.com/kubernetes/kubernetes/pull/136491
     - id: sidecarStopsRestarts
       in: [kubelet]
@@ -89,6 +91,7 @@ spec:
       from: "1.37"
       sources:
         - https://github.com/kubernetes/kubernetes/pull/138590
+        - https://github.com/kubernetes/kubernetes/pull/138587
     - id: kubeletMemoryLeak
       in: [kubelet]
       what: the kubelet leaks memory with every sync of a pod
@@ -117,6 +120,7 @@ spec:
       onlyWith: parallel-statefulsets
       sources:
         - https://github.com/kubernetes/kubernetes/pull/137904
+        - https://github.com/kubernetes/kubernetes/pull/137666
         - https://github.com/kubernetes/kubernetes/pull/137926
     - id: serviceControllerCrash
       in: [kube-controller-manager]
@@ -147,6 +151,7 @@ spec:
       from: "1.36"
       sources:
         - https://github.com/kubernetes/kubernetes/pull/135904
+        - https://github.com/kubernetes/kubernetes/pull/135903
     - id: pagesFromEtcd
       in: [kube-apiserver]
       what: some paginated lists are served by etcd instead of the watch cache
@@ -164,6 +169,7 @@ spec:
       from: "1.37"
       sources:
         - https://github.com/kubernetes/kubernetes/pull/140296
+        - https://github.com/kubernetes/kubernetes/pull/140294
     - id: aggregatedApiPanic
       in: [kube-apiserver]
       what: the API server can panic when an aggregated API is added, and its health check fails
@@ -259,3 +265,189 @@ spec:
       sources:
         - https://github.com/kubernetes/kubernetes/pull/130032
         - https://github.com/kubernetes/kubernetes/pull/130034
+    - id: negativePatchIndex
+      in: [kube-apiserver]
+      what: JSON patches with a negative index are mishandled
+      since: 1.28.0
+      fixed: { "1.28": 2 }
+      from: "1.29"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/120327
+        - https://github.com/kubernetes/kubernetes/pull/120329
+    - id: swapDisabledCgroupV2
+      in: [kubelet]
+      what: containers may not start on cgroup v2 hosts where swap is disabled
+      since: 1.28.0
+      fixed: { "1.28": 3 }
+      from: "1.29"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/120784
+        - https://github.com/kubernetes/kubernetes/pull/120924
+    - id: schedulerMemory
+      in: [kube-scheduler]
+      what: the scheduler uses more memory because of queueing hints
+      since: 1.28.0
+      fixed: { "1.28": 5 }
+      from: "1.29"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/122291
+    - id: controllerDataRace
+      in: [kube-controller-manager, kube-scheduler]
+      what: a data race can crash the controller manager and the scheduler
+      since: 1.29.0
+      fixed: { "1.29": 5, "1.30": 1 }
+      from: "1.31"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/124518
+        - https://github.com/kubernetes/kubernetes/pull/124517
+    - id: vsphereMigration
+      in: [kube-controller-manager]
+      what: in-tree vSphere volumes are not migrated to the CSI driver
+      since: 1.29.0
+      fixed: { "1.29": 1 }
+      from: "1.30"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/122341
+    - id: missingNodeAffinity
+      in: [kube-scheduler]
+      what: the scheduler can crash on a pod whose affinity names a node that does not exist
+      fixed: { "1.28": 11, "1.29": 6, "1.30": 2 }
+      from: "1.31"
+      introduced: { "1.28": 10, "1.29": 5, "1.30": 0 }
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/124933
+        - https://github.com/kubernetes/kubernetes/pull/125042
+        - https://github.com/kubernetes/kubernetes/pull/125041
+        - https://github.com/kubernetes/kubernetes/pull/125039
+    - id: tracingMemoryLeak
+      in: [kubelet, kube-apiserver]
+      what: the kubelet and the API server leak memory in their tracing code
+      since: 1.29.0
+      fixed: { "1.29": 10, "1.30": 6, "1.31": 2 }
+      from: "1.32"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/126957
+        - https://github.com/kubernetes/kubernetes/pull/126985
+        - https://github.com/kubernetes/kubernetes/pull/126984
+        - https://github.com/kubernetes/kubernetes/pull/126983
+    - id: websocketStreams
+      in: [kube-apiserver]
+      what: exec, attach and port-forward connections over WebSockets are unstable
+      since: 1.30.0
+      fixed: { "1.30": 11, "1.31": 7, "1.32": 3 }
+      from: "1.33"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/130251
+        - https://github.com/kubernetes/kubernetes/pull/130252
+        - https://github.com/kubernetes/kubernetes/pull/130253
+    - id: windowsKubeletSocket
+      in: [kubelet]
+      what: the kubelet does not restart on Windows
+      since: 1.31.0
+      fixed: { "1.31": 1 }
+      from: "1.32"
+      onlyWith: windows-nodes
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/126976
+        - https://github.com/kubernetes/kubernetes/pull/127100
+    - id: windowsEndpoints
+      in: [kube-proxy]
+      what: on Windows, an HNS endpoint cannot be created if a remote one has its address
+      since: 1.31.0
+      fixed: { "1.31": 9, "1.32": 5, "1.33": 1 }
+      from: "1.34"
+      onlyWith: windows-nodes
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/131429
+        - https://github.com/kubernetes/kubernetes/pull/131428
+        - https://github.com/kubernetes/kubernetes/pull/131427
+    - id: consistentListLatency
+      in: [kube-apiserver]
+      what: rapid writes across namespaces have a higher latency
+      since: 1.31.0
+      fixed: { "1.31": 7, "1.32": 3 }
+      from: "1.33"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/130113
+        - https://github.com/kubernetes/kubernetes/pull/130156
+        - https://github.com/kubernetes/kubernetes/pull/130136
+    - id: azureFileTokens
+      in: [kube-apiserver]
+      what: in-tree azureFile volumes cannot get a service account token
+      since: 1.32.0
+      fixed: { "1.32": 2 }
+      from: "1.33"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/129993
+        - https://github.com/kubernetes/kubernetes/pull/130015
+    - id: udpCleanupCpu
+      in: [kube-proxy]
+      what: kube-proxy uses much CPU for UDP Services with external or load balancer IPs
+      since: 1.32.0
+      fixed: { "1.32": 3 }
+      from: "1.33"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/130484
+        - https://github.com/kubernetes/kubernetes/pull/130505
+    - id: schedulerRequestsPanic
+      in: [kube-scheduler]
+      what: the scheduler can panic when it adds up the requests of a pod
+      since: 1.33.0
+      fixed: { "1.33": 4 }
+      from: "1.34"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/132895
+        - https://github.com/kubernetes/kubernetes/pull/133285
+    - id: daemonSetOrphans
+      in: [kube-controller-manager]
+      what: the DaemonSet controller mishandles orphaned pods
+      since: 1.33.0
+      fixed: { "1.33": 6 }
+      from: "1.34"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/134652
+    - id: addressRepairAtStart
+      in: [kube-apiserver]
+      what: the first API server of 1.33 may not start in a cluster with many namespaces
+      since: 1.33.0
+      fixed: { "1.33": 11 }
+      from: "1.34"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/137147
+        - https://github.com/kubernetes/kubernetes/pull/137677
+    - id: objectSizeStatistics
+      in: [kube-apiserver]
+      what: statistics of resources without a watch cache, such as Events, can slow the API server down
+      since: 1.34.0
+      fixed: { "1.34": 1 }
+      from: "1.35"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/133873
+        - https://github.com/kubernetes/kubernetes/pull/133879
+    - id: volumeStatsMissing
+      in: [kubelet]
+      what: the kubelet_volume_stats metrics are missing
+      since: 1.34.0
+      fixed: { "1.34": 2 }
+      from: "1.35"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/133890
+        - https://github.com/kubernetes/kubernetes/pull/133905
+    - id: schedulerAsyncCalls
+      in: [kube-scheduler]
+      what: the scheduler slows down when the API server is under load
+      since: 1.34.0
+      fixed: { "1.34": 2 }
+      from: "1.35"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/134400
+        - https://github.com/kubernetes/kubernetes/pull/134401
+    - id: suspendedJobEdits
+      in: [kube-apiserver]
+      what: changes to the scheduling fields of a newly suspended Job are refused
+      since: 1.36.0
+      fixed: { "1.36": 2 }
+      from: "1.37"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/139287
+        - https://github.com/kubernetes/kubernetes/pull/139329

@@ -4,7 +4,7 @@ import { DEFECT_IDENTITIES, OTHER_RELEASED_DEFECTS } from '../../model/released-
 import { identified } from '../../model/wording.js';
 import { compareMinors, defectStatus, dependsOnPatch, parseVersion, type Version } from '../../kubernetes/versions.js';
 import { defectsOf, type Fix, FIXES } from '../../kubernetes/versions/defects.js';
-import { FEATURES } from '../../kubernetes/versions/features.js';
+import { featureOf } from '../../kubernetes/versions/features.js';
 import { lockedGates, removedGates, unmetGates } from '../../kubernetes/versions/gates.js';
 import { isBeyondTables, lastReadBefore, notesUpTo, type Program } from '../../kubernetes/versions/releases.js';
 import {
@@ -66,14 +66,16 @@ function affected([defect, given]: readonly Value[], context: CallContext): Valu
   return dependsOnPatch(fix, version) ? patchNotSpecified(fix.program, version) : known === 'affected';
 }
 
-const isReportedElsewhere = ({ residual, mode, reportedBy }: Fix): boolean =>
-  residual === true || mode !== undefined || reportedBy !== undefined;
+const isReportedElsewhere = ({ residual, reportedBy }: Fix): boolean => residual === true || reportedBy !== undefined;
 
-const isInIdentities = ({ id }: Fix): boolean => Object.hasOwn(DEFECT_IDENTITIES, id) || OTHER_RELEASED_DEFECTS.includes(id);
+const isInIdentities = ({ id, mode }: Fix): boolean =>
+  mode === undefined && (Object.hasOwn(DEFECT_IDENTITIES, id) || OTHER_RELEASED_DEFECTS.includes(id));
 
 /** Whether the cluster uses what a defect breaks. Undefined if the input cannot tell. */
-const applies = ({ onlyWith }: Fix, inventory: Inventory | undefined): boolean | undefined =>
-  onlyWith === undefined || (inventory && FEATURES[onlyWith].isUsed(inventory));
+function applies(fix: Fix, inventory: Inventory | undefined): boolean | undefined {
+  const feature = featureOf(fix);
+  return feature === undefined || (inventory && feature.isUsed(inventory));
+}
 
 function regressions([components, given, target]: readonly Value[], context: CallContext): Value | Unknown {
   const { inventory, forIdentity } = context;
@@ -97,7 +99,7 @@ function regressions([components, given, target]: readonly Value[], context: Cal
   const possible = introduced.filter((fix) => applies(fix, inventory) !== false);
   if (possible.some((fix) => dependsOnPatch(fix, to))) return patchNotSpecified(program, to);
   const descriptions = possible.map((fix) => {
-    const condition = applies(fix, inventory) ? '' : `if the cluster has ${FEATURES[fix.onlyWith!].name}, `;
+    const condition = applies(fix, inventory) ? '' : `if the cluster has ${featureOf(fix)!.name}, `;
     return `${condition}${fix.what} (fixed in ${fixedIn(fix)})`;
   });
   if (possible.length === 0 || possible.some((fix) => applies(fix, inventory))) return descriptions;

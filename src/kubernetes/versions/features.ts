@@ -13,7 +13,7 @@ interface Feature {
 const among = (isFound: boolean, isCovered: boolean | undefined): boolean | undefined => isFound || (isCovered ? false : undefined);
 
 /** The conditions that a defect can name in `onlyWith`. */
-export const FEATURES: Readonly<Record<NonNullable<DefectRow['onlyWith']>, Feature>> = {
+const FEATURES: Readonly<Record<NonNullable<DefectRow['onlyWith']>, Feature>> = {
   'aggregated-apis': {
     name: 'aggregated APIs',
     isUsed: (inventory) =>
@@ -42,3 +42,16 @@ export const FEATURES: Readonly<Record<NonNullable<DefectRow['onlyWith']>, Featu
     },
   },
 };
+
+/** What a cluster must use to have a defect. Undefined if every cluster has the defect. */
+export function featureOf({ onlyWith, mode }: Readonly<DefectRow>): Feature | undefined {
+  if (mode === undefined) return onlyWith && FEATURES[onlyWith];
+  return {
+    name: `kube-proxy in ${mode} mode`,
+    isUsed: ({ nodes }) =>
+      among(
+        nodes.some(({ kubeProxyMode }) => kubeProxyMode === mode),
+        nodes.every(({ kubeProxyMode }) => kubeProxyMode),
+      ),
+  };
+}
