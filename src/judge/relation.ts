@@ -86,6 +86,8 @@ export interface Row<F extends Fields = Fields> {
   readonly harms?: readonly Harm[];
   /** The assumed facts on which it rests, as clauses. */
   readonly assumes?: readonly string[];
+  /** The advice for this row that replaces a rule's general fix, by rule id. */
+  readonly remedies?: Readonly<Record<string, string | undefined>>;
   /** Its finding is never merged with those of other batches. */
   readonly standsAlone?: true;
 }

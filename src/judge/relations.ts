@@ -53,6 +53,7 @@ import { zone } from './relations/zone.js';
 import { operatorBudget } from './relations/operator-budget.js';
 import { addonVersion } from './relations/addon-version.js';
 import { retiredAddon } from './relations/retired-addon.js';
+import { upgradeWebhook } from './relations/upgrade-webhook.js';
 import { unlistedControllers } from './relations/unlisted-controllers.js';
 import { platformChange } from './relations/platform-change.js';
 import { unmanagedPods } from './relations/unmanaged-pods.js';
@@ -101,6 +102,7 @@ export const RELATIONS: readonly Relation[] = [
   addonVersion,
   retiredAddon,
   unlistedControllers,
+  upgradeWebhook,
   platformChange,
   reachedNode,
   reachedComponent,

@@ -14,8 +14,17 @@ export interface Support {
   readonly range: string;
   /** The nearest release that supports the Kubernetes version: older if this one is too new, else newer. Empty if none is known or needed. */
   readonly suitable: string;
-  /** Whether the source calls the range tested, rather than supported. */
+  /** What is known to fail, as a clause; empty if nothing is. */
+  readonly failure: string;
+  /** The last Kubernetes minor without that failure; empty if there is none. */
+  readonly failsAfter: string;
+  /** Whether the failure affects only an optional feature. */
+  readonly partial: boolean;
+  /** The other release that `range` and `failure` describe, if the verdict is inferred from its row; otherwise empty. */
+  readonly inferredFrom: string;
+  /** Whether the source calls the range tested or expected, rather than supported. */
   readonly tested: boolean;
+  readonly expected: boolean;
   /** Whether each release is made for one Kubernetes minor, so that the add-on cannot be upgraded ahead of the cluster. */
   readonly lockstep: boolean;
   readonly source: string;
@@ -36,8 +45,8 @@ function rowsFor({ tables, rows }: AddonSupport, versions: readonly Version[]): 
 }
 
 /** A maximum that was the newest Kubernetes version of its time rules nothing out: projects raise it without a new release. */
-const isTooOld = ({ maxKubernetes: max, table: { newestKubernetes: newest } }: Releases, kubernetes: string): boolean =>
-  max !== undefined && isBefore(max, kubernetes) && (newest === undefined || isBefore(max, newest));
+const isTooOld = ({ maxKubernetes: max, failure, table: { newestKubernetes: newest } }: Releases, kubernetes: string): boolean =>
+  max !== undefined && isBefore(max, kubernetes) && (failure !== undefined || newest === undefined || isBefore(max, newest));
 
 const isTooNew = ({ minKubernetes: min }: Releases, kubernetes: string): boolean => min !== undefined && isBefore(kubernetes, min);
 
@@ -91,19 +100,28 @@ function releaseOfTag({ tables }: AddonSupport, tag: string): Version | undefine
   return versionOfTag(tag.slice(prefix.length));
 }
 
+const NO_FAILURE = { failure: '', failsAfter: '', partial: false };
+const failureOf = ({ failure, maxKubernetes, partial = false }: Releases): typeof NO_FAILURE =>
+  failure ? { failure, failsAfter: maxKubernetes!, partial } : NO_FAILURE;
+
 /** What is too old stays so for later Kubernetes versions and for older releases, and likewise what is too new. The rest is unknown. */
 export function supportOf(addon: AddonSupport, tag: string, kubernetesVersion: string): Support {
   const [release, cluster] = [releaseOfTag(addon, tag), parseVersion(kubernetesVersion)];
-  const about = ({ tested = false, sameMinorSince, sources, date }: Releases['table']) => ({
-    tested,
+  const about = ({ tested = false, expected = false, sameMinorSince, sources, date }: Releases['table']) => ({
+    tested: tested || expected,
+    expected,
     lockstep: sameMinorSince !== undefined,
     source: sources[0]!,
     tableDate: date,
   });
-  if (!release || !cluster) return { status: 'unknown', mismatch: '', range: '', suitable: '', ...about(addon.tables.at(-1)!) };
+  const last = addon.tables.at(-1)!;
+  if (!release || !cluster)
+    return { status: 'unknown', mismatch: '', range: '', suitable: '', inferredFrom: '', ...NO_FAILURE, ...about(last) };
   const [rows, kubernetes] = [rowsFor(addon, [release, cluster]), minorOf(cluster)];
   const { row, ...verdict } = judge(rows, release, kubernetes);
   const suitable =
     verdict.status === 'supported' ? '' : suitableRelease(rows, release, kubernetes, verdict.mismatch === 'too-new' ? -1 : 1);
-  return { ...verdict, suitable, ...about(row?.table ?? addon.tables.at(-1)!) };
+  const inferredFrom = row && row !== rowAt(rows, release) ? row.from : '';
+  const failure = verdict.mismatch === 'too-old' ? failureOf(row!) : NO_FAILURE;
+  return { ...verdict, suitable, inferredFrom, ...failure, ...about(row?.table ?? last) };
 }

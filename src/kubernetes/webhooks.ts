@@ -1,8 +1,21 @@
 import { labelValue, matchesRequirement, requirementsOf } from './selector.js';
-import type { Webhook } from '../model/inventory.js';
+import type { Inventory, Webhook } from '../model/inventory.js';
 
 type Selector = NonNullable<Webhook['namespaceSelector']>;
 type Labels = Readonly<Record<string, string>>;
+
+/** A request as the rules of a webhook see it. */
+export interface AdmissionRequest {
+  readonly operations: readonly string[];
+  readonly group: string;
+  /** Absent if the version differs between releases. */
+  readonly version?: string;
+  readonly resource: string;
+  readonly subresource?: string;
+  readonly scope: 'Cluster' | 'Namespaced';
+}
+
+export const POD_CREATION: AdmissionRequest = { operations: ['CREATE'], group: '', version: 'v1', resource: 'pods', scope: 'Namespaced' };
 
 /** The namespace of a webhook's Service. Undefined for a webhook outside the cluster. */
 export const namespaceOf = ({ service }: Webhook): string | undefined => service?.split('/')[0];
@@ -20,7 +33,7 @@ export function interceptsPodCreation(
   const own = namespace === namespaceOf(webhook) && webhook.excludesOwnNamespace !== undefined;
   const parts = [
     own ? certain(!webhook.excludesOwnNamespace) : inNamespace(webhook.namespaceSelector, namespace),
-    webhook.rules ? certain(webhook.rules.some(asksForPods)) : { likely: own && !webhook.excludesOwnNamespace },
+    webhook.rules ? certain(matchesRules(webhook, POD_CREATION)) : { likely: own && !webhook.excludesOwnNamespace },
     // An absent selector matches everything. A selector that the input omits is assumed to be absent.
     webhook.objectSelector ? selects(webhook.objectSelector, labels ?? {}, labels !== undefined) : certain(true),
     webhook.matchConditions?.length ? { likely: true } : certain(true),
@@ -37,17 +50,32 @@ function inNamespace(selector: Selector | undefined, namespace: string): { known
   return selector ? selects(selector, { 'kubernetes.io/metadata.name': namespace }, false) : { likely: true };
 }
 
-/** The API requires each of these lists, so one that the input omits is unknown and may include pods. */
-function asksForPods({ operations, apiGroups, apiVersions, resources, scope }: NonNullable<Webhook['rules']>[number]): boolean {
-  const names = (list: readonly string[] | undefined, ...words: string[]) => list?.some((word) => words.includes(word)) ?? true;
-  return (
-    names(operations, 'CREATE', '*') &&
-    names(apiGroups, '', '*') &&
-    names(apiVersions, 'v1', '*') &&
-    names(resources, 'pods', '*', '*/*') &&
-    scope !== 'Cluster'
+/** Follows `predicates/rules/rules.go`. The API requires each list of a rule, so one that the input omits is unknown and may match. */
+export function matchesRules({ rules = [] }: Webhook, request: AdmissionRequest): boolean {
+  const names = (list: readonly string[] | undefined, ...words: string[]): boolean =>
+    list?.some((word) => word === '*' || words.includes(word)) ?? true;
+  const isResource = (text: string): boolean => {
+    const [resource = '', subresource = ''] = text.split('/');
+    return names([resource], request.resource) && names([subresource], request.subresource ?? '');
+  };
+  return rules.some(
+    ({ operations, apiGroups, apiVersions, resources, scope = '*' }) =>
+      names(operations, ...request.operations) &&
+      names(apiGroups, request.group) &&
+      (request.version === undefined || names(apiVersions, request.version)) &&
+      (resources?.some(isResource) ?? true) &&
+      names([scope], request.scope),
   );
 }
+
+/** False only if the input shows that the webhook leaves out a namespace. */
+export function maySelectNamespace({ objects }: Inventory, { namespaceSelector = {} }: Webhook, namespace: string): boolean {
+  const labels = objects?.get(`Namespace ${namespace}`)?.labels;
+  return selects(namespaceSelector, { 'kubernetes.io/metadata.name': namespace, ...labels }, labels !== undefined).known !== false;
+}
+
+/** Whether the webhook's `objectSelector` matches an object with exactly these labels. */
+export const selectsObject = ({ objectSelector = {} }: Webhook, labels: Labels): boolean => selects(objectSelector, labels, true).likely;
 
 /** Whether a selector matches these labels. If `all` is false, the object may have other labels too. */
 function selects(selector: Selector, labels: Labels, all: boolean): { known?: boolean; likely: boolean } {

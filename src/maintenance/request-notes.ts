@@ -1,4 +1,5 @@
-/** What makes requests fail on every node alike, and is therefore said once for the cluster. */
+/** What can make requests or evictions fail on every node alike, and is therefore said once for the cluster. */
+import { canStopEvictions, seesEvictionsOf } from '../kubernetes/maintenance-webhooks.js';
 import { containersWithoutPreStop, servingOf } from '../kubernetes/serving.js';
 import { compareText } from '../model/compare-text.js';
 import type { Inventory, Workload } from '../model/inventory.js';
@@ -16,5 +17,9 @@ export function requestNotes(inventory: Inventory, nodes: readonly string[]): Cl
   return [
     noteOn('no-readiness-probe', (workload) => servingOf(inventory, workload)?.lacksProbe === true),
     noteOn('no-prestop-sleep', (workload) => containersWithoutPreStop(inventory, workload).length > 0),
+    ...inventory.webhooks.filter(canStopEvictions).map((webhook) => ({
+      ...noteOn('eviction-webhook', (workload) => seesEvictionsOf(inventory, webhook, workload)),
+      webhook: webhook.name,
+    })),
   ].filter(({ workloads }) => workloads.length > 0);
 }

@@ -1,9 +1,9 @@
 /** The versions through which a cluster reaches a target. No minor may be skipped (https://kubernetes.io/releases/version-skew-policy/). */
-import { parseVersion, type Version } from '../kubernetes/versions.js';
+import { compareMinors, parseVersion, type Version } from '../kubernetes/versions.js';
 import { newestPatch } from '../kubernetes/versions/releases.js';
 import { versionTablesOf } from '../kubernetes/versions/tables.js';
 import type { Inventory } from '../model/inventory.js';
-import { platformOf } from '../platforms/detect.js';
+import { platformOf, providerOf, providerOfVersion } from '../platforms/detect.js';
 import type { StepDocument } from './plans.js';
 
 export const clusterVersion = ({ controlPlane, kubernetesVersion }: Inventory): Version | undefined =>
@@ -28,11 +28,33 @@ export function upgradePath(inventory: Inventory, from: Version, target: Version
 }
 
 /** Matches a step of `pathSteps` in a message, and captures the index of its version. */
-export const PATH_STEP = /(?:step )?upgrade-(\d+)-(?:control-plane|kubelets)(?:#\d+)?/g;
+export const PATH_STEP = /(?:step )?upgrade-(\d+)-(?:control-plane|kubelets|kube-proxy)(?:#\d+)?/g;
 
-/** The steps that only change versions: for each minor the control plane, and then all kubelets. */
-export const pathSteps = (path: readonly string[]): StepDocument[] =>
+/** Whether the new kubelets come with a new node image, or with a distribution that has its own container runtime. */
+export function replacesRuntime(inventory: Inventory): boolean {
+  const { bundlesKubelet = false, pools = {} } = platformOf(inventory) ?? {};
+  return isManaged(inventory) || bundlesKubelet || Object.values(pools).some(({ inPlace }) => !inPlace);
+}
+
+/** Whether the platform leaves the upgrade of kube-proxy to the user. */
+export function leavesKubeProxy(inventory: Inventory): boolean {
+  const { kubernetesVersion, nodes } = inventory;
+  const platform = platformOf(inventory) ?? providerOfVersion(kubernetesVersion);
+  return platform?.leavesKubeProxy ?? nodes.some((node) => providerOf(node)?.provider.leavesKubeProxy);
+}
+
+/** Whether kube-proxy gets a new version with the control plane. A kube-proxy that lags already does not. */
+export const kubeProxyFollows = (inventory: Inventory, from: Version): boolean =>
+  !leavesKubeProxy(inventory) &&
+  inventory.nodes.every(({ kubeProxyVersion = '' }) => compareMinors(parseVersion(kubeProxyVersion) ?? from, from) >= 0);
+
+/** The steps that only change versions: for each minor the control plane, then all kubelets, and then kube-proxy unless it has followed. */
+export const pathSteps = (path: readonly string[], hasProxyFollowed: boolean): StepDocument[] =>
   path.flatMap((to, index) => [
-    { id: `upgrade-${index}-control-plane`, action: 'upgrade', component: 'cluster', to },
+    { id: `upgrade-${index}-control-plane`, action: 'upgrade', component: hasProxyFollowed ? 'cluster' : 'control-plane', to },
     { id: `upgrade-${index}-kubelets`, action: 'upgrade', component: 'kubelet', to, nodes: { labels: {} } },
+    ...(hasProxyFollowed ? [] : [{ id: `upgrade-${index}-kube-proxy`, action: 'upgrade', component: 'kube-proxy', to }]),
   ]);
+
+/** The index in the path of the version that a step of `pathSteps` installs. */
+export const pathIndexOf = (step: string): number => Number(step.replace(PATH_STEP, '$1'));

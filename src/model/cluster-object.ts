@@ -119,7 +119,7 @@ export interface ClusterObject extends EntityName, Located {
   /** A readiness probe connects to a container, which therefore listens even if it declares no port. */
   readonly hasNetworkProbe?: true;
   readonly state?: WorkloadState;
-  /** Of a Namespace. */
+  /** Of a Namespace, or of a workload with a pod template. */
   readonly labels?: LabelMap;
   readonly policy?: NetworkPolicy;
   /** Of a CustomResourceDefinition: `Kind.group`. */

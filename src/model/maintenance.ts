@@ -50,7 +50,9 @@ export interface NodeDetail {
 
 /** A reason why some requests fail whenever a pod of these workloads is replaced. It makes no node unsafe. */
 export interface ClusterNote {
-  readonly kind: 'no-readiness-probe' | 'no-prestop-sleep';
+  readonly kind: 'no-readiness-probe' | 'no-prestop-sleep' | 'eviction-webhook';
+  /** The name of the webhook that sees the evictions of the workloads. */
+  readonly webhook?: string;
   /** namespace/name. */
   readonly workloads: readonly string[];
 }

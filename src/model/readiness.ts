@@ -23,7 +23,9 @@ export interface Readiness {
   readonly unchecked: readonly string[];
   /** Facts about the target that are no findings, as clauses. */
   readonly notes: readonly string[];
-  /** The date of the version data. */
+  /** The advice for each text of `unchecked` and `notes`. */
+  readonly remedies: Readonly<Record<string, string>>;
+  /** The date of the oldest version table that the verdict relies on. */
   readonly dataDate: string;
   /** The version data cannot vouch for the target: it ends before it or at one of its pre-releases, or is too old. */
   readonly dataProblem: 'beyond' | 'incomplete' | 'stale' | undefined;

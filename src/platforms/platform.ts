@@ -56,6 +56,8 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly hasLocalKubelet?: (inventory: Inventory) => boolean;
   /** From this version on, it upgrades kube-proxy on all nodes once the whole control plane has the new version. */
   readonly upgradesAddonsLastSince?: string;
+  /** No upgrade of the control plane or of a node changes kube-proxy. */
+  readonly leavesKubeProxy?: true;
   readonly removedLabels?: readonly RemovedLabel[];
   readonly addedTaints?: readonly AddedTaint[];
   /** Whether its upgrade removes a kubelet flag, given as name=value. */

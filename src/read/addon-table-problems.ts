@@ -1,7 +1,7 @@
 import type { AddonReleaseRow, AddonSupportSpec } from '../generated/documents.js';
 import { compareVersions, parseVersion } from '../kubernetes/versions.js';
 
-type Field = keyof AddonReleaseRow;
+type Field = Exclude<keyof AddonReleaseRow, 'partial'>;
 
 /** Pairs of fields of which the second may not be lower than the first. */
 const ORDERED: readonly (readonly [Field, Field])[] = [
@@ -30,6 +30,7 @@ export function addonTableProblems({ releases = [], ...table }: AddonSupportSpec
       problems.push(at('from', `${row.from} must come after the releases of the previous row`));
     if (!row.maxKubernetes && !row.checkedUpTo && !table.newestKubernetes)
       problems.push(at('from', 'the range has no end: set maxKubernetes or checkedUpTo, or newestKubernetes for the table'));
+    if (row.failure && !row.maxKubernetes) problems.push(at('failure', 'failure needs maxKubernetes, the last version that works'));
     return problems;
   });
 }

@@ -41,6 +41,7 @@ const DEFAULT_IMAGES = {
   Gatekeeper: 'openpolicyagent/gatekeeper',
   'ingress-nginx': 'registry.k8s.io/ingress-nginx/controller',
   Istio: 'registry.istio.io/release/pilot',
+  'Istio add-on for AKS': 'mcr.microsoft.com/oss/v2/istio/pilot',
   Karpenter: 'public.ecr.aws/karpenter/controller',
   KEDA: 'ghcr.io/kedacore/keda',
   'kube-state-metrics': 'registry.k8s.io/kube-state-metrics/kube-state-metrics',
@@ -107,13 +108,13 @@ test('warns about an outdated add-on for a target beyond its table, and names th
     );
   const warning = 'warning: Karpenter 1.2.1 supports Kubernetes 1.25 to 1.32, but runs on';
   assert.equal(check('1.32'), []);
-  assert.equal(check('1.36'), [`${warning} 1.36; the next release that supports it is 1.13`]);
+  assert.equal(check('1.36'), [`${warning} 1.36; the next release known to support it is 1.13`]);
   assert.equal(check('1.37'), [`${warning} 1.37; the table of 2026-08-21 has no release for that version`]);
 });
 
 test('says that a range is only tested where the source does', () => {
   const [message] = messages('addon-unsupported', [...nodes(), ...workload('keda', 'ghcr.io/kedacore/keda:2.20.0')], upgrade('1.32.0'));
-  assert.match(message, /^KEDA 2.20.0 is tested with Kubernetes 1.33 to 1.35, .*; the last release that supports it is 2.19$/);
+  assert.match(message, /^KEDA 2.20.0 is tested with Kubernetes 1.33 to 1.35, .*; the last release known to support it is 2.19$/);
 });
 
 test('names a retired add-on once, also while it is supported', () => {
@@ -153,11 +154,57 @@ test('names the controllers without a table once, and no application or part of 
   assert.equal(messages('addon-without-table', cluster, upgrade('1.31.9')), []);
 });
 
-test("names an add-on's other controller if the one with its version is absent, and shortens a long list", () => {
+test("names an add-on's other controller if the one with its version is absent, and all of a long list", () => {
   const check = (objects) => messages('addon-without-table', [...nodes(), ...objects], upgrade('1.32.0')).join();
   assert.is(check(workload('helm', 'ghcr.io/fluxcd/helm-controller:v1.0.0')), 'no support table for 1 controller: kube-system/helm');
   const many = 'a b c d e f g h i j k l'.split(' ').flatMap((name) => workload(name, `acme/${name}-operator:1.0.0`));
-  assert.match(check(many), /^no support table for 12 controllers: kube-system\/a, .*\/j and 2 more$/);
+  assert.match(check(many), /^no support table for 12 controllers: kube-system\/a, .*\/l$/);
+});
+
+const standard = (name, version?) => ({ 'app.kubernetes.io/name': name, ...(version && { 'app.kubernetes.io/version': version }) });
+const labelled = (...workloads) =>
+  installedAddons(
+    { workloads: workloads.map(([image, labels, kind], index) => ({ name: `w${index}`, kind, labels, images: [image] })) },
+    '1.34',
+  )
+    .map(({ name, version }) => `${name} ${version}`)
+    .join();
+
+test('recognizes a renamed image by its labels, and takes only a version that the tag does not contradict', () => {
+  for (const { name, tables } of addonsIn(BUILT_IN_TABLES))
+    for (const component of tables[0].components ?? [])
+      assert.is(labelled(['corp/x:stable', standard(component, '1.2.3')]), `${name} 1.2.3`);
+  assert.is(labelled(['corp/x:1.14.7-r2', standard('cert-manager', '1.14.5')]), 'cert-manager 1.14.7-r2');
+  assert.is(labelled(['corp/x:1.12.0', standard('cert-manager', '1.20.0')]), 'cert-manager ');
+  assert.is(labelled(['corp/x', { 'helm.sh/chart': 'ingress-nginx-4.11.3' }]), 'ingress-nginx 1.11.3');
+  assert.is(labelled(['corp/x', { ...standard('kyverno', '3.2.6'), 'helm.sh/chart': 'kyverno-3.2.6' }]), 'Kyverno ');
+  assert.is(labelled(['cilium/cilium@sha256:00', standard('cilium', '1.17.4')]), 'Cilium 1.17.4');
+  assert.is(labelled(['descheduler/descheduler:v0.30.0', standard('descheduler'), 'CronJob']), 'Descheduler v0.30.0');
+});
+
+test('the labels of a helper or of an excluded variant add no release', () => {
+  assert.is(labelled(['argoproj/argocd:v3.1.0'], ['redis:7.2.0', standard('argo-cd', '7.2.0')]), 'Argo CD v3.1.0');
+  assert.is(labelled(['mcr.microsoft.com/aks/karpenter/controller:0.7.0', standard('karpenter', '0.7.0')]), '');
+});
+
+const definition = (name) => object('apiextensions.k8s.io/v1', 'CustomResourceDefinition', name, {}, { namespace: undefined });
+
+test("names an add-on by the workload's own labels, its Helm release or its CRDs", () => {
+  const check = (...objects) => messages('addon-unsupported', [...nodes(), ...objects], upgrade('1.32.0')).join();
+  const [deployment] = workload('x', 'corp/x:stable');
+  const having = (more) => ({ ...deployment, metadata: { ...(deployment.metadata as object), ...more } });
+  assert.match(check(having({ labels: standard('karpenter', '0.37.0') })), 'Karpenter 0.37.0 (found by its labels) supports');
+  assert.match(check(having({ annotations: { 'meta.helm.sh/release-name': 'velero' } })), 'Velero (found by its Helm release): support');
+  assert.match(check(definition('scaledobjects.keda.sh')), 'KEDA (found by its CRDs): support');
+  assert.is(check(definition('scaledobjects.keda.sh'), ...workload('keda', 'kedacore/keda:2.17.0')), '');
+});
+
+test('names CRDs without a table, and an image that only resembles that of an add-on', () => {
+  const definitions = ['rollouts.argoproj.io', 'gateways.gateway.networking.k8s.io', 'backups.velero.io'].map(definition);
+  assert.equal(
+    messages('addon-without-table', [...nodes(), ...definitions, ...workload('x', 'corp/kyverno-fips:1.9.0')], upgrade('1.32.0')),
+    ['no support table for 1 controller: kube-system/x; nor for the controllers of the CRDs in argoproj.io'],
+  );
 });
 
 test.run();

@@ -43,8 +43,8 @@ test('gives the status, the range and the nearest suitable release', () => {
     ['Karpenter', 'v0.16.3', '1.24', 'unknown||0.21'],
     ['Istio', '1.99.0', '1.31', 'too-new|1.32 at least|1.29'],
     ['Istio', '1.99.0', '1.33', 'unknown||'],
-    ['Cilium', 'v1.17.4', '1.32', 'unknown||1.18'],
-    ['Cilium', 'v1.17.4', '1.34', 'too-old|1.33 at most|1.19'],
+    ['kured', '1.18.0', '1.32', 'unknown||1.19'],
+    ['kured', '1.18.0', '1.34', 'too-old|1.33 at most|1.20'],
     ['OpenTelemetry Operator', '1.0.0', '1.36', 'unknown||'],
     // Kubernetes versions beyond the table.
     ['Karpenter', '1.2.1', '1.99', 'too-old|1.25 to 1.32|'],
@@ -53,8 +53,9 @@ test('gives the status, the range and the nearest suitable release', () => {
     ['kured', '1.23.0', '1.37', 'supported|1.35 to 1.37|'],
     // Ranges without a maximum.
     ['Longhorn', 'v1.9.0', '1.99', 'unknown|1.25 or later|'],
-    ['Strimzi', '0.45.0', '1.32', 'supported|1.25 or later|'],
-    ['Strimzi', '0.45.0', '1.33', 'unknown|1.25 or later|0.46'],
+    ['Strimzi', '0.45.1', '1.33', 'supported|1.25 or later|'],
+    ['Strimzi', '0.46.0', '1.34', 'unknown|1.25 or later|0.48'],
+    ['Strimzi', '0.45.0', '1.33', 'too-old|1.25 to 1.32|0.45.1'],
     ['Rook', 'v1.11.9', '1.30', 'too-old|1.29 at most|1.14'],
     ['kube-state-metrics', 'v2.20.0', '1.30', 'unknown|1.36|'],
     ['Amazon VPC CNI', 'v1.15.1-eksbuild.1', '1.30', 'too-old|up to 1.29|1.16'],
@@ -128,6 +129,17 @@ property('only a release with a row is supported, and so is every suggested rele
   }),
 );
 
+test('the only minors between two rows are those that were never released', () => {
+  const gaps = ADDONS.flatMap(({ name, rows }) =>
+    rows.slice(1).flatMap(({ first }, index) => {
+      const { major, minor } = rows[index].last;
+      const isNext = first.major === major ? first.minor <= minor + 1 : first.major === major + 1 && first.minor === 0;
+      return isNext ? [] : `${name} ${major}.${minor + 1}`;
+    }),
+  );
+  assert.equal(gaps, ['kured 1.18', 'OpenTelemetry Operator 0.128', 'OpenTelemetry Operator 0.130']);
+});
+
 test('translates chart versions only where a table says how', () => {
   const charts = [
     ['ingress-nginx', '4.11.3'],
@@ -171,6 +183,7 @@ test('rejects a faulty table at the field', () => {
     [{ releases: [{ ...row, to: '1.1' }] }, '/releases/0/to', /lower than from/],
     [{ releases: [{ ...row, minKubernetes: '1.35' }] }, '/releases/0/maxKubernetes', /lower than minKubernetes/],
     [{ releases: [{ ...row, checkedUpTo: '1.35' }] }, '/releases/0/maxKubernetes', /lower than checkedUpTo/],
+    [{ releases: [{ from: '1.2', checkedUpTo: '1.30', failure: 'crashes' }] }, '/releases/0/failure', /needs maxKubernetes/],
     [{ releases: [row, row] }, '/releases/1/from', /must come after/],
     [{ releases: [{ ...row, from: '1.0', to: '1.3' }, row] }, '/releases/1/from', /must come after/],
     [{ releases: [row], images: ['acme/.*'] }, '/images/0', /wildcard/],

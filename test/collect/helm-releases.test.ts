@@ -62,7 +62,7 @@ function upgradable(helmReleases: object[] | undefined) {
 test('upgradable warns about a removed API in a release, and says if releases are unknown', () => {
   const found = upgradable(currentReleases([revisionOf(secret(3, 'deployed', stored(MANIFEST)))]));
   assert.match(found, /warning kube-apiserver 1\.25\S* no longer serves batch\/v1beta1\/cronjobs, which Helm release shop\/legacy holds/);
-  assert.match(upgradable(undefined), 'unknown the APIs in Helm releases: collect them with --helm-releases');
+  assert.match(upgradable(undefined), 'unknown the APIs in Helm releases Fix: Collect the releases with --helm-releases');
   assert.match(upgradable([{ namespace: 'shop', name: 'legacy', revision: 1 }]), 'could not be decoded: shop/legacy');
   assert.not.match(upgradable([]), 'Helm');
 });

@@ -54,7 +54,7 @@ test('an add-on is judged once, for the target, and blocks unless it can only fo
   const rowsOf = (...workloads: object[]) => upgradable(cluster('v1.32.2', { workloads }), '1.35').stdout.replaceAll(/\n +/g, ' ');
   const old = rowsOf(addon('karpenter', 'karpenter/controller:1.2.1'), addon('ca', 'autoscaling/cluster-autoscaler:v1.32.0'));
   assert.equal(old.match(/^\w+ +(?:Karpenter|Cluster Autoscaler)/gm), ['blocks    Karpenter', 'warning   Cluster Autoscaler']);
-  assert.match(old, /1\.25 to 1\.32, not 1\.35\.\d+; the next release that supports it is 1\.9/);
+  assert.match(old, /1\.25 to 1\.32, not 1\.35\.\d+; the next release known to support it is 1\.9/);
   const others = rowsOf(addon('karpenter', 'karpenter/controller:1.9.0'), addon('acme', 'acme/acme-operator:1.0.0'));
   assert.match(others, /^unknown +no support table for 1 controller: kube-system\/acme[^]*^ok .*, 1 add-on\n/m);
 });
@@ -71,6 +71,14 @@ test('a topic whose facts are missing is unknown instead of ok, and fails only w
   assert.match(upgradable(text, '--verbose').stdout, /^unknown +missing data: requestedApis/m);
   assert.not.match(stdout, 'removed APIs');
   assert.equal([status, upgradable(text, '--fail-on-unknown').status], [0, 1]);
+});
+
+test('rows of every kind are followed by a remedy', () => {
+  const workloads = [{ name: 'acme', namespace: 'db', kind: 'Deployment', images: ['acme/db-operator:1.0.0'] }];
+  const rows = upgradable(cluster('v1.31.2', { controlPlane: { managed: true }, workloads })).stdout.match(
+    /^(?:unknown|note) .*(?:\n .*)*/gm,
+  )!;
+  assert.equal([rows.length, rows.filter((row) => !row.includes('Fix: '))], [5, []]);
 });
 
 test('a target beyond the version data, and data that is too old, are never clean', () => {

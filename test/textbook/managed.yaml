@@ -15,7 +15,7 @@ spec:
   requestedApis: []
   certificates: []
   webhooks:
-    - { name: cert-manager-webhook, kind: Validating, failurePolicy: Fail, service: cert-manager/cert-manager-webhook, excludesOwnNamespace: true }
+    - { name: cert-manager-webhook, kind: Validating, failurePolicy: Fail, service: cert-manager/cert-manager-webhook, excludesOwnNamespace: true, rules: [{ apiGroups: [cert-manager.io] }] }
   services:
     - { name: cert-manager-webhook, namespace: cert-manager, type: ClusterIP, endpoints: [{ name: hook-a, node: w-2 }, { name: hook-b, node: w-6 }] }
     - { name: ingress, namespace: ingress, type: LoadBalancer, externalTrafficPolicy: Local, endpoints: [{ name: in-a, node: w-3 }, { name: in-b, node: w-5 }] }

@@ -10,8 +10,11 @@ spec:
     - https://github.com/aws/amazon-vpc-cni-k8s/blob/master/README.md#recommended-version
   name: Amazon VPC CNI
   components: [aws-vpc-cni, vpc-cni]
+  apiGroups: [crd.k8s.amazonaws.com]
   images: [amazon-k8s-cni]
   sameChartVersion: true
+  expected: true
+  provider: EKS
   newestKubernetes: "1.36"
   releases:
     - { from: "1.8", to: "1.9", maxKubernetes: "1.23" }

@@ -9,6 +9,7 @@ spec:
     - https://github.com/argoproj/argo-cd/blob/v3.5.1/docs/operator-manual/tested-kubernetes-versions.md
   name: Argo CD
   components: [argo-cd, argocd]
+  apiGroups: [applications.argoproj.io, applicationsets.argoproj.io, appprojects.argoproj.io]
   images: [argoproj/argocd]
   tested: true
   newestKubernetes: "1.36"

@@ -8,6 +8,7 @@ spec:
     - https://github.com/kubernetes-sigs/aws-load-balancer-controller/blob/main/docs/deploy/installation.md#supported-kubernetes-versions
   name: AWS Load Balancer Controller
   components: [aws-load-balancer-controller]
+  apiGroups: [elbv2.k8s.aws]
   images: [aws-load-balancer-controller]
   charts:
     - { chart: "3.0", release: "3.0" }

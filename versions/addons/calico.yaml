@@ -11,9 +11,11 @@ spec:
     - https://github.com/tigera/docs/tree/archive-oss-3.26/calico_versioned_docs
     - https://github.com/tigera/docs/tree/archive-os-3.27/calico_versioned_docs
     - https://github.com/tigera/docs/tree/archive-os-3.28/calico_versioned_docs
+    - https://github.com/rancher/rke2/blob/master/scripts/build-images
   name: Calico
   components: [calico, calico-node, tigera-operator]
-  images: [calico/node]
+  apiGroups: [projectcalico.org, operator.tigera.io]
+  images: [calico/node, rancher/hardened-calico]
   otherImages: [calico/kube-controllers, calico/typha, calico/apiserver, calico/csi, tigera/operator]
   sameChartVersion: true
   tested: true

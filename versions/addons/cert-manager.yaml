@@ -9,6 +9,7 @@ spec:
     - https://github.com/cert-manager/website/blob/master/content/docs/releases/README.md
   name: cert-manager
   components: [cert-manager]
+  apiGroups: [cert-manager.io]
   images: [cert-manager-controller, jetstack/cert-manager-controller]
   otherImages: [cert-manager-webhook, cert-manager-cainjector]
   sameChartVersion: true

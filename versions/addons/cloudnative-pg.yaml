@@ -8,6 +8,7 @@ spec:
     - https://github.com/cloudnative-pg/cloudnative-pg/blob/main/docs/src/supported_releases.md
   name: CloudNativePG
   components: [cloudnative-pg]
+  apiGroups: [postgresql.cnpg.io]
   images: [cloudnative-pg]
   newestKubernetes: "1.36"
   releases:

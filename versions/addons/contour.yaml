@@ -8,6 +8,7 @@ spec:
     - https://github.com/projectcontour/contour/blob/main/site/content/resources/compatibility-matrix.md
   name: Contour
   components: [contour]
+  apiGroups: [projectcontour.io]
   images: [projectcontour/contour]
   newestKubernetes: "1.36"
   releases:

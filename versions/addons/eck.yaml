@@ -9,6 +9,7 @@ spec:
     - https://github.com/elastic/cloud-on-k8s/blob/v3.5.0/README.md
   name: ECK
   components: [eck, eck-operator]
+  apiGroups: [k8s.elastic.co]
   images: [eck-operator, eck-operator-fips, eck-operator-ubi, eck-operator-ubi8, eck-operator-ubi-fips, eck-operator-ubi8-fips]
   sameChartVersion: true
   newestKubernetes: "1.36"

@@ -8,6 +8,7 @@ spec:
     - https://github.com/envoyproxy/gateway/blob/main/site/content/en/news/releases/matrix.md
   name: Envoy Gateway
   components: [envoy-gateway, gateway-helm]
+  apiGroups: [gateway.envoyproxy.io]
   images: [envoyproxy/gateway]
   newestKubernetes: "1.36"
   releases:

@@ -8,6 +8,7 @@ spec:
     - https://github.com/external-secrets/external-secrets/blob/main/docs/introduction/stability-support.md
   name: External Secrets Operator
   components: [external-secrets]
+  apiGroups: [external-secrets.io]
   images: [external-secrets/external-secrets]
   sameChartVersion: true
   tested: true

@@ -7,9 +7,10 @@ spec:
   date: "2026-08-14"
   sources:
     - https://github.com/flannel-io/flannel/blob/master/README.md
+    - https://github.com/rancher/rke2/blob/master/scripts/build-images
   name: Flannel
   components: [flannel]
-  images: [flannel-io/flannel, flannel/flannel, coreos/flannel, flannelcni/flannel]
+  images: [flannel-io/flannel, flannel/flannel, coreos/flannel, flannelcni/flannel, rancher/hardened-flannel]
   sameChartVersion: true
   newestKubernetes: "1.36"
   releases:

@@ -10,6 +10,7 @@ spec:
     - https://github.com/fluxcd/website/tree/main/content/en/blog
     - https://github.com/fluxcd/flux2/blob/v2.9.4/cmd/flux/check.go
   name: Flux kustomize-controller
+  apiGroups: [toolkit.fluxcd.io]
   images: [fluxcd/kustomize-controller]
   otherImages:
     - fluxcd/source-controller

@@ -11,6 +11,7 @@ spec:
     - https://github.com/open-policy-agent/gatekeeper/blob/master/website/docs/install.md
   name: Gatekeeper
   components: [gatekeeper]
+  apiGroups: [gatekeeper.sh]
   images: [openpolicyagent/gatekeeper]
   sameChartVersion: true
   newestKubernetes: "1.36"

@@ -1,3 +1,4 @@
+# The project defines its supported versions as those whose end-to-end tests pass.
 apiVersion: premortem.dev/v1alpha1
 kind: AddonSupport
 metadata:
@@ -6,12 +7,16 @@ spec:
   date: "2026-12-26"
   sources:
     - https://github.com/kubernetes/ingress-nginx/blob/main/README.md
+    - https://github.com/kubernetes/ingress-nginx/blob/controller-v0.51.0/internal/ingress/controller/store/store.go
+    - https://github.com/rancher/rke2/blob/master/scripts/build-images
   name: ingress-nginx
   components: [ingress-nginx]
   images:
     - ingress-nginx/controller
     - ingress-nginx/controller-chroot
     - kubernetes-ingress-controller/nginx-ingress-controller
+    - rancher/nginx-ingress-controller
+  tested: true
   charts:
     - { chart: "4.10", release: "1.10" }
     - { chart: "4.11", release: "1.11" }
@@ -22,6 +27,7 @@ spec:
   retired:
     source: https://github.com/kubernetes/ingress-nginx/blob/main/README.md#retiring
   releases:
+    - { from: "0.47", to: "0.51", maxKubernetes: "1.21", failure: the controller watches the removed Ingress API v1beta1 }
     - { from: "1.0", to: "1.1", minKubernetes: "1.19", maxKubernetes: "1.22" }
     - { from: "1.1.1", to: "1.2", minKubernetes: "1.19", maxKubernetes: "1.23" }
     - { from: "1.3", minKubernetes: "1.20", maxKubernetes: "1.24" }

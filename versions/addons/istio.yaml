@@ -10,7 +10,9 @@ spec:
     - https://github.com/endoflife-date/endoflife.date/blob/master/products/istio.md
   name: Istio
   components: [istio, istiod]
+  apiGroups: [istio.io]
   images: [istio/pilot, istio-release/pilot, registry.istio.io/release/pilot, istio/release/pilot]
+  excludedImages: [mcr.microsoft.com/oss/istio/pilot, mcr.microsoft.com/oss/v2/istio/pilot]
   otherImages: [istio/install-cni]
   sameChartVersion: true
   newestKubernetes: "1.36"

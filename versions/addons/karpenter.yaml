@@ -7,8 +7,10 @@ spec:
   date: "2026-08-21"
   sources:
     - https://github.com/aws/karpenter-provider-aws/blob/main/hack/docs/compatibilitymatrix_gen/compatibility.yaml
+    - https://github.com/aws/karpenter-provider-aws/blob/main/website/content/en/docs/upgrading/upgrade-guide.md
   name: Karpenter
   components: [karpenter]
+  apiGroups: [karpenter.sh, karpenter.k8s.aws]
   images: [karpenter/controller]
   excludedImages: [aks/karpenter/controller]
   sameChartVersion: true
@@ -16,7 +18,8 @@ spec:
   releases:
     - { from: "0.21", to: "0.24", minKubernetes: "1.21", maxKubernetes: "1.24" }
     - { from: "0.25", to: "0.27", minKubernetes: "1.21", maxKubernetes: "1.25" }
-    - { from: "0.28", to: "0.30", minKubernetes: "1.23", maxKubernetes: "1.27" }
+    - { from: "0.28", minKubernetes: "1.23", maxKubernetes: "1.25", failure: the controller launches surplus nodes }
+    - { from: "0.28.1", to: "0.30", minKubernetes: "1.23", maxKubernetes: "1.27" }
     - { from: "0.31", to: "0.33", minKubernetes: "1.23", maxKubernetes: "1.28" }
     - { from: "0.34", to: "0.36", minKubernetes: "1.23", maxKubernetes: "1.29" }
     - { from: "0.37", minKubernetes: "1.23", maxKubernetes: "1.30" }

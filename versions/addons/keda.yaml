@@ -6,14 +6,16 @@ spec:
   date: "2026-08-20"
   sources:
     - https://github.com/kedacore/keda-docs/blob/main/content/docs/2.20/operate/cluster.md
+    - https://github.com/kedacore/keda/blob/main/CHANGELOG.md#v290
   name: KEDA
   components: [keda]
+  apiGroups: [keda.sh]
   images: [kedacore/keda]
   otherImages: [keda-admission-webhooks, keda-metrics-apiserver]
   tested: true
   newestKubernetes: "1.36"
   releases:
-    - { from: "2.7", to: "2.8", minKubernetes: "1.17", maxKubernetes: "1.25" }
+    - { from: "2.7", to: "2.8", minKubernetes: "1.17", maxKubernetes: "1.25", failure: the operator needs the removed API autoscaling/v2beta2 }
     - { from: "2.9", minKubernetes: "1.23", maxKubernetes: "1.25" }
     - { from: "2.10", minKubernetes: "1.24", maxKubernetes: "1.26" }
     - { from: "2.11", minKubernetes: "1.25", maxKubernetes: "1.27" }

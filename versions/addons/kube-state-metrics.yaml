@@ -8,13 +8,20 @@ spec:
   date: "2026-08-20"
   sources:
     - https://github.com/kubernetes/kube-state-metrics/blob/main/README.md#compatibility-matrix
+    - https://github.com/kubernetes/kube-state-metrics/blob/v2.6.0/internal/store/builder.go
   name: kube-state-metrics
   components: [kube-state-metrics]
   images: [kube-state-metrics]
   newestKubernetes: "1.36"
   releases:
     - { from: "2.3", to: "2.4", checkedFrom: "1.23", checkedUpTo: "1.23" }
-    - { from: "2.5", to: "2.6", checkedFrom: "1.24", checkedUpTo: "1.24" }
+    - from: "2.5"
+      to: "2.6"
+      checkedFrom: "1.24"
+      checkedUpTo: "1.24"
+      maxKubernetes: "1.25"
+      failure: the metrics of HorizontalPodAutoscalers need the removed API autoscaling/v2beta2
+      partial: true
     - { from: "2.7", checkedFrom: "1.25", checkedUpTo: "1.25" }
     - { from: "2.8", to: "2.9", checkedFrom: "1.26", checkedUpTo: "1.26" }
     - { from: "2.10", checkedFrom: "1.27", checkedUpTo: "1.27" }

@@ -1,3 +1,4 @@
+# The ranges follow from the client library of each release. There is no release 1.18.
 apiVersion: premortem.dev/v1alpha1
 kind: AddonSupport
 metadata:
@@ -9,6 +10,7 @@ spec:
   name: kured
   components: [kured]
   images: [kubereboot/kured, weaveworks/kured]
+  expected: true
   newestKubernetes: "1.36"
   releases:
     - { from: "1.3", minKubernetes: "1.15", maxKubernetes: "1.17" }

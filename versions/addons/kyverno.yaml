@@ -9,6 +9,7 @@ spec:
     - https://github.com/kyverno/website/blob/main/src/content/docs/docs/installation/releases.md
   name: Kyverno
   components: [kyverno]
+  apiGroups: [kyverno.io]
   images: [kyverno/kyverno]
   otherImages: [kyverno/background-controller, kyverno/cleanup-controller, kyverno/reports-controller]
   newestKubernetes: "1.36"

@@ -9,6 +9,7 @@ spec:
     - https://github.com/linkerd/website/blob/main/linkerd.io/content/2-edge/reference/k8s-versions.md
   name: Linkerd
   components: [linkerd, linkerd-control-plane]
+  apiGroups: [linkerd.io]
   images: [linkerd/controller]
   otherImages: [linkerd/policy-controller]
   tagPrefix: stable-

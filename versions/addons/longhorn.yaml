@@ -10,6 +10,7 @@ spec:
     - https://github.com/longhorn/website/tree/master/content/docs
   name: Longhorn
   components: [longhorn]
+  apiGroups: [longhorn.io]
   images: [longhorn-manager, longhornio/longhorn-manager]
   sameChartVersion: true
   newestKubernetes: "1.36"

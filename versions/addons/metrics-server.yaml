@@ -7,9 +7,10 @@ spec:
   date: "2026-08-04"
   sources:
     - https://github.com/kubernetes-sigs/metrics-server/blob/master/README.md#compatibility-matrix
+    - https://github.com/rancher/rke2/blob/master/scripts/build-images
   name: Metrics Server
   components: [metrics-server]
-  images: [metrics-server]
+  images: [metrics-server, rancher/hardened-k8s-metrics-server]
   excludedImages: [gke.gcr.io/metrics-server, gke-release/metrics-server]
   newestKubernetes: "1.36"
   releases:

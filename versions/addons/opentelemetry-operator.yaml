@@ -1,4 +1,4 @@
-# Older rows are from the history of that page.
+# Older rows are from the history of that page. There are no releases 0.128 and 0.130.
 apiVersion: premortem.dev/v1alpha1
 kind: AddonSupport
 metadata:
@@ -9,6 +9,7 @@ spec:
     - https://github.com/open-telemetry/opentelemetry-operator/blob/main/docs/getting-started/compatibility.md
   name: OpenTelemetry Operator
   components: [opentelemetry-operator]
+  apiGroups: [opentelemetry.io]
   images: [opentelemetry-operator]
   newestKubernetes: "1.36"
   releases:

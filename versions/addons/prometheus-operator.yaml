@@ -10,6 +10,7 @@ spec:
     - https://github.com/prometheus-operator/prometheus-operator/blob/main/Documentation/getting-started/compatibility.md
   name: Prometheus Operator
   components: [prometheus-operator, kube-prometheus-stack]
+  apiGroups: [monitoring.coreos.com]
   images: [prometheus-operator]
   newestKubernetes: "1.36"
   releases:

@@ -9,6 +9,7 @@ spec:
     - https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md
   name: Rook
   components: [rook, rook-ceph]
+  apiGroups: [ceph.rook.io]
   images: [rook/ceph]
   otherImages: [cephcsi/cephcsi, cephcsi/ceph-csi-operator]
   sameChartVersion: true

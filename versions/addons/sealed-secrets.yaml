@@ -10,6 +10,7 @@ spec:
     - https://github.com/bitnami-labs/sealed-secrets/blob/main/helm/sealed-secrets/Chart.yaml
   name: Sealed Secrets
   components: [sealed-secrets]
+  apiGroups: [bitnami.com]
   images: [sealed-secrets-controller]
   newestKubernetes: "1.36"
   releases:

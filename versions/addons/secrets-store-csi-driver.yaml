@@ -9,6 +9,7 @@ spec:
     - https://github.com/kubernetes-sigs/secrets-store-csi-driver/blob/main/charts/secrets-store-csi-driver/Chart.yaml
   name: Secrets Store CSI Driver
   components: [secrets-store-csi-driver]
+  apiGroups: [secrets-store.csi.x-k8s.io]
   images: [csi-secrets-store/driver]
   sameChartVersion: true
   newestKubernetes: "1.36"

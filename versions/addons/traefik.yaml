@@ -7,9 +7,11 @@ spec:
   date: "2026-08-21"
   sources:
     - https://github.com/traefik/traefik-helm-chart/blob/master/traefik/Chart.yaml
+    - https://github.com/rancher/rke2/blob/master/scripts/build-images
   name: Traefik
   components: [traefik]
-  images: [traefik]
+  apiGroups: [traefik.io]
+  images: [traefik, rancher/hardened-traefik]
   newestKubernetes: "1.36"
   releases:
     - { from: "2.9", minKubernetes: "1.16", checkedUpTo: "1.27" }

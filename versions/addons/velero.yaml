@@ -10,6 +10,7 @@ spec:
     - https://github.com/vmware-tanzu/velero/blob/main/README.md#velero-compatibility-matrix
   name: Velero
   components: [velero]
+  apiGroups: [velero.io]
   images: [velero/velero]
   newestKubernetes: "1.36"
   releases:

@@ -11,7 +11,7 @@ why: |
   The platform changes behavior that a workload relies on. Such changes come with a Kubernetes version or a node image,
   and the provider reports the operation as successful.
 fix: |
-  Before this step, apply the remedy that is shown at the affected object. `premortem lint --verbose` always shows it.
+  Before this step, apply the remedy that the finding names.
 unless: |
   On AKS, an Ingress without a host answers / with status 200. On EKS, a launch template sets a metadata hop limit of 2.
   A JVM has an explicit heap size.

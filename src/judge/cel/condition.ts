@@ -30,11 +30,15 @@ export function partsOf(syntax: Syntax): Part[] {
 export const conjunctsOf = (syntax: Syntax): Conjunct[] =>
   partsOf(syntax).map(({ syntax: own, ...part }) => ({ ...part, evaluate: compile(own) }));
 
+const fieldPathOf = (node: Syntax): FieldPath | undefined =>
+  node.op === '.' && node.args[0].op === 'id' ? { name: node.args[0].args, field: node.args[1] } : undefined;
+
+/** The fields of rows that an expression reads. */
+export const fieldsIn = (syntax: Syntax): FieldPath[] => nodesInTree(syntax).flatMap((node) => fieldPathOf(node) ?? []);
+
 function equalityOf(syntax: Syntax): readonly [FieldPath, FieldPath] | undefined {
   if (syntax.op !== '==') return undefined;
-  const [left, right] = syntax.args.map((side): FieldPath | undefined =>
-    side.op === '.' && side.args[0].op === 'id' ? { name: side.args[0].args, field: side.args[1] } : undefined,
-  );
+  const [left, right] = syntax.args.map(fieldPathOf);
   return left && right && left.name !== right.name ? [left, right] : undefined;
 }
 

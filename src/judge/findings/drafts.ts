@@ -97,6 +97,7 @@ export interface Draft {
   /** If it stands for several drafts: the impacts of the one whose message it has. */
   readonly leadImpacts?: readonly number[];
   readonly standsAlone: boolean;
+  readonly remedy: string | undefined;
   /** The primary locations, with the number of inventory entries that each represents. */
   readonly primaries: Map<string, { readonly place: Place; readonly count: number }>;
 }
@@ -130,6 +131,7 @@ export function collectInto(
     impacts: new Set(),
     harms: new Set(),
     standsAlone: bound.some(({ standsAlone }) => standsAlone),
+    remedy: bound[0]!.remedies?.[rule.id],
     primaries: new Map(),
   };
   drafts.set(common, draft);
@@ -190,7 +192,7 @@ export function finish(rule: Rule, draft: Draft, world: World): Finding {
   const { timeline, inventory } = world;
   const { message, identity, severity, confidence, evidence, steps, impacts, harms, leadImpacts, primaries } = draft;
   const outages = rule.id.startsWith('outage/') ? [...impacts].map((index) => timeline.impacts[index]!) : [];
-  const advice = operatorRemedies(outages, inventory) ?? specificRemedy(rule.id, outages, world) ?? rule.fix;
+  const advice = operatorRemedies(outages, inventory) ?? specificRemedy(rule.id, outages, world) ?? draft.remedy ?? rule.fix;
   const count = [...primaries.values()].reduce((sum, one) => sum + one.count, 0);
   const order = stepOrder(timeline);
   const all = (impacts.size > 0 ? evidence : evidence.slice(0, MAX_EVIDENCE)) as unknown as [Evidence, ...Evidence[]];

@@ -1,5 +1,5 @@
-import { MISMATCHES, SUPPORT_STATUSES, supportOf } from '../../kubernetes/addon-support.js';
-import { versionsOf } from '../../kubernetes/installed-addons.js';
+import { MISMATCHES, type Support, SUPPORT_STATUSES, supportOf } from '../../kubernetes/addon-support.js';
+import { ADDON_SIGNS, versionsOf } from '../../kubernetes/installed-addons.js';
 import { type AddonSupport, addonsIn, addonsNamed, releaseOfChart } from '../../kubernetes/versions/addons.js';
 import { type VersionTables, versionTablesOf } from '../../kubernetes/versions/tables.js';
 import { callsOf } from '../../model/effects.js';
@@ -17,7 +17,14 @@ const fields = {
   range: { type: 'string', what: 'the Kubernetes versions that it supports; empty if unknown' },
   mismatch: { type: 'string', what: 'why it is unsupported; empty otherwise', words: MISMATCHES },
   suitable: { type: 'string', what: 'the nearest release that supports that version; empty if none is known or needed' },
-  tested: { type: 'bool', what: 'whether the source calls the range tested, rather than supported' },
+  tested: { type: 'bool', what: 'whether the source calls the range tested or expected, rather than supported' },
+  expected: { type: 'bool', what: 'whether the source only expects or recommends the range' },
+  failure: { type: 'string', what: 'what is known to fail on that version; empty if nothing' },
+  failsAfter: { type: 'string', what: 'the last Kubernetes minor without that failure; empty if nothing fails' },
+  partial: { type: 'bool', what: 'whether the failure affects only an optional feature' },
+  inferredFrom: { type: 'string', what: 'the other release that range and failure describe; empty if they describe this one' },
+  foundBy: { type: 'string', what: 'what reveals the add-on', words: [...ADDON_SIGNS, 'step'] },
+  builtBy: { type: 'string', what: "the provider that built the image, if only upstream's table is known; otherwise empty" },
   lockstep: { type: 'bool', what: 'whether each release is made for one minor version of Kubernetes' },
   retired: { type: 'bool', what: 'whether its project has ended' },
   temporary: { type: 'bool', what: 'whether the next version change restores support' },
@@ -56,20 +63,34 @@ function installedBy(step: ActionStep, tables: VersionTables): VersionChange['in
   );
 }
 
+/** Undefined where an upgrade of the add-on is the remedy. */
+function remedyFor({ status, mismatch, failure }: Support, builtBy: string): string | undefined {
+  if (builtBy && !failure)
+    return `Look up whether ${builtBy} supports its build on the new version, or upgrades the add-on with the cluster.`;
+  if (status === 'unknown')
+    return 'Look up the Kubernetes versions that the installed release supports, and record them in an AddonSupport table.';
+  return mismatch === 'too-new' ? 'Use a release that supports this Kubernetes version until the cluster has a newer one.' : undefined;
+}
+
 function rowsOf(addon: AddonSupport, allChanges: readonly VersionChange[], world: World): Row<typeof fields>[] {
   const changes = allChanges.filter(({ changesMinor, installs }) => changesMinor || installs.has(addon));
   if (changes.length === 0) return [];
-  let versions = new Map(versionsOf(world.inventory, addon).map(({ version, workload }) => [version, placeOf(workload)]));
+  let versions = versionsOf(world.inventory, addon).map(({ version, object, foundBy, builtBy }) => ({
+    version,
+    at: placeOf(object),
+    foundBy: foundBy as string,
+    builtBy,
+  }));
   return changes.flatMap(({ execution, before, after: kubernetes, installs }, index) => {
     const place = placeOf(execution.step, execution.action === 'run' ? 'command' : 'to');
     const installed = installs.get(addon);
     const preexisting =
-      installed !== undefined && [...versions.keys()].some((old) => supportOf(addon, old, kubernetes).status === 'unsupported');
-    if (installed !== undefined) versions = new Map([[installed, place]]);
+      installed !== undefined && versions.some(({ version }) => supportOf(addon, version, kubernetes).status === 'unsupported');
+    if (installed !== undefined) versions = [{ version: installed, at: place, foundBy: 'step', builtBy: '' }];
     if (!world.timeline.steps.includes(execution)) return [];
     const next = changes[index + 1];
     const { name, retired } = addon;
-    return [...versions].map(([version, versionPlace]) => {
+    return versions.map(({ version, at, foundBy, builtBy }) => {
       const temporary = !!next && supportOf(addon, next.installs.get(addon) ?? version, next.after).status === 'supported';
       const support = supportOf(addon, version, kubernetes);
       const staysTooNew =
@@ -80,11 +101,20 @@ function rowsOf(addon: AddonSupport, allChanges: readonly VersionChange[], world
         version,
         kubernetes,
         ...support,
+        foundBy,
+        builtBy,
         retired: !!retired,
         temporary,
         preexisting: preexisting || staysTooNew,
       };
-      return { values, place, places: { version: versionPlace }, of: name, steps: [execution.id] };
+      return {
+        values,
+        place,
+        places: { version: at },
+        remedies: { 'upgrade/addon-unsupported': remedyFor(support, builtBy) },
+        of: name,
+        steps: [execution.id],
+      };
     });
   });
 }

@@ -36,6 +36,7 @@ export const platformChange = relation({
         values: { ...description, step: execution.id, object: qualifiedName(object), resolved },
         place: placeOf(execution.step, 'action'),
         places: { object: placeOf(object) },
+        remedies: { 'upgrade/platform-change': `${description.remedy}.` },
         of: qualifiedName(object),
         steps: [execution.id],
       }));

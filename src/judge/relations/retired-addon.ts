@@ -22,7 +22,7 @@ export const retiredAddon = relation({
       const [running] = retired ? versionsOf(world.inventory, addon) : [];
       if (!retired || !running) return [];
       const values = { name, successor: retired.successor ?? '', source: retired.source };
-      return { values, place: placeOf(execution.step, 'to'), places: { name: placeOf(running.workload) }, of: name, steps: [execution.id] };
+      return { values, place: placeOf(execution.step, 'to'), places: { name: placeOf(running.object) }, of: name, steps: [execution.id] };
     });
   },
 });

@@ -1,7 +1,7 @@
 import type { Confidence, Severity } from '../../model/finding.js';
 import { SEVERITIES } from '../../model/severities.js';
 import type { ImpactKind } from '../../model/timeline.js';
-import type { Part } from '../cel/condition.js';
+import { fieldsIn, type Part } from '../cel/condition.js';
 import { compile, compileLazily } from '../cel/evaluate.js';
 import { defectsIn } from './defects.js';
 import type { Language } from '../cel/expression.js';
@@ -133,6 +133,10 @@ class LazyRule implements Rule {
 
   get defects(): readonly string[] {
     return [...new Set(this.#conditions.flatMap((one) => defectsIn(syntaxOf(one))))];
+  }
+
+  get reads(): Rule['reads'] {
+    return this.#conditions.flatMap((one) => fieldsIn(syntaxOf(one)));
   }
 
   get say(): Template {

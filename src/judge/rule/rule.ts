@@ -7,7 +7,7 @@ import { locationOf } from '../../source/location.js';
 import { didYouMean } from '../../source/nearest.js';
 import type { Location, Source } from '../../source/source.js';
 import { parseYaml } from '../../source/yaml/parse.js';
-import { type Conjunct, conjunctsOf } from '../cel/condition.js';
+import { type Conjunct, conjunctsOf, type FieldPath, fieldsIn } from '../cel/condition.js';
 import { compile, type Evaluate } from '../cel/evaluate.js';
 import type { Syntax } from '../cel/syntax.js';
 import { defectsIn } from './defects.js';
@@ -58,6 +58,8 @@ export interface Rule {
   readonly until?: string | undefined;
   /** The entries of the defect table that its condition tests. */
   readonly defects: readonly string[];
+  /** The fields that its condition reads. */
+  readonly reads: readonly FieldPath[];
   /** The source of a custom rule, used to locate evaluation errors. */
   readonly source?: Source;
 }
@@ -130,8 +132,12 @@ function readRule(
   const condition = stringAt('when');
   const when =
     condition === undefined
-      ? { conjuncts: [], defects: [] }
-      : checked(condition, '/0/when', ['bool'], (syntax) => ({ conjuncts: conjunctsOf(syntax), defects: defectsIn(syntax) }));
+      ? { conjuncts: [], defects: [], reads: [] }
+      : checked(condition, '/0/when', ['bool'], (syntax) => ({
+          conjuncts: conjunctsOf(syntax),
+          defects: defectsIn(syntax),
+          reads: fieldsIn(syntax),
+        }));
   const sentence = filled(stringAt('say'), '/0/say', scope);
   const identity = filled(stringAt('identity'), '/0/identity', scope);
   const blame = readBlame(document.blame, scope);
@@ -144,6 +150,7 @@ function readRule(
     for: bindings,
     when: when.conjuncts,
     defects: when.defects,
+    reads: when.reads,
     say: sentence,
     ...(identity && { identity }),
     blame,

@@ -65,6 +65,12 @@ export const addonsNamed = (tables: VersionTables, component: string): AddonSupp
     .get(component)
     ?.map(({ addon }) => addon) ?? [];
 
+/** The add-ons that own a CustomResourceDefinition, given as `plural.group`. */
+export const addonsDefining = (tables: VersionTables, definition: string): AddonSupport[] =>
+  addonsIn(tables).filter((addon) =>
+    addon.tables.some(({ apiGroups }) => apiGroups?.some((group) => `.${definition}`.endsWith(`.${group}`))),
+  );
+
 /** The release that a chart version installs; undefined if no table says. */
 export function releaseOfChart({ tables }: AddonSupport, chartVersion: string): string | undefined {
   const [, minor, patch] = /^v?(\d+\.\d+)(.*)$/.exec(chartVersion) ?? [];

@@ -34,6 +34,8 @@ export const eks: Platform = {
   configurationKinds: [EKSCTL_CONFIG],
   labelDomains: ['eksctl.io'],
   hasVersionedImages: true,
+  // https://docs.aws.amazon.com/eks/latest/userguide/update-cluster.html
+  leavesKubeProxy: true,
   clusterCommand: /aws .*\beks |eksctl /,
   poolUpgradeCommand: /update-nodegroup-version|eksctl upgrade nodegroup/,
   rolloutCommand: /update-nodegroup-version|eksctl .{0,100}upgrade/,

@@ -2,20 +2,19 @@
 import { dirname, join } from 'node:path';
 import { buildReport } from '../../check.js';
 import { decide } from '../../decision/decide.js';
-import { judge } from '../../judge/judge.js';
-import { installedAddons } from '../../kubernetes/installed-addons.js';
+import { judge, type Judgement } from '../../judge/judge.js';
+import type { World } from '../../judge/relation.js';
+import type { Rule } from '../../judge/rule/rule.js';
+import { type InstalledAddon, installedAddons } from '../../kubernetes/installed-addons.js';
 import { dataDate, endOfLife, isBeyondTables, isDataStale, notesUpTo } from '../../kubernetes/versions/releases.js';
 import { versionTablesOf } from '../../kubernetes/versions/tables.js';
 import { planOn, planText } from '../../maintenance/plans.js';
-import { isManaged, pathSteps } from '../../maintenance/upgrade-path.js';
-import type { ClusterObject } from '../../model/cluster-object.js';
+import { isManaged, kubeProxyFollows, leavesKubeProxy, pathSteps } from '../../maintenance/upgrade-path.js';
 import type { Decision } from '../../model/decision.js';
 import { type Finding, VERSION_DATA } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
-import { firstOf } from '../../model/list.js';
 import { placeOf } from '../../model/place.js';
 import type { Readiness } from '../../model/readiness.js';
-import { matches } from '../../model/suppression.js';
 import type { Timeline } from '../../model/timeline.js';
 import { identified } from '../../model/wording.js';
 import { platformOf } from '../../platforms/detect.js';
@@ -30,28 +29,26 @@ import { type FinalReport, finalReport } from '../policy/final-report.js';
 import { withPlan } from './cluster.js';
 import type { CurrentVersion, VersionedCluster } from './current-version.js';
 import { pathTo } from './target-version.js';
-import { asBlocker, isVersionRule, onceEach, TOPICS, withoutPlan } from './version-findings.js';
+import { asBlocker, isVersionRule, onceEach, withoutPlan } from './version-findings.js';
+import { deriveCheckedTopics, findGaps } from './version-topics.js';
 
-/** The topics in which no rule has a finding or lacks a fact. */
-function cleanTopics(inventory: Inventory, findings: readonly Finding[]): string[] {
-  const open = new Set(findings.flatMap(({ rule, missing }) => missing?.rules ?? rule));
-  const visible = Object.keys(TOPICS).filter((topic) => topic !== 'etcd' || !isManaged(inventory));
-  return visible.filter((topic) => ![...open].some((rule) => TOPICS[topic]!.some((pattern) => matches(pattern, rule))));
-}
-
-function uncheckedReleases({ helmReleases, objects }: Inventory): string[] {
-  const hasRelease = ({ references }: ClusterObject): boolean =>
-    references.some(({ target }) => /^(?:Release|HelmRelease\S*) /.test(target));
-  if (!helmReleases)
-    return [...(objects?.values() ?? [])].some(hasRelease) ? ['the APIs in Helm releases: collect them with --helm-releases'] : [];
-  const undecoded = helmReleases.flatMap(({ name, isDecoded }) => (isDecoded ? [] : name));
-  return undecoded.length > 0 ? [`the APIs in Helm releases that could not be decoded: ${firstOf(undecoded, 3)}`] : [];
+/** The date of the oldest table that the rules read for this cluster. The path upgrades neither etcd itself nor an operator. */
+function oldestTableDate(inventory: Inventory, addons: readonly InstalledAddon[]): string {
+  const tables = versionTablesOf(inventory);
+  const read = [
+    ...tables.of('Defects').filter(({ program }) => program !== 'etcd' || !isManaged(inventory)),
+    ...tables.of('RemovedApis').filter(({ component }) => component === undefined),
+    ...tables.of('RemovedFlags').filter(({ component }) => component !== 'etcd'),
+    ...(['FeatureGates', 'RemovedAdmissionPlugins', 'RemovedVolumeTypes'] as const).flatMap((kind) => tables.of(kind)),
+  ];
+  return [dataDate(tables, 'kubernetes'), ...read.map(({ date }) => date), ...addons.map(({ tableDate }) => tableDate)].sort()[0]!;
 }
 
 /** A finding, because some formats have no verdict. */
 function sourceFindings({ version, source, place }: CurrentVersion): Finding[] {
   const text = versionSourceText(version.text, source);
-  return text === undefined ? [] : [problem('input/unknown', place, identified(text, VERSION_SOURCE, source), '', 'info')];
+  const advice = 'Add the output of `kubectl version -o json` to the input.';
+  return text === undefined ? [] : [problem('input/unknown', place, identified(text, VERSION_SOURCE, source), advice, 'info')];
 }
 
 /** The findings are statements about the cluster, so they get the plan's name back. A gap in the version data is a doubt like any other. */
@@ -68,21 +65,34 @@ function decideUpgrade(
   return decide({ findings, suppressed: [] }, timeline);
 }
 
+/** Where the platform leaves kube-proxy to the user, its skew is judged as if the user left it too. */
+function judgePath(rules: readonly Rule[], world: World): Judgement {
+  const judged = judge(rules, world);
+  if (!leavesKubeProxy(world.inventory)) return judged;
+  const isSkew = (id: string): boolean => id === 'kube-proxy/outside-skew';
+  const timeline = { ...world.timeline, steps: world.timeline.steps.filter(({ step }) => step.component === 'control-plane') };
+  const left = judge(
+    rules.filter(({ id }) => isSkew(id)),
+    { ...world, timeline },
+  ).findings.filter(({ rule }) => isSkew(rule));
+  return { ...judged, findings: [...judged.findings.filter(({ rule }) => !isSkew(rule)), ...left] };
+}
+
 export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefined): FinalReport {
   const { context, inventory, current } = cluster;
   const { today } = context.options;
   const path = pathTo(cluster, wanted);
-  const generated = planOn(inventory, planText('upgrade', pathSteps(path)), normalizePath(join(dirname(inventory.at.file), '<upgrade>')));
+  const steps = pathSteps(path, kubeProxyFollows(inventory, current.version));
+  const generated = planOn(inventory, planText('upgrade', steps), normalizePath(join(dirname(inventory.at.file), '<upgrade>')));
   const { plan } = generated;
   const rules = context.ruleset.rules.filter(isVersionRule);
   // The rules need the order of the steps, but not what these do to pods.
   const timeline = runToCompletion(simulationWork({ ...inventory, workloads: [], services: [] }, plan, { runs: 1, changes: false }));
-  const judged = judge(rules, { inventory, plan, timeline, today });
+  const judged = judgePath(rules, { inventory, plan, timeline, today });
   const addons = installedAddons(inventory, path.at(-1)!);
   const supported = addons.filter(({ status }) => status === 'supported').length;
-  const findings = onceEach(judged.findings.map((one) => withoutPlan(one, inventory, generated.parsed.file, path))).map((one) =>
-    asBlocker(one, addons),
-  );
+  const planFile = generated.parsed.file;
+  const findings = onceEach(judged.findings, planFile).map((one) => withoutPlan(asBlocker(one, addons), inventory, planFile, path));
   const files = withPlan(cluster, generated, [
     ...cluster.files.read.findings.filter(({ severity }) => severity === 'warning'),
     ...sourceFindings(current),
@@ -98,6 +108,12 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
   const lastRead = notesUpTo(tables, 'kubernetes', target);
   const dataProblem = isBeyond ? 'beyond' : lastRead ? 'incomplete' : isDataStale(tables, today) ? 'stale' : undefined;
   const final = finalReport({ ...checked, report: { ...checked.report, timelines: [] } }, context);
+  const gaps = findGaps(inventory);
+  const passed = [...deriveCheckedTopics(inventory, rules, judged.findings, gaps), ...(supported > 0 ? [plural(supported, 'add-on')] : [])];
+  const unread = { text: `the changes after ${lastRead}, where the version data ends`, remedy: `Read the release notes of ${target}.` };
+  const unchecked = [...gaps, ...(lastRead ? [unread] : [])];
+  const ended = { text: `upstream stopped maintaining the minor version of ${target} on ${end}`, remedy: 'Plan the next upgrade.' };
+  const notes = end !== undefined && end < today ? [ended] : [];
   const readiness: Readiness = {
     result: decideUpgrade(cluster, final, timeline, dataProblem !== undefined).result,
     cluster: inventory.name,
@@ -105,10 +121,11 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
     from: current.version.text.replace(/^v/, ''),
     fromSource: current.source,
     path,
-    checked: isBeyond || lastRead ? [] : [...cleanTopics(inventory, findings), ...(supported > 0 ? [plural(supported, 'add-on')] : [])],
-    unchecked: [...uncheckedReleases(inventory), ...(lastRead ? [`the changes after ${lastRead}, where the version data ends`] : [])],
-    notes: end !== undefined && end < today ? [`upstream stopped maintaining the minor version of ${target} on ${end}`] : [],
-    dataDate: dataDate(tables, 'kubernetes'),
+    checked: isBeyond || lastRead || final.report.findings.some(({ doubt }) => doubt) ? [] : passed,
+    unchecked: unchecked.map(({ text }) => text),
+    notes: notes.map(({ text }) => text),
+    remedies: Object.fromEntries([...unchecked, ...notes].map(({ text, remedy }) => [text, remedy])),
+    dataDate: oldestTableDate(inventory, addons),
     dataProblem,
   };
   return { ...final, report: { ...final.report, readiness } };

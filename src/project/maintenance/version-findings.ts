@@ -1,24 +1,38 @@
 /** Which rules are about versions, and their findings as statements about a cluster instead of a plan. */
 import type { Rule } from '../../judge/rule/rule.js';
 import type { InstalledAddon } from '../../kubernetes/installed-addons.js';
-import { PATH_STEP } from '../../maintenance/upgrade-path.js';
+import { PATH_STEP, pathIndexOf } from '../../maintenance/upgrade-path.js';
 import type { Evidence, Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { identityText } from '../../model/wording.js';
 
-const VERSION_RELATIONS: ReadonlySet<string> = new Set(['upgrade', 'skew', 'addonVersion']);
+const VERSION_RELATIONS: ReadonlySet<string> = new Set([
+  'upgrade',
+  'skew',
+  'addonVersion',
+  'retiredAddon',
+  'unlistedControllers',
+  'platformChange',
+  'upgradeWebhook',
+  'removal',
+  'newTaint',
+]);
 /** These describe how an upgrade is carried out. */
 const PROCEDURE_RELATIONS: ReadonlySet<string> = new Set(['plan', 'kubeletUpgrade']);
 
 /** Custom rules are selected in the same way. */
-export function isVersionRule({ id, for: bindings }: Rule): boolean {
+export function isVersionRule(rule: Rule): boolean {
+  const { id, for: bindings } = rule;
   const binds = (names: ReadonlySet<string>): boolean => bindings.some(({ relation }) => names.has(relation.name));
-  return (id.startsWith('upgrade/') || binds(VERSION_RELATIONS)) && !binds(PROCEDURE_RELATIONS);
+  const readsTarget = bindings.some(
+    ({ name, relation }) => relation.name === 'step' && rule.reads.some((read) => read.name === name && read.field === 'version'),
+  );
+  return (id.startsWith('upgrade/') || binds(VERSION_RELATIONS) || readsTarget) && !binds(PROCEDURE_RELATIONS);
 }
 
-const SKEW_RULES = [
+export const SKEW_RULES = [
   'control-plane/outside-skew',
   'kube-proxy/outside-skew',
   'kubelet/too-old-for-apiserver',
@@ -28,21 +42,8 @@ const SKEW_RULES = [
 
 const ADDON_RULE = 'upgrade/addon-unsupported';
 
-/** The topics in which the checked rules are summarized. */
-export const TOPICS: Readonly<Record<string, readonly string[]>> = {
-  'version skew': SKEW_RULES,
-  'removed APIs': ['upgrade/api-removed'],
-  flags: ['upgrade/flag-removed', 'upgrade/admission-plugin-gone', 'upgrade/in-tree-cloud-provider'],
-  'feature gates': ['upgrade/feature-gate-removed', 'upgrade/feature-gate-locked', 'upgrade/feature-gate-needs-another'],
-  etcd: ['etcd/*'],
-  'container runtimes': ['upgrade/dockershim-gone', 'upgrade/runtime-too-old', 'kubelet/cgroup-v1-refused'],
-  'volume types': ['upgrade/volume-type-gone'],
-  'node labels and taints': ['upgrade/removed-label', 'upgrade/taint-added'],
-  'known regressions': ['upgrade/regression', 'upgrade/statefulsets-rolled'],
-};
-
 const TIME = / from T\+\w+/g;
-const VERSION = /\bv?\d+\.\d+(?:\.\d+)?/g;
+const VERSION = /\bv?\d+\.\d+(?:\.\d+)?|\d+ minor versions/g;
 
 /** Removes the steps and times of the generated plan. */
 export function withoutPlan(finding: Finding, inventory: Inventory, planFile: string, path: readonly string[]): Finding {
@@ -59,27 +60,38 @@ export function withoutPlan(finding: Finding, inventory: Inventory, planFile: st
   return { ...rest, message: reword(finding.message), identity: identityText(finding), evidence: [first, ...others] };
 }
 
+const indexOf = ({ steps = [] }: Finding): number => pathIndexOf(steps[0] ?? '0');
+
+/** The name and version in the identity of a finding about an add-on. */
+const addonOf = ({ identity = '' }: Finding): string => identity.replace(/^addon\/(.*) (?:unsupported|unknown) (.*?) ?\S*$/, '$1 $2');
+
 /** What holds for several versions of the path is kept for the first. An add-on has the last of its worst, which names a release for the target. */
-export function onceEach(findings: readonly Finding[]): Finding[] {
-  const groups = groupBy(findings, ({ rule, severity, evidence, message }) =>
-    JSON.stringify([
-      rule,
-      evidence[0].place,
-      rule === ADDON_RULE ? message.split(/:| supports | is tested /)[0] : [severity, message.replace(VERSION, '')],
-    ]),
-  );
-  return [...groups.values()].map((own) =>
-    own[0]!.rule === ADDON_RULE ? (own.findLast(({ severity }) => severity !== 'info') ?? own.at(-1)!) : own[0]!,
+export function onceEach(findings: readonly Finding[], planFile: string): Finding[] {
+  const groups = groupBy(findings, (finding) => {
+    const { rule, severity, message, evidence } = finding;
+    const place = evidence.find((one) => one.place.file !== planFile)?.place;
+    const statement = message.replace(TIME, '').replace(PATH_STEP, '').replace(VERSION, '');
+    return JSON.stringify([rule, rule === ADDON_RULE ? addonOf(finding) : [severity, place, statement]]);
+  });
+  return [...groups.values()].flatMap((own) =>
+    own[0]!.rule === ADDON_RULE
+      ? (own.findLast(({ severity }) => severity !== 'info') ?? own.at(-1)!)
+      : own.filter((finding, index) => index === 0 || (finding.steps && indexOf(finding) === indexOf(own[0]!))),
   );
 }
 
 /**
- * A plan may pass through an unsupported combination, so `lint` only warns. A cluster that would stay in one is not ready. An add-on that is
- * merely untested, or that can only follow the control plane, remains a warning.
+ * A plan may pass through an unsupported combination, so `lint` only warns. A cluster that would stay in one is not ready, and neither is one
+ * with a node that cannot be upgraded. Skew at a later minor remains a warning, because it can be avoided on the way. So does an add-on that
+ * is merely untested, loses only an optional feature, can only follow the control plane, or is a provider's build.
  */
 export function asBlocker(finding: Finding, addons: readonly InstalledAddon[]): Finding {
-  const { rule, severity, identity = '' } = finding;
-  const isLenient = addons.some(({ name, tested, lockstep }) => (tested || lockstep) && identity.startsWith(`addon/${name} `));
-  const blocks = SKEW_RULES.includes(rule) || (rule === ADDON_RULE && !isLenient);
+  const { rule, severity } = finding;
+  const isLenient = ({ name, version, tested, lockstep, partial, builtBy }: InstalledAddon): boolean =>
+    (tested || lockstep || partial || builtBy !== '') && addonOf(finding) === `${name} ${version}`;
+  const blocks =
+    rule === 'upgrade/host-image-ends' ||
+    (SKEW_RULES.includes(rule) && indexOf(finding) === 0) ||
+    (rule === ADDON_RULE && !addons.some(isLenient));
   return severity === 'warning' && blocks ? { ...finding, severity: 'error' } : finding;
 }

@@ -1,6 +1,7 @@
 import addonSupport from './versions/addon-support.json' with { type: 'json' };
 import defects from './versions/defects.json' with { type: 'json' };
 import featureGates from './versions/feature-gates.json' with { type: 'json' };
+import providerBuilds from './versions/provider-builds.json' with { type: 'json' };
 import releases from './versions/releases.json' with { type: 'json' };
 import removedAdmissionPlugins from './versions/removed-admission-plugins.json' with { type: 'json' };
 import removedApis from './versions/removed-apis.json' with { type: 'json' };
@@ -25,6 +26,7 @@ const SPECS: Readonly<Record<string, SpecSchema>> = {
   RemovedVolumeTypes: removedVolumeTypes,
   FeatureGates: featureGates,
   Defects: defects,
+  ProviderBuilds: providerBuilds,
 };
 
 const documentOf = (kind: string, { description, required = [], properties, $defs }: SpecSchema) => ({

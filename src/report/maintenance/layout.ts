@@ -68,14 +68,15 @@ export const markdownTable = ({ head, rows }: Table): string =>
 
 export const markdownParagraphs = (texts: readonly string[]): string[] => texts.map((text) => inline(text, MAX_CELL));
 
-const NOTES: Readonly<Record<ClusterNote['kind'], (workloads: string) => string>> = {
+const NOTES: Readonly<Record<ClusterNote['kind'], (workloads: string, webhook?: string) => string>> = {
+  'eviction-webhook': (workloads, webhook) => `Note: webhook ${webhook} sees evictions, and can stop a drain: ${workloads}.`,
   'no-readiness-probe': (workloads) => `Note: without a readinessProbe, requests may fail while a pod starts: ${workloads}.`,
   'no-prestop-sleep': (workloads) => `Note: without a preStop sleep, a few requests fail when a pod stops: ${workloads}.`,
 };
 
 export function clusterRemarks({ notes, alreadyBroken, notChecked }: ClusterAnswer, most: number): string[] {
   return [
-    ...notes.map(({ kind, workloads }) => NOTES[kind](firstOf(workloads, most))),
+    ...notes.map(({ kind, workloads, webhook }) => NOTES[kind](firstOf(workloads, most), webhook)),
     ...(alreadyBroken.length > 0 ? [`Already broken, whatever you do: ${firstClauses(alreadyBroken, most)}.`] : []),
     ...(notChecked.length > 0 ? [`Not checked: ${notChecked.join('; ')}. Run premortem collect.`] : []),
   ];

@@ -15,6 +15,8 @@ import { columnsOf, wrap } from '../text/wrap.js';
 const WIDTH = 10;
 /** Without `--verbose`, a rule has at most this many rows. */
 const MAX_OF_RULE = 3;
+/** Every add-on and webhook is named. */
+const NEVER_SHORTENED = /^upgrade\/(?:addon|webhook)-/;
 const STYLES: Readonly<Record<string, Style>> = { blocks: 'error', warning: 'warning' };
 
 interface Row {
@@ -27,28 +29,27 @@ const oneLine = (text: string): string => text.trim().replaceAll(/\s+/g, ' ');
 
 /** The findings of one rule share its fix, which follows the last of them. */
 function rowsOfRule(findings: readonly Finding[], sources: Sources, isVerbose: boolean): Row[] {
-  const shown = isVerbose || findings.length <= MAX_OF_RULE + 1 ? findings : findings.slice(0, MAX_OF_RULE);
   const { rule, remediation } = findings[0]!;
+  const shown = isVerbose || NEVER_SHORTENED.test(rule) || findings.length <= MAX_OF_RULE + 1 ? findings : findings.slice(0, MAX_OF_RULE);
   const standing = standingOf(findings[0]!);
   const rows = shown.map(({ message, evidence }): Row => {
     const { file, line: number } = sources.locate(evidence[0].place);
     return { standing, text: `${message} [${rule}]`, below: isVerbose ? [`--> ${file}:${number}`] : [] };
   });
   if (shown.length < findings.length) rows.push({ standing, text: `and ${findings.length - shown.length} more: see --verbose` });
-  const hasFix = remediation !== undefined && (isVerbose || standing === 'blocks' || standing === 'warning');
-  return hasFix ? rows.with(-1, { ...rows.at(-1)!, below: [...(rows.at(-1)!.below ?? []), `Fix: ${oneLine(remediation)}`] }) : rows;
+  return remediation ? rows.with(-1, { ...rows.at(-1)!, below: [...(rows.at(-1)!.below ?? []), `Fix: ${oneLine(remediation)}`] }) : rows;
 }
 
 /** All facts that the input lacks share a row. */
 function missingRows(findings: readonly Finding[]): Row[] {
   const facts = findings.flatMap(({ missing }) => missing ?? []);
   if (facts.length === 0) return [];
-  const advice = collectAdvice(facts);
+  const advice = collectAdvice(facts) ?? 'Add these facts to a ClusterInventory: see --verbose.';
   const names = facts.map(({ name }) => name!);
-  return [{ standing: 'unknown', text: `the input lacks ${firstOf(names, 4)}`, below: advice === undefined ? [] : [advice] }];
+  return [{ standing: 'unknown', text: `the input lacks ${firstOf(names, 4)}`, below: [`Fix: ${advice}`] }];
 }
 
-function rowsOf({ findings }: Report, { checked, unchecked, notes }: Readiness, sources: Sources, isVerbose: boolean): Row[] {
+function rowsOf({ findings }: Report, { checked, unchecked, notes, remedies }: Readiness, sources: Sources, isVerbose: boolean): Row[] {
   const lacking = isVerbose ? [] : findings.filter(({ missing }) => missing?.name !== undefined);
   const byRule = groupBy(
     findings.filter((finding) => !lacking.includes(finding)),
@@ -57,8 +58,8 @@ function rowsOf({ findings }: Report, { checked, unchecked, notes }: Readiness, 
   const rows: Row[] = [
     ...[...byRule.values()].flatMap((own) => rowsOfRule(own, sources, isVerbose)),
     ...missingRows(lacking),
-    ...unchecked.map((text): Row => ({ standing: 'unknown', text })),
-    ...notes.map((text): Row => ({ standing: 'note', text })),
+    ...unchecked.map((text): Row => ({ standing: 'unknown', text, below: [`Fix: ${remedies[text]}`] })),
+    ...notes.map((text): Row => ({ standing: 'note', text, below: [`Fix: ${remedies[text]}`] })),
   ];
   const ok: Row[] = checked.length > 0 ? [{ standing: 'ok', text: checked.join(', ') }] : [];
   return [...STANDINGS.flatMap((standing) => rows.filter((row) => row.standing === standing)), ...ok];

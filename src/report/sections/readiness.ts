@@ -29,12 +29,18 @@ export function versionSourceText(version: string, source: VersionSource): strin
 /** Of all sources, only a kubelet leaves the API server's version in doubt. */
 const isReliableSource = (identity = ''): boolean => identity.startsWith(VERSION_SOURCE) && identity !== `${VERSION_SOURCE} kubelet`;
 
+/** The rules whose notes name something that could not be checked. */
+const UNDECIDED_RULES: ReadonlySet<string> = new Set([
+  'input/unknown',
+  'upgrade/addon-without-table',
+  'upgrade/webhook-sees-evictions',
+  'upgrade/webhook-sees-startup',
+]);
+
 const isUnknown = ({ rule, severity, message, identity }: Finding): boolean =>
   severity === 'info' &&
   !isReliableSource(identity) &&
-  (rule === 'upgrade/addon-unsupported'
-    ? message.includes(' is unknown (')
-    : rule === 'input/unknown' || rule === 'upgrade/addon-without-table');
+  (rule === 'upgrade/addon-unsupported' ? message.includes(' is unknown (') : UNDECIDED_RULES.has(rule));
 
 export const standingOf = (finding: Finding): Standing =>
   finding.severity === 'error' ? 'blocks' : finding.severity === 'warning' ? 'warning' : isUnknown(finding) ? 'unknown' : 'note';

@@ -8,7 +8,7 @@ import { type Details, nameOnly } from './details.js';
 import { STORED_MENTIONS, storedMentions } from './mentions.js';
 import { ownerReferences, DEPENDS_ON } from './owners.js';
 import { isHistory, podDetails } from './workload-state.js';
-import { child, childAt, type Cursor, quietCursor, text } from '../cursor.js';
+import { child, childAt, type Cursor, quietCursor, strings, text } from '../cursor.js';
 import type { Owner } from '../owner.js';
 import { KINDS } from '../kinds.js';
 
@@ -30,7 +30,8 @@ export function clusterObjectOf(value: Json, group: string, plainKind: string, a
   const namespace = declared?.clusterScoped ? undefined : (text(metadata, 'namespace') ?? (declared && 'default'));
   const details = read(object, namespace ?? 'default', name);
   const owners = ownerReferences(metadata, plainKind, namespace, name);
-  return complete(object, { kind, group, namespace, name }, details, owners, at());
+  const labels = details.containers && strings(metadata, 'labels');
+  return complete(object, { kind, group, namespace, name }, labels ? { ...details, labels } : details, owners, at());
 }
 
 /** A pod stands for its owner, or for itself if it has none or is a static Pod. */

@@ -1,0 +1,61 @@
+/** The admission webhooks that can stop a drain, or the start of an API server. */
+import type { Inventory, Webhook, Workload } from '../model/inventory.js';
+import { type AdmissionRequest, matchesRules, maySelectNamespace, POD_CREATION, selectsObject } from './webhooks.js';
+
+const EVICTION: AdmissionRequest = { ...POD_CREATION, subresource: 'eviction' };
+
+/** `Fail` is the default of admissionregistration.k8s.io/v1. */
+export const failsClosed = ({ failurePolicy }: Webhook): boolean => failurePolicy !== 'Ignore';
+
+/**
+ * A webhook that asks for evictions by name can deny them whatever its `failurePolicy` is (https://github.com/Azure/AKS/issues/4720).
+ * The `objectSelector` applies to the Eviction, which does not have the labels of the pod.
+ */
+export const canStopEvictions = (webhook: Webhook): boolean =>
+  matchesRules(webhook, EVICTION) &&
+  selectsObject(webhook, {}) &&
+  (failsClosed(webhook) || webhook.rules!.some(({ resources }) => resources?.includes('pods/eviction')));
+
+/** Whether a drain evicts the pods of a workload, in a namespace that the webhook may select. */
+export const seesEvictionsOf = (inventory: Inventory, webhook: Webhook, { kind, namespace = 'default' }: Workload): boolean =>
+  kind !== 'DaemonSet' && maySelectNamespace(inventory, webhook, namespace);
+
+export interface StartupObject {
+  readonly kind: string;
+  readonly group: string;
+  readonly resource: string;
+  readonly namespace?: string;
+  readonly labels?: Readonly<Record<string, string>>;
+  /** The minor whose API server creates the objects in an API that earlier servers do not serve. Without one, any minor may write them. */
+  readonly createdIn?: string;
+}
+
+const RBAC = { group: 'rbac.authorization.k8s.io', labels: { 'kubernetes.io/bootstrapping': 'rbac-defaults' } };
+const FLOW_CONTROL = { group: 'flowcontrol.apiserver.k8s.io' };
+const SERVICE_ADDRESSES = { group: 'networking.k8s.io', createdIn: '1.33' };
+
+/** What the post-start hooks of kube-apiserver write. The server does not become ready until they succeed. */
+const STARTUP_OBJECTS: readonly StartupObject[] = [
+  // https://github.com/kubernetes/kubernetes/issues/137356 and 136288
+  { ...SERVICE_ADDRESSES, kind: 'ServiceCIDR', resource: 'servicecidrs' },
+  { ...SERVICE_ADDRESSES, kind: 'IPAddress', resource: 'ipaddresses' },
+  // kubernetes `pkg/registry/rbac/rest/storage_rbac.go`, EnsureRBACPolicy
+  { ...RBAC, kind: 'ClusterRole', resource: 'clusterroles' },
+  { ...RBAC, kind: 'ClusterRoleBinding', resource: 'clusterrolebindings' },
+  { ...RBAC, kind: 'Role', resource: 'roles', namespace: 'kube-system' },
+  { ...RBAC, kind: 'RoleBinding', resource: 'rolebindings', namespace: 'kube-system' },
+  // The hook priority-and-fairness-config-producer: https://github.com/k0sproject/k0s/issues/8246
+  { ...FLOW_CONTROL, kind: 'FlowSchema', resource: 'flowschemas' },
+  { ...FLOW_CONTROL, kind: 'PriorityLevelConfiguration', resource: 'prioritylevelconfigurations' },
+];
+
+/** The objects of a starting API server for which a webhook is called. A `namespaceSelector` exempts no cluster-scoped object. */
+export const startupObjectsSeenBy = (inventory: Inventory, webhook: Webhook): StartupObject[] =>
+  STARTUP_OBJECTS.filter(({ group, resource, namespace, labels = {}, createdIn }) => {
+    const operations = createdIn ? ['CREATE'] : ['CREATE', 'UPDATE'];
+    return (
+      matchesRules(webhook, { operations, group, resource, scope: namespace ? 'Namespaced' : 'Cluster' }) &&
+      selectsObject(webhook, labels) &&
+      (namespace === undefined || maySelectNamespace(inventory, webhook, namespace))
+    );
+  });
