@@ -11,7 +11,7 @@ const DATA = { volumes: [{ type: 'emptyDir', name: 'data' }], mounts: [{ volume:
 const documentOf = (kind: string, spec: object) => ({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'generated' }, spec });
 
 /** Drains and reboots of workers. */
-export function workerCase(seed: number) {
+export function workerDocuments(seed: number) {
   const { pick, chance } = randomOf(seed);
   const workers = Array.from({ length: pick([1, 2, 2, 3, 4]) }, (_, index) => `w-${index + 1}`);
   const isSingleNode = workers.length === 1 && chance(0.6);
@@ -72,8 +72,10 @@ export function workerCase(seed: number) {
     [{ each: { nodes: workers, batch }, steps: patch }],
     patch.map((step) => ({ ...step, nodes: workers.slice(0, 2) })),
   ]);
-  return readPair(documentOf('ClusterInventory', inventory), documentOf('ChangePlan', { inventory: 'inventory.json', steps }));
+  return [documentOf('ClusterInventory', inventory), documentOf('ChangePlan', { inventory: 'inventory.json', steps })] as const;
 }
+
+export const workerCase = (seed: number) => readPair(...workerDocuments(seed));
 
 /** Reboots of control-plane nodes behind a load balancer, and moves of DNS pods. */
 export function controlPlaneCase(seed: number) {

@@ -210,12 +210,8 @@ export function likelyRun(made: Case): Run {
 }
 
 /** The impacts of an inventory and a plan alone. */
-export function explored(inventory: Inventory, plan: Plan) {
-  const exploration = runToCompletion(explore(inventory, plan, 256));
-  return { impacts: aggregateImpacts(exploration, buildPopulation(inventory, plan).total), exhaustive: exploration.exhaustive };
-}
-
-export const predicted = (inventory: Inventory, plan: Plan): Impact[] => explored(inventory, plan).impacts;
+export const predicted = (inventory: Inventory, plan: Plan): Impact[] =>
+  aggregateImpacts(runToCompletion(explore(inventory, plan, 256)), buildPopulation(inventory, plan).total);
 
 /** The usual sample of generated clusters. */
 export const SAMPLE = { seed: 20261124, cases: 36 } as const;

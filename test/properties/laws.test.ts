@@ -6,7 +6,6 @@ import { propertyTests } from '../property.js';
 import {
   type Case,
   cases,
-  explored,
   SAMPLE,
   inventoryDocument,
   type Names,
@@ -15,6 +14,7 @@ import {
   likelyRun,
   planDocument,
   simulateCase,
+  predicted,
   readPair,
 } from './generate.js';
 
@@ -24,7 +24,7 @@ const property = propertyTests(test);
 const lane = (impact: Impact): string => `${impact.kind} ${impact.target ?? ''} ${JSON.stringify(impact.class)}`;
 
 property('timelines are well-formed: ordered times, consistent counts and shares, and causes before their effects', ({ forAll }) => {
-  forAll(cases, { ...SAMPLE, cases: 12, minChecked: 7 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, minChecked: 22 }, (made, checked) => {
     const timeline = simulateCase(made);
     const total = made.masters + made.workers + made.dns.filter((host) => host < 0).length;
     assert.is(timeline.nodes, total);
@@ -58,7 +58,7 @@ property('timelines are well-formed: ordered times, consistent counts and shares
 });
 
 property('concurrent impacts of one kind never count more nodes than the cluster has', ({ forAll }) => {
-  forAll(cases, { ...SAMPLE, cases: 12, minChecked: 6 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, minChecked: 20 }, (made, checked) => {
     const byLane = new Map<string, Impact[]>();
     // What is only possible may be of different runs.
     for (const impact of impactsOf(made))
@@ -77,7 +77,7 @@ property('concurrent impacts of one kind never count more nodes than the cluster
 });
 
 property('the same input gives the same bytes', ({ forAll }) => {
-  forAll(cases, { ...SAMPLE, cases: 4 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, cases: 12 }, (made, checked) => {
     assert.is(JSON.stringify(simulateCase(made)), JSON.stringify(simulateCase(made)));
     checked();
   });
@@ -104,7 +104,7 @@ property('renaming inputs changes only the names in the result', ({ forAll }) =>
     balancer: 'Verteiler',
     step: (i) => `schritt${'zyxwvu'[i]}`,
   };
-  forAll(cases, { ...SAMPLE, cases: 12, minChecked: 7 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, minChecked: 22 }, (made, checked) => {
     const back = JSON.parse(renamed(simulateCase(made, other, false), other, made)) as Timeline;
     const own = simulateCase(made, NAMES, false);
     const sorted = (timeline: Timeline) => [...timeline.impacts].map((impact) => JSON.stringify(impact)).sort();
@@ -115,7 +115,7 @@ property('renaming inputs changes only the names in the result', ({ forAll }) =>
 });
 
 property('the result does not depend on node order, or on whether nodes are grouped', ({ forAll }) => {
-  forAll(cases, { ...SAMPLE, cases: 10, minChecked: 6 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, cases: 30, minChecked: 20 }, (made, checked) => {
     const plan = planDocument(made);
     const plain = inventoryDocument(made);
     const spec = plain.spec as { nodes: { name: string; count?: number }[] };
@@ -125,19 +125,26 @@ property('the result does not depend on node order, or on whether nodes are grou
     const shuffled = { ...plain, spec: { ...spec, nodes: [...single].reverse() } };
     // The plan names the group: give it one of its nodes instead.
     const text = JSON.stringify(plan).replaceAll(`"node":"${NAMES.worker}"`, `"node":"${NAMES.worker}-1"`);
-    const sides = [readPair(plain, plan), readPair(shuffled, JSON.parse(text))].map((pair) => explored(pair.inventory, pair.plan));
-    // If the run limit ends the search, the order decides which scenarios are sampled, and only the likely one is sure to be among them.
-    const isExhaustive = sides.every(({ exhaustive }) => exhaustive);
-    const [expected, actual] = sides.map(({ impacts }) =>
-      impacts
-        .filter(({ certainty }) => isExhaustive || certainty !== 'possible')
-        .map(({ kind, class: by, nodes, from, to, fraction, pinned, certainty, worst }) => {
-          const sampled = isExhaustive && { certainty, worst: { ...worst, when: undefined } };
-          return JSON.stringify({ kind, by, nodes: Math.round(nodes * 1e6), from, to, fraction, pinned, ...sampled });
-        })
-        .sort(),
-    );
-    assert.equal(actual, expected);
+    const of = (inventory: unknown, document: unknown) => {
+      const pair = readPair(inventory, document);
+      return predicted(pair.inventory, pair.plan)
+        .map(({ kind, class: by, nodes, from, to, fraction, pinned, certainty, worst }) =>
+          JSON.stringify({
+            kind,
+            by,
+            nodes: Math.round(nodes * 1e6),
+            from,
+            to,
+            fraction,
+            pinned,
+            certainty,
+            worst: { ...worst, when: undefined },
+          }),
+        )
+        .sort();
+    };
+    const expected = of(plain, plan);
+    assert.equal(of(shuffled, JSON.parse(text)), expected);
     if (expected.length > 0) checked();
   });
 });
@@ -165,7 +172,7 @@ const STALE = ['service-routing-stale', 'dns-resolution'];
 const NOISE = 1.001;
 
 property('upgrading to a version with the bug fix never lengthens an outage', ({ forAll }) => {
-  forAll(slow, { ...SAMPLE, cases: 12, minChecked: 6 }, (made, checked) => {
+  forAll(slow, { ...SAMPLE, minChecked: 18 }, (made, checked) => {
     const broken = staleNodeMilliseconds({ ...made, version: 'v1.18.6' });
     const fixed = staleNodeMilliseconds({ ...made, version: 'v1.27.3' });
     assert.ok(fixed <= broken * NOISE, `${fixed} after, ${broken} before`);
@@ -176,7 +183,7 @@ property('upgrading to a version with the bug fix never lengthens an outage', ({
 property('closing connections when a member is marked down never lengthens an outage', ({ forAll }) => {
   forAll(
     slow.filter(({ vendor }) => vendor !== 'ipvs'),
-    { ...SAMPLE, cases: 12, minChecked: 6 },
+    { ...SAMPLE, minChecked: 18 },
     (made, checked) => {
       const kept = staleNodeMilliseconds({ ...made, closes: false });
       const ended = staleNodeMilliseconds({ ...made, closes: true });
@@ -189,7 +196,7 @@ property('closing connections when a member is marked down never lengthens an ou
 property('a faster health check never lengthens an outage if marking a member down closes its connections', ({ forAll }) => {
   forAll(
     slow.filter(({ vendor }) => vendor !== 'ipvs'),
-    { ...SAMPLE, cases: 12, minChecked: 6 },
+    { ...SAMPLE, minChecked: 18 },
     (made, checked) => {
       const slower = staleNodeMilliseconds({ ...made, closes: true });
       const faster = staleNodeMilliseconds({ ...made, closes: true, interval: 1 });
@@ -200,7 +207,7 @@ property('a faster health check never lengthens an outage if marking a member do
 });
 
 property('a plan in which every stop is graceful leaves no stale watch', ({ forAll }) => {
-  forAll(cases, { ...SAMPLE, cases: 12, minChecked: 6 }, (made, checked) => {
+  forAll(cases, { ...SAMPLE, minChecked: 20 }, (made, checked) => {
     const moves = made.moves.map((move) => (move.do === 'reboot' ? { ...move, graceful: true } : move));
     assert.equal(
       impactsOf({ ...made, moves }).filter(({ kind }) => kind === 'service-routing-stale'),

@@ -43,11 +43,11 @@ test("the scheduler's search continues past infeasible hosts", () => {
 test('pods of a full pool stop scanning the emptier hosts of other pools', () => {
   const names = Array.from({ length: 600 }, (_, index) => `${index < 500 ? 'gpu' : 'app'}-${index}`);
   const left = new Map(names.map((name, index) => [name, { share: 1 - index / 600 }]));
-  const machines = { version: 0, all: names.map((name) => ({ up: true, host: { name } })) };
+  const hosts = names.map((name) => ({ name }));
   const cordoned = new Set();
   const cordons = { version: () => cordoned.size, isSchedulable: (name) => !cordoned.has(name) };
   let changed;
-  const search = rankLeastAllocated(machines, cordons, { of: (name) => left.get(name), whenChanged: (then) => (changed = then) });
+  const search = rankLeastAllocated(hosts, cordons, { of: (name) => left.get(name), whenChanged: (then) => (changed = then) });
   const pool = { key: () => 'app', includes: ({ name }) => name.startsWith('app') };
   function find() {
     let visited = 0;

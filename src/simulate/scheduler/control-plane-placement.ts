@@ -3,11 +3,9 @@ import { memoize } from '../../model/memoize.js';
 import { platformOf } from '../../platforms/detect.js';
 import type { Choices, Dimension } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
-import { batchesOf } from '../plan/batches.js';
-import { nodeTargetsOf } from '../workload/affected-nodes.js';
-import { disruptsNodesOrPods } from '../workload/disruptive-steps.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import { eligibleGroupNodes } from './group-nodes.js';
+import { disruptedControlPlane } from './host-order.js';
 import { staticFilter } from './static-filters.js';
 
 /**
@@ -59,11 +57,3 @@ function scenarioOf(population: Population, facts: WorkloadFacts): { dimension: 
     hosts: colocated ? pods.map(() => first) : servers.flatMap((host) => Array<string>(perNode).fill(host)).slice(0, pods.length),
   };
 }
-
-/** In the order of the plan. */
-const disruptedControlPlane = memoize((population: Population): readonly string[] => {
-  const hosts = nodeTargetsOf(population.steps, disruptsNodesOrPods).flatMap((target) =>
-    batchesOf(population.inventory, population, target, undefined).flatMap((batch) => batch.hosts),
-  );
-  return [...new Set(hosts)].filter((host) => population.hosts.get(host)!.controlPlane);
-});

@@ -1,5 +1,4 @@
 import type { Host } from '../nodes/population.js';
-import type { Machines } from '../nodes/machines.js';
 import { createHostRanking, type HostRanking } from './host-ranking.js';
 import type { CordonsAndTaints } from './state/cordons-and-taints.js';
 import type { FreeResources } from './types.js';
@@ -29,8 +28,8 @@ interface PoolRanking {
 }
 
 /** Keeps the hosts ranked by free resources, so that scheduling a pod does not visit every node. */
-export function rankLeastAllocated(machines: Machines, cordonsAndTaints: CordonsAndTaints, freeResources: FreeResources): LeastAllocated {
-  const names = machines.all.map(({ host }) => host.name);
+export function rankLeastAllocated(all: readonly Host[], cordonsAndTaints: CordonsAndTaints, freeResources: FreeResources): LeastAllocated {
+  const names = all.map(({ name }) => name);
   const indexes = new Map(names.map((name, index) => [name, index]));
   const free = names.map((name) => freeResources.of(name));
   const everywhere: PoolRanking = { ranking: createHostRanking(names.length), members: names.map(() => true) };
@@ -57,7 +56,7 @@ export function rankLeastAllocated(machines: Machines, cordonsAndTaints: Cordons
   }
 
   function rankingOf({ includes }: HostPool): PoolRanking {
-    const members = machines.all.map(({ host }) => includes(host));
+    const members = all.map(includes);
     const same = rankings.find((other) => other.members.every((isMember, index) => isMember === members[index]));
     if (same || rankings.length >= MOST_RANKINGS) return same ?? everywhere;
     const own = { ranking: createHostRanking(names.length), members };

@@ -10,6 +10,7 @@ import { hostPenalty } from './scoring.js';
 import { constraintsKey, staticFilter } from './static-filters.js';
 import type { SchedulingRequest, Zones } from './types.js';
 import { volumeHostOf } from './volumes.js';
+import { orderHosts } from './host-order.js';
 
 /** Filters and scores the nodes for a pod. */
 export interface NodeSearch {
@@ -28,9 +29,9 @@ export const onHost = (host: string | undefined): PodLocation | undefined =>
 
 export function createNodeSearch(context: SchedulerContext, filtering: Filtering): NodeSearch {
   const { population, machines, workloads, cordonsAndTaints, replicas } = context;
-  const leastAllocated = lazy(() => rankLeastAllocated(machines, cordonsAndTaints, workloads.freeResources));
+  const leastAllocated = lazy(() => rankLeastAllocated(orderHosts(population), cordonsAndTaints, workloads.freeResources));
   const zonesOf = (request: SchedulingRequest) => (hasGroupNodes(population) ? eligibleZones(context, request) : undefined);
-  const withOwnClass = lazy(() => machines.all.filter(({ host }) => host.hasOwnClass).map(({ host }) => host.name));
+  const withOwnClass = lazy(() => orderHosts(population).flatMap(({ name, hasOwnClass }) => (hasOwnClass ? name : [])));
   const hostOf = (name: string) => population.hosts.get(name)!;
 
   function bestHost(request: SchedulingRequest, accepts: (host: string) => boolean, zones?: Zones): string | undefined {
