@@ -9,7 +9,7 @@ import { analyzeWhatIf } from './results/what-if/what-if.js';
 import { collectAssumptions } from './results/assumptions.js';
 import type { Population } from './nodes/population.js';
 import { evaluateMitigations } from './mitigations/evaluate.js';
-import { type Exploration, explore } from './explore/explore.js';
+import { type Exploration, explore, type ExploreOptions } from './explore/explore.js';
 import { searchAroundWorst } from './explore/local-search.js';
 import { leafExecutions, executionsOf } from './plan/executions.js';
 import { analyzeSensitivity } from './results/sensitivity.js';
@@ -127,12 +127,7 @@ export function* simulationWork(
   };
 }
 
-function* searchScenarios(
-  inventory: Inventory,
-  plan: Plan,
-  limit: number,
-  options: Parameters<typeof explore>[3],
-): Work<BisectedExploration> {
+function* searchScenarios(inventory: Inventory, plan: Plan, limit: number, options: ExploreOptions): Work<BisectedExploration> {
   const explored = yield* bisectTimeRanges(yield* explore(inventory, plan, limit, options), inventory, plan, limit);
   return yield* searchAroundWorst(explored, inventory, plan, limit);
 }

@@ -7,6 +7,7 @@ import { aggregateImpacts } from '../../src/simulate/results/aggregate.js';
 import { explore, type Exploration } from '../../src/simulate/explore/explore.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { intervalWeight } from '../../src/simulate/results/worst-case.js';
+import { workerCase } from '../advice/generate.js';
 import { propertyTests } from '../property.js';
 import { cases, inventoryDocument, planDocument, readPair, type Case } from './generate.js';
 
@@ -62,9 +63,9 @@ const summarizeImpact = ({ kind, class: key, from, to, fraction, pinned, certain
 
 property('skipping combinations of independent unknowns changes no certainty, interval or worst case', ({ forAll }) => {
   let saved = 0;
-  forAll(fc.tuple(cases, gaps), { seed: 20261124, cases: 14, minChecked: 4, shrink: false }, ([made, gap], checked) => {
+  forAll(fc.tuple(cases, gaps), { seed: 20261124, cases: 42, minChecked: 15, shrink: false }, ([made, gap], checked) => {
     const { inventory, plan } = forget({ ...made, moves: made.moves.slice(0, 4) }, gap);
-    const full = runToCompletion(explore(inventory, plan, FULL));
+    const full = runToCompletion(explore(inventory, plan, FULL, { always: 'product' }));
     if (full.factorised || full.runs.length < 12) return;
     const part = runToCompletion(explore(inventory, plan, 4 * FULL, { always: 'factorised' }));
     if (!part.exhaustive) return;
@@ -74,5 +75,19 @@ property('skipping combinations of independent unknowns changes no certainty, in
   });
   assert.ok(saved > 0, 'no case needed fewer runs');
 });
+
+property('drains and reboots of workers get the answer of the full product, often with half of its runs', ({ forSeeds }) =>
+  forSeeds({ seed: 1, cases: 40, minChecked: 3 }, (seed, checked) => {
+    const { inventory, plan } = workerCase(seed);
+    const usual = runToCompletion(explore(inventory, plan, FULL));
+    if (!usual.factorised || !usual.exhaustive) return;
+    const full = runToCompletion(explore(inventory, plan, FULL, { always: 'product' }));
+    if (full.factorised) return;
+    const ends = ({ runs }: Exploration) => [...new Set(runs.map(({ end, stuck }) => `${end} ${stuck?.step.id}`))].sort();
+    assert.equal(answers(usual).map(summarizeImpact), answers(full).map(summarizeImpact));
+    assert.equal(ends(usual), ends(full));
+    checked();
+  }),
+);
 
 test.run();

@@ -10,7 +10,7 @@ import {
   valueIn,
   type OptionVector,
 } from './covering-array.js';
-import { differingDimensions, createInfluence, vectorOf } from './influence.js';
+import { differingDimensions, createInfluence, type Influence, vectorOf } from './influence.js';
 import type { Run } from '../engine/run.js';
 import { seededShuffler } from './shuffle.js';
 import type { Work } from './work.js';
@@ -40,22 +40,25 @@ export interface Exploration {
 /** With more unknowns, each option is run, but not each pair. */
 const PAIRED = 40;
 
-/**
- * Runs the likely scenario, and then all combinations if they fit into `limit`. Otherwise it factorises: unknowns that affect no common
- * lane are varied in the same runs. Dependencies are learned, starting from all pairs of unknowns. If a lane differs between two runs that
- * agree on its known dependencies, the responsible unknown is found and added. All combinations of a lane's dependencies are run with each
- * option of every other unknown, until nothing new appears. This misses a lane that changes only if two unknowns change together under one
- * combination of others. Deterministic; a `seed` varies the selection if not everything fits.
- */
-export function* explore(
-  inventory: Inventory,
-  plan: Plan,
-  limit: number,
-  { seed, always }: { readonly seed?: number | undefined; readonly always?: 'factorised' } = {},
-): Work<Exploration> {
-  const dimensions = new Map<string, Dimension>();
-  const runs: Run[] = [];
-  function* make(scenarios: readonly Scenario[]): Work<readonly Run[]> {
+/** Learning which unknowns interact takes about this many runs, so a smaller product is run in full. The project's own figure. */
+const SMALL_PRODUCT = 32;
+
+export interface ExploreOptions {
+  /** Varies the selection of scenarios if not all fit. */
+  readonly seed?: number | undefined;
+  /** `product` runs the full product whenever it fits, and `factorised` never does. */
+  readonly always?: 'factorised' | 'product';
+}
+
+/** The runs of one search, and the unknowns that arose in them. */
+interface Search extends Pick<Exploration, 'likely' | 'runs' | 'dimensions'> {
+  readonly simulate: (scenarios: readonly Scenario[]) => Work<readonly Run[]>;
+}
+
+function startSearch(inventory: Inventory, plan: Plan, likely: Run): Search {
+  const dimensions = new Map(likely.asked.map((dimension) => [dimension.key, dimension]));
+  const runs = [likely];
+  function* simulate(scenarios: readonly Scenario[]): Work<readonly Run[]> {
     const made = yield scenarios.map((scenario) => ({ inventory, plan, scenario }));
     for (const run of made) {
       runs.push(run);
@@ -63,22 +66,36 @@ export function* explore(
     }
     return made;
   }
-  const likely = (yield* make([LIKELY_SCENARIO]))[0]!;
-  const whole = { likely, runs, dimensions, depends: () => undefined };
-  if (always !== 'factorised' && combinations(likely.asked) <= limit && (yield* runFullProduct(likely, limit, runs, make)))
-    return { ...whole, exhaustive: true, factorised: false, covers: () => true };
-  return yield* factorise(likely, runs, dimensions, limit, make, seed);
+  return { likely, runs, dimensions, simulate };
 }
 
-type Make = (scenarios: readonly Scenario[]) => Work<readonly Run[]>;
+/**
+ * Runs the likely scenario and then, within `limit`, the combinations of the unknowns. A product that fits is run in full, unless half as
+ * many factorised runs cover all lanes and the end of the plan. A larger product is always factorised. Deterministic.
+ */
+export function* explore(inventory: Inventory, plan: Plan, limit: number, { seed, always }: ExploreOptions = {}): Work<Exploration> {
+  const likely = (yield [{ inventory, plan, scenario: LIKELY_SCENARIO }])[0]!;
+  const product = combinations(likely.asked);
+  const search = startSearch(inventory, plan, likely);
+  if (always !== 'factorised' && product <= limit) {
+    if (always !== 'product' && product > SMALL_PRODUCT) {
+      const shorter = yield* factorise(startSearch(inventory, plan, likely), product >> 1, createInfluence({ tracksEnd: true }), undefined);
+      if (shorter.exhaustive) return shorter;
+    }
+    const { runs, dimensions } = search;
+    if (yield* runFullProduct(search, limit))
+      return { likely, runs, dimensions, exhaustive: true, factorised: false, covers: () => true, depends: () => undefined };
+  }
+  return yield* factorise(search, limit, createInfluence({ tracksEnd: false }), seed);
+}
 
 /** Runs the full product breadth-first, or returns false at the limit. An unknown is only varied in scenarios in which it arises. */
-function* runFullProduct(likely: Run, limit: number, runs: readonly Run[], make: Make): Work<boolean> {
+function* runFullProduct({ likely, runs, simulate }: Search, limit: number): Work<boolean> {
   let level: { run: Run; after: number }[] = [{ run: likely, after: 0 }];
   while (level.length > 0) {
     const candidates = level.flatMap(({ run, after }) => deviations(run, after));
     if (runs.length + candidates.length > limit) return false;
-    const made = yield* make(candidates.map(({ scenario }) => scenario));
+    const made = yield* simulate(candidates.map(({ scenario }) => scenario));
     level = made.map((run, index) => ({ run, after: candidates[index]!.position + 1 }));
   }
   return true;
@@ -96,15 +113,18 @@ function deviations(run: Run, after: number): { scenario: Scenario; position: nu
   });
 }
 
+/**
+ * Varies unknowns that affect no common lane in the same runs. Dependencies are learned, starting from all pairs of unknowns. If a lane
+ * differs between two runs that agree on its known dependencies, the responsible unknown is found and added. All combinations of a lane's
+ * dependencies are run with each option of every other unknown, until nothing new appears. The search misses a lane that changes only if two
+ * unknowns change together under one combination of others.
+ */
 function* factorise(
-  likely: Run,
-  runs: readonly Run[],
-  dimensions: ReadonlyMap<string, Dimension>,
+  { likely, runs, dimensions, simulate }: Search,
   limit: number,
-  make: Make,
+  influence: Influence,
   seed: number | undefined,
 ): Work<Exploration> {
-  const influence = createInfluence();
   // Likely options are fixed too, because which one is likely can depend on other choices.
   const scenarioOf = (vector: OptionVector): Scenario => ({
     picks: new Map([...dimensions.values()].map((dimension) => [dimension.key, valueIn(vector, dimension)])),
@@ -137,14 +157,14 @@ function* factorise(
 
   const extremes = runsLeft() >= 2;
   if (extremes)
-    yield* make([
+    yield* simulate([
       { picks: new Map(), bias: 'least' },
       { picks: new Map(), bias: 'most' },
     ]);
   const alone = singleFactPicks(likely.asked);
   const first = Math.max(0, Math.floor(runsLeft() / 2));
   if (shuffle && alone.length > first) usedSeed = seed;
-  yield* make((usedSeed === undefined ? alone : shuffle!(alone)).slice(0, first).map(scenarioOf));
+  yield* simulate((usedSeed === undefined ? alone : shuffle!(alone)).slice(0, first).map(scenarioOf));
   learn();
   for (;;) {
     for (let conflict = influence.conflict(); conflict && runsLeft() > 0; conflict = influence.conflict()) {
@@ -158,7 +178,7 @@ function* factorise(
           ...vectorOf(one, dimensions),
           ...steps.slice(0, half).map(({ dimension, option }) => [dimension.key, option] as const),
         ]);
-        const [run] = yield* make([scenarioOf(picks)]);
+        const [run] = yield* simulate([scenarioOf(picks)]);
         learn();
         if (influence.isSame(lane, run!, one)) same = half;
         else turned = half;
@@ -175,7 +195,7 @@ function* factorise(
       usedSeed = seed;
     }
     if (vectors.length === 0) break;
-    yield* make(vectors.map(scenarioOf));
+    yield* simulate(vectors.map(scenarioOf));
     learn();
   }
   const made = coverage();

@@ -23,19 +23,23 @@ export interface Influence {
 }
 
 const ASKED = 'asked\0';
+/** Stands for a lane that holds when the plan ends, or which step blocks the plan. */
+const END = '\0end';
 const NO_INTERVALS: readonly Interval[] = [];
 
 /** A lane is assumed to depend on nothing until two runs contradict that. */
-export function createInfluence(): Influence {
+export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }): Influence {
   const runs: Run[] = [];
   const depends = new Map<string, Set<string>>();
   const tables = new Map<string, Map<string, Run>>();
   const pending: InfluenceConflict[] = [];
-  // Whether an unknown arises is tracked like a lane, which finds the unknowns that it is conditional on.
-  const isSame = (lane: string, one: Run, other: Run): boolean =>
-    lane.startsWith(ASKED)
-      ? one.taken.has(lane.slice(ASKED.length)) === other.taken.has(lane.slice(ASKED.length))
-      : areSameIntervals(lanesOf(one.intervals).get(lane) ?? NO_INTERVALS, lanesOf(other.intervals).get(lane) ?? NO_INTERVALS);
+
+  function isSame(lane: string, one: Run, other: Run): boolean {
+    if (lane === END) return one.end === other.end && one.stuck?.step.id === other.stuck?.step.id;
+    // Whether an unknown arises is tracked like a lane, which finds the unknowns that it is conditional on.
+    if (lane.startsWith(ASKED)) return one.taken.has(lane.slice(ASKED.length)) === other.taken.has(lane.slice(ASKED.length));
+    return areSameIntervals(lanesOf(one.intervals).get(lane) ?? NO_INTERVALS, lanesOf(other.intervals).get(lane) ?? NO_INTERVALS);
+  }
 
   /** Indexes a run by its choices for the lane's dependencies, and records a conflict if a run with the same choices differs. */
   function indexRun(lane: string, run: Run): boolean {
@@ -75,7 +79,11 @@ export function createInfluence(): Influence {
       const known = [...depends.keys()];
       runs.push(run);
       for (const lane of known) indexRun(lane, run);
-      for (const lane of [...lanesOf(run.intervals).keys(), ...[...run.taken.keys()].map((key) => ASKED + key)]) {
+      for (const lane of [
+        ...(tracksEnd ? [END] : []),
+        ...lanesOf(run.intervals).keys(),
+        ...[...run.taken.keys()].map((key) => ASKED + key),
+      ]) {
         if (depends.has(lane)) continue;
         depends.set(lane, new Set());
         reindex(lane);
