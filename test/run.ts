@@ -81,6 +81,8 @@ const names = testFiles(parts).filter((name) => groups.includes(groupOfFile(name
 mkdirSync(join(root, '.tmp'), { recursive: true });
 const folder = mkdtempSync(join(root, '.tmp/tests-'));
 process.env.XDG_CACHE_HOME = join(folder, 'cache');
+// The lab's clusters have real timestamps.
+if (options.group !== 'lab') process.env.PREMORTEM_TODAY = '2026-12-28';
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop(`stopped by ${signal}`));
 

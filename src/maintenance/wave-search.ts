@@ -26,7 +26,7 @@ export const searchWaves = (search: Search): Layout =>
   search.nodes.length <= MAX_SUBSET_NODES ? searchSubsets(search) : searchSizes(search);
 
 /** The name of the first limit that the nodes exceed together. */
-export function exceededLimit(members: Members, nodes: readonly string[]): string | undefined {
+function exceededLimit(members: Members, nodes: readonly string[]): string | undefined {
   const usage = createUsage(members);
   for (const node of nodes) {
     const limit = usage.exceededBy(node);

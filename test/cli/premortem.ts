@@ -10,7 +10,12 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 export const entry = join(root, 'dist/cli.cjs');
 
 /** The command does not inherit the environment of the tests, so that its output is the same everywhere. */
-const CLEAN = { PATH: process.env.PATH, LANG: 'C', XDG_CACHE_HOME: process.env.XDG_CACHE_HOME };
+const CLEAN = {
+  PATH: process.env.PATH,
+  LANG: 'C',
+  XDG_CACHE_HOME: process.env.XDG_CACHE_HOME,
+  PREMORTEM_TODAY: process.env.PREMORTEM_TODAY,
+};
 
 let resident: ((command: Command) => Ended) | undefined;
 

@@ -1,11 +1,14 @@
-/** Usage: npm run oracle:waves -- FIRST_SEED COUNT. See docs/lab.md. */
+/** Usage: npm run oracle:waves -- FIRST_SEED COUNT [MAX_NODES]. See docs/lab.md. */
 import { compareWithExhaustive } from './exhaustive.js';
 
-const [first, count] = process.argv.slice(2).map(Number);
-if (!(first >= 0 && count > 0)) throw new Error('usage: npm run oracle:waves -- FIRST_SEED COUNT');
+const [first, count, maxNodes = 5] = process.argv.slice(2).map(Number);
+if (!(first >= 0 && count > 0)) throw new Error('usage: npm run oracle:waves -- FIRST_SEED COUNT [MAX_NODES]');
 const totals: Record<string, number> = {};
 for (let seed = first; seed < first + count; seed++) {
-  const { nodes, found, fewest } = compareWithExhaustive(seed);
+  const { nodes, found, fewest } = compareWithExhaustive(
+    seed,
+    Array.from({ length: maxNodes - 2 }, (_, index) => index + 3),
+  );
   console.log(`${seed}: ${nodes} nodes, ${found} waves, at best ${fewest}`);
   const key = `${found - fewest} more than the fewest`;
   totals[key] = (totals[key] ?? 0) + 1;

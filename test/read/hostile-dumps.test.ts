@@ -47,7 +47,7 @@ const STRANGE = [
 ];
 
 property('mutated load balancer configurations are read without a crash, and findings have valid locations', ({ forSeeds }) => {
-  forSeeds({ seed: 11, cases: 170, minChecked: 135 }, (seed, checked) => {
+  forSeeds({ seed: 11, cases: 500, minChecked: 400 }, (seed, checked) => {
     const pick = randomIntegers(seed);
     const files = Object.entries(SEEDS).map(([file, text]) => {
       const parts = text.match(/[\w.]+|\s+|[^\w\s]/g)!;

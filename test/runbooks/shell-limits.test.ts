@@ -70,7 +70,7 @@ const damaged = fc
   .map(([text, at, noise]) => text.slice(0, at) + noise + text.slice(at + 1));
 
 property('any script gives steps or an error, with locations inside the file', ({ forAll }) => {
-  forAll(fc.oneof(script(1), script(3), damaged), { seed: 25, cases: 100, minChecked: 25 }, (text: string, checked) => {
+  forAll(fc.oneof(script(1), script(3), damaged), { seed: 25, cases: 300, minChecked: 75 }, (text: string, checked) => {
     const { pairs, findings, sources } = read([runbook('run.sh', text), cluster]);
     assert.ok(pairs[0]?.plan.steps.length || findings.some(({ severity }) => severity === 'error'));
     for (const { place } of findings.flatMap(({ evidence }) => evidence)) {

@@ -40,6 +40,7 @@ test('a test file triggers only the part of the build that it or its helpers use
 test('a file is loaded for the groups of the helpers that it imports, or for that of its folder', () => {
   const groupsOf = (name, ...imports) => GROUPS.filter((group) => mayHaveTests(name, new Set(imports), group));
   assert.equal(groupsOf('a.test.ts'), ['node']);
+  assert.equal(groupsOf('properties/a.test.ts'), ['slow']);
   assert.equal(groupsOf('a.test.ts', 'requires.ts', 'corpus.ts', 'property.ts'), ['node', 'programs', 'corpus', 'properties']);
   assert.equal(groupsOf('lab/a.test.ts', 'requires.ts'), ['lab']);
 });

@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import type { Callback } from 'uvu';
 import { type DeclaredSuite, type DeclaredTest, declared } from './declare.js';
-import { type Group, groupOfFile } from './groups.js';
+import { type Group, groupIn, groupOfFile } from './groups.js';
 
 export interface Job {
   /** The path of the source, relative to `test/`. */
@@ -82,7 +82,7 @@ async function runFile(job: Job): Promise<Counts> {
   if (declared.every(({ tests }) => tests.length === 0)) return fail('has no test');
   for (const suite of declared) {
     const selected = suite.tests.filter(({ groups = ['node'] }) =>
-      groups.some((group) => job.groups.includes(groupOfFile(job.name) ?? group)),
+      groups.some((group) => job.groups.includes(groupOfFile(job.name) ?? groupIn(job.name, group))),
     );
     const runnable = selected.filter(({ missing }) => missing === undefined);
     counts.otherGroups += suite.tests.length - selected.length;

@@ -94,7 +94,7 @@ function assertValidPositions({ source, documents, problems }: Parsed): void {
 }
 
 property('mutated YAML is parsed without a crash, and its problems have valid positions', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 70, minChecked: 35 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 200, minChecked: 100 }, (seed, checked) => {
     const text = mutate(writeYaml(seed).text, seed);
     try {
       const parsed = parseYaml('f', text);
@@ -108,7 +108,7 @@ property('mutated YAML is parsed without a crash, and its problems have valid po
 });
 
 property('mutated JSON is accepted exactly when JSON.parse accepts it', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 70, minChecked: 50 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 200, minChecked: 150 }, (seed, checked) => {
     const text = mutate(writeJson(seed).text, seed);
     try {
       const parsed = parseJson('f.json', text);

@@ -144,7 +144,7 @@ regular('the fast path parses YAML as kubectl and other programs print it', () =
 });
 
 property('on mutated YAML, the fast path agrees with js-yaml or falls back to it', ({ forSeeds }) => {
-  forSeeds({ seed: 20_261_124, cases: 4000, minChecked: 700 }, (seed, checked) => {
+  forSeeds({ seed: 20_261_124, cases: 12_000, minChecked: 2000 }, (seed, checked) => {
     const below = randomIntegers(seed);
     let text = PRINTED[below(PRINTED.length)]!;
     for (let changes = 1 + below(3); changes > 0; changes--) {

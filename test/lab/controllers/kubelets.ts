@@ -1,4 +1,3 @@
-import { POD_START } from '../../../src/simulate/engine/timing.js';
 import type { ControlPlane } from './control-plane.js';
 import { isReady, type Pod } from './objects.js';
 
@@ -23,8 +22,8 @@ export interface Kubelets {
 /** How often kubelets look at their pods, and how often they renew their leases, milliseconds. */
 const POLL_MS = 1000;
 const LEASE_RENEWAL_MS = 2000;
-/** Milliseconds that a container takes to start, by default as in the model, and to terminate. */
-const POD_START_MS = POD_START.likely;
+/** Milliseconds that a container takes to start and to terminate. The start differs from the model's default, so the model must read it from the pods. */
+const POD_START_MS = 10_000;
 const POD_STOP_MS = 1000;
 
 const CAPACITY = { cpu: '16', memory: '64Gi', pods: '110' };

@@ -72,7 +72,7 @@ property('a disruptive instruction in any cell of any table gives its row exactl
   const filler = fc.constantFrom('', '1', 'cp-1', 'Drain cp-1', 'Rollback', 'Kim', 'Wait 5 min', 'Total');
   const cells = fc.array(fc.array(filler, { minLength: 4, maxLength: 4 }), { minLength: 1, maxLength: 4 });
   const disruption = fc.constantFrom('Reboot worker-4', 'kubectl delete node worker-4', 'worker-4重启', 'Reiniciar worker-4');
-  forAll(fc.tuple(titles, cells, disruption, fc.nat(), fc.nat()), { seed: 1, cases: 100 }, ([header, body, planted, y, x], checked) => {
+  forAll(fc.tuple(titles, cells, disruption, fc.nat(), fc.nat()), { seed: 1, cases: 300 }, ([header, body, planted, y, x], checked) => {
     const rows = body.map((row) => row.slice(0, header.length));
     rows[y % rows.length][x % header.length] = planted;
     const text = [header, header.map(() => '-'), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n');

@@ -102,7 +102,7 @@ function statusOf(file, text, line) {
 }
 
 for (const [{ file, start, around, places }, cases] of [
-  [MARKDOWN, 170],
+  [MARKDOWN, 500],
   [SHELL, 60],
   [PLAYBOOK, 40],
 ])
