@@ -19,3 +19,12 @@ export function append<Item, Key>(groups: Map<Key, Item[]>, key: Key, item: Item
   if (group) group.push(item);
   else groups.set(key, [item]);
 }
+
+/** The first result that is not undefined. The remaining items are not visited. */
+export function findResult<Item, Result>(items: readonly Item[], attempt: (item: Item) => Result | undefined): Result | undefined {
+  for (const item of items) {
+    const result = attempt(item);
+    if (result !== undefined) return result;
+  }
+  return undefined;
+}

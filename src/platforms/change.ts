@@ -3,6 +3,7 @@ import { imageTag } from '../kubernetes/image-tags.js';
 import type { Remedy } from '../model/effects.js';
 import type { Inventory, Node, Workload } from '../model/inventory.js';
 import type { Located } from '../model/place.js';
+import type { ResourceRequest } from '../model/resource.js';
 
 export interface PlatformChange {
   readonly id: string;
@@ -10,6 +11,8 @@ export interface PlatformChange {
   /** It takes effect when the control plane reaches a version, or when nodes with an operating system are first added. */
   readonly trigger: { readonly kubernetes: string } | { readonly osImage: string; readonly defaultSince: string };
   readonly severity: 'error' | 'warning';
+  /** The fields that `affected` reads from `Inventory.resources`. */
+  readonly request?: ResourceRequest;
   readonly affected: (inventory: Inventory) => readonly (Located & { readonly name: string; readonly namespace?: string })[];
   readonly resolvedBy: Remedy;
   readonly effect: string;

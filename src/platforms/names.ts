@@ -23,7 +23,9 @@ export const NAMES_WITH_UNITS = platformsWith(unitsOf);
 export const SERVER_UNITS = fromPlatforms((platform) => unitsOf(platform)?.server);
 export const AGENT_UNITS = fromPlatforms((platform) => unitsOf(platform)?.agent);
 
-export const SETUP_TOOLS = fromPlatforms(({ setupTool }) => setupTool);
+export const SETUP_TOOLS = fromPlatforms(({ setupTool }) => setupTool?.program);
+export const SETUP_GROUPS = fromPlatforms(({ setupTool }) => setupTool?.group);
+export const NODE_UPGRADE_COMMANDS = fromPlatforms(({ setupTool }) => setupTool?.upgradeOthers);
 /** The packages that have the version of Kubernetes. */
 export const KUBELET_PACKAGES = [...SETUP_TOOLS, 'kubelet'];
 /** The programs and packages that make a host a node. */

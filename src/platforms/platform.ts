@@ -3,6 +3,7 @@ import type { Inventory, Node } from '../model/inventory.js';
 import type { Gate } from '../model/plan.js';
 import type { ResourceRequest } from '../model/resource.js';
 import type { RolloutOptions } from '../model/rollout.js';
+import type { Json } from '../model/values.js';
 import type { PlatformCommands } from './commands.js';
 
 export interface Platform extends HostTraits, RunbookTraits {
@@ -63,6 +64,11 @@ export interface Platform extends HostTraits, RunbookTraits {
   /** Whether its upgrade removes a kubelet flag, given as name=value. */
   readonly removesKubeletFlag?: (flag: string) => boolean;
 
+  /** The platform's add-on that an object belongs to, and the label that shows or suggests the add-on. */
+  readonly findAddon?: (
+    labels: Json,
+    name: string,
+  ) => { readonly name: string; readonly label: string; readonly inferred?: true } | undefined;
   readonly dns?: ClusterDns;
   /** Its names for the DaemonSets of network plugins, by plugin. */
   readonly networkAgents?: Readonly<Record<string, string>>;
@@ -83,8 +89,7 @@ export interface Platform extends HostTraits, RunbookTraits {
 
 /** What it installs on a node. */
 interface HostTraits {
-  /** Its program that sets up a node. It is packaged with the kubelet, and runs no service. */
-  readonly setupTool?: string;
+  readonly setupTool?: SetupTool;
   readonly isSnap?: true;
   /** The subcommands with which the program of a distribution runs kubectl. */
   readonly kubectlSubcommands?: readonly string[];
@@ -99,6 +104,21 @@ interface HostTraits {
   /** Other names and patterns for units, and the component that each stands for. */
   readonly unitAliases?: Readonly<Record<string, string>>;
 }
+
+/** A program that sets up a node, is packaged with the kubelet, and runs no service. */
+interface SetupTool {
+  readonly program: string;
+  /** The API group of the program's configuration. */
+  readonly group: string;
+  /** The commands that upgrade the first control-plane node, and every other node. */
+  readonly upgradeFirst: string;
+  readonly upgradeOthers: string;
+  /** Matches the header of a table that the program prints and that the platform's reader understands. */
+  readonly tableHeader: RegExp;
+}
+
+/** Stands for the value of a kubelet flag that only the setup tool sets. */
+export const SET_BY_SETUP_TOOL = 'kubeadm-flags.env';
 
 /** How runbooks refer to it. The patterns match a part of a command line, and capture nothing. */
 interface RunbookTraits {

@@ -1,5 +1,5 @@
 import { BALANCER_READER } from '../generated/balancers/reader.js';
-import { certificates } from '../platforms/kubeadm/certificates.js';
+import { PLATFORM_READER } from '../generated/platforms/reader.js';
 import { connections } from './connections/connections.js';
 import type { Adapter } from './fragment.js';
 import { hostScript } from './hosts/hosts.js';
@@ -19,7 +19,7 @@ export const ADAPTERS: readonly Adapter[] = [
   versionTables,
   kubectlText,
   hostScript,
-  certificates,
+  ...PLATFORM_READER.flatMap(({ adapters = [] }) => adapters),
   metrics,
   connections,
   poolDescriptions,

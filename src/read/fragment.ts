@@ -8,10 +8,8 @@ import type { Basis, Located, Place } from '../model/place.js';
 import type { TrackedCheck } from '../model/virtual-ip.js';
 import type { Source } from '../source/source.js';
 import type { InferenceWithDefaults } from './assumed.js';
-import type { ChartRenderer } from '../runbooks/commands/local-charts.js';
 import type { Row } from './connections/table.js';
 import type { HostReport } from './hosts/records.js';
-import type { Runbook } from '../runbooks/open.js';
 import type { DescribedPool } from '../model/rollout.js';
 import type { GroupKind, Resource } from '../model/resource.js';
 
@@ -41,12 +39,6 @@ export interface Parsed {
   readonly versionFiles?: readonly Parsed[];
   /** The version tables of all clusters, if the user has any. Uses of the APIs that they remove are kept. */
   readonly versionTables?: VersionTables;
-  /** Set if the file is a runbook that was named as a plan. */
-  readonly runbook?: Runbook;
-  /** Set for a plan whose commands may call Ansible or apply manifests. */
-  readonly repository?: Runbook['files'];
-  /** Set for a plan whose commands may upgrade a local Helm chart. */
-  readonly renderChart?: ChartRenderer;
   /** What the plans in it are judged by that name no inventory, instead of what lies beside them: paths or globs, as in `file`. */
   readonly inventory?: readonly string[];
   /** The cluster that a generated plan is for, if its inventory files describe several. */

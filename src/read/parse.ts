@@ -1,5 +1,5 @@
 import { openConfiguration } from '../balancers/detect.js';
-import { isCertificateTable } from '../platforms/kubeadm/certificate-table.js';
+import { fromPlatforms } from '../platforms/names.js';
 import { isKubectlText, openKubectlText } from '../source/kubectl-text.js';
 import { excerptUpTo, lineTooLong } from '../source/limits.js';
 import { linesOf, lineSource } from '../source/line-source.js';
@@ -32,9 +32,17 @@ export function parseInput({ file, text }: Input): Parsed {
   };
 }
 
+const TABLE_HEADERS = fromPlatforms(({ setupTool }) => setupTool?.tableHeader);
+
+/** Log lines may precede the table of a setup tool. */
+function isToolTable(text: string): boolean {
+  const lines = text.slice(0, 16_384).split(/\r?\n/, 20);
+  return TABLE_HEADERS.some((header) => lines.some((line) => header.test(line)));
+}
+
 /** Tries command output, kubectl's tables, load balancer configuration, and then YAML or JSON. */
 function openAnySyntax(file: string, text: string): OpenedInput {
-  const isLines = isHostOutput(text) || isMetrics(text) || tableOf(text) || isCertificateTable(text.slice(0, 16_384).split(/\r?\n/));
+  const isLines = isHostOutput(text) || isMetrics(text) || tableOf(text) || isToolTable(text);
   const problem = isLines || isKubectlText(text) ? lineTooLong(text) : undefined;
   if (problem)
     return { source: lineSource(file, excerptUpTo(text, problem.span.start)), syntax: 'lines', documents: [], problems: [problem] };

@@ -1,3 +1,4 @@
+import { PLATFORM_MANIFESTS } from '../generated/platforms/manifests.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import { samePlace } from '../model/place.js';
@@ -12,14 +13,13 @@ import { userVersionsOf } from './user-versions.js';
 import type { Parsed } from './fragment.js';
 import { withNames } from './plan/patterns.js';
 import { withAppliedObjects } from '../runbooks/commands/resolve/applied-objects.js';
-import { withKubeadm } from '../platforms/kubeadm/upgrade-steps.js';
+import { withSetupToolUpgrades } from '../runbooks/commands/resolve/package-upgrades.js';
 import { withDrains } from './plan/drains.js';
 import { withMachines } from './plan/machines.js';
 import { withNewNodes } from './plan/new-nodes.js';
 import { withPools } from './plan/node-pools.js';
 import { withServers } from './plan/servers.js';
 import { withBatchSizes } from './plan/batch-sizes.js';
-import { unawaited, withUpgradePlans } from '../platforms/system-upgrade-controller/applied-plans.js';
 import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
 import { consistencyProblems } from './validate/consistency.js';
 import { replicaLimitProblems } from './validate/replica-limit.js';
@@ -80,9 +80,10 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
 
   const upgradePlans = readings.flatMap(({ fragments }) => fragments.flatMap((fragment) => fragment.upgradePlans ?? []));
   const pairs = valid.map(({ plan: written, inventory }): Pair => {
-    const upgraded = withUpgradePlans(written, inventory, upgradePlans);
+    const upgraded = PLATFORM_MANIFESTS.reduce((own, { expand }) => expand(own, inventory, upgradePlans), written);
     const plan = resolveCommands(withAppliedObjects(upgraded, inventory, files), inventory);
-    findings.push(...unawaited(written, upgraded), ...consistencyProblems(plan, inventory, options.today));
+    findings.push(...PLATFORM_MANIFESTS.flatMap(({ check }) => check(written, upgraded)));
+    findings.push(...consistencyProblems(plan, inventory, options.today));
     return { plan: expandPlan(plan, inventory), inventory };
   });
 
@@ -108,7 +109,7 @@ const PLAN_PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
   withNewNodes,
   withNames,
   withServers,
-  withKubeadm,
+  withSetupToolUpgrades,
   withBatchSizes,
   withPools,
   withMachines,

@@ -4,6 +4,7 @@ import { firstLine } from '../source/lines.js';
 import { withOffsets } from '../read/explain/problem.js';
 import type { Input, Parsed } from '../read/fragment.js';
 import { API_VERSION } from '../read/native/kind.js';
+import type { ChartRenderer } from './commands/local-charts.js';
 import { NO_FILES } from './context.js';
 import type { RunbookContext, RunbookReader } from './runbook.js';
 
@@ -13,6 +14,17 @@ export interface Runbook extends Pick<RunbookContext, 'files' | 'variables' | 'a
   readonly refusal: string | undefined;
   /** The other files that it has read so far. */
   readonly included: Map<string, Parsed>;
+}
+
+declare module '../read/fragment.js' {
+  interface Parsed {
+    /** Set if the file is a runbook that was named as a plan. */
+    readonly runbook?: Runbook;
+    /** Set for a plan whose commands may call Ansible or apply manifests. */
+    readonly repository?: Runbook['files'];
+    /** Set for a plan whose commands may upgrade a local Helm chart. */
+    readonly renderChart?: ChartRenderer;
+  }
 }
 
 export const planName = (file: string): string => file.slice(file.lastIndexOf('/') + 1).replace(/(?<=.)\.\w+$/, '');

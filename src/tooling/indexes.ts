@@ -10,7 +10,8 @@ import { root } from './paths.js';
 const PARTS: Readonly<Record<string, readonly string[]>> = {
   addons: ['commands', 'steps'],
   balancers: ['connections', 'pods', 'reader', 'syntax'],
-  platforms: ['changes', 'descriptions', 'galaxy', 'programs', 'queries', 'shell', 'steps', 'terraform', 'versions'],
+  platforms: `ansible changes descriptions files galaxy installer kubectl manifests markdown programs queries reader shell steps
+    terraform versions`.split(/\s+/),
 };
 
 function indexOf(subject: string, part: string): string {

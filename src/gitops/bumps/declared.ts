@@ -1,9 +1,9 @@
 /** Lists the versions that one side of a change declares. */
 import type { Place } from '../../model/place.js';
+import { SETUP_GROUPS } from '../../platforms/names.js';
 import type { Declaration, SourceDocument, VersionSource } from '../versions/declaration.js';
-import { isKubeadmConfiguration } from '../../platforms/kubeadm/versions.js';
 import { FILE_SOURCES, mayBeFileSource, OBJECT_SOURCES } from '../versions/sources.js';
-import { keyOf } from '../desired/object.js';
+import { apiGroupOf, isApiObject, keyOf } from '../desired/object.js';
 import { isRecord, type Json, textAt, valueAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { matchesPath } from '../../source/paths.js';
@@ -47,7 +47,8 @@ function declaredVersions(change: RepositoryChange, side: 'base' | 'head'): Decl
   const observed = new Set(snapshots.flatMap(({ inventory }) => inventory.files));
   const isDeclared = (file: string): boolean =>
     tree.role(file) === 'input'
-      ? !observed.has(file) && tree.parsed(file).documents.some(isKubeadmConfiguration)
+      ? !observed.has(file) &&
+        tree.parsed(file).documents.some((value) => isApiObject(value) && SETUP_GROUPS.includes(apiGroupOf({ value })))
       : !ownFiles.has(file) && tree.role(file) !== 'encrypted';
   const files = tree.files.filter(
     (file) =>

@@ -1,7 +1,6 @@
 import { PLATFORM_VERSIONS } from '../../generated/platforms/versions.js';
-import { PLAN_GROUP } from '../../platforms/system-upgrade-controller/platform.js';
-import { isUpgradePlan } from '../../platforms/system-upgrade-controller/versions.js';
-import { objectsIn } from '../desired/object.js';
+import { PLAN_GROUPS } from '../../platforms/names.js';
+import { isKind, objectsIn } from '../desired/object.js';
 import type { Tree } from '../tree.js';
 import type { VersionSource } from './declaration.js';
 import { terraformSource } from './terraform.js';
@@ -20,4 +19,9 @@ export const mayDeclareCluster = (text: string): boolean =>
   /(?:cluster|kubernetes)_version/.test(text) || SCHEMAS.some(({ cluster }) => text.includes(cluster.type.replace(/cluster$/, '')));
 
 export const holdsUpgradePlan = (tree: Tree, file: string): boolean =>
-  tree.text(file)?.includes(PLAN_GROUP) === true && tree.role(file) === 'manifest' && objectsIn(tree.parsed(file)).some(isUpgradePlan);
+  PLAN_GROUPS.some(
+    (group) =>
+      tree.text(file)?.includes(group) &&
+      tree.role(file) === 'manifest' &&
+      objectsIn(tree.parsed(file)).some((one) => isKind(one, group, 'Plan')),
+  );

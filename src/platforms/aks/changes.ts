@@ -16,7 +16,7 @@ const probeSettings = (port: string | number): { paths: string[]; protocols: str
   paths: [`port_${port}_health-probe_request-path`, PROBE_PATH].map(annotation),
   protocols: [`port_${port}_health-probe_protocol`, 'azure-load-balancer-health-probe-protocol'].map(annotation),
 });
-export const AZURE_PROBES: ResourceRequest = {
+const AZURE_PROBES: ResourceRequest = {
   ...LOAD_BALANCER_SERVICES,
   paths: [80, 443].flatMap((port) => Object.values(probeSettings(port)).flat()),
 };
@@ -41,6 +41,7 @@ export const changes: readonly PlatformChange[] = [
     isPlatform: isAks,
     trigger: { kubernetes: '1.24' },
     severity: 'error',
+    request: AZURE_PROBES,
     affected: (inventory) =>
       resourcesOf(inventory, AZURE_PROBES).filter((service) => isProbedAtRoot(service) && isIngressNginx(inventory, service)),
     resolvedBy: 'probe-path',

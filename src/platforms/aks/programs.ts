@@ -1,4 +1,5 @@
 /** https://learn.microsoft.com/cli/azure/aks/nodepool */
+import { parseList, parseTaints } from '../../read/pools/label-fields.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import type { StepDocument } from '../../runbooks/runbook.js';
 import {
@@ -13,16 +14,7 @@ import {
   type Subcommand,
   UNKNOWN,
 } from '../../runbooks/commands/program.js';
-import {
-  createPool,
-  labelsOf,
-  parseCount,
-  parseList,
-  parseTaints,
-  resizePool,
-  soleItem,
-  withListFlags,
-} from '../../runbooks/commands/programs/new-pools.js';
+import { createPool, labelsOf, parseCount, resizePool, soleItem, withListFlags } from '../../runbooks/commands/programs/new-pools.js';
 import {
   awaitPool,
   configurePool,
@@ -199,12 +191,10 @@ const az: Program = withWaitGates(
   ),
 );
 
-/** Whether a call of az runs its `--command` in a pod of the cluster. */
-export const runsInCluster = (operands: readonly string[]): boolean => operands.join(' ') === 'aks command invoke';
-
 export const programs: readonly ProgramGroup[] = [
   {
     ...programGroup({ actsRemotely: true, managesCloud: true }, { az }),
+    runsInCluster: 'aks command invoke',
     queries: { az: /^(?:[a-z][a-z-]* )+(?:list|show|get-upgrades|get-versions|get-instance-view)(?: |$)/ },
     housekeeping: { az: /^(?:login|account set|aks get-credentials|aks install-cli|extension (?:add|update))(?: |$)/ },
   },

@@ -1,5 +1,6 @@
 /** https://docs.aws.amazon.com/cli/latest/reference/eks, ec2 and autoscaling. Every change returns while it is still in progress. */
 import type { NewPool, RolloutOptions } from '../../model/rollout.js';
+import { allDefined, taintOf } from '../../read/pools/label-fields.js';
 import { fieldOf } from '../../read/pools/settings.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import {
@@ -11,16 +12,7 @@ import {
   type Subcommand,
   UNKNOWN,
 } from '../../runbooks/commands/program.js';
-import {
-  allDefined,
-  createPool,
-  labelsOf,
-  parseCount,
-  resizePool,
-  soleItem,
-  taintOf,
-  withListFlags,
-} from '../../runbooks/commands/programs/new-pools.js';
+import { createPool, labelsOf, parseCount, resizePool, soleItem, withListFlags } from '../../runbooks/commands/programs/new-pools.js';
 import {
   awaitPool,
   configurePool,

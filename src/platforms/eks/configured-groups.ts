@@ -4,10 +4,10 @@ import type { Caveat } from '../../model/plan.js';
 import { resourcesOf } from '../../model/resource.js';
 import { numericAt, scalarAt, valuesAt } from '../../model/values.js';
 import type { NewPool } from '../../model/rollout.js';
+import { taintOf } from '../../read/pools/label-fields.js';
 import { matchesGlob } from '../../source/paths.js';
 import { poolLabelsOf } from '../rollouts.js';
 import { DEFAULT_NODE_GROUP_SIZE, osImageOf } from './aws.js';
-import { taintOf } from '../../runbooks/commands/programs/new-pools.js';
 import { EKSCTL_CONFIG } from './configuration.js';
 import { NODE_GROUPS } from './platform.js';
 

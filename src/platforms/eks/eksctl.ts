@@ -1,5 +1,6 @@
 /** https://docs.aws.amazon.com/eks/latest/eksctl/cluster-upgrade.html; eksctl-io/eksctl `pkg/ctl/{upgrade,delete,drain}/nodegroup.go` */
 import type { PartialOptions } from '../../read/pools/configuration.js';
+import { parseList } from '../../read/pools/label-fields.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import {
   clusterStep,
@@ -12,7 +13,7 @@ import {
   UNKNOWN,
 } from '../../runbooks/commands/program.js';
 import { DEFAULT_NODE_GROUP_SIZE, osImageOf, updateAddon } from './aws.js';
-import { createPool, labelsOf, parseCount, parseList, resizePool, soleItem } from '../../runbooks/commands/programs/new-pools.js';
+import { createPool, labelsOf, parseCount, resizePool, soleItem } from '../../runbooks/commands/programs/new-pools.js';
 import {
   deletePool,
   type FlagParser,

@@ -1,3 +1,4 @@
+import { stringOf } from '../../model/values.js';
 import type { Platform, PoolTraits } from '../platform.js';
 import { EKSCTL_CONFIG, eksctlOptions } from './configuration.js';
 import { SETTINGS } from './settings.js';
@@ -20,8 +21,13 @@ export const NODE_GROUPS = {
   configured: eksctlOptions,
 } as const satisfies PoolTraits;
 
-/** The labels that are seen on its add-ons, and the add-ons that are not named after their workload. */
-export const EKS_ADDONS = { label: 'eks.amazonaws.com/component', manager: 'EKS', names: new Map([['aws-node', 'vpc-cni']]) };
+/** These labels are seen on the add-ons of EKS. Only the VPC CNI is not named after its workload. */
+const findAddon: Platform['findAddon'] = (labels, name) => {
+  const [component, manager] = ['eks.amazonaws.com/component', 'app.kubernetes.io/managed-by'];
+  if (labels[component]) return { name: name === 'aws-node' ? 'vpc-cni' : name, label: component, inferred: true };
+  if (labels[manager] === 'EKS') return { name: stringOf(labels['app.kubernetes.io/name']) || name, label: manager, inferred: true };
+  return undefined;
+};
 
 export const eks: Platform = {
   name: 'eks',
@@ -34,6 +40,7 @@ export const eks: Platform = {
     eksctl: { ...NODE_GROUPS, deletion: { maxUnavailable: 1, drainTimeout: '25m', onDrainTimeout: 'fail' } },
   },
   configurationKinds: [EKSCTL_CONFIG],
+  findAddon,
   labelDomains: ['eksctl.io'],
   hasVersionedImages: true,
   // https://docs.aws.amazon.com/eks/latest/userguide/update-cluster.html

@@ -1,10 +1,12 @@
 import { type ProgramGroup, programGroup } from '../../runbooks/commands/program.js';
 import { aws } from './aws.js';
+import { configuredPools, NO_CONFIGURATION } from './configured-groups.js';
 import { eksctl } from './eksctl.js';
 
 export const programs: readonly ProgramGroup[] = [
   {
     ...programGroup({ actsRemotely: true, managesCloud: true }, { aws, eksctl }),
+    configuredPools: { find: configuredPools, caveat: NO_CONFIGURATION },
     queries: {
       aws: /^(?:--(?:profile|region|output)[= ]\S+ |--no-cli-pager )*(?:[a-z][\w-]* (?:describe|list|get)-[a-z-]+|configure (?:list|get)|s3 ls)(?: |$)/,
     },

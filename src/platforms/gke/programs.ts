@@ -1,16 +1,9 @@
 /** https://cloud.google.com/sdk/gcloud/reference/container/clusters/upgrade, container/node-pools and compute/instances */
 import type { RolloutOptions } from '../../model/rollout.js';
+import { parseList, parseTaints } from '../../read/pools/label-fields.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import { defineProgram, type Program, type ProgramGroup, programGroup, type Reading } from '../../runbooks/commands/program.js';
-import {
-  createPool,
-  labelsOf,
-  parseCount,
-  parseList,
-  parseTaints,
-  resizePool,
-  soleItem,
-} from '../../runbooks/commands/programs/new-pools.js';
+import { createPool, labelsOf, parseCount, resizePool, soleItem } from '../../runbooks/commands/programs/new-pools.js';
 import {
   awaitPool,
   configurePool,

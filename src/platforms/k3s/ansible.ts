@@ -2,11 +2,10 @@
 import type { Call } from '../../runbooks/ansible/modules/call.js';
 import { quote } from '../../runbooks/ansible/jinja/filters.js';
 import { textOf } from '../../runbooks/ansible/jinja/values.js';
+import type { AnsiblePart } from '../../runbooks/platform-parts.js';
 import type { RunbookStep } from '../../runbooks/runbook.js';
 import { savedInstaller } from './installer.js';
 
-export const INSTALLED_BINARY = /k3s|rke2/;
-export const BUILD_SUFFIX = /\+(?:k3s|rke2r)\d+/;
 const INSTALLER = /^(?:(?:ba)?sh )?\S*(?:install|k3s|rke2)[\w-]*\.sh\b|\bget\.(?:k3s|rke2)\.io\b[^=]*$/;
 const SETTING = /^INSTALL_(?:K3S|RKE2)_(?:VERSION|CHANNEL|TYPE|SKIP_START|SKIP_ENABLE)$/;
 
@@ -17,7 +16,7 @@ export function replaceBinary(name: string, version: string | undefined): string
 }
 
 /** The installers are often saved under another name, and get their settings from `environment`. */
-export function asInstaller({ run, host }: Call, text: string, environment: () => ReadonlyMap<string, string>): string | undefined {
+function asInstaller({ run, host }: Call, text: string, environment: () => ReadonlyMap<string, string>): string | undefined {
   const [, path = ''] = /^(?:(?:ba)?sh )?(\S+)$/.exec(text) ?? [];
   const saved = run.host(host).scripts.get(path);
   const isSaved = saved !== undefined && ['k3s', 'rke2'].some((name) => saved === savedInstaller(`https://get.${name}.io`));
@@ -29,14 +28,20 @@ export function asInstaller({ run, host }: Call, text: string, environment: () =
 }
 
 /** An installer that `uri` has fetched, as the input of a shell. */
-export const pipedInstaller = (text: string, stdin: string): string | undefined => savedInstaller(stdin) && `curl -sfL ${stdin} | ${text}`;
+const pipedInstaller = (text: string, stdin: string): string | undefined => savedInstaller(stdin) && `curl -sfL ${stdin} | ${text}`;
 
 /**
  * Replacing the k3s or RKE2 binary and restarting k3s each get our estimate for a restart. With the defaults for commands and upgrades,
  * a service that is stopped meanwhile would be down for ten minutes.
  */
-export function withK3sDuration(step: RunbookStep): RunbookStep {
+function withK3sDuration(step: RunbookStep): RunbookStep {
   const { command, component } = step.document;
   const isQuick = /INSTALL_K3S_SKIP_START=true|get\.rke2\.io/.test(textOf(command)) || textOf(component).startsWith('k3s');
   return isQuick ? { ...step, document: { duration: { least: '5s', likely: '15s', most: '60s' }, ...step.document } } : step;
 }
+
+export const ansible: AnsiblePart = {
+  asInstaller: (call, text, stdin, environment) => asInstaller(call, text, environment) ?? pipedInstaller(text, stdin),
+  withDuration: withK3sDuration,
+  binary: { name: /k3s|rke2/, build: /\+(?:k3s|rke2r)\d+/, replace: replaceBinary },
+};

@@ -3,10 +3,12 @@
  * (https://docs.k3s.io/upgrades/manual, https://docs.k3s.io/reference/env-variables, https://docs.rke2.io/upgrades/manual_upgrade).
  */
 import type { Reading } from '../../runbooks/commands/program.js';
+import type { InstallerPart } from '../../runbooks/platform-parts.js';
 import { hasUnknown, type SimpleCommand } from '../../source/shell.js';
+import { INSTALLER_HOST } from './platform.js';
 
 /** Undefined if no word is the URL of an installer or a release. */
-export function distributionDownload(words: readonly string[]): Reading | undefined {
+function readDownload(words: readonly string[]): Reading | undefined {
   for (const word of words) {
     const name = /^(?:https?:\/\/)?get\.(k3s|rke2|k0s)\.(?:io|sh)\b/.exec(word)?.[1];
     if (name !== undefined) return { effect: { kind: 'download-installer', distribution: name }, immediate: true };
@@ -31,7 +33,7 @@ function serviceSettings(args: readonly string[], environment: SimpleCommand['en
 }
 
 /** The shell that a downloaded installer is piped into. */
-export function installer(name: string, { words, environment }: SimpleCommand): Reading {
+function readRun(name: string, { words, environment }: SimpleCommand): Reading {
   const setting = (suffix: string): string => environment[`${name === 'k0s' ? '' : 'INSTALL_'}${name.toUpperCase()}_${suffix}`] ?? '';
   const args = [...words, ...setting('EXEC').split(' '), setting('TYPE')];
   const isServer = args.some((word) => /^(?:server$|--cluster-init|--server)/.test(word));
@@ -49,19 +51,25 @@ export function installer(name: string, { words, environment }: SimpleCommand): 
   };
 }
 
-export const SERVER_ON_AGENT = {
+const SERVER_ON_AGENT = {
   key: 'k3s server on agent',
   severity: 'warning',
   message: 'without K3S_URL or "agent", the k3s installer sets up a server on this worker; it is simulated as an upgrade of the agent',
   advice: 'repeat the variables and options of the original installation, such as K3S_URL and K3S_TOKEN',
 } as const;
 
-/** Whether a shell variable is a setting that the installer reads. */
-export const isInstallerSetting = (name: string): boolean => /^INSTALL_(?:K3S|RKE2)_|^K3S_URL$/.test(name);
-
 /** An installer that is saved first does the same as one that is piped into a shell. Undefined for any other URL. */
 export const savedInstaller = (url: string): string | undefined =>
   /^https:\/\/get\.(?:k3s|rke2)\.io\/?$/.test(url) ? `#!/bin/sh\ncurl -sfL ${url} | sh -s - "$@"` : undefined;
 
-/** Command lines that install an agent. */
-export const INSTALLS_AGENT = /\bK3S_URL=(?!.* server\b)|\bINSTALL_RKE2_TYPE=["']?agent|\bget\.k3s\.io\b.* agent\b/;
+export const installer: InstallerPart = {
+  readDownload,
+  readRun,
+  scriptAt: savedInstaller,
+  patterns: {
+    host: INSTALLER_HOST,
+    setting: /^INSTALL_(?:K3S|RKE2)_|^K3S_URL$/,
+    installsAgent: /\bK3S_URL=(?!.* server\b)|\bINSTALL_RKE2_TYPE=["']?agent|\bget\.k3s\.io\b.* agent\b/,
+  },
+  serverOnAgent: SERVER_ON_AGENT,
+};

@@ -2,10 +2,6 @@ import { regex } from '../../model/regex.js';
 import type { Platform } from '../platform.js';
 
 export const INSTALLER_HOST = /\bget\.(?:k3s|rke2)\.io\b/;
-/** Captures the name of the distribution that reads it (https://docs.k3s.io/cli/server). */
-export const DISTRIBUTION_CONFIG = /^\/etc\/rancher\/(k3s|rke2)\/config\.yaml(?:\.d\/[^/]+\.yaml)?$/;
-/** Servers apply the files in this folder (https://docs.k3s.io/installation/packaged-components). */
-export const AUTO_DEPLOYED = /^\/var\/lib\/rancher\/(?:k3s|rke2)\/server\/manifests\//;
 
 /** RKE2 is built on the code of k3s. */
 export const SHARED_WITH_RKE2 = {

@@ -3,7 +3,7 @@ import { kubeadmLayout } from '../kubeadm/commands.js';
 import type { Platform, PoolTraits } from '../platform.js';
 import { isUpdateDisabled, KOPS_CLUSTER, KOPS_GROUP, kopsOptions } from './configuration.js';
 
-export const KOPS_ADDON_LABEL = 'addon.kops.k8s.io/name';
+const ADDON_LABEL = 'addon.kops.k8s.io/name';
 
 const runsOnAws = ({ name, zone = '' }: Node): boolean =>
   /^(?:i-[0-9a-f]{8}|ip-\d+-)/.test(name) || /^[a-z]{2}-[a-z-]+-\d[a-z]$/.test(zone);
@@ -35,6 +35,7 @@ export const kops: Platform = {
   // `upup/models/cloudup/resources/addons/coredns.addons.k8s.io`
   dns: { avoidsControlPlane: true },
   pools: { kops: INSTANCE_GROUPS },
+  findAddon: ({ [ADDON_LABEL]: name }) => (name && typeof name === 'string' ? { name, label: ADDON_LABEL } : undefined),
   configurationKinds: [KOPS_CLUSTER, KOPS_GROUP],
   rolloutCommand: /kops .{0,100}(?:upgrade|rolling-update)/,
   // It turns anonymous requests off (https://pkg.go.dev/k8s.io/kops/cmd/kube-apiserver-healthcheck).

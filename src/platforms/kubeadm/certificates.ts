@@ -1,13 +1,18 @@
 import type { Certificate } from '../../model/inventory.js';
+import { MONTHS } from '../../model/time-zone.js';
 import type { Adapter } from '../../read/fragment.js';
-import { isCertificateTable, MONTHS } from './certificate-table.js';
+import { CERTIFICATES_HEADER } from './platform.js';
+import { children, placeAt, text } from '../../read/kubectl/cursor.js';
+import type { Draft } from '../../read/kubectl/draft.js';
+import type { KubeObject } from '../../read/kubectl/objects.js';
 
 /** A row: a name, and the expiry in Go's format `Jan 02, 2006 15:04 MST`, always in UTC (kubeadm `cmd/kubeadm/app/cmd/certs.go`). */
 const LINE = /^(\S+)\s+([A-Z][a-z]{2}) (\d{2}), (\d{4}) (\d{2}:\d{2}) UTC\s/;
 
 /** What `kubeadm certs check-expiration` prints: the certificates of one control-plane node, which it does not name. */
 export const certificates: Adapter = {
-  accepts: (document, parsed) => parsed.syntax === 'lines' && isCertificateTable(document as readonly string[]),
+  accepts: (document, parsed) =>
+    parsed.syntax === 'lines' && (document as readonly string[]).slice(0, 20).some((line) => CERTIFICATES_HEADER.test(line)),
   read(document, index, parsed) {
     const found = (document as readonly string[]).flatMap((line, number): Certificate[] => {
       const [, name, month, day, year, time] = LINE.exec(line) ?? [];
@@ -24,3 +29,16 @@ export const certificates: Adapter = {
     };
   },
 };
+
+/**
+ * `kubeadm certs check-expiration -o json` (kubeadm `cmd/kubeadm/app/apis/output`, CertificateExpirationInfo): the certificates of one
+ * control-plane node, which it does not name.
+ */
+export function readCertificateList({ cursor }: KubeObject, draft: Draft): void {
+  for (const one of [...children(cursor, 'certificates'), ...children(cursor, 'certificateAuthorities')]) {
+    const [name, notAfter] = [text(one, 'name'), text(one, 'expirationDate')];
+    if (name === undefined || notAfter === undefined) continue;
+    const fields = { name: placeAt(one, 'name'), notAfter: placeAt(one, 'expirationDate') };
+    draft.certificates.push({ name, notAfter, at: { ...placeAt(one), fields } });
+  }
+}

@@ -2,7 +2,7 @@ import { isRecord } from '../../model/values.js';
 import type { ControlPlane, Etcd } from '../../model/inventory.js';
 import { known } from '../../read/draft.js';
 import type { ApiEndpoint } from '../../read/fragment.js';
-import { noteApiClient } from '../../read/kubectl/api-clients.js';
+import { hostOf, noteApiClient } from '../../read/kubectl/api-clients.js';
 import { child, children, type Cursor, integer, placeAt, pointerOf, text, texts } from '../../read/kubectl/cursor.js';
 import { type Draft, given } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
@@ -83,13 +83,6 @@ function readEtcd(cursor: Cursor, draft: Draft): void {
   } else if (isRecord(etcd.value.local)) said = { topology: 'stacked', at };
   if (said) draft.once.etcd.push(said);
 }
-
-/** The host of a URL or of host:port. */
-export const hostOf = (url: string): string =>
-  url
-    .replace(/^\w+:\/\//, '')
-    .replace(/[:/]\d*\/?$/, '')
-    .replace(/^\[|\]$/g, '');
 
 /** `extraArgs`: a mapping up to v1beta3, a list of names and values from v1beta4 on. */
 function readFlags(cursor: Cursor, draft: Draft): void {

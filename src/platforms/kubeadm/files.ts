@@ -2,11 +2,14 @@
 import type { Entry } from '../../runbooks/edits/files.js';
 import { CONFIG_MAP, environmentFile } from '../../runbooks/edits/formats.js';
 import { apiEndpoint, KUBELET_FLAGS } from '../../runbooks/edits/settings.js';
+import type { FilesPart } from '../../runbooks/platform-parts.js';
 
 const FLAGS: Entry = { format: environmentFile('KUBELET_KUBEADM_ARGS'), sections: [KUBELET_FLAGS], component: 'kubelet' };
 const CLUSTER: Entry = { format: CONFIG_MAP, sections: [apiEndpoint('kubeadm', 'ClusterConfiguration/controlPlaneEndpoint', '')] };
 
-export const KUBEADM_FILES = Object.entries({
-  '/var/lib/kubelet/kubeadm-flags.env': FLAGS,
-  'ConfigMap kube-system/kubeadm-config': CLUSTER,
-});
+const FILES = new Map([
+  ['/var/lib/kubelet/kubeadm-flags.env', FLAGS],
+  ['ConfigMap kube-system/kubeadm-config', CLUSTER],
+]);
+
+export const files: FilesPart = { configurationAt: (target) => FILES.get(target) };

@@ -2,6 +2,7 @@
 import { namedTarget, targetOf } from '../../runbooks/markdown/prose/targets.js';
 import type { Instruction } from '../../runbooks/markdown/schedule.js';
 import type { Session } from '../../runbooks/markdown/session.js';
+import type { MarkdownPart } from '../../runbooks/platform-parts.js';
 
 const PREPARES = /^[^#\n]*\b(?:(?:apt|apt-get|yum|dnf|zypper) .*\bkubeadm\b|kubeadm upgrade (?:apply|node))/m;
 const UPGRADES = /^[^#\n]*\bkubeadm upgrade (apply|node)/m;
@@ -10,7 +11,7 @@ const DRAINS = /^[^#\n]*\b(?:drain|cordon) .*/m;
 const LOOKAHEAD = 50;
 
 /** The node that an instruction starts to upgrade, if that is not the node of the step before it. */
-export function nextUpgradedNode(session: Session, instructions: readonly Instruction[], index: number): string | undefined {
+function nextUpgradedNode(session: Session, instructions: readonly Instruction[], index: number): string | undefined {
   const { inventory, latest, upgraded } = session;
   const { text, host } = instructions[index]!;
   if (host !== undefined || session.login !== undefined || !PREPARES.test(text)) return undefined;
@@ -25,8 +26,12 @@ export function nextUpgradedNode(session: Session, instructions: readonly Instru
   return drained !== undefined && !upgraded.has(drained) ? drained : undefined;
 }
 
-export function rememberUpgrade({ latest = [], upgraded }: Session, { text }: Instruction): void {
+function rememberUpgrade({ latest = [], upgraded }: Session, { text }: Instruction): void {
   if (UPGRADES.test(text)) for (const node of latest) upgraded.add(node);
 }
 
-export const mentionsKubeadmUpgrade = ({ text }: Instruction): boolean => text.includes('kubeadm upgrade');
+export const markdown: MarkdownPart = {
+  nextUpgradedNode,
+  rememberUpgrade,
+  mentionsUpgrade: ({ text }) => text.includes('kubeadm upgrade'),
+};

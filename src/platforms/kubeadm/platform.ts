@@ -1,11 +1,11 @@
 import { CONTROL_PLANE_LABEL, MASTER_LABEL } from '../../model/inventory.js';
-import type { Platform } from '../platform.js';
-import { kubeadmCommands } from './commands.js';
+import { type Platform, SET_BY_SETUP_TOOL } from '../platform.js';
+import { KUBEADM_APPLY, KUBEADM_NODE, kubeadmCommands } from './commands.js';
 
 export const KUBEADM_GROUP = 'kubeadm.k8s.io';
 export const KUBEADM_CONFIG_MAP = 'kubeadm-config';
-/** Stands for the value of a kubelet flag that only /var/lib/kubelet/kubeadm-flags.env sets. */
-export const SET_BY_KUBEADM = 'kubeadm-flags.env';
+/** kubeadm `cmd/kubeadm/app/cmd/certs.go` */
+export const CERTIFICATES_HEADER = /^CERTIFICATE\s+EXPIRES\s+RESIDUAL TIME\s/;
 
 export const kubeadm: Platform = {
   name: 'kubeadm',
@@ -40,9 +40,15 @@ export const kubeadm: Platform = {
     },
   ],
   // https://github.com/kubernetes/kubernetes/pull/133778
-  removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${SET_BY_KUBEADM}`,
+  removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${SET_BY_SETUP_TOOL}`,
   configMap: KUBEADM_CONFIG_MAP,
-  setupTool: 'kubeadm',
+  setupTool: {
+    program: 'kubeadm',
+    group: KUBEADM_GROUP,
+    upgradeFirst: KUBEADM_APPLY,
+    upgradeOthers: KUBEADM_NODE,
+    tableHeader: CERTIFICATES_HEADER,
+  },
   nodeCommand: /kubeadm\W+(?:upgrade\W+(?:apply|node)|reset)/,
   commands: kubeadmCommands,
 };

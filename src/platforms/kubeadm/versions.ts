@@ -4,8 +4,7 @@ import type { VersionSource, VersionSources } from '../../gitops/versions/declar
 import { textAt } from '../../model/values.js';
 import { KUBEADM_GROUP } from './platform.js';
 
-export const isKubeadmConfiguration = (value: unknown): boolean =>
-  isApiObject(value) && isKind({ value }, KUBEADM_GROUP, 'ClusterConfiguration');
+const isKubeadmConfiguration = (value: unknown): boolean => isApiObject(value) && isKind({ value }, KUBEADM_GROUP, 'ClusterConfiguration');
 
 const kubeadm: VersionSource = ({ value }) =>
   isKubeadmConfiguration(value)

@@ -1,9 +1,6 @@
 import type { Platform } from '../platform.js';
 
 export const PLAN_GROUP = 'upgrade.cattle.io';
-/** The manifest that installs the controller, which upgrades nothing until it is given a Plan. */
-export const CONTROLLER_MANIFEST = /(?:^|\/)system-upgrade-controller\.yaml$/;
-
 /** As the controller's manifest sets it (rancher/system-upgrade-controller `pkg/upgrade/job/job.go`). */
 export const JOB_DEADLINE = '900s';
 

@@ -9,7 +9,7 @@ import { hasNodeOfSelectedRole, mayTargetControlPlane } from '../../gitops/versi
 import { NO_NODES } from '../../gitops/versions/steps.js';
 import { PLAN_GROUP } from './platform.js';
 
-export const isUpgradePlan = (document: Pick<SourceDocument, 'value'>): boolean => isKind(document, PLAN_GROUP, 'Plan');
+const isUpgradePlan = (document: Pick<SourceDocument, 'value'>): boolean => isKind(document, PLAN_GROUP, 'Plan');
 
 /** The source for the Plans whose job `detailsOf` understands. */
 export const planSource =

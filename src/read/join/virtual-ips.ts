@@ -8,7 +8,7 @@ import { knownBy, nodeOf as findMember } from './members.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { FloatingAddress } from '../fragment.js';
-import { decidingScripts, jointFailure, moves } from '../../balancers/keepalived/failover.js';
+import { decidingScripts, jointFailure, moves } from './vrrp-failover.js';
 import type { InputSource } from '../merge.js';
 import { canonical, hostPort, isAddress } from './addresses.js';
 import type { Cluster, Stated } from './facts.js';

@@ -16,3 +16,10 @@ export function noteApiClient(client: ApiClient['name'], holder: Cursor, key: st
     at: { ...place, fields: { endpoint: place } },
   });
 }
+
+/** The host of a URL or of host:port. */
+export const hostOf = (url: string): string =>
+  url
+    .replace(/^\w+:\/\//, '')
+    .replace(/[:/]\d*\/?$/, '')
+    .replace(/^\[|\]$/g, '');

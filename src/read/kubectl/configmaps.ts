@@ -1,13 +1,12 @@
-import { regex } from '../../model/regex.js';
+import { PLATFORM_READER } from '../../generated/platforms/reader.js';
 import { isRecord } from '../../model/values.js';
-import { KUBEADM_CONFIG_MAP } from '../../platforms/kubeadm/platform.js';
 import { openText } from '../../source/open.js';
 import { evidence } from '../join/remarks.js';
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
+import type { KnownConfigMap } from '../platform-reader.js';
 import { child, type Cursor, cursorOf, placeAt, text } from './cursor.js';
 import { type Draft, given } from './draft.js';
-import { readKubeadm } from '../../platforms/kubeadm/configuration.js';
 import { kubeconfigOf } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';
 import { readKubeProxyConfiguration } from './kube-proxy-config.js';
@@ -18,13 +17,8 @@ import type { Kind } from './kind.js';
 
 type Read = (object: KubeObject, draft: Draft) => void;
 
-/** The ConfigMaps with settings of the cluster itself, and the reader of each of their keys. */
-const KNOWN: readonly { readonly name: RegExp; readonly namespace: string; readonly keys: Readonly<Record<string, Read>> }[] = [
-  {
-    name: regex`^${KUBEADM_CONFIG_MAP}$`,
-    namespace: 'kube-system',
-    keys: { ClusterConfiguration: readKubeadm, MasterConfiguration: readKubeadm, ClusterStatus: readKubeadm },
-  },
+const KNOWN: readonly KnownConfigMap[] = [
+  ...PLATFORM_READER.flatMap(({ configMaps = [] }) => configMaps),
   {
     name: /^kube-proxy$/,
     namespace: 'kube-system',

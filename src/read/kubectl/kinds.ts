@@ -1,16 +1,13 @@
-import { KUBEADM_GROUP } from '../../platforms/kubeadm/platform.js';
+import { PLATFORM_READER } from '../../generated/platforms/reader.js';
 import { BUDGETS } from './budgets.js';
-import { readCertificateList } from '../../platforms/kubeadm/certificate-list.js';
 import { CONFIG_MAP } from './configmaps.js';
 import { HEALTH_CHECKS } from './health-checks.js';
-import { readKubeadm } from '../../platforms/kubeadm/configuration.js';
 import { readKubeconfig } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';
 import { readKubeProxyConfiguration } from './kube-proxy-config.js';
 import { NODES } from './nodes.js';
 import { PODS } from './pods.js';
 import { ENDPOINT_SLICES, ENDPOINTS, SERVICES } from './services.js';
-import { UPGRADE_PLANS } from '../../platforms/system-upgrade-controller/plan-reader.js';
 import { CLAIMS, VOLUMES } from './volumes.js';
 import { WEBHOOKS } from './webhooks.js';
 import { CRON_JOBS, JOBS, WORKLOADS } from './workloads.js';
@@ -62,7 +59,7 @@ export const KINDS: readonly Kind[] = [
   ...ROUTES,
   ...GENERATORS,
   ...HEALTH_CHECKS,
-  UPGRADE_PLANS,
+  ...PLATFORM_READER.flatMap(({ kinds = [] }) => kinds),
 
   // Evidence that a removed API version is in use
   { group: 'policy', kind: 'PodSecurityPolicy', plural: 'podsecuritypolicies', fields: { spec: whole('privileged') }, optional: true },
@@ -73,12 +70,6 @@ export const KINDS: readonly Kind[] = [
   // Read, but not listed
   CONFIG_MAP,
   { group: '', kind: 'Secret', details: nameOnly },
-  ...['ClusterConfiguration', 'MasterConfiguration', 'ClusterStatus', 'InitConfiguration', 'JoinConfiguration'].map((kind) => ({
-    group: KUBEADM_GROUP,
-    kind,
-    read: readKubeadm,
-  })),
-  { group: `output.${KUBEADM_GROUP}`, kind: 'CertificateExpirationInfo', read: readCertificateList },
   { group: 'kubelet.config.k8s.io', kind: 'KubeletConfiguration', read: readKubeletConfiguration },
   { group: 'kubeproxy.config.k8s.io', kind: 'KubeProxyConfiguration', read: readKubeProxyConfiguration },
   { group: '', kind: 'Config', read: readKubeconfig },

@@ -1,3 +1,4 @@
+import { PLATFORM_READER } from '../../generated/platforms/reader.js';
 import { isRecord, textAt } from '../../model/values.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
@@ -9,13 +10,20 @@ import { type Draft, fragmentsOf, newDraft } from './draft.js';
 import { isMemberList, readMemberList } from './etcd-members.js';
 import { KINDS } from './kinds.js';
 import { isConfigz, readConfigz } from './kubelet-config.js';
-import { isNodeup, readNodeup } from '../../platforms/kops/nodeup.js';
 import { groupOf, type KubeObject, looksLikeObject, objectsOf } from './objects.js';
 import { isSnapshot, readSnapshot, snapshotErrors } from './snapshot.js';
 import { isVersion, readVersion } from './version.js';
 import { keepClusterObject, keepOwnersOfPods } from './cluster-objects.js';
 import { keepResource, withWholeResources } from './resources.js';
 import { groupBy } from '../../model/group-by.js';
+
+/** The documents that are no API objects. */
+const OTHER_DOCUMENTS = [
+  { accepts: isVersion, read: readVersion },
+  ...PLATFORM_READER.flatMap(({ document }) => document ?? []),
+  { accepts: isConfigz, read: readConfigz },
+  { accepts: isMemberList, read: readMemberList },
+];
 
 /**
  * Kubernetes API objects as kubectl, the API server and support bundles print them, and the configuration documents of kubeadm, kubelet,
@@ -26,7 +34,7 @@ export const kubectl: Adapter = {
     if (Array.isArray(document)) return looksLikeObject(document[0]);
     if (isSnapshot(document)) return true;
     if (!isRecord(document)) return false;
-    if (isVersion(document) || isNodeup(document) || isConfigz(document) || isMemberList(document)) return true;
+    if (OTHER_DOCUMENTS.some(({ accepts }) => accepts(document))) return true;
     const { apiVersion, kind, items } = document;
     if (typeof apiVersion === 'string' && apiVersion.startsWith('premortem.')) return false;
     if (typeof kind === 'string' && (typeof apiVersion === 'string' || (kind.endsWith('List') && items !== undefined))) return true;
@@ -40,10 +48,8 @@ export function readDocument(document: unknown, at: Place, wanted?: Pick<Parsed,
   const draft = newDraft(new Remarks(), wanted);
   const base: Base = { ...at, remarks: draft.remarks };
   if (isSnapshot(document)) return readSnapshotDocument(cursorOf(document, base), draft);
-  if (isRecord(document) && isVersion(document)) readVersion(cursorOf(document, base), draft);
-  else if (isRecord(document) && isNodeup(document)) readNodeup(cursorOf(document, base), draft);
-  else if (isRecord(document) && isConfigz(document)) readConfigz(cursorOf(document, base), draft);
-  else if (isRecord(document) && isMemberList(document)) readMemberList(cursorOf(document, base), draft);
+  const other = isRecord(document) && OTHER_DOCUMENTS.find(({ accepts }) => accepts(document));
+  if (other) other.read(cursorOf(document, base), draft);
   else for (const object of objectsOf(document, base)) readObject(object, draft);
   keepOwnersOfPods(draft);
   reportUnread(draft);

@@ -1,3 +1,4 @@
+import { PLATFORM_CHANGES } from '../../generated/platforms/changes.js';
 import type { ResourceRequest } from '../../model/resource.js';
 import { ADDONS } from '../../addons/registry.js';
 import { OWNED_BUDGETS } from '../../addons/unknown-operators.js';
@@ -8,13 +9,12 @@ import { HOST_VOLUMES } from '../../kubernetes/host-directories.js';
 import { IN_TREE_VOLUMES } from '../../kubernetes/in-tree-volumes.js';
 import { POD_TEMPLATES } from '../../kubernetes/pod-templates.js';
 import { POD_AUTOSCALERS } from '../../kubernetes/scalability.js';
-import { AZURE_PROBES } from '../../platforms/aks/changes.js';
 
 /** The kinds that premortem itself keeps in `Inventory.resources`. Each needs an entry in the role in docs/collect.md. */
 export const REQUESTED_KINDS: readonly ResourceRequest[] = [
   ...ADDONS.flatMap(({ requests }) => requests),
   ...POD_TEMPLATES,
-  AZURE_PROBES,
+  ...PLATFORM_CHANGES.flat().flatMap(({ request }) => request ?? []),
   CSI_VOLUMES,
   HOST_VOLUMES,
   IN_TREE_VOLUMES,

@@ -3,10 +3,10 @@ import type { Place } from '../../model/place.js';
 import { isSystemNamespace } from '../../platforms/detect.js';
 import { PLATFORMS } from '../../platforms/registry.js';
 import type { ListedPod } from '../fragment.js';
+import { hostOf } from './api-clients.js';
 import { children, type Cursor, stepOf, texts } from './cursor.js';
 import type { Draft } from './draft.js';
 import { imageOf } from './image.js';
-import { hostOf } from '../../platforms/kubeadm/configuration.js';
 
 const COMPONENTS = {
   'kube-apiserver': 'apiserver',

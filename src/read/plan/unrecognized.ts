@@ -5,7 +5,7 @@ import { type ActionStep, actionsOf, everyStep, type Plan, type Step } from '../
 import type { Coverage, TimelineStep } from '../../model/timeline.js';
 import { hasDisruptiveName } from '../../runbooks/commands/disruptive.js';
 import { hostStepOf } from '../../runbooks/commands/idioms.js';
-import { isSimulatedUpgrade } from '../../platforms/kubeadm/upgrade-steps.js';
+import { isSimulatedUpgrade } from '../../runbooks/commands/resolve/package-upgrades.js';
 import { looksDisruptive } from '../../runbooks/commands/steps.js';
 
 /** A step whose effect is neither known nor declared under `affects`. */

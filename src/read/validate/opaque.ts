@@ -6,7 +6,7 @@ import { placeOf } from '../../model/place.js';
 import { type ActionStep, actionsOf, everyStep, type Plan, type Step } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../explain/problem.js';
-import { isSimulatedUpgrade } from '../../platforms/kubeadm/upgrade-steps.js';
+import { isSimulatedUpgrade } from '../../runbooks/commands/resolve/package-upgrades.js';
 import { type CommandPlace, commandPlaces } from '../plan/command-places.js';
 import { hasDisruptiveGate, type Unrecognized, unrecognizedSteps } from '../plan/unrecognized.js';
 

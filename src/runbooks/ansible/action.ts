@@ -1,5 +1,6 @@
 /** Runs one module on the hosts of a batch, with `run_once`, `delegate_to`, `async`, `register` and `notify`. */
 
+import { PLATFORM_ANSIBLE } from '../../generated/platforms/ansible.js';
 import { detached } from '../delays.js';
 import { directiveSteps } from '../directive.js';
 import { leavesOf, namedNodes, onlyWaits } from '../groups.js';
@@ -7,7 +8,6 @@ import type { RunbookStep } from '../runbook.js';
 import { assume } from './assumptions.js';
 import { noteFailingCheck, requireTaskOperands } from './checks.js';
 import { cached } from './documents.js';
-import { isUnchangedDnsSetting } from '../../platforms/kubespray/dns-settings.js';
 import { isLocalhost } from './inventory.js';
 import { type Iteration, iterationsOf, keywordOf, loopKeyOf } from './iterations.js';
 import { render } from './jinja/evaluate.js';
@@ -117,7 +117,7 @@ function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly T
         report(run, 'warning', task.at, `the handler ${topic} is unknown and is not simulated`, 'set its variables with --var');
       const changed = result.get('changed');
       const hosts = notified.get(topic) ?? new Map<string, boolean>();
-      if (changed !== false && !isUnchangedDnsSetting(call, topic))
+      if (changed !== false && !PLATFORM_ANSIBLE.some(({ isUnchanged }) => isUnchanged?.(call, topic)))
         notified.set(topic, hosts.set(target.host, changed === true || hosts.get(target.host) === true));
     }
   }

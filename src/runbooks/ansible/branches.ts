@@ -1,5 +1,6 @@
 /** Chooses among tasks whose unknown conditions exclude each other, as for Debian and Red Hat. */
-import { comparableUpgrade } from '../../platforms/kubeadm/ansible.js';
+import { PLATFORM_ANSIBLE } from '../../generated/platforms/ansible.js';
+import { findResult } from '../../model/group-by.js';
 import { traitsOf } from '../commands/programs.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
@@ -24,7 +25,8 @@ const packageChange = (command: string): string | undefined =>
 function commandKind(step: RunbookStep): string | undefined {
   const command = textOf(step.document['command']);
   if (traitsOf(command.split(' ', 1)[0]!).managesPackages) return packageChange(command);
-  return comparableUpgrade(command) ?? (isDisruptive(step) || step.document['duration'] !== '1s' ? command : undefined);
+  const upgrade = findResult(PLATFORM_ANSIBLE, ({ comparable }) => comparable?.(command));
+  return upgrade ?? (isDisruptive(step) || step.document['duration'] !== '1s' ? command : undefined);
 }
 
 function kindOf(step: RunbookStep): string | undefined {

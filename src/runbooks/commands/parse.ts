@@ -1,7 +1,8 @@
 /** Parses a command into typed effects. Variables and control flow are not evaluated here: that is the job of `runbooks/shell/`. */
+import { PLATFORM_INSTALLER } from '../../generated/platforms/installer.js';
 import { PLATFORM_PROGRAMS } from '../../generated/platforms/programs.js';
 import type { Call, CommandEffects } from '../../model/effects.js';
-import { installer } from '../../platforms/k3s/installer.js';
+import { findResult } from '../../model/group-by.js';
 import { simulatedCommand } from '../../platforms/stand-ins.js';
 import {
   isOutputFile,
@@ -185,7 +186,7 @@ function readCommand(command: SimpleCommand, scope: Scope, previous: Call | unde
     return readNested(wrapped.runs, { ...scope, host: wrapped.host ?? host }, previous);
   const program = programOf(command);
   if (traitsOf(program).isShell && previous?.effect.kind === 'download-installer')
-    return [{ ...installer(previous.effect.distribution, command), program, host }];
+    return [{ ...findResult(PLATFORM_INSTALLER, ({ readRun }) => readRun)!(previous.effect.distribution, command), program, host }];
   // An argument that only resembles a command does not change the control flow.
   const { flow } = scope.result;
   const call = readCall(command, (inner) => readNested(inner, scope));

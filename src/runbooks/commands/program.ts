@@ -1,5 +1,8 @@
 /** What each file in `programs/` implements. */
 import { type Call, type EffectTag, isReadOnlyCall } from '../../model/effects.js';
+import type { Inventory } from '../../model/inventory.js';
+import type { Caveat } from '../../model/plan.js';
+import type { NewPool } from '../../model/rollout.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import type { StepDocument } from '../runbook.js';
 import type { ArgumentPatterns } from './argument-patterns.js';
@@ -142,6 +145,13 @@ export interface ProgramGroup {
   readonly housekeeping?: ArgumentPatterns;
   /** URLs at which curl changes nothing, whatever it sends. */
   readonly queryUrls?: readonly string[];
+  /** The subcommand that runs the value of `--command` in a pod of the cluster. */
+  readonly runsInCluster?: string;
+  /** Finds the new pools that a call takes from a configuration file. `caveat` is the warning if the inputs have none. */
+  readonly configuredPools?: {
+    readonly find: (inventory: Inventory, globs: readonly string[]) => Map<string, NewPool>;
+    readonly caveat: Caveat;
+  };
   /** The command that a call prints for a shell to run. Undefined for any other call. */
   readonly generates?: (command: SimpleCommand) => SimpleCommand | undefined;
 }

@@ -7,7 +7,7 @@ import { configurationFile } from '../edits/files.js';
 import type { StepDocument } from '../runbook.js';
 import { parseCommand, significantCalls } from './parse.js';
 import { installOf } from './resolve/distributions.js';
-import { upgradeOf } from '../../platforms/kubeadm/upgrade-steps.js';
+import { upgradeOf } from './resolve/package-upgrades.js';
 import { powerStep } from './resolve/power.js';
 import { manifestsOperation } from './resolve/static-pods.js';
 import { selectWorkloads } from './resolve/workloads.js';

@@ -2,12 +2,13 @@
  * The files and ConfigMaps that configure Kubernetes components
  * (https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/).
  */
+import { PLATFORM_FILES } from '../../generated/platforms/files.js';
+import { findResult } from '../../model/group-by.js';
 import type { ApiClient } from '../../model/inventory.js';
-import { DISTRIBUTION_CONFIG } from '../../platforms/k3s/platform.js';
-import { KUBEADM_FILES } from '../../platforms/kubeadm/files.js';
 import { IN_MANIFESTS } from '../commands/node-paths.js';
-import { CONFIG_MAP, DISTRIBUTION_FILE, environmentFile, type Format, staticPod, YAML_FILE } from './formats.js';
+import { CONFIG_MAP, environmentFile, type Format, staticPod, YAML_FILE } from './formats.js';
 import {
+  API_SERVER,
   apiEndpoint,
   componentFlags,
   COREFILE,
@@ -31,7 +32,6 @@ export interface ConfigurationFile {
   readonly isOpaque?: true;
 }
 
-const API_SERVER = componentFlags('controlPlane/apiserver', ({ controlPlane }) => controlPlane?.apiserver?.flags);
 const STATIC_PODS: ReadonlyMap<string, Section> = new Map([
   ['kube-apiserver', API_SERVER],
   [
@@ -54,7 +54,6 @@ const kubeletFlags = (variable: string): Entry => ({ format: environmentFile(var
 
 const FILES: ReadonlyMap<string, Entry> = new Map<string, Entry>([
   ['/var/lib/kubelet/config.yaml', { format: YAML_FILE, sections: [KUBELET_CONFIGURATION], component: 'kubelet' }],
-  ...KUBEADM_FILES,
   ['/etc/default/kubelet', kubeletFlags('KUBELET_EXTRA_ARGS')],
   ['/etc/sysconfig/kubelet', kubeletFlags('KUBELET_EXTRA_ARGS')],
   ['/etc/kubernetes/kubelet.conf', kubeconfig('kubelet', 'kubelet')],
@@ -77,10 +76,8 @@ const FILES: ReadonlyMap<string, Entry> = new Map<string, Entry>([
 
 /** `target` is a path or `ConfigMap namespace/name`. Undefined if it does not configure a component. */
 export function configurationFile(target: string): ConfigurationFile | undefined {
-  const entry = FILES.get(target);
+  const entry = FILES.get(target) ?? findResult(PLATFORM_FILES, ({ configurationAt }) => configurationAt(target));
   if (entry) return { name: target, ...entry };
-  const distribution = DISTRIBUTION_CONFIG.exec(target)?.[1];
-  if (distribution) return { name: target, format: DISTRIBUTION_FILE, sections: [API_SERVER], component: distribution, isOpaque: true };
   const component = /(?:^|\/)([a-z-]+)\.ya?ml$/.exec(target)?.[1] ?? '';
   const flags = STATIC_PODS.get(component);
   const manifest = IN_MANIFESTS.test(target) ? 'live' : 'staged';

@@ -158,3 +158,5 @@ export function apiEndpoint(client: ApiClient['name'], field: string, prefix: st
     covers: ({ to = '' }, inventory) => knownApiHosts(inventory).includes(hostPort(to)?.host),
   };
 }
+
+export const API_SERVER = componentFlags('controlPlane/apiserver', ({ controlPlane }) => controlPlane?.apiserver?.flags);

@@ -1,7 +1,7 @@
 /** What a code block says about the nodes of its commands: in a comment, in a placeholder, or by the service that it names. */
 import { regex, regexWith } from '../../model/regex.js';
-import { INSTALLS_AGENT } from '../../platforms/k3s/installer.js';
 import { AGENT_UNITS, DISTRIBUTION_NAMES, OS_NAMES } from '../../platforms/names.js';
+import { INSTALLER_PATTERNS } from '../commands/installers.js';
 import { inEnglish } from './languages.js';
 import { isSameNodes } from './outline.js';
 import { roleOfPlaceholders } from './placeholders.js';
@@ -28,7 +28,7 @@ const BESIDE_NODES = regexWith(
   'gi',
 )`\b(?:upgrad(?:e|ing)|updat(?:e|ing)|patch|reboot|restart|drain|run|do|only|last|each|${DISTRIBUTION_NAMES}|${OS_NAMES}|kubernetes|k8s|kubelet|components)\b|\bv?\d+\.[\dx.]+|\([^()]*\)`;
 
-const AGENT = regex`\b${AGENT_UNITS}\b|${INSTALLS_AGENT}`;
+const AGENT = regex`\b${AGENT_UNITS}\b|${INSTALLER_PATTERNS.map(({ installsAgent }) => installsAgent)}`;
 
 function cueOfComment({ inventory }: Session, comment: string, { at }: Excerpt, visited: readonly string[]): Cue | undefined {
   if (comment.length > 200) return undefined;

@@ -1,15 +1,15 @@
 /** Follows files that a script copies or writes, so that a script which it then runs on a node can be read. */
-import { savedInstaller } from '../../platforms/k3s/installer.js';
 import { baseName } from '../../source/paths.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import { parseArguments } from '../commands/flags.js';
+import { installerScriptAt } from '../commands/installers.js';
 import { findFile, pathIn, readFile } from './script.js';
 import { type State, UNKNOWN_OUTPUT } from './state.js';
 
 const withoutHost = (path: string): string => path.replace(/^[^/:]*:(?:~(?:\/|$))?/, '');
 
 function rememberInstaller(state: State, words: readonly string[]): void {
-  const script = words.map(savedInstaller).find(Boolean);
+  const script = words.map(installerScriptAt).find(Boolean);
   const path = parseArguments(words.slice(1), 'o= O= output= *').value('o', 'O', 'output');
   if (script && path && path !== '-') state.written = new Map(state.written).set(path, script);
 }

@@ -26,6 +26,6 @@ const DISTRIBUTION_CHECK = regexWith('g')`(?:command -v|which) (${NODE_PROGRAMS}
 /** Whether a script that tells distributions apart by their programs looks for one that the node does not have. */
 export function lacksDistribution(state: State, program: string): boolean {
   const role = DETECTABLE.includes(program) ? roleOfHost(state) : undefined;
-  const own = role?.distribution?.name ?? DEFAULT_PLATFORM.setupTool;
+  const own = role?.distribution?.name ?? DEFAULT_PLATFORM.setupTool?.program;
   return role !== undefined && own !== program && [...state.script.text.matchAll(DISTRIBUTION_CHECK)].some(([, name]) => name === own);
 }

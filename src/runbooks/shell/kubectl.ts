@@ -1,5 +1,5 @@
 /** kubectl commands whose meaning depends on what the script has done so far. */
-import { PLAN_GROUP } from '../../platforms/system-upgrade-controller/platform.js';
+import { PLAN_GROUPS } from '../../platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import type { SimpleCommand } from '../../source/shell.js';
@@ -9,12 +9,12 @@ import { traitsOf } from '../commands/programs.js';
 import { KUBECTL_FLAGS } from '../commands/programs/kubectl/kubectl.js';
 import { DEFAULT_WAIT_TIMEOUT } from '../commands/programs/kubectl/wait.js';
 import { objectsOf } from '../commands/programs/kubectl/objects.js';
-import { upgradePlanSteps } from '../../platforms/system-upgrade-controller/inline-plans.js';
 import { kubectlGet, kubectlOptions } from '../cluster/kubectl-get.js';
 import { hasStaleStatus } from '../cluster/view.js';
 import { stepOf } from '../documents.js';
 import { nodesOf } from '../hosts.js';
 import { attempt, splitLines } from '../text/evaluation.js';
+import { upgradePlanSteps } from '../upgrade-manifests.js';
 import { ignoresFailure } from './effects.js';
 import { readFile } from './script.js';
 import { report, spender, type State, type Status, viewOf } from './state.js';
@@ -85,7 +85,7 @@ export function applyUpgradePlans(state: State, program: string, args: readonly 
   const options = parseArguments(args, 'f= filename= n= namespace= context= kubeconfig= *');
   const paths = options.all('f', 'filename');
   const text = paths.length !== 1 || options.has('dry-run') ? undefined : paths[0] === '-' ? inputOf(state) : readFile(state, paths[0]!);
-  if (!text?.includes(`${PLAN_GROUP}/`) || OTHER_KIND.test(text)) return false;
+  if (!text || !PLAN_GROUPS.some((group) => text.includes(`${group}/`)) || OTHER_KIND.test(text)) return false;
   spender(state)(text.length / 20);
   const { steps, caveats } = upgradePlanSteps(text, inventory);
   if (steps.length === 0) return false;

@@ -1,7 +1,6 @@
 /** Finds out why a command cannot be simulated as it stands. */
 import { regex } from '../../model/regex.js';
-import { KUBEADM_NODE } from '../../platforms/kubeadm/commands.js';
-import { NODE_API_CLIENTS } from '../../platforms/names.js';
+import { NODE_API_CLIENTS, NODE_UPGRADE_COMMANDS } from '../../platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { formatCommand, hasUnknown, showUnknown, type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
@@ -74,7 +73,7 @@ export function missingInput(
     return ['the input of this command looks disruptive', variableAdvice(state, '')];
   if (state.hosts || state.session.interactive || !documents.some(({ action }) => action === 'run')) return undefined;
   const needsHost =
-    inputs.startsWith(KUBEADM_NODE) ||
+    NODE_UPGRADE_COMMANDS.some((upgrade) => inputs.startsWith(upgrade)) ||
     !isSameStep(
       documents,
       commandSteps(command, { hosts: SOME_HOST, text: commandText(state, command), inventory: state.session.context.inventory }),

@@ -1,5 +1,5 @@
 /** Ways other than plain ssh to run a command on a node. */
-import { runsInCluster } from '../../platforms/aks/programs.js';
+import { PLATFORM_PROGRAMS } from '../../generated/platforms/programs.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
 import { nodesOf, resolveHost } from '../hosts.js';
 import { attempt, lookUp, unescape } from '../text/evaluation.js';
@@ -56,7 +56,7 @@ const minikube: NodeShell = (own, command) => {
 
 const az: NodeShell = (own) => {
   const { operands, value } = parseArguments(own, 'n= name= g= resource-group= command-id= scripts= c= command= *');
-  const text = runsInCluster(operands) ? value('c', 'command') : undefined;
+  const text = PLATFORM_PROGRAMS.flat().some((group) => group.runsInCluster === operands.join(' ')) ? value('c', 'command') : undefined;
   if (text !== undefined) return (state) => inSubshell(state, (inner) => runText(inner, text));
   return operands.join() === 'vm,run-command,invoke' ? withText(value('n', 'name'), value('scripts')) : undefined;
 };

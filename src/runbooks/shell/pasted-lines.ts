@@ -1,6 +1,6 @@
 /** Many files that end in `.sh` are notes, whose lines a person pastes into shells on several hosts. */
 import { regex } from '../../model/regex.js';
-import { KUBEADM_APPLY, KUBEADM_NODE } from '../../platforms/kubeadm/commands.js';
+import { fromPlatforms } from '../../platforms/names.js';
 import { hasUnknown, type Syntax } from '../../source/shell.js';
 import { resolveHost } from '../hosts.js';
 import { report, spanOf, type State } from './state.js';
@@ -44,7 +44,8 @@ export function logOut(state: State): boolean {
 
 const DRAIN = /^(?:sudo )?kubectl drain (?:-\S+ )*([a-z][\w.-]*)(?:\s|$)/i;
 const UNCORDON = /^(?:sudo )?kubectl uncordon /;
-const ACTS_ON_HOST = regex`^(?:sudo )?(?:systemctl restart kubelet|${[KUBEADM_APPLY, KUBEADM_NODE]}|reboot)\b|&& (?:sudo )?systemctl restart kubelet`;
+const UPGRADES = fromPlatforms(({ setupTool }) => setupTool && [setupTool.upgradeFirst, setupTool.upgradeOthers]);
+const ACTS_ON_HOST = regex`^(?:sudo )?(?:systemctl restart kubelet|${UPGRADES}|reboot)\b|&& (?:sudo )?systemctl restart kubelet`;
 
 /**
  * Notes without ssh may have a part for each node, which drains that node and then restarts it.

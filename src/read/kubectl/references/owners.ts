@@ -1,9 +1,9 @@
 /** What deploys or generates an object, by the labels and annotations that each tool writes. */
 import { entityId, entityKind } from '../../../kubernetes/dependencies/entity.js';
 import type { Reference } from '../../../model/cluster-object.js';
+import { findResult } from '../../../model/group-by.js';
 import { token } from '../../../model/place.js';
-import { EKS_ADDONS } from '../../../platforms/eks/platform.js';
-import { KOPS_ADDON_LABEL } from '../../../platforms/kops/platform.js';
+import { fromPlatforms } from '../../../platforms/names.js';
 import { groupOf } from '../objects.js';
 import { type DetailReader, nameOnly } from './details.js';
 import { child, childAt, children, type Cursor, pointerOf, text } from '../cursor.js';
@@ -31,8 +31,11 @@ const OWNER_LABELS: readonly (readonly [name: string, namespace: string | undefi
   ['kustomize.toolkit.fluxcd.io/name', 'kustomize.toolkit.fluxcd.io/namespace', 'Kustomization.kustomize.toolkit.fluxcd.io'],
   ['helm.toolkit.fluxcd.io/name', 'helm.toolkit.fluxcd.io/namespace', 'HelmRelease.helm.toolkit.fluxcd.io'],
   ['argocd.argoproj.io/instance', undefined, ARGO_APPLICATION],
-  [KOPS_ADDON_LABEL, undefined, 'Addon'],
 ];
+
+const ADDON_FINDERS = fromPlatforms(({ findAddon }) => findAddon);
+/** kubernetes/kubernetes `cluster/addons/addon-manager/README.md`. This label only suggests an add-on. */
+const ADDON_MODE = 'addonmanager.kubernetes.io/mode';
 
 const owner = (target: string, via: string, pointer: string): Reference => ({ target, type: 'owner', when: 'run', via, pointer });
 
@@ -66,14 +69,9 @@ export function ownerReferences(metadata: Cursor, kind: string, namespace: strin
   // `helm template` writes these labels too, so the release may not exist.
   if (!release && manager === 'Helm' && instance && namespace !== undefined)
     found.push({ ...labelled(entityId('Release', namespace, text(labels, instance)!), instance), inferred: true });
-  // kubernetes/kubernetes `cluster/addons/addon-manager/README.md`. These labels only suggest an add-on.
-  const provider = ['addonmanager.kubernetes.io/mode', EKS_ADDONS.label].find((key) => text(labels, key));
-  if (provider) found.push({ ...labelled(`Addon ${EKS_ADDONS.names.get(name) ?? name}`, provider), inferred: true });
-  else if (manager === EKS_ADDONS.manager)
-    found.push({
-      ...labelled(`Addon ${text(labels, 'app.kubernetes.io/name') ?? name}`, 'app.kubernetes.io/managed-by'),
-      inferred: true,
-    });
+  const addon = findResult(ADDON_FINDERS, (find) => labels && find(labels.value, name));
+  if (addon) found.push({ ...labelled(`Addon ${addon.name}`, addon.label), ...(addon.inferred && { inferred: true }) });
+  if (!addon?.inferred && text(labels, ADDON_MODE)) found.push({ ...labelled(`Addon ${name}`, ADDON_MODE), inferred: true });
   return found;
 }
 

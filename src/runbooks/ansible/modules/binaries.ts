@@ -1,14 +1,15 @@
 /** Follows the binary of the kubelet or a distribution from its download to the place where it is installed. */
+import { PLATFORM_ANSIBLE } from '../../../generated/platforms/ansible.js';
 import { regex } from '../../../model/regex.js';
-import { BUILD_SUFFIX, INSTALLED_BINARY, replaceBinary } from '../../../platforms/k3s/ansible.js';
 import { baseName } from '../../../source/paths.js';
 import { simpleCommands } from '../../../source/shell.js';
 import type { RunbookStep } from '../../runbook.js';
 import type { Call } from './call.js';
 import { runEquivalent } from './shell.js';
 
-const BINARY = regex`bin/(kubelet|${INSTALLED_BINARY})$`;
-const VERSION = regex`(?<![\d.])1\.\d+\.\d+${BUILD_SUFFIX}?`;
+const BINARIES = PLATFORM_ANSIBLE.flatMap(({ binary }) => binary ?? []);
+const BINARY = regex`bin/(kubelet|${BINARIES.map(({ name }) => name)})$`;
+const VERSION = regex`(?<![\d.])1\.\d+\.\d+${BINARIES.map(({ build }) => build)}?`;
 
 /** A download or copy to `path`. The version is in the address that the file first came from. */
 export function placeFile(call: Call, path: string, source: string): readonly RunbookStep[] {
@@ -22,7 +23,8 @@ export function placeFile(call: Call, path: string, source: string): readonly Ru
   const key = `${binary}@${version}`;
   if (!binary || !isRelease || call.node === undefined || host.binary === key) return [];
   host.binary = key;
-  const command = binary === 'kubelet' ? `apt-get install -y kubelet=${version}` : replaceBinary(binary, version && `v${version}`);
+  const distribution = BINARIES.find(({ name }) => name.test(binary));
+  const command = distribution?.replace(binary, version && `v${version}`) ?? `apt-get install -y kubelet=${version}`;
   const { steps } = runEquivalent(call, command);
   // A copy is quick, which matters if the service is stopped meanwhile.
   return source.includes('://') ? steps : steps.map((step) => ({ ...step, document: { ...step.document, duration: '1s' } }));

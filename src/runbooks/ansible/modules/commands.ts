@@ -1,6 +1,6 @@
 /** The command, shell, raw and script modules. */
-import { asInstaller, pipedInstaller } from '../../../platforms/k3s/ansible.js';
-import { withKubeadmVersion } from '../../../platforms/kubeadm/ansible.js';
+import { PLATFORM_ANSIBLE } from '../../../generated/platforms/ansible.js';
+import { findResult } from '../../../model/group-by.js';
 import { hasUnknown, simpleCommands } from '../../../source/shell.js';
 import { isTool } from '../../commands/programs.js';
 import { inParallel } from '../../groups.js';
@@ -85,7 +85,8 @@ export function command(call: Call): Outcome {
   const line = commandTextOf(call);
   traceCommandTask(call, line);
   if (isKnownToExist(call, creates)) return NOTHING;
-  const written = withoutUnknownOptions(call, withKnownPrograms(withKubeadmVersion(call, inFolder(call, line, chdir))));
+  const substituted = PLATFORM_ANSIBLE.reduce((own, { substitute }) => substitute?.(call, own) ?? own, inFolder(call, line, chdir));
+  const written = withoutUnknownOptions(call, withKnownPrograms(substituted));
   if (/^\S+ --version$/.test(written) && hasUnknown(written)) return NOTHING;
   if (written === '') return NOTHING;
   if (isWhollyUnknown(written)) return notSimulated(call, written);
@@ -105,8 +106,7 @@ export function command(call: Call): Outcome {
   const installation = movedBinaries(call, text);
   const outcome = runShell(
     call,
-    asInstaller(call, text, () => variablesOf(call)) ??
-      pipedInstaller(text, textOf(stdin)) ??
+    findResult(PLATFORM_ANSIBLE, (part) => part.asInstaller?.(call, text, textOf(stdin), () => variablesOf(call))) ??
       (stdin === undefined ? text : `{ ${text}\n} <<< ${quote(textOf(stdin))}`),
   );
   const lines = outcome.result?.['stdout_lines'] ?? nodeSelection(call.run, text, textOf(call.task.fields['register']));

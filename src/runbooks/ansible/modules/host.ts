@@ -1,10 +1,10 @@
 /** Modules that change a host: reboots, services and files. */
 import { BALANCER_SERVICES } from '../../../balancers/registry.js';
 import { regexWith } from '../../../model/regex.js';
-import { savedInstaller } from '../../../platforms/k3s/installer.js';
 import { DISTRIBUTION_NAMES, UNIT_ALIASES } from '../../../platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, parseShell, unknownValue } from '../../../source/shell.js';
+import { installerScriptAt } from '../../commands/installers.js';
 import { inParallel } from '../../groups.js';
 import { isShellFile } from '../../shell/calls.js';
 import { render } from '../jinja/evaluate.js';
@@ -67,7 +67,7 @@ export function service(call: Call): Outcome {
 function rememberScript(call: Call, path: string, source: string): void {
   const { run, task, scope, at } = call;
   const isTemplate = task.module === 'template';
-  const installer = savedInstaller(source);
+  const installer = installerScriptAt(source);
   if (installer) run.host(call.host).scripts.set(path, installer);
   if (!isTemplate && task.module !== 'copy') return;
   if (!/(?:^|\/)[\w-]+$|\.(?:ba)?sh$|\/$/.test(path)) return;

@@ -1,10 +1,10 @@
 /** Manifests that a playbook applies, where they make a controller drain, upgrade or replace nodes. */
-import { AUTO_DEPLOYED } from '../../../platforms/k3s/platform.js';
+import { PLATFORM_FILES } from '../../../generated/platforms/files.js';
 import { fromPlatforms, PLAN_GROUPS } from '../../../platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, showUnknown, simpleCommands } from '../../../source/shell.js';
-import { upgradePlanSteps } from '../../../platforms/system-upgrade-controller/inline-plans.js';
 import { stepOf } from '../../documents.js';
+import { upgradePlanSteps } from '../../upgrade-manifests.js';
 import { render } from '../jinja/evaluate.js';
 import { textOf } from '../jinja/values.js';
 import { findFiles } from '../search.js';
@@ -55,7 +55,7 @@ export function writeManifest(call: Call, path: string, source: string): Outcome
   const text = contentOf(call, source, module === 'template') ?? textOf(call.args()['content']);
   if (!controlledKind(text)) return undefined;
   call.run.host(call.host).manifests.set(destination, text);
-  return AUTO_DEPLOYED.test(destination) ? applyManifest(call, text) : undefined;
+  return PLATFORM_FILES.some(({ appliedManifests }) => appliedManifests?.test(destination)) ? applyManifest(call, text) : undefined;
 }
 
 /** `kubectl apply -f` of a manifest that an earlier task has written. */

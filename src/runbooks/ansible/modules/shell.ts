@@ -1,8 +1,7 @@
 /** Runs the command of a task, or the command that is equivalent to its module, in the shell interpreter. */
 import { clusterGateSettleTime } from '../../../addons/recovery.js';
+import { PLATFORM_ANSIBLE } from '../../../generated/platforms/ansible.js';
 import { regex } from '../../../model/regex.js';
-import { withK3sDuration } from '../../../platforms/k3s/ansible.js';
-import { noteKubeadmCommand } from '../../../platforms/kubeadm/ansible.js';
 import { DISTRIBUTION_NAMES } from '../../../platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasTag } from '../../../model/effects.js';
@@ -139,8 +138,10 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
   for (const { document } of leavesOf(output.steps))
     for (const name of document['action'] === 'restart' ? namedNodes(document) : [])
       run.stopped[document['operation'] === 'stop' ? 'add' : 'delete'](`${name}/${textOf(document['component'])}`);
-  noteKubeadmCommand(call, text);
-  const steps = output.steps.flatMap((step) => (isRelevant(call, step) ? withK3sDuration(step) : housekeeping(call, step)));
+  for (const { record } of PLATFORM_ANSIBLE) record?.(call, text);
+  const steps = output.steps.flatMap((step) =>
+    isRelevant(call, step) ? PLATFORM_ANSIBLE.reduce((own, part) => part.withDuration?.(own) ?? own, step) : housekeeping(call, step),
+  );
   // Notes on a command that left no step would only be noise.
   for (const note of run.shellProblems.splice(0)) if (note.severity !== 'info' || steps.length > 0) run.context.report(note);
   return {

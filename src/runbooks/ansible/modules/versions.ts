@@ -1,6 +1,7 @@
 /** Infers versions that a playbook looks up at run time from its own text. `x` is an unknown patch version. */
+import { PLATFORM_ANSIBLE } from '../../../generated/platforms/ansible.js';
+import { findResult } from '../../../model/group-by.js';
 import { regex } from '../../../model/regex.js';
-import { printedKubeadmVersion } from '../../../platforms/kubeadm/ansible.js';
 import { KUBELET_PACKAGES } from '../../../platforms/names.js';
 import { unknownValue } from '../../../source/shell.js';
 import { looksDisruptive } from '../../commands/steps.js';
@@ -16,7 +17,8 @@ const SEARCH = regex`^(?:set -[\w -]+[;\n]\s*)?(?:apt-cache (?:madison|policy|sh
 /** A search for a version of a package finds it, and kubeadm has the version that was installed. Conditions do not rely on either. */
 export function versionProbe(call: Call, command: string): Outcome | undefined {
   const isSearch = SEARCH.test(command) && /\b(?:awk|cut)\b/.test(command) && !looksDisruptive(command);
-  const stdout = printedKubeadmVersion(call, command) ?? (isSearch ? requestedVersion(command) : undefined);
+  const own = findResult(PLATFORM_ANSIBLE, (part) => part.printedVersion?.(call, command));
+  const stdout = own ?? (isSearch ? requestedVersion(command) : undefined);
   const name = textOf(call.task.fields['register']);
   if (stdout === undefined || name === '') return undefined;
   call.run.host(call.target.host).tentative.add(name);

@@ -1,6 +1,6 @@
 /** Modules that wait. */
-import { savedInstaller } from '../../../platforms/k3s/installer.js';
 import { showUnknown } from '../../../source/shell.js';
+import { installerScriptAt } from '../../commands/installers.js';
 import { inParallel } from '../../groups.js';
 import { resolveHost } from '../../hosts.js';
 import { isLocalhost } from '../inventory.js';
@@ -68,7 +68,7 @@ export function uri(call: Call): Outcome {
   if (NOTIFICATION_SERVICE.test(textOf(url))) return NOTHING;
   if (!/^(?:GET|HEAD)$/i.test(textOf(method))) return runEquivalent(call, commandLine('curl', '-X', method, url));
   // The address stands for the text of an installer.
-  if (savedInstaller(textOf(url))) return { steps: [], result: { content: url } };
+  if (installerScriptAt(textOf(url))) return { steps: [], result: { content: url } };
   if (!isRetried(call)) return NOTHING;
   if (/:23(?:79|81)\/health$/.test(textOf(url))) return { steps: gateSteps(call, 'etcd-healthy') };
   const healthy = Number(textOf(listOf(accepted)[0]));

@@ -1,8 +1,8 @@
 import { ADDONS } from '../../../addons/registry.js';
 import { PLATFORM_PROGRAMS } from '../../../generated/platforms/programs.js';
-import { distributionDownload } from '../../../platforms/k3s/installer.js';
 import { baseName } from '../../../source/paths.js';
 import { parseArguments } from '../flags.js';
+import { distributionDownload } from '../installers.js';
 import { INERT, type Program, READ_ONLY, type Reading, UNKNOWN } from '../program.js';
 import { changesFiles } from './files.js';
 

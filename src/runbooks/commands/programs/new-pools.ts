@@ -1,38 +1,19 @@
 /** The steps of commands that create or resize a node pool. `resolve/pool-sizes.ts` completes them from the inventory. */
-import type { NewPool, NodeTemplate } from '../../../model/rollout.js';
+import type { NewPool } from '../../../model/rollout.js';
+import { parseList } from '../../../read/pools/label-fields.js';
 import { hasUnknown } from '../../../source/shell.js';
 import type { Arguments } from '../flags.js';
 import { clusterStep, type Program, type Reading, UNKNOWN } from '../program.js';
 import { type FlagParser, onPool, rolloutOf } from './node-pools.js';
 
-type Taints = NodeTemplate['taints'];
 type Optional<Fields> = { readonly [Key in keyof Fields]?: Fields[Key] | undefined };
 
 export const parseCount = (text: string): number | undefined => (/^\d+$/.test(text) ? Number(text) : undefined);
-
-export const parseList = (text: string): string[] | undefined => (hasUnknown(text) ? undefined : (text.match(/[^\s,"'[\]]+/g) ?? []));
 
 /** `key=value,...` or a JSON object. */
 export function parseLabels(text: string): Record<string, string> | undefined {
   if (hasUnknown(text)) return undefined;
   return Object.fromEntries([...text.matchAll(/([\w./-]+)"?\s*[=:]\s*"?([\w.-]*)/g)].map(([, key, value]) => [key, value]));
-}
-
-/** Accepts the spellings `NoSchedule` and `NO_SCHEDULE`. */
-export function taintOf(key: string | undefined, value: string | undefined, spelling = ''): Taints[number] | undefined {
-  const effect = (['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const).find(
-    (name) => name.toLowerCase() === spelling.replaceAll('_', '').toLowerCase(),
-  );
-  return key && effect && !hasUnknown(`${key}${value}`) ? { key, ...(value && { value }), effect } : undefined;
-}
-
-export const allDefined = <Item>(items: readonly (Item | undefined)[]): Item[] | undefined =>
-  items.includes(undefined) ? undefined : (items as Item[]);
-
-/** `key=value:Effect,...` */
-export function parseTaints(text: string): Taints | undefined {
-  const matches = parseList(text)?.map((taint) => /^([^=:]+)(?:=([^:]*))?:(\w+)$/.exec(taint) ?? []);
-  return matches && allDefined(matches.map(([, key, value, effect]) => taintOf(key, value, effect)));
 }
 
 /** The only item of a list. With several instance types, the size of a node is unknown. */

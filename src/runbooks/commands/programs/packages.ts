@@ -1,7 +1,7 @@
 /** Package managers. */
 import { regex } from '../../../model/regex.js';
 import { KUBELET_PACKAGES, SETUP_TOOLS } from '../../../platforms/names.js';
-import { distributionPackage } from '../../../platforms/rke2/programs.js';
+import { distributionPackage } from '../installers.js';
 import {
   aliases,
   always,

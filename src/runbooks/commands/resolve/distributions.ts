@@ -1,10 +1,10 @@
+import { PLATFORM_INSTALLER } from '../../../generated/platforms/installer.js';
 import { distributionOn } from '../../../platforms/components.js';
 import { callsOf, type CommandEffects, type Install } from '../../../model/effects.js';
 import { findNode, type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import type { ActionStep, NodeTarget, Plan } from '../../../model/plan.js';
 import { targetMatchesNode } from '../../../model/targets.js';
-import { SERVER_ON_AGENT } from '../../../platforms/k3s/installer.js';
 import { hostStepOf } from '../idioms.js';
 import { significantCalls } from '../parse.js';
 import { soleEffect } from '../run-step.js';
@@ -70,7 +70,7 @@ export function withDistributions(plan: Plan, inventory: Inventory): Plan {
     if (install && target) {
       const installed = { version: install.version, place: placeOf(step, 'command') };
       if (install.starts && isNew(target)) return [join(step, target, install.role)];
-      const caveats = [...(step.caveats ?? []), SERVER_ON_AGENT];
+      const caveats = [...(step.caveats ?? []), ...PLATFORM_INSTALLER.flatMap(({ serverOnAgent }) => serverOnAgent ?? [])];
       if (install.starts)
         return [asUpgrade(installsServer(step) && reachesWorker(inventory, target) ? { ...step, caveats } : step, installed)];
       pending = installed;

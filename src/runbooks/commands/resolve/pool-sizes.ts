@@ -1,11 +1,11 @@
 /** Turns the creation and resizing of node pools into steps that add or remove particular nodes. */
+import { PLATFORM_PROGRAMS } from '../../../generated/platforms/programs.js';
 import type { Range } from '../../../model/duration.js';
-import { groupBy } from '../../../model/group-by.js';
+import { findResult, groupBy } from '../../../model/group-by.js';
 import type { Inventory, Node } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { type ActionStep, actionsOf, type Caveat, type Plan } from '../../../model/plan.js';
 import type { NodeTemplate, RolloutSettings } from '../../../model/rollout.js';
-import { configuredPools, NO_CONFIGURATION } from '../../../platforms/eks/configured-groups.js';
 import { MANAGED_POOLS, poolLabelsOf, poolTraitsOf } from '../../../platforms/rollouts.js';
 import { selectNodes } from '../../../read/pools/groups.js';
 import { templateOfExistingPool, templateOfNewPool, zonesOf } from '../../../read/pools/templates.js';
@@ -70,8 +70,9 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
 
   function create(step: ActionStep, rollout: RolloutSettings): ActionStep[] {
     const { platform, creates, configuredGroups } = rollout;
-    const wanted = creates ? new Map([[rollout.pools![0]!, creates]]) : configuredPools(inventory, configuredGroups!);
-    if (wanted.size === 0) return [withCaveat(step, NO_CONFIGURATION)];
+    const configured = findResult(PLATFORM_PROGRAMS.flat(), (group) => group.configuredPools)!;
+    const wanted = creates ? new Map([[rollout.pools![0]!, creates]]) : configured.find(inventory, configuredGroups!);
+    if (wanted.size === 0) return [withCaveat(step, configured.caveat)];
     return [...wanted].map(([name, pool], index) => {
       const own = { ...step, id: index === 0 ? step.id : `${step.id}/${name}`, ...(pool.osImage && { osImage: pool.osImage }) };
       const template = templateOfNewPool(platform, name, pool, inventory);

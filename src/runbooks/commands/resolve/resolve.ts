@@ -8,7 +8,7 @@ import { withClusterUpgrades } from './cluster-upgrades.js';
 import { withReleases } from './helm.js';
 import { withDistributions } from './distributions.js';
 import { withReplacedBinaries, withRuntimePackages } from './installations.js';
-import { withKubeletPackages } from '../../../platforms/kubeadm/upgrade-steps.js';
+import { withKubeletPackages } from './package-upgrades.js';
 import { withRemovedNodes } from './node-removal.js';
 import { withPoolSizes } from './pool-sizes.js';
 import { withPowerCommands } from './power.js';

@@ -1,14 +1,14 @@
 /** The upgrade that a platform's controller performs once its manifest is deployed. */
-import { OBJECT_SOURCES } from '../../../gitops/versions/sources.js';
+import { PLATFORM_VERSIONS } from '../../../generated/platforms/versions.js';
 import { regex } from '../../../model/regex.js';
 import { PLAN_GROUPS, UPGRADE_CONTROLLERS } from '../../../platforms/names.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
-import { upgradePlanSteps } from '../../../platforms/system-upgrade-controller/inline-plans.js';
 import { isRecord, textAt } from '../../../model/values.js';
 import { stepOf } from '../../documents.js';
 import { ancestorsOf } from '../../folders.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
 import { folderOf, resolve } from '../../../source/paths.js';
+import { upgradePlanSteps } from '../../upgrade-manifests.js';
 import { disruptionsOf } from '../disruptions.js';
 import { fill, givenVersion } from '../placeholders.js';
 import type { Block } from '../blocks.js';
@@ -22,12 +22,14 @@ function rolloutSteps(session: Session, text: string): RunbookStep['document'][]
   return parseYaml('', text)
     .documents.filter(isRecord)
     .flatMap((value) =>
-      OBJECT_SOURCES.flatMap((source) => source({ value, file: '', others: () => [] })).flatMap(({ field, scope, rollout }) => {
-        const declared = textAt(value, field);
-        const version = declared && ((scope === 'os' ? undefined : givenVersion(session)) ?? declared);
-        const result = version && rollout(version, { inventory, objects: [] });
-        return result && 'steps' in result ? result.steps : [];
-      }),
+      PLATFORM_VERSIONS.flatMap(({ objects = [] }) => objects.flatMap((source) => source({ value, file: '', others: () => [] }))).flatMap(
+        ({ field, scope, rollout }) => {
+          const declared = textAt(value, field);
+          const version = declared && ((scope === 'os' ? undefined : givenVersion(session)) ?? declared);
+          const result = version && rollout(version, { inventory, objects: [] });
+          return result && 'steps' in result ? result.steps : [];
+        },
+      ),
     );
 }
 

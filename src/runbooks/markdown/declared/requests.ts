@@ -1,8 +1,7 @@
 /** Places in a runbook that ask a provider or a controller for an upgrade. What they do is decided once all other steps are known. */
 import { memoize } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
-import { KUBEADM_GROUP } from '../../../platforms/kubeadm/platform.js';
-import { PROVIDER_NAMES } from '../../../platforms/names.js';
+import { PROVIDER_NAMES, SETUP_GROUPS } from '../../../platforms/names.js';
 import { BY_PROVIDER } from '../../commands/resolve/cluster-upgrades.js';
 import { leavesOf } from '../../groups.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
@@ -59,7 +58,7 @@ export function readVersionEdits(outline: Outline, { lines }: Block): void {
     return edits.forEach(({ text, at }) => requestUpgrade(outline, { at, reachesNodes: true, version: ASSIGNMENT.exec(text)![1] }));
   for (const line of lines) if (/^\W*(?:vim?|nano|code|EDITOR\W*|sed -i|yq -i|git add) /.test(line.text)) requestManifest(outline, line);
   const problem = { severity: 'warning', message: 'the upgrade that this version starts is not simulated' } as const;
-  if (edits[0] && !lines.some(({ text }) => text.includes(KUBEADM_GROUP)))
+  if (edits[0] && !lines.some(({ text }) => SETUP_GROUPS.some((group) => text.includes(group))))
     setAside(session, edits[0].at, 'description', { kinds: ['upgrade'], problem });
 }
 

@@ -1,6 +1,7 @@
 /** kubectl and oc. Flags follow `kubectl options` and `kubectl SUBCOMMAND --help` of 1.34. */
 import { ADDON_COMMANDS } from '../../../../generated/addons/commands.js';
-import { CONTROLLER_MANIFEST } from '../../../../platforms/system-upgrade-controller/platform.js';
+import { PLATFORM_KUBECTL } from '../../../../generated/platforms/kubectl.js';
+import { findResult } from '../../../../model/group-by.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import { type Arguments, parseArguments } from '../../flags.js';
 import {
@@ -18,11 +19,8 @@ import {
   tagged,
 } from '../../program.js';
 import { withWaitGates } from '../node-pools.js';
-import { patchedMachines, pausesRemediation } from '../../../../platforms/cluster-api/patches.js';
 import { deleteObjects } from './delete.js';
 import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
-import { patchedUpgradePlan } from '../../../../platforms/system-upgrade-controller/patches.js';
-import { OPENSHIFT_COMMANDS, patchedClusterVersion } from '../../../../platforms/openshift/oc-adm.js';
 import { rolloutStatus, wait } from './wait.js';
 import { changeTemplate, rollout, scale, setImage, setTemplate, undo } from './workloads.js';
 import { refuseSelector } from './selectors.js';
@@ -71,13 +69,8 @@ const patch: Subcommand = {
   read(args) {
     const { operands, value } = args;
     const body = (value('patch') ?? '').replaceAll(/["\s]/g, '');
-    const ofAddon = ADDON_COMMANDS.map((addon) => addon.patch?.(body, args)).find(Boolean);
     const equivalent =
-      patchAsCommand(body, args) ??
-      ofAddon ??
-      patchedMachines(body, args) ??
-      patchedUpgradePlan(body, args) ??
-      patchedClusterVersion(body, args);
+      patchAsCommand(body, args) ?? findResult([...ADDON_COMMANDS, ...PLATFORM_KUBECTL], (part) => part.patch?.(body, args));
     if (equivalent) return equivalent;
     const sets = (field: RegExp): boolean => field.test(body) && !body.includes('op:remove');
     if (/^(?:cj|cronjobs?)\b/.test(operands[0] ?? '') && body === '{spec:{suspend:true}}') return INERT;
@@ -87,7 +80,7 @@ const patch: Subcommand = {
         ...(/^\{spec:\{template:|path:\/spec\/template\//.test(body) ? changeTemplate(operands, args, false) : QUICK_CHANGE),
       },
       {
-        'pauses-remediation': pausesRemediation(operands[0] ?? '', sets),
+        'pauses-remediation': PLATFORM_KUBECTL.some((part) => part.pausesRemediation?.(operands[0] ?? '', sets)),
         'pauses-kured': operands.some((operand) => operand.endsWith('kured')) && sets(/nodeSelector(?!:null)/),
       },
     );
@@ -99,7 +92,9 @@ const apply: Subcommand = {
   read: ({ has, all }) => ({
     ...described(
       'applies a manifest',
-      has('filename') && all('filename').every((file) => CONTROLLER_MANIFEST.test(file)) ? false : undefined,
+      has('filename') && all('filename').every((file) => PLATFORM_KUBECTL.some((part) => part.harmlessManifest?.test(file)))
+        ? false
+        : undefined,
     ),
     immediate: !has('wait'),
     manifest: all('filename')[0],
@@ -130,7 +125,7 @@ const read = defineProgram({
   subcommands: {
     ...NODE_COMMANDS,
     ...Object.fromEntries(Object.entries(NODE_COMMANDS).map(([name, subcommand]) => [`adm ${name}`, subcommand])),
-    ...OPENSHIFT_COMMANDS,
+    ...Object.assign({}, ...PLATFORM_KUBECTL.map(({ subcommands }) => subcommands)),
     label: labelOrTaint('label'),
     delete: deleteObjects,
     scale,

@@ -4,6 +4,7 @@ import { child, type Cursor, flag, integer, originOf, text, texts } from '../../
 import type { Draft } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
 import { selectorOf } from '../../read/kubectl/selector.js';
+import type { ReaderPart } from '../../read/platform-reader.js';
 import { drainLimit, UPGRADE_PLAN_FIELDS, type UpgradeJobs, upgradeJobsOf } from './job-settings.js';
 import { withoutUrlCredentials } from '../../read/kubectl/allow-lists/flags.js';
 import type { Kind } from '../../read/kubectl/kind.js';
@@ -69,7 +70,7 @@ function flagsOf(drain: Cursor, timeout: string | undefined): Readonly<Record<st
   };
 }
 
-export const UPGRADE_PLANS: Kind = {
+const UPGRADE_PLANS: Kind = {
   group: PLAN_GROUP,
   kind: 'Plan',
   plural: 'plans',
@@ -86,3 +87,5 @@ export const UPGRADE_PLANS: Kind = {
   optional: true,
   read: readUpgradePlan,
 };
+
+export const reader: ReaderPart = { kinds: [UPGRADE_PLANS] };

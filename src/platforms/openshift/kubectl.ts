@@ -1,4 +1,5 @@
 /** The subcommands of `oc adm` that kubectl lacks (openshift/oc `pkg/cli/admin`). */
+import type { KubectlPart } from '../../runbooks/platform-parts.js';
 import { hasUnknown } from '../../source/shell.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import { always, described, INERT, READ_ONLY, type Reading, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
@@ -46,12 +47,12 @@ function update(release: string): Reading {
 }
 
 /** `oc adm upgrade` sets `desiredUpdate`. `body` is the patch without quotes and spaces. */
-export function patchedClusterVersion(body: string, { operands: [kind = ''] }: Arguments): Reading | undefined {
+function patchedClusterVersion(body: string, { operands: [kind = ''] }: Arguments): Reading | undefined {
   if (!/^clusterversions?\b/i.test(kind) || !/desiredUpdate(?!:null)/.test(body) || body.includes('op:remove')) return undefined;
   return update(/version(?:,value)?:([^,{}]+)/.exec(body)?.[1] ?? /image(?:,value)?:([^,{}]+)/.exec(body)?.[1] ?? '');
 }
 
-export const OPENSHIFT_COMMANDS: Readonly<Record<string, Subcommand>> = {
+const OPENSHIFT_COMMANDS: Readonly<Record<string, Subcommand>> = {
   'adm upgrade': {
     modelled: 'to= to-image= to-latest',
     irrelevant: 'allow-explicit-upgrade allow-not-recommended allow-upgrade-with-warnings force include-not-recommended',
@@ -66,3 +67,5 @@ export const OPENSHIFT_COMMANDS: Readonly<Record<string, Subcommand>> = {
   'adm wait-for-node-reboot': waitForReboot,
   'adm wait-for-stable-cluster': always({ ...READ_ONLY, immediate: false }),
 };
+
+export const kubectl: KubectlPart = { patch: patchedClusterVersion, subcommands: OPENSHIFT_COMMANDS };

@@ -1,19 +1,20 @@
-/** The commands of "Upgrading kubeadm clusters" on kubernetes.io. */
-import type { CommandEffects } from '../../model/effects.js';
-import { type Inventory, isControlPlane } from '../../model/inventory.js';
-import { placeOf } from '../../model/place.js';
-import type { ActionStep, NodeTarget, Plan } from '../../model/plan.js';
-import { reachesControlPlane } from '../../model/targets.js';
-import { hostStepOf } from '../../runbooks/commands/idioms.js';
-import { significantCalls } from '../../runbooks/commands/parse.js';
-import { traitsOf } from '../../runbooks/commands/programs.js';
-import { inferredEffects, rewriteActions, simulatedAs } from '../../runbooks/commands/resolve/rewrite.js';
+/** Turns the effects of a setup tool and of package managers into upgrades, as in "Upgrading kubeadm clusters" on kubernetes.io. */
+import type { CommandEffects } from '../../../model/effects.js';
+import { type Inventory, isControlPlane } from '../../../model/inventory.js';
+import { placeOf } from '../../../model/place.js';
+import type { ActionStep, NodeTarget, Plan } from '../../../model/plan.js';
+import { reachesControlPlane } from '../../../model/targets.js';
+import { hostStepOf } from '../idioms.js';
+import { significantCalls } from '../parse.js';
+import { traitsOf } from '../programs.js';
+import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
+import { DEFAULT_PLATFORM } from '../../../platforms/registry.js';
 
 interface Upgrade {
   /** The version of `kubeadm upgrade apply`. */
   applied?: string | undefined;
   applies?: true;
-  runsKubeadm?: true;
+  runsSetupTool?: true;
   installedKubelet?: string | undefined;
   startedKubelet?: string;
 }
@@ -25,7 +26,7 @@ function readUpgrade({ calls, flow }: CommandEffects): Upgrade | undefined {
     const { effect } = call;
     const { component, operation } = hostStepOf(call);
     if (effect.kind === 'installer-upgrade') {
-      upgrade.runsKubeadm = true;
+      upgrade.runsSetupTool = true;
       if (effect.applies) upgrade.applies = true;
       upgrade.applied = effect.version ?? upgrade.applied;
     } else if (effect.kind === 'install-packages' && !effect.system) upgrade.installedKubelet = effect.kubelet ?? upgrade.installedKubelet;
@@ -39,7 +40,7 @@ function readUpgrade({ calls, flow }: CommandEffects): Upgrade | undefined {
 /** Undefined unless a command upgrades the control plane or a kubelet, and does nothing else. */
 export function upgradeOf(effects: CommandEffects): Upgrade | undefined {
   const upgrade = readUpgrade(effects);
-  return upgrade?.runsKubeadm || upgrade?.startedKubelet ? upgrade : undefined;
+  return upgrade?.runsSetupTool || upgrade?.startedKubelet ? upgrade : undefined;
 }
 
 /** Only `kubeadm upgrade apply` is simulated without nodes. */
@@ -51,7 +52,7 @@ export function isSimulatedUpgrade(step: ActionStep, hasNodes: boolean): boolean
 function asUpgrade(step: ActionStep, component: string, to: string | undefined): ActionStep {
   const at = { ...step.at, fields: { ...step.at.fields, to: 'command' } };
   return simulatedAs(
-    { ...step, at, ...(component !== 'kubelet' && { installer: 'kubeadm' }) },
+    { ...step, at, ...(component !== 'kubelet' && { installer: DEFAULT_PLATFORM.name }) },
     { action: 'upgrade', component, ...(to !== undefined && { to }) },
   );
 }
@@ -60,12 +61,12 @@ function asUpgrade(step: ActionStep, component: string, to: string | undefined):
  * `kubeadm upgrade` upgrades the control plane on its host; `apply` without a node runs on the first control plane node.
  * On a worker, `kubeadm upgrade node` only writes the kubelet's configuration.
  */
-export function withKubeadm(plan: Plan, inventory: Inventory): Plan {
+export function withSetupToolUpgrades(plan: Plan, inventory: Inventory): Plan {
   let version: string | undefined;
   return rewriteActions(plan, (step, batch) => {
     const upgrade = upgradeOf(inferredEffects(step));
     if (!upgrade) return undefined;
-    const { applied, applies, runsKubeadm, startedKubelet } = upgrade;
+    const { applied, applies, runsSetupTool, startedKubelet } = upgrade;
     if (applies) version = applied;
     const target = step.nodes ?? batch;
     if (target === undefined) {
@@ -75,12 +76,12 @@ export function withKubeadm(plan: Plan, inventory: Inventory): Plan {
         asUpgrade({ ...step, nodes: { names: [first.count === undefined ? first.name : `${first.name}-1`] } }, 'control-plane', version),
       ];
     }
-    if (runsKubeadm && reachesControlPlane(inventory, target))
+    if (runsSetupTool && reachesControlPlane(inventory, target))
       return [asUpgrade(step, startedKubelet === undefined ? 'control-plane' : 'kubernetes', version ?? startedKubelet)];
     return [
       startedKubelet === undefined
         ? { ...step, affects: {} }
-        : asUpgrade(runsKubeadm ? { ...step, installer: 'kubeadm' } : step, 'kubelet', startedKubelet),
+        : asUpgrade(runsSetupTool ? { ...step, installer: DEFAULT_PLATFORM.name } : step, 'kubelet', startedKubelet),
     ];
   });
 }

@@ -3,6 +3,7 @@ import { isYes } from '../../runbooks/ansible/jinja/values.js';
 import type { Call } from '../../runbooks/ansible/modules/call.js';
 import { memberOf } from '../../runbooks/ansible/modules/probes.js';
 import { report } from '../../runbooks/ansible/state.js';
+import type { AnsiblePart } from '../../runbooks/platform-parts.js';
 
 /** The handlers of the role kubernetes/preinstall that restart every kubelet and API server at once. */
 const DNS_TOPIC = /^Preinstall \| (?:propagate resolvconf to k8s components|update resolvconf for networkmanager)$/;
@@ -11,7 +12,7 @@ const DNS_TOPIC = /^Preinstall \| (?:propagate resolvconf to k8s components|upda
  * The tasks that notify these write the same resolver settings on every run once a node has joined (`dns_early` in the role's
  * tasks/0020-set_facts.yml). They change something only if the operator has changed the DNS variables.
  */
-export function isUnchangedDnsSetting(call: Call, topic: string): boolean {
+function isUnchangedDnsSetting(call: Call, topic: string): boolean {
   if (!DNS_TOPIC.test(topic) || !memberOf(call)) return false;
   const changed = call.run.context.variables.get('DNS_CHANGED');
   if (changed === undefined && !call.run.hasAssumedDns)
@@ -25,3 +26,5 @@ export function isUnchangedDnsSetting(call: Call, topic: string): boolean {
   call.run.hasAssumedDns = true;
   return !isYes(changed);
 }
+
+export const ansible: AnsiblePart = { isUnchanged: isUnchangedDnsSetting };

@@ -3,9 +3,10 @@ import { child, type Cursor, placeAt, text } from '../../read/kubectl/cursor.js'
 import { type Draft, given } from '../../read/kubectl/draft.js';
 import { imageOf } from '../../read/kubectl/image.js';
 import { pushKubelet } from '../../read/kubectl/kubelet-config.js';
+import type { ReaderPart } from '../../read/platform-reader.js';
 
 /** Whether a document is the `nodeupconfig` of kops. It is not an API object, but holds the kubelet's settings. */
-export const isNodeup = (document: unknown): boolean =>
+const isNodeup = (document: unknown): boolean =>
   isRecord(document) &&
   document.apiVersion === undefined &&
   isRecord(document.KubeletConfig) &&
@@ -15,7 +16,7 @@ export const isNodeup = (document: unknown): boolean =>
  * kops' node settings: kubelet, kube-proxy's image, the version that nodes are to have (https://github.com/kubernetes/kops,
  * pkg/apis/nodeup/config.go).
  */
-export function readNodeup(cursor: Cursor, draft: Draft): void {
+function readNodeup(cursor: Cursor, draft: Draft): void {
   const version = text(cursor, 'KubernetesVersion');
   if (version !== undefined) draft.once.kubernetesVersion.push({ ...given(version, placeAt(cursor, 'KubernetesVersion')), intended: true });
   const cluster = text(cursor, 'ClusterName');
@@ -26,3 +27,5 @@ export function readNodeup(cursor: Cursor, draft: Draft): void {
   const tag = image === undefined ? undefined : imageOf(image).version;
   if (tag !== undefined) draft.once.kubeProxyVersion.push({ ...given(tag, placeAt(proxy!, 'image')), intended: true });
 }
+
+export const reader: ReaderPart = { document: { accepts: isNodeup, read: readNodeup } };

@@ -1,4 +1,5 @@
 /** `kubectl patch` of a Plan's version or channel, after which the controller applies the Plan again. */
+import type { KubectlPart } from '../../runbooks/platform-parts.js';
 import { hasUnknown } from '../../source/shell.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import { described, type Reading } from '../../runbooks/commands/program.js';
@@ -16,7 +17,7 @@ function settingsOf(body: string): string[] | undefined {
 }
 
 /** `body` is the patch without quotes and spaces. Undefined for other objects and fields. */
-export function patchedUpgradePlan(body: string, { operands }: Arguments): Reading | undefined {
+function patchedUpgradePlan(body: string, { operands }: Arguments): Reading | undefined {
   if (!PLAN.test(operands[0] ?? '') || !/version|channel|image/.test(body)) return undefined;
   const { named } = objectsOf(operands);
   const settings = settingsOf(body)?.filter((setting) => !setting.endsWith(':null'));
@@ -33,3 +34,8 @@ export function patchedUpgradePlan(body: string, { operands }: Arguments): Readi
     ...(version === undefined && { unknownVersion: hasUnknown(written ?? '') ? written! : '' }),
   };
 }
+
+/** The manifest that installs the controller, which upgrades nothing until it is given a Plan. */
+const CONTROLLER_MANIFEST = /(?:^|\/)system-upgrade-controller\.yaml$/;
+
+export const kubectl: KubectlPart = { patch: patchedUpgradePlan, harmlessManifest: CONTROLLER_MANIFEST };

@@ -1,21 +1,15 @@
 /** For runbook readers: the Plans of the system-upgrade-controller that a runbook spells out. */
 import type { Inventory } from '../../model/inventory.js';
 import { type ActionStep, actionsOf, type Caveat, type Step } from '../../model/plan.js';
+import type { ManifestsPart, ManifestSteps } from '../../runbooks/platform-parts.js';
 import { hasUnknown } from '../../source/shell.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import type { UpgradePlan } from '../../read/fragment.js';
 import { readDocument } from '../../read/kubectl/kubectl.js';
-import { upgradeBy } from './applied-plans.js';
+import { unawaited, upgradeBy, withUpgradePlans } from './applied-plans.js';
 import type { StepDocument } from '../../runbooks/runbook.js';
 import { versionIn } from '../../runbooks/commands/versions.js';
 import { PLAN_GROUP } from './platform.js';
-
-export interface UpgradePlanSteps {
-  /** `each` steps, inside `parallel` where several Plans run together. Empty if no Plan is understood or selects a node. */
-  readonly steps: readonly StepDocument[];
-  /** The caller reports these. */
-  readonly caveats: readonly Caveat[];
-}
 
 const NOWHERE = { file: '', pointer: '' };
 
@@ -57,7 +51,7 @@ function together(steps: readonly Step[]): StepDocument[] {
 }
 
 /** What applying a manifest does to the nodes, as in `withUpgradePlans`. */
-export function upgradePlanSteps(text: string, inventory: Inventory): UpgradePlanSteps {
+function readText(text: string, inventory: Inventory): ManifestSteps {
   const plans = plansIn(text);
   const phases = [false, true].map((isLater) =>
     plans.filter(({ after }) => (after !== undefined) === isLater).flatMap((plan) => upgradeBy(plan, { id: '', at: NOWHERE }, inventory)),
@@ -68,3 +62,5 @@ export function upgradePlanSteps(text: string, inventory: Inventory): UpgradePla
     caveats: actionsOf(phases.flat()).some(lacksVersion) ? [...caveats, UNKNOWN_VERSION] : caveats,
   };
 }
+
+export const manifests: ManifestsPart = { readText, expand: withUpgradePlans, check: unawaited };

@@ -2,6 +2,7 @@
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import { described, type Reading } from '../../runbooks/commands/program.js';
 import { rolloutOf, upgrade } from '../../runbooks/commands/programs/node-pools.js';
+import type { KubectlPart } from '../../runbooks/platform-parts.js';
 
 const CONTROL_PLANE = /^(?:kcp|\w+controlplanes?)\b/i;
 const DEPLOYMENT = /^(?:md|machinedeployments?)\b/i;
@@ -11,7 +12,7 @@ const VERSION =
 /**
  * `body` is the patch without quotes and spaces. The inventory does not say which workers a MachineDeployment has, so it stands for all.
  */
-export function patchedMachines(body: string, { operands: [kind = ''] }: Arguments): Reading | undefined {
+function patchedMachines(body: string, { operands: [kind = ''] }: Arguments): Reading | undefined {
   const isControlPlane = CONTROL_PLANE.test(kind);
   const isCluster = /^(?:cl|clusters?)\b/i.test(kind) && body.includes('topology');
   if (!(isControlPlane || isCluster || DEPLOYMENT.test(kind)) || !/version|infrastructureRef|rollout/i.test(body)) return undefined;
@@ -23,5 +24,7 @@ export function patchedMachines(body: string, { operands: [kind = ''] }: Argumen
     : upgrade('kubelet', version, { role: 'worker', rollout });
 }
 
-export const pausesRemediation = (kind: string, sets: (field: RegExp) => boolean): boolean =>
+const pausesRemediation = (kind: string, sets: (field: RegExp) => boolean): boolean =>
   /^(?:cl|clusters?|mhc|machine\w*)\b/i.test(kind) && sets(/(?:paused|skip-remediation)(?:,value)?:(?!false|null)/);
+
+export const kubectl: KubectlPart = { patch: patchedMachines, pausesRemediation };
