@@ -10,17 +10,17 @@ import type { Plan } from './model/plan.js';
 import type { Report } from './model/report.js';
 import type { Timeline } from './model/timeline.js';
 import type { Parsed } from './read/fragment.js';
-import type { Pair } from './read/pairing.js';
-import { consistencyProblems } from './read/validate/consistency.js';
+import type { Pair } from './load/pairing.js';
+import { consistencyProblems } from './load/validate/consistency.js';
 import type { Linted } from './recheck/compare.js';
 import { recheckAdvice } from './recheck/recheck.js';
-import { windowProblems } from './read/validate/window.js';
-import { type Read, read, type ReadOptions } from './read/read.js';
+import { windowProblems } from './load/validate/window.js';
+import { type Read, read, type ReadOptions } from './load/read.js';
 import { isSingleDrain, podsOfSteps } from './simulate/pods/step-pods.js';
 import { type SimulationOptions, simulationWork } from './simulate/simulate.js';
 import { runToCompletion, type Work } from './simulate/explore/work.js';
 import type { Source } from './source/source.js';
-import { coverageOf } from './read/plan/unrecognized.js';
+import { coverageOf } from './runbooks/plan/unrecognized.js';
 import { resourceRequestsOf } from './judge/rule/requests.js';
 
 export interface Options extends ReadOptions, SimulationOptions {

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
-import { read } from '../src/read/read.js';
+import { read } from '../src/load/read.js';
 import { parseInput } from '../src/read/parse.js';
 import { corpusTests, corpusUrl, hasCorpus } from './corpus.js';
 import { catalogueRules as rules } from './judge/rules.js';

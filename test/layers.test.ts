@@ -7,43 +7,32 @@ import * as assert from 'uvu/assert';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** What each folder, or file at the top of `src/`, may import besides itself and `generated/`: whole folders, or single modules. */
-const MAY: Record<string, string> = {
-  generated: 'platforms addons balancers',
-  model: '',
-  source: 'model/place',
-  kubernetes: 'model platforms/detect platforms/names platforms/registry platforms/rollouts balancers/registry',
-  platforms: 'model kubernetes source read runbooks gitops procedure/command procedure/node-commands balancers/registry',
-  addons: 'model kubernetes source read runbooks platforms/detect',
-  balancers: 'model kubernetes/versions source read',
-  read: 'model kubernetes source platforms addons balancers runbooks',
-  runbooks: 'model kubernetes source platforms addons balancers/registry read gitops/desired/object gitops/versions/sources',
-  gitops:
-    'model kubernetes source platforms addons/autoscaler addons/registry read judge compare report/text/phrases runbooks/documents runbooks/runbook runbooks/terraform/outcomes runbooks/terraform/plan runbooks/terraform/values',
-  collect: 'model kubernetes source addons/health addons/registry read',
-  procedure: 'model kubernetes/versions platforms balancers/registry balancers/vendor',
-  simulate: 'model kubernetes platforms addons balancers procedure',
-  judge:
-    'model decision/pod-harms kubernetes source platforms addons balancers/registry gitops/relations/cluster gitops/relations/relations',
-  decision: 'model kubernetes',
-  recheck: 'model decision simulate',
-  'check.ts': 'model source/source read simulate judge recheck',
-  report: 'model decision kubernetes source platforms/components platforms/names balancers/registry procedure',
-  browser: 'report/chart/ticks report/text/phrases',
-  compare: 'model source/source report',
-  repair: 'model source balancers/registry balancers/vendor procedure simulate',
-  review: 'model decision kubernetes source report repair',
-  gate: 'model source/secrets/find kubernetes platforms/detect platforms/rollouts addons read collect simulate judge check.ts report',
-  maintenance:
-    'model kubernetes addons/registry platforms/detect platforms/rollouts read runbooks/commands/resolve/resolve simulate decision repair/write',
-  patches: `model kubernetes decision read addons/registry addons/unknown-operators gitops/desired/scheduler gitops/validation/formats repair
-    source/yaml/write`,
-  project: `model source platforms/detect platforms/names balancers/detect balancers/registry read runbooks gitops collect procedure simulate judge check.ts
-    decision report compare repair review gate maintenance patches kubernetes`,
-  'library.ts': 'model source read judge check.ts compare project',
-  cli: 'model kubernetes source read runbooks collect simulate judge decision check.ts report compare review gate project',
-};
-const permissionsOf = (layer: string): string[] => MAY[layer]?.match(/\S+/g) ?? [];
+/** From the bottom up. A folder, or a file at the top of `src/`, imports only from the floors that precede its own. */
+const FLOORS = [
+  'generated',
+  'model',
+  'source',
+  'kubernetes',
+  'read decision procedure',
+  'runbooks collect simulate judge report',
+  'load recheck compare repair browser',
+  'check.ts review gitops maintenance',
+  'gate patches',
+  'platforms addons balancers',
+  'registry',
+  'project',
+  'cli library.ts',
+].map((floor) => floor.split(' '));
+const floorOf = (layer: string): number => FLOORS.findIndex((floor) => floor.includes(layer));
+
+/** Only the registry imports the subjects. The core's only imports from above are the registry's lists, which hold the core's own types. */
+function mayImport(layer: string, other: string): boolean {
+  const isSubject = (name: string) => floorOf(name) === floorOf('platforms');
+  if (layer === other) return true;
+  if (layer === 'registry' || isSubject(other)) return layer === 'registry' && isSubject(other);
+  if (other === 'registry') return !isSubject(layer) && floorOf(layer) >= floorOf('kubernetes');
+  return floorOf(other) >= 0 && floorOf(other) < floorOf(layer);
+}
 
 /** Scripts that make files and are no part of the program: nothing may import them. */
 const SCRIPTS = /^tooling\//;
@@ -92,19 +81,12 @@ function list(folder: string, pattern: RegExp): string[] {
 const specifiersIn = (text: string): string[] =>
   [...text.matchAll(/(?<![-'\w])(?:from|import)\s*\(?\s*(['"])([^'"\n]+)\1/g)].map((match) => match[2]!);
 
-/** The names under which `MAY` can allow a relative import. */
-function namesOf(file: string, to: string): [folder: string, module: string] {
-  const target = posix.join(dirname(file), to).replace(/\.js$/, '');
-  return [target.includes('/') ? target.split('/')[0]! : `${target}.ts`, target];
-}
-
 /** Imports of a file that the tables above do not allow. */
 export function strays(file: string, text: string): string[] {
   const layer = file.split('/')[0]!;
   return specifiersIn(text).filter((to) => {
     if (!to.startsWith('.')) return ONLY.some(([name, where]) => name.test(to) && !where.test(file)) || isUnknown(to);
-    const names = namesOf(file, to);
-    return ![layer, 'generated', ...permissionsOf(layer)].some((allowed) => names.includes(allowed));
+    return !mayImport(layer, posix.join(dirname(file), to).replace(/\.js$/, '.ts').split('/')[0]!);
   });
 }
 
@@ -136,7 +118,7 @@ layers('looks at the whole tree', () => {
 });
 
 layers('every folder is in the table', () => {
-  const known = new Set(Object.keys(MAY));
+  const known = new Set(FLOORS.flat());
   assert.equal(
     [...new Set(sources.map((file) => file.split('/')[0]!))].filter((layer) => !known.has(layer)),
     [],
@@ -146,21 +128,6 @@ layers('every folder is in the table', () => {
 layers('imports only what its layer may', () => {
   const found = sources.flatMap((file) => strays(file, readFileSync(join(root, 'src', file), 'utf8')).map((to) => `${file} -> ${to}`));
   assert.equal(found, []);
-});
-
-layers('every permission is needed', () => {
-  const used = new Set(
-    sources.flatMap((file) =>
-      specifiersIn(readFileSync(join(root, 'src', file), 'utf8'))
-        .filter((to) => to.startsWith('.'))
-        .flatMap((to) => namesOf(file, to).map((name) => `${file.split('/')[0]} -> ${name}`)),
-    ),
-  );
-  const permissions = Object.keys(MAY).flatMap((layer) => permissionsOf(layer).map((name) => `${layer} -> ${name}`));
-  assert.equal(
-    permissions.filter((permission) => !used.has(permission)),
-    [],
-  );
 });
 
 layers('no clock, chance, console or process below cli/', () => {
@@ -178,6 +145,8 @@ layers('every test file runs its suites and none keeps others from running', () 
 
 layers('catches what it should', () => {
   assert.equal(strays('judge/x.ts', `import { a } from '../simulate/simulate.js'`), ['../simulate/simulate.js']);
+  assert.equal(strays('project/x.ts', `import '../platforms/k3s/platform.js'`), ['../platforms/k3s/platform.js']);
+  assert.equal(strays('registry/x.ts', `import '../read/parse.js'`), ['../read/parse.js']);
   assert.equal(strays('report/text.ts', `import { Box } from 'ink'`), ['ink']);
   assert.equal(strays('read/x.ts', `const fs = await import('node:fs')`), ['node:fs']);
   assert.equal(strays('model/x.ts', `export * from '../source/source.js'`), ['../source/source.js']);

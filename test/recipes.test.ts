@@ -31,12 +31,12 @@ test.before(() => {
   for (const [, file, code] of textOf('docs/recipes.md').matchAll(/^\/\/ (src\/\S+)\n([^]*?)^```/gm)) write(file, code);
   for (const [registry, list, name, module] of [
     ['read/kubectl/kinds.ts', 'KINDS', 'LIMIT_RANGES', 'limit-ranges'],
-    ['platforms/registry.ts', 'PLATFORMS', 'acme', 'acme/platform'],
-    ['addons/registry.ts', 'ADDONS', 'acmeDb', 'acmedb/acmedb'],
-    ['balancers/registry.ts', 'BALANCERS', 'acmeLb', 'acme-lb/vendor'],
+    ['registry/platforms.ts', 'PLATFORMS', 'acme', 'platforms/acme/platform'],
+    ['registry/addons.ts', 'REGISTERED_ADDONS', 'acmeDb', 'addons/acmedb/acmedb'],
+    ['registry/balancers.ts', 'REGISTERED_BALANCERS', 'acmeLb', 'balancers/acme-lb/vendor'],
   ]) {
     const listed = textOf(`src/${registry}`).replace(new RegExp(String.raw`const ${list}\b.* = \[`), `$&${name},`);
-    write(`src/${registry}`, `import { ${name} } from './${module}.js';\n${listed}`);
+    write(`src/${registry}`, `import { ${name} } from '../${module}.js';\n${listed}`);
   }
   write('src/read/schema/inventory.json', textOf('src/read/schema/inventory.json').replace('"azure-lb",', '$& "acme-lb",'));
   for (const tool of [['src/tooling/generate.ts'], ['src/tooling/build.ts', '--cli-only']])

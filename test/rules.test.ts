@@ -10,7 +10,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
 import { judge } from '../src/judge/judge.js';
 import { describe } from '../src/judge/rule/describe.js';
-import { isManifestRule } from '../src/gitops/relations/judge.js';
+import { isManifestRule } from '../src/judge/manifests/judge.js';
 import { runCase } from '../src/project/rules/cases.js';
 import type { Rule } from '../src/judge/rule/rule.js';
 import type { Finding } from '../src/model/finding.js';

@@ -1,4 +1,4 @@
-import { fromAddons } from '../addons/registry.js';
+import { fromAddons } from '../kubernetes/addons/installations.js';
 import { recordOf, textAt } from '../model/values.js';
 import type { Source } from './snapshot.js';
 

@@ -1,8 +1,8 @@
 /** What a snapshot keeps for `gate`, beyond what `lint` reads. */
-import { CONDITION_REPORTS, HEALTH_REPORTS } from '../addons/health.js';
+import { CONDITION_REPORTS, HEALTH_REPORTS } from '../kubernetes/addons/health.js';
 import { qualifiedKind } from '../model/resource.js';
 import { type Json, listAt, recordOf, recordsOf, textAt, valueAt } from '../model/values.js';
-import { type FieldMap, OTHER_FIELDS, pickFields, whole } from '../read/kubectl/allow-lists/fields.js';
+import { type FieldMap, OTHER_FIELDS, pickFields, whole } from '../kubernetes/kept-fields.js';
 import { maskedMessage } from '../read/kubectl/allow-lists/messages.js';
 import { isKindForNodes, NODE_FIELDS } from './node-references.js';
 import { fieldsOfPath, mergeFields, withRequests } from './requests.js';

@@ -1,6 +1,6 @@
 /** Reduces a value without a known schema to what can be compared and is no credential. Strings are kept by allow-list. */
 import { isRecord, type Json, stringOf } from '../model/values.js';
-import { REDACTED } from '../read/kubectl/allow-lists/fields.js';
+import { REDACTED } from '../kubernetes/kept-fields.js';
 import { maskedMessage } from '../read/kubectl/allow-lists/messages.js';
 import { withoutSecrets } from '../source/secrets/find.js';
 import { isSecretKey, isSecretVariable } from '../source/secrets/names.js';

@@ -5,7 +5,7 @@ import type { Mention } from '../model/cluster-object.js';
 import type { Inventory } from '../model/inventory.js';
 import { memoizeRecent } from '../model/memoize.js';
 import { joinFragments } from '../read/join/join.js';
-import { child, quietCursor } from '../read/kubectl/cursor.js';
+import { child, quietCursor } from '../model/cursor.js';
 import { readDocument } from '../read/kubectl/kubectl.js';
 import { groupOf } from '../read/kubectl/objects.js';
 import { annotationMentions, formatMention, podMentions, STORED_MENTIONS } from '../read/kubectl/references/mentions.js';

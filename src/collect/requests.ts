@@ -4,7 +4,7 @@ import { pathKeys } from '../model/values.js';
 import { withoutSecrets } from '../source/secrets/find.js';
 import { isSecretKey } from '../source/secrets/names.js';
 import { withoutUrlCredentials } from '../read/kubectl/allow-lists/flags.js';
-import { REDACTED, type FieldMap, type Fields, OTHER_FIELDS } from '../read/kubectl/allow-lists/fields.js';
+import { REDACTED, type FieldMap, type Fields, OTHER_FIELDS } from '../kubernetes/kept-fields.js';
 import type { Resource } from './resources.js';
 
 /** Fields that often hold credentials, whatever the keys below them are called. */

@@ -1,4 +1,4 @@
-import type { FieldMap } from '../read/kubectl/allow-lists/fields.js';
+import type { FieldMap } from '../kubernetes/kept-fields.js';
 import { CONFIG_MAP } from '../read/kubectl/configmaps.js';
 import type { Kind } from '../read/kubectl/kind.js';
 import { LISTED_KINDS } from '../read/kubectl/kinds.js';

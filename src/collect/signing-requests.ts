@@ -1,6 +1,6 @@
 /** The CertificateSigningRequests of kubelets. Neither the request nor the certificate is kept. */
 import { type Json, recordsOf, textAt, valueAt } from '../model/values.js';
-import { OTHER_FIELDS, whole } from '../read/kubectl/allow-lists/fields.js';
+import { OTHER_FIELDS, whole } from '../kubernetes/kept-fields.js';
 import type { Resource } from './resources.js';
 
 /** The start of a kubelet's user name, before the name of its node (https://kubernetes.io/docs/reference/access-authn-authz/node/). */

@@ -1,14 +1,14 @@
 import { memoize } from '../model/memoize.js';
 import { trimForGate } from './health.js';
 import { withNodeDetails } from './node-details.js';
-import { type FieldMap, pickFields } from '../read/kubectl/allow-lists/fields.js';
+import { type FieldMap, pickFields } from '../kubernetes/kept-fields.js';
 import { type Json, recordOf, stringOf } from '../model/values.js';
 import { METADATA, METADATA_WITH_WRITERS } from '../read/kubectl/allow-lists/metadata.js';
 import type { Resource } from './resources.js';
 import { mergeFields } from './requests.js';
 import { isOwnedByDeployment } from '../read/kubectl/owner.js';
 import { noteApiUses } from '../read/kubectl/api-uses.js';
-import { quietCursor } from '../read/kubectl/cursor.js';
+import { quietCursor } from '../model/cursor.js';
 
 /** The allowed fields of an object; undefined if the snapshot does not need the object. */
 export function trimObject(object: Json, { kind, fields, when }: Resource): Json | undefined {

@@ -1,5 +1,5 @@
 /** The next step as a plan, and its simulation after the restarts that have already happened. */
-import { RESYNC } from '../addons/members.js';
+import { RESYNC } from '../kubernetes/addons/members.js';
 import { type JudgedPair, judgePair, type Options } from '../check.js';
 import { judge } from '../judge/judge.js';
 import type { Rule } from '../judge/rule/rule.js';
@@ -8,8 +8,8 @@ import { samePlace } from '../model/place.js';
 import type { ActionStep, Plan, Step, StepProgress } from '../model/plan.js';
 import type { Impact, Timeline } from '../model/timeline.js';
 import { API_VERSION } from '../read/native/kind.js';
-import type { Pair } from '../read/pairing.js';
-import { coverageOf } from '../read/plan/unrecognized.js';
+import type { Pair } from '../load/pairing.js';
+import { coverageOf } from '../runbooks/plan/unrecognized.js';
 import { DURATIONS } from '../simulate/engine/timing.js';
 import type { Work } from '../simulate/explore/work.js';
 import { isOfHost, type Restart } from './restarts.js';

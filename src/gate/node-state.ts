@@ -1,4 +1,4 @@
-import { PROVISIONERS } from '../addons/registry.js';
+import { PROVISIONERS } from '../kubernetes/addons/installations.js';
 import { isControlPlane } from '../model/inventory.js';
 import { recordOf, recordsOf, stringOf } from '../model/values.js';
 import type { LabelMap } from '../kubernetes/selector.js';

@@ -4,7 +4,7 @@ import { TERMINAL_PHASES } from '../model/inventory.js';
 import type { NodeState } from './node-state.js';
 import type { ListedObject } from './state.js';
 import { isStaticPod, type Owner, podOwnerOf } from '../read/kubectl/owner.js';
-import { quietCursor } from '../read/kubectl/cursor.js';
+import { quietCursor } from '../model/cursor.js';
 
 export interface PodState extends ListedObject {
   readonly namespace: string;

@@ -1,5 +1,5 @@
 /** The restarts that two states of a cluster reveal. */
-import { HEALTH_REPORTS } from '../addons/health.js';
+import { HEALTH_REPORTS } from '../kubernetes/addons/health.js';
 import { groupBy } from '../model/group-by.js';
 import type { Place } from '../model/place.js';
 import { qualifiedName } from '../model/resource.js';

@@ -1,5 +1,5 @@
 /** The lists that each of the gate's two tests reads. */
-import { HEALTH_REPORTS } from '../addons/health.js';
+import { HEALTH_REPORTS } from '../kubernetes/addons/health.js';
 import { DEFINITIONS } from '../collect/health.js';
 import type { Resource } from '../collect/resources.js';
 import { qualifiedKind } from '../model/resource.js';

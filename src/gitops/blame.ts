@@ -4,7 +4,7 @@ import { cached } from '../model/cached.js';
 import type { Finding } from '../model/finding.js';
 import { memoize } from '../model/memoize.js';
 import { type Place, token, tokens } from '../model/place.js';
-import { type DesiredObject, isWorkload, kindOf, nameOf, namespaceOf } from './desired/object.js';
+import { type DesiredObject, isWorkload, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
 import { isPodAutoscaler, scaleTargetOf } from './desired/replicas.js';
 import { changedValues, type ValueChange } from './desired/values.js';
 import { recordAt, textAt } from '../model/values.js';

@@ -4,7 +4,7 @@ import type { Finding } from '../model/finding.js';
 import { lazy } from '../model/memoize.js';
 import { identityText } from '../model/wording.js';
 import { type Applied, applyManifests, factsOf } from './desired/apply.js';
-import type { DesiredObject } from './desired/object.js';
+import type { DesiredObject } from '../read/desired-object.js';
 import type { Fragment } from '../read/fragment.js';
 import { manifestHazards } from './merge/hazards.js';
 import { mergeOf } from './merge/merge.js';

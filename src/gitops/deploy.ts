@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { cached } from '../model/cached.js';
-import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from './desired/object.js';
+import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from '../read/desired-object.js';
 import { isEqual } from '../model/equal.js';
 import { isApplicationSet } from './render/application-set.js';
 import { isApplication } from './render/argo.js';

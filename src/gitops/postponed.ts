@@ -1,6 +1,6 @@
 /** Builds that wait until a change turns out to reach them. */
 import { cached } from '../model/cached.js';
-import type { DesiredObject } from './desired/object.js';
+import type { DesiredObject } from '../read/desired-object.js';
 import { isEqual } from '../model/equal.js';
 import type { BuildSources } from './render/build-sources.js';
 import type { RenderContext } from './render/context.js';

@@ -1,8 +1,8 @@
 /** Renders the postponed builds that a change reaches, and those whose objects may relate to a changed one. */
 import { groupBy } from '../model/group-by.js';
 import { regex } from '../model/regex.js';
-import { fromPlatforms } from '../platforms/names.js';
-import { type DesiredObject, isKind, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from './desired/object.js';
+import { fromPlatforms } from '../kubernetes/platforms/names.js';
+import { type DesiredObject, isKind, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
 import { isEqual } from '../model/equal.js';
 import { textAt } from '../model/values.js';
 import { BuildSources, SourceTexts } from './render/build-sources.js';

@@ -1,6 +1,6 @@
 import type { Inventory } from '../model/inventory.js';
 import type { Fragment } from '../read/fragment.js';
-import type { DesiredObject } from './desired/object.js';
+import type { DesiredObject } from '../read/desired-object.js';
 import type { Tree } from './tree.js';
 
 /** Which manifests belong to which cluster. Paths are relative to the working directory. */

@@ -7,7 +7,7 @@ import { identified } from '../model/wording.js';
 import { problem } from '../read/explain/problem.js';
 import type { DeployedObject } from './delivery.js';
 import type { Deployments } from './deploy.js';
-import { keyOf } from './desired/object.js';
+import { keyOf } from '../read/desired-object.js';
 import { isSyncHook } from './hooks.js';
 import { LISTED } from './merge/outcome.js';
 import { shortName } from './merge/sides.js';

@@ -1,6 +1,6 @@
 /** A target is the name of a cluster or an environment. */
 import { textAt } from '../model/values.js';
-import type { DesiredObject } from './desired/object.js';
+import type { DesiredObject } from '../read/desired-object.js';
 import { destinationOf } from './render/argo.js';
 
 /** The target of manifests that belong to every cluster. */

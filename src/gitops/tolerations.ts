@@ -5,7 +5,7 @@ import { uniqueBy } from '../model/group-by.js';
 import { TOLERATE_ANNOTATION, type Toleration } from '../model/toleration.js';
 import { toleranceOf } from '../read/kubectl/owner-annotations.js';
 import type { ClusterChange } from './clusters.js';
-import { type DesiredObject, kindOf, nameOf, namespaceOf } from './desired/object.js';
+import { type DesiredObject, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
 
 function tolerationsOf(object: DesiredObject): Toleration[] {
   const { allowance = {}, pointer = '' } = toleranceOf(object.value) ?? {};

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { NOT_JUDGED, UNDEPLOYED } from '../compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
-import { type DesiredObject } from './desired/object.js';
+import { type DesiredObject } from '../read/desired-object.js';
 import { refusalOf } from './validation/admission.js';
 import { groupBy, uniqueBy } from '../model/group-by.js';
 import { isEqual } from '../model/equal.js';

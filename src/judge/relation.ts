@@ -5,7 +5,7 @@ import { type Located, type Place, placeOf } from '../model/place.js';
 import type { Plan } from '../model/plan.js';
 import type { Timeline } from '../model/timeline.js';
 import type { ResourceRequest } from '../model/resource.js';
-import type { DeclaredCluster } from '../gitops/relations/cluster.js';
+import type { DeclaredCluster } from './manifests/cluster.js';
 
 /** The input of the rules: one plan, one cluster and their simulated timeline. */
 export interface World {

@@ -1,4 +1,4 @@
-import { MANIFEST_RELATIONS } from '../gitops/relations/relations.js';
+import { MANIFEST_RELATIONS } from './manifests/relations.js';
 import type { Relation } from './relation.js';
 import { apiUse } from './relations/api-use.js';
 import { balancer } from './relations/balancer.js';

@@ -1,6 +1,6 @@
 import { type Inventory, isControlPlane, type Node } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import { platformOf } from '../platforms/detect.js';
+import { platformOf } from './platforms/detect.js';
 
 /** The host at which kubelets reach the API, without its scheme and port: their own endpoint, or else `controlPlane.endpoint`. */
 export const endpointHost = ({ controlPlane, apiClients }: Inventory): string | undefined =>

@@ -1,4 +1,4 @@
-import { fromPlatforms } from '../platforms/names.js';
+import { fromPlatforms } from './platforms/names.js';
 
 export interface NetworkPlugin {
   /** Its name in an inventory. */

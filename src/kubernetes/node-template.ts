@@ -2,7 +2,7 @@
 import type { Workload } from '../model/inventory.js';
 import { regex } from '../model/regex.js';
 import type { NodeTemplate } from '../model/rollout.js';
-import { fromPlatforms } from '../platforms/names.js';
+import { fromPlatforms } from './platforms/names.js';
 import { untoleratedTaint } from './scheduler/filters/taint-toleration.js';
 import { HOSTNAME } from './scheduler/topology.js';
 import { labelValue, matchesExtendedRequirement, type Requirement } from './selector.js';

@@ -1,6 +1,6 @@
 import type { Inventory } from '../model/inventory.js';
-import { platformOf } from '../platforms/detect.js';
-import { DEFAULT_PLATFORM } from '../platforms/registry.js';
+import { platformOf } from './platforms/detect.js';
+import { DEFAULT_PLATFORM } from '../registry/platforms.js';
 
 /**
  * Whether the etcd member of a lost control-plane machine stays registered until it is removed explicitly, as by `kubeadm reset`. False

@@ -6,9 +6,9 @@ import { COMMANDS_FILE, type Plan } from '../model/plan.js';
 import type { Parsed } from '../read/fragment.js';
 import { API_VERSION } from '../read/native/kind.js';
 import { parseInput } from '../read/parse.js';
-import { readPlan } from '../read/plan/plan.js';
-import { expandPlan } from '../read/read.js';
-import { consistencyProblems } from '../read/validate/consistency.js';
+import { readPlan } from '../runbooks/plan/plan.js';
+import { expandPlan } from '../load/read.js';
+import { consistencyProblems } from '../load/validate/consistency.js';
 import { yamlFlow, yamlLines, yamlString } from '../repair/write.js';
 import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
 

@@ -1,8 +1,8 @@
 /** The pools whose nodes a provider or a provisioner replaces, and the settings that each pool accepts. */
-import { PROVISIONERS } from '../addons/registry.js';
+import { PROVISIONERS } from '../kubernetes/addons/installations.js';
 import { groupBy } from '../model/group-by.js';
 import { findNode, type Inventory, labelOf, namesOfNode, type Node } from '../model/inventory.js';
-import { describedPoolOf, MANAGED_POOLS, POOL_TRAITS } from '../platforms/rollouts.js';
+import { describedPoolOf, MANAGED_POOLS, POOL_TRAITS } from '../kubernetes/platforms/rollouts.js';
 import { readFlags } from '../read/pools/settings.js';
 import type { StepDocument } from './plans.js';
 

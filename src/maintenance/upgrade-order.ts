@@ -2,7 +2,7 @@
 import { isSince } from '../kubernetes/versions.js';
 import { findNode, type Inventory, isControlPlane, namesOfNode } from '../model/inventory.js';
 import type { ControlPlaneUpgrade } from '../model/maintenance.js';
-import { platformOf } from '../platforms/detect.js';
+import { platformOf } from '../kubernetes/platforms/detect.js';
 import type { Assessor } from './assessor.js';
 import { planOn, planText, type StepDocument } from './plans.js';
 import { trialOf } from './trials.js';

@@ -3,7 +3,7 @@ import { compareMinors, parseVersion, type Version } from '../kubernetes/version
 import { newestPatch } from '../kubernetes/versions/releases.js';
 import { versionTablesOf } from '../kubernetes/versions/tables.js';
 import type { Inventory } from '../model/inventory.js';
-import { platformOf, providerOf, providerOfVersion } from '../platforms/detect.js';
+import { platformOf, providerOf, providerOfVersion } from '../kubernetes/platforms/detect.js';
 import type { StepDocument } from './plans.js';
 
 export const clusterVersion = ({ controlPlane, kubernetesVersion }: Inventory): Version | undefined =>

@@ -2,7 +2,7 @@
 import { formatDuration } from '../model/duration.js';
 import { findNode, type Inventory, isControlPlane, type Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import { platformOf } from '../platforms/detect.js';
+import { platformOf } from '../kubernetes/platforms/detect.js';
 import { POD_START } from '../simulate/engine/timing.js';
 import { type Limit, limitsOf, membersByNode } from '../simulate/plan/disruption-limits.js';
 import { type WorkloadFacts, workloadFacts } from '../simulate/workload/facts.js';

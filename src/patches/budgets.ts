@@ -1,5 +1,5 @@
 /** A new PodDisruptionBudget, or one that allows an eviction. */
-import { isOperatorBudget } from '../addons/unknown-operators.js';
+import { isOperatorBudget } from '../kubernetes/addons/unknown-operators.js';
 import { workloadsIn } from '../kubernetes/dependencies/selected-pods.js';
 import { allowsNoEviction, oneEvictionLimit, type Selected } from '../kubernetes/disruption-budget.js';
 import { type LabelMap, type LabelSelector, matchesLabelSelector, type Requirement } from '../kubernetes/selector.js';
@@ -8,7 +8,7 @@ import type { Inventory } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { kubectlIn, shellWord } from '../model/shell-words.js';
 import { recordAt } from '../model/values.js';
-import { child, childAt, quietCursor } from '../read/kubectl/cursor.js';
+import { child, childAt, quietCursor } from '../model/cursor.js';
 import { podOwnerOf } from '../read/kubectl/owner.js';
 import { selectorOf } from '../read/kubectl/selector.js';
 import type { InputObject } from './objects.js';

@@ -5,8 +5,8 @@ import type { ObjectName } from '../model/patches.js';
 import { type Place, tokens } from '../model/place.js';
 import { isRecord, type Json, recordOf, recordsOf, textAt } from '../model/values.js';
 import type { Parsed } from '../read/fragment.js';
-import { Remarks } from '../read/join/remarks.js';
-import { placeAt } from '../read/kubectl/cursor.js';
+import { Remarks } from '../model/remarks.js';
+import { placeAt } from '../model/cursor.js';
 import { kubectl } from '../read/kubectl/kubectl.js';
 import { objectsOf } from '../read/kubectl/objects.js';
 

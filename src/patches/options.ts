@@ -1,5 +1,5 @@
 /** The changes that may keep one workload available during a drain, the smallest first. */
-import { installationsByWorkload } from '../addons/registry.js';
+import { installationsByWorkload } from '../kubernetes/addons/installations.js';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../gitops/validation/formats.js';
 import { exhaustedQuota } from '../kubernetes/quotas.js';
 import { rolloutPace } from '../kubernetes/rolling-update.js';

@@ -1,7 +1,7 @@
 /** The tools that deploy an object, and would therefore undo a live patch. */
 import { nameOfEntity } from '../kubernetes/dependencies/entity.js';
 import { qualifiedName } from '../model/resource.js';
-import { child, quietCursor } from '../read/kubectl/cursor.js';
+import { child, quietCursor } from '../model/cursor.js';
 import { ownerReferences } from '../read/kubectl/references/owners.js';
 import type { InputObject } from './objects.js';
 

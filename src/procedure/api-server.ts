@@ -2,8 +2,8 @@
 import type { Inventory } from '../model/inventory.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
-import type { PlatformCommands } from '../platforms/commands.js';
-import { addressWord, type Command, NODE, withLocalPath } from './command.js';
+import type { PlatformCommands } from '../kubernetes/platforms/commands.js';
+import { addressWord, type Command, NODE, withLocalPath } from '../kubernetes/platforms/command.js';
 import { platformCommands, platformCommandsFor } from './platform.js';
 import { exitOf, stopUnit, unitOf } from './services.js';
 

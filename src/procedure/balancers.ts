@@ -1,8 +1,8 @@
 /** The members of load balancers. */
-import { vendorOf } from '../balancers/registry.js';
+import { vendorOf } from '../kubernetes/balancers/vendors.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteBalancer, SiteMember } from '../model/site.js';
-import { byHand, type Command } from './command.js';
+import { byHand, type Command } from '../kubernetes/platforms/command.js';
 import { shellWord } from '../model/shell-words.js';
 
 const nameOf = ({ node, name, address }: SiteMember): string => node ?? name ?? address ?? '';

@@ -1,10 +1,10 @@
 /** Checks, backups and members of etcd. No installer puts etcdctl on the control-plane nodes, so it runs in etcd's own Pod. */
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
-import type { NodeApi } from '../platforms/commands.js';
-import { DEFAULT_PLATFORM } from '../platforms/registry.js';
+import type { NodeApi } from '../kubernetes/platforms/commands.js';
+import { DEFAULT_PLATFORM } from '../registry/platforms.js';
 import { readyz } from './api-server.js';
-import { addressWord, byHand, type Command, NODE, withLocalPath } from './command.js';
+import { addressWord, byHand, type Command, NODE, withLocalPath } from '../kubernetes/platforms/command.js';
 import { shellWord } from '../model/shell-words.js';
 import { platformCommands } from './platform.js';
 

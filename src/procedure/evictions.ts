@@ -1,7 +1,7 @@
 /** Moving single pods off a node: by an eviction, a deletion or a rolling restart. */
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteWorkload } from '../model/site.js';
-import { byHand, type Command, NODE, timeoutFlag, timeoutOf } from './command.js';
+import { byHand, type Command, NODE, timeoutFlag, timeoutOf } from '../kubernetes/platforms/command.js';
 import { deletion, findWorkload, mark, rolloutStatus } from './kubectl.js';
 import { kubectlIn, shellWord } from '../model/shell-words.js';
 import { INTERVAL } from './shell.js';

@@ -4,7 +4,7 @@ import type { ActionStep, Gate } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { readyz } from './api-server.js';
 import { memberUp } from './balancers.js';
-import { ADDRESS, type Command, NODE, timeoutOf } from './command.js';
+import { ADDRESS, type Command, NODE, timeoutOf } from '../kubernetes/platforms/command.js';
 import { shellWord } from '../model/shell-words.js';
 import { etcdHealth } from './etcd.js';
 import { hasSsh } from './hosts.js';

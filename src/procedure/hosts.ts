@@ -1,7 +1,7 @@
 /** Rebooting, shutting down and replacing hosts. */
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
-import { ADDRESS, byHand, type Command, NODE, timeoutFlag, timeoutOf } from './command.js';
+import { ADDRESS, byHand, type Command, NODE, timeoutFlag, timeoutOf } from '../kubernetes/platforms/command.js';
 import { NODE_BOOT_ID, nodeReady } from './node-commands.js';
 import { platformCommands } from './platform.js';
 

@@ -2,7 +2,7 @@
 import { milliseconds } from '../model/duration.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteWorkload } from '../model/site.js';
-import { byHand, type Command, NODE, OLD_BOOT_IDS, timeoutFlag, timeoutOf } from './command.js';
+import { byHand, type Command, NODE, OLD_BOOT_IDS, timeoutFlag, timeoutOf } from '../kubernetes/platforms/command.js';
 import { NODE_BOOT_ID } from './node-commands.js';
 import { shellWord, kubectlIn } from '../model/shell-words.js';
 

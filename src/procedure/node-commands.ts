@@ -1,6 +1,6 @@
 /** The commands on one node from which the platforms build theirs. */
 import type { ActionStep } from '../model/plan.js';
-import { type Command, NODE, timeoutOf } from './command.js';
+import { type Command, NODE, timeoutOf } from '../kubernetes/platforms/command.js';
 import { shellWord } from '../model/shell-words.js';
 
 export const capitalized = (verb: string): string => verb[0]!.toUpperCase() + verb.slice(1);

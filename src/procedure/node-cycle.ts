@@ -2,7 +2,7 @@
 import type { Inventory } from '../model/inventory.js';
 import type { Plan } from '../model/plan.js';
 import type { Site } from '../model/site.js';
-import type { Command } from './command.js';
+import type { Command } from '../kubernetes/platforms/command.js';
 import { type Stage, stagesOf } from './stages.js';
 import { tasksOf } from './tasks.js';
 

@@ -1,7 +1,7 @@
 /** The commands of a step as lines for a terminal, with the names of its nodes. Reports and cards print these. */
 import type { ActionStep, Gate } from '../model/plan.js';
 import type { Site } from '../model/site.js';
-import { type Command, isPerNode } from './command.js';
+import { type Command, isPerNode } from '../kubernetes/platforms/command.js';
 import { shellWord } from '../model/shell-words.js';
 import { commandsOfGate } from './gates.js';
 import { platformCommands } from './platform.js';

@@ -1,8 +1,8 @@
 import type { Inventory } from '../model/inventory.js';
 import type { Site } from '../model/site.js';
-import { platformNamed, platformOf } from '../platforms/detect.js';
-import type { PlatformCommands } from '../platforms/commands.js';
-import { DEFAULT_PLATFORM } from '../platforms/registry.js';
+import { platformNamed, platformOf } from '../kubernetes/platforms/detect.js';
+import type { PlatformCommands } from '../kubernetes/platforms/commands.js';
+import { DEFAULT_PLATFORM } from '../registry/platforms.js';
 
 /** A provider needs names that the input lacks, so what is not a kubectl command is left to the operator. */
 const MANAGED: PlatformCommands = { name: 'managed', lacksSsh: true, units: 'packages', upgradesAtOnce: true };

@@ -2,7 +2,7 @@
 import { hasTrait } from '../model/actions.js';
 import type { Action } from '../model/plan.js';
 import { shellWord } from '../model/shell-words.js';
-import { type Command, NODE, timeoutOf } from './command.js';
+import { type Command, NODE, timeoutOf } from '../kubernetes/platforms/command.js';
 import { oneLine } from './shell.js';
 import type { Stage, StageTask } from './stages.js';
 

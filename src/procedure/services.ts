@@ -1,10 +1,10 @@
 /** Stopping, starting and restarting the components on a host. */
-import { runsAs } from '../balancers/registry.js';
-import { distributionOn, SIMULATED_COMPONENTS } from '../platforms/components.js';
+import { runsAs } from '../kubernetes/balancers/vendors.js';
+import { distributionOn, SIMULATED_COMPONENTS } from '../kubernetes/platforms/components.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
-import type { PlatformCommands } from '../platforms/commands.js';
-import { ADDRESS, byHand, type Command, NODE } from './command.js';
+import type { PlatformCommands } from '../kubernetes/platforms/commands.js';
+import { ADDRESS, byHand, type Command, NODE } from '../kubernetes/platforms/command.js';
 import { deletion, rollOut, rollout, rolloutStatus } from './kubectl.js';
 import { capitalized, operate, systemctl } from './node-commands.js';
 import { isManaged, platformCommands } from './platform.js';

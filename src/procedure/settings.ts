@@ -1,9 +1,9 @@
 /** The commands that change the settings of a cluster. Where they depend on the site, a comment states the setting. */
-import { vendorOf } from '../balancers/registry.js';
+import { vendorOf } from '../kubernetes/balancers/vendors.js';
 import { type Difference, differences } from '../model/differences.js';
-import { installerOf } from '../platforms/detect.js';
+import { installerOf } from '../kubernetes/platforms/detect.js';
 import type { Budget, Inventory, LoadBalancer, Webhook, Workload } from '../model/inventory.js';
-import { DEFAULT_PLATFORM } from '../platforms/registry.js';
+import { DEFAULT_PLATFORM } from '../registry/platforms.js';
 import { kubectlIn, shellWord } from '../model/shell-words.js';
 import { platformCommandsFor } from './platform.js';
 import { oneLine } from './shell.js';

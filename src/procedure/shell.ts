@@ -1,6 +1,6 @@
 /** Commands as POSIX shell. */
 import type { Site } from '../model/site.js';
-import { ADDRESS, addressOf, type Command, needsShell, NODE, OLD_BOOT_IDS } from './command.js';
+import { ADDRESS, addressOf, type Command, needsShell, NODE, OLD_BOOT_IDS } from '../kubernetes/platforms/command.js';
 import { shellWord } from '../model/shell-words.js';
 
 /** The shell words for the current node and for reaching a host. */

@@ -1,7 +1,7 @@
 /** Extracts from an inventory what the commands of a plan depend on. */
 import { parseVersion } from '../kubernetes/versions.js';
 import { normalizeReference, podReferences, refersToWorkload } from '../model/workload-ref.js';
-import { changesStore } from '../platforms/components.js';
+import { changesStore } from '../kubernetes/platforms/components.js';
 import {
   etcdHost,
   findNode,

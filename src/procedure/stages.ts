@@ -1,11 +1,11 @@
 /** A whole plan as a list of stages, each of which repeats the same tasks for some batches of nodes. */
 import { hasTrait } from '../model/actions.js';
-import { isAllOfKubernetes } from '../platforms/components.js';
+import { isAllOfKubernetes } from '../kubernetes/platforms/components.js';
 import { findNode, type Inventory } from '../model/inventory.js';
 import type { Action, ActionStep, Plan, Step } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { EVERY_NODE } from '../model/targets.js';
-import { type Command, isPerNode } from './command.js';
+import { type Command, isPerNode } from '../kubernetes/platforms/command.js';
 import { commandsOfGate } from './gates.js';
 import { cordon } from './kubectl.js';
 import { type Operation, operationsOf } from './operations.js';

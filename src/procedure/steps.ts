@@ -3,7 +3,7 @@ import type { Action, ActionStep, WrittenCommand } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { isApiServerStop, stopApiServer } from './api-server.js';
 import { failover, lbConnections, lbMember } from './balancers.js';
-import { byHand, type Command, NODE } from './command.js';
+import { byHand, type Command, NODE } from '../kubernetes/platforms/command.js';
 import { backup, defrag, etcdMember } from './etcd.js';
 import { removePods, surge } from './evictions.js';
 import { add, reboot, remove, replace, shutdown, start } from './hosts.js';

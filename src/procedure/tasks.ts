@@ -1,5 +1,5 @@
 /** Combines the commands for several nodes, and tracks what an abort has to restore. */
-import { type Command, isPerNode } from './command.js';
+import { type Command, isPerNode } from '../kubernetes/platforms/command.js';
 
 /** A command and the nodes that need it. It runs once for all of them unless it is per node. */
 export interface Task {

@@ -1,7 +1,7 @@
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
-import { isAllOfKubernetes } from '../platforms/components.js';
-import { byHand, type Command, NODE } from './command.js';
+import { isAllOfKubernetes } from '../kubernetes/platforms/components.js';
+import { byHand, type Command, NODE } from '../kubernetes/platforms/command.js';
 import { isManaged, platformCommands } from './platform.js';
 
 /** An upgrade with the platform's own commands, or else by the operator. */

@@ -2,7 +2,7 @@
 import type { ActionStep, WrittenCommand } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { workOf } from '../model/stand-ins.js';
-import { byHand, type Command, NODE } from './command.js';
+import { byHand, type Command, NODE } from '../kubernetes/platforms/command.js';
 import { awaitedReboot, hasSsh } from './hosts.js';
 
 const PLACEHOLDER = /\$NODE\b|\$\{NODE\}|\{\{\s*node\s*\}\}/g;

@@ -1,8 +1,8 @@
 import { type Checked, buildReport, readInputs } from '../check.js';
 import type { Rule, RuleProblem } from '../judge/rule/rule.js';
 import type { Report } from '../model/report.js';
-import type { Pair } from '../read/pairing.js';
-import type { Read } from '../read/read.js';
+import type { Pair } from '../load/pairing.js';
+import type { Read } from '../load/read.js';
 import { attributeToChange } from './changes/attribution.js';
 import { judgePairs } from './workers/fleet.js';
 import { selectShard, type ShardSelection } from './workers/shard.js';

@@ -3,7 +3,7 @@ import type { InferredFact, LoadBalancer, Node } from '../model/inventory.js';
 import { list } from '../model/list.js';
 import { memoize } from '../model/memoize.js';
 import { type Located, type Place, placeOf } from '../model/place.js';
-import { some } from './join/remarks.js';
+import { some } from '../model/remarks.js';
 
 /** A product default that fills a gap in a dump. It applies only if no other input gives the value. */
 export interface Assumed {

@@ -3,7 +3,7 @@ import { type Basis, basisOf, type Located, type Place, placeOf } from '../model
 import { compareVersions, parseVersion } from '../kubernetes/versions.js';
 import { identified } from '../model/wording.js';
 import { canonical, isAddress } from './join/addresses.js';
-import { evidence, type Remarks } from './join/remarks.js';
+import { evidence, type Remarks } from '../model/remarks.js';
 import { isRecord } from '../model/values.js';
 
 /** One input's version of an object. `written` means by hand, as opposed to dumped. */

@@ -1,4 +1,4 @@
-import { readingOf } from '../balancers/reading.js';
+import { readingOf } from './balancers/reading.js';
 import type { Adapter } from './fragment.js';
 
 const METRIC = /^(?:# (?:HELP|TYPE) )?apiserver_requested_deprecated_apis[ {]/m;

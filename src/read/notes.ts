@@ -3,7 +3,7 @@ import type { Place } from '../model/place.js';
 import { worded, type Wording } from '../model/wording.js';
 import { type Assumed, describeDefaults, type InferenceWithDefaults } from './assumed.js';
 import { problem } from './explain/problem.js';
-import { some } from './join/remarks.js';
+import { some } from '../model/remarks.js';
 
 /** Further locations of a note are only counted. */
 const MAX_PLACES = 20;

@@ -1,5 +1,5 @@
-import { openConfiguration } from '../balancers/detect.js';
-import { fromPlatforms } from '../platforms/names.js';
+import { openConfiguration } from './balancers/detect.js';
+import { fromPlatforms } from '../kubernetes/platforms/names.js';
 import { isKubectlText, openKubectlText } from '../source/kubectl-text.js';
 import { excerptUpTo, lineTooLong } from '../source/limits.js';
 import { linesOf, lineSource } from '../source/line-source.js';

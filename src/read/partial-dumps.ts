@@ -5,9 +5,9 @@ import { firstOf } from '../model/list.js';
 import { placeOf } from '../model/place.js';
 import { qualifiedName } from '../model/resource.js';
 import { identified } from '../model/wording.js';
-import { isSystemNamespace } from '../platforms/detect.js';
+import { isSystemNamespace } from '../kubernetes/platforms/detect.js';
 import type { Cluster } from './join/facts.js';
-import { evidence } from './join/remarks.js';
+import { evidence } from '../model/remarks.js';
 
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/#initial-namespaces */
 export const INITIAL_NAMESPACES: readonly string[] = ['default', 'kube-node-lease', 'kube-public', 'kube-system'];

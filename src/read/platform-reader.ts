@@ -1,5 +1,5 @@
 import type { Adapter } from './fragment.js';
-import type { Cursor } from './kubectl/cursor.js';
+import type { Cursor } from '../model/cursor.js';
 import type { Draft } from './kubectl/draft.js';
 import type { Kind } from './kubectl/kind.js';
 import type { KubeObject } from './kubectl/objects.js';

@@ -1,6 +1,6 @@
 /** Runbook steps as the documents of a ChangePlan. */
 import { PATCHING, withoutCommand } from '../model/stand-ins.js';
-import { simulatedCommand } from '../platforms/stand-ins.js';
+import { simulatedCommand } from '../kubernetes/platforms/stand-ins.js';
 import { showUnknown } from '../source/shell.js';
 import { namedNodes } from './groups.js';
 import type { FileSpan, RunbookStep, StepDocument } from './runbook.js';

@@ -7,7 +7,7 @@ import type { RunbookReading } from '../model/reading.js';
 import { showUnknown } from '../source/shell.js';
 import { syntaxFinding } from '../read/explain/problem.js';
 import type { Parsed, Reading } from '../read/fragment.js';
-import { readPlan } from '../read/plan/plan.js';
+import { readPlan } from './plan/plan.js';
 import { documentsOf, listField } from './documents.js';
 import { runbookSteps } from './interpret.js';
 import { planDocument, planName, type Runbook } from './open.js';

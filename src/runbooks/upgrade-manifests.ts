@@ -1,4 +1,4 @@
-import { PLATFORM_MANIFESTS } from '../generated/platforms/manifests.js';
+import { PLATFORM_MANIFESTS } from '../registry/platforms/manifests.js';
 import type { Inventory } from '../model/inventory.js';
 import type { ManifestSteps } from './platform-parts.js';
 

@@ -1,4 +1,4 @@
-import { isSimulatedGate } from '../addons/recovery.js';
+import { isSimulatedGate } from '../kubernetes/addons/recovery.js';
 import type { Inventory } from '../model/inventory.js';
 import { isOnlyFailures, type Plan } from '../model/plan.js';
 import type { Impact, Lane, Stuck, Timeline, TimelineStep } from '../model/timeline.js';

@@ -1,4 +1,4 @@
-/** Writes `src/generated/`: the indexes of the subjects' folders, and from the JSON Schemas the types of the documents and ajv's validators. */
+/** Writes the lists of the subjects' parts, and from the JSON Schemas the types of the documents and ajv's validators in `src/generated/`. */
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { _, Ajv } from 'ajv';

@@ -1,6 +1,6 @@
 /**
- * Writes `src/generated/SUBJECT/PART.ts`, which lists what `src/SUBJECT/NAME/PART.ts` exports under the name of the part, for every NAME.
- * One list for each part keeps a parser out of the bundles that only need traits, and avoids import cycles through a registry.
+ * Writes `src/registry/SUBJECT/PART.ts`, which lists what `src/SUBJECT/NAME/PART.ts` exports under the name of the part, for every NAME.
+ * One list for each part keeps a parser out of the bundles that only need traits, and lets the modules load in order.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -30,7 +30,7 @@ function indexOf(subject: string, part: string): string {
 export function writeIndexes(): void {
   for (const [subject, parts] of Object.entries(PARTS))
     for (const part of parts) {
-      const [file, text] = [join(root, 'src/generated', subject, `${part}.ts`), indexOf(subject, part)];
+      const [file, text] = [join(root, 'src/registry', subject, `${part}.ts`), indexOf(subject, part)];
       mkdirSync(dirname(file), { recursive: true });
       if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text);
     }

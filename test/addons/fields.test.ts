@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { UPGRADE_PLAN_FIELDS } from '../../src/platforms/system-upgrade-controller/job-settings.js';
-import { ADDONS } from '../../src/addons/registry.js';
+import { ADDONS } from '../../src/kubernetes/addons/installations.js';
 import { namesIn } from '../../src/model/resource-fields.js';
 import { qualifiedKind } from '../../src/model/resource.js';
 import { ceph, longhorn, metalLbObject, pooled, postgres } from './clusters.js';

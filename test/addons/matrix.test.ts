@@ -1,8 +1,8 @@
 /** Each add-on under each way of draining, rebooting or replacing nodes, with and without its recommended fix and gate. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { installationsOf } from '../../src/addons/registry.js';
-import { read } from '../../src/read/read.js';
+import { installationsOf } from '../../src/kubernetes/addons/installations.js';
+import { read } from '../../src/load/read.js';
 import {
   ceph,
   drainCleaner,

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { cursorOf } from '../../src/read/kubectl/cursor.js';
+import { cursorOf } from '../../src/model/cursor.js';
 import { requestsOf } from '../../src/read/kubectl/requests.js';
 import { same } from '../../src/read/merge.js';
 

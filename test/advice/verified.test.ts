@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
-import type { Pair } from '../../src/read/pairing.js';
+import type { Pair } from '../../src/load/pairing.js';
 import { parseInput } from '../../src/read/parse.js';
 import { propertyTests } from '../property.js';
 import { controlPlaneCase, workerCase } from './generate.js';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { judge } from '../../src/judge/judge.js';
 import { loadRules } from '../../src/judge/rule/load.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { simulate } from '../../src/simulate/simulate.js';
 import { clusterList, plan } from './cluster.js';

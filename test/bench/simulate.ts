@@ -1,7 +1,7 @@
 /** What a simulation costs inside one process: medians of runs that take turns, after warming up. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { simulate, simulationWork } from '../../src/simulate/simulate.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';

@@ -7,7 +7,7 @@ import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import { allowsAddress } from '../../src/kubernetes/dependencies/network-policies.js';
 import { differenceAfterRestart } from '../../src/kubernetes/dependencies/recreation.js';
 import { inventoryOfManifests } from '../../src/gitops/desired/graph.js';
-import { objectsIn } from '../../src/gitops/desired/object.js';
+import { objectsIn } from '../../src/read/desired-object.js';
 import { hostsIn } from '../../src/read/kubectl/references/hosts.js';
 import { parseInput } from '../../src/read/parse.js';
 import { deployment, dump, edgesOf, env, inventoryOf, NODES, object, pod, readAll, service, template } from './objects.js';

@@ -8,7 +8,7 @@ import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import { streamDump } from '../../src/project/discovery/large-dump/read.js';
 import { NO_PROGRESS } from '../../src/project/progress.js';
 import type { Parsed } from '../../src/read/fragment.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';
 import { APPLICATION, EXTENSIONS } from '../collect/application.js';

@@ -1,7 +1,7 @@
 /** Small Kubernetes objects, and their graph as lines of text. */
 import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import type { Inventory } from '../../src/model/inventory.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 
 export const object = (apiVersion: string, kind: string, name: string, rest = {}, metadata = {}) => ({

@@ -9,7 +9,7 @@ import { checkedDifferences, differencesOf } from '../../src/gate/recovery/recov
 import { restartsBetween } from '../../src/gate/restarts.js';
 import { clusterStateOf } from '../../src/gate/state.js';
 import { qualifiedKind } from '../../src/model/resource.js';
-import { type Fields, OTHER_FIELDS } from '../../src/read/kubectl/allow-lists/fields.js';
+import { type Fields, OTHER_FIELDS } from '../../src/kubernetes/kept-fields.js';
 import { METADATA } from '../../src/read/kubectl/allow-lists/metadata.js';
 import { at, type Item } from './cluster.js';
 import { RESOURCES_OF_GATE } from './compare.js';

@@ -3,8 +3,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { loadRules } from '../../src/judge/rule/load.js';
-import { read } from '../../src/read/read.js';
-import { isRecognized } from '../../src/read/documents.js';
+import { read } from '../../src/load/read.js';
+import { isRecognized } from '../../src/load/documents.js';
 import { parseInput } from '../../src/read/parse.js';
 import { SCRIPT } from './fake-node.js';
 

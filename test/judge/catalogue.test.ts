@@ -8,7 +8,7 @@ import { loadRules } from '../../src/judge/rule/load.js';
 import { RELATIONS } from '../../src/judge/relations.js';
 import { FIXES } from '../../src/kubernetes/versions/defects.js';
 import type { Fix } from '../../src/kubernetes/versions/defects.js';
-import { platformNamed } from '../../src/platforms/detect.js';
+import { platformNamed } from '../../src/kubernetes/platforms/detect.js';
 import { catalogueProblems as problems, catalogueRules as rules, catalogueTexts as texts } from './rules.js';
 
 const catalogue = suite('catalogue');

@@ -9,7 +9,7 @@ import * as assert from 'uvu/assert';
 import { judge } from '../../src/judge/judge.js';
 import type { World } from '../../src/judge/relation.js';
 import type { TimelineStep } from '../../src/model/timeline.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { simulate } from '../../src/simulate/simulate.js';
 import { catalogueRules, folder } from './rules.js';

@@ -3,7 +3,7 @@ import { judgeTimeline, reportsHarms } from '../../src/check.js';
 import type { Assessor } from '../../src/maintenance/assessor.js';
 import type { Inventory } from '../../src/model/inventory.js';
 import { parseInput } from '../../src/read/parse.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { catalogueRules } from '../judge/rules.js';
 import { randomOf } from '../lab/differential/generate.js';
 

@@ -1,9 +1,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { installerOf, platformOf, providerOf } from '../../src/platforms/detect.js';
-import { PLATFORMS } from '../../src/platforms/registry.js';
-import { read } from '../../src/read/read.js';
+import { installerOf, platformOf, providerOf } from '../../src/kubernetes/platforms/detect.js';
+import { PLATFORMS } from '../../src/registry/platforms.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { catalogueRules } from '../judge/rules.js';
 import { stepsOf } from '../runbooks/helpers.js';

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { platformOf } from '../../src/platforms/detect.js';
+import { platformOf } from '../../src/kubernetes/platforms/detect.js';
 import { versions } from '../../src/platforms/kops/versions.js';
 import { load, pool, timeline } from '../pools/helpers.js';
 

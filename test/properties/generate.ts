@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import type { Inventory } from '../../src/model/inventory.js';
 import type { Plan } from '../../src/model/plan.js';
 import type { Impact, Timeline } from '../../src/model/timeline.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { aggregateImpacts } from '../../src/simulate/results/aggregate.js';
 import { LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';

@@ -7,7 +7,7 @@ import { bigip } from '../../src/balancers/f5/bigip/bigip.js';
 import type { Fragment, Parsed, Reading } from '../../src/read/fragment.js';
 import { parseTmos } from '../../src/balancers/f5/tmos/parse.js';
 import type { LoadBalancer } from '../../src/model/inventory.js';
-import type { WithUnsimulated } from '../../src/balancers/unsimulated.js';
+import type { WithUnsimulated } from '../../src/read/balancers/unsimulated.js';
 import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 
 const test = suite('read/as3');

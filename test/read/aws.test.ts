@@ -2,9 +2,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { placeOf } from '../../src/model/place.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
-import { balancerTraitsOf } from '../../src/balancers/registry.js';
+import { balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
 
 const test = suite('read/aws');
 

@@ -1,5 +1,5 @@
 import { check } from '../../src/check.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 
 type Files = Record<string, string | object>;

@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { balancer } from '../../src/judge/relations/balancer.js';
-import { balancerTraitsOf } from '../../src/balancers/registry.js';
+import { balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
 import { declared, haproxy, inventory, load, outage } from './balancer-fixtures.js';
 
 const test = suite('read/balancer-settings');

@@ -1,5 +1,5 @@
 import * as assert from 'uvu/assert';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { locator } from '../../src/source/location.js';
 

@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Inventory, LoadBalancer } from '../../src/model/inventory.js';
 import { basisOf } from '../../src/model/place.js';
-import { type Read, read } from '../../src/read/read.js';
+import { type Read, read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { locationOf } from '../../src/source/location.js';
 import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';

@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Inventory } from '../../src/model/inventory.js';
 import { placeOf } from '../../src/model/place.js';
-import { type Read, read } from '../../src/read/read.js';
+import { type Read, read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 
 const test = suite('read: kubectl');

@@ -2,8 +2,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { basisOf, placeOf } from '../../src/model/place.js';
-import { read } from '../../src/read/read.js';
-import { isRecognized } from '../../src/read/documents.js';
+import { read } from '../../src/load/read.js';
+import { isRecognized } from '../../src/load/documents.js';
 import { parseInput } from '../../src/read/parse.js';
 
 const test = suite('read/nginx');

@@ -1,7 +1,7 @@
 /** Reading a dump costs no more than JSON.parse: locations are JSON pointers, and positions are computed only for output. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { configMaps, nodes, workloads } from './incident-dumps.js';
 

@@ -2,7 +2,7 @@ import { dump } from 'js-yaml';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { bundleGaps } from '../../src/project/discovery/bundle-gaps.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { CLUSTER } from '../runbooks/helpers.js';
 

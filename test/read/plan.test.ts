@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ACTIONS, type ActionStep, type EachStep, type ParallelStep, type Plan } from '../../src/model/plan.js';
 import { placeOf } from '../../src/model/place.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { locationOf } from '../../src/source/location.js';
 

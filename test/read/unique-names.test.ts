@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { INVENTORY, PLAN } from '../cli/premortem.js';
 

@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { actionsOf, type Step } from '../../src/model/plan.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 
 const test = suite('read/plan: the system-upgrade-controller');

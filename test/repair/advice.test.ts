@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { describeCertainty, describeEffect, effectOn } from '../../src/model/advice/effect.js';
 import { adviceFor, mitigationsAgainst } from '../../src/model/advice/ranking.js';
 import { canRunTwice } from '../../src/kubernetes/scalability.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { premortem } from '../cli/premortem.js';
 import { change, impact, timeline } from '../report/build.js';

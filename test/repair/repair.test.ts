@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { repair, type RepairInput } from '../../src/repair/repair.js';
 import { completions, parseWhatIf } from '../../src/repair/parse-what-if.js';
 import type { WhatIf } from '../../src/repair/what-if.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { proposalsFor } from '../../src/simulate/mitigations/registry.js';
 import { LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';

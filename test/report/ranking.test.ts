@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { pickFields } from '../../src/read/kubectl/allow-lists/fields.js';
+import { pickFields } from '../../src/kubernetes/kept-fields.js';
 import { POD_SPEC } from '../../src/read/kubectl/allow-lists/pod-spec.js';
 import { electsLeader } from '../../src/kubernetes/leader-election.js';
 import { parseInput } from '../../src/read/parse.js';

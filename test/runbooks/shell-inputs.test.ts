@@ -1,7 +1,7 @@
 /** Scripts that are damaged, lack variables or use several clusters. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { probe } from '../../src/runbooks/cluster/probes.js';
 import { runbookSteps } from '../../src/runbooks/interpret.js';

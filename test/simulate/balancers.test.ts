@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
-import { BALANCERS, balancerTraitsOf } from '../../src/balancers/registry.js';
+import { BALANCERS, balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
 import { simulate } from '../../src/simulate/simulate.js';
 
 const test = suite('balancers');

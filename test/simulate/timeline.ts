@@ -1,6 +1,6 @@
 /** Simulates a cluster and a plan that are written as users write them. */
 import type { Impact, ImpactKind, Timeline } from '../../src/model/timeline.js';
-import { read } from '../../src/read/read.js';
+import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { simulateLazily } from './unaided.js';
 

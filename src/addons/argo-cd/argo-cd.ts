@@ -1,7 +1,7 @@
 /** Follows argoproj/argo-cd `pkg/apis/application/v1alpha1/types.go`: an ApplicationCondition has no status, and is an error or a warning. */
 import { textAt } from '../../model/values.js';
-import type { Addon } from '../addon.js';
-import type { ReportedHealth } from '../health.js';
+import type { Addon } from '../../kubernetes/addons/addon.js';
+import type { ReportedHealth } from '../../kubernetes/addons/health.js';
 
 const [STATE, SINCE, LAST_SYNC] = ['status.health.status', 'status.health.lastTransitionTime', 'status.operationState.phase'];
 const DESTINATION = 'spec.destination.namespace';

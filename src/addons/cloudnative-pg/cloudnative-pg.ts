@@ -8,9 +8,9 @@ import type { Inventory, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
 import { type Json, numberAt, scalarAt } from '../../model/values.js';
-import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage, Reason } from '../addon.js';
-import type { Symptom } from '../health.js';
-import { exactly, findResource, membersOf, quorumOutages, redundancyOutages } from '../members.js';
+import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage, Reason } from '../../kubernetes/addons/addon.js';
+import type { Symptom } from '../../kubernetes/addons/health.js';
+import { exactly, findResource, membersOf, quorumOutages, redundancyOutages } from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 
 const WINDOW = 'spec.nodeMaintenanceWindow';

@@ -1,6 +1,6 @@
 import type { AddonSetting } from '../../model/effects.js';
 import { always, READ_ONLY, type Reading, SLOW_INERT, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
-import { type AddonCommands, addonSetting } from '../commands.js';
+import { type AddonCommands, addonSetting } from '../../runbooks/commands/addon-commands.js';
 import { objectsOf } from '../../runbooks/commands/programs/kubectl/objects.js';
 import { promotionOf } from './cloudnative-pg.js';
 

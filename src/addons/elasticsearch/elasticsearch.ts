@@ -6,7 +6,7 @@ import { findNode, type Inventory, labelOf } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { placeOfPath, qualifiedName, type ResourceRequest } from '../../model/resource.js';
 import { scalarAt, valuesAt } from '../../model/values.js';
-import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator } from '../addon.js';
+import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator } from '../../kubernetes/addons/addon.js';
 import {
   copiedAfter,
   findResource,
@@ -19,7 +19,7 @@ import {
   type Redundancy,
   redundancyOutages,
   type WorkloadGroup,
-} from '../members.js';
+} from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 
 const group = 'elasticsearch.k8s.elastic.co';

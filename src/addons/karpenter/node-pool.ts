@@ -4,8 +4,8 @@ import { scalarAt, valuesAt } from '../../model/values.js';
 import { matchesExtendedRequirement } from '../../kubernetes/selector.js';
 import { labelOf, type Node } from '../../model/inventory.js';
 import { shellWord } from '../../model/shell-words.js';
-import type { Provisioner } from '../addon.js';
-import { requirementOf } from '../members.js';
+import type { Provisioner } from '../../kubernetes/addons/addon.js';
+import { requirementOf } from '../../kubernetes/addons/members.js';
 
 export const POOL_LABEL = 'karpenter.sh/nodepool';
 export const NODE_CLASS = 'spec.template.spec.nodeClassRef.name';

@@ -4,7 +4,7 @@
  */
 import { labelOf } from '../../model/inventory.js';
 import { hasContent, isRecord, type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
-import type { NodeReplacement, ObjectChange, Provisioner } from '../addon.js';
+import type { NodeReplacement, ObjectChange, Provisioner } from '../../kubernetes/addons/addon.js';
 import { driftBudget, failsRequirements, NODE_CLASS, POOL_LABEL, REQUIREMENTS } from './node-pool.js';
 
 const isPool = (object: Json): boolean => object.kind === 'NodePool' && String(object.apiVersion).startsWith('karpenter.sh/');

@@ -1,7 +1,7 @@
 /** Expands the commands that make Karpenter replace nodes: drift after a patch or an EKS upgrade, and deletion of a Node or NodeClaim. */
 import { driftsAfter, patchedBudgets } from './drift.js';
-import { installationsOf } from '../registry.js';
-import { findResource } from '../members.js';
+import { installationsOf } from '../../kubernetes/addons/installations.js';
+import { findResource } from '../../kubernetes/addons/members.js';
 import { EXCLUDE_LABEL } from '../../kubernetes/external-load-balancers.js';
 import { callsOf } from '../../model/effects.js';
 import { groupBy } from '../../model/group-by.js';
@@ -12,7 +12,7 @@ import { type ActionStep, actionsOf, type Caveat, type NodeTarget, type Plan, ty
 import type { Resource } from '../../model/resource.js';
 import { textAt } from '../../model/values.js';
 import { targetMatchesNode } from '../../model/targets.js';
-import { backgroundSequence } from '../../read/pools/steps.js';
+import { backgroundSequence } from '../../runbooks/plan/pool-steps.js';
 import { templateOfExistingPool } from '../../read/pools/templates.js';
 import { soleEffect } from '../../runbooks/commands/run-step.js';
 import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';

@@ -1,4 +1,4 @@
-import { type AddonCommands, addonSetting } from '../commands.js';
+import { type AddonCommands, addonSetting } from '../../runbooks/commands/addon-commands.js';
 import { objectsOf } from '../../runbooks/commands/programs/kubectl/objects.js';
 import { DRAIN_POLICY } from './storage.js';
 

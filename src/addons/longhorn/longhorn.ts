@@ -4,8 +4,16 @@ import type { Inventory, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { placeOfPath, resourcesOf } from '../../model/resource.js';
 import { scalarAt } from '../../model/values.js';
-import type { Addon, Installation } from '../addon.js';
-import { findResource, graded, groupWorkloads, membersOf, type Redundancy, redundancyOutages, type WorkloadGroup } from '../members.js';
+import type { Addon, Installation } from '../../kubernetes/addons/addon.js';
+import {
+  findResource,
+  graded,
+  groupWorkloads,
+  membersOf,
+  type Redundancy,
+  redundancyOutages,
+  type WorkloadGroup,
+} from '../../kubernetes/addons/members.js';
 import { kubectlIn } from '../../model/shell-words.js';
 import { simulateReplicas } from './replicas.js';
 import { DRAIN_POLICY, NODE, REPLICA, SETTING, storageOf, VOLUME } from './storage.js';

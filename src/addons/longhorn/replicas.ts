@@ -4,9 +4,9 @@
  */
 import { EXCLUDE_LABEL } from '../../kubernetes/external-load-balancers.js';
 import { placeOf } from '../../model/place.js';
-import type { ClusterView, EvictionVerdict, Member, Operator, Outage, Reason } from '../addon.js';
+import type { ClusterView, EvictionVerdict, Member, Operator, Outage, Reason } from '../../kubernetes/addons/addon.js';
 import { TERMINATING } from '../karpenter/karpenter.js';
-import { AWAITED_RESYNC, exactly } from '../members.js';
+import { AWAITED_RESYNC, exactly } from '../../kubernetes/addons/members.js';
 import type { Storage, Volume } from './storage.js';
 
 /** Stands for the nodes that the plan adds. */

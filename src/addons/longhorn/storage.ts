@@ -4,8 +4,8 @@ import type { Inventory } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { qualifiedName, type Resource, type ResourceRequest } from '../../model/resource.js';
 import { numberAt, scalarAt, textAt, valuesAt } from '../../model/values.js';
-import type { Member } from '../addon.js';
-import { findResource, resourcesIn } from '../members.js';
+import type { Member } from '../../kubernetes/addons/addon.js';
+import { findResource, resourcesIn } from '../../kubernetes/addons/members.js';
 
 export const DRAIN_POLICY = 'node-drain-policy';
 /** The settings that are read, with their defaults (longhorn/longhorn-manager v1.12.1, `types/setting.go`). */

@@ -4,7 +4,7 @@ import { matchesRequirement, type Requirement } from '../../kubernetes/selector.
 import type { Inventory, Service } from '../../model/inventory.js';
 import { type DeclaredFields, type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import { scalarAt, valuesAt } from '../../model/values.js';
-import { findResource, requirementOf } from '../members.js';
+import { findResource, requirementOf } from '../../kubernetes/addons/members.js';
 
 const POOL_ANNOTATIONS = ['ip-allocated-from-pool', 'address-pool'].flatMap((name) =>
   ['metallb.io', 'metallb.universe.tf'].map((prefix) => `metadata.annotations[${prefix}/${name}]`),

@@ -11,8 +11,8 @@ import { placeOf } from '../../model/place.js';
 import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
 import { stringOf, valuesAt } from '../../model/values.js';
 import { OUTSIDE } from '../../model/timeline.js';
-import type { AddedNode, Addon, ClusterView, Installation, Member, Operator, Outage } from '../addon.js';
-import { findResource, hasImage, membersOf } from '../members.js';
+import type { AddedNode, Addon, ClusterView, Installation, Member, Operator, Outage } from '../../kubernetes/addons/addon.js';
+import { findResource, hasImage, membersOf } from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 import { ADVERTISEMENT_REQUESTS, type Selectors, selectorsOf, selects } from './advertisements.js';
 

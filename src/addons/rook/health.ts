@@ -1,8 +1,8 @@
 import type { Resource } from '../../model/resource.js';
 import { type Json, recordAt, recordOf, scalarAt } from '../../model/values.js';
-import { OTHER_FIELDS, pickFields } from '../../read/kubectl/allow-lists/fields.js';
-import type { HealthReport, Symptom } from '../health.js';
-import { graded } from '../members.js';
+import { OTHER_FIELDS, pickFields } from '../../kubernetes/kept-fields.js';
+import type { HealthReport, Symptom } from '../../kubernetes/addons/health.js';
+import { graded } from '../../kubernetes/addons/members.js';
 import { FLAGS_POLICY, FLAGS_WARNING, HEALTH } from './resources.js';
 
 /**

@@ -5,8 +5,16 @@ import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { placeOfPath, qualifiedName } from '../../model/resource.js';
 import { scalarAt } from '../../model/values.js';
-import type { ClusterView, Installation, Member, Operator } from '../addon.js';
-import { exactly, majorityOf, membersOf, type Redundancy, redundancyOutages, resourcesIn, type WorkloadGroup } from '../members.js';
+import type { ClusterView, Installation, Member, Operator } from '../../kubernetes/addons/addon.js';
+import {
+  exactly,
+  majorityOf,
+  membersOf,
+  type Redundancy,
+  redundancyOutages,
+  resourcesIn,
+  type WorkloadGroup,
+} from '../../kubernetes/addons/members.js';
 import { kubectlIn } from '../../model/shell-words.js';
 import { CLUSTER, DATA_DIRECTORY, MONITOR_CHECK } from './resources.js';
 

@@ -3,8 +3,8 @@ import { findNode, type Inventory, labelOf } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import { type DeclaredFields, type FieldDeclarations, placeOfPath, type Resource, type ResourceRequest } from '../../model/resource.js';
 import { numberAt, numericAt, textAt, valuesAt } from '../../model/values.js';
-import type { Member } from '../addon.js';
-import { resourcesIn } from '../members.js';
+import type { Member } from '../../kubernetes/addons/addon.js';
+import { resourcesIn } from '../../kubernetes/addons/members.js';
 
 const group = 'ceph.rook.io';
 export const UNCLEAN = ['PG_DEGRADED', 'PG_AVAILABILITY'].map((check) => `status.ceph.details.${check}.severity`);

@@ -3,7 +3,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { placeOfPath, qualifiedName } from '../../model/resource.js';
 import { numberAt, scalarAt } from '../../model/values.js';
-import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage } from '../addon.js';
+import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage } from '../../kubernetes/addons/addon.js';
 import {
   copiedAfter,
   groupWorkloads,
@@ -13,7 +13,7 @@ import {
   resourcesIn,
   mostCertain,
   type WorkloadGroup,
-} from '../members.js';
+} from '../../kubernetes/addons/members.js';
 import { kubectlIn } from '../../model/shell-words.js';
 import { CEPH_HEALTH, standingWarning } from './health.js';
 import { monitorDirectories, monitors } from './monitors.js';

@@ -2,8 +2,8 @@
 import type { Inventory } from '../../model/inventory.js';
 import { type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import { type Json, scalarAt, valuesAt } from '../../model/values.js';
-import { containerVariables } from '../../read/kubectl/allow-lists/fields.js';
-import { hasImage, type WorkloadGroup } from '../members.js';
+import { containerVariables } from '../../kubernetes/kept-fields.js';
+import { hasImage, type WorkloadGroup } from '../../kubernetes/addons/members.js';
 
 const DRAIN_CLEANER_IMAGE = /drain-cleaner/;
 const DRAIN_CLEANER_VARIABLES = /^STRIMZI_(?:DENY_EVICTION|DRAIN_(?:KAFKA|ZOOKEEPER|NAMESPACES))$/;

@@ -4,7 +4,7 @@ import { findNode, type Inventory, labelOf, type Workload } from '../../model/in
 import { placeOf } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
 import { scalarAt, valuesAt } from '../../model/values.js';
-import type { Addon, ClusterView, EvictionVerdict, Installation, Member } from '../addon.js';
+import type { Addon, ClusterView, EvictionVerdict, Installation, Member } from '../../kubernetes/addons/addon.js';
 import {
   findResource,
   groupWorkloads,
@@ -15,7 +15,7 @@ import {
   redundancyOutages,
   mostCertain,
   type WorkloadGroup,
-} from '../members.js';
+} from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 import { DRAIN_CLEANER, drainCleanerMode, type DrainCleanerMode, drainCleanerSettings } from './drain-cleaner.js';
 import { KAFKA, RACK, TOPIC, topicsOf } from './topics.js';

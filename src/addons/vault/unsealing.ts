@@ -1,6 +1,6 @@
 import { type Json, recordsOf, stringOf } from '../../model/values.js';
-import { REDACTED } from '../../read/kubectl/allow-lists/fields.js';
-import { type Cursor, children, text } from '../../read/kubectl/cursor.js';
+import { REDACTED } from '../../kubernetes/kept-fields.js';
+import { type Cursor, children, text } from '../../model/cursor.js';
 import { imageOf } from '../../read/kubectl/image.js';
 
 /** The image names of Vault and of its fork, OpenBao. */

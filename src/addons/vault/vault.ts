@@ -8,8 +8,8 @@ import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { placeOfPath, type ResourceRequest } from '../../model/resource.js';
 import { type Json, scalarAt, stringOf, valuesAt } from '../../model/values.js';
-import type { Addon, Installation } from '../addon.js';
-import { findResource, hasImage, membersOf } from '../members.js';
+import type { Addon, Installation } from '../../kubernetes/addons/addon.js';
+import { findResource, hasImage, membersOf } from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 import { sealSettings, unsealedByOf } from './unsealing.js';
 

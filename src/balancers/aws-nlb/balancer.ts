@@ -8,7 +8,7 @@ import { isAddress } from '../../read/join/addresses.js';
 import { below, type Found, type Json, numberOf, textOf } from '../../read/json.js';
 import type { Notes } from '../../read/notes.js';
 import type { Attributes } from './answers.js';
-import { unsimulatedField } from '../unsimulated.js';
+import { unsimulatedField } from '../../read/balancers/unsimulated.js';
 import { unsimulatedOf } from './unsimulated.js';
 
 /** A Network Load Balancer with one of its target groups. Either may be missing from the input. */

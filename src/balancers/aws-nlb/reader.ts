@@ -7,7 +7,7 @@ import { kubectl } from '../../read/kubectl/kubectl.js';
 import { Notes, type NoteTemplate } from '../../read/notes.js';
 import { type Answer, responseOf } from './answers.js';
 import { balancerOf, type Route } from './balancer.js';
-import { balancerFragment, type BalancerReader, readingOf } from '../reading.js';
+import { balancerFragment, type BalancerReader, readingOf } from '../../read/balancers/reading.js';
 import { CROSS_ZONE } from './unsimulated.js';
 
 /** Reads Network Load Balancers from the output of the `aws elbv2 describe-*` commands. */

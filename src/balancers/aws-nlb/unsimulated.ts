@@ -1,6 +1,6 @@
 import type { Member } from '../../model/inventory.js';
 import { below, numberOf, textOf } from '../../read/json.js';
-import { anyOf, EFFECT, type Unsimulated } from '../unsimulated.js';
+import { anyOf, EFFECT, type Unsimulated } from '../../read/balancers/unsimulated.js';
 import type { Route } from './balancer.js';
 
 export const CROSS_ZONE = 'load_balancing.cross_zone.enabled';

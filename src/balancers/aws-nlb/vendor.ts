@@ -1,8 +1,8 @@
 import type { Range } from '../../model/duration.js';
 import type { LoadBalancer } from '../../model/inventory.js';
-import { CHECK_FIELDS, ms, periodicCheck } from '../health-checks.js';
-import { PASS_THROUGH_TRAITS, fixedSetting } from '../traits.js';
-import type { BalancerVendor } from '../vendor.js';
+import { CHECK_FIELDS, ms, periodicCheck } from '../../kubernetes/balancers/health-checks.js';
+import { PASS_THROUGH_TRAITS, fixedSetting } from '../../kubernetes/balancers/traits.js';
+import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 
 /**
  * AWS Network Load Balancer, from its user guide. Flows pass through. The TCP idle timeout is 350 s, and keepalives reset it. Health checks

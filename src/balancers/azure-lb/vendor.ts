@@ -1,6 +1,6 @@
-import { CHECK_FIELDS, ms, periodicCheck } from '../health-checks.js';
-import { PASS_THROUGH_TRAITS, fixedSetting } from '../traits.js';
-import type { BalancerVendor } from '../vendor.js';
+import { CHECK_FIELDS, ms, periodicCheck } from '../../kubernetes/balancers/health-checks.js';
+import { PASS_THROUGH_TRAITS, fixedSetting } from '../../kubernetes/balancers/traits.js';
+import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 
 /**
  * Azure Load Balancer, from its documentation. Flows pass through. Established TCP flows continue when an instance's probe fails (with the

@@ -4,7 +4,7 @@
  */
 import { shellWord } from '../../model/shell-words.js';
 import type { SiteBalancer, SiteMember } from '../../model/site.js';
-import type { Appliance } from '../vendor.js';
+import type { Appliance } from '../../kubernetes/balancers/vendor.js';
 
 /** A shell word. If the input does not name the pool, the command looks it up by its virtual server. */
 const poolOf = ({ name, pool }: SiteBalancer): string =>

@@ -1,7 +1,7 @@
 import type { LoadBalancer } from '../../model/inventory.js';
-import { type CheckTimes, ms, NO_CHECK, upTo } from '../health-checks.js';
-import { type BalancerTraits, DEFAULT_BALANCER_TRAITS, fixedSetting, PASS_THROUGH_TRAITS } from '../traits.js';
-import type { BalancerVendor } from '../vendor.js';
+import { type CheckTimes, ms, NO_CHECK, upTo } from '../../kubernetes/balancers/health-checks.js';
+import { type BalancerTraits, DEFAULT_BALANCER_TRAITS, fixedSetting, PASS_THROUGH_TRAITS } from '../../kubernetes/balancers/traits.js';
+import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 import { BIG_IP } from './tmsh.js';
 
 export const f5: BalancerVendor = {

@@ -12,7 +12,7 @@ import { ON_MARKED_DOWN } from './vendor.js';
 import type { Route } from './routes.js';
 import { endpoint, type Server, serversOf } from './server.js';
 import { asDuration } from './time.js';
-import { unsimulatedField } from '../unsimulated.js';
+import { unsimulatedField } from '../../read/balancers/unsimulated.js';
 import { unsimulatedOf } from './unsimulated.js';
 
 /** Converts a route to a balancer. Assumptions and gaps are added to `notes`. */

@@ -7,7 +7,7 @@ import { balancerOf } from './balancer.js';
 import { fileOf, type HaproxyFile, type Proxy } from './config.js';
 import { remarksOn } from './remarks.js';
 import { routesOf } from './routes.js';
-import { balancerFragment, type BalancerReader, readingOf } from '../reading.js';
+import { balancerFragment, type BalancerReader, readingOf } from '../../read/balancers/reading.js';
 import { dirName } from '../../source/paths.js';
 
 /** The parsed sections of one file. */

@@ -3,7 +3,7 @@ import { isPasted } from '../../source/pasted.js';
 import type { Comment, Source, SyntaxProblem } from '../../source/source.js';
 import { commentOf, Names, runAt, type Statement, statementSource, type Word } from '../../source/conf/statement.js';
 import { withPlainSpaces } from '../../source/conf/braces.js';
-import type { BalancerSyntax } from '../detect.js';
+import type { BalancerSyntax } from '../../read/balancers/detect.js';
 
 /**
  * The keywords that start a section wherever they appear (configuration manual 2.6 and 3.5, "Configuration file format", and the sections

@@ -1,6 +1,6 @@
 import { memoize } from '../../model/memoize.js';
 import type { Given } from '../../read/fragment.js';
-import { anyOf, EFFECT, type Unsimulated } from '../unsimulated.js';
+import { anyOf, EFFECT, type Unsimulated } from '../../read/balancers/unsimulated.js';
 import { chain, type Line, listed, option, type Proxy, settingOf, word, wordAt } from './config.js';
 import { isKnownKeyword, blockingAction } from './remarks.js';
 import type { Route } from './routes.js';

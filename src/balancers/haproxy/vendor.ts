@@ -1,8 +1,8 @@
 import type { LoadBalancer } from '../../model/inventory.js';
 import { retransmissionTimeoutAt, kernelKeepAlive, TCP_RETRIES2, sysctl } from '../../model/tcp-timers.js';
-import { CHECK_FIELDS, type CheckTimes, ms, NO_CHECK, upTo } from '../health-checks.js';
-import { DEFAULT_BALANCER_TRAITS, fixedSetting, type BalancerTraits } from '../traits.js';
-import type { BalancerVendor } from '../vendor.js';
+import { CHECK_FIELDS, type CheckTimes, ms, NO_CHECK, upTo } from '../../kubernetes/balancers/health-checks.js';
+import { DEFAULT_BALANCER_TRAITS, fixedSetting, type BalancerTraits } from '../../kubernetes/balancers/traits.js';
+import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 
 /**
  * HAProxy in TCP mode, from its configuration manual (2.6) and from measurements in test/lab.

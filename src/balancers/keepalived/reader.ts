@@ -6,7 +6,7 @@ import { Notes } from '../../read/notes.js';
 import { type Entry, entriesFor, hostsIn } from './config.js';
 import { balancersOf } from './virtual-server.js';
 import { floatingOf } from './vrrp.js';
-import { balancerFragment, type BalancerReader, readingOf } from '../reading.js';
+import { balancerFragment, type BalancerReader, readingOf } from '../../read/balancers/reading.js';
 
 /** Reads VRRP instances and LVS virtual servers from keepalived.conf. One file may describe several hosts. */
 const adapter: Adapter = {

@@ -1,6 +1,6 @@
-import { CHECK_FIELDS, periodicCheck } from '../health-checks.js';
-import { ipvsTraits } from '../traits.js';
-import type { BalancerVendor } from '../vendor.js';
+import { CHECK_FIELDS, periodicCheck } from '../../kubernetes/balancers/health-checks.js';
+import { ipvsTraits } from '../../kubernetes/balancers/traits.js';
+import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 
 /**
  * LVS, alone or managed by keepalived, with NAT or direct routing. Packets pass through. A flow stays on its dead server after that is

@@ -5,7 +5,7 @@ import { formatDuration } from '../../model/duration.js';
 import { identified } from '../../model/wording.js';
 import type { Notes } from '../../read/notes.js';
 import { amount, type Entry, entry, word } from './config.js';
-import { unsimulatedField } from '../unsimulated.js';
+import { unsimulatedField } from '../../read/balancers/unsimulated.js';
 import { unsimulatedOfServer } from './unsimulated.js';
 
 /** Check defaults from keepalived.conf(5), 2.2, "Virtual server(s)". Times are in seconds. */

@@ -4,7 +4,7 @@ import { draft, known, origin, take } from '../../read/draft.js';
 import { isAddress } from '../../read/join/addresses.js';
 import type { Notes } from '../../read/notes.js';
 import { amount, type Entry, entry, word } from './config.js';
-import { unsimulatedField } from '../unsimulated.js';
+import { unsimulatedField } from '../../read/balancers/unsimulated.js';
 import { watchedBy } from './scripts.js';
 import { unsimulatedOfInstance } from './unsimulated.js';
 

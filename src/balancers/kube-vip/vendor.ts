@@ -1,7 +1,7 @@
 import { type Range, range } from '../../model/duration.js';
-import { CHECK_FIELDS, periodicCheck } from '../health-checks.js';
-import { ipvsTraits } from '../traits.js';
-import type { BalancerVendor } from '../vendor.js';
+import { CHECK_FIELDS, periodicCheck } from '../../kubernetes/balancers/health-checks.js';
+import { ipvsTraits } from '../../kubernetes/balancers/traits.js';
+import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 
 /** Leader election timers in seconds. */
 interface Lease {

@@ -8,7 +8,7 @@ import type { Given } from '../../read/fragment.js';
 import type { Notes } from '../../read/notes.js';
 import { argument, type Directive, setting } from './config.js';
 import { asDuration } from './time.js';
-import { unsimulatedField } from '../unsimulated.js';
+import { unsimulatedField } from '../../read/balancers/unsimulated.js';
 import { SERVER_PARAMETER } from './remarks.js';
 import { unsimulatedOf } from './unsimulated.js';
 

@@ -6,7 +6,7 @@ import type { Statement } from '../../source/conf/statement.js';
 import { balancerOf, type Route } from './balancer.js';
 import { argument, type Directive, fileOf, type NginxFile, setting } from './config.js';
 import { remarksOn } from './remarks.js';
-import { balancerFragment, type BalancerReader, readingOf } from '../reading.js';
+import { balancerFragment, type BalancerReader, readingOf } from '../../read/balancers/reading.js';
 
 /** Reads an nginx TCP proxy: a configuration with a `stream` block, a file included there, or the output of `nginx -T`. */
 const adapter: Adapter = {

@@ -1,8 +1,8 @@
 import { NO_TIME } from '../../model/duration.js';
 import { retransmissionTimeoutAt, kernelKeepAlive, TCP_RETRIES2, sysctl } from '../../model/tcp-timers.js';
-import { ms } from '../health-checks.js';
-import { DEFAULT_BALANCER_TRAITS, fixedSetting } from '../traits.js';
-import type { BalancerVendor } from '../vendor.js';
+import { ms } from '../../kubernetes/balancers/health-checks.js';
+import { DEFAULT_BALANCER_TRAITS, fixedSetting } from '../../kubernetes/balancers/traits.js';
+import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 
 /**
  * nginx stream, from its module reference. `proxy_timeout` is 10 min without a read or write in either direction, and

@@ -1,6 +1,6 @@
 /** `/metrics` and the kubelets' `/configz`. Many clusters do not expose them, so a failure is recorded instead of ending the command. */
 import { KUBELET } from '../../read/kubectl/allow-lists/config-maps.js';
-import { pickFields } from '../../read/kubectl/allow-lists/fields.js';
+import { pickFields } from '../../kubernetes/kept-fields.js';
 import { isRecord, type Json, recordOf } from '../../model/values.js';
 import { deprecatedApiOf } from '../../collect/metrics.js';
 import type { KubeletGroup } from '../../collect/snapshot.js';

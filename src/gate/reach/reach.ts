@@ -1,5 +1,5 @@
 /** How the maintenance of a node can have reached an object. Each answer is the reason, as a sentence, or undefined if there is none. */
-import { CONDITION_REPORTS } from '../../addons/health.js';
+import { CONDITION_REPORTS } from '../../kubernetes/addons/health.js';
 import { isRecord, recordOf, valuesAt } from '../../model/values.js';
 import { type Comparison, type Difference, START_ALLOWANCE } from '../recovery/difference.js';
 import { isNamed } from '../recovery/leases.js';

@@ -1,11 +1,11 @@
 /** The parts of a cluster that everything relies on: the control plane, DNS, the network, storage and admission. */
-import { HEALTH_REPORTS } from '../../addons/health.js';
+import { HEALTH_REPORTS } from '../../kubernetes/addons/health.js';
 import { isEqual } from '../../model/equal.js';
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
 import { qualifiedKind } from '../../model/resource.js';
 import { recordOf, stringOf, textAt, valuesAt } from '../../model/values.js';
-import { isSystemNamespace } from '../../platforms/detect.js';
+import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
 import type { Comparison } from '../recovery/difference.js';
 import { describeRestart, isOfHost, restartsBetween } from '../restarts.js';
 import { type ClusterState, idOf, type ListedObject, timeOf } from '../state.js';

@@ -1,5 +1,5 @@
 /** What a difference is about: an object, and the workloads and pods behind it. */
-import { CONDITION_REPORTS } from '../../addons/health.js';
+import { CONDITION_REPORTS } from '../../kubernetes/addons/health.js';
 import { stringOf, textAt } from '../../model/values.js';
 import { HEALTH } from '../recovery/conditions.js';
 import type { Comparison, Difference } from '../recovery/difference.js';

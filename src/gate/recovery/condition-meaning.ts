@@ -5,7 +5,7 @@
  */
 import type { ConditionMeaning } from '../../model/condition.js';
 import { memoizeRecent } from '../../model/memoize.js';
-import { isNodeProblem } from '../../platforms/detect.js';
+import { isNodeProblem } from '../../kubernetes/platforms/detect.js';
 
 export const NOT_UNDERSTOOD = 'unknown';
 

@@ -2,7 +2,7 @@
  * The status of any object, by the API conventions and with no code for a kind: its conditions, its phase, and whether its controller has
  * observed its generation (kubernetes-sigs/cli-utils `pkg/kstatus/status/generic.go`).
  */
-import { CONDITION_REPORTS } from '../../addons/health.js';
+import { CONDITION_REPORTS } from '../../kubernetes/addons/health.js';
 import { PHASE } from '../../model/condition.js';
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';

@@ -1,9 +1,9 @@
 /** Whether each node is there and usable. */
-import { isAutoscaler } from '../../addons/autoscaler.js';
+import { isAutoscaler } from '../../kubernetes/addons/autoscaler.js';
 import { approximateDuration } from '../../model/duration.js';
 import { groupBy } from '../../model/group-by.js';
 import { recordsOf, stringOf, valuesAt } from '../../model/values.js';
-import { providerOf } from '../../platforms/detect.js';
+import { providerOf } from '../../kubernetes/platforms/detect.js';
 import type { NodeState } from '../node-state.js';
 import { componentOf, isEvictable, type PodState } from '../pod-state.js';
 import type { ClusterState } from '../state.js';

@@ -1,4 +1,4 @@
-import { HEALTH_REPORTS } from '../../addons/health.js';
+import { HEALTH_REPORTS } from '../../kubernetes/addons/health.js';
 import { qualifiedKind } from '../../model/resource.js';
 import { addressDifferences } from './addresses.js';
 import { conditionDifferences } from './conditions.js';

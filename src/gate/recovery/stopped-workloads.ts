@@ -1,7 +1,7 @@
 /** What was deleted or scaled to zero is short of no replica or endpoint, but may leave something behind that still needs it. */
 import { lazy } from '../../model/memoize.js';
 import { recordsOf } from '../../model/values.js';
-import { isSystemNamespace } from '../../platforms/detect.js';
+import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
 import type { ClusterState, ListedObject } from '../state.js';
 import { type Comparison, type Difference, differenceOf } from './difference.js';
 import { countReady, endpointsByService, selectedPods } from './endpoints.js';

@@ -3,7 +3,7 @@ import { type LabelSelector, matchesLabelSelector, matchesSelectorString } from 
 import { groupBy } from '../../model/group-by.js';
 import { firstOf } from '../../model/list.js';
 import { isRecord, recordOf, stringOf } from '../../model/values.js';
-import { poolNameOf } from '../../platforms/rollouts.js';
+import { poolNameOf } from '../../kubernetes/platforms/rollouts.js';
 import type { NodeState } from '../node-state.js';
 import { describeProof } from '../output/phrases.js';
 import { isEvictable, type PodState } from '../pod-state.js';

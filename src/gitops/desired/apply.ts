@@ -4,7 +4,7 @@ import { memoize } from '../../model/memoize.js';
 import type { Fragment } from '../../read/fragment.js';
 import { joinFragments } from '../../read/join/join.js';
 import { readDocument } from '../../read/kubectl/kubectl.js';
-import { asBuiltIn, type DesiredObject, keyOf, kindOf } from './object.js';
+import { asBuiltIn, type DesiredObject, keyOf, kindOf } from '../../read/desired-object.js';
 import { scaleRanges } from './replicas.js';
 import { withUpdatedRequests } from './requests.js';
 import { needsRollout, type Rollout, rollOut } from './rollout.js';

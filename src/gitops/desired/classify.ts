@@ -1,10 +1,10 @@
-import { BALANCER_READER } from '../../generated/balancers/reader.js';
+import { BALANCER_READER } from '../../registry/balancers/reader.js';
 import { regex } from '../../model/regex.js';
-import { SETUP_GROUPS } from '../../platforms/names.js';
-import { ADAPTERS } from '../../read/adapters.js';
+import { SETUP_GROUPS } from '../../kubernetes/platforms/names.js';
+import { ADAPTERS } from '../../load/adapters.js';
 import type { Parsed } from '../../read/fragment.js';
 import { kubectl } from '../../read/kubectl/kubectl.js';
-import { apiGroupOf, isApiObject, keyOf, objectsIn } from './object.js';
+import { apiGroupOf, isApiObject, keyOf, objectsIn } from '../../read/desired-object.js';
 import { hasContent, isRecord, type Json, listAt, recordAt, valueAt } from '../../model/values.js';
 
 /**

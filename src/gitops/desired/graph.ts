@@ -2,7 +2,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { joinFragments } from '../../read/join/join.js';
 import { readDocument } from '../../read/kubectl/kubectl.js';
 import { type Applied, applyManifests } from './apply.js';
-import { type DesiredObject, keyOf, kindOf } from './object.js';
+import { type DesiredObject, keyOf, kindOf } from '../../read/desired-object.js';
 
 const isObserved = (object: DesiredObject): boolean => ['Node', 'Pod'].includes(kindOf(object));
 const byKey = (objects: readonly DesiredObject[]): Map<string, DesiredObject> => new Map(objects.map((object) => [keyOf(object), object]));

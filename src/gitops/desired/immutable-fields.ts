@@ -1,6 +1,6 @@
 /** The fields that the API server does not let an update change. test/lab/rejections.test.ts checks every row against a real one. */
 import { amountOf } from '../../kubernetes/quantity.js';
-import { type DesiredObject, keyOf, kindOf } from './object.js';
+import { type DesiredObject, keyOf, kindOf } from '../../read/desired-object.js';
 import { omit, pick } from './values.js';
 import { isEqual } from '../../model/equal.js';
 import { isRecord, type Json, listAt, recordAt, recordOf, textAt, valueAt } from '../../model/values.js';

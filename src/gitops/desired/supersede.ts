@@ -2,7 +2,7 @@ import { hasLabels, matchesLabelSelector } from '../../kubernetes/selector.js';
 import type { Budget, Dns, Pod, Service, Workload } from '../../model/inventory.js';
 import type { Fragment } from '../../read/fragment.js';
 import { isDns } from '../../read/join/dns.js';
-import { objectKey } from './object.js';
+import { objectKey } from '../../read/desired-object.js';
 import type { Rollout } from './rollout.js';
 import { groupBy } from '../../model/group-by.js';
 import { omit, pick } from './values.js';

@@ -1,4 +1,4 @@
-import { type DesiredObject, isWorkload, kindOf } from './object.js';
+import { type DesiredObject, isWorkload, kindOf } from '../../read/desired-object.js';
 import { pick } from './values.js';
 import { listAt, recordAt, valueAt } from '../../model/values.js';
 

@@ -5,7 +5,7 @@ import { memoize } from '../../model/memoize.js';
 import { MERGE_ACTIONS, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../../model/merge.js';
 import { fieldNames } from '../desired/changed-fields.js';
 import { isJudgedAsWhole, unjudgedFields } from '../desired/judged-fields.js';
-import { type DesiredObject, isWorkload, kindOf } from '../desired/object.js';
+import { type DesiredObject, isWorkload, kindOf } from '../../read/desired-object.js';
 import type { ClusterChange } from '../clusters.js';
 import { brokenDependencies } from './broken-dependencies.js';
 import { forcedKeys } from './forced-syncs.js';

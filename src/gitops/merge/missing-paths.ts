@@ -5,7 +5,7 @@ import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import type { OwnedGap } from '../deploy.js';
-import { type DesiredObject, namespaceOf } from '../desired/object.js';
+import { type DesiredObject, namespaceOf } from '../../read/desired-object.js';
 import { isApplication, sourcesOf } from '../render/argo.js';
 import { shortName } from './sides.js';
 

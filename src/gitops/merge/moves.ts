@@ -8,7 +8,7 @@ import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import type { Deployer, Move } from '../delivery.js';
-import { apiGroupOf, kindOf, nameOf, namespaceOf } from '../desired/object.js';
+import { apiGroupOf, kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
 import { sourceOf } from './missing-paths.js';
 import { LISTED, type Outcome } from './outcome.js';
 import { describeData, describeOpaque, isOpaque, rankOf } from './removals.js';

@@ -1,12 +1,12 @@
 /** The nodes that a provisioner replaces because of a changed object. */
-import { PROVISIONERS } from '../../addons/registry.js';
+import { PROVISIONERS } from '../../kubernetes/addons/installations.js';
 import { uniqueBy } from '../../model/group-by.js';
 import { firstOf } from '../../model/list.js';
 import type { ObjectEffect } from '../../model/merge.js';
 import type { Json } from '../../model/values.js';
 import { plural } from '../../report/text/phrases.js';
 import type { ClusterChange } from '../clusters.js';
-import { kindOf, nameOf } from '../desired/object.js';
+import { kindOf, nameOf } from '../../read/desired-object.js';
 import { LISTED, type Outcome } from './outcome.js';
 
 export function nodeReplacements({ base, head, snapshot }: ClusterChange, key: string): Outcome[] {

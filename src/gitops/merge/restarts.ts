@@ -1,5 +1,5 @@
 /** The effect of a changed pod template: how many pods restart, and how many at a time. */
-import { serviceName } from '../relations/service.js';
+import { serviceName } from '../../judge/manifests/service.js';
 import { desiredHealthy } from '../../kubernetes/disruption-budget.js';
 import { workloadsById } from '../../kubernetes/dependencies/objects.js';
 import { type RolloutPace, rolloutPace } from '../../kubernetes/rolling-update.js';
@@ -9,7 +9,7 @@ import { isDns, type Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { factsOf } from '../desired/apply.js';
-import { type DesiredObject, isWorkload, kindOf } from '../desired/object.js';
+import { type DesiredObject, isWorkload, kindOf } from '../../read/desired-object.js';
 import { isEqual } from '../../model/equal.js';
 import { numberAt, valueAt } from '../../model/values.js';
 import { problem } from '../../read/explain/problem.js';

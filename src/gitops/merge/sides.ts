@@ -3,7 +3,7 @@ import type { EntityId } from '../../kubernetes/dependencies/entity.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type Applied, applyManifests, factsOf, type Manifests } from '../desired/apply.js';
-import { type DesiredObject, kindOf } from '../desired/object.js';
+import { type DesiredObject, kindOf } from '../../read/desired-object.js';
 import { isPodAutoscaler } from '../desired/replicas.js';
 import { hasUnresolvedVariables } from '../desired/variables.js';
 import { joinFragments } from '../../read/join/join.js';

@@ -3,7 +3,7 @@ import { memoize } from '../../model/memoize.js';
 import { type Json, numberAt, recordAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { changedFields, type FieldPath } from '../desired/changed-fields.js';
-import type { DesiredObject } from '../desired/object.js';
+import type { DesiredObject } from '../../read/desired-object.js';
 import { scaleRanges } from '../desired/replicas.js';
 import { storedForm } from '../stored/stored-form.js';
 

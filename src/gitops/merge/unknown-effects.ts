@@ -6,7 +6,7 @@ import { textAt } from '../../model/values.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import type { ClusterChange } from '../clusters.js';
 import { isDeployer, type OwnedGap } from '../deploy.js';
-import { type DesiredObject, kindOf, nameOf } from '../desired/object.js';
+import { type DesiredObject, kindOf, nameOf } from '../../read/desired-object.js';
 import { externalChange, isFluxSource } from '../external-changes.js';
 import { shortName } from './sides.js';
 import { storedChanges } from './stored-changes.js';

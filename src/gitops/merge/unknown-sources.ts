@@ -1,6 +1,6 @@
 /** What may create or use an object although no rendered manifest shows it. */
 import { type EntityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
-import { namespaceOf } from '../desired/object.js';
+import { namespaceOf } from '../../read/desired-object.js';
 import { isEqual } from '../../model/equal.js';
 import type { ClusterChange } from '../clusters.js';
 import type { Deployer } from '../delivery.js';

@@ -6,7 +6,7 @@ import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { type FieldPath, fieldNames } from '../desired/changed-fields.js';
 import { changedImmutableField, type ImmutableField } from '../desired/immutable-fields.js';
-import { type DesiredObject, isWorkload, kindOf } from '../desired/object.js';
+import { type DesiredObject, isWorkload, kindOf } from '../../read/desired-object.js';
 import { refusalOf } from '../validation/admission.js';
 import { listAt, numberAt, textAt, valueAt } from '../../model/values.js';
 import { problem } from '../../read/explain/problem.js';

@@ -7,7 +7,7 @@ import { parseYaml } from '../../source/yaml/parse.js';
 import { changedPlace } from '../blame.js';
 import type { RepositoryChange } from '../change.js';
 import type { ClusterChange } from '../clusters.js';
-import { type DesiredObject, kindOf } from '../desired/object.js';
+import { type DesiredObject, kindOf } from '../../read/desired-object.js';
 import { replacedKey, withoutDigest } from '../generated-names.js';
 import { shortName } from '../merge/sides.js';
 

@@ -4,7 +4,7 @@ import { lazy } from '../../model/memoize.js';
 import { type Place, token, tokens } from '../../model/place.js';
 import { fieldOf, recordAt, valueAt } from '../../model/values.js';
 import { offsets } from '../../read/explain/problem.js';
-import type { DesiredObject } from '../desired/object.js';
+import type { DesiredObject } from '../../read/desired-object.js';
 import type { Tree } from '../tree.js';
 import type { Effect, Override, OverrideSet } from './override.js';
 

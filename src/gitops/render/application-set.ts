@@ -1,5 +1,5 @@
 /** Argo CD ApplicationSets (argoproj/argo-cd `docs/operator-manual/applicationset`). */
-import { type DesiredObject, generatedPlace, isKind } from '../desired/object.js';
+import { type DesiredObject, generatedPlace, isKind } from '../../read/desired-object.js';
 import { mapStrings } from '../desired/values.js';
 import { fieldOf, isRecord, type Json, listAt, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
 import { type RenderContext, skip } from './context.js';

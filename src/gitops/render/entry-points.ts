@@ -4,7 +4,7 @@ import { cached } from '../../model/cached.js';
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
 import { textAt } from '../../model/values.js';
-import type { DesiredObject } from '../desired/object.js';
+import type { DesiredObject } from '../../read/desired-object.js';
 import { isBelow, joinPath, type Tree } from '../tree.js';
 import { sourcesOf } from './argo.js';
 import { emptyRecords } from './context.js';

@@ -1,6 +1,6 @@
 /** Flux Kustomizations. */
 import { posix } from 'node:path';
-import { apiGroupOf, type DesiredObject, isKind, kindOf, nameOf, namespaceOf } from '../desired/object.js';
+import { apiGroupOf, type DesiredObject, isKind, kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
 import { mapStrings, mergeValues, pick, scalarOf } from '../desired/values.js';
 import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { variableOverrides } from '../overrides/flux-variables.js';

@@ -4,7 +4,7 @@
  */
 import { isEqual } from '../../model/equal.js';
 import { isRecord, type Json, recordAt, textAt } from '../../model/values.js';
-import { keyOf, kindOf, nameOf } from '../desired/object.js';
+import { keyOf, kindOf, nameOf } from '../../read/desired-object.js';
 import { omit } from '../desired/values.js';
 import { type Replacement, replaceCalls } from './template-calls.js';
 import { type StagedFiles, textOf, unlessRefused } from './tools.js';

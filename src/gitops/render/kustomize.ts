@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { isEqual } from '../../model/equal.js';
 import { lazy, memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
-import { type DesiredObject, generatedPlace, kindOf, nameOf, namespaceOf, objectsIn, withNamespace } from '../desired/object.js';
+import { type DesiredObject, generatedPlace, kindOf, nameOf, namespaceOf, objectsIn, withNamespace } from '../../read/desired-object.js';
 import { mergeValues, omit } from '../desired/values.js';
 import { isRecord, type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';

@@ -3,7 +3,7 @@ import { cached } from '../../model/cached.js';
 import { isDocument } from '../../source/file-names.js';
 import { memoize } from '../../model/memoize.js';
 import { KNOWN_CHARTS } from '../desired/known-charts.js';
-import { type DesiredObject, nameOf } from '../desired/object.js';
+import { type DesiredObject, nameOf } from '../../read/desired-object.js';
 import { isRecord, listAt, textAt, textsAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isApplicationSet } from './application-set.js';

@@ -3,7 +3,7 @@ import { amountOf } from '../../kubernetes/quantity.js';
 import { isEqual } from '../../model/equal.js';
 import { memoize } from '../../model/memoize.js';
 import { hasContent, isRecord, type Json, recordAt, recordOf } from '../../model/values.js';
-import { apiGroupOf, kindOf } from '../desired/object.js';
+import { apiGroupOf, kindOf } from '../../read/desired-object.js';
 import { omit } from '../desired/values.js';
 import { defaultsAt } from './defaults.js';
 

@@ -6,7 +6,7 @@ import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import type { DeployedObject } from '../delivery.js';
-import { namespaceOf } from '../desired/object.js';
+import { namespaceOf } from '../../read/desired-object.js';
 import { shortName } from '../merge/sides.js';
 import { admissionOf, type Objection } from './admission.js';
 import type { Path } from './fault.js';

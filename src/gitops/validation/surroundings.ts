@@ -3,7 +3,7 @@ import { memoize } from '../../model/memoize.js';
 import { fieldOf, type Json, recordAt, stringOf, textAt, valueAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import type { DeployedObject } from '../delivery.js';
-import { apiGroupOf, type DesiredObject, kindOf } from '../desired/object.js';
+import { apiGroupOf, type DesiredObject, kindOf } from '../../read/desired-object.js';
 import type { PodSecurityPolicy } from './fault.js';
 import type { DefinedKind } from './unknown-kind.js';
 import validateObject from './validate-object.js';

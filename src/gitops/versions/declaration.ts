@@ -1,5 +1,5 @@
 import type { Inventory } from '../../model/inventory.js';
-import type { DesiredObject } from '../desired/object.js';
+import type { DesiredObject } from '../../read/desired-object.js';
 import type { Json } from '../../model/values.js';
 
 export interface ObservedCluster {

@@ -1,6 +1,6 @@
 import { type Inventory, labelOf } from '../../model/inventory.js';
 import type { Json } from '../../model/values.js';
-import { poolTraitsOf } from '../../platforms/rollouts.js';
+import { poolTraitsOf } from '../../kubernetes/platforms/rollouts.js';
 import { nodesLabeled, upgradePool, workersOf } from './steps.js';
 
 /** The only pool of a cluster has all workers if the snapshot has no pool labels, as in a handwritten inventory. */

@@ -1,6 +1,6 @@
 import { matchesRequirement, type Requirement, requirementsOf } from '../../kubernetes/selector.js';
 import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
-import { quietCursor } from '../../read/kubectl/cursor.js';
+import { quietCursor } from '../../model/cursor.js';
 import type { Json } from '../../model/values.js';
 import { selectorOf } from '../../read/kubectl/selector.js';
 

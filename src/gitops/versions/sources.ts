@@ -1,6 +1,6 @@
-import { PLATFORM_VERSIONS } from '../../generated/platforms/versions.js';
-import { PLAN_GROUPS } from '../../platforms/names.js';
-import { isKind, objectsIn } from '../desired/object.js';
+import { PLATFORM_VERSIONS } from '../../registry/platforms/versions.js';
+import { PLAN_GROUPS } from '../../kubernetes/platforms/names.js';
+import { isKind, objectsIn } from '../../read/desired-object.js';
 import type { Tree } from '../tree.js';
 import type { VersionSource } from './declaration.js';
 import { terraformSource } from './terraform.js';

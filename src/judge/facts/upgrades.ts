@@ -1,13 +1,13 @@
 import type { ActionStep } from '../../model/plan.js';
-import { distributionOn, isAllOfKubernetes } from '../../platforms/components.js';
+import { distributionOn, isAllOfKubernetes } from '../../kubernetes/platforms/components.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
 import { everyMember, type Members, NodeSet, overlap, partNamed, sizeOfMembers, without } from '../../model/node-set.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { memoize } from '../../model/memoize.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { compareVersions, isSince, parseVersion } from '../../kubernetes/versions.js';
-import { platformOf } from '../../platforms/detect.js';
-import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
+import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { isEverywhere, ofBatch, partsOf, nodeSetOf } from './targets.js';
 import { hostNamesOf } from './control-plane.js';
 

@@ -1,4 +1,4 @@
-import type { Platform } from '../../platforms/platform.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
 
 /** The facts that the host script reads, each with the field to set by hand for nodes without a shell. */
 const HOST_FACTS: Readonly<Record<string, string>> = {

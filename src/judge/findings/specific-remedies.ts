@@ -1,6 +1,6 @@
-import type { Installation } from '../../addons/addon.js';
-import { installationsOf } from '../../addons/registry.js';
-import { budgetsOf, ownedBudgets } from '../../addons/unknown-operators.js';
+import type { Installation } from '../../kubernetes/addons/addon.js';
+import { installationsOf } from '../../kubernetes/addons/installations.js';
+import { budgetsOf, ownedBudgets } from '../../kubernetes/addons/unknown-operators.js';
 import { missingFlags } from '../../model/drain-flags.js';
 import { HOLD_REMEDIES } from '../../model/impacts/holds.js';
 import { isOfOnePod } from '../../model/impacts/intervals.js';

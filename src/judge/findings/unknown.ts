@@ -1,7 +1,7 @@
 import type { Evidence, Finding } from '../../model/finding.js';
 import { findNode, type Inventory, nodesIn } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { commandForFact, DEFAULTS, fieldForFact } from './fact-commands.js';
 import type { Fact } from '../relation.js';
 import type { UnusableFact } from '../cel/value.js';

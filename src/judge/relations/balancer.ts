@@ -1,4 +1,4 @@
-import { balancerTraitsOf, vendorOf } from '../../balancers/registry.js';
+import { balancerTraitsOf, vendorOf } from '../../kubernetes/balancers/vendors.js';
 import type { Inventory, LoadBalancer } from '../../model/inventory.js';
 import { basisOf, placeOf } from '../../model/place.js';
 import { type ApiPath, apiPath, missingPath } from '../facts/api-path.js';

@@ -1,9 +1,9 @@
-import { distributionOn } from '../../platforms/components.js';
+import { distributionOn } from '../../kubernetes/platforms/components.js';
 import { type Certificate, findNode, isCertificateAuthority } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { instantOf } from '../../model/time-zone.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { coversName } from '../facts/targets.js';
 import { unknownRow, relation, type Row, type World } from '../relation.js';
 

@@ -1,5 +1,5 @@
 import { nodesIn } from '../../model/inventory.js';
-import { installerOf } from '../../platforms/detect.js';
+import { installerOf } from '../../kubernetes/platforms/detect.js';
 import { placeOf } from '../../model/place.js';
 import { oldestBySkew } from '../../kubernetes/skew-policy.js';
 import { relation } from '../relation.js';

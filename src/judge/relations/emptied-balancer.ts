@@ -1,5 +1,5 @@
-import { findResource } from '../../addons/members.js';
-import { installationsOf } from '../../addons/registry.js';
+import { findResource } from '../../kubernetes/addons/members.js';
+import { installationsOf } from '../../kubernetes/addons/installations.js';
 import { EXCLUDE_LABEL, LOAD_BALANCER_SERVICES, targetsPods } from '../../kubernetes/external-load-balancers.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
 import { type Inventory, isControlPlane, type Service } from '../../model/inventory.js';

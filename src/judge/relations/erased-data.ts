@@ -1,4 +1,4 @@
-import { fromAddons } from '../../addons/registry.js';
+import { fromAddons } from '../../kubernetes/addons/installations.js';
 import { type HostDirectory, volumeDirectories } from '../../kubernetes/host-directories.js';
 import { placeOf } from '../../model/place.js';
 import { coversName } from '../facts/targets.js';

@@ -1,7 +1,7 @@
 import { hasTrait } from '../../model/actions.js';
 import { milliseconds } from '../../model/duration.js';
 import { findNode, type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
-import { platformOf, platformOfOs } from '../../platforms/detect.js';
+import { platformOf, platformOfOs } from '../../kubernetes/platforms/detect.js';
 import { kubeletGates } from './component.js';
 import { nameOfPart, namesOfPart, NodeSet, partNamed, sizeOfPart } from '../../model/node-set.js';
 import { oldestBySkew } from '../../kubernetes/skew-policy.js';

@@ -1,12 +1,12 @@
 import { hasTrait } from '../../model/actions.js';
-import { distributionOn, isAllOfKubernetes } from '../../platforms/components.js';
+import { distributionOn, isAllOfKubernetes } from '../../kubernetes/platforms/components.js';
 import { crossesMinor, restartsContainers } from '../../kubernetes/container-hash.js';
 import { countOf, findNode, type Inventory, type Node } from '../../model/inventory.js';
 import { NodeSet, sizeOfMembers } from '../../model/node-set.js';
 import { type Place, placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { platformOfVersion } from '../../platforms/detect.js';
+import { platformOfVersion } from '../../kubernetes/platforms/detect.js';
 import { relation, type Row } from '../relation.js';
 import { isEverywhere, partsOf, nodeSetOf } from '../facts/targets.js';
 

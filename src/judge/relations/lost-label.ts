@@ -7,7 +7,7 @@ import { type Place, placeOf, token } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { PoolTemplate } from '../../model/rollout.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { describedPoolOf, MANAGED_POOLS, poolNameOf } from '../../platforms/rollouts.js';
+import { describedPoolOf, MANAGED_POOLS, poolNameOf } from '../../kubernetes/platforms/rollouts.js';
 import { partsOf } from '../facts/targets.js';
 import { relation, type Row } from '../relation.js';
 

@@ -1,4 +1,4 @@
-import { distributionOn, isAllOfKubernetes } from '../../platforms/components.js';
+import { distributionOn, isAllOfKubernetes } from '../../kubernetes/platforms/components.js';
 import { findNode, type Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';

@@ -1,7 +1,7 @@
-import { installerOf } from '../../platforms/detect.js';
+import { installerOf } from '../../kubernetes/platforms/detect.js';
 import { isControlPlane } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { addedBetween } from '../../platforms/node-role-changes.js';
+import { addedBetween } from '../../kubernetes/platforms/node-role-changes.js';
 import { clusterUpgradesIn } from '../facts/upgrades.js';
 import { relation } from '../relation.js';
 

@@ -1,4 +1,4 @@
-import { ownedBudgets } from '../../addons/unknown-operators.js';
+import { ownedBudgets } from '../../kubernetes/addons/unknown-operators.js';
 import { partNamed, withoutPart } from '../../model/node-set.js';
 import { groupBy } from '../../model/group-by.js';
 import { placeOf } from '../../model/place.js';

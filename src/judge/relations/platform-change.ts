@@ -1,11 +1,11 @@
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
-import { BREAKING_CHANGES } from '../../platforms/breaking-changes.js';
+import { BREAKING_CHANGES } from '../../kubernetes/platforms/breaking-changes.js';
 import { remediesIn } from '../../kubernetes/versions/remedies.js';
 import { callsOf, type Remedy } from '../../model/effects.js';
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
-import type { PlatformChange } from '../../platforms/change.js';
+import type { PlatformChange } from '../../kubernetes/platforms/change.js';
 import { type VersionedStep, versionHistory } from '../facts/version-history.js';
 import { relation } from '../relation.js';
 import type { ActionStep } from '../../model/plan.js';

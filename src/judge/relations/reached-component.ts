@@ -1,6 +1,6 @@
 import { callsOf } from '../../model/effects.js';
 import { isControlPlane } from '../../model/inventory.js';
-import { PLATFORMS } from '../../platforms/registry.js';
+import { PLATFORMS } from '../../registry/platforms.js';
 import { REACH_FIELDS, type Reaching, reachFieldsOf, reaching } from '../facts/reach.js';
 import { coversName } from '../facts/targets.js';
 import { relation, type Row, type World } from '../relation.js';

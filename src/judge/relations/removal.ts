@@ -1,6 +1,6 @@
-import { installerOf } from '../../platforms/detect.js';
+import { installerOf } from '../../kubernetes/platforms/detect.js';
 import { placeOf } from '../../model/place.js';
-import { removedBetween } from '../../platforms/node-role-changes.js';
+import { removedBetween } from '../../kubernetes/platforms/node-role-changes.js';
 import { clusterUpgradesIn } from '../facts/upgrades.js';
 import { relation, type Row } from '../relation.js';
 

@@ -3,9 +3,9 @@ import { placeOf } from '../../model/place.js';
 import { sumOf } from '../../model/sum.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { compareMinors, compareVersions, isSince, parseVersion } from '../../kubernetes/versions.js';
-import { platformInPlan } from '../../platforms/detect.js';
-import type { Platform } from '../../platforms/platform.js';
-import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
+import { platformInPlan } from '../../kubernetes/platforms/detect.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
+import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { relation, type Row } from '../relation.js';
 import { type Component, COMPONENTS, type Running, type VersionSnapshot, versionSnapshots, versionSpan } from '../facts/upgrades.js';
 

@@ -1,4 +1,4 @@
-import { installationsByWorkload } from '../../addons/registry.js';
+import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { matchesSelectorString } from '../../kubernetes/selector.js';
 import { groupBy } from '../../model/group-by.js';
 import { type Workload, workloadPath } from '../../model/inventory.js';

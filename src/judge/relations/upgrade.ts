@@ -1,4 +1,4 @@
-import { isAllOfKubernetes } from '../../platforms/components.js';
+import { isAllOfKubernetes } from '../../kubernetes/platforms/components.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { TimelineStep } from '../../model/timeline.js';

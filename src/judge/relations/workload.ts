@@ -1,4 +1,4 @@
-import { isAutoscaler } from '../../addons/autoscaler.js';
+import { isAutoscaler } from '../../kubernetes/addons/autoscaler.js';
 import { findNode, type Inventory, isControlPlane, type Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { type ScaledToZero, scaledToZeroIn } from '../facts/scaled-to-zero.js';

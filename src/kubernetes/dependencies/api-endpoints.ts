@@ -3,7 +3,7 @@ import type { ApiClient, Inventory, LoadBalancer, Node } from '../../model/inven
 import type { VirtualIp } from '../../model/virtual-ip.js';
 import { memoize } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../platforms/detect.js';
 import { holdersOf, splitEndpoint } from './address-index.js';
 import type { Edge } from '../../model/edge.js';
 import type { EntityId } from './entity.js';

@@ -4,7 +4,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { regex } from '../../model/regex.js';
-import { fromPlatforms } from '../../platforms/names.js';
+import { fromPlatforms } from '../platforms/names.js';
 import type { EntityId } from './entity.js';
 
 export interface UsedMention extends Mention {

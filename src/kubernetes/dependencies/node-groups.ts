@@ -1,6 +1,6 @@
 /** Zones and node pools, which are the entities of their node labels. */
 import { type Inventory, labelOf } from '../../model/inventory.js';
-import { POOL_LABELS } from '../../platforms/rollouts.js';
+import { POOL_LABELS } from '../platforms/rollouts.js';
 import { type EntityId, nameOfEntity, nodeId } from './entity.js';
 
 const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];

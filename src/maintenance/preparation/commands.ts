@@ -1,5 +1,5 @@
 /** The commands and plan steps of remedies. */
-import { installationsByWorkload } from '../../addons/registry.js';
+import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import { groupBy } from '../../model/group-by.js';
 import { findNode, type Inventory, type Workload, workloadPath } from '../../model/inventory.js';

@@ -1,5 +1,5 @@
 /** Chooses what to do before a drain so that its harms do not occur. */
-import { installationsByWorkload } from '../../addons/registry.js';
+import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { subjectOf } from '../../decision/subjects.js';
 import { compareHarms } from '../../decision/verify.js';
 import { counts, type Harm } from '../../model/decision.js';

@@ -4,8 +4,8 @@ import { runsImage } from '../../kubernetes/pod-templates.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { type Resource, type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import { scalarAt, textAt, valuesAt } from '../../model/values.js';
-import { OLD_JAVA, type PlatformChange } from '../change.js';
-import { providerOf } from '../detect.js';
+import { OLD_JAVA, type PlatformChange } from '../../kubernetes/platforms/change.js';
+import { providerOf } from '../../kubernetes/platforms/detect.js';
 import { aks } from './platform.js';
 
 const isAks = (node: Node): boolean => providerOf(node)?.provider === aks;

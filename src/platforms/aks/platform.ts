@@ -1,4 +1,4 @@
-import type { Platform, PoolTraits } from '../platform.js';
+import type { Platform, PoolTraits } from '../../kubernetes/platforms/platform.js';
 import { refusalOf, SETTINGS, SPOT } from './settings.js';
 
 /**

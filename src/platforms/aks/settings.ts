@@ -2,7 +2,7 @@
 import { labelOf } from '../../model/inventory.js';
 import { parseAmount } from '../../read/pools/configuration.js';
 import { readAs, readChoice } from '../../read/pools/settings.js';
-import type { PoolSetting, PoolTraits } from '../platform.js';
+import type { PoolSetting, PoolTraits } from '../../kubernetes/platforms/platform.js';
 
 /** `use-system-pools.md` */
 export const MODE_LABEL = 'kubernetes.azure.com/mode';

@@ -3,8 +3,8 @@ import { claimedVolumes } from '../../kubernetes/in-tree-volumes.js';
 import { AWS_LOAD_BALANCER_CONTROLLER, AWS_VPC_FLAG, runsImage, templateValues, usesHostNetwork } from '../../kubernetes/pod-templates.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
 import type { Node } from '../../model/inventory.js';
-import { OLD_JAVA, type PlatformChange } from '../change.js';
-import { providerOf } from '../detect.js';
+import { OLD_JAVA, type PlatformChange } from '../../kubernetes/platforms/change.js';
+import { providerOf } from '../../kubernetes/platforms/detect.js';
 import { eks } from './platform.js';
 
 const isEks = (node: Node): boolean => providerOf(node)?.provider === eks;

@@ -6,7 +6,7 @@ import { numericAt, scalarAt, valuesAt } from '../../model/values.js';
 import type { NewPool } from '../../model/rollout.js';
 import { taintOf } from '../../read/pools/label-fields.js';
 import { matchesGlob } from '../../source/paths.js';
-import { poolLabelsOf } from '../rollouts.js';
+import { poolLabelsOf } from '../../kubernetes/platforms/rollouts.js';
 import { DEFAULT_NODE_GROUP_SIZE, osImageOf } from './aws.js';
 import { EKSCTL_CONFIG } from './configuration.js';
 import { NODE_GROUPS } from './platform.js';

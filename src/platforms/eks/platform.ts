@@ -1,5 +1,5 @@
 import { stringOf } from '../../model/values.js';
-import type { Platform, PoolTraits } from '../platform.js';
+import type { Platform, PoolTraits } from '../../kubernetes/platforms/platform.js';
 import { EKSCTL_CONFIG, eksctlOptions } from './configuration.js';
 import { SETTINGS } from './settings.js';
 

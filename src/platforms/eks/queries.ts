@@ -2,7 +2,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import { cloudQuery, poolNames, versionPart } from '../../runbooks/cluster/clouds.js';
 import type { Queries } from '../../runbooks/cluster/view.js';
-import { poolLabelsOf } from '../rollouts.js';
+import { poolLabelsOf } from '../../kubernetes/platforms/rollouts.js';
 import { NODE_GROUPS } from './platform.js';
 
 const groups = (inventory: Inventory): unknown => poolNames(inventory, poolLabelsOf(NODE_GROUPS)).map((Name) => ({ Name }));

@@ -1,11 +1,11 @@
 /** `eksctl upgrade cluster`, followed by `eksctl upgrade nodegroup` for each managed node group. */
-import { isKind, nameOf } from '../../gitops/desired/object.js';
+import { isKind, nameOf } from '../../read/desired-object.js';
 import type { Declaration, ProviderSchema, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
 import { upgradeManagedPool } from '../../gitops/versions/managed.js';
 import { rolloutOf, upgradeControlPlane } from '../../gitops/versions/steps.js';
 import { listAt, textAt } from '../../model/values.js';
 import { readApiFields, readAttributes } from '../../read/pools/settings.js';
-import { mayBeManagedBy } from '../rollouts.js';
+import { mayBeManagedBy } from '../../kubernetes/platforms/rollouts.js';
 import { NODE_GROUPS } from './platform.js';
 
 const eksctl: VersionSource = (document) => {

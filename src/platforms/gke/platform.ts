@@ -1,4 +1,4 @@
-import type { Platform, PoolTraits } from '../platform.js';
+import type { Platform, PoolTraits } from '../../kubernetes/platforms/platform.js';
 import { SETTINGS } from './settings.js';
 
 /**

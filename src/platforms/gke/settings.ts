@@ -4,7 +4,7 @@
  */
 import { parseAmount, parseDuration } from '../../read/pools/configuration.js';
 import { NOT_SIMULATED, readAs, readChoice } from '../../read/pools/settings.js';
-import type { PoolSetting } from '../platform.js';
+import type { PoolSetting } from '../../kubernetes/platforms/platform.js';
 
 export const RESPECT_BUDGETS = 'respect-pdb-during-node-pool-deletion';
 

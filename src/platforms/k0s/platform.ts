@@ -1,4 +1,4 @@
-import type { Platform } from '../platform.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
 
 export const k0s: Platform = {
   name: 'k0s',

@@ -1,6 +1,6 @@
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import type { ActionStep, Caveat, Plan, Step } from '../../model/plan.js';
-import { derivedStep, platformDrain } from '../../read/pools/steps.js';
+import { derivedStep, platformDrain } from '../../runbooks/plan/pool-steps.js';
 import { inferredEffects, rewriteActions, simulatedAs } from '../../runbooks/commands/resolve/rewrite.js';
 import { soleEffect } from '../../runbooks/commands/run-step.js';
 

@@ -1,5 +1,5 @@
 import { regex } from '../../model/regex.js';
-import type { Platform } from '../platform.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
 
 export const INSTALLER_HOST = /\bget\.(?:k3s|rke2)\.io\b/;
 

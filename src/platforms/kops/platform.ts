@@ -1,6 +1,6 @@
 import type { Node } from '../../model/inventory.js';
 import { kubeadmLayout } from '../kubeadm/commands.js';
-import type { Platform, PoolTraits } from '../platform.js';
+import type { Platform, PoolTraits } from '../../kubernetes/platforms/platform.js';
 import { isUpdateDisabled, KOPS_CLUSTER, KOPS_GROUP, kopsOptions } from './configuration.js';
 
 const ADDON_LABEL = 'addon.kops.k8s.io/name';

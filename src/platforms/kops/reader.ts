@@ -1,5 +1,5 @@
 import { isRecord } from '../../model/values.js';
-import { child, type Cursor, placeAt, text } from '../../read/kubectl/cursor.js';
+import { child, type Cursor, placeAt, text } from '../../model/cursor.js';
 import { type Draft, given } from '../../read/kubectl/draft.js';
 import { imageOf } from '../../read/kubectl/image.js';
 import { pushKubelet } from '../../read/kubectl/kubelet-config.js';

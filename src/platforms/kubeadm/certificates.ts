@@ -2,7 +2,7 @@ import type { Certificate } from '../../model/inventory.js';
 import { MONTHS } from '../../model/time-zone.js';
 import type { Adapter } from '../../read/fragment.js';
 import { CERTIFICATES_HEADER } from './platform.js';
-import { children, placeAt, text } from '../../read/kubectl/cursor.js';
+import { children, placeAt, text } from '../../model/cursor.js';
 import type { Draft } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
 

@@ -1,7 +1,7 @@
 import type { Site } from '../../model/site.js';
-import type { Command } from '../../procedure/command.js';
+import type { Command } from '../../kubernetes/platforms/command.js';
 import { nodeReady, onNode, systemctl } from '../../procedure/node-commands.js';
-import { etcdCertificateFlags, type PlatformCommands, type UpgradeRequest } from '../commands.js';
+import { etcdCertificateFlags, type PlatformCommands, type UpgradeRequest } from '../../kubernetes/platforms/commands.js';
 
 export const KUBEADM_APPLY = 'kubeadm upgrade apply';
 export const KUBEADM_NODE = 'kubeadm upgrade node';

@@ -3,7 +3,7 @@ import type { ControlPlane, Etcd } from '../../model/inventory.js';
 import { known } from '../../read/draft.js';
 import type { ApiEndpoint } from '../../read/fragment.js';
 import { hostOf, noteApiClient } from '../../read/kubectl/api-clients.js';
-import { child, children, type Cursor, integer, placeAt, pointerOf, text, texts } from '../../read/kubectl/cursor.js';
+import { child, children, type Cursor, integer, placeAt, pointerOf, text, texts } from '../../model/cursor.js';
 import { type Draft, given } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
 

@@ -1,9 +1,10 @@
 import { CONTROL_PLANE_LABEL, MASTER_LABEL } from '../../model/inventory.js';
-import { type Platform, SET_BY_SETUP_TOOL } from '../platform.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
 import { KUBEADM_APPLY, KUBEADM_NODE, kubeadmCommands } from './commands.js';
 
 export const KUBEADM_GROUP = 'kubeadm.k8s.io';
 export const KUBEADM_CONFIG_MAP = 'kubeadm-config';
+const FLAGS_FILE = 'kubeadm-flags.env';
 /** kubeadm `cmd/kubeadm/app/cmd/certs.go` */
 export const CERTIFICATES_HEADER = /^CERTIFICATE\s+EXPIRES\s+RESIDUAL TIME\s/;
 
@@ -40,13 +41,14 @@ export const kubeadm: Platform = {
     },
   ],
   // https://github.com/kubernetes/kubernetes/pull/133778
-  removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${SET_BY_SETUP_TOOL}`,
+  removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${FLAGS_FILE}`,
   configMap: KUBEADM_CONFIG_MAP,
   setupTool: {
     program: 'kubeadm',
     group: KUBEADM_GROUP,
     upgradeFirst: KUBEADM_APPLY,
     upgradeOthers: KUBEADM_NODE,
+    flagsFile: FLAGS_FILE,
     tableHeader: CERTIFICATES_HEADER,
   },
   nodeCommand: /kubeadm\W+(?:upgrade\W+(?:apply|node)|reset)/,

@@ -1,5 +1,5 @@
 /** kubeadm's ClusterConfiguration. The upgrade is a manual procedure, so only the versions are checked. */
-import { isApiObject, isKind } from '../../gitops/desired/object.js';
+import { isApiObject, isKind } from '../../read/desired-object.js';
 import type { VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
 import { textAt } from '../../model/values.js';
 import { KUBEADM_GROUP } from './platform.js';

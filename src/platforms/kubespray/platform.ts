@@ -1,5 +1,5 @@
 import { kubeadmLayout } from '../kubeadm/commands.js';
-import type { Platform } from '../platform.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
 
 /** The certificates are named after each host (kubernetes-sigs/kubespray `roles/etcdctl_etcdutl/templates/etcdctl.sh.j2`). */
 export const ETCDCTL_WRAPPER = 'etcdctl.sh';

@@ -1,8 +1,8 @@
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep, Caveat, Plan, Step } from '../../model/plan.js';
-import { awaitedBy, type BackgroundRollout, waitFor } from '../../read/pools/background.js';
+import { awaitedBy, type BackgroundRollout, waitFor } from '../../runbooks/plan/background-rollouts.js';
 import { selectNodes } from '../../read/pools/groups.js';
-import { backgroundSequence, derivedStep, platformDrain } from '../../read/pools/steps.js';
+import { backgroundSequence, derivedStep, platformDrain } from '../../runbooks/plan/pool-steps.js';
 import { soleEffect } from '../../runbooks/commands/run-step.js';
 import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from '../../runbooks/commands/resolve/rewrite.js';
 

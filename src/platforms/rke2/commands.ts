@@ -1,7 +1,7 @@
 import type { Site } from '../../model/site.js';
-import type { Command } from '../../procedure/command.js';
+import type { Command } from '../../kubernetes/platforms/command.js';
 import { nodeReady, onNode, systemctl } from '../../procedure/node-commands.js';
-import { etcdCertificateFlags, type PlatformCommands, type UpgradeRequest } from '../commands.js';
+import { etcdCertificateFlags, type PlatformCommands, type UpgradeRequest } from '../../kubernetes/platforms/commands.js';
 
 const UNITS = { server: 'rke2-server', agent: 'rke2-agent' };
 

@@ -1,5 +1,5 @@
 import { serverFiles, SHARED_WITH_RKE2 } from '../k3s/platform.js';
-import type { Platform } from '../platform.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
 import { rke2Commands } from './commands.js';
 
 export const rke2: Platform = {

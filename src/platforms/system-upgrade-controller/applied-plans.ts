@@ -10,7 +10,7 @@ import { problem } from '../../read/explain/problem.js';
 import type { UpgradePlan } from '../../read/fragment.js';
 import { range } from '../../model/duration.js';
 import type { UpgradeJobs } from './job-settings.js';
-import { derivedStep } from '../../read/pools/steps.js';
+import { derivedStep } from '../../runbooks/plan/pool-steps.js';
 import { blockingTaint, jobCaveats } from './jobs.js';
 import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
 

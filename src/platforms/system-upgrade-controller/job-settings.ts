@@ -3,7 +3,7 @@ import { milliseconds } from '../../model/duration.js';
 import type { Workload } from '../../model/inventory.js';
 import { unreadFields } from '../../model/resource-fields.js';
 import type { FieldDeclarations } from '../../model/resource.js';
-import { type Cursor, integer, text } from '../../read/kubectl/cursor.js';
+import { type Cursor, integer, text } from '../../model/cursor.js';
 import { tolerationsOf } from '../../read/kubectl/podspec.js';
 import { JOB_DEADLINE } from './platform.js';
 

@@ -1,4 +1,4 @@
-import type { Platform } from '../platform.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
 
 export const PLAN_GROUP = 'upgrade.cattle.io';
 /** As the controller's manifest sets it (rancher/system-upgrade-controller `pkg/upgrade/job/job.go`). */

@@ -1,6 +1,6 @@
 import { requirementsOf } from '../../kubernetes/selector.js';
 import type { UpgradePlan } from '../../read/fragment.js';
-import { child, type Cursor, flag, integer, originOf, text, texts } from '../../read/kubectl/cursor.js';
+import { child, type Cursor, flag, integer, originOf, text, texts } from '../../model/cursor.js';
 import type { Draft } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
 import { selectorOf } from '../../read/kubectl/selector.js';
@@ -8,7 +8,7 @@ import type { ReaderPart } from '../../read/platform-reader.js';
 import { drainLimit, UPGRADE_PLAN_FIELDS, type UpgradeJobs, upgradeJobsOf } from './job-settings.js';
 import { withoutUrlCredentials } from '../../read/kubectl/allow-lists/flags.js';
 import type { Kind } from '../../read/kubectl/kind.js';
-import { whole } from '../../read/kubectl/allow-lists/fields.js';
+import { whole } from '../../kubernetes/kept-fields.js';
 import { PLAN_GROUP } from './platform.js';
 
 /**

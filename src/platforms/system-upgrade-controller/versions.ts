@@ -1,6 +1,6 @@
 /** Plans of the system-upgrade-controller. Those for k3s and RKE2 are simulated like a step that applies them. */
 import { factsOf } from '../../gitops/desired/apply.js';
-import { isKind, nameOf } from '../../gitops/desired/object.js';
+import { isKind, nameOf } from '../../read/desired-object.js';
 import { mergeValues } from '../../gitops/desired/values.js';
 import { recordAt, textAt, valueAt } from '../../model/values.js';
 import { imageOf } from '../../read/kubectl/image.js';

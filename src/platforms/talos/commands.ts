@@ -1,6 +1,6 @@
 import type { Site } from '../../model/site.js';
-import { addressWord, type Command } from '../../procedure/command.js';
-import type { PlatformCommands, UpgradeRequest } from '../commands.js';
+import { addressWord, type Command } from '../../kubernetes/platforms/command.js';
+import type { PlatformCommands, UpgradeRequest } from '../../kubernetes/platforms/commands.js';
 
 /** The components that `talosctl service` controls. */
 export const TALOS_SERVICES: ReadonlySet<string> = new Set(['etcd', 'kubelet']);

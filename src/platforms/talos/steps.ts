@@ -9,7 +9,7 @@ import { isNodeVariable } from '../../runbooks/commands/parse.js';
 import { soleEffect } from '../../runbooks/commands/run-step.js';
 import { inferredEffects, rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
 import { selectNodes } from '../../read/pools/groups.js';
-import { backgroundSequence, derivedStep, platformDrain } from '../../read/pools/steps.js';
+import { backgroundSequence, derivedStep, platformDrain } from '../../runbooks/plan/pool-steps.js';
 import { TALOS_SERVICES } from './commands.js';
 import { DRAIN_TIMEOUT } from './platform.js';
 

@@ -1,6 +1,6 @@
 /** home-operations/tuppr `docs/talos-upgrades.md`. Health checks and maintenance windows only delay an upgrade, and are not simulated. */
 import { type Inventory, nodesIn } from '../../model/inventory.js';
-import { apiGroupOf, kindOf, nameOf } from '../../gitops/desired/object.js';
+import { apiGroupOf, kindOf, nameOf } from '../../read/desired-object.js';
 import { type Json, numberAt, recordAt, valueAt } from '../../model/values.js';
 import type { Rollout, VersionSource } from '../../gitops/versions/declaration.js';
 import { selectedNodes } from '../../gitops/versions/node-selector.js';

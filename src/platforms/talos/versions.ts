@@ -2,7 +2,7 @@
 import type { Declaration, ObservedCluster, SourceDocument, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
 import { textAt } from '../../model/values.js';
 import { imageOf } from '../../read/kubectl/image.js';
-import { platformOfOs } from '../detect.js';
+import { platformOfOs } from '../../kubernetes/platforms/detect.js';
 import { planSource } from '../system-upgrade-controller/versions.js';
 import { talos } from './platform.js';
 import { tuppr } from './tuppr.js';

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute } from 'node:path';
-import { read } from '../../read/read.js';
-import { mayUseAsInventory } from '../../read/inventory-files.js';
-import { isRecognized } from '../../read/documents.js';
+import { read } from '../../load/read.js';
+import { mayUseAsInventory } from '../../load/inventory-files.js';
+import { isRecognized } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
 import { holdsVersionTables } from '../../read/version-tables.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';

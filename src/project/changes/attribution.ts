@@ -6,7 +6,7 @@ import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../read/fragment.js';
-import type { Pair } from '../../read/pairing.js';
+import type { Pair } from '../../load/pairing.js';
 import type { Sources } from '../../report/reporter.js';
 import { relativeToCwd } from '../config/settings.js';
 import { isUserFile } from '../discovery/drills.js';

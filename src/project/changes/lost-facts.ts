@@ -1,9 +1,9 @@
 import type { JudgedPair } from '../../check.js';
 import type { Finding } from '../../model/finding.js';
 import type { Parsed } from '../../read/fragment.js';
-import type { Pair } from '../../read/pairing.js';
-import { read } from '../../read/read.js';
-import { holdsFacts, isRecognized } from '../../read/documents.js';
+import type { Pair } from '../../load/pairing.js';
+import { read } from '../../load/read.js';
+import { holdsFacts, isRecognized } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
 import { relativeToCwd } from '../config/settings.js';
 import type { DiscoveredInputs } from '../discovery/discover.js';

@@ -2,7 +2,7 @@ import { restoreRemovedFacts as recalled } from '../../compare/restored-facts.js
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { isNative } from '../../read/native/kind.js';
-import type { Pair } from '../../read/pairing.js';
+import type { Pair } from '../../load/pairing.js';
 import { isUserFile } from '../discovery/drills.js';
 import type { Analysis } from '../analyze.js';
 

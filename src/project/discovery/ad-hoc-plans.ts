@@ -9,8 +9,8 @@ import type { Inventory } from '../../model/inventory.js';
 import { COMMANDS_FILE, COMMANDS_PLAN } from '../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
 import { API_VERSION, isNative } from '../../read/native/kind.js';
-import { read } from '../../read/read.js';
-import { holdsFacts } from '../../read/documents.js';
+import { read } from '../../load/read.js';
+import { holdsFacts } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
 
 /** What to simulate instead of the project's plans and configured drills. */

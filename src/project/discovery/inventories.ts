@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { isPlan } from '../../read/documents.js';
+import { isPlan } from '../../load/documents.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Settings } from '../config/settings.js';
 import { glob, isGlob } from './glob.js';

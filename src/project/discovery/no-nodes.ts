@@ -1,5 +1,5 @@
 import { firstOf } from '../../model/list.js';
-import { readFile } from '../../read/documents.js';
+import { readFile } from '../../load/documents.js';
 import type { Parsed } from '../../read/fragment.js';
 import { CommandError } from '../errors.js';
 

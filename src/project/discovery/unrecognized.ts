@@ -1,13 +1,13 @@
 import { lstatSync } from 'node:fs';
 import { basename } from 'node:path';
-import { APPLIANCES, BALANCER_SERVICES } from '../../balancers/registry.js';
+import { APPLIANCES, BALANCER_SERVICES } from '../../kubernetes/balancers/vendors.js';
 import type { Finding } from '../../model/finding.js';
 import { regexWith } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
-import { looksLikeInput, isRecognized } from '../../read/documents.js';
+import { looksLikeInput, isRecognized } from '../../load/documents.js';
 import { locator } from '../../source/location.js';
-import { mentionsBalancer } from '../../balancers/detect.js';
+import { mentionsBalancer } from '../../read/balancers/detect.js';
 import { INCOMPLETE_OUTPUT } from '../../source/terminal.js';
 import { fileProblem } from './file-problem.js';
 import { isDocument } from '../../source/file-names.js';

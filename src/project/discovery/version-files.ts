@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { cached } from '../../model/cached.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
-import { inventoryReferences } from '../../read/inventory-files.js';
+import { inventoryReferences } from '../../load/inventory-files.js';
 import { holdsVersionTables, isVersionTable } from '../../read/version-tables.js';
 import { folderOf, matchesPath, resolve } from '../../source/paths.js';
 import { type Configuration, type Entry, relativeToCwd } from '../config/settings.js';

@@ -7,7 +7,7 @@ import { listsBudgets } from '../../patches/budgets.js';
 import { editManifests } from '../../patches/manifests.js';
 import { objectsInFile } from '../../patches/objects.js';
 import { isRefusal } from '../../patches/step.js';
-import { holdsFacts } from '../../read/documents.js';
+import { holdsFacts } from '../../load/documents.js';
 import type { Parsed } from '../../read/fragment.js';
 import { parseInput } from '../../read/parse.js';
 import type { Change } from '../../repair/change.js';

@@ -3,7 +3,7 @@ import { buildReport, type JudgedPair, judgePair, readInputs } from '../../check
 import { samePlace } from '../../model/place.js';
 import type { Plan } from '../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
-import type { Read } from '../../read/read.js';
+import type { Read } from '../../load/read.js';
 import { parseInput } from '../../read/parse.js';
 import { openRunbook } from '../../runbooks/open.js';
 import type { Change } from '../../repair/change.js';

@@ -4,7 +4,7 @@ import type { Place } from '../../model/place.js';
 import { isRecord } from '../../model/values.js';
 import { withWords } from '../../procedure/shell.js';
 import { apiServerStop } from '../../procedure/api-server.js';
-import { NODE } from '../../procedure/command.js';
+import { NODE } from '../../kubernetes/platforms/command.js';
 import type { Stage } from '../../procedure/stages.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Pair } from '../../repair/fix/assessment.js';

@@ -4,7 +4,7 @@ import { buildReport, readInputs } from '../../check.js';
 import { decide, harmsAfterPolicy, isAbout } from '../../decision/decide.js';
 import { earliestSafeTime, hasAftereffects, judgeNextStep, likelySafeTime, nextStepPlan, type PastRestart } from '../../gate/next-step.js';
 import type { Question, StepResult } from '../../gate/verdict.js';
-import { isManifestRule } from '../../gitops/relations/judge.js';
+import { isManifestRule } from '../../judge/manifests/judge.js';
 import { counts } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { COMMANDS_FILE } from '../../model/plan.js';

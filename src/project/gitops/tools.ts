@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
 import { cached } from '../../model/cached.js';
 import { describeDuration } from '../../model/duration.js';
-import { objectsIn } from '../../gitops/desired/object.js';
+import { objectsIn } from '../../read/desired-object.js';
 import type { Json } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type TemporaryFolder, temporaryFolder } from '../changes/temporary-folder.js';

@@ -1,6 +1,6 @@
 /** The decision about one drain in all scenarios and by all rules, and how many such decisions are affordable. */
 import { judgePair } from '../../check.js';
-import { isManifestRule } from '../../gitops/relations/judge.js';
+import { isManifestRule } from '../../judge/manifests/judge.js';
 import { drainOf, harmsByWorkload, type JudgedPlan, quickDrain } from '../../maintenance/drains.js';
 import type { Harm } from '../../model/decision.js';
 import type { Inventory } from '../../model/inventory.js';

@@ -2,7 +2,7 @@
 import { compareMinors, compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { hasPatch, isManaged, upgradePath } from '../../maintenance/upgrade-path.js';
 import { isServer } from '../../maintenance/wave-steps.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { CommandError, quoted } from '../errors.js';
 import type { VersionedCluster } from './current-version.js';
 

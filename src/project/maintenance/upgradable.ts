@@ -17,7 +17,7 @@ import { placeOf } from '../../model/place.js';
 import type { Readiness } from '../../model/readiness.js';
 import type { Timeline } from '../../model/timeline.js';
 import { identified } from '../../model/wording.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { problem } from '../../read/explain/problem.js';
 import { VERSION_SOURCE, versionSourceText } from '../../report/sections/readiness.js';
 import { plural } from '../../report/text/phrases.js';

@@ -6,7 +6,7 @@ import { batchSteps, isServer, type Work } from '../../maintenance/wave-steps.js
 import { workloadPath } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import { recordOf, recordsOf, stringOf } from '../../model/values.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { nodeCycleOf, openingOf } from '../../procedure/node-cycle.js';
 import type { WaveLoop } from '../../repair/runbook/wave-loop.js';
 import { wavePlaybookOf } from '../../repair/runbook/wave-playbook.js';

@@ -6,7 +6,7 @@ import { expiredTolerations, tolerationsBefore, tolerationsOfFiles } from '../co
 import { isNeverHidden } from './suppress.js';
 import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
-import { staleFacts } from '../../read/validate/stale.js';
+import { staleFacts } from '../../load/validate/stale.js';
 import { relocateDrillFinding } from '../discovery/drills.js';
 import type { Baseline } from '../../compare/baseline.js';
 import { grownBaselines } from '../../compare/baseline-growth.js';

@@ -1,12 +1,12 @@
 import { type Checked, check } from '../../check.js';
-import { isManifestRule } from '../../gitops/relations/judge.js';
+import { isManifestRule } from '../../judge/manifests/judge.js';
 import type { Rule } from '../../judge/rule/rule.js';
 import { describeDuration, milliseconds } from '../../model/duration.js';
 import type { Node } from '../../model/inventory.js';
 import { matchesWildcard as fitsPattern } from '../../model/pattern.js';
 import { type Impact, IMPACT_KINDS } from '../../model/timeline.js';
 import { applyAlone } from '../../gitops/desired/graph.js';
-import { objectsIn } from '../../gitops/desired/object.js';
+import { objectsIn } from '../../read/desired-object.js';
 import { parseInput } from '../../read/parse.js';
 import type { CaseFailure, CaseOutcome } from '../../report/rules/test-results.js';
 import { locator } from '../../source/location.js';

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
-import { isManifestRule } from '../../gitops/relations/judge.js';
+import { isManifestRule } from '../../judge/manifests/judge.js';
 import { INPUT_RULES } from '../../judge/rule/input-rules.js';
 import type { RuleText } from '../../judge/rule/load.js';
 import { loadPrepared } from '../../judge/rule/prepared.js';

@@ -2,7 +2,7 @@ import type { ShardResult } from '../../compare/merge-shards.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { mismatches } from '../../read/explain/mismatch.js';
-import type { Read } from '../../read/read.js';
+import type { Read } from '../../load/read.js';
 import { parseInput } from '../../read/parse.js';
 import { opaquePlaces } from '../../report/sections/unknowns.js';
 import { fnv1a } from '../../model/fnv1a.js';

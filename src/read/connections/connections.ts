@@ -1,5 +1,5 @@
 import { identified } from '../../model/wording.js';
-import { readingOf } from '../../balancers/reading.js';
+import { readingOf } from '../balancers/reading.js';
 import { problem } from '../explain/problem.js';
 import type { Adapter, ListedConnection } from '../fragment.js';
 import { tableOf } from './table.js';

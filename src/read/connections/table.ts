@@ -1,4 +1,4 @@
-import { BALANCER_CONNECTIONS } from '../../generated/balancers/connections.js';
+import { BALANCER_CONNECTIONS } from '../../registry/balancers/connections.js';
 import { ss } from './ss.js';
 
 /** An established connection to the API, direct or through a balancer. Addresses have no ports. */

@@ -1,7 +1,7 @@
 /** What a report of the host script says, in the model's terms. A fact that the script could not read is left out. */
 import type { ApiClient, Certificate, Node } from '../../model/inventory.js';
 import { MONTHS } from '../../model/time-zone.js';
-import { SET_BY_SETUP_TOOL } from '../../platforms/platform.js';
+import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import type { Given } from '../fragment.js';
 import { printed } from '../join/addresses.js';
 import type { HostRecord, HostReport, RecordKind } from './records.js';
@@ -68,7 +68,8 @@ function flagValues(report: HostReport, flags: readonly HostRecord[]): Record<st
   const values = new Map<string, string>();
   for (const [name = '', value = ''] of flags.map(({ words }) => words)) {
     const earlier = values.get(name);
-    if (earlier === undefined) values.set(name, value === 'REDACTED' && ofKubeadm.has(name) ? SET_BY_SETUP_TOOL : value);
+    if (earlier === undefined)
+      values.set(name, value === 'REDACTED' && ofKubeadm.has(name) ? DEFAULT_PLATFORM.setupTool!.flagsFile : value);
     else values.set(name, name === 'feature-gates' ? `${earlier},${value}` : value);
   }
   return Object.fromEntries(values);

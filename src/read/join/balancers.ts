@@ -1,15 +1,15 @@
-import type { PodBalancer } from '../../balancers/reading.js';
-import { BALANCER_PODS } from '../../generated/balancers/pods.js';
+import type { PodBalancer } from '../balancers/reading.js';
+import { BALANCER_PODS } from '../../registry/balancers/pods.js';
 import { groupBy } from '../../model/group-by.js';
 import { findNode, isControlPlane, type LoadBalancer, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
+import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { mergeSources, type InputSource } from '../merge.js';
 import { canonical, hostPort, isAddress } from './addresses.js';
 import { type Cluster, type Stated, withInferred } from './facts.js';
 import { virtualIpSources } from './virtual-ips.js';
-import { evidence, some } from './remarks.js';
-import { appliesTo, warnUnsimulated, type WithUnsimulated } from '../../balancers/unsimulated.js';
+import { evidence, some } from '../../model/remarks.js';
+import { appliesTo, warnUnsimulated, type WithUnsimulated } from '../balancers/unsimulated.js';
 import { knownBy, nodeOf, withNodes } from './members.js';
 import { unusedFields } from './unused-fields.js';
 

@@ -1,5 +1,5 @@
-import { fromAddons } from '../../addons/registry.js';
-import { POD_VENDORS } from '../../balancers/registry.js';
+import { fromAddons } from '../../kubernetes/addons/installations.js';
+import { POD_VENDORS } from '../../kubernetes/balancers/vendors.js';
 import type { Client, Networking, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { regex } from '../../model/regex.js';

@@ -2,11 +2,11 @@ import { compareText } from '../../model/compare-text.js';
 import { type LoadBalancer, type Member, type Node } from '../../model/inventory.js';
 import { regex } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
-import { platformsWith } from '../../platforms/names.js';
+import { platformsWith } from '../../kubernetes/platforms/names.js';
 import { canonical } from './addresses.js';
 import type { ListedConnection } from '../fragment.js';
 import { type Cluster, withFacts, withInferred } from './facts.js';
-import { evidence, some } from './remarks.js';
+import { evidence, some } from '../../model/remarks.js';
 
 const RUNS_KUBE_PROXY = regex`^(?:kube-proxy|hyperkube|${platformsWith(({ bundlesKubelet }) => bundlesKubelet)}.*)$`;
 

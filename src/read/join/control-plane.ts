@@ -3,13 +3,13 @@ import { type ControlPlane, isControlPlane, type Node } from '../../model/invent
 import { type Place, placeOf, samePlace } from '../../model/place.js';
 import { isLoopback } from '../../kubernetes/dependencies/ip-range.js';
 import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
-import { platformOfVersion, providerOf } from '../../platforms/detect.js';
+import { platformOfVersion, providerOf } from '../../kubernetes/platforms/detect.js';
 import type { Fragment, Given } from '../fragment.js';
 import { componentOf } from '../kubectl/static-pods.js';
 import { mergeSources } from '../merge.js';
 import { canonical, hostPort, printed } from './addresses.js';
 import { type Cluster, listed, ranked, resolveFact, sourcesOf, type Stated, statements, withFacts, withInferred } from './facts.js';
-import { some } from './remarks.js';
+import { some } from '../../model/remarks.js';
 
 /** If no node has the control-plane role, infers it from static pods, kubeadm's ClusterStatus or the Service `kubernetes`. */
 export function joinRoles(nodes: readonly Node[], cluster: Cluster): readonly Node[] {

@@ -1,11 +1,11 @@
 import type { Dns, Service, Workload } from '../../model/inventory.js';
 import { type Origin, type Place, placeOf } from '../../model/place.js';
-import { DNS_NAMES, DNS_NAMESPACES, PLATFORM_DNS, runsOnEveryNode } from '../../platforms/cluster-dns.js';
+import { DNS_NAMES, DNS_NAMESPACES, PLATFORM_DNS, runsOnEveryNode } from '../../kubernetes/platforms/cluster-dns.js';
 import { imageOf } from '../kubectl/image.js';
 import { mergeSources } from '../merge.js';
 import { milliseconds } from '../../model/duration.js';
 import { type Cluster, resolveFact, statements, sourcesOf } from './facts.js';
-import { some } from './remarks.js';
+import { some } from '../../model/remarks.js';
 
 const NODE_LOCAL = /^(node-?local-?dns|nodelocaldns)/;
 

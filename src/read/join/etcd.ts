@@ -1,12 +1,12 @@
 import { countBy } from '../../model/group-by.js';
 import { type ControlPlane, type Etcd, isControlPlane, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { platformOf } from '../../platforms/detect.js';
-import type { Platform } from '../../platforms/platform.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
 import { mergeSources } from '../merge.js';
 import { canonical, isAddress } from './addresses.js';
 import { type Cluster, sourcesOf, statements, withInferred } from './facts.js';
-import { some } from './remarks.js';
+import { some } from '../../model/remarks.js';
 
 /** etcd's topology and members. Unless they are listed, stacked members follow from the control-plane nodes. */
 export function joinEtcd(cluster: Cluster, nodes: readonly Node[], controlPlane: ControlPlane | undefined): Etcd | undefined {

@@ -2,7 +2,7 @@ import type * as model from '../../model/inventory.js';
 import type { Basis, Located, Origin, Place } from '../../model/place.js';
 import { contradiction, type InputSource, same } from '../merge.js';
 import type { Fragment, Given } from '../fragment.js';
-import type { Remarks } from './remarks.js';
+import type { Remarks } from '../../model/remarks.js';
 
 /** The fragments of one cluster, and the collectors for the problems and inferences that arise from joining them. */
 export interface Cluster {

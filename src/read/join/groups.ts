@@ -2,7 +2,7 @@ import type { Inventory, Node, Pod } from '../../model/inventory.js';
 import { namesOfPart } from '../../model/node-set.js';
 import { type Located, placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { evidence, type Remarks } from './remarks.js';
+import { evidence, type Remarks } from '../../model/remarks.js';
 
 /**
  * Resolves references to a whole node group (`count`). A balancer member becomes one member per node, up to a limit. A pod or etcd member

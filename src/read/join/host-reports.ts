@@ -7,7 +7,7 @@ import { type NodeFacts, nodeFactsOf, unknownsOf } from '../hosts/facts.js';
 import type { HostReport } from '../hosts/records.js';
 import { contradiction, same } from '../merge.js';
 import type { Cluster } from './facts.js';
-import { evidence } from './remarks.js';
+import { evidence } from '../../model/remarks.js';
 
 /** Reports by the name of their node. A node can have several: Ansible prints each twice. */
 export type ReportsByNode = ReadonlyMap<string, readonly HostReport[]>;

@@ -1,10 +1,10 @@
-import { BALANCER_READER } from '../../generated/balancers/reader.js';
+import { BALANCER_READER } from '../../registry/balancers/reader.js';
 import type { Finding } from '../../model/finding.js';
 import type { ApiUse, Certificate, InferredFact, Inventory } from '../../model/inventory.js';
 import { remainingInferences } from '../assumed.js';
 import type { Fragment } from '../fragment.js';
 import { reportMissingPods, reportPartialDump } from '../partial-dumps.js';
-import { withoutRepeatedNotes } from '../../balancers/unsimulated.js';
+import { withoutRepeatedNotes } from '../balancers/unsimulated.js';
 import { joinBalancers } from './balancers.js';
 import { behindServices } from './behind-services.js';
 import { joinClients, joinNetworking } from './clients.js';
@@ -26,7 +26,7 @@ import { withSchedulableServers } from './schedulable-servers.js';
 import { oneCluster } from './one-cluster.js';
 import { referenceProblems, reportDeclarations } from './references.js';
 import { withRequested } from './requested.js';
-import { Remarks } from './remarks.js';
+import { Remarks } from '../../model/remarks.js';
 import { withSelectedPods } from './selected-pods.js';
 import { normalizeControlPlane, normalizeEtcd, normalizeNode } from '../../model/normalize.js';
 import { joinTables } from './tables.js';
@@ -37,7 +37,7 @@ import { joinClusterObjects, withWorkloadState } from './cluster-objects.js';
 import { withFinishedPods } from './pods.js';
 import { joinPools } from './pools.js';
 import { joinResources } from './resources.js';
-import { withAddonFacts } from '../../addons/registry.js';
+import { withAddonFacts } from '../../kubernetes/addons/installations.js';
 import { joinRequestedApis } from './requested-apis.js';
 
 /** One inventory for each cluster that the fragments speak of. Never throws. */

@@ -1,12 +1,12 @@
 import { groupBy } from '../../model/group-by.js';
 import type { Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { platformOfVersion } from '../../platforms/detect.js';
+import { platformOfVersion } from '../../kubernetes/platforms/detect.js';
 import { contradiction, same } from '../merge.js';
 import type { Given } from '../fragment.js';
 import { imageOf } from '../kubectl/image.js';
 import { type Cluster, listed, resolveFact, statements, withFacts } from './facts.js';
-import { some } from './remarks.js';
+import { some } from '../../model/remarks.js';
 
 const MODES = ['iptables', 'ipvs', 'nftables', 'userspace', 'none'] as const;
 const isMode = (value: string): value is (typeof MODES)[number] => (MODES as readonly string[]).includes(value);

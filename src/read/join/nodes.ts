@@ -4,7 +4,7 @@ import { placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { mergeSources, type InputSource } from '../merge.js';
 import type { Cluster } from './facts.js';
-import { evidence, some } from './remarks.js';
+import { evidence, some } from '../../model/remarks.js';
 
 /** How many source locations are kept for an inference about many nodes. */
 const MAX_PLACES = 4;

@@ -3,7 +3,7 @@ import { type Place, placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { ListedPod } from '../fragment.js';
 import { type Cluster, listed } from './facts.js';
-import { evidence, some } from './remarks.js';
+import { evidence, some } from '../../model/remarks.js';
 
 /**
  * Reports dumps that seem to come from two clusters: two kube-system namespaces, two kubeadm cluster names, one node name with two uids,

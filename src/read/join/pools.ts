@@ -1,9 +1,9 @@
 import type { Inventory, Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { isInPool } from '../../platforms/rollouts.js';
+import { isInPool } from '../../kubernetes/platforms/rollouts.js';
 import type { Cluster } from './facts.js';
-import { evidence } from './remarks.js';
+import { evidence } from '../../model/remarks.js';
 
 /** The described node pools. Of two descriptions of a pool, the later one counts. One without nodes may be of another cluster. */
 export function joinPools({ fragments, remarks }: Cluster, nodes: readonly Node[]): Pick<Inventory, 'pools'> {

@@ -6,7 +6,7 @@ import { type Located, type Place, placeOf } from '../../model/place.js';
 import { identified, type Worded } from '../../model/wording.js';
 import { didYouMean } from '../../source/nearest.js';
 import { candidates } from '../explain/candidates.js';
-import { evidence, type Remarks } from './remarks.js';
+import { evidence, type Remarks } from '../../model/remarks.js';
 
 const API = 'kube-apiserver';
 

@@ -1,6 +1,6 @@
 import { type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 
 /** On a platform that does not taint servers by default, a server with unknown taints is assumed to take pods. */
 export function withSchedulableServers(inventory: Inventory): Inventory {

@@ -1,11 +1,11 @@
 import { append, uniqueBy } from '../../model/group-by.js';
 import { placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { isSystemNamespace } from '../../platforms/detect.js';
+import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
 import type { Fragment, ListedBudget, ListedPod } from '../fragment.js';
 import { matchesLabelSelector } from '../../kubernetes/selector.js';
 import { TABLE_FORMAT } from '../tables/tables.js';
-import { evidence, type Remarks } from './remarks.js';
+import { evidence, type Remarks } from '../../model/remarks.js';
 import { TERMINAL_PHASES, type Workload } from '../../model/inventory.js';
 
 type Named = Pick<Workload, 'namespace' | 'name' | 'kind'>;

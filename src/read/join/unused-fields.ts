@@ -1,8 +1,8 @@
-import { BALANCERS } from '../../balancers/registry.js';
+import { BALANCERS } from '../../kubernetes/balancers/vendors.js';
 import { isRecord } from '../../model/values.js';
 import type { LoadBalancer } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import type { Unsimulated } from '../../balancers/unsimulated.js';
+import type { Unsimulated } from '../balancers/unsimulated.js';
 
 const USED = new Map(BALANCERS.map(({ name, fields }) => [name, fields.split(/\s+/)]));
 const FIELDS = [...new Set([...USED.values()].flat())];

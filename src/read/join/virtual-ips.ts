@@ -1,4 +1,4 @@
-import { balancersRunAs, runsAs } from '../../balancers/registry.js';
+import { balancersRunAs, runsAs } from '../../kubernetes/balancers/vendors.js';
 import { groupBy } from '../../model/group-by.js';
 import type { Inventory, LoadBalancer, Node } from '../../model/inventory.js';
 import { regexWith } from '../../model/regex.js';
@@ -12,8 +12,8 @@ import { decidingScripts, jointFailure, moves } from './vrrp-failover.js';
 import type { InputSource } from '../merge.js';
 import { canonical, hostPort, isAddress } from './addresses.js';
 import type { Cluster, Stated } from './facts.js';
-import { evidence } from './remarks.js';
-import { unsimulatedField, type WithUnsimulated } from '../../balancers/unsimulated.js';
+import { evidence } from '../../model/remarks.js';
+import { unsimulatedField, type WithUnsimulated } from '../balancers/unsimulated.js';
 
 /** A virtual IP, and the VRRP instances that share it in order of priority. */
 interface VrrpGroup {

@@ -1,6 +1,6 @@
 import { milliseconds } from '../../model/duration.js';
 import type { FloatingAddress } from '../fragment.js';
-import type { Unsimulated } from '../../balancers/unsimulated.js';
+import type { Unsimulated } from '../balancers/unsimulated.js';
 
 type Scripts = FloatingAddress['watched'];
 

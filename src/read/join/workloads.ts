@@ -11,7 +11,7 @@ import type { ListedBudget, ListedPod } from '../fragment.js';
 import { mergeSources, type InputSource, type Subject } from '../merge.js';
 import { type Cluster, listed, withInferred } from './facts.js';
 import { workloadPods } from './pods.js';
-import { evidence } from './remarks.js';
+import { evidence } from '../../model/remarks.js';
 import { TERMINAL_PHASES, type Budget, type Workload } from '../../model/inventory.js';
 import { withBoundVolumes } from './volumes.js';
 import { amountsOf, resourcesOf } from '../../kubernetes/quantity.js';

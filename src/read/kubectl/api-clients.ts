@@ -1,7 +1,7 @@
 /** The address at which each client of the API reaches it. */
 import type { ApiClient } from '../../model/inventory.js';
 import { hostPort, printed } from '../join/addresses.js';
-import { type Cursor, placeAt } from './cursor.js';
+import { type Cursor, placeAt } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 
 /** Only the host and port of the field are kept. */

@@ -1,16 +1,16 @@
-import { ADDONS } from '../../addons/registry.js';
+import { ADDONS } from '../../kubernetes/addons/installations.js';
 import { fieldOf, isRecord } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import type { ListedBudget } from '../fragment.js';
-import { evidence } from '../join/remarks.js';
-import { child, children, type Cursor, originOf, placeAt, reportInvalidValue, text, word } from './cursor.js';
+import { evidence } from '../../model/remarks.js';
+import { child, children, type Cursor, originOf, placeAt, reportInvalidValue, text, word } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { NAME_FIELDS, type NamedObject, withName } from './objects.js';
 import { ownerOf } from './owner.js';
 import { selectorOf } from './selector.js';
 import { known } from '../draft.js';
 import type { Kind } from './kind.js';
-import { whole } from './allow-lists/fields.js';
+import { whole } from '../../kubernetes/kept-fields.js';
 
 const FIELDS = {
   ...NAME_FIELDS,

@@ -1,5 +1,5 @@
 /** Collects the objects of a document for the dependency graph. */
-import { placeAt } from './cursor.js';
+import { placeAt } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { groupOf, type KubeObject } from './objects.js';
 import { reportInvalidTolerance } from './owner-annotations.js';

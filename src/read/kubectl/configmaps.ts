@@ -1,11 +1,11 @@
-import { PLATFORM_READER } from '../../generated/platforms/reader.js';
+import { PLATFORM_READER } from '../../registry/platforms/reader.js';
 import { isRecord } from '../../model/values.js';
 import { openText } from '../../source/open.js';
-import { evidence } from '../join/remarks.js';
+import { evidence } from '../../model/remarks.js';
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { KnownConfigMap } from '../platform-reader.js';
-import { child, type Cursor, cursorOf, placeAt, text } from './cursor.js';
+import { child, type Cursor, cursorOf, placeAt, text } from '../../model/cursor.js';
 import { type Draft, given } from './draft.js';
 import { kubeconfigOf } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';

@@ -1,7 +1,7 @@
-import type { Cursor } from './cursor.js';
+import type { Cursor } from '../../model/cursor.js';
 import { createReplicaReader, type ReplicaReader } from './replica-facts.js';
 import type { Place } from '../../model/place.js';
-import type { Remarks } from '../join/remarks.js';
+import type { Remarks } from '../../model/remarks.js';
 import type { Fragment, Given, Parsed } from '../fragment.js';
 import type { GroupKind } from '../../model/resource.js';
 import type { Owner } from './owner.js';

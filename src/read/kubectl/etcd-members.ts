@@ -1,4 +1,4 @@
-import { children, type Cursor, placeAt, text, texts } from './cursor.js';
+import { children, type Cursor, placeAt, text, texts } from '../../model/cursor.js';
 import { isRecord, type Json } from '../../model/values.js';
 import type { Draft } from './draft.js';
 

@@ -1,10 +1,10 @@
-import { fromPlatforms } from '../../platforms/names.js';
-import { child, children, type Cursor, integer, originOf, pointerOf, text } from './cursor.js';
+import { fromPlatforms } from '../../kubernetes/platforms/names.js';
+import { child, children, type Cursor, integer, originOf, pointerOf, text } from '../../model/cursor.js';
 import { milliseconds } from '../../model/duration.js';
 import type { Draft } from './draft.js';
 import { type NamedObject, withName } from './objects.js';
 import type { Kind } from './kind.js';
-import { whole } from './allow-lists/fields.js';
+import { whole } from '../../kubernetes/kept-fields.js';
 
 /**
  * A MachineHealthCheck of Cluster API (v1beta1: unhealthyConditions with timeout; v1beta2: checks.unhealthyNodeConditions with

@@ -2,7 +2,7 @@
 import type { Fragment } from '../fragment.js';
 import { stringOf } from '../../model/values.js';
 import { removableApi } from './api-uses.js';
-import { children, type Cursor, placeAt } from './cursor.js';
+import { children, type Cursor, placeAt } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 
 export const HELM_SOURCE = 'helm-releases';

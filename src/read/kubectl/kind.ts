@@ -1,6 +1,6 @@
 import type { FieldDeclarations, GroupKind } from '../../model/resource.js';
 import type { Json } from '../../model/values.js';
-import type { FieldMap } from './allow-lists/fields.js';
+import type { FieldMap } from '../../kubernetes/kept-fields.js';
 import type { Draft } from './draft.js';
 import type { KubeObject } from './objects.js';
 import type { DetailReader } from './references/details.js';

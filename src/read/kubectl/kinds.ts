@@ -1,4 +1,4 @@
-import { PLATFORM_READER } from '../../generated/platforms/reader.js';
+import { PLATFORM_READER } from '../../registry/platforms/reader.js';
 import { BUDGETS } from './budgets.js';
 import { CONFIG_MAP } from './configmaps.js';
 import { HEALTH_CHECKS } from './health-checks.js';
@@ -12,7 +12,7 @@ import { CLAIMS, VOLUMES } from './volumes.js';
 import { WEBHOOKS } from './webhooks.js';
 import { CRON_JOBS, JOBS, WORKLOADS } from './workloads.js';
 import type { Kind } from './kind.js';
-import { whole } from './allow-lists/fields.js';
+import { whole } from '../../kubernetes/kept-fields.js';
 import { nameOnly } from './references/details.js';
 import { NAMESPACES } from './namespaces.js';
 import { GATEWAYS, INGRESSES, ROUTES } from './references/routes.js';

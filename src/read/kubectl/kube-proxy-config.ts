@@ -1,6 +1,6 @@
 import type { Node } from '../../model/inventory.js';
 import { describeDefaults } from '../assumed.js';
-import { child, placeAt, reportInvalidValue, text } from './cursor.js';
+import { child, placeAt, reportInvalidValue, text } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { featureGates, setDuration } from './kubelet-config.js';
 import type { KubeObject } from './objects.js';

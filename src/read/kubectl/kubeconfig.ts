@@ -1,7 +1,7 @@
-import { evidence } from '../join/remarks.js';
+import { evidence } from '../../model/remarks.js';
 import type { ApiClient } from '../../model/inventory.js';
 import { noteApiClient } from './api-clients.js';
-import { child, children, type Cursor, placeAt, text } from './cursor.js';
+import { child, children, type Cursor, placeAt, text } from '../../model/cursor.js';
 import { type Draft, given } from './draft.js';
 import type { KubeObject } from './objects.js';
 import { baseName } from '../../source/paths.js';

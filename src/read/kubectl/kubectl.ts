@@ -1,11 +1,11 @@
-import { PLATFORM_READER } from '../../generated/platforms/reader.js';
+import { PLATFORM_READER } from '../../registry/platforms/reader.js';
 import { isRecord, textAt } from '../../model/values.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { Adapter, Parsed, Reading } from '../fragment.js';
-import { evidence, Remarks, some } from '../join/remarks.js';
+import { evidence, Remarks, some } from '../../model/remarks.js';
 import { noteApiUses } from './api-uses.js';
-import { type Base, type Cursor, cursorOf, placeAt } from './cursor.js';
+import { type Base, type Cursor, cursorOf, placeAt } from '../../model/cursor.js';
 import { type Draft, fragmentsOf, newDraft } from './draft.js';
 import { isMemberList, readMemberList } from './etcd-members.js';
 import { KINDS } from './kinds.js';

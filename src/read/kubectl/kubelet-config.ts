@@ -1,7 +1,7 @@
 import { isRecord } from '../../model/values.js';
 import type { Node } from '../../model/inventory.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
-import { child, children, type Cursor, flag, integer, placeAt, reportInvalidValue, text, word } from './cursor.js';
+import { child, children, type Cursor, flag, integer, placeAt, reportInvalidValue, text, word } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import type { KubeObject } from './objects.js';
 import { known } from '../draft.js';

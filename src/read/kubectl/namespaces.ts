@@ -1,6 +1,6 @@
 import type { LabelMap } from '../../kubernetes/selector.js';
 import { recordAt } from '../../model/values.js';
-import { child, placeAt, strings, text } from './cursor.js';
+import { child, placeAt, strings, text } from '../../model/cursor.js';
 import { type Draft, given } from './draft.js';
 import type { KubeObject } from './objects.js';
 import type { Kind } from './kind.js';

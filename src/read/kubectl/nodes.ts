@@ -1,16 +1,16 @@
 import type { Node } from '../../model/inventory.js';
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { PLATFORMS } from '../../platforms/registry.js';
+import { PLATFORMS } from '../../registry/platforms.js';
 import { isAddress } from '../join/addresses.js';
-import { evidence } from '../join/remarks.js';
-import { child, children, type Cursor, flag, originOf, placeAt, reportInvalidValue, strings, text } from './cursor.js';
+import { evidence } from '../../model/remarks.js';
+import { child, children, type Cursor, flag, originOf, placeAt, reportInvalidValue, strings, text } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { type NamedObject, withName } from './objects.js';
 import { nodeDetails } from './references/routes.js';
 import type { Kind } from './kind.js';
 import { trueSince } from './pod-start.js';
-import { whole } from './allow-lists/fields.js';
+import { whole } from '../../kubernetes/kept-fields.js';
 
 const ZONES = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 const ROLE = 'node-role.kubernetes.io/';

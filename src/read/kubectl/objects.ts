@@ -1,7 +1,7 @@
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { evidence } from '../join/remarks.js';
-import { type Base, child, children, type Cursor, cursorOf, placeAt, text } from './cursor.js';
+import { evidence } from '../../model/remarks.js';
+import { type Base, child, children, type Cursor, cursorOf, placeAt, text } from '../../model/cursor.js';
 import { isRecord, type Json } from '../../model/values.js';
 import type { Draft } from './draft.js';
 

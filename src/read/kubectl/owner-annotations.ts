@@ -1,5 +1,5 @@
 /** The annotations by which the owner of a workload says what matters. */
-import { PROVISIONERS } from '../../addons/registry.js';
+import { PROVISIONERS } from '../../kubernetes/addons/installations.js';
 import type { ClusterObject } from '../../model/cluster-object.js';
 import { milliseconds } from '../../model/duration.js';
 import type { OwnerMarks } from '../../model/inventory.js';
@@ -7,9 +7,9 @@ import { token } from '../../model/place.js';
 import { ALLOWANCE_FORMS, parseAllowance, TOLERATE_ANNOTATION } from '../../model/toleration.js';
 import { isRecord, type Json, recordAt, stringOf } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
-import { evidence } from '../join/remarks.js';
-import { type FieldMap, REDACTED, whole } from './allow-lists/fields.js';
-import { type Cursor, placeAt } from './cursor.js';
+import { evidence } from '../../model/remarks.js';
+import { type FieldMap, REDACTED, whole } from '../../kubernetes/kept-fields.js';
+import { type Cursor, placeAt } from '../../model/cursor.js';
 
 /** Both are described in the FAQ of the cluster autoscaler, under "What types of pods can prevent CA from removing a node?". */
 const SAFE_TO_EVICT = 'cluster-autoscaler.kubernetes.io/safe-to-evict';

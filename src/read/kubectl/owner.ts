@@ -1,5 +1,5 @@
 import { fieldOf, listAt, stringOf } from '../../model/values.js';
-import { children, type Cursor, text } from './cursor.js';
+import { children, type Cursor, text } from '../../model/cursor.js';
 
 export interface Owner {
   readonly kind: string;

@@ -1,6 +1,6 @@
 import type { PodStart } from '../../kubernetes/start-times.js';
 import { fieldOf, type Json, recordOf, recordsOf, stringOf } from '../../model/values.js';
-import { type FieldMap, whole } from './allow-lists/fields.js';
+import { type FieldMap, whole } from '../../kubernetes/kept-fields.js';
 
 export const CONTAINER_START: FieldMap = { restartCount: true, state: { running: whole('startedAt') }, lastState: { terminated: {} } };
 

@@ -1,8 +1,8 @@
-import { BALANCER_PODS } from '../../generated/balancers/pods.js';
-import { isSystemNamespace } from '../../platforms/detect.js';
+import { BALANCER_PODS } from '../../registry/balancers/pods.js';
+import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
 import type { ListedPod } from '../fragment.js';
 import { isAddress } from '../join/addresses.js';
-import { child, children, type Cursor, originOf, strings, text, texts } from './cursor.js';
+import { child, children, type Cursor, originOf, strings, text, texts } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { NAME_FIELDS, type NamedObject, withName } from './objects.js';
 import { customGroupOf, hasController, isStaticPod, podOwnerOf } from './owner.js';
@@ -13,7 +13,7 @@ import { TERMINAL_PHASES } from '../../model/inventory.js';
 import { POD_SPEC } from './allow-lists/pod-spec.js';
 import type { Kind } from './kind.js';
 import { CONTAINER_START, podStartOf } from './pod-start.js';
-import { type FieldMap, whole } from './allow-lists/fields.js';
+import { type FieldMap, whole } from '../../kubernetes/kept-fields.js';
 import { readResize, STATUS_RESOURCES } from './resize.js';
 
 const FIELDS = {

@@ -1,7 +1,7 @@
-import { SEALS } from '../../addons/registry.js';
+import { SEALS } from '../../kubernetes/addons/installations.js';
 import { schedulingOf } from './scheduling.js';
 import type { Workload } from '../../model/inventory.js';
-import { child, childAt, children, type Cursor, integer, list, strings, text } from './cursor.js';
+import { child, childAt, children, type Cursor, integer, list, strings, text } from '../../model/cursor.js';
 import { requestsOf } from './requests.js';
 import { hostPortsOf, hasInterPodAffinity, nodeSkewOf, spreadingOf, zoneSpreadingOf } from './spreading.js';
 import { preStopSecondsOf } from './pre-stop.js';

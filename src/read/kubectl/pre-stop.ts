@@ -1,4 +1,4 @@
-import { child, childAt, children, type Cursor, integer, texts } from './cursor.js';
+import { child, childAt, children, type Cursor, integer, texts } from '../../model/cursor.js';
 
 /** A command that begins with an unconditional sleep, directly or in a shell. */
 const SLEEP = /^(?:\S*sh -\w*c\s+)?(?:\S*\/)?sleep (\d+(?:\.\d+)?)([smh]?) *(?:$|[;\n]|&&)/;

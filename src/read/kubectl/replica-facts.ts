@@ -1,6 +1,6 @@
 /** Reads the spec of equal replicas once. A dump lists the pods of a workload one after the other. */
 import type { LabelMap } from '../../kubernetes/selector.js';
-import type { Cursor } from './cursor.js';
+import type { Cursor } from '../../model/cursor.js';
 import type { Json } from '../../model/values.js';
 import { type PodFacts, podFacts, volumesOf } from './podspec.js';
 

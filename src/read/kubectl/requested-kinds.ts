@@ -1,7 +1,7 @@
-import { PLATFORM_CHANGES } from '../../generated/platforms/changes.js';
+import { PLATFORM_CHANGES } from '../../registry/platforms/changes.js';
 import type { ResourceRequest } from '../../model/resource.js';
-import { ADDONS } from '../../addons/registry.js';
-import { OWNED_BUDGETS } from '../../addons/unknown-operators.js';
+import { ADDONS } from '../../kubernetes/addons/installations.js';
+import { OWNED_BUDGETS } from '../../kubernetes/addons/unknown-operators.js';
 import { LOAD_BALANCER_SERVICES } from '../../kubernetes/external-load-balancers.js';
 import { CSI_VOLUMES } from '../../kubernetes/dependencies/extractors/csi.js';
 import { EXPOSED_SERVICES, INGRESSES } from '../../kubernetes/dependencies/extractors/registries.js';

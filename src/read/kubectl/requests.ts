@@ -1,6 +1,6 @@
 import { type Amounts, amountOf, resourcesOf } from '../../kubernetes/quantity.js';
 import type { Workload } from '../../model/inventory.js';
-import type { Cursor } from './cursor.js';
+import type { Cursor } from '../../model/cursor.js';
 import { isRecord, type Json } from '../../model/values.js';
 
 type Sum = Record<string, number>;

@@ -5,7 +5,7 @@
 import { type Amounts, amountsOf, resourcesOf } from '../../kubernetes/quantity.js';
 import type { Pod } from '../../model/inventory.js';
 import { fieldOf, isRecord, type Json, recordOf, recordsOf } from '../../model/values.js';
-import { type FieldMap, whole } from './allow-lists/fields.js';
+import { type FieldMap, whole } from '../../kubernetes/kept-fields.js';
 import { requestsOf } from './requests.js';
 
 /** In the status of a container, and in that of a pod with pod-level resources. */

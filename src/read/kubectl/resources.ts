@@ -1,9 +1,9 @@
 import { QUOTAS } from '../../kubernetes/quotas.js';
 import { type GroupKind, isSecretKind, type Resource } from '../../model/resource.js';
 import { scalarAt } from '../../model/values.js';
-import { PLATFORMS } from '../../platforms/registry.js';
+import { PLATFORMS } from '../../registry/platforms.js';
 import type { Parsed, Reading } from '../fragment.js';
-import { placeAt } from './cursor.js';
+import { placeAt } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { groupOf, type KubeObject } from './objects.js';
 import { REQUESTED_KINDS } from './requested-kinds.js';

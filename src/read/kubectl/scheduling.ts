@@ -1,7 +1,7 @@
 import type { PodAffinityTermDocument, SelectorDocument, TopologySpreadDocument } from '../../generated/documents.js';
 import { REVISION_LABELS } from '../../kubernetes/scheduler/selection.js';
 import type { Workload } from '../../model/inventory.js';
-import { child, children, type Cursor, integer, list, text, texts, word } from './cursor.js';
+import { child, children, type Cursor, integer, list, text, texts, word } from '../../model/cursor.js';
 import { selectorOf } from './selector.js';
 
 const POLICIES = ['Honor', 'Ignore'] as const;

@@ -1,5 +1,5 @@
 import type { ListedBudget } from '../fragment.js';
-import { type Cursor, children, strings, text, texts } from './cursor.js';
+import { type Cursor, children, strings, text, texts } from '../../model/cursor.js';
 
 export type Selector = NonNullable<ListedBudget['selector']>;
 

@@ -1,12 +1,12 @@
 import type { Pod, Service } from '../../model/inventory.js';
 import { isAddress } from '../join/addresses.js';
-import { child, children, type Cursor, intOrString, originOf, strings, text, texts, word } from './cursor.js';
+import { child, children, type Cursor, intOrString, originOf, strings, text, texts, word } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { type KubeObject, NAME_FIELDS, type NamedObject, withName } from './objects.js';
 import { known, unlessEmpty } from '../draft.js';
 import { serviceDetails } from './references/routes.js';
 import type { Kind } from './kind.js';
-import { type FieldMap, whole } from './allow-lists/fields.js';
+import { type FieldMap, whole } from '../../kubernetes/kept-fields.js';
 
 const FIELDS = {
   ...NAME_FIELDS,

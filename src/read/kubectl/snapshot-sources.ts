@@ -1,8 +1,8 @@
 /** What the sources of a snapshot mean for the dependency graph. */
 import { entityId, entityKind } from '../../kubernetes/dependencies/entity.js';
 import type { Fragment } from '../fragment.js';
-import { evidence } from '../join/remarks.js';
-import { child, type Cursor, placeAt, texts } from './cursor.js';
+import { evidence } from '../../model/remarks.js';
+import { child, type Cursor, placeAt, texts } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { LISTED_KINDS } from './kinds.js';
 import { REQUESTED_KINDS } from './requested-kinds.js';

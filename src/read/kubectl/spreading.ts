@@ -1,6 +1,6 @@
 import { matchesLabelSelector, type LabelMap } from '../../kubernetes/selector.js';
 import type { Workload } from '../../model/inventory.js';
-import { child, childAt, children, type Cursor, integer, text, word } from './cursor.js';
+import { child, childAt, children, type Cursor, integer, text, word } from '../../model/cursor.js';
 import { selectorOf } from './selector.js';
 import { requiredTerms } from './scheduling.js';
 

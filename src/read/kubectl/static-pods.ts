@@ -1,10 +1,10 @@
 import type { ControlPlane } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
-import { isSystemNamespace } from '../../platforms/detect.js';
-import { PLATFORMS } from '../../platforms/registry.js';
+import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
+import { PLATFORMS } from '../../registry/platforms.js';
 import type { ListedPod } from '../fragment.js';
 import { hostOf } from './api-clients.js';
-import { children, type Cursor, stepOf, texts } from './cursor.js';
+import { children, type Cursor, stepOf, texts } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { imageOf } from './image.js';
 

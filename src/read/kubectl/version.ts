@@ -1,6 +1,6 @@
 import { fieldOf, isRecord } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
-import { child, type Cursor, placeAt, text } from './cursor.js';
+import { child, type Cursor, placeAt, text } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 
 /** The keys that hold the server's version in `kubectl version`, `/version`, support bundles and APIServerInfo. */

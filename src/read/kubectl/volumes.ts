@@ -1,13 +1,13 @@
 import { VOLUME_TOPOLOGY_LABELS, zonesInLabel } from '../../kubernetes/scheduler/filters/volume-zone.js';
 import { nodeSelectorTermsOf } from './podspec.js';
 import type { BoundVolume } from '../fragment.js';
-import { child, childAt, children, type Cursor, list, placeAt, strings, text } from './cursor.js';
+import { child, childAt, children, type Cursor, list, placeAt, strings, text } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import type { KubeObject } from './objects.js';
 import { claimDetails, OF_ONE_NODE, volumeDetails } from './references/storage.js';
 import { CLAIM_SPEC } from './allow-lists/pod-spec.js';
 import type { Kind } from './kind.js';
-import { whole } from './allow-lists/fields.js';
+import { whole } from '../../kubernetes/kept-fields.js';
 
 /**
  * A PersistentVolume on one host or in one zone. Its node affinity confines a pod that claims it

@@ -1,10 +1,10 @@
 import type { Webhook } from '../../model/inventory.js';
-import { child, childAt, children, type Cursor, integer, list, originOf, placeAt, text, texts, word } from './cursor.js';
+import { child, childAt, children, type Cursor, integer, list, originOf, placeAt, text, texts, word } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { type NamedObject, withName } from './objects.js';
 import { selectorOf } from './selector.js';
 import { known, unlessEmpty } from '../draft.js';
-import { REDACTED, whole } from './allow-lists/fields.js';
+import { REDACTED, whole } from '../../kubernetes/kept-fields.js';
 import type { Kind } from './kind.js';
 
 /** The webhooks of an admission configuration, one entry each. */

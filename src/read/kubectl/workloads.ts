@@ -1,6 +1,6 @@
-import { BALANCER_PODS } from '../../generated/balancers/pods.js';
+import { BALANCER_PODS } from '../../registry/balancers/pods.js';
 import type { Workload } from '../../model/inventory.js';
-import { child, children, type Cursor, integer, intOrString, originOf, placeAt, strings, text, word } from './cursor.js';
+import { child, children, type Cursor, integer, intOrString, originOf, placeAt, strings, text, word } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { imageOf } from './image.js';
 import { NAME_FIELDS, type NamedObject, withName } from './objects.js';
@@ -12,7 +12,7 @@ import { CLAIM_SPEC, POD_SPEC } from './allow-lists/pod-spec.js';
 import { TEMPLATE_METADATA } from './allow-lists/metadata.js';
 import { isHistory, templateDetails } from './references/workload-state.js';
 import type { Kind } from './kind.js';
-import { type FieldMap, whole } from './allow-lists/fields.js';
+import { type FieldMap, whole } from '../../kubernetes/kept-fields.js';
 
 const FIELDS = {
   ...NAME_FIELDS,

@@ -1,8 +1,8 @@
 /** Other spellings of values in native documents. One is accepted only if it has a single meaning. */
-import { BALANCERS } from '../../balancers/registry.js';
+import { BALANCERS } from '../../kubernetes/balancers/vendors.js';
 import type { ClusterInventorySpec } from '../../generated/documents.js';
 import type { SchemaError } from '../../generated/validators.js';
-import { SIMULATED_COMPONENTS } from '../../platforms/components.js';
+import { SIMULATED_COMPONENTS } from '../../kubernetes/platforms/components.js';
 
 const fold = (word: string): string => word.toLowerCase().replaceAll(/[\s_-]/g, '');
 

@@ -1,9 +1,9 @@
 /** What a provider's command line prints about a node pool, or about a list of them. */
-import { readingOf } from '../../balancers/reading.js';
-import { PLATFORM_DESCRIPTIONS } from '../../generated/platforms/descriptions.js';
+import { readingOf } from '../balancers/reading.js';
+import { PLATFORM_DESCRIPTIONS } from '../../registry/platforms/descriptions.js';
 import { pathKeys, textAt, valueAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
-import { poolTraitsOf } from '../../platforms/rollouts.js';
+import { poolTraitsOf } from '../../kubernetes/platforms/rollouts.js';
 import { problem } from '../explain/problem.js';
 import type { Adapter } from '../fragment.js';
 import type { PoolFormat } from './configuration.js';

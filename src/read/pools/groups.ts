@@ -4,7 +4,7 @@ import { countOf, findNode, type Inventory, isControlPlane, labelOf, type Node }
 import type { NodeTarget } from '../../model/plan.js';
 import type { NodeAmount, RolloutOptions } from '../../model/rollout.js';
 import { targetMatchesNode } from '../../model/targets.js';
-import type { PoolTraits } from '../../platforms/platform.js';
+import type { PoolTraits } from '../../kubernetes/platforms/platform.js';
 
 export interface NodeGroup {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Reads a provider's table of rollout settings, from the fields of a pool or from the flags of a command. */
 import type { RolloutOptions } from '../../model/rollout.js';
 import { scalarAt, valuesAt } from '../../model/values.js';
-import type { PoolSetting, PoolTraits } from '../../platforms/platform.js';
+import type { PoolSetting, PoolTraits } from '../../kubernetes/platforms/platform.js';
 
 type SettingsTable = Pick<PoolTraits, 'settings' | 'surgeIsSeparate'>;
 

@@ -2,7 +2,7 @@
 import { MANAGED_LABEL } from '../../kubernetes/node-template.js';
 import { type Inventory, labelOf, type Node } from '../../model/inventory.js';
 import type { NewPool, NodeTemplate } from '../../model/rollout.js';
-import { poolLabelsOf, poolTraitsOf } from '../../platforms/rollouts.js';
+import { poolLabelsOf, poolTraitsOf } from '../../kubernetes/platforms/rollouts.js';
 
 const INSTANCE_TYPE = 'node.kubernetes.io/instance-type';
 

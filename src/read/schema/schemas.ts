@@ -1,5 +1,5 @@
 import { recordOf, valuesAt } from '../../model/values.js';
-import { POOL_TRAITS } from '../../platforms/rollouts.js';
+import { POOL_TRAITS } from '../../kubernetes/platforms/rollouts.js';
 
 import baseline from './baseline.json' with { type: 'json' };
 import common from './common.json' with { type: 'json' };

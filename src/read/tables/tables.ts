@@ -4,7 +4,7 @@ import type { Place } from '../../model/place.js';
 import type { KubectlText, Table, TableRow } from '../../source/kubectl-text.js';
 import { problem } from '../explain/problem.js';
 import type { Adapter } from '../fragment.js';
-import { evidence, Remarks } from '../join/remarks.js';
+import { evidence, Remarks } from '../../model/remarks.js';
 import { type Draft, fragmentsOf, given, newDraft } from '../kubectl/draft.js';
 import { imageOf } from '../kubectl/image.js';
 import { kindOf, rowProblem, type TableKind } from './columns.js';

@@ -1,7 +1,7 @@
 /** Commands as tasks of a playbook. */
 import { hasTrait } from '../../model/actions.js';
 import type { Site } from '../../model/site.js';
-import { ADDRESS, type Command, isPerNode, needsShell, NODE } from '../../procedure/command.js';
+import { ADDRESS, type Command, isPerNode, needsShell, NODE } from '../../kubernetes/platforms/command.js';
 import { INTERVAL, oneLine, remoteWords, SSH, withWords } from '../../procedure/shell.js';
 import { yamlFlow, yamlLines } from '../write.js';
 import { directive } from './directive.js';

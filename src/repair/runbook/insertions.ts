@@ -4,7 +4,7 @@ import { groupBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep, Plan, Step } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
-import { type Command, isPerNode } from '../../procedure/command.js';
+import { type Command, isPerNode } from '../../kubernetes/platforms/command.js';
 import { commandsOfGate } from '../../procedure/gates.js';
 import { aroundReboot, hasSsh } from '../../procedure/hosts.js';
 import { nodeReady } from '../../procedure/node-commands.js';

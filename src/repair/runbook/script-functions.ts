@@ -1,6 +1,6 @@
 /** The functions at the top of a generated script. */
 import { shellWord } from '../../model/shell-words.js';
-import { type Command, isPerNode } from '../../procedure/command.js';
+import { type Command, isPerNode } from '../../kubernetes/platforms/command.js';
 import { oneLine, withWords } from '../../procedure/shell.js';
 
 /** Keeps `lint` from simulating what is no step of the plan. */

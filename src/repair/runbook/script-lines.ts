@@ -1,7 +1,7 @@
 /** Commands as lines of a script, which exits when one of them fails. */
-import { APPLIANCES } from '../../balancers/registry.js';
-import type { Appliance } from '../../balancers/vendor.js';
-import { type Command, isPerNode } from '../../procedure/command.js';
+import { APPLIANCES } from '../../kubernetes/balancers/vendors.js';
+import type { Appliance } from '../../kubernetes/balancers/vendor.js';
+import { type Command, isPerNode } from '../../kubernetes/platforms/command.js';
 import { shellWord } from '../../model/shell-words.js';
 import { INTERVAL, oneLine, remoteWords, statement, withWords, type Words } from '../../procedure/shell.js';
 import { directive } from './directive.js';

@@ -1,6 +1,6 @@
 /** A whole plan as a new Bash script. */
 import type { Site } from '../../model/site.js';
-import { ADDRESS, isPerNode } from '../../procedure/command.js';
+import { ADDRESS, isPerNode } from '../../kubernetes/platforms/command.js';
 import { shellWord } from '../../model/shell-words.js';
 import { literalWords, oneLine, SSH } from '../../procedure/shell.js';
 import type { Progress, Stage, StageTask } from '../../procedure/stages.js';

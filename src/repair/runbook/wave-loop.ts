@@ -1,7 +1,7 @@
 /** The Bash that the script and the playbook of `waves` share: their settings, checks, lock, marks and question to `waves --next`. */
 import { MAINTENANCE_MARK } from '../../model/maintenance-mark.js';
 import { shellWord } from '../../model/shell-words.js';
-import { timeoutOf } from '../../procedure/command.js';
+import { timeoutOf } from '../../kubernetes/platforms/command.js';
 import type { NodeCycle, Opening } from '../../procedure/node-cycle.js';
 import { oneLine, withWords } from '../../procedure/shell.js';
 import { yamlFlow } from '../write.js';

@@ -1,6 +1,6 @@
 /** The script of `waves`: one loop that asks `waves --next` on the live cluster, whatever the size of the cluster. */
 import { shellWord } from '../../model/shell-words.js';
-import { ADDRESS, type Command } from '../../procedure/command.js';
+import { ADDRESS, type Command } from '../../kubernetes/platforms/command.js';
 import type { LoopTask } from '../../procedure/node-cycle.js';
 import { SSH } from '../../procedure/shell.js';
 import { addressTable, styleOf } from './script.js';

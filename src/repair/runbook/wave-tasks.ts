@@ -1,6 +1,6 @@
 /** The tasks of the playbook of `waves`. Its plays run on the controller, and delegate to the nodes of the variable `wave`. */
 import type { Site } from '../../model/site.js';
-import { ADDRESS, type Command, isPerNode, NODE } from '../../procedure/command.js';
+import { ADDRESS, type Command, isPerNode, NODE } from '../../kubernetes/platforms/command.js';
 import type { LoopTask } from '../../procedure/node-cycle.js';
 import { oneLine, withWords } from '../../procedure/shell.js';
 import { yamlFlow, yamlLines } from '../write.js';

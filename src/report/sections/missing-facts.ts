@@ -1,9 +1,9 @@
-import { APPLIANCES } from '../../balancers/registry.js';
+import { APPLIANCES } from '../../kubernetes/balancers/vendors.js';
 import { compareText } from '../../model/compare-text.js';
 import type { Finding } from '../../model/finding.js';
 import { regex } from '../../model/regex.js';
 import type { Report } from '../../model/report.js';
-import { NODE_PROGRAMS } from '../../platforms/names.js';
+import { NODE_PROGRAMS } from '../../kubernetes/platforms/names.js';
 import { commandLines, hanging } from '../text/frame.js';
 import { mergeCommands } from './merge-commands.js';
 import { type Line, line } from '../text/paint.js';

@@ -1,4 +1,4 @@
-import { changesStore } from '../../platforms/components.js';
+import { changesStore } from '../../kubernetes/platforms/components.js';
 import { isReadOnly } from '../../model/effects.js';
 import { firstOf } from '../../model/list.js';
 import { namesOfPart } from '../../model/node-set.js';

@@ -1,6 +1,6 @@
 /** Runs one module on the hosts of a batch, with `run_once`, `delegate_to`, `async`, `register` and `notify`. */
 
-import { PLATFORM_ANSIBLE } from '../../generated/platforms/ansible.js';
+import { PLATFORM_ANSIBLE } from '../../registry/platforms/ansible.js';
 import { detached } from '../delays.js';
 import { directiveSteps } from '../directive.js';
 import { leavesOf, namedNodes, onlyWaits } from '../groups.js';

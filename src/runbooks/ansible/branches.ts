@@ -1,5 +1,5 @@
 /** Chooses among tasks whose unknown conditions exclude each other, as for Debian and Red Hat. */
-import { PLATFORM_ANSIBLE } from '../../generated/platforms/ansible.js';
+import { PLATFORM_ANSIBLE } from '../../registry/platforms/ansible.js';
 import { findResult } from '../../model/group-by.js';
 import { traitsOf } from '../commands/programs.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../groups.js';

@@ -1,6 +1,6 @@
 /** Finds the variables that the operator must set, from the `assert` and `fail` tasks that they trip. */
 import { regexWith } from '../../model/regex.js';
-import { KUBELET_PACKAGES } from '../../platforms/names.js';
+import { KUBELET_PACKAGES } from '../../kubernetes/platforms/names.js';
 import type { FileSpan } from '../runbook.js';
 import { isUnset } from './inputs.js';
 import { type Iteration, iterationsOf } from './iterations.js';

@@ -1,7 +1,7 @@
 /** Fills Ansible groups with the nodes of the cluster, for a project whose inventory is missing, dynamic or only an example. */
-import { PLATFORM_GALAXY } from '../../generated/platforms/galaxy.js';
+import { PLATFORM_GALAXY } from '../../registry/platforms/galaxy.js';
 import { regexWith } from '../../model/regex.js';
-import { NAMES_WITH_UNITS } from '../../platforms/names.js';
+import { NAMES_WITH_UNITS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { nodesOf } from '../hosts.js';

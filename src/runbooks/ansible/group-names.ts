@@ -1,6 +1,6 @@
 /** What the name of an Ansible group says about the roles of its hosts. The vocabulary is our own. */
 import { regex } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES, fromPlatforms, NODE_PROGRAMS, OS_NAMES, SETUP_TOOLS } from '../../platforms/names.js';
+import { DISTRIBUTION_NAMES, fromPlatforms, NODE_PROGRAMS, OS_NAMES, SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import { wordSet } from './jinja/values.js';
 
 /** `nodes` are the workers in some projects, and all nodes in others. */

@@ -1,7 +1,7 @@
 /** Matches Ansible hosts to the nodes of the cluster. */
 import type { Inventory } from '../../model/inventory.js';
 import { regex } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES } from '../../platforms/names.js';
+import { DISTRIBUTION_NAMES } from '../../kubernetes/platforms/names.js';
 import { resolveHost } from '../hosts.js';
 import type { HostInventory } from './inventory.js';
 import { type Mapping, textOf } from './jinja/values.js';

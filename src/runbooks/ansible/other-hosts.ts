@@ -1,6 +1,6 @@
 /** Hosts of the Ansible inventory that are not part of the cluster, such as hypervisors and file servers. */
 import { regex } from '../../model/regex.js';
-import { NODE_PROGRAMS } from '../../platforms/names.js';
+import { NODE_PROGRAMS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { machinesOf } from '../../model/machines.js';
 import { simpleCommands } from '../../source/shell.js';

@@ -1,6 +1,6 @@
 /** Tracks the disruptive tasks that tags or variables skip on every host, and says which `--var` would run them. */
 import { regex } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES, fromPlatforms } from '../../platforms/names.js';
+import { DISTRIBUTION_NAMES, fromPlatforms } from '../../kubernetes/platforms/names.js';
 import type { FileSpan } from '../runbook.js';
 import { loopKeyOf, matchesTags } from './iterations.js';
 import { listOf, namesOf, textOf } from './jinja/values.js';

@@ -1,5 +1,5 @@
 /** What commands and files on a node say about its role and its last boot. */
-import { unitsOf } from '../../platforms/names.js';
+import { unitsOf } from '../../kubernetes/platforms/names.js';
 import type { Output } from '../text/evaluation.js';
 import { OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
 import { parseArguments } from '../commands/flags.js';

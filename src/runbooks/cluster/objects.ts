@@ -1,6 +1,6 @@
 /** Nodes, pods and workloads as kubectl would list them. */
 import { findNode, type Inventory, isControlPlane, isDns, type Node, type Workload } from '../../model/inventory.js';
-import { distributionOf } from '../../platforms/detect.js';
+import { distributionOf } from '../../kubernetes/platforms/detect.js';
 import { addressOf, nodesOf } from '../hosts.js';
 import { giveUp } from '../text/evaluation.js';
 import { UNKNOWN_FIELD } from '../text/fields.js';

@@ -1,9 +1,9 @@
 /** Commands that look at the cluster or at a host, and what they print. */
-import { PLATFORM_QUERIES } from '../../generated/platforms/queries.js';
+import { PLATFORM_QUERIES } from '../../registry/platforms/queries.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
-import { distributionOf } from '../../platforms/detect.js';
-import { kubectlSubcommandsOf } from '../../platforms/names.js';
+import { distributionOf } from '../../kubernetes/platforms/detect.js';
+import { kubectlSubcommandsOf } from '../../kubernetes/platforms/names.js';
 import { traitsOf } from '../commands/programs.js';
 import { nodesOf, resolveHost } from '../hosts.js';
 import { attempt, lookUp, type Output } from '../text/evaluation.js';

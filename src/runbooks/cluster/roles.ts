@@ -1,8 +1,8 @@
 /** The units and files that a node has because of its role, before a runbook changes anything. */
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
-import { distributionOf, platformOfService } from '../../platforms/detect.js';
-import { unitsOf } from '../../platforms/names.js';
-import type { Platform } from '../../platforms/platform.js';
+import { distributionOf, platformOfService } from '../../kubernetes/platforms/detect.js';
+import { unitsOf } from '../../kubernetes/platforms/names.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
 
 export interface NodeRole {
   readonly isServer: boolean;

@@ -1,8 +1,8 @@
 /** Commands that download the binary of a component, or put it in place. `resolve/installations.ts` makes upgrades of them. */
 import type { Call } from '../../model/effects.js';
 import { regex } from '../../model/regex.js';
-import { OCI_RUNTIMES } from '../../platforms/components.js';
-import { DISTRIBUTION_NAMES } from '../../platforms/names.js';
+import { OCI_RUNTIMES } from '../../kubernetes/platforms/components.js';
+import { DISTRIBUTION_NAMES } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import { parseArguments } from './flags.js';

@@ -1,7 +1,7 @@
 /** Reads one unwrapped program call. */
-import { TOOLBOXES } from '../../addons/registry.js';
+import { TOOLBOXES } from '../../kubernetes/addons/installations.js';
 import { regexWith } from '../../model/regex.js';
-import { SETUP_TOOLS } from '../../platforms/names.js';
+import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { networkPluginNamedIn } from '../../kubernetes/network-plugins.js';
 import { remediesIn } from '../../kubernetes/versions/remedies.js';

@@ -1,7 +1,7 @@
 /** A heuristic for commands that cannot be simulated: do their words, or the names of the scripts that they call, suggest a disruption? */
-import { BALANCER_SERVICES } from '../../balancers/registry.js';
+import { BALANCER_SERVICES } from '../../kubernetes/balancers/vendors.js';
 import { regex } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES, PLATFORM_FOLDERS, SNAPS } from '../../platforms/names.js';
+import { DISTRIBUTION_NAMES, PLATFORM_FOLDERS, SNAPS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/));

@@ -1,6 +1,6 @@
 /** Calls that are not simulated, but that can cut a node off or keep it from working. The patterns follow the manual pages. */
 import { regex } from '../../model/regex.js';
-import { NODE_PROGRAMS } from '../../platforms/names.js';
+import { NODE_PROGRAMS } from '../../kubernetes/platforms/names.js';
 import { matcherOf } from './argument-patterns.js';
 import { parseArguments } from './flags.js';
 import { NETWORK_SETTING } from './node-paths.js';

@@ -1,5 +1,5 @@
 /** Sequences of calls on one host that are simulated as a single step. */
-import { isDocker, isRuntime } from '../../platforms/components.js';
+import { isDocker, isRuntime } from '../../kubernetes/platforms/components.js';
 import type { Call } from '../../model/effects.js';
 import type { StepDocument } from '../runbook.js';
 import { traitsOf } from './programs.js';

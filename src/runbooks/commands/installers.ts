@@ -1,5 +1,5 @@
 /** What the platforms know about their install scripts and packages. */
-import { PLATFORM_INSTALLER } from '../../generated/platforms/installer.js';
+import { PLATFORM_INSTALLER } from '../../registry/platforms/installer.js';
 import { findResult } from '../../model/group-by.js';
 import type { Reading } from './program.js';
 

@@ -3,9 +3,9 @@
  * https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/,
  * https://kubernetes.io/docs/reference/node/kubelet-files/, https://docs.k3s.io/cli/server and hier(7).
  */
-import { DEDICATED_SERVICES } from '../../balancers/registry.js';
+import { DEDICATED_SERVICES } from '../../kubernetes/balancers/vendors.js';
 import { regex } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES, PLATFORM_FOLDERS, SETUP_TOOLS } from '../../platforms/names.js';
+import { DISTRIBUTION_NAMES, PLATFORM_FOLDERS, SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import { resolve } from '../../source/paths.js';
 
 /** Each with everything below it. */

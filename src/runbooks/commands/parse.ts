@@ -1,9 +1,9 @@
 /** Parses a command into typed effects. Variables and control flow are not evaluated here: that is the job of `runbooks/shell/`. */
-import { PLATFORM_INSTALLER } from '../../generated/platforms/installer.js';
-import { PLATFORM_PROGRAMS } from '../../generated/platforms/programs.js';
+import { PLATFORM_INSTALLER } from '../../registry/platforms/installer.js';
+import { PLATFORM_PROGRAMS } from '../../registry/platforms/programs.js';
 import type { Call, CommandEffects } from '../../model/effects.js';
 import { findResult } from '../../model/group-by.js';
-import { simulatedCommand } from '../../platforms/stand-ins.js';
+import { simulatedCommand } from '../../kubernetes/platforms/stand-ins.js';
 import {
   isOutputFile,
   parseShell,

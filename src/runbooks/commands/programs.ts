@@ -1,10 +1,10 @@
 /** The one table of programs: how each is read, and its traits. */
-import { APPLIANCES } from '../../balancers/registry.js';
-import { ADDON_COMMANDS } from '../../generated/addons/commands.js';
-import { PLATFORM_PROGRAMS } from '../../generated/platforms/programs.js';
+import { APPLIANCES } from '../../kubernetes/balancers/vendors.js';
+import { ADDON_COMMANDS } from '../../registry/addons/commands.js';
+import { PLATFORM_PROGRAMS } from '../../registry/platforms/programs.js';
 import { regex } from '../../model/regex.js';
-import { platformOfService } from '../../platforms/detect.js';
-import { SETUP_TOOLS } from '../../platforms/names.js';
+import { platformOfService } from '../../kubernetes/platforms/detect.js';
+import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import type { ArgumentPatterns } from './argument-patterns.js';

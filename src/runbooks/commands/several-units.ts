@@ -1,5 +1,5 @@
 /** `systemctl` with several components, which a runbook may later start one by one. */
-import { broadestComponent, distributionOn, SIMULATED_COMPONENTS } from '../../platforms/components.js';
+import { broadestComponent, distributionOn, SIMULATED_COMPONENTS } from '../../kubernetes/platforms/components.js';
 import type { SimpleCommand } from '../../source/shell.js';
 
 /** One command for each unit. Undefined if a single step stands for all of them, or if one is no component. */

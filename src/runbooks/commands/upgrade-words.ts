@@ -1,6 +1,6 @@
 /** A heuristic for programs that are not known: do the words of a call say that the call upgrades a cluster? */
 import { regex } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES } from '../../platforms/names.js';
+import { DISTRIBUTION_NAMES } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { OTHER_SERVICES } from '../other-services.js';
 

@@ -1,6 +1,6 @@
 /** Finds the command that another command runs, here or on another host. */
 import { regex } from '../../model/regex.js';
-import { kubectlSubcommandsOf, NAMES_WITH_UNITS, SNAPS } from '../../platforms/names.js';
+import { kubectlSubcommandsOf, NAMES_WITH_UNITS, SNAPS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { parseArguments } from './flags.js';

@@ -2,7 +2,7 @@
  * The files and ConfigMaps that configure Kubernetes components
  * (https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/).
  */
-import { PLATFORM_FILES } from '../../generated/platforms/files.js';
+import { PLATFORM_FILES } from '../../registry/platforms/files.js';
 import { findResult } from '../../model/group-by.js';
 import type { ApiClient } from '../../model/inventory.js';
 import { IN_MANIFESTS } from '../commands/node-paths.js';

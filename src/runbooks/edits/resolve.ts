@@ -1,6 +1,6 @@
 /** Turns edits of configuration into `configure` steps, which stand where the component loads the change. */
 import { hasTrait } from '../../model/actions.js';
-import { distributionOn } from '../../platforms/components.js';
+import { distributionOn } from '../../kubernetes/platforms/components.js';
 import { applySet } from '../../model/configure.js';
 import { findNode, type Inventory, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';

@@ -3,7 +3,7 @@ import { RELIED_ON_FLAGS } from '../../kubernetes/relied-on-flags.js';
 import { type ApiClient, type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
 import { hostPort, printed } from '../../read/join/addresses.js';
 import { lameduckOf } from '../../read/join/dns.js';
-import { quietCursor } from '../../read/kubectl/cursor.js';
+import { quietCursor } from '../../model/cursor.js';
 import { kubeletOf, setDuration } from '../../read/kubectl/kubelet-config.js';
 import { flatten, mappingIn, type Settings } from './formats.js';
 

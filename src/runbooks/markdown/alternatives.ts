@@ -1,9 +1,9 @@
 /** Keeps one of several ways to do the same thing, because simulating all of them would repeat the disruption. */
 import type { Inventory } from '../../model/inventory.js';
 import { regex, regexWith } from '../../model/regex.js';
-import { distributionOf, platformOf, providerOf } from '../../platforms/detect.js';
-import type { Platform } from '../../platforms/platform.js';
-import { PLATFORMS } from '../../platforms/registry.js';
+import { distributionOf, platformOf, providerOf } from '../../kubernetes/platforms/detect.js';
+import type { Platform } from '../../kubernetes/platforms/platform.js';
+import { PLATFORMS } from '../../registry/platforms.js';
 import type { Block } from './blocks.js';
 import { startsUpgrade } from './declared/controllers.js';
 import { declaresVersion } from './declared/requests.js';

@@ -1,7 +1,7 @@
 /** Hands commands to the shell interpreter, with their placeholders filled in. */
 import { regexWith } from '../../model/regex.js';
-import { fromPlatforms } from '../../platforms/names.js';
-import { poolNameOf } from '../../platforms/rollouts.js';
+import { fromPlatforms } from '../../kubernetes/platforms/names.js';
+import { poolNameOf } from '../../kubernetes/platforms/rollouts.js';
 import { parseShell, simpleCommands } from '../../source/shell.js';
 import type { Span } from '../../source/source.js';
 import { leavesOf } from '../groups.js';

@@ -1,6 +1,6 @@
 /** What a code block says about the nodes of its commands: in a comment, in a placeholder, or by the service that it names. */
 import { regex, regexWith } from '../../model/regex.js';
-import { AGENT_UNITS, DISTRIBUTION_NAMES, OS_NAMES } from '../../platforms/names.js';
+import { AGENT_UNITS, DISTRIBUTION_NAMES, OS_NAMES } from '../../kubernetes/platforms/names.js';
 import { INSTALLER_PATTERNS } from '../commands/installers.js';
 import { inEnglish } from './languages.js';
 import { isSameNodes } from './outline.js';

@@ -1,5 +1,5 @@
 /** Decides on which node a command runs, where the runbook does not say so. */
-import { NODE_UPGRADE_COMMANDS } from '../../platforms/names.js';
+import { NODE_UPGRADE_COMMANDS } from '../../kubernetes/platforms/names.js';
 import { simpleCommands } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
 import { traitsOf } from '../commands/programs.js';

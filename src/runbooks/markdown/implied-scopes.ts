@@ -1,5 +1,5 @@
 /** Completes the scopes of instructions with what the commands and the rest of the document imply. */
-import { SETUP_TOOLS } from '../../platforms/names.js';
+import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import type { Cue } from './cues.js';
 import { upTo } from './lists.js';
 import { givenPart, isGiven, isSameNodes } from './outline.js';

@@ -1,7 +1,7 @@
 /** The many ways to write a placeholder, and what its name says about the node that it stands for. Names are in upper case. */
 import type { Inventory } from '../../model/inventory.js';
 import { regex } from '../../model/regex.js';
-import { NODE_API_CLIENTS } from '../../platforms/names.js';
+import { NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
 import { nodeNamed, targetOf } from './prose/targets.js';
 
 export type NodeRole = 'control plane' | 'workers';

@@ -1,6 +1,6 @@
 /** Fills in the placeholders of commands: `<node-name>`, `{{ node }}`, `NODE_NAME`, an unset `$NODE`, and versions such as `1.34.x`. */
 import { regex, regexWith } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES, fromPlatforms, KUBELET_PACKAGES, NODE_API_CLIENTS, platformsWith } from '../../platforms/names.js';
+import { DISTRIBUTION_NAMES, fromPlatforms, KUBELET_PACKAGES, NODE_API_CLIENTS, platformsWith } from '../../kubernetes/platforms/names.js';
 import { unknownValue } from '../../source/shell.js';
 import {
   isNodeList,

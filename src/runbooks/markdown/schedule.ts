@@ -1,5 +1,5 @@
 /** Runs instructions for the nodes of their heading or lead-in. */
-import { PLATFORM_MARKDOWN } from '../../generated/platforms/markdown.js';
+import { PLATFORM_MARKDOWN } from '../../registry/platforms/markdown.js';
 import { findResult, groupBy } from '../../model/group-by.js';
 import { inBatches, inParallel, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';

@@ -1,7 +1,7 @@
 /** The sentences of a paragraph, with their inline commands. */
 import { memoize } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { SETUP_TOOLS } from '../../platforms/names.js';
+import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import { isDirective } from '../directive.js';
 import { blank, type Block } from './blocks.js';
 import { withoutNumber } from './prose/vocabulary.js';

@@ -2,7 +2,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { fromPlatforms } from '../../platforms/names.js';
+import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import type { Block } from './blocks.js';
 import { kindsNamed } from './disruptions.js';
 import { upTo } from './lists.js';

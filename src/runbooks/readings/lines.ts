@@ -3,7 +3,7 @@ import type { Plan } from '../../model/plan.js';
 import type { LineStatus, RunbookReading } from '../../model/reading.js';
 import { showUnknown } from '../../source/shell.js';
 import type { Locate } from '../../source/source.js';
-import { unrecognizedSteps } from '../../read/plan/unrecognized.js';
+import { unrecognizedSteps } from '../plan/unrecognized.js';
 import type { Recorded } from '../context.js';
 import { leavesOf } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';

@@ -1,5 +1,5 @@
 /** Names and addresses of a node that the inventory does not have. `--var ALIAS=NODE` supplies them. */
-import { NODE_API_CLIENTS } from '../../platforms/names.js';
+import { NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { resolveHost } from '../hosts.js';
 import { report, type State } from './state.js';

@@ -1,7 +1,7 @@
 /** Distinguishes the values that decide what a command disrupts from others, such as a resource group or an image. */
 import type { Inventory } from '../../model/inventory.js';
 import { regex, regexWith } from '../../model/regex.js';
-import { fromPlatforms } from '../../platforms/names.js';
+import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { formatCommand, hasUnknown, replaceUnknown, type SimpleCommand, unknownNames, unknownValue } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
 import { traitsOf } from '../commands/programs.js';

@@ -1,5 +1,5 @@
 /** Decides what an expanded command is: a function, a builtin, a wrapper, another script, a query or a program with effects. */
-import { PLATFORM_SHELL } from '../../generated/platforms/shell.js';
+import { PLATFORM_SHELL } from '../../registry/platforms/shell.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { hasSideEffect } from '../commands/call.js';
 import { hostChangeOf } from '../commands/host-changes.js';

@@ -1,7 +1,7 @@
 /** Scripts that serve several roles or distributions try what a node has. */
 import { regexWith } from '../../model/regex.js';
-import { NODE_PROGRAMS, platformsWith, SETUP_TOOLS } from '../../platforms/names.js';
-import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
+import { NODE_PROGRAMS, platformsWith, SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
+import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import { distributionUnitOf, type NodeRole, roleOf, runsUnit } from '../cluster/roles.js';
 import { parseArguments } from '../commands/flags.js';

@@ -1,6 +1,6 @@
 /** Adds the steps of a program call to the plan. */
 import { regex } from '../../model/regex.js';
-import { NODE_PROGRAMS } from '../../platforms/names.js';
+import { NODE_PROGRAMS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { findNode } from '../../model/inventory.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';

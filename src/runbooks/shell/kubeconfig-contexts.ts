@@ -1,6 +1,6 @@
 /** Every step is simulated on one cluster, so a script that goes on to another kubeconfig, context or cluster is reported. */
 import { regex } from '../../model/regex.js';
-import { fromPlatforms, PLATFORM_FOLDERS } from '../../platforms/names.js';
+import { fromPlatforms, PLATFORM_FOLDERS } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { traitsOf } from '../commands/programs.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';

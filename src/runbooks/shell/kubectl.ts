@@ -1,5 +1,5 @@
 /** kubectl commands whose meaning depends on what the script has done so far. */
-import { PLAN_GROUPS } from '../../platforms/names.js';
+import { PLAN_GROUPS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import type { SimpleCommand } from '../../source/shell.js';

@@ -1,7 +1,7 @@
 /** An address, a name or an instance ID that a script looks up for a node stands for that node. */
 import { findNode } from '../../model/inventory.js';
 import { regexWith } from '../../model/regex.js';
-import { OS_NAMES } from '../../platforms/names.js';
+import { OS_NAMES } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, replaceUnknown, type Syntax } from '../../source/shell.js';
 import { addressOf, resolveHost } from '../hosts.js';
 import { report, type State } from './state.js';

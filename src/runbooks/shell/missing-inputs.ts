@@ -1,6 +1,6 @@
 /** Finds out why a command cannot be simulated as it stands. */
 import { regex } from '../../model/regex.js';
-import { NODE_API_CLIENTS, NODE_UPGRADE_COMMANDS } from '../../platforms/names.js';
+import { NODE_API_CLIENTS, NODE_UPGRADE_COMMANDS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { formatCommand, hasUnknown, showUnknown, type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';

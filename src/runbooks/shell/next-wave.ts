@@ -2,7 +2,7 @@
 import { matchesSelectorString } from '../../kubernetes/selector.js';
 import { isSince } from '../../kubernetes/versions.js';
 import { isControlPlane } from '../../model/inventory.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { parseArguments } from '../commands/flags.js';
 import { commandSteps } from '../commands/steps.js';

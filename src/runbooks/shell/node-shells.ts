@@ -1,5 +1,5 @@
 /** Ways other than plain ssh to run a command on a node. */
-import { PLATFORM_PROGRAMS } from '../../generated/platforms/programs.js';
+import { PLATFORM_PROGRAMS } from '../../registry/platforms/programs.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
 import { nodesOf, resolveHost } from '../hosts.js';
 import { attempt, lookUp, unescape } from '../text/evaluation.js';

@@ -1,6 +1,6 @@
 /** Many files that end in `.sh` are notes, whose lines a person pastes into shells on several hosts. */
 import { regex } from '../../model/regex.js';
-import { fromPlatforms } from '../../platforms/names.js';
+import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, type Syntax } from '../../source/shell.js';
 import { resolveHost } from '../hosts.js';
 import { report, spanOf, type State } from './state.js';

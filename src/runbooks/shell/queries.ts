@@ -1,6 +1,6 @@
 /** Programs that only compute output. Loops repeat them with the same input, so their results are cached. */
 import { regex } from '../../model/regex.js';
-import { NAMES_WITH_UNITS, NODE_API_CLIENTS } from '../../platforms/names.js';
+import { NAMES_WITH_UNITS, NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, unknownValue } from '../../source/shell.js';
 import { UNIT_HEADING } from '../cluster/host.js';
 import { hasAllLabels } from '../cluster/objects.js';

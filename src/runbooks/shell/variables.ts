@@ -1,5 +1,5 @@
 import { regex } from '../../model/regex.js';
-import { NODE_API_CLIENTS } from '../../platforms/names.js';
+import { NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, replaceUnknown, unknownValue } from '../../source/shell.js';
 import { markVariable } from '../secrets.js';
 import { inputName, listItems } from './input-names.js';

@@ -1,7 +1,7 @@
 /** A managed cluster and its node pools, as two types of resource. */
 import { isSince } from '../../kubernetes/versions.js';
 import { listAt, scalarAt, textAt } from '../../model/values.js';
-import { mayBeManagedBy } from '../../platforms/rollouts.js';
+import { mayBeManagedBy } from '../../kubernetes/platforms/rollouts.js';
 import { passive, type ResourceChange } from './plan.js';
 import type { PoolSchema } from './pool-schema.js';
 import { UNKNOWN_VERSION, versionAt } from './pool-updates.js';

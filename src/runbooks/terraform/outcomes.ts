@@ -1,5 +1,5 @@
 /** What each resource of a Terraform plan does to one cluster, and in which order. */
-import { PLATFORM_TERRAFORM } from '../../generated/platforms/terraform.js';
+import { PLATFORM_TERRAFORM } from '../../registry/platforms/terraform.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { textAt } from '../../model/values.js';

@@ -1,6 +1,6 @@
 /** The update of a node pool in place, request by request. A rollout has the settings that the pool has when the request is sent. */
 import { scalarAt } from '../../model/values.js';
-import { poolTraitsOf } from '../../platforms/rollouts.js';
+import { poolTraitsOf } from '../../kubernetes/platforms/rollouts.js';
 import { attributeOf, readAttributes } from '../../read/pools/settings.js';
 import type { StepDocument } from '../runbook.js';
 import type { ResourceChange } from './plan.js';

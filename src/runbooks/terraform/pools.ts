@@ -3,7 +3,7 @@ import { countOf, type Inventory, isControlPlane, type Node } from '../../model/
 import { firstOf } from '../../model/list.js';
 import { sumOf } from '../../model/sum.js';
 import { type Json, scalarAt } from '../../model/values.js';
-import { isInPool, poolLabelsOf, poolNameOf, poolTraitsOf, mayBeManagedBy } from '../../platforms/rollouts.js';
+import { isInPool, poolLabelsOf, poolNameOf, poolTraitsOf, mayBeManagedBy } from '../../kubernetes/platforms/rollouts.js';
 import { attributeOf, readFields } from '../../read/pools/settings.js';
 import { zonesOf } from '../../read/pools/templates.js';
 import type { StepDocument } from '../runbook.js';

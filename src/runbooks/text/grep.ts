@@ -1,4 +1,4 @@
-import { OS_NAMES } from '../../platforms/names.js';
+import { OS_NAMES } from '../../kubernetes/platforms/names.js';
 import { type Filter, giveUp, joinLines, splitLines, knownArguments, expressionsOf } from './evaluation.js';
 import { UNKNOWN_FIELD } from './fields.js';
 import { fromBasic, regexFor } from './patterns.js';

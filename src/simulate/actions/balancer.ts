@@ -1,4 +1,4 @@
-import { runsAs } from '../../balancers/registry.js';
+import { runsAs } from '../../kubernetes/balancers/vendors.js';
 import { describeDuration } from '../../model/duration.js';
 import type { Inventory, LoadBalancer } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';

@@ -1,5 +1,5 @@
 import { NO_TIME } from '../../model/duration.js';
-import { isBoundToContainerd } from '../../platforms/components.js';
+import { isBoundToContainerd } from '../../kubernetes/platforms/components.js';
 import { findNode, type Node } from '../../model/inventory.js';
 import { nameOfPart, type NodePart, sizeOfPart } from '../../model/node-set.js';
 import { placeOf } from '../../model/place.js';

@@ -1,8 +1,8 @@
 import { selectedLabelKeys } from '../../kubernetes/scheduler/filters/node-affinity.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
-import { platformOf } from '../../platforms/detect.js';
-import { removedBetween } from '../../platforms/node-role-changes.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
+import { removedBetween } from '../../kubernetes/platforms/node-role-changes.js';
 import type { World } from '../engine/world.js';
 import type { ActionHandler } from './handler.js';
 

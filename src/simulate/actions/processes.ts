@@ -1,9 +1,9 @@
-import { balancersBy, isBalancer } from '../../balancers/registry.js';
-import { distributionOn, isDocker, isRuntime, isSameService } from '../../platforms/components.js';
+import { balancersBy, isBalancer } from '../../kubernetes/balancers/vendors.js';
+import { distributionOn, isDocker, isRuntime, isSameService } from '../../kubernetes/platforms/components.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { EVERY_NODE } from '../../model/targets.js';
-import { platformOfService } from '../../platforms/detect.js';
+import { platformOfService } from '../../kubernetes/platforms/detect.js';
 import { hangApiserver, shutdownDelay, startApiserver, stopApiserver } from '../control-plane/apiserver.js';
 import type { NodeClass } from '../nodes/population.js';
 import { kubeletTraits } from '../connections/clients/kubelet.js';

@@ -1,4 +1,4 @@
-import { isDocker, isRuntime } from '../../platforms/components.js';
+import { isDocker, isRuntime } from '../../kubernetes/platforms/components.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { StoppedKubelets } from '../nodes/stopped-kubelets.js';

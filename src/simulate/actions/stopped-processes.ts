@@ -1,4 +1,4 @@
-import { isSameService } from '../../platforms/components.js';
+import { isSameService } from '../../kubernetes/platforms/components.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { Batch } from '../plan/batches.js';
 import type { World } from '../engine/world.js';

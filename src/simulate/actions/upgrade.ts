@@ -1,8 +1,8 @@
-import { distributionOn, isAllOfKubernetes } from '../../platforms/components.js';
+import { distributionOn, isAllOfKubernetes } from '../../kubernetes/platforms/components.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { shutdownDelay, stopApiserver } from '../control-plane/apiserver.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { STATIC_POD_UPGRADE_DOWNTIME } from '../engine/timing.js';

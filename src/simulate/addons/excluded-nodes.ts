@@ -1,4 +1,4 @@
-import { findResource } from '../../addons/members.js';
+import { findResource } from '../../kubernetes/addons/members.js';
 import { EXCLUDE_LABEL, LOAD_BALANCER_SERVICES, targetsPods } from '../../kubernetes/external-load-balancers.js';
 import { findNode, type Service } from '../../model/inventory.js';
 import { qualifiedName } from '../../model/resource.js';

@@ -1,4 +1,4 @@
-import type { AddedNode } from '../../addons/addon.js';
+import type { AddedNode } from '../../kubernetes/addons/addon.js';
 import { findNode } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type ActionStep, actionsOf, type Step } from '../../model/plan.js';

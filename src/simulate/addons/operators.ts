@@ -1,6 +1,6 @@
-import type { EvictionVerdict, Member, Reason } from '../../addons/addon.js';
-import { installationsCheckedBy } from '../../addons/recovery.js';
-import { installationsOf } from '../../addons/registry.js';
+import type { EvictionVerdict, Member, Reason } from '../../kubernetes/addons/addon.js';
+import { installationsCheckedBy } from '../../kubernetes/addons/recovery.js';
+import { installationsOf } from '../../kubernetes/addons/installations.js';
 import { groupBy } from '../../model/group-by.js';
 import { workloadPath } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';

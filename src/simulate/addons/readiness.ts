@@ -1,4 +1,4 @@
-import type { Member } from '../../addons/addon.js';
+import type { Member } from '../../kubernetes/addons/addon.js';
 import { originalPodName } from '../workload/pod-names.js';
 import type { PodSet, RunningPod } from '../workload/pod-set.js';
 

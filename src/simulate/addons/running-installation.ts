@@ -1,5 +1,5 @@
-import type { ClusterView, Installation, Member, Operator, Outage } from '../../addons/addon.js';
-import { AWAITED_RESYNC, RESYNC } from '../../addons/members.js';
+import type { ClusterView, Installation, Member, Operator, Outage } from '../../kubernetes/addons/addon.js';
+import { AWAITED_RESYNC, RESYNC } from '../../kubernetes/addons/members.js';
 import { describeDuration } from '../../model/duration.js';
 import { workloadPath } from '../../model/inventory.js';
 import { qualifiedName } from '../../model/resource.js';

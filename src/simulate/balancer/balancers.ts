@@ -1,7 +1,7 @@
 import type { Place } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import type { OwnEndpoint } from './own-endpoints.js';
-import type { BalancerTraits } from '../../balancers/traits.js';
+import type { BalancerTraits } from '../../kubernetes/balancers/traits.js';
 import type { HostStop } from '../nodes/machines.js';
 import type { Peer } from '../connections/teardown/dead-connection.js';
 

@@ -1,4 +1,4 @@
-import { runsAs } from '../../balancers/registry.js';
+import { runsAs } from '../../kubernetes/balancers/vendors.js';
 import { cached } from '../../model/cached.js';
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';

@@ -1,5 +1,5 @@
 /** Virtual IPs with no proxy behind them: connections end at the API server of the node that holds the address. */
-import { balancersRunAs } from '../../balancers/registry.js';
+import { balancersRunAs } from '../../kubernetes/balancers/vendors.js';
 import { apiEndpointsOf } from '../../kubernetes/dependencies/api-endpoints.js';
 import { hostKey } from '../../kubernetes/dependencies/ip-range.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';

@@ -1,6 +1,6 @@
 import type { LoadBalancer } from '../../model/inventory.js';
 import type { Cause } from '../../model/timeline.js';
-import { balancersRunAs, balancerTraitsOf } from '../../balancers/registry.js';
+import { balancersRunAs, balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
 import type { Choices } from '../engine/choices.js';
 import { type Clock, EVENT_RANK } from '../engine/clock.js';
 import type { Machines, HostStop } from '../nodes/machines.js';

@@ -1,4 +1,4 @@
-import { PASS_THROUGH_TRAITS, fixedSetting, type BalancerTraits } from '../../balancers/traits.js';
+import { PASS_THROUGH_TRAITS, fixedSetting, type BalancerTraits } from '../../kubernetes/balancers/traits.js';
 
 /**
  * The lease reconciler renews its 15 s leases every 10 s (`DefaultEndpointReconcilerTTL` and `DefaultEndpointReconcilerInterval` in

@@ -1,5 +1,5 @@
 /** kube-vip is an API client too: it deletes the virtual IP when it cannot renew its lease (kube-vip `pkg/cluster`, `onStoppedLeading`). */
-import { balancerTraitsOf } from '../../balancers/registry.js';
+import { balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
 import { range } from '../../model/duration.js';
 import type { LoadBalancer } from '../../model/inventory.js';
 import type { Cause } from '../../model/timeline.js';

@@ -1,4 +1,4 @@
-import type { Monitor } from '../../balancers/health-checks.js';
+import type { Monitor } from '../../kubernetes/balancers/health-checks.js';
 import type { LoadBalancer } from '../../model/inventory.js';
 
 /** The monitor type in lower case, without its F5 partition. */

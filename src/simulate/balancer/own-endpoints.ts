@@ -1,5 +1,5 @@
 /** The clients that reach the API by another way than the nodes' load balancer. Each gets a path of its own. */
-import { runsAs } from '../../balancers/registry.js';
+import { runsAs } from '../../kubernetes/balancers/vendors.js';
 import { splitEndpoint } from '../../kubernetes/dependencies/address-index.js';
 import { type ApiEndpoint, apiEndpointsOf, JOINING_NODE } from '../../kubernetes/dependencies/api-endpoints.js';
 import { type EntityId, nameOfEntity, workloadId } from '../../kubernetes/dependencies/entity.js';

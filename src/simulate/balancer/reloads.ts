@@ -1,5 +1,5 @@
 import type { Balancer } from './balancers.js';
-import { fixedSetting } from '../../balancers/traits.js';
+import { fixedSetting } from '../../kubernetes/balancers/traits.js';
 import type { Flows, FlowGroup } from '../connections/flows.js';
 import type { DetachedClients } from '../connections/detached-clients.js';
 

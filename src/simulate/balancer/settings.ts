@@ -1,4 +1,4 @@
-import type { BalancerSetting } from '../../balancers/traits.js';
+import type { BalancerSetting } from '../../kubernetes/balancers/traits.js';
 import type { Choices } from '../engine/choices.js';
 import { isDirectApiPath } from '../nodes/population.js';
 import type { Balancer } from './balancers.js';

@@ -1,7 +1,7 @@
 import { range } from '../../model/duration.js';
 import type { LoadBalancer } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { BALANCER_SERVICES, balancerTraitsOf, runsAs } from '../../balancers/registry.js';
+import { BALANCER_SERVICES, balancerTraitsOf, runsAs } from '../../kubernetes/balancers/vendors.js';
 import type { Choices } from '../engine/choices.js';
 import type { HostStop } from '../nodes/machines.js';
 import { CHECK_FAILOVER, TAKEOVER } from '../engine/timing.js';

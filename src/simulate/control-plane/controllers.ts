@@ -1,6 +1,6 @@
 import type { Inventory } from '../../model/inventory.js';
 import { isSince, parseVersion } from '../../kubernetes/versions.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import type { ApiAvailability } from '../balancer/api-availability.js';
 import type { Choices } from '../engine/choices.js';
 import type { StaleEpisode } from '../connections/stale-episodes.js';

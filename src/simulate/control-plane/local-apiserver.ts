@@ -2,8 +2,8 @@ import { splitEndpoint } from '../../kubernetes/dependencies/address-index.js';
 import { hostKey, isLoopback } from '../../kubernetes/dependencies/ip-range.js';
 import type { ApiClient, Inventory, Node } from '../../model/inventory.js';
 import { isSince } from '../../kubernetes/versions.js';
-import { platformOf } from '../../platforms/detect.js';
-import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
+import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 
 /** The kubeconfig of this node's kubelet, if an input has it. */
 export const kubeconfigOfKubelet = ({ apiClients }: Inventory, { name }: Node): ApiClient | undefined =>

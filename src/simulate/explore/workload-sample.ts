@@ -10,7 +10,7 @@ import type { Population } from '../nodes/population.js';
 import type { ServiceFacts } from '../service/services.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import { affectedWorkloads } from '../workload/affected-workloads.js';
-import { installationsByWorkload } from '../../addons/registry.js';
+import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { dependencyWorkloads } from '../../kubernetes/dependencies/detect.js';
 
 /**

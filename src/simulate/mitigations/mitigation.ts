@@ -1,4 +1,4 @@
-import { isBalancer } from '../../balancers/registry.js';
+import { isBalancer } from '../../kubernetes/balancers/vendors.js';
 import { actionsWith } from '../../model/actions.js';
 import type { Range } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';

@@ -1,4 +1,4 @@
-import { installationsByWorkload } from '../../addons/registry.js';
+import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { cached } from '../../model/cached.js';
 import { constrainedWorkloads, individualNodes } from '../scheduler/constrained-workloads.js';
 import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';

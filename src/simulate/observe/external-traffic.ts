@@ -2,7 +2,7 @@ import { findNode, type Inventory } from '../../model/inventory.js';
 import { placeOf, type Place } from '../../model/place.js';
 import { OUTSIDE } from '../../model/timeline.js';
 import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
-import { balancerTraitsOf } from '../../balancers/registry.js';
+import { balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { markSinglePodImpact } from '../service/running.js';
 import type { RunningService } from '../service/services.js';

@@ -1,4 +1,4 @@
-import { clusterGateSettleTime } from '../../addons/recovery.js';
+import { clusterGateSettleTime } from '../../kubernetes/addons/recovery.js';
 import { placeOf } from '../../model/place.js';
 import type { Gate, Step } from '../../model/plan.js';
 import { identified, type Worded } from '../../model/wording.js';

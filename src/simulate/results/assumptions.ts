@@ -12,7 +12,7 @@ import { oldestEquivalentKubelet } from '../connections/clients/kubelet.js';
 import { kubernetesVersionOf } from '../connections/clients/watcher.js';
 import type { Population } from '../nodes/population.js';
 import type { Exploration } from '../explore/explore.js';
-import { isSimulatedGate } from '../../addons/recovery.js';
+import { isSimulatedGate } from '../../kubernetes/addons/recovery.js';
 import { clauseOf } from '../engine/choices.js';
 
 /** Versions newer than the built-in version tables are simulated as the newest known one. */

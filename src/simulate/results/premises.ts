@@ -1,5 +1,5 @@
 import { describeDurationRange, describeDuration, type Range, range, formatDuration } from '../../model/duration.js';
-import { DEFAULT_PLATFORM } from '../../platforms/registry.js';
+import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { directVirtualIpAt } from '../balancer/direct-virtual-ips.js';
 import { describeOwnEndpoints } from '../balancer/endpoint-premises.js';
 import { endpointNode } from '../../kubernetes/api-endpoint.js';
@@ -7,7 +7,7 @@ import { type InferredFact, type Inventory, isControlPlane, type LoadBalancer } 
 import { type Place, placeOf } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
 import type { Assumption } from '../../model/timeline.js';
-import { balancerTraitsOf } from '../../balancers/registry.js';
+import { balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
 import { etcdMembers } from '../control-plane/etcd-members.js';
 import type { Population } from '../nodes/population.js';
 import { ETCD_REJOIN } from '../engine/timing.js';

@@ -1,6 +1,6 @@
 import { toleratesControlPlane } from '../../kubernetes/scheduler/filters/taint-toleration.js';
 import { memoize } from '../../model/memoize.js';
-import { platformOf } from '../../platforms/detect.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import type { Choices, Dimension } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
 import type { WorkloadFacts } from '../workload/facts.js';

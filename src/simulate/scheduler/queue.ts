@@ -1,4 +1,4 @@
-import { isAutoscaler } from '../../addons/autoscaler.js';
+import { isAutoscaler } from '../../kubernetes/addons/autoscaler.js';
 import type { Range } from '../../model/duration.js';
 import { groupBy } from '../../model/group-by.js';
 import { type Inventory, type Workload, workloadPath } from '../../model/inventory.js';

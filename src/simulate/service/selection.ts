@@ -1,5 +1,5 @@
 /** Services that select only some pods of a workload. */
-import { installationsByWorkload } from '../../addons/registry.js';
+import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { hasLabels } from '../../kubernetes/selector.js';
 import type { Inventory, Pod, Service } from '../../model/inventory.js';
 import { SWITCHOVER_KINDS } from '../drain/operators/switchover.js';

@@ -1,5 +1,5 @@
 import { cached } from '../../model/cached.js';
-import { isBoundToContainerd, isDocker } from '../../platforms/components.js';
+import { isBoundToContainerd, isDocker } from '../../kubernetes/platforms/components.js';
 import { findNode, type Inventory, type Node, workloadPath } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type ActionStep, actionsOf, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
@@ -8,7 +8,7 @@ import { affectedServices } from '../service/affected-services.js';
 import { type WorkloadFacts, workloadFacts } from './facts.js';
 import { possibleVolumeNodes } from '../scheduler/volume-locations.js';
 import { restartsKubelets, disruptsNodesOrPods } from './disruptive-steps.js';
-import { installationsByWorkload } from '../../addons/registry.js';
+import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { EXCLUDE_LABEL } from '../../kubernetes/external-load-balancers.js';
 import { needsOf } from '../../kubernetes/dependencies/needs.js';
 import { loopingAgentsOf } from '../../kubernetes/dependencies/detect.js';

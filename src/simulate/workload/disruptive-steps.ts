@@ -1,5 +1,5 @@
 import { hasTrait } from '../../model/actions.js';
-import { distributionOn, isDocker, isRuntime } from '../../platforms/components.js';
+import { distributionOn, isDocker, isRuntime } from '../../kubernetes/platforms/components.js';
 import type { ActionStep } from '../../model/plan.js';
 import { DURATIONS } from '../engine/timing.js';
 

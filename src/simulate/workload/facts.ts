@@ -8,12 +8,12 @@ import {
   type Workload,
   workloadPath,
 } from '../../model/inventory.js';
-import { installationsByWorkload } from '../../addons/registry.js';
+import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { conflictingHostPort } from '../../kubernetes/host-ports.js';
 import { memoize } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
-import { DNS_NAMES, DNS_NAMESPACES, runsOnEveryNode } from '../../platforms/cluster-dns.js';
+import { DNS_NAMES, DNS_NAMESPACES, runsOnEveryNode } from '../../kubernetes/platforms/cluster-dns.js';
 import { defaultToleration } from '../nodes/eviction-policy.js';
 import { POD_GRACE } from '../engine/timing.js';
 

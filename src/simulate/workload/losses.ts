@@ -1,5 +1,5 @@
 /** What does not come back with a new pod: a Job that has failed, and data in an emptyDir or on a deleted node. */
-import { installationsByWorkload } from '../../addons/registry.js';
+import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { runtimeEdgesTo } from '../../kubernetes/dependencies/dependents.js';
 import { serviceId, workloadId } from '../../kubernetes/dependencies/entity.js';
 import { dataEmptyDirOf, hasNodeLocalData, replicatesItself } from '../../kubernetes/pod-data.js';

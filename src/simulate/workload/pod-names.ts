@@ -1,6 +1,6 @@
 import { groupBy } from '../../model/group-by.js';
 import { normalizeReference, refersToWorkload } from '../../model/workload-ref.js';
-import { refersToDns } from '../../platforms/cluster-dns.js';
+import { refersToDns } from '../../kubernetes/platforms/cluster-dns.js';
 import { memoize } from '../../model/memoize.js';
 import type { PodSet, RunningPod } from './pod-set.js';
 

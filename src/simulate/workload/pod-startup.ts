@@ -1,4 +1,4 @@
-import { SEALS } from '../../addons/registry.js';
+import { SEALS } from '../../kubernetes/addons/installations.js';
 import { cached } from '../../model/cached.js';
 import { countBy } from '../../model/group-by.js';
 import type { Cause } from '../../model/timeline.js';

@@ -3,7 +3,7 @@ import type { Plan } from '../../../src/model/plan.js';
 import { explore } from '../../../src/simulate/explore/explore.js';
 import type { Interval } from '../../../src/simulate/engine/ledger.js';
 import { runToCompletion } from '../../../src/simulate/explore/work.js';
-import { read } from '../../../src/read/read.js';
+import { read } from '../../../src/load/read.js';
 import { parseInput } from '../../../src/read/parse.js';
 import type { DrainResult } from './carry-out.js';
 import type { Case } from './cases.js';

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../../src/read/read.js';
+import { read } from '../../../src/load/read.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { runbookSteps } from '../../../src/runbooks/interpret.js';
 import { CLUSTER, runbook } from '../helpers.js';

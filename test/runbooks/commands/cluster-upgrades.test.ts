@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
 import { actionsOf } from '../../../src/model/plan.js';
-import { read } from '../../../src/read/read.js';
+import { read } from '../../../src/load/read.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { readSteps, run } from './helpers.js';
 

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { actionsOf } from '../../../src/model/plan.js';
 import { parseInput } from '../../../src/read/parse.js';
-import { read } from '../../../src/read/read.js';
+import { read } from '../../../src/load/read.js';
 import { CLUSTER, runbook } from '../helpers.js';
 
 /** The upgrades of a script, and its input findings. */

@@ -1,4 +1,4 @@
-import { read } from '../../../src/read/read.js';
+import { read } from '../../../src/load/read.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { stepsOf } from '../helpers.js';
 

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
-import { read } from '../../../src/read/read.js';
+import { read } from '../../../src/load/read.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { runbookSteps } from '../../../src/runbooks/interpret.js';
 import { runbook } from '../helpers.js';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../../src/read/read.js';
+import { read } from '../../../src/load/read.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { runbookSteps } from '../../../src/runbooks/interpret.js';
 import { put } from '../../cli/git.js';

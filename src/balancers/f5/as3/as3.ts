@@ -9,7 +9,7 @@ import { customResource, isCustomResource } from './custom-resource.js';
 import { type Application, pathIn } from './pointer.js';
 import { monitorOf, poolOf, profileOf } from './pool.js';
 import { virtualsOf } from './service.js';
-import { readingOf } from '../../reading.js';
+import { readingOf } from '../../../read/balancers/reading.js';
 
 /** Classes that do not affect routing, connection lifetime or health checks. */
 const HARMLESS =

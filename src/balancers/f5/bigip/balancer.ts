@@ -11,7 +11,7 @@ import type { Notes } from '../../../read/notes.js';
 import type { Fact, MemberState, Pool, PoolMember, Virtual } from './objects.js';
 import { transportOf } from './profile.js';
 import { noteAssumedTimers, tcpOf } from './tcp.js';
-import type { WithUnsimulated } from '../../unsimulated.js';
+import type { WithUnsimulated } from '../../../read/balancers/unsimulated.js';
 import { unsimulatedOf } from './unsimulated.js';
 import { groupBy } from '../../../model/group-by.js';
 

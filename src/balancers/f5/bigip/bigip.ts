@@ -9,7 +9,7 @@ import { Notes } from '../../../read/notes.js';
 import type { F5Node, F5Objects, Fact, Monitor, Pool, Profile, Virtual } from './objects.js';
 import { monitorOf, nodeOf, poolOf, profileOf, ruleOf, virtualOf } from './properties.js';
 import { blockOf, text } from './stanza.js';
-import { readingOf } from '../../reading.js';
+import { readingOf } from '../../../read/balancers/reading.js';
 
 /** `ltm` objects that do not affect routing, connection lifetime or health checks. */
 const HARMLESS =

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../model/finding.js';
 import { append } from '../../../model/group-by.js';
-import { Remarks } from '../../../read/join/remarks.js';
+import { Remarks } from '../../../model/remarks.js';
 import { contradiction, keepsClients } from '../../../read/merge.js';
 import { SERVICE_DOWN_ACTION } from './defaults.js';
 import { candidates } from './names.js';

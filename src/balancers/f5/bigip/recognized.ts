@@ -1,4 +1,4 @@
-import { anyOf } from '../../unsimulated.js';
+import { anyOf } from '../../../read/balancers/unsimulated.js';
 
 const METADATA = `appservice class creationtime description fullpath generation kind label lastmodifiedtime metadata name partition remark
   selflink subpath *reference`;

@@ -1,5 +1,5 @@
 import { below, type Json } from '../../../read/json.js';
-import { EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../unsimulated.js';
+import { EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../../read/balancers/unsimulated.js';
 import { chain, type Lookup } from './lookup.js';
 import type { Pool, Virtual } from './objects.js';
 import { RECOGNIZED } from './recognized.js';

@@ -22,7 +22,7 @@ import type { Adapter } from '../../../read/fragment.js';
 import { linkedPath, monitorTimes, pathOf, unescaped } from '../bigip/json.js';
 import { below, type Json, numberOf, objectsIn, textOf } from '../../../read/json.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
-import { readingOf } from '../../reading.js';
+import { readingOf } from '../../../read/balancers/reading.js';
 import { SIDES } from '../bigip/properties.js';
 
 /** `tm:ltm:pool:poolstate`, `tm:ltm:profile:tcp:tcpcollectionstate`. */

@@ -1,5 +1,5 @@
 /** A returned node and the objects about it, compared with the earlier state. */
-import { REDACTED } from '../../../read/kubectl/allow-lists/fields.js';
+import { REDACTED } from '../../../kubernetes/kept-fields.js';
 import type { NodeState } from '../../node-state.js';
 import { timeOf } from '../../state.js';
 import type { Comparison, Difference } from '../difference.js';

@@ -2,7 +2,7 @@
 import { cached } from '../../../model/cached.js';
 import { groupBy } from '../../../model/group-by.js';
 import { memoize } from '../../../model/memoize.js';
-import { poolNameOf } from '../../../platforms/rollouts.js';
+import { poolNameOf } from '../../../kubernetes/platforms/rollouts.js';
 import { recordOf } from '../../../model/values.js';
 import type { NodeState } from '../../node-state.js';
 import { type ClusterState, timeOf } from '../../state.js';

@@ -1,6 +1,6 @@
 /** Whether a fact about a returned node is worse than it was. The form of a value and the words of its key decide, never the kind of its object. */
 import { stringOf } from '../../../model/values.js';
-import { REDACTED } from '../../../read/kubectl/allow-lists/fields.js';
+import { REDACTED } from '../../../kubernetes/kept-fields.js';
 import type { NodeState } from '../../node-state.js';
 import { meaningOf, namesFailure, NOT_UNDERSTOOD } from '../condition-meaning.js';
 import { isOlderVersion } from '../node-properties.js';

@@ -9,7 +9,7 @@ import { type Json, listAt, recordAt, textAt, textsAt, valueAt, valuesAt } from 
 import { identified } from '../../../model/wording.js';
 import { problem } from '../../../read/explain/problem.js';
 import type { ClusterChange } from '../../clusters.js';
-import { type DesiredObject, isWorkload, kindOf, namespaceOf, objectKey } from '../../desired/object.js';
+import { type DesiredObject, isWorkload, kindOf, namespaceOf, objectKey } from '../../../read/desired-object.js';
 import { RolloutScheduler } from '../../desired/scheduler.js';
 import { placeIn } from '../../merge/manifest-needs.js';
 import { sidesOf } from '../../merge/sides.js';

@@ -2,7 +2,7 @@
 import { isEqual } from '../../../model/equal.js';
 import { type Json, textAt, valueAt } from '../../../model/values.js';
 import type { DeployedObject } from '../../delivery.js';
-import { apiGroupOf, type DesiredObject, kindOf, nameOf } from '../../desired/object.js';
+import { apiGroupOf, type DesiredObject, kindOf, nameOf } from '../../../read/desired-object.js';
 import { sourcesOf } from '../../render/argo.js';
 import { isNamespacedKind } from '../surroundings.js';
 import { permitsDestination, permitsKind, permitsSource } from './project-limits.js';

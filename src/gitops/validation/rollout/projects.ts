@@ -11,7 +11,7 @@ import { isDocument } from '../../../source/file-names.js';
 import { matchesPath } from '../../../source/paths.js';
 import type { RepositoryChange } from '../../change.js';
 import type { ClusterChange } from '../../clusters.js';
-import { type DesiredObject, isKind, keyOf, nameOf, objectsIn } from '../../desired/object.js';
+import { type DesiredObject, isKind, keyOf, nameOf, objectsIn } from '../../../read/desired-object.js';
 import { placeIn } from '../../merge/manifest-needs.js';
 import { shortName } from '../../merge/sides.js';
 import { isApplication } from '../../render/argo.js';

@@ -1,12 +1,12 @@
 /** The fields that still hold a retired address: variables, arguments, ConfigMaps, volume sources, kubeconfigs and balancer members. */
-import { runsAs } from '../../../balancers/registry.js';
+import { runsAs } from '../../../kubernetes/balancers/vendors.js';
 import { apiEndpointsOf, JOINING_NODE } from '../../../kubernetes/dependencies/api-endpoints.js';
 import type { Edge } from '../../../model/edge.js';
 import { addressId, nameOfEntity } from '../../../kubernetes/dependencies/entity.js';
 import { edgesOf } from '../../../kubernetes/dependencies/graph.js';
 import { groupBy } from '../../../model/group-by.js';
 import { placeOf } from '../../../model/place.js';
-import { DEFAULT_PLATFORM } from '../../../platforms/registry.js';
+import { DEFAULT_PLATFORM } from '../../../registry/platforms.js';
 import { nodeOfMember } from '../api-path.js';
 import { changesName, type Retirement, type Retirements, type StaleReference } from './retirements.js';
 

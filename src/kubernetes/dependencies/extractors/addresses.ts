@@ -1,5 +1,5 @@
 /** Addresses and Service names that occur in variables, arguments, ConfigMaps, annotations and volume sources. */
-import { POD_VENDORS } from '../../../balancers/registry.js';
+import { POD_VENDORS } from '../../balancers/vendors.js';
 import type { Mention } from '../../../model/cluster-object.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { holdersOf, resolveAddress, serviceAtNodePort, serviceNamed } from '../address-index.js';

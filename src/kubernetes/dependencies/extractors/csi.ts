@@ -4,7 +4,7 @@ import type { Inventory, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { qualifiedName, type ResourceRequest, resourcesOf } from '../../../model/resource.js';
 import { textAt } from '../../../model/values.js';
-import { isSystemNamespace } from '../../../platforms/detect.js';
+import { isSystemNamespace } from '../../platforms/detect.js';
 import { claimOf } from '../../host-directories.js';
 import { runsImage } from '../../pod-templates.js';
 import type { Edge } from '../../../model/edge.js';

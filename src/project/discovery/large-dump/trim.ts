@@ -1,4 +1,4 @@
-import { type FieldMap, pickFields } from '../../../read/kubectl/allow-lists/fields.js';
+import { type FieldMap, pickFields } from '../../../kubernetes/kept-fields.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 import { METADATA_WITH_WRITERS } from '../../../read/kubectl/allow-lists/metadata.js';
 import { hasProgramSettings } from '../../../read/kubectl/allow-lists/pod-spec.js';

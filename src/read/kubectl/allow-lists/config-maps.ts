@@ -1,8 +1,8 @@
-import { fromAddons } from '../../../addons/registry.js';
-import { PLATFORM_DNS } from '../../../platforms/cluster-dns.js';
-import { fromPlatforms } from '../../../platforms/names.js';
+import { fromAddons } from '../../../kubernetes/addons/installations.js';
+import { PLATFORM_DNS } from '../../../kubernetes/platforms/cluster-dns.js';
+import { fromPlatforms } from '../../../kubernetes/platforms/names.js';
 import { openText } from '../../../source/open.js';
-import { type FieldMap, type Fields, pickFields, REDACTED, whole } from './fields.js';
+import { type FieldMap, type Fields, pickFields, REDACTED, whole } from '../../../kubernetes/kept-fields.js';
 import { recordsOf, stringOf } from '../../../model/values.js';
 import { trimExtraArgs, withoutUrlCredentials } from './flags.js';
 

@@ -1,8 +1,8 @@
-import { quietCursor } from '../cursor.js';
+import { quietCursor } from '../../../model/cursor.js';
 import { flagsOf } from '../static-pods.js';
 import { isSecretKey } from '../../../source/secrets/names.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
-import { REDACTED } from './fields.js';
+import { REDACTED } from '../../../kubernetes/kept-fields.js';
 
 /** Flags whose text values are kept. */
 const TEXT_FLAGS = new Set(

@@ -1,7 +1,7 @@
 import { OWNER_MARKS } from '../owner-annotations.js';
 import { OWNER_ANNOTATIONS, DEPENDS_ON } from '../references/owners.js';
 import { parseDeclaration } from '../../../kubernetes/dependencies/object-name.js';
-import { REDACTED, type FieldMap, pick, whole } from './fields.js';
+import { REDACTED, type FieldMap, pick, whole } from '../../../kubernetes/kept-fields.js';
 import { openText } from '../../../source/open.js';
 import { stringOf } from '../../../model/values.js';
 

@@ -1,9 +1,9 @@
-import { ADDONS } from '../../../addons/registry.js';
-import { BALANCER_PODS } from '../../../generated/balancers/pods.js';
+import { ADDONS } from '../../../kubernetes/addons/installations.js';
+import { BALANCER_PODS } from '../../../registry/balancers/pods.js';
 import { imageOf } from '../image.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 import { containerFlags } from './flags.js';
-import { containerVariables, type FieldMap, pick, pickFields, whole } from './fields.js';
+import { containerVariables, type FieldMap, pick, pickFields, whole } from '../../../kubernetes/kept-fields.js';
 import { electsLeader } from '../../../kubernetes/leader-election.js';
 import { AWS_LOAD_BALANCER_CONTROLLER, AWS_VPC_FLAG } from '../../../kubernetes/pod-templates.js';
 import { cachePathsOf } from '../references/cache-paths.js';

@@ -2,10 +2,10 @@
 import { entityId } from '../../../kubernetes/dependencies/entity.js';
 import type { Reference } from '../../../model/cluster-object.js';
 import type { Details } from './details.js';
-import { child, childAt, type Cursor, integer, pointerOf, text } from '../cursor.js';
+import { child, childAt, type Cursor, integer, pointerOf, text } from '../../../model/cursor.js';
 import { valueAt } from '../../../model/values.js';
 import type { Kind } from '../kind.js';
-import { whole } from '../allow-lists/fields.js';
+import { whole } from '../../../kubernetes/kept-fields.js';
 
 /** The port defaults to 443 in a ServiceReference of both APIs. */
 function backend(service: Cursor | undefined, via: string): Reference[] {

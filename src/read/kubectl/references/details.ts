@@ -1,5 +1,5 @@
 import type { ClusterObject } from '../../../model/cluster-object.js';
-import type { Cursor } from '../cursor.js';
+import type { Cursor } from '../../../model/cursor.js';
 
 /** What is read from an object besides its identity and its owners. */
 export type Details = Partial<Omit<ClusterObject, 'id' | 'kind' | 'group' | 'namespace' | 'name' | 'at'>>;

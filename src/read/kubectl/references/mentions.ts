@@ -4,7 +4,7 @@ import type { Mention } from '../../../model/cluster-object.js';
 import { token } from '../../../model/place.js';
 import { hostPort } from '../../join/addresses.js';
 import { hostsIn } from './hosts.js';
-import { child, childAt, children, type Cursor, locatedTexts, pointerOf, text, texts } from '../cursor.js';
+import { child, childAt, children, type Cursor, locatedTexts, pointerOf, text, texts } from '../../../model/cursor.js';
 
 /** client-go's in-cluster configuration reads these instead of the address of the Service `kubernetes` (`rest.InClusterConfig`). */
 const API_HOST = 'KUBERNETES_SERVICE_HOST';

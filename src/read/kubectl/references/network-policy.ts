@@ -2,9 +2,9 @@
 import type { LabelSelector } from '../../../kubernetes/selector.js';
 import type { PolicyPeer, PolicyRule } from '../../../model/cluster-object.js';
 import type { Details } from './details.js';
-import { child, children, type Cursor, integer, intOrString, pointerOf, text, texts } from '../cursor.js';
+import { child, children, type Cursor, integer, intOrString, pointerOf, text, texts } from '../../../model/cursor.js';
 import type { Kind } from '../kind.js';
-import { whole } from '../allow-lists/fields.js';
+import { whole } from '../../../kubernetes/kept-fields.js';
 
 function policyDetails(object: Cursor): Details {
   const spec = child(object, 'spec');

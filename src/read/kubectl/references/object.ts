@@ -8,7 +8,7 @@ import { type Details, nameOnly } from './details.js';
 import { STORED_MENTIONS, storedMentions } from './mentions.js';
 import { ownerReferences, DEPENDS_ON } from './owners.js';
 import { isHistory, podDetails } from './workload-state.js';
-import { child, childAt, type Cursor, quietCursor, strings, text } from '../cursor.js';
+import { child, childAt, type Cursor, quietCursor, strings, text } from '../../../model/cursor.js';
 import type { Owner } from '../owner.js';
 import { KINDS } from '../kinds.js';
 

@@ -3,12 +3,12 @@ import { entityId, entityKind } from '../../../kubernetes/dependencies/entity.js
 import type { Reference } from '../../../model/cluster-object.js';
 import { findResult } from '../../../model/group-by.js';
 import { token } from '../../../model/place.js';
-import { fromPlatforms } from '../../../platforms/names.js';
+import { fromPlatforms } from '../../../kubernetes/platforms/names.js';
 import { groupOf } from '../objects.js';
 import { type DetailReader, nameOnly } from './details.js';
-import { child, childAt, children, type Cursor, pointerOf, text } from '../cursor.js';
+import { child, childAt, children, type Cursor, pointerOf, text } from '../../../model/cursor.js';
 import type { Kind } from '../kind.js';
-import { whole } from '../allow-lists/fields.js';
+import { whole } from '../../../kubernetes/kept-fields.js';
 
 export const DEPENDS_ON = 'premortem.dev/depends-on';
 

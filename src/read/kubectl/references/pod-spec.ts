@@ -1,7 +1,7 @@
 /** The objects that a pod spec names (https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/). */
 import { entityId } from '../../../kubernetes/dependencies/entity.js';
 import type { Port, Reference } from '../../../model/cluster-object.js';
-import { children, childrenAt, type Cursor, integer, intOrString, pointerOf, text } from '../cursor.js';
+import { children, childrenAt, type Cursor, integer, intOrString, pointerOf, text } from '../../../model/cursor.js';
 
 /** The path below a volume, a variable or an `envFrom` item; the kind that it names; and the field with the name. */
 type Source = readonly [path: string, kind: string, key: string];

@@ -3,12 +3,12 @@ import { entityId } from '../../../kubernetes/dependencies/entity.js';
 import type { OwnAddress, Reference } from '../../../model/cluster-object.js';
 import type { Details } from './details.js';
 import { portsOf } from './pod-spec.js';
-import { child, childrenAt, type Cursor, intOrString, locatedTexts, pointerOf, text } from '../cursor.js';
+import { child, childrenAt, type Cursor, intOrString, locatedTexts, pointerOf, text } from '../../../model/cursor.js';
 import { annotationMentions } from './mentions.js';
 import { SCRAPE } from '../allow-lists/metadata.js';
 import { maskedPath } from '../allow-lists/messages.js';
 import type { Kind } from '../kind.js';
-import { type FieldMap, whole } from '../allow-lists/fields.js';
+import { type FieldMap, whole } from '../../../kubernetes/kept-fields.js';
 
 function addressesAt(object: Cursor, path: string, ...keys: string[]): OwnAddress[] {
   return childrenAt(object, path).flatMap((field) =>

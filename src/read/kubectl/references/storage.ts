@@ -3,7 +3,7 @@ import { entityId } from '../../../kubernetes/dependencies/entity.js';
 import type { Reference } from '../../../model/cluster-object.js';
 import type { Details } from './details.js';
 import { volumeMentions } from './mentions.js';
-import { child, childrenAt, type Cursor, locatedTexts, pointerOf, text } from '../cursor.js';
+import { child, childrenAt, type Cursor, locatedTexts, pointerOf, text } from '../../../model/cursor.js';
 
 const BOUND = { type: 'storage', when: 'run', via: 'bound volume' } as const;
 

@@ -3,7 +3,7 @@ import { DEFAULT_BACKOFF_LIMIT, type Job } from '../../../kubernetes/job-failure
 import type { Container, WorkloadState } from '../../../model/cluster-object.js';
 import type { Workload } from '../../../model/inventory.js';
 import { known } from '../../draft.js';
-import { child, childAt, children, childrenAt, type Cursor, integer, list, text } from '../cursor.js';
+import { child, childAt, children, childrenAt, type Cursor, integer, list, text } from '../../../model/cursor.js';
 import { electsLeader } from '../../../kubernetes/leader-election.js';
 import { type Json, recordsOf, valueAt } from '../../../model/values.js';
 import { isOwnedByDeployment } from '../owner.js';

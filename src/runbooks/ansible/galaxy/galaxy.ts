@@ -1,5 +1,5 @@
 /** Built-in models of well-known Galaxy roles and playbooks, for projects that do not have them installed. */
-import { PLATFORM_GALAXY } from '../../../generated/platforms/galaxy.js';
+import { PLATFORM_GALAXY } from '../../../registry/platforms/galaxy.js';
 import type { FileSpan } from '../../runbook.js';
 import type { Located } from '../documents.js';
 import { render } from '../jinja/evaluate.js';

@@ -1,5 +1,5 @@
 /** Follows the binary of the kubelet or a distribution from its download to the place where it is installed. */
-import { PLATFORM_ANSIBLE } from '../../../generated/platforms/ansible.js';
+import { PLATFORM_ANSIBLE } from '../../../registry/platforms/ansible.js';
 import { regex } from '../../../model/regex.js';
 import { baseName } from '../../../source/paths.js';
 import { simpleCommands } from '../../../source/shell.js';

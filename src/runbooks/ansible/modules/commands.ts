@@ -1,5 +1,5 @@
 /** The command, shell, raw and script modules. */
-import { PLATFORM_ANSIBLE } from '../../../generated/platforms/ansible.js';
+import { PLATFORM_ANSIBLE } from '../../../registry/platforms/ansible.js';
 import { findResult } from '../../../model/group-by.js';
 import { hasUnknown, simpleCommands } from '../../../source/shell.js';
 import { isTool } from '../../commands/programs.js';

@@ -1,7 +1,7 @@
 /** Modules that change a host: reboots, services and files. */
-import { BALANCER_SERVICES } from '../../../balancers/registry.js';
+import { BALANCER_SERVICES } from '../../../kubernetes/balancers/vendors.js';
 import { regexWith } from '../../../model/regex.js';
-import { DISTRIBUTION_NAMES, UNIT_ALIASES } from '../../../platforms/names.js';
+import { DISTRIBUTION_NAMES, UNIT_ALIASES } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, parseShell, unknownValue } from '../../../source/shell.js';
 import { installerScriptAt } from '../../commands/installers.js';

@@ -1,6 +1,6 @@
 /** Manifests that a playbook applies, where they make a controller drain, upgrade or replace nodes. */
-import { PLATFORM_FILES } from '../../../generated/platforms/files.js';
-import { fromPlatforms, PLAN_GROUPS } from '../../../platforms/names.js';
+import { PLATFORM_FILES } from '../../../registry/platforms/files.js';
+import { fromPlatforms, PLAN_GROUPS } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, showUnknown, simpleCommands } from '../../../source/shell.js';
 import { stepOf } from '../../documents.js';

@@ -1,7 +1,7 @@
 /** The table of Ansible modules. */
-import { BALANCERS } from '../../../balancers/registry.js';
+import { BALANCERS } from '../../../kubernetes/balancers/vendors.js';
 import { regex } from '../../../model/regex.js';
-import { PROVIDER_NAMES } from '../../../platforms/names.js';
+import { PROVIDER_NAMES } from '../../../kubernetes/platforms/names.js';
 import { showUnknown } from '../../../source/shell.js';
 import { looksDisruptive } from '../../commands/steps.js';
 import { containsUnknown, isYes, own, textOf, wordSet } from '../jinja/values.js';

@@ -1,7 +1,7 @@
 /** Playbooks often look up the node name of their host at run time, and then drain that node. */
 import { findNode, isControlPlane } from '../../../model/inventory.js';
 import { regex, regexWith } from '../../../model/regex.js';
-import { NODE_API_CLIENTS } from '../../../platforms/names.js';
+import { NODE_API_CLIENTS } from '../../../kubernetes/platforms/names.js';
 import { unknownNames } from '../../../source/shell.js';
 import { containsUnknown, isYes, textOf } from '../jinja/values.js';
 import { type HostState, report } from '../state.js';

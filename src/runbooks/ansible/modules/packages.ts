@@ -1,5 +1,5 @@
 /** Modules that install, upgrade and remove packages. */
-import { KUBELET_PACKAGES, SETUP_TOOLS } from '../../../platforms/names.js';
+import { KUBELET_PACKAGES, SETUP_TOOLS } from '../../../kubernetes/platforms/names.js';
 import { containsUnknown, isUnknown, isWhollyUnknown, isYes, namesOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
 import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './call.js';

@@ -1,7 +1,7 @@
 /** Installers check whether a host is already set up. For a node of the cluster, the answer is known. */
 import { findNode, type Node } from '../../../model/inventory.js';
 import { regex, regexWith } from '../../../model/regex.js';
-import { AGENT_UNITS, fromPlatforms, platformsWith, SERVER_UNITS } from '../../../platforms/names.js';
+import { AGENT_UNITS, fromPlatforms, platformsWith, SERVER_UNITS } from '../../../kubernetes/platforms/names.js';
 import { simpleCommands, unknownNames } from '../../../source/shell.js';
 import { isTool } from '../../commands/programs.js';
 import type { RunbookStep } from '../../runbook.js';

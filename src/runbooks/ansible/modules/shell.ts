@@ -1,8 +1,8 @@
 /** Runs the command of a task, or the command that is equivalent to its module, in the shell interpreter. */
-import { clusterGateSettleTime } from '../../../addons/recovery.js';
-import { PLATFORM_ANSIBLE } from '../../../generated/platforms/ansible.js';
+import { clusterGateSettleTime } from '../../../kubernetes/addons/recovery.js';
+import { PLATFORM_ANSIBLE } from '../../../registry/platforms/ansible.js';
 import { regex } from '../../../model/regex.js';
-import { DISTRIBUTION_NAMES } from '../../../platforms/names.js';
+import { DISTRIBUTION_NAMES } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasTag } from '../../../model/effects.js';
 import { hasUnknown, parseShell, replaceUnknown, showUnknown, simpleCommands } from '../../../source/shell.js';

@@ -1,8 +1,8 @@
 /** Infers versions that a playbook looks up at run time from its own text. `x` is an unknown patch version. */
-import { PLATFORM_ANSIBLE } from '../../../generated/platforms/ansible.js';
+import { PLATFORM_ANSIBLE } from '../../../registry/platforms/ansible.js';
 import { findResult } from '../../../model/group-by.js';
 import { regex } from '../../../model/regex.js';
-import { KUBELET_PACKAGES } from '../../../platforms/names.js';
+import { KUBELET_PACKAGES } from '../../../kubernetes/platforms/names.js';
 import { unknownValue } from '../../../source/shell.js';
 import { looksDisruptive } from '../../commands/steps.js';
 import { requestedVersion } from '../../commands/versions.js';

@@ -1,5 +1,5 @@
-import { ADDONS } from '../../../addons/registry.js';
-import { PLATFORM_PROGRAMS } from '../../../generated/platforms/programs.js';
+import { ADDONS } from '../../../kubernetes/addons/installations.js';
+import { PLATFORM_PROGRAMS } from '../../../registry/platforms/programs.js';
 import { baseName } from '../../../source/paths.js';
 import { parseArguments } from '../flags.js';
 import { distributionDownload } from '../installers.js';

@@ -3,7 +3,7 @@
  * when it changes (https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/#dynamic-addition-and-removal-of-static-pods).
  */
 import { regex } from '../../../model/regex.js';
-import { NODE_API_CLIENTS, SETUP_TOOLS } from '../../../platforms/names.js';
+import { NODE_API_CLIENTS, SETUP_TOOLS } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import type { Effect } from '../../../model/effects.js';
 import type { SimpleCommand } from '../../../source/shell.js';

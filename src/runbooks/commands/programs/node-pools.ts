@@ -1,6 +1,6 @@
 /** The steps that the command lines of node pool platforms have in common. */
 import type { RolloutOptions, RolloutSettings } from '../../../model/rollout.js';
-import { poolTraitsOf } from '../../../platforms/rollouts.js';
+import { poolTraitsOf } from '../../../kubernetes/platforms/rollouts.js';
 import { formatCommand, hasUnknown } from '../../../source/shell.js';
 import { definedOptions, type PartialOptions } from '../../../read/pools/configuration.js';
 import { readFlags } from '../../../read/pools/settings.js';

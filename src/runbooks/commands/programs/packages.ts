@@ -1,6 +1,6 @@
 /** Package managers. */
 import { regex } from '../../../model/regex.js';
-import { KUBELET_PACKAGES, SETUP_TOOLS } from '../../../platforms/names.js';
+import { KUBELET_PACKAGES, SETUP_TOOLS } from '../../../kubernetes/platforms/names.js';
 import { distributionPackage } from '../installers.js';
 import {
   aliases,

@@ -1,6 +1,6 @@
 /** systemctl and service. Flags follow `systemctl --help`. */
-import { broadestComponent, SIMULATED_COMPONENTS } from '../../../platforms/components.js';
-import { UNIT_ALIASES } from '../../../platforms/names.js';
+import { broadestComponent, SIMULATED_COMPONENTS } from '../../../kubernetes/platforms/components.js';
+import { UNIT_ALIASES } from '../../../kubernetes/platforms/names.js';
 import {
   defineProgram,
   described,

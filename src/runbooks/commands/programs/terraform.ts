@@ -1,6 +1,6 @@
 /** https://developer.hashicorp.com/terraform/cli/commands/apply. The configuration is not evaluated. */
 import { regexWith } from '../../../model/regex.js';
-import { PROVIDER_NAMES } from '../../../platforms/names.js';
+import { PROVIDER_NAMES } from '../../../kubernetes/platforms/names.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { INERT, type Program, UNKNOWN } from '../program.js';
 import { versionIn } from '../versions.js';

@@ -1,5 +1,5 @@
 /** Programs that run another command on the same host. Flags follow their manual pages. */
-import { SNAPS } from '../../../platforms/names.js';
+import { SNAPS } from '../../../kubernetes/platforms/names.js';
 import type { SimpleCommand } from '../../../source/shell.js';
 import { type Arguments, parseArguments } from '../flags.js';
 

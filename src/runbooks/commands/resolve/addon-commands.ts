@@ -1,4 +1,4 @@
-import { installationsOf } from '../../../addons/registry.js';
+import { installationsOf } from '../../../kubernetes/addons/installations.js';
 import { callsOf } from '../../../model/effects.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { Plan } from '../../../model/plan.js';

@@ -7,7 +7,7 @@ import { actionsOf, type Plan } from '../../../model/plan.js';
 import { openText } from '../../../source/open.js';
 import { resolve, folderOf } from '../../../source/paths.js';
 import { hasUnknown, simpleCommands } from '../../../source/shell.js';
-import { apiGroupOf, isWorkload, kindOf, nameOf, objectsIn } from '../../../gitops/desired/object.js';
+import { apiGroupOf, isWorkload, kindOf, nameOf, objectsIn } from '../../../read/desired-object.js';
 import { type Json, listAt, numberAt, textAt } from '../../../model/values.js';
 import type { Parsed } from '../../../read/fragment.js';
 import type { RepositoryFiles } from '../../runbook.js';

@@ -1,5 +1,5 @@
-import { PLATFORM_INSTALLER } from '../../../generated/platforms/installer.js';
-import { distributionOn } from '../../../platforms/components.js';
+import { PLATFORM_INSTALLER } from '../../../registry/platforms/installer.js';
+import { distributionOn } from '../../../kubernetes/platforms/components.js';
 import { callsOf, type CommandEffects, type Install } from '../../../model/effects.js';
 import { findNode, type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { type Place, placeOf } from '../../../model/place.js';

@@ -1,7 +1,7 @@
 /** Steps on a host that has left the cluster. */
 import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
 import type { ActionStep, Gate } from '../../../model/plan.js';
-import { fromPlatforms } from '../../../platforms/names.js';
+import { fromPlatforms } from '../../../kubernetes/platforms/names.js';
 import { soleEffect } from '../run-step.js';
 import { inferredEffects, INSTANT, simulatedAs } from './rewrite.js';
 

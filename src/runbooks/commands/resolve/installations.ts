@@ -3,7 +3,7 @@ import type { Call, InstalledComponent } from '../../../model/effects.js';
 import { findNode, type Inventory, type Node } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import type { ActionStep, Caveat, NodeTarget, Plan } from '../../../model/plan.js';
-import { isDocker, isSameService, OCI_RUNTIMES } from '../../../platforms/components.js';
+import { isDocker, isSameService, OCI_RUNTIMES } from '../../../kubernetes/platforms/components.js';
 import { selectNodes } from '../../../read/pools/groups.js';
 import { resolveHost } from '../../hosts.js';
 import { significantCalls } from '../parse.js';

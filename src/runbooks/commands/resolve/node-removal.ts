@@ -2,7 +2,7 @@ import { hasTrait } from '../../../model/actions.js';
 import { findNode, type Inventory } from '../../../model/inventory.js';
 import { type Action, type ActionStep, type NodeTarget, type Plan } from '../../../model/plan.js';
 import { reachesControlPlane } from '../../../model/targets.js';
-import { platformOf } from '../../../platforms/detect.js';
+import { platformOf } from '../../../kubernetes/platforms/detect.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { isNodeVariable } from '../parse.js';
 import { soleEffect } from '../run-step.js';

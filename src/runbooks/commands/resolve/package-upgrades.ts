@@ -8,7 +8,7 @@ import { hostStepOf } from '../idioms.js';
 import { significantCalls } from '../parse.js';
 import { traitsOf } from '../programs.js';
 import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
-import { DEFAULT_PLATFORM } from '../../../platforms/registry.js';
+import { DEFAULT_PLATFORM } from '../../../registry/platforms.js';
 
 interface Upgrade {
   /** The version of `kubeadm upgrade apply`. */

@@ -1,12 +1,12 @@
 /** Turns the creation and resizing of node pools into steps that add or remove particular nodes. */
-import { PLATFORM_PROGRAMS } from '../../../generated/platforms/programs.js';
+import { PLATFORM_PROGRAMS } from '../../../registry/platforms/programs.js';
 import type { Range } from '../../../model/duration.js';
 import { findResult, groupBy } from '../../../model/group-by.js';
 import type { Inventory, Node } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { type ActionStep, actionsOf, type Caveat, type Plan } from '../../../model/plan.js';
 import type { NodeTemplate, RolloutSettings } from '../../../model/rollout.js';
-import { MANAGED_POOLS, poolLabelsOf, poolTraitsOf } from '../../../platforms/rollouts.js';
+import { MANAGED_POOLS, poolLabelsOf, poolTraitsOf } from '../../../kubernetes/platforms/rollouts.js';
 import { selectNodes } from '../../../read/pools/groups.js';
 import { templateOfExistingPool, templateOfNewPool, zonesOf } from '../../../read/pools/templates.js';
 import { INSTANT, rewriteActions } from './rewrite.js';

@@ -1,4 +1,4 @@
-import { REPLACING_POOL_LABELS } from '../../../platforms/rollouts.js';
+import { REPLACING_POOL_LABELS } from '../../../kubernetes/platforms/rollouts.js';
 import type { Effect } from '../../../model/effects.js';
 import { findNode, type Inventory } from '../../../model/inventory.js';
 import type { ActionStep, Plan } from '../../../model/plan.js';

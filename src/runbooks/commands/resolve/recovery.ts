@@ -1,5 +1,5 @@
-import { installationsCheckedBy } from '../../../addons/recovery.js';
-import { fromAddons } from '../../../addons/registry.js';
+import { installationsCheckedBy } from '../../../kubernetes/addons/recovery.js';
+import { fromAddons } from '../../../kubernetes/addons/installations.js';
 import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { Plan } from '../../../model/plan.js';

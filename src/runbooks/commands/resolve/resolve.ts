@@ -1,5 +1,5 @@
-import { ADDON_STEPS } from '../../../generated/addons/steps.js';
-import { PLATFORM_STEPS } from '../../../generated/platforms/steps.js';
+import { ADDON_STEPS } from '../../../registry/addons/steps.js';
+import { PLATFORM_STEPS } from '../../../registry/platforms/steps.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { Plan } from '../../../model/plan.js';
 import { withEdits } from '../../edits/resolve.js';

@@ -4,7 +4,7 @@ import { list } from '../../../model/list.js';
 import type { Caveat, NodeTarget, Plan } from '../../../model/plan.js';
 import type { RolloutSettings } from '../../../model/rollout.js';
 import { EVERY_NODE } from '../../../model/targets.js';
-import { describedPoolOf, poolTraitsOf } from '../../../platforms/rollouts.js';
+import { describedPoolOf, poolTraitsOf } from '../../../kubernetes/platforms/rollouts.js';
 import { poolOf, selectNodes } from '../../../read/pools/groups.js';
 import { rewriteActions } from './rewrite.js';
 

@@ -5,7 +5,7 @@ import type { RenderedWorkload, Rolled } from '../../../model/edits.js';
 import { type Call, callsOf, isReadOnlyCall } from '../../../model/effects.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import type { ActionStep, Plan, Step } from '../../../model/plan.js';
-import { asRestart } from '../../../read/plan/kube-proxy.js';
+import { asRestart } from '../../plan/kube-proxy.js';
 import { significantCalls } from '../parse.js';
 import { isWorkloadKind } from '../programs/kubectl/objects.js';
 import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from './rewrite.js';

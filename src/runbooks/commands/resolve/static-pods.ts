@@ -1,8 +1,8 @@
 import { hasTrait } from '../../../model/actions.js';
 import { callsOf, type CommandEffects } from '../../../model/effects.js';
 import { type ActionStep, actionsOf, type Plan } from '../../../model/plan.js';
-import { distributionOn } from '../../../platforms/components.js';
-import { platformOfService } from '../../../platforms/detect.js';
+import { distributionOn } from '../../../kubernetes/platforms/components.js';
+import { platformOfService } from '../../../kubernetes/platforms/detect.js';
 import { soleEffect } from '../run-step.js';
 import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from './rewrite.js';
 

@@ -2,7 +2,7 @@
 import { isCordoned } from '../../../kubernetes/scheduler/filters/node-unschedulable.js';
 import { type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { type ActionStep, actionsOf, type Plan } from '../../../model/plan.js';
-import { derivedStep, platformDrain } from '../../../read/pools/steps.js';
+import { derivedStep, platformDrain } from '../../plan/pool-steps.js';
 import { baseName } from '../../../source/paths.js';
 import { isPassive } from '../disruptive.js';
 import { PROGRAMS } from '../programs.js';

@@ -5,7 +5,7 @@ import type { Effect, WorkloadQuery } from '../../../model/effects.js';
 import { type Inventory, type Workload, workloadAliases } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import type { ActionStep, Caveat, Plan, Step } from '../../../model/plan.js';
-import { asRestart } from '../../../read/plan/kube-proxy.js';
+import { asRestart } from '../../plan/kube-proxy.js';
 import { soleEffect } from '../run-step.js';
 import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 

@@ -1,7 +1,7 @@
 /** The upgrade that a platform's controller performs once its manifest is deployed. */
-import { PLATFORM_VERSIONS } from '../../../generated/platforms/versions.js';
+import { PLATFORM_VERSIONS } from '../../../registry/platforms/versions.js';
 import { regex } from '../../../model/regex.js';
-import { PLAN_GROUPS, UPGRADE_CONTROLLERS } from '../../../platforms/names.js';
+import { PLAN_GROUPS, UPGRADE_CONTROLLERS } from '../../../kubernetes/platforms/names.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { isRecord, textAt } from '../../../model/values.js';
 import { stepOf } from '../../documents.js';
@@ -15,7 +15,7 @@ import type { Block } from '../blocks.js';
 import { addInstruction, type Outline } from '../outline.js';
 import { type Excerpt, report, type Session } from '../session.js';
 import type { PlacedSteps, UpgradeRequest } from './requests.js';
-import { inPlaceOf } from '../../../platforms/stand-ins.js';
+import { inPlaceOf } from '../../../kubernetes/platforms/stand-ins.js';
 
 function rolloutSteps(session: Session, text: string): RunbookStep['document'][] {
   const { inventory } = session;

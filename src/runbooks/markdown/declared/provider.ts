@@ -1,5 +1,5 @@
 /** The upgrade of a managed cluster. Its provider does the same whether Terraform, a pipeline or a web console starts it. */
-import { PROVISIONERS } from '../../../addons/registry.js';
+import { PROVISIONERS } from '../../../kubernetes/addons/installations.js';
 import { compareVersions, parseVersion } from '../../../kubernetes/versions.js';
 import { type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { parseCommand } from '../../commands/parse.js';

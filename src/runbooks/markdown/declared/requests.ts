@@ -1,7 +1,7 @@
 /** Places in a runbook that ask a provider or a controller for an upgrade. What they do is decided once all other steps are known. */
 import { memoize } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
-import { PROVIDER_NAMES, SETUP_GROUPS } from '../../../platforms/names.js';
+import { PROVIDER_NAMES, SETUP_GROUPS } from '../../../kubernetes/platforms/names.js';
 import { BY_PROVIDER } from '../../commands/resolve/cluster-upgrades.js';
 import { leavesOf } from '../../groups.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';

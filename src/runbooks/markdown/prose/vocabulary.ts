@@ -1,7 +1,7 @@
 /** The verbs, objects and conditions of instructions, and what tells them from statements. Their words are in `../words/`. */
-import { DEDICATED_SERVICES } from '../../../balancers/registry.js';
+import { DEDICATED_SERVICES } from '../../../kubernetes/balancers/vendors.js';
 import { regexWith } from '../../../model/regex.js';
-import { AGENT_UNITS, SERVER_UNITS } from '../../../platforms/names.js';
+import { AGENT_UNITS, SERVER_UNITS } from '../../../kubernetes/platforms/names.js';
 import { en } from '../words/en.js';
 import { type Concept, pattern, says, sourceIn, sourceOf } from '../words/words.js';
 import { zh } from '../words/zh.js';

@@ -1,5 +1,5 @@
 import type { LoadBalancer } from '../../../model/inventory.js';
-import { balancerTraitsOf } from '../../../balancers/registry.js';
+import { balancerTraitsOf } from '../../../kubernetes/balancers/vendors.js';
 import { type MitigationContext, propose, type Proposer, stepsCausingStaleWatches, withBalancer } from '../mitigation.js';
 
 const fronting = (situation: MitigationContext) =>

@@ -24,8 +24,8 @@ import {
   workloadOwners,
   scaleStepId,
 } from '../workload-groups.js';
-import { installationsByWorkload } from '../../../addons/registry.js';
-import { isOperatorBudget } from '../../../addons/unknown-operators.js';
+import { installationsByWorkload } from '../../../kubernetes/addons/installations.js';
+import { isOperatorBudget } from '../../../kubernetes/addons/unknown-operators.js';
 import { groupBy } from '../../../model/group-by.js';
 
 type Guarded = WorkloadFacts & { readonly budget: Budget };

@@ -1,7 +1,7 @@
 import { actionsWith } from '../../../model/actions.js';
 import { apiBalancer } from '../../../model/inventory.js';
 import { type Action, type ActionStep, type Step, actionsOf } from '../../../model/plan.js';
-import { balancerTraitsOf } from '../../../balancers/registry.js';
+import { balancerTraitsOf } from '../../../kubernetes/balancers/vendors.js';
 import {
   exactDuration,
   formatStepIds,

@@ -1,4 +1,4 @@
-import { balancersBy, isBalancer, runsAs } from '../../../balancers/registry.js';
+import { balancersBy, isBalancer, runsAs } from '../../../kubernetes/balancers/vendors.js';
 import { actionsWith } from '../../../model/actions.js';
 import type { ActionStep } from '../../../model/plan.js';
 import {

@@ -1,4 +1,4 @@
-import { installationsOf } from '../../../addons/registry.js';
+import { installationsOf } from '../../../kubernetes/addons/installations.js';
 import { samePlace } from '../../../model/place.js';
 import type { Action, Step } from '../../../model/plan.js';
 import { formatStepIds, HOST_STOPPING_ACTIONS, type Proposer, stepsCausing } from '../mitigation.js';

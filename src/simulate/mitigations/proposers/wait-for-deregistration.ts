@@ -1,6 +1,6 @@
 import { describeDuration } from '../../../model/duration.js';
 import type { ActionStep } from '../../../model/plan.js';
-import { balancerTraitsOf } from '../../../balancers/registry.js';
+import { balancerTraitsOf } from '../../../kubernetes/balancers/vendors.js';
 import { stepsCausing, exactDuration, formatStepIds, type Proposer, replaceSteps, propose } from '../mitigation.js';
 
 const TAKES_OUT: ReadonlySet<ActionStep['action']> = new Set<ActionStep['action']>(['lb-member']);

@@ -1,5 +1,5 @@
 import { actionsWith, hasTrait } from '../../../model/actions.js';
-import { changesStore } from '../../../platforms/components.js';
+import { changesStore } from '../../../kubernetes/platforms/components.js';
 import { findNode, type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { nameOfPart, namesOfPart, type NodePart, NodeSet, partNamed, sizeOfPart } from '../../../model/node-set.js';

@@ -1,4 +1,4 @@
-import { TOOLBOXES } from '../../../../addons/registry.js';
+import { TOOLBOXES } from '../../../../kubernetes/addons/installations.js';
 import { parseArguments } from '../../flags.js';
 import { declaredFlags } from '../../program.js';
 import { KUBECTL_FLAGS } from './kubectl.js';

@@ -1,6 +1,6 @@
-import { ADDON_COMMANDS } from '../../../../generated/addons/commands.js';
+import { ADDON_COMMANDS } from '../../../../registry/addons/commands.js';
 import { regexWith } from '../../../../model/regex.js';
-import { PLAN_GROUPS } from '../../../../platforms/names.js';
+import { PLAN_GROUPS } from '../../../../kubernetes/platforms/names.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
 import { clusterStep, described, INERT, type Reading, type Subcommand, tagged, UNKNOWN } from '../../program.js';

@@ -1,6 +1,6 @@
 /** kubectl and oc. Flags follow `kubectl options` and `kubectl SUBCOMMAND --help` of 1.34. */
-import { ADDON_COMMANDS } from '../../../../generated/addons/commands.js';
-import { PLATFORM_KUBECTL } from '../../../../generated/platforms/kubectl.js';
+import { ADDON_COMMANDS } from '../../../../registry/addons/commands.js';
+import { PLATFORM_KUBECTL } from '../../../../registry/platforms/kubectl.js';
 import { findResult } from '../../../../model/group-by.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import { type Arguments, parseArguments } from '../../flags.js';

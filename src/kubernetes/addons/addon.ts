@@ -1,0 +1,193 @@
+/** What each add-on declares, and its interface to the simulation. Other code asks for a trait, never for a name. */
+import type { HostDirectory } from '../host-directories.js';
+import type { Range } from '../../model/duration.js';
+import type { Inventory, Node, Workload } from '../../model/inventory.js';
+import type { Place } from '../../model/place.js';
+import type { ResourceRequest } from '../../model/resource.js';
+import type { NodeTemplate } from '../../model/rollout.js';
+import type { Json } from '../../model/values.js';
+import type { FieldMap } from '../kept-fields.js';
+import type { Cursor } from '../../model/cursor.js';
+import type { ConditionReport, HealthReport } from './health.js';
+
+export interface Addon {
+  /** The product's name, as in `Installation.addon`. */
+  readonly name: string;
+  /** The objects that it reads. Budgets owned by one of these API groups belong to it. */
+  readonly requests: readonly ResourceRequest[];
+  readonly health?: HealthReport;
+  readonly conditions?: ConditionReport;
+  /** The image of its controller, which watches the API, and its `role` among the inventory's clients. */
+  readonly apiClient?: { readonly image: RegExp; readonly role: string };
+  /** The programs with which a script checks its recovery, besides kubectl and curl. */
+  readonly clients?: readonly string[];
+  /** Matches a URL that answers only once it has recovered. */
+  readonly waitingUrl?: RegExp;
+  /** A program that acts on all its nodes, and that scripts run in a container, with `kubectl exec` or this plugin of kubectl. */
+  readonly toolbox?: { readonly program: string; readonly plugin: string };
+  /** The `args` and `env` that a snapshot keeps of its containers, given the last part of the image's path. Undefined for others. */
+  readonly containerSettings?: (container: Json, image: string) => Json | undefined;
+  /** The ConfigMap to collect for a StatefulSet, and what to keep of it. */
+  readonly configMap?: { readonly nameFor: (name: string, statefulSet: Json) => string | undefined; readonly data: FieldMap };
+  /** Set if its pods start sealed. `unsealedBy` is undefined for the spec of any other pod. */
+  readonly seal?: { readonly unsealedBy: (spec: Cursor) => Workload['unsealedBy']; readonly statusCommand: string };
+  /** A PodDisruptionBudget that counts failure domains instead of pods. */
+  readonly perNodeBudget?: { readonly name: string; readonly ownerKind: string };
+  readonly provisioner?: Provisioner;
+  /** Where it keeps data on the disks of nodes. */
+  readonly hostDirectories?: (inventory: Inventory) => HostDirectory[];
+  /** Facts about a workload that only knowledge of the add-on reveals. */
+  readonly refine?: (workload: Workload, inventory: Inventory) => Partial<Workload> | undefined;
+  readonly detect: (inventory: Inventory) => readonly Installation[];
+}
+
+/** An add-on that adds and removes nodes. */
+export interface Provisioner {
+  readonly title: string;
+  /** The setting that lets the provisioner replace this many nodes of a pool at once, and a command that simulates such a rollout. */
+  readonly rolloutWith: (pool: string, batch: number) => { readonly setting: string; readonly command: string };
+  /** The node label that names the pool, which is one of its cluster-scoped resources. */
+  readonly poolLabel: string;
+  /** The key of the taint on a node that it is removing. */
+  readonly leavingTaint: string;
+  /** The annotation that protects a pod or a node from it. */
+  readonly annotation: string;
+  /** The name of its workload, and a part of that image. */
+  readonly controller: { readonly name: string; readonly image: string };
+  /** Whether it may replace a node by itself after an upgrade of the control plane. */
+  readonly mayReplaceAfterUpgrade: (node: Node) => boolean;
+  /** The nodes that it replaces when an object changes. `objects` are those of the cluster afterwards, and `nodes` come from a snapshot. */
+  readonly replacementsAfter: (
+    change: ObjectChange,
+    objects: () => readonly Json[],
+    nodes: readonly Node[] | undefined,
+  ) => NodeReplacement[];
+}
+
+export interface ObjectChange {
+  readonly before: Json;
+  readonly after: Json;
+}
+
+export interface NodeReplacement {
+  /** Such as `NodePool default`. */
+  readonly pool: string;
+  /** The changed fields that cause it. */
+  readonly fields: readonly string[];
+  /** Undefined without a snapshot. */
+  readonly nodes: number | undefined;
+  /** Undefined if it depends on the unknown size of the pool. */
+  readonly atOnce: number | undefined;
+  /** False if the nodes may still fit the new settings. */
+  readonly isCertain: boolean;
+}
+
+/** A pod of an add-on. It keeps its identity when the pod is replaced. */
+export interface Member {
+  readonly workload: Workload;
+  readonly pod: string;
+  /** Its node when the plan starts. */
+  readonly node: string | undefined;
+}
+
+/** One database, storage cluster or other instance of an add-on. */
+export interface Installation {
+  /** The product's name. In lowercase, it is the `component` of an upgrade step. */
+  readonly addon: string;
+  readonly name: string;
+  readonly namespace: string | undefined;
+  readonly place: Place;
+  readonly members: readonly Member[];
+  /** Other workloads whose changes call `update`. */
+  readonly consumers?: readonly Workload[];
+  /** Set if a member that is Ready still has to catch up. */
+  readonly resyncs?: true;
+  /** Set if its PodDisruptionBudgets only hold back drains, and say nothing about availability. */
+  readonly budgetsOnlyHoldDrains?: boolean;
+  /** The members whose budget allows no disruption until their node is cordoned. Karpenter replaces no drifted node that has one. */
+  readonly awaitingCordon?: readonly Member[];
+  /** The `AddonSetting.addon` of the commands that apply to it. */
+  readonly settings?: string;
+  /** It announces the addresses of LoadBalancer Services, in place of a cloud load balancer. */
+  readonly announcesServices?: true;
+  /** Its operator reacts to `ClusterView.upgradedTo`. */
+  readonly simulatesUpgrade?: true;
+  readonly remedy: string;
+  /** For groups of nodes that are drained in turn: the commands that move its primary off each group beforehand. */
+  readonly switchover?: (groups: readonly (readonly string[])[]) => string[][];
+  /** A command that succeeds only after recovery, and the patterns that equivalent commands all match. */
+  readonly recovery: { readonly command: string; readonly patterns: readonly RegExp[] };
+  /** Called once for each simulated scenario. */
+  readonly simulate?: (view: ClusterView) => Operator;
+}
+
+export interface Reason {
+  readonly text: string;
+  readonly place: Place;
+  /** For a refused eviction: the operator will allow it once its current work is done. */
+  readonly isTemporary?: boolean;
+}
+
+/** `allow` overrides the PodDisruptionBudget, `budget` defers to it, `unknown` explores both, and a reason refuses. */
+export type EvictionVerdict = 'allow' | 'budget' | 'unknown' | Reason;
+
+export interface Outage {
+  readonly kind: 'data-unavailable' | 'service-unreachable';
+  readonly target: string;
+  readonly reason: Reason;
+  /** The members whose absence causes it. */
+  readonly members: readonly Member[];
+  /** It depends on data placement or on how long catching up takes. */
+  readonly isPossible: boolean;
+}
+
+export interface Operator {
+  readonly mayEvict?: (member: Member) => EvictionVerdict;
+  /**
+   * Set if a webhook answers the eviction with an error that kubectl does not retry. The operator moves the pod once `mayEvict` allows it.
+   */
+  readonly denial?: Reason | undefined;
+  /** The member's pod was evicted, or went down with its node. */
+  readonly onDown?: (member: Member) => void;
+  /** The member's node was removed or replaced, with its disks. */
+  readonly onNodeRemoved?: (member: Member) => void;
+  /** Reacts to a change, and returns what is unavailable now. */
+  readonly update?: () => readonly Outage[];
+  /** By default, recovery means that all members are in sync. */
+  readonly isRecovered?: () => boolean;
+  /** Why a recovery check with this text fails even after recovery. */
+  readonly obstacleTo?: (check: string) => string | undefined;
+  /** Whether external traffic for a Service may enter through a node; undefined for the Services of others. */
+  readonly routesThrough?: (service: string, node: string) => boolean | undefined;
+}
+
+export interface AddedNode {
+  readonly name: string;
+  /** Undefined if the plan does not describe the node. */
+  readonly template: NodeTemplate | undefined;
+}
+
+/** What an operator sees of a running simulation. */
+export interface ClusterView {
+  /** Members that are absent from this map are in sync. */
+  readonly outOfSync: ReadonlyMap<Member, 'down' | 'syncing'>;
+  readonly hasBudget: (member: Member) => boolean;
+  /** The node of the member's current pod; undefined if it has none, or one that the inventory does not name. */
+  readonly nodeOf: (member: Member) => string | undefined;
+  /** Includes the nodes that a platform has cordoned ahead of their drain. */
+  readonly isCordoned: (node: string | undefined) => boolean;
+  /** Whether a platform has started a copy of the member's node, which runs until the member is Ready again. */
+  readonly hasSurgeNode: (member: Member) => boolean;
+  /** Whether a workload has a scheduled pod of this name, or its replacement. */
+  readonly isScheduled: (member: Member) => boolean;
+  readonly isStarting: (member: Member) => boolean;
+  /** The nodes that the plan has added so far. */
+  readonly addedNodes: () => readonly AddedNode[];
+  readonly labelOf: (node: string, key: string) => string | undefined;
+  /** The version that the plan has upgraded the add-on to. */
+  readonly upgradedTo: () => string | undefined;
+  /** The values of each `AddonSetting` so far, in order. */
+  readonly settings: readonly string[];
+  /** Whether a time has passed since this was first asked. It starts again when the member goes down. */
+  readonly hasElapsed: (member: Member, what: string, duration: Range) => boolean;
+}

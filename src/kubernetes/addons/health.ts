@@ -1,0 +1,62 @@
+/** What each add-on reports about its own health in the status of its custom resources. */
+import type { ConditionMeaning } from '../../model/condition.js';
+import type { ResourceRequest } from '../../model/resource.js';
+import type { Json } from '../../model/values.js';
+import type { FieldMap } from '../kept-fields.js';
+import { fromAddons } from './installations.js';
+
+/** One way in which an object is unhealthy. */
+export interface Symptom {
+  /** Identifies the symptom among those of its object. */
+  readonly key: string;
+  /** A higher degree of the same symptom is worse. */
+  readonly degree: number;
+  /** A predicate for the object: `is degraded`. */
+  readonly text: string;
+  /** The key of the symptom that a snapshot of an earlier version shows in its place. */
+  readonly formerKey?: string;
+}
+
+export interface HealthReport extends ResourceRequest {
+  readonly plural: string;
+  /** As in `Installation.addon`. */
+  readonly addon: string;
+  /** Set if it is healthy while members still catch up. Selects their pods by label. */
+  readonly omitsResync?: (labels: Readonly<Record<string, string>>) => boolean;
+  /** Set if its objects are storage that workloads of any namespace may use. */
+  readonly isStorage?: true;
+  /** What `collect` keeps besides `paths`. */
+  readonly kept?: FieldMap;
+  readonly symptoms: (object: Json) => readonly Symptom[];
+}
+
+/** An unhealthy state that an object reports about what it has deployed. */
+export interface ReportedHealth {
+  readonly state: string;
+  /** When the state began, as a timestamp. */
+  readonly since: string | undefined;
+  /** Where the deployed workloads run. */
+  readonly namespace: string | undefined;
+}
+
+/** The conditions of a custom resource whose names do not say what they mean. */
+export interface ConditionReport {
+  /** `Kind.group`. */
+  readonly kind: string;
+  /** Undefined leaves the meaning to the words of the type. */
+  readonly meaningOf: (type: string, reason: string) => ConditionMeaning | undefined;
+  /** Set if its conditions have no `status`. */
+  readonly isTrueIfPresent?: true;
+  /** Matches the images of the pods that reconcile objects of this kind. */
+  readonly controllerImage?: RegExp;
+  /** Set if it reports health outside of its conditions. `collect` keeps the text at `paths`, masked. */
+  readonly health?: { readonly paths: readonly string[]; readonly unhealthyState: (object: Json) => ReportedHealth | undefined };
+}
+
+/** By `Kind.group`. */
+export const CONDITION_REPORTS: ReadonlyMap<string, ConditionReport> = new Map(
+  fromAddons(({ conditions }) => conditions).map((report) => [report.kind, report]),
+);
+
+/** An add-on without a report shows its health through the readiness of its pods. */
+export const HEALTH_REPORTS: readonly HealthReport[] = fromAddons(({ health }) => health);

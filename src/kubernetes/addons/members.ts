@@ -1,0 +1,100 @@
+import type { Requirement } from '../selector.js';
+import type { Range } from '../../model/duration.js';
+import { groupBy } from '../../model/group-by.js';
+import type { Inventory, Pod, Workload } from '../../model/inventory.js';
+import { memoize } from '../../model/memoize.js';
+import { type GroupKind, qualifiedName, type Resource, resourcesOf } from '../../model/resource.js';
+import { type Json, scalarAt, textAt, valuesAt } from '../../model/values.js';
+import type { ClusterView, Member, Outage, Reason } from './addon.js';
+import type { Symptom } from './health.js';
+
+/** From Ready to in sync. It depends on the amount of data, so this is the project's own estimate. */
+export const RESYNC: Range = { least: 10_000, likely: 60_000, most: 30 * 60_000 };
+/** How long a drain is assumed to wait for data to be copied. The report states this assumption. */
+export const AWAITED_RESYNC = 120_000;
+
+export const exactly = (time: number): Range => ({ least: time, likely: time, most: time });
+
+/** A delay, and then the time to copy the data of a member to others. */
+export const copiedAfter = (delay: number): Range => ({
+  least: delay + RESYNC.least,
+  likely: delay + RESYNC.likely,
+  most: delay + RESYNC.most,
+});
+
+export const membersOf = (workloads: readonly Workload[], includes: (pod: Pod) => boolean = () => true): Member[] =>
+  workloads.flatMap((workload) => (workload.pods ?? []).filter(includes).map(({ name, node }) => ({ workload, pod: name, node })));
+
+export const hasImage = ({ images }: Workload, pattern: RegExp): boolean => images?.some((image) => pattern.test(image)) ?? false;
+
+export interface WorkloadGroup {
+  readonly name: string;
+  readonly namespace: string | undefined;
+  readonly workloads: readonly Workload[];
+}
+
+/** Groups workloads by namespace and by the name of their installation. Workloads without such a name are left out. */
+export function groupWorkloads(inventory: Inventory, nameOf: (workload: Workload) => string | undefined): WorkloadGroup[] {
+  const groups = groupBy(inventory.workloads.filter(nameOf), (workload) => `${workload.namespace}/${nameOf(workload)}`);
+  return [...groups.values()].map((workloads) => ({ name: nameOf(workloads[0]!)!, namespace: workloads[0]!.namespace, workloads }));
+}
+
+const byName = memoize((resources: readonly Resource[]) => new Map(resources.map((resource) => [qualifiedName(resource), resource])));
+
+export const findResource = (inventory: Inventory, kind: GroupKind, namespace: string | undefined, name: string): Resource | undefined =>
+  byName(resourcesOf(inventory, kind)).get(qualifiedName({ namespace, name }));
+
+export const resourcesIn = (inventory: Inventory, kind: GroupKind, namespace: string | undefined): Resource[] =>
+  resourcesOf(inventory, kind).filter((resource) => resource.namespace === namespace);
+
+/** Reads an item of `matchExpressions`. */
+export const requirementOf = (term: unknown): Requirement => ({
+  key: textAt(term, 'key') ?? '',
+  operator: textAt(term, 'operator') ?? '',
+  values: valuesAt(term, 'values').map(String),
+});
+
+/** Data that is spread over failure domains. */
+export interface Redundancy {
+  readonly target: string;
+  /** How many domains may be out of sync. */
+  readonly tolerates: number;
+  readonly reason: Reason;
+  /** Undefined for members that hold none of the data. */
+  readonly domainOf: (member: Member) => string | undefined;
+  /** Set if the replication settings are defaults that the data may not follow. */
+  readonly isAssumed?: boolean;
+}
+
+export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
+
+/** An outage while fewer than `needed` of these members run. Catching up does not count. */
+export function quorumOutages(
+  { outOfSync }: ClusterView,
+  voters: readonly Member[],
+  needed: number,
+  target: string,
+  reason: Reason,
+): Outage[] {
+  const members = voters.filter((voter) => outOfSync.get(voter) === 'down');
+  const isLost = members.length > 0 && voters.length - members.length < needed;
+  return isLost ? [{ kind: 'data-unavailable', target, reason, members, isPossible: false }] : [];
+}
+
+/** The first certain outage, or else the first possible one. */
+export const mostCertain = (outages: readonly Outage[]): Outage[] =>
+  outages.toSorted((a, b) => Number(a.isPossible) - Number(b.isPossible)).slice(0, 1);
+
+/** An outage if more domains are down or catching up than the data tolerates. */
+export function redundancyOutages({ outOfSync }: ClusterView, { target, tolerates, reason, domainOf, isAssumed }: Redundancy): Outage[] {
+  const members = [...outOfSync.keys()].filter((member) => domainOf(member) !== undefined);
+  const down = new Set(members.filter((member) => outOfSync.get(member) === 'down').map(domainOf)).size;
+  if (down === 0 || new Set(members.map(domainOf)).size <= tolerates) return [];
+  return [{ kind: 'data-unavailable', target, reason, members, isPossible: isAssumed === true || down <= tolerates }];
+}
+
+/** A status field whose bad values are listed from the mildest to the worst. */
+export const graded = (object: Json, path: string, bad: readonly string[], verb: string): Symptom[] => {
+  const value = scalarAt(object, path) ?? '';
+  return bad.includes(value) ? [{ key: path, degree: bad.indexOf(value) + 1, text: `${verb} ${value}` }] : [];
+};

@@ -1,0 +1,79 @@
+import { settleTimeOf } from '../../model/gate-command.js';
+import type { Inventory } from '../../model/inventory.js';
+import { memoize, memoizeRecent } from '../../model/memoize.js';
+import type { Gate } from '../../model/plan.js';
+import { parseShell, simpleCommands, type Syntax } from '../../source/shell.js';
+import type { Installation } from './addon.js';
+import { HEALTH_REPORTS } from './health.js';
+import { installationsOf } from './installations.js';
+
+const MAX_DEPTH = 3;
+
+const cacheOf = memoize((_inventory: Inventory) => new Map<string, readonly Installation[]>());
+
+/** The installations whose recovery a gate waits for. */
+export function installationsCheckedBy(inventory: Inventory, gate: Gate): readonly Installation[] {
+  if (typeof gate === 'string') return [];
+  const key = JSON.stringify([gate.command, gate.expect]);
+  const cache = cacheOf(inventory);
+  if (!cache.has(key)) cache.set(key, canFail(gate.command) ? matching(installationsOf(inventory), gate) : []);
+  return cache.get(key)!;
+}
+
+/** The settle time, if a gate's command is `premortem gate` waiting for the whole cluster to recover. */
+export const clusterGateSettleTime = memoizeRecent((command: string): number | undefined =>
+  command.includes('premortem') && canFail(command)
+    ? callsIn(command)
+        .map(settleTimeOf)
+        .find((time) => time !== undefined)
+    : undefined,
+);
+
+/** Whether the simulation decides when a gate holds. Any other command is assumed to pass at once. */
+export const isSimulatedGate = (inventory: Inventory, gate: Gate): boolean =>
+  typeof gate === 'string' || clusterGateSettleTime(gate.command) !== undefined || installationsCheckedBy(inventory, gate).length > 0;
+
+/** The status of a Kafka cluster does not show whether its replicas have caught up. */
+const showsRecovery = ({ addon }: Installation): boolean => HEALTH_REPORTS.some((report) => report.addon === addon && !report.omitsResync);
+
+const alwaysSucceeds = (node: Syntax.SyntaxNode): boolean =>
+  node.type === 'AndOr'
+    ? node.operators.at(-1) === '||' && alwaysSucceeds(node.commands.at(-1)!)
+    : node.type === 'Command' && /^(?:echo|printf|true|:)$/.test(node.name?.value ?? '');
+
+/** A polling loop holds the plan even if a message follows it. */
+const canFail = (text: string): boolean => {
+  const commands = parseShell(text).statements.map(({ command }) => command);
+  return !commands.every(alwaysSucceeds) && !(commands.at(-1)!.type === 'AndOr' && alwaysSucceeds(commands.at(-1)!));
+};
+
+/** The words of each call, also of those in a quoted script. */
+function callsIn(text: string, depth = 0): (readonly string[])[] {
+  const calls = simpleCommands(text).map(({ words }) => words);
+  const scripts = depth < MAX_DEPTH ? calls.flat().filter((word) => /\s/.test(word)) : [];
+  return [...calls, ...scripts.flatMap((script) => callsIn(script, depth + 1))];
+}
+
+/** Separates the namespace of a kubectl call from its other words. */
+function splitNamespace(words: readonly string[]): { namespace: string | undefined; rest: readonly string[] } {
+  const start = words.findIndex((word) => /(?:^|[/.])(?:kubectl|oc)$/.test(word));
+  const all = words.flatMap((word) => /^(-n|--namespace)=(.*)/.exec(word)?.slice(1) ?? word);
+  const index = start < 0 ? -1 : all.findIndex((word, at) => at > start && /^(?:-n|--namespace)$/.test(word));
+  if (index < 0) return { namespace: undefined, rest: words };
+  return { namespace: /^[a-z0-9-]+$/.exec(all[index + 1] ?? '')?.[0], rest: all.toSpliced(index, 2) };
+}
+
+/** What a check looks for is in its queries and filters, so the patterns of an add-on apply to the text. */
+function matching(installations: readonly Installation[], { command, expect }: Exclude<Gate, string>): readonly Installation[] {
+  if (clusterGateSettleTime(command) !== undefined) return installations.filter(showsRecovery);
+  const text = expect === undefined ? command : `${command} | grep ${expect}`;
+  const calls = callsIn(command).map(splitNamespace);
+  const wanted = calls.find(({ namespace }) => namespace !== undefined)?.namespace;
+  const candidates = installations.filter(
+    ({ namespace, recovery }) => (wanted === undefined || wanted === namespace) && recovery.patterns.every((pattern) => pattern.test(text)),
+  );
+  const words = calls.flatMap(({ rest }) => rest).filter((word) => !/\s/.test(word));
+  if (candidates.length === 1 || words.some((word) => /^--all\b/.test(word))) return candidates;
+  const names = new Set([...words, expect ?? ''].flatMap((word) => word.match(/[\w-]+/g) ?? []));
+  return candidates.filter(({ name, members }) => names.has(name) || members.some(({ pod }) => names.has(pod)));
+}

@@ -1,0 +1,37 @@
+import { milliseconds, type Range } from '../../model/duration.js';
+import type { LoadBalancer } from '../../model/inventory.js';
+import type { BalancerTraits } from './traits.js';
+
+export type Monitor = Exclude<LoadBalancer['monitor'], 'none' | undefined>;
+export type CheckTimes = Pick<BalancerTraits, 'detection' | 'refusal' | 'markUp'>;
+
+/** The inventory fields of a check that counts failures and successes. */
+export const CHECK_FIELDS = 'monitor/interval monitor/timeout monitor/fall monitor/rise';
+
+export const ms = (text: string | undefined): number | undefined => (text === undefined ? undefined : milliseconds(text));
+
+/** Without a health check, no member is ever marked down. */
+export const NO_CHECK: CheckTimes = { detection: undefined, refusal: undefined, markUp: 0 };
+
+/** A member can fail at any point of the interval between two checks. */
+export const upTo = (most: number, interval: number): Range => ({
+  least: Math.max(0, most - interval),
+  likely: most - Math.round(interval / 2),
+  most,
+});
+
+/**
+ * The times of a periodic check: the wait for the first check, the intervals between `fall` checks, and for an unresponsive member the last
+ * timeout. `rise` successful checks mark a member up.
+ */
+export function periodicCheck(
+  { monitor }: LoadBalancer,
+  defaults: { readonly interval: number; readonly fall: number; readonly rise?: number; readonly timeout?: number },
+): CheckTimes {
+  if (monitor === 'none') return NO_CHECK;
+  const interval = ms(monitor?.interval) ?? defaults.interval;
+  const pauses = ((monitor?.fall ?? defaults.fall) - 1) * interval;
+  const from = (least: number): Range => ({ least, likely: least + Math.round(interval / 2), most: least + interval });
+  const timeout = ms(monitor?.timeout) ?? defaults.timeout ?? interval;
+  return { detection: from(pauses + timeout), refusal: from(pauses), markUp: interval * (monitor?.rise ?? defaults.rise ?? 1) };
+}

@@ -1,0 +1,65 @@
+import type { ActionStep } from '../../model/plan.js';
+import type { Site } from '../../model/site.js';
+import type { Command } from './command.js';
+
+/** The commands in which platforms differ. The other files of this folder fall back to kubectl, ssh and systemctl. */
+export interface PlatformCommands {
+  /** As in `Site.platform`. Installers with the same layout share it. */
+  readonly name: string;
+  /** Its nodes accept no ssh. */
+  readonly lacksSsh?: true;
+  /**
+   * The systemd units that run the kubelet and the container runtime: those of the packages, or one for all of them.
+   * `embedsControlPlane`: the API server, etcd, the controllers and kube-proxy run in its process too. Unknown if absent.
+   */
+  readonly units?: 'packages' | { readonly server: string; readonly agent: string; readonly embedsControlPlane?: true };
+  /** The control plane runs as static Pods with manifests in /etc/kubernetes/manifests. */
+  readonly hasManifests?: true;
+  /** A server answers `/readyz` on localhost without credentials. */
+  readonly hasAnonymousReadyz?: boolean;
+  /** A kubectl on each server that uses the node's credentials, for a platform that refuses anonymous requests. */
+  readonly localKubectl?: string;
+  /** etcd runs in Pods named `etcd-NODE`. */
+  readonly hasEtcdPods?: true;
+  /** The certificate flags of etcdctl. */
+  readonly etcdCertificates?: string;
+  /** A program on the etcd hosts that runs etcdctl with the certificate flags. */
+  readonly etcdctlWrapper?: string;
+  /** Saves a snapshot on a server, in place of etcdctl. */
+  readonly etcdSnapshot?: string;
+  readonly nodeApi?: NodeApi;
+  /** One command upgrades the whole cluster. */
+  readonly upgradesAtOnce?: true;
+  /** Undefined if the upgrade is left to the operator. */
+  readonly upgrade?: (request: UpgradeRequest, site: Site) => Command[] | undefined;
+}
+
+export interface UpgradeRequest {
+  readonly step: ActionStep;
+  /** Empty for the whole cluster. */
+  readonly node: string;
+  readonly title: string;
+  /** A component, or `kubernetes` for all of them. */
+  readonly target: string;
+  /** Such as `1.34.3`. */
+  readonly version: string;
+  /** The build metadata of the version with its plus sign, or empty. */
+  readonly build: string;
+}
+
+export const etcdCertificateFlags = (folder: string, ca: string, client: string): string =>
+  `--cacert=${folder}/${ca}.crt --cert=${folder}/${client}.crt --key=${folder}/${client}.key`;
+
+/** Commands for nodes that are managed through an API instead of a shell. Each follows `client(address)`, and returns when it is done. */
+export interface NodeApi {
+  readonly program: string;
+  /** The option that names its configuration file. */
+  readonly configOption: string;
+  readonly client: (address: string) => string;
+  readonly ping: string;
+  readonly reboot: string;
+  readonly shutdown: string;
+  /** Undefined for a component that is not one of its services, and for a verb that the API refuses. */
+  readonly service: (component: string, verb: string) => string | undefined;
+  readonly etcd: Readonly<Record<'health' | 'snapshot' | 'defrag' | 'leave', string>>;
+}

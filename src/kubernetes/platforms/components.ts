@@ -1,0 +1,90 @@
+import { BALANCER_PROCESSES, isBalancer, runsAs } from '../balancers/vendors.js';
+import type { Node } from '../../model/inventory.js';
+import type { ServiceScope } from './platform.js';
+import { DEFAULT_PLATFORM, PLATFORMS } from '../../registry/platforms.js';
+
+/** The Kubernetes components whose stop is simulated, by their names in steps. */
+const KUBERNETES: ReadonlySet<string> = new Set([
+  'coredns',
+  'kube-dns',
+  'kubelet',
+  'kube-proxy',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'etcd',
+]);
+
+/** Container runtimes and Docker shims whose containers keep running when they stop. */
+const RUNTIMES: ReadonlySet<string> = new Set(['containerd', 'cri-o', 'crio', 'cri-docker', 'cri-dockerd']);
+export const isRuntime = (component: string | undefined): boolean => component !== undefined && RUNTIMES.has(component);
+
+/** These run only while a container is created, so a new version stops nothing. */
+export const OCI_RUNTIMES: readonly string[] = ['runc', 'crun'];
+
+/** Docker stops its containers with it, unless live restore is enabled. */
+const DOCKER: ReadonlySet<string> = new Set(['docker', 'dockerd']);
+export const isDocker = (component: string | undefined): boolean => component !== undefined && DOCKER.has(component);
+
+/**
+ * Whether stopping containerd stops Docker too. The 18.09 and 19.03 packages have `BindsTo` in their unit (docker/for-linux#678, removed by
+ * docker/docker-ce-packaging#508).
+ */
+export const isBoundToContainerd = ({ containerRuntimeVersion = '' }: Pick<Node, 'containerRuntimeVersion'>): boolean =>
+  /^docker:\/\/(?:18\.0?9|19\.0?3)\./.test(containerRuntimeVersion);
+
+/** The services of distributions that run all components of a node, and the nodes that they run on. */
+const DISTRIBUTIONS: ReadonlyMap<string, ServiceScope> = new Map(PLATFORMS.flatMap(({ services = {} }) => Object.entries(services)));
+
+/** The nodes that a distribution's service runs on. Undefined for any other component. */
+export const distributionOn = (component: string | undefined): ServiceScope | undefined =>
+  component === undefined ? undefined : DISTRIBUTIONS.get(component);
+
+/** Whether two names may refer to the same service on a node, like `k3s` and `k3s-agent`. */
+export const isSameService = (one: string | undefined, other: string | undefined): boolean =>
+  one === other || (one !== undefined && other !== undefined && (coversService(one, other) || coversService(other, one)));
+
+const coversService = (component: string, other: string): boolean =>
+  distributionOn(component) === 'both' && distributionOn(other) !== undefined && other.startsWith(component);
+
+/** Component names that stand for all of Kubernetes in an upgrade step. */
+export const WHOLE_CLUSTER: ReadonlySet<string> = new Set(['cluster', 'kubernetes', DEFAULT_PLATFORM.name]);
+
+/** Whether upgrading this component upgrades all of Kubernetes on the step's nodes. */
+export const isAllOfKubernetes = (component: string | undefined): boolean => {
+  const on = distributionOn(component);
+  return component === undefined || WHOLE_CLUSTER.has(component) || on === 'both' || on === 'servers';
+};
+
+/**
+ * Whether an upgrade may write etcd data that the previous version cannot read, so that a rollback needs a snapshot
+ * (https://kubernetes.io/releases/version-skew-policy/; etcd goes back one minor only by a procedure of its own, from 3.5 on:
+ * https://etcd.io/docs/latest/downgrades/).
+ */
+export const changesStore = (component: string | undefined): boolean =>
+  isAllOfKubernetes(component) || component === 'control-plane' || component === 'kube-apiserver' || component === 'etcd';
+
+/** The components whose stop is simulated for any inventory. */
+export const SIMULATED_COMPONENTS: ReadonlySet<string> = new Set([
+  ...KUBERNETES,
+  ...RUNTIMES,
+  ...DOCKER,
+  ...DISTRIBUTIONS.keys(),
+  ...BALANCER_PROCESSES,
+]);
+
+/**
+ * Whether stopping `component` implies or masks stopping `other`. For example, a stopped kubelet masks its runtime, and giving up the
+ * virtual IP masks the balancer's process.
+ */
+const includes = (component: string, other: string): boolean =>
+  other === component ||
+  coversService(component, other) ||
+  (isDocker(component) && (other === 'kubelet' || isRuntime(other))) ||
+  (component === 'kubelet' && isRuntime(other)) ||
+  (runsAs(component) === 'vrrp' && isBalancer(other)) ||
+  (distributionOn(component) !== undefined && (other === 'kubelet' || other === 'etcd' || isRuntime(other)));
+
+/** The component that includes all the others, if there is one. */
+export const broadestComponent = (components: readonly string[]): string | undefined =>
+  components.find((one) => components.every((other) => includes(one, other)));

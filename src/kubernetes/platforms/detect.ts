@@ -1,0 +1,92 @@
+/** The only place that decides which platform a cluster or a node runs. */
+import type { ControlPlane, Inventory, Node } from '../../model/inventory.js';
+import { memoize } from '../../model/memoize.js';
+import type { ActionStep } from '../../model/plan.js';
+import type { Platform } from './platform.js';
+import { PLATFORMS } from '../../registry/platforms.js';
+
+/** An installer that premortem does not know has no traits. */
+const UNKNOWN: Platform = { name: 'other', title: 'your installer' };
+
+const INSTALLERS = PLATFORMS.filter(({ isManaged }) => !isManaged);
+const PROVIDERS = PLATFORMS.filter(({ isManaged }) => isManaged);
+
+export const platformNamed = (name: string): Platform => PLATFORMS.find((platform) => platform.name === name.toLowerCase()) ?? UNKNOWN;
+
+const byVersion =
+  (platforms: readonly Platform[]) =>
+  (version = ''): Platform | undefined =>
+    platforms.find(({ signs }) => signs?.version !== undefined && version.includes(signs.version));
+
+/** The distribution with its name in a version, as in `v1.31.1+k3s1`. */
+export const platformOfVersion = byVersion(INSTALLERS);
+export const providerOfVersion = byVersion(PROVIDERS);
+
+/** The platform that is the operating system of a node. */
+export const platformOfOs = ({ osImage = '' }: Pick<Node, 'osImage'>): Platform | undefined =>
+  INSTALLERS.find(({ signs }) => signs?.osImage !== undefined && osImage.startsWith(signs.osImage));
+
+/** The distribution that has a service of this name. */
+export const platformOfService = (service = ''): Platform | undefined =>
+  INSTALLERS.find(({ services = {} }) => Object.hasOwn(services, service));
+
+/** The managed service of a node, and the label that shows it. Without a label, the kubelet's version does. */
+export function providerOf({
+  labels = {},
+  kubeletVersion,
+}: Pick<Node, 'labels' | 'kubeletVersion'>): { provider: Platform; label?: string } | undefined {
+  for (const provider of PROVIDERS) {
+    const label = provider.signs?.labels?.find((key) => Object.hasOwn(labels, key));
+    if (label !== undefined) return { provider, label };
+  }
+  const provider = providerOfVersion(kubeletVersion);
+  return provider && { provider };
+}
+
+type ClusterFacts = Pick<Inventory, 'nodes'> & {
+  readonly controlPlane?: ControlPlane | undefined;
+  readonly kubernetesVersion?: string | undefined;
+};
+
+const platformOfAnyOs = memoize((nodes: readonly Node[]) => nodes.map(platformOfOs).find(Boolean));
+const platformOfAnyLabel = memoize((nodes: readonly Node[]) =>
+  INSTALLERS.find(({ signs }) => signs?.labels?.some((key) => nodes.some(({ labels }) => labels?.[key] !== undefined))),
+);
+
+/**
+ * The installer or distribution of a cluster; undefined if nothing shows it. The operating system decides first, because the configuration
+ * of a former installer may be left in the cluster.
+ */
+export function platformOf({ controlPlane, kubernetesVersion, nodes }: ClusterFacts): Platform | undefined {
+  const declared = controlPlane?.installer === undefined ? undefined : platformNamed(controlPlane.installer);
+  return (
+    platformOfAnyOs(nodes) ??
+    declared ??
+    platformOfVersion(kubernetesVersion) ??
+    platformOfVersion(nodes[0]?.kubeletVersion) ??
+    platformOfAnyLabel(nodes)
+  );
+}
+
+/** The distribution whose service runs a node. The node's own version decides first, because a cluster may be moving to another. */
+export function distributionOf(inventory: ClusterFacts, node = inventory.nodes[0]): Platform | undefined {
+  const platform = platformOfVersion(node?.kubeletVersion ?? inventory.kubernetesVersion) ?? platformOf(inventory);
+  return platform?.services && platform;
+}
+
+/** As `platformOf`, or else as the upgrades of a plan show it: by their command, their version or their service. */
+export function platformInPlan(inventory: Inventory, executions: readonly { readonly step: ActionStep }[]): Platform | undefined {
+  const shownBy = ({ installer, to, component }: ActionStep): Platform | undefined =>
+    installer === undefined ? (platformOfVersion(to) ?? platformOfService(component)) : platformNamed(installer);
+  return platformOf(inventory) ?? executions.map(({ step }) => (step.action === 'upgrade' ? shownBy(step) : undefined)).find(Boolean);
+}
+
+/** The name of a cluster's installer, in the user's own spelling if the input declares it. */
+export const installerOf = (inventory: Inventory): string | undefined => inventory.controlPlane?.installer ?? platformOf(inventory)?.name;
+
+/** Whether a namespace is for the components of Kubernetes or of a platform. */
+export const isSystemNamespace = (namespace: string): boolean =>
+  namespace === 'kube-system' || PLATFORMS.some(({ systemNamespaces }) => systemNamespaces?.test(namespace));
+
+/** Whether a platform sets a node condition of this type to True to report a problem. */
+export const isNodeProblem = (type: string): boolean => PLATFORMS.some(({ nodeProblems }) => nodeProblems?.includes(type));

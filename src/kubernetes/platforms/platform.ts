@@ -1,0 +1,243 @@
+/** What each platform declares in its `platform.ts`. Other code asks for a trait, never for a name. An absent trait does not apply. */
+import type { Inventory, Node } from '../../model/inventory.js';
+import type { Gate } from '../../model/plan.js';
+import type { ResourceRequest } from '../../model/resource.js';
+import type { RolloutOptions } from '../../model/rollout.js';
+import type { Json } from '../../model/values.js';
+import type { PlatformCommands } from './commands.js';
+
+export interface Platform extends HostTraits, RunbookTraits {
+  /** As in `controlPlane.installer`. */
+  readonly name: string;
+  readonly title: string;
+  /** A provider runs the control plane. */
+  readonly isManaged?: true;
+  /** What reveals it on a node: a part of the kubelet's version, the start of the OS image, or label keys. */
+  readonly signs?: { readonly version?: string; readonly osImage?: string; readonly labels?: readonly string[] };
+  /** A label that marks a control-plane node in place of the standard ones. */
+  readonly controlPlaneLabel?: string;
+  /** A server has both standard role labels, with the value `true`. */
+  readonly hasTrueRoleLabels?: true;
+  /** The domains of the labels that it sets on nodes, other than those of Kubernetes and of the clouds. */
+  readonly labelDomains?: readonly string[];
+  /** Matches the namespaces of its own components, other than kube-system. */
+  readonly systemNamespaces?: RegExp;
+  /** The types of the conditions that it sets to True on a node with a problem, unless their words say so. */
+  readonly nodeProblems?: readonly string[];
+
+  /** The services of a distribution that runs all components of a node, and the nodes that each is for. */
+  readonly services?: Readonly<Record<string, ServiceScope>>;
+  /** The kubelet is part of the distribution. On a server it has the version of the local API server, and connects to it. */
+  readonly bundlesKubelet?: true;
+  /** kube-proxy is in the kubelet's binary. */
+  readonly bundlesKubeProxy?: true;
+  /** The API server and etcd are static Pods that outlive its service. */
+  readonly keepsStaticPods?: true;
+  /** Agents balance over all servers themselves, whichever one they registered with. */
+  readonly balancesOnEachNode?: true;
+  readonly hasUntaintedServers?: true;
+  /** A node renews its expiring certificates, except authorities, whenever it starts. */
+  readonly renewsCertificatesOnStart?: true;
+  /** Its nodes have neither a shell nor a package manager. */
+  readonly hasImmutableHosts?: true;
+
+  /** etcd runs on every control-plane node without a Pod, and is upgraded with the operating system instead of with Kubernetes. */
+  readonly hasEtcdInOs?: true;
+  /** What becomes of the etcd member of a machine that is gone: it stays registered, or is removed when the Node is deleted. */
+  readonly etcdMemberOfLostNode?: 'stays' | 'leaves-with-node';
+  /** The image and `controlPlane.keeper` of its own controller for etcd members. */
+  readonly etcdManager?: { readonly image: RegExp; readonly keeper: string };
+  readonly drainsBeforeReplacing?: true;
+
+  /** From this version on, kube-controller-manager and kube-scheduler use only the API server of their host. */
+  readonly localControllersSince?: string;
+  /** From this version on, an upgrade or a join points a control-plane kubelet at the API server of its host. */
+  readonly localKubeletSince?: string;
+  /** Whether its control-plane kubelets use only the API server of their host, whatever their version. */
+  readonly hasLocalKubelet?: (inventory: Inventory) => boolean;
+  /** From this version on, it upgrades kube-proxy on all nodes once the whole control plane has the new version. */
+  readonly upgradesAddonsLastSince?: string;
+  /** No upgrade of the control plane or of a node changes kube-proxy. */
+  readonly leavesKubeProxy?: true;
+  readonly removedLabels?: readonly RemovedLabel[];
+  readonly addedTaints?: readonly AddedTaint[];
+  /** Whether its upgrade removes a kubelet flag, given as name=value. */
+  readonly removesKubeletFlag?: (flag: string) => boolean;
+
+  /** The platform's add-on that an object belongs to, and the label that shows or suggests the add-on. */
+  readonly findAddon?: (
+    labels: Json,
+    name: string,
+  ) => { readonly name: string; readonly label: string; readonly inferred?: true } | undefined;
+  readonly dns?: ClusterDns;
+  /** Its names for the DaemonSets of network plugins, by plugin. */
+  readonly networkAgents?: Readonly<Record<string, string>>;
+  /** The ConfigMap in kube-system that has its configuration, including the API endpoint. */
+  readonly configMap?: string;
+  readonly controller?: NodeController;
+  /** The API group of its MachineHealthChecks. */
+  readonly healthCheckGroup?: string;
+  /** It publishes node images for each version, to which Karpenter moves its nodes after an upgrade of the control plane. */
+  readonly hasVersionedImages?: true;
+  /** By the values of `rollout.platform` in a step. */
+  readonly pools?: Readonly<Record<string, PoolTraits>>;
+  /** The kinds of its configuration files. No API server serves them, so they are read but not collected. */
+  readonly configurationKinds?: readonly ResourceRequest[];
+  /** The commands for its nodes. Without them, only kubectl and ssh are used. */
+  readonly commands?: PlatformCommands;
+}
+
+/** What it installs on a node. */
+interface HostTraits {
+  readonly setupTool?: SetupTool;
+  readonly isSnap?: true;
+  /** The subcommands with which the program of a distribution runs kubectl. */
+  readonly kubectlSubcommands?: readonly string[];
+  /** The folders of its configuration, credentials and data. */
+  readonly folders?: readonly string[];
+  /** Matches the paths that exist on all nodes of a role, and on no other. */
+  readonly files?: Readonly<Partial<Record<ServiceScope, RegExp>>>;
+  /** Where a server has a kubeconfig that points at its own API server. */
+  readonly localKubeconfigFolder?: string;
+  /** A node has only the unit file of its role. */
+  readonly hasOneUnit?: true;
+  /** Other names and patterns for units, and the component that each stands for. */
+  readonly unitAliases?: Readonly<Record<string, string>>;
+}
+
+/** A program that sets up a node, is packaged with the kubelet, and runs no service. */
+interface SetupTool {
+  readonly program: string;
+  /** The API group of the program's configuration. */
+  readonly group: string;
+  /** The commands that upgrade the first control-plane node, and every other node. */
+  readonly upgradeFirst: string;
+  readonly upgradeOthers: string;
+  /** The file in which the program sets kubelet flags. Its name stands for the redacted value of a flag that only this file sets. */
+  readonly flagsFile: string;
+  /** Matches the header of a table that the program prints and that the platform's reader understands. */
+  readonly tableHeader: RegExp;
+}
+
+/** How runbooks refer to it. The patterns match a part of a command line, and capture nothing. */
+interface RunbookTraits {
+  /** Words for its nodes in the names of Ansible groups, other than those of its programs or its operating system. */
+  readonly groupWords?: readonly string[];
+  /** The name of the image that installs its operating system. Its tag is no version of Kubernetes. */
+  readonly installerImage?: string;
+  /** Any command about a managed cluster. */
+  readonly clusterCommand?: RegExp;
+  readonly poolUpgradeCommand?: RegExp;
+  /** A command that upgrades or resets one node. */
+  readonly nodeCommand?: RegExp;
+  /** A command that drains, restarts or reboots nodes as a part of its work. */
+  readonly rolloutCommand?: RegExp;
+  /** What its controller does for a manifest, and the command that simulates it. */
+  readonly standIns?: readonly { readonly work: string; readonly standIn: string }[];
+}
+
+export type ServiceScope = 'servers' | 'agents' | 'both';
+
+/** A controller that drains, upgrades or replaces nodes, and the objects that tell it to. */
+export interface NodeController {
+  /** Absent if the kinds are of several groups. */
+  readonly group?: string;
+  readonly kinds: readonly string[];
+  /** Applying such an object starts an upgrade. */
+  readonly onlyUpgrades?: true;
+}
+
+/** How its cluster DNS differs from CoreDNS in kube-system. */
+export interface ClusterDns {
+  readonly namespace?: string;
+  /** The names of the workload. Its Service and ConfigMap have the first. */
+  readonly names?: readonly string[];
+  /** A label key of its pods. */
+  readonly label?: string;
+  /** A DaemonSet runs it, and nodes use another pod only if they have none. */
+  readonly runsOnEveryNode?: true;
+  readonly avoidsControlPlane?: true;
+  readonly requiresAntiAffinity?: true;
+}
+
+interface NodeRoleChange {
+  /** The first version whose upgrade makes the change. */
+  readonly version: string;
+  readonly sources: readonly string[];
+}
+
+/** A node label that an upgrade removes, after which selectors that use it match nothing. */
+export interface RemovedLabel extends NodeRoleChange {
+  readonly label: string;
+  /** The label that replaces it. */
+  readonly instead: string;
+}
+
+/** A taint that an upgrade adds next to an older one. Pods that tolerate only the older taint can no longer be scheduled there. */
+export interface AddedTaint extends NodeRoleChange {
+  readonly taint: string;
+  readonly former: string;
+}
+
+/** One setting of a managed pool, under the names that the provider's API, Terraform and the command line have for the setting. */
+export interface PoolSetting {
+  /** The path in the API. */
+  readonly field: string;
+  /** The path in Terraform, unless that is `field` in snake case. */
+  readonly attribute?: string;
+  readonly flag?: string;
+  /** The key within the value of the flag. */
+  readonly key?: string;
+  /** Flags without a value, and the value of the field that each stands for. */
+  readonly switches?: Readonly<Record<string, string>>;
+  /** A pool with another strategy ignores the field. */
+  readonly strategy?: NonNullable<RolloutOptions['strategy']>;
+  readonly affectsDeletion?: true;
+  /** Undefined for a value that is not simulated. */
+  readonly read: (text: string) => RolloutOptions | undefined;
+}
+
+/** How a platform updates and deletes the nodes of a pool. docs/model.md shows the defaults of each. */
+export interface PoolTraits {
+  readonly title: string;
+  /** Matches the labels that it sets on nodes outside its own domains. */
+  readonly ownLabels?: RegExp;
+  /** The node label that names the pool. */
+  readonly poolLabel?: string;
+  /** Nodes are updated and uncordoned instead of replaced. */
+  readonly inPlace?: true;
+  /** `maxUnavailable` alone is the batch size. Otherwise `maxSurge` adds to it. */
+  readonly surgeIsSeparate?: true;
+  /** All old nodes of a pool are cordoned before the first is drained. */
+  readonly cordonsFirst?: true;
+  readonly roundsUnavailableUp?: true;
+  /** A machine that is terminated through its cloud is replaced by a new one. */
+  readonly replacesTerminatedMachines?: true;
+  /** Whether a node surges by default. */
+  readonly surgesByDefault?: (node: Node) => boolean;
+  /** Nodes with this label do not wait for surge nodes, and `update` overrides their settings. */
+  readonly spot?: { readonly label: string; readonly value: string; readonly update?: RolloutOptions };
+  /** The settings of a pool that affect its rollout. The strategy precedes the settings that depend on the strategy. */
+  readonly settings?: readonly PoolSetting[];
+  /** Why the provider refuses these settings for the pool of a node, as a clause. */
+  readonly refusalOf?: (node: Node, options: RolloutOptions) => string | undefined;
+  readonly maxBatch?: number;
+  /** The arguments of its command for a pool's settings that make it update this many nodes at once, with surge nodes or without. */
+  readonly batchArguments?: (batch: number, surges: boolean, current: RolloutOptions) => string;
+  readonly surgesControlPlane?: true;
+  readonly oneZoneAtATime?: true;
+  /** What must hold before the next batch. */
+  readonly gates?: readonly Gate[];
+  readonly controlPlaneGates?: readonly Gate[];
+  readonly update: RolloutOptions;
+  readonly deletion?: RolloutOptions;
+  /** How scaling down differs from deletion. */
+  readonly scaleDown?: RolloutOptions;
+  readonly sizeIsPerZone?: true;
+  /** Another label that may name the pool. */
+  readonly poolLabelAlias?: string;
+  /** The settings of a pool in the platform's configuration files. */
+  readonly configured?: (inventory: Inventory, pool: string | undefined) => RolloutOptions;
+  /** Whether those files tell the platform to leave the nodes of a pool alone. */
+  readonly isUpdateDisabled?: (inventory: Inventory, pool: string | undefined) => boolean;
+}

@@ -1,0 +1,41 @@
+import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
+import type { DescribedPool } from '../../model/rollout.js';
+import type { PoolTraits } from './platform.js';
+import { PLATFORMS } from '../../registry/platforms.js';
+
+/** The pool traits of every platform, by the values of `rollout.platform`. */
+export const POOL_TRAITS: Readonly<Record<string, PoolTraits>> = Object.fromEntries(
+  PLATFORMS.flatMap(({ pools = {} }) => Object.entries(pools)),
+);
+
+/** Those of managed services. */
+export const MANAGED_POOLS: readonly PoolTraits[] = PLATFORMS.flatMap(({ name, isManaged, pools }) => (isManaged && pools?.[name]) || []);
+
+/** A managed service that has no traits. */
+export const UNKNOWN_PROVIDER: PoolTraits = { title: 'the provider', update: {} };
+
+export const poolTraitsOf = (name: string): PoolTraits => POOL_TRAITS[name] ?? UNKNOWN_PROVIDER;
+
+export const poolLabelsOf = ({ poolLabel, poolLabelAlias }: PoolTraits): string[] => [poolLabel ?? [], poolLabelAlias ?? []].flat();
+
+/** The labels of pools that replace a terminated machine. */
+export const REPLACING_POOL_LABELS: readonly string[] = Object.values(POOL_TRAITS)
+  .filter(({ replacesTerminatedMachines }) => replacesTerminatedMachines)
+  .flatMap(poolLabelsOf);
+
+export const POOL_LABELS = Object.values(POOL_TRAITS).flatMap(poolLabelsOf);
+
+export const poolNameOf = ({ labels = {} }: Pick<Node, 'labels'>): string | undefined =>
+  POOL_LABELS.map((label) => labels[label]).find(Boolean);
+
+export const isInPool = ({ labels = {} }: Node, { platform, name }: Pick<DescribedPool, 'platform' | 'name'>): boolean =>
+  poolLabelsOf(poolTraitsOf(platform)).some((label) => labels[label] === name);
+
+/** The provider's description of a node's pool, if the input has one. */
+export const describedPoolOf = ({ pools }: Inventory, node: Node): DescribedPool | undefined => pools?.find((pool) => isInPool(node, pool));
+
+/** Whether a cluster has neither control-plane nodes nor the node pools of a different provider. */
+export function mayBeManagedBy(provider: string, { nodes }: Inventory): boolean {
+  const foreign = MANAGED_POOLS.filter((pools) => pools !== poolTraitsOf(provider)).map(({ poolLabel }) => poolLabel!);
+  return !nodes.some((node) => isControlPlane(node) || foreign.some((label) => labelOf(node, label) !== undefined));
+}

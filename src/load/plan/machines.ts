@@ -1,0 +1,59 @@
+import type { Inventory } from '../../model/inventory.js';
+import type { ActionStep, NodeTarget, Plan, Step } from '../../model/plan.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
+import { PLATFORMS } from '../../registry/platforms.js';
+import { platformDrain } from '../../runbooks/plan/pool-steps.js';
+
+/** Whether a controller drains nodes before replacing them: Cluster API, or the rolling update of kops. */
+function drainsBeforeReplacing(inventory: Inventory): boolean {
+  const keeper = inventory.controlPlane?.keeper ?? '';
+  const platform = PLATFORMS.find(({ etcdManager }) => etcdManager?.keeper === keeper) ?? platformOf(inventory);
+  return keeper.endsWith('ControlPlane') || platform?.drainsBeforeReplacing === true;
+}
+
+/**
+ * Adds the drain that Cluster API or kops performs before deleting a machine, unless the plan drains the node itself or the machine fails
+ * abruptly. Cluster API waits indefinitely, since `nodeDrainTimeout` is unset by default
+ * (cluster-api.sigs.k8s.io/tasks/automated-machine-management/machine_deletions; kubernetes/kops, docs/cli/kops_rolling-update_cluster.md).
+ */
+export function withMachines(plan: Plan, inventory: Inventory): Plan {
+  if (!drainsBeforeReplacing(inventory)) return plan;
+  const steps = withPlatformDrains(plan.steps);
+  return areSame(steps, plan.steps) ? plan : { ...plan, steps };
+}
+
+const areSame = (some: readonly Step[], others: readonly Step[]): boolean =>
+  some.length === others.length && some.every((step, index) => step === others[index]);
+
+function withPlatformDrains(steps: readonly Step[]): Step[] {
+  const drained: (NodeTarget | undefined)[] = [];
+  return steps.flatMap((step): Step[] => {
+    if (step.kind !== 'action') {
+      const inner = withPlatformDrains(step.steps);
+      return [areSame(inner, step.steps) ? step : { ...step, steps: inner }];
+    }
+    if (step.action === 'drain') drained.push(step.nodes);
+    if (step.action !== 'replace' || step.mode === 'abrupt' || step.pool || drained.some((target) => overlap(target, step.nodes)))
+      return [step];
+    return replaced(step);
+  });
+}
+
+/** The replacement is graceful, because the machine is deleted only after the drain. */
+function replaced(step: ActionStep): Step[] {
+  const { id, at, nodes, batch, gates, wait, ...rest } = step;
+  const drain = platformDrain(step);
+  if (nodes === undefined || batch === undefined)
+    return [
+      { ...drain, ...(nodes && { nodes }) },
+      { ...step, mode: 'graceful' },
+    ];
+  const replace: ActionStep = { ...rest, id: `${id}/replace`, at, gates, ...(wait && { wait }), mode: 'graceful', unwritten: true };
+  return [{ kind: 'each', id, at, gates: [], nodes, batch, unwritten: true, steps: [drain, replace] }];
+}
+
+/** Whether two targets visibly overlap. Two absent targets both mean the current batch. */
+const overlap = (one: NodeTarget | undefined, other: NodeTarget | undefined): boolean =>
+  one === undefined || other === undefined
+    ? one === other
+    : one.names.some((name) => other.names.includes(name)) || (one.names.length === 0 && JSON.stringify(one) === JSON.stringify(other));

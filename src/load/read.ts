@@ -1,0 +1,122 @@
+import { PLATFORM_MANIFESTS } from '../registry/platforms/manifests.js';
+import type { Finding } from '../model/finding.js';
+import type { Inventory } from '../model/inventory.js';
+import { samePlace } from '../model/place.js';
+import type { Plan } from '../model/plan.js';
+import type { RunbookReading } from '../model/reading.js';
+import { locator } from '../source/location.js';
+import type { Source } from '../source/source.js';
+import { readFile } from './documents.js';
+import { isInvalid, type Pair, pairPlans } from './pairing.js';
+import { withUniqueNames } from './unique-names.js';
+import { userVersionsOf } from '../read/user-versions.js';
+import type { Parsed } from '../read/fragment.js';
+import { withNames } from '../runbooks/plan/patterns.js';
+import { withAppliedObjects } from '../runbooks/commands/resolve/applied-objects.js';
+import { withSetupToolUpgrades } from '../runbooks/commands/resolve/package-upgrades.js';
+import { withDrains } from './plan/drains.js';
+import { withMachines } from './plan/machines.js';
+import { withNewNodes } from './plan/new-nodes.js';
+import { withPools } from './plan/node-pools.js';
+import { withServers } from './plan/servers.js';
+import { withBatchSizes } from './plan/batch-sizes.js';
+import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
+import { consistencyProblems } from './validate/consistency.js';
+import { replicaLimitProblems } from './validate/replica-limit.js';
+import { settingProblems } from './validate/settings.js';
+import { canonicalPlan } from './plan/canonical.js';
+import { expandRunbooks } from '../runbooks/expand.js';
+import { withIncludes } from '../runbooks/open.js';
+import { withUnrecognizedLines } from '../runbooks/readings/lines.js';
+
+/** Everything that was read, and which plan is checked against which inventory. */
+export interface Read {
+  readonly pairs: readonly Pair[];
+  readonly plans: readonly Plan[];
+  readonly inventories: readonly Inventory[];
+  readonly findings: readonly Finding[];
+  readonly sources: ReadonlyMap<string, Source>;
+  readonly invalid: boolean;
+  /** One for each runbook and cluster, also if the runbook has no steps. */
+  readonly readings: readonly RunbookReading[];
+}
+
+export interface ReadOptions {
+  /** Inventories (paths as in `Parsed.file`) that every plan is checked against, instead of those it names. */
+  readonly inventory?: readonly string[] | undefined;
+  /** Today, as `2026-11-24`. Without it, no window is reported as past. */
+  readonly today?: string | undefined;
+}
+
+/** Reads files into inventories and plans, pairs them, and resolves each plan against its cluster. Never throws on user input. */
+export function read(given: readonly Parsed[], options: ReadOptions = {}): Read {
+  const versions = userVersionsOf(given);
+  const files = versions ? [...given, ...versions.referenced].map((parsed) => ({ ...parsed, versionTables: versions.all })) : given;
+  const withTables = (inventory: Inventory, names = inventory.files): Inventory => versions?.apply(inventory, names) ?? inventory;
+  const readings = files.map((parsed) => ({ parsed, ...readFile(parsed) }));
+  const pairing = pairPlans(readings, options.inventory);
+  const runbooks = expandRunbooks(
+    pairing.pairs.map(({ plan, inventory }) => ({ plan, inventory: withTables(inventory) })),
+    files,
+  );
+  // The files that a runbook includes are known only after it has been expanded.
+  const sources = new Map(withIncludes(files).map(({ file, source }) => [file, source]));
+  const canonical = runbooks.pairs.map(({ plan, inventory }) => ({ ...canonicalPlan(plan, inventory, sources), inventory }));
+  const findings = [
+    ...readings.flatMap(({ problems }) => problems),
+    ...pairing.findings,
+    ...runbooks.findings,
+    ...canonical.flatMap(({ notes }) => notes),
+  ];
+  const named = withUniqueNames(canonical);
+
+  const complete = named.pairs.map(({ plan, inventory }) => ({ plan, inventory: withTables(inventory, [plan.at.file]) }));
+  // A plan with an invalid value is not simulated: without the value it would be another plan.
+  const valid = complete.filter(({ plan, inventory }) => {
+    const errors = [...settingProblems(plan, inventory, sources), ...replicaLimitProblems(resolveCommands(plan, inventory), inventory)];
+    for (const error of errors) if (!findings.some((other) => isSameProblem(other, error))) findings.push({ ...error, plan: plan.name });
+    return errors.length === 0;
+  });
+
+  const upgradePlans = readings.flatMap(({ fragments }) => fragments.flatMap((fragment) => fragment.upgradePlans ?? []));
+  const pairs = valid.map(({ plan: written, inventory }): Pair => {
+    const upgraded = PLATFORM_MANIFESTS.reduce((own, { expand }) => expand(own, inventory, upgradePlans), written);
+    const plan = resolveCommands(withAppliedObjects(upgraded, inventory, files), inventory);
+    findings.push(...PLATFORM_MANIFESTS.flatMap(({ check }) => check(written, upgraded)));
+    findings.push(...consistencyProblems(plan, inventory, options.today));
+    return { plan: expandPlan(plan, inventory), inventory };
+  });
+
+  const planOf = ({ file, cluster }: RunbookReading): Plan | undefined =>
+    pairs.find(({ plan, inventory }) => plan.at.file === file && inventory.name === cluster)?.plan;
+  return {
+    pairs,
+    readings: runbooks.readings.map((reading) => withUnrecognizedLines(reading, planOf(reading), locator(sources))),
+    plans: readings.flatMap(({ plans }) => plans),
+    inventories: pairing.inventories
+      .map((inventory) => withTables(inventory))
+      .map((inventory) => named.clusters.get(inventory) ?? inventory),
+    findings,
+    sources,
+    invalid:
+      readings.some(isInvalid) || pairing.isIncomplete || runbooks.pairs.length < pairing.pairs.length || valid.length < named.pairs.length,
+  };
+}
+
+/** These resolve node names and batch sizes, and add the steps that the cluster's installer and provider perform. */
+const PLAN_PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
+  withDrains,
+  withNewNodes,
+  withNames,
+  withServers,
+  withSetupToolUpgrades,
+  withBatchSizes,
+  withPools,
+  withMachines,
+];
+
+/** For a plan whose commands are resolved. */
+export const expandPlan = (plan: Plan, inventory: Inventory): Plan => PLAN_PASSES.reduce((current, pass) => pass(current, inventory), plan);
+
+const isSameProblem = (one: Finding, other: Finding): boolean =>
+  one.message === other.message && samePlace(one.evidence[0].place, other.evidence[0].place);

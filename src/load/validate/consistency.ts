@@ -1,0 +1,96 @@
+import { memoize } from '../../model/memoize.js';
+import { unsimulatedConstraints } from './scheduling.js';
+import { hasTrait } from '../../model/actions.js';
+import { applySet } from '../../model/configure.js';
+import { refersToDns } from '../../kubernetes/platforms/cluster-dns.js';
+import { asUnread, type Finding } from '../../model/finding.js';
+import { type Inventory, workloadAliases } from '../../model/inventory.js';
+import { type Place, placeOf } from '../../model/place.js';
+import { actionsOf, type Plan } from '../../model/plan.js';
+import { identified } from '../../model/wording.js';
+import { didYouMean, nearest } from '../../source/nearest.js';
+import { problem } from '../../read/explain/problem.js';
+import { withNames } from '../../runbooks/plan/patterns.js';
+import { ambiguousReferences } from './ambiguous.js';
+import { componentProblems } from './components.js';
+import { emptyEvictionProblems } from './empty-evictions.js';
+import { memberProblems } from './members.js';
+import { nodeProblems } from './nodes.js';
+import { stackedEtcdProblems } from './stacked-etcd.js';
+import { addonFieldProblems } from './addon-fields.js';
+import { opaqueProblems } from './opaque.js';
+import { orderProblems } from './order.js';
+import { versionDataProblems } from './version-data.js';
+import { pastWindow } from './window.js';
+
+/** Problems that the schema cannot detect, such as references to missing objects, or an uncordon without a cordon. */
+export function consistencyProblems(plan: Plan, inventory: Inventory, today: string | undefined): Finding[] {
+  const about = { plan: plan.name, cluster: inventory.name };
+  const named = withNames(plan, inventory);
+  const found = [
+    ...memberProblems(named, inventory),
+    ...nodeProblems(plan, inventory).map((finding) => (plan.isProse && finding.rule === 'input/reference' ? asUnread(finding) : finding)),
+    ...stackedEtcdProblems(inventory),
+    ...references(plan, inventory),
+    ...ambiguousReferences(plan, inventory),
+    ...orderProblems(named, inventory),
+    ...emptyEvictionProblems(named, inventory),
+    ...opaqueProblems(plan, inventory),
+    ...unsimulatedConstraints(plan, inventory),
+    ...addonFieldProblems(plan, inventory),
+    ...componentProblems(named, inventory),
+    ...versionDataProblems(plan, inventory, today),
+    ...pastWindow(plan, today),
+  ];
+  return found.map((finding) => ({ ...finding, ...about }));
+}
+
+/** Balancers, workloads and paths that are not in the inventory. */
+function references(plan: Plan, inventory: Inventory): Finding[] {
+  const balancers = inventory.loadBalancers.map(({ name }) => name);
+  return actionsOf(plan.steps).flatMap((step): Finding[] => {
+    const found: Finding[] = [];
+    const { loadBalancer } = step;
+    if (loadBalancer !== undefined && !balancers.includes(loadBalancer)) {
+      const hint = didYouMean(loadBalancer, balancers);
+      const message = identified(`there is no load balancer ${loadBalancer}${hint}`, 'unknown-balancer', loadBalancer, hint);
+      found.push(problem('input/reference', placeOf(step, 'loadBalancer'), message, 'no such load balancer'));
+    }
+    const workloads = step.action === 'apply' ? [] : [step.workload ?? []].flat();
+    const takes = hasTrait(step.action, 'mayEmptyWorkload');
+    for (const name of workloads) found.push(...workloadProblem(name, placeOf(step, 'workload'), inventory, takes));
+    for (const name of step.pods ?? []) found.push(...workloadProblem(name, placeOf(step, 'pods'), inventory, takes));
+    if (step.set)
+      for (const { message, place, given, known } of applySet(inventory, step.set, step.at).problems) {
+        const hint = given === undefined ? '' : didYouMean(given, known ?? []);
+        found.push(problem('input/reference', place, identified(`${message}${hint}`, 'unsettable-field', message, hint), 'cannot be set'));
+      }
+    return found;
+  });
+}
+
+const lowercaseAliases = memoize(
+  (workloads: Inventory['workloads']): ReadonlySet<string> => new Set(workloads.flatMap(workloadAliases).map((name) => name.toLowerCase())),
+);
+
+/**
+ * Reports an unknown workload or pod. DNS also matches its provider's name. Without known workloads, the effect of a step that `takes` pods
+ * is unknown.
+ */
+function workloadProblem(given: string, place: Place, { workloads, dns, unsaid }: Inventory, takes: boolean): Finding[] {
+  if (lowercaseAliases(workloads).has(given.toLowerCase())) return [];
+  if (dns && refersToDns(given, [dns.provider, dns.workload])) return [];
+  const serving = [dns?.provider, dns?.workload, ...(dns?.pods ?? []).map((pod) => pod.name), ...(dns ? ['coredns'] : [])];
+  const wanted = given.toLowerCase();
+  if (serving.some((name) => name?.toLowerCase() === wanted)) return [];
+  const known = [...workloads.flatMap(workloadAliases), ...serving.flatMap((name) => name ?? [])];
+  // A DNS pod, if those are not listed.
+  if (dns && dns.pods === undefined && serving.some((name) => name !== undefined && wanted.startsWith(`${name.toLowerCase()}-`))) return [];
+  if (workloads.length === 0 && (unsaid?.has('workloads') ?? true) && nearest(given, known) === undefined) {
+    const text = `the input has no workloads, so the impact of losing the pods of ${given} is not simulated`;
+    return takes ? [problem('input/plan', place, identified(text, 'no-workloads', given), 'not known', 'warning')] : [];
+  }
+  const hint = didYouMean(given, known);
+  const message = identified(`no workload or pod is named ${given}${hint}`, 'unknown-workload', given, hint);
+  return [problem('input/reference', place, message, 'matches nothing', 'warning')];
+}

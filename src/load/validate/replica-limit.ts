@@ -1,0 +1,29 @@
+import type { Finding } from '../../model/finding.js';
+import type { Inventory } from '../../model/inventory.js';
+import { type Place, placeOf } from '../../model/place.js';
+import { actionsOf, type Plan } from '../../model/plan.js';
+import { identified } from '../../model/wording.js';
+import { problem } from '../../read/explain/problem.js';
+
+/** The most pods that a cluster supports (https://kubernetes.io/docs/setup/best-practices/cluster-large/). */
+export const MAX_REPLICAS = 150_000;
+
+function excess(rule: string, owner: string, replicas: number | undefined, place: () => Place): Finding[] {
+  if (replicas === undefined || replicas <= MAX_REPLICAS) return [];
+  const [count, limit] = [replicas, MAX_REPLICAS].map((number) => number.toLocaleString('en-US'));
+  const message = `${owner} cannot be simulated with ${count} replicas: the limit is ${limit}`;
+  return [problem(rule, place(), identified(message, 'too-many-replicas', owner), 'too many replicas')];
+}
+
+/** Errors for replica counts above the limit. Each pod is simulated, so such a plan must not run. DaemonSets only count nodes. */
+export const replicaLimitProblems = (plan: Plan, { dns, workloads }: Inventory): Finding[] => [
+  ...workloads.flatMap((one) =>
+    one.kind === 'DaemonSet' ? [] : excess('input/schema', one.name, one.replicas, () => placeOf(one, 'replicas')),
+  ),
+  ...(dns?.workload === undefined || !workloads.some(({ replicas }) => replicas === dns.replicas)
+    ? excess('input/schema', 'cluster DNS', dns?.replicas, () => placeOf(dns!, 'replicas'))
+    : []),
+  ...actionsOf(plan.steps).flatMap((step) =>
+    excess('input/schema', step.workload ?? step.id, step.replicas, () => placeOf(step, 'replicas')),
+  ),
+];

@@ -1,0 +1,76 @@
+import type { Doubt } from './decision.js';
+import type { Evidence, Finding } from './finding.js';
+import type { Place } from './place.js';
+import { withSimilar, worded, type Wording } from './wording.js';
+
+/** How many places of one kind are kept as evidence; the rest is counted. */
+const PLACES = 20;
+
+/** A problem of the input. Remarks with the same `rule` and `key` become one finding. */
+export interface Remark {
+  readonly rule: 'input/schema' | 'input/ignored' | 'input/contradiction' | 'input/reference' | 'input/unknown';
+  readonly severity: Finding['severity'];
+  readonly key: string;
+  /** The message if this is the only remark of its key. */
+  readonly message: Wording;
+  /** The message for several remarks of one key. Defaults to the first message, followed by a count of the others. */
+  readonly many?: (count: number, subjects: string) => Wording;
+  /** The name of the affected object, which `many` lists. */
+  readonly subject?: string;
+  readonly evidence: readonly [Evidence, ...Evidence[]];
+  readonly remediation?: string;
+  readonly missing?: Finding['missing'];
+  /** The lists of the remarks of one key are joined. */
+  readonly doubt?: Doubt;
+}
+
+interface Group {
+  readonly first: Remark;
+  readonly evidence: Evidence[];
+  readonly subjects: string[];
+  readonly doubts: Doubt[];
+  count: number;
+}
+
+/** Collects remarks. Findings are in the order of the first remark of each key. */
+export class Remarks {
+  private readonly groups = new Map<string, Group>();
+
+  add(remark: Remark): void {
+    const key = `${remark.rule} ${remark.key}`;
+    let group = this.groups.get(key);
+    if (!group) this.groups.set(key, (group = { first: remark, evidence: [], subjects: [], doubts: [], count: 0 }));
+    group.count++;
+    if (group.evidence.length < PLACES) group.evidence.push(...remark.evidence);
+    if (remark.subject !== undefined) group.subjects.push(remark.subject);
+    if (remark.doubt) group.doubts.push(remark.doubt);
+  }
+
+  findings(): Finding[] {
+    return [...this.groups.values()].map(({ first, evidence, subjects, doubts, count }) => ({
+      rule: first.rule,
+      severity: first.severity,
+      confidence: 'high',
+      ...worded(count === 1 ? first.message : (first.many?.(count, some(subjects)) ?? withSimilar(worded(first.message), count - 1))),
+      evidence: evidence as [Evidence, ...Evidence[]],
+      references: [],
+      ...(first.remediation !== undefined && { remediation: first.remediation }),
+      ...(first.missing !== undefined && { missing: first.missing, identity: worded(first.message).identity ?? first.missing.fact }),
+      ...(count > 1 && { count }),
+      ...(doubts.length > 0 && { doubt: joinDoubts(doubts) }),
+    }));
+  }
+}
+
+function joinDoubts(all: readonly Doubt[]): Doubt {
+  const lists = (['workloads', 'namespaces', 'nodes'] as const).filter((key) => all[0]![key]);
+  return { ...all[0], ...Object.fromEntries(lists.map((key) => [key, [...new Set(all.flatMap((one) => one[key] ?? []))]])) };
+}
+
+/** Up to four distinct names, and a count of the rest. */
+export function some(names: readonly string[]): string {
+  const distinct = [...new Set(names)];
+  return distinct.length > 4 ? `${distinct.slice(0, 4).join(', ')} and ${distinct.length - 4} more` : distinct.join(', ');
+}
+
+export const evidence = (place: Place, label: string): Evidence => ({ place, label });

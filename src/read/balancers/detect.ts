@@ -1,0 +1,51 @@
+import { BALANCER_SYNTAX } from '../../registry/balancers/syntax.js';
+import { regex } from '../../model/regex.js';
+import { textStart } from '../../source/lines.js';
+import { isPasted } from '../../source/pasted.js';
+import type { Source, SyntaxProblem } from '../../source/source.js';
+import { blankTerminalText } from '../../source/terminal.js';
+
+/** What the `syntax.ts` of a balancer exports. */
+export interface BalancerSyntax {
+  /** As in `Parsed.syntax`. */
+  readonly name: string;
+  /** Whether a text has this syntax, given its first statement and its beginning. */
+  readonly matches: (first: string, text: string) => boolean;
+  /** A statement that only its configuration has. */
+  readonly statement: RegExp;
+  readonly parse: (file: string, text: string) => ParsedConfiguration;
+}
+
+export interface ParsedConfiguration {
+  readonly source: Source;
+  readonly documents: unknown[];
+  readonly problems: SyntaxProblem[];
+}
+
+/** How many characters are examined to detect the format. */
+const LOOK_AHEAD = 65_536;
+
+const BALANCER_STATEMENT = regex`^[\s\d]*${BALANCER_SYNTAX.map(({ statement }) => statement)}`;
+
+/** Whether a text contains load balancer configuration, even if it cannot be parsed. */
+export const mentionsBalancer = (text: string): boolean =>
+  text
+    .slice(0, LOOK_AHEAD)
+    .split(/[\r\n]/)
+    .some((line) => BALANCER_STATEMENT.test(line.slice(0, 400)));
+
+/** Parses a load balancer's configuration, also as copied from a terminal. Undefined for any other text. */
+export function openConfiguration(file: string, original: string): (ParsedConfiguration & { readonly syntax: string }) | undefined {
+  const text = original.includes('\n') ? original : original.replaceAll('\r', '\n');
+  const syntax = syntaxOf(blankTerminalText(text.slice(0, LOOK_AHEAD)));
+  if (syntax === undefined) return undefined;
+  const parsed = syntax.parse(file, blankTerminalText(text));
+  return { ...parsed, source: { ...parsed.source, text }, syntax: syntax.name };
+}
+
+function syntaxOf(start: string): BalancerSyntax | undefined {
+  const lines = start.slice(textStart(start)).split('\n');
+  // A line that starts with a dot is an HAProxy condition.
+  const first = lines.map((line) => line.trim()).find((line) => line !== '' && !/^[#!.]/.test(line) && !isPasted(line));
+  return BALANCER_SYNTAX.find(({ matches }) => matches(first ?? '', start));
+}

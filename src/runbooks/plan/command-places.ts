@@ -1,0 +1,98 @@
+/** Where each command runs, and what the plan does to those nodes before and after it. */
+import { callsOf } from '../../model/effects.js';
+import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
+import type { ActionStep, NodeTarget, Plan, Step } from '../../model/plan.js';
+import { targetMatchesNode } from '../../model/targets.js';
+import { hasUnknown } from '../../source/shell.js';
+import { isNodeVariable } from '../commands/parse.js';
+
+export interface CommandPlace {
+  readonly onControlPlane: boolean;
+  /** All of its nodes are drained. */
+  readonly isDrained: boolean;
+  /** They also stop before they are uncordoned, so what it stops on them adds no outage. */
+  readonly precedesReboot: boolean;
+}
+
+/** The nodes of a step. Within an `each`, only those of the current batch are meant, unless the step names its own. */
+interface Target {
+  readonly names: readonly string[];
+  readonly isBatch: boolean;
+}
+
+/** By drained node: whether it is drained only during its own batch. */
+type Drained = Map<string, boolean>;
+
+const STOPS_HOST = new Set(['reboot', 'shutdown', 'replace', 'remove']);
+
+/** The place of each `run` step that has nodes. */
+export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<ActionStep, CommandPlace> {
+  const places = new Map<ActionStep, CommandPlace>();
+  /** The commands on drained nodes, with those nodes that have not stopped since. */
+  const pending = new Map<ActionStep, Set<string>>();
+  const isServer = (name: string): boolean => {
+    const node = findNode(inventory, name);
+    return node !== undefined && isControlPlane(node);
+  };
+  const namesOf = (target: NodeTarget): string[] => [
+    ...target.names,
+    ...inventory.nodes
+      .filter((node) => targetMatchesNode(target, node))
+      .flatMap(({ name, count }) => (count === undefined ? name : Array.from({ length: count }, (_, index) => `${name}-${index + 1}`))),
+  ];
+
+  function run(step: ActionStep, own: Target, drained: Drained): void {
+    const hosts = callsOf(step).flatMap(({ host, targetHost = host }) =>
+      targetHost === undefined || isNodeVariable(targetHost) ? [] : targetHost,
+    );
+    const names = [...own.names, ...hosts.filter((host) => !hasUnknown(host))];
+    if (names.length === 0) return;
+    const isDrained =
+      !hosts.some(hasUnknown) &&
+      names.every((name) => drained.get(name) === false || (drained.has(name) && own.isBatch && !hosts.includes(name)));
+    places.set(step, { onControlPlane: names.some(isServer), isDrained, precedesReboot: false });
+    if (isDrained) pending.set(step, new Set(names));
+  }
+
+  function stop(step: ActionStep, { names }: Target): void {
+    const isAtOnce = step.batch === undefined && step.maxUnavailable === undefined;
+    const stopped = new Set(names);
+    for (const [command, nodes] of pending) {
+      const servers = [...nodes].filter(isServer);
+      // A command may have stopped a server that is still down when another one reboots.
+      const overlaps =
+        servers.length > 0 && names.some(isServer) && (servers.some((name) => !stopped.has(name)) || (servers.length > 1 && !isAtOnce));
+      for (const name of names) nodes.delete(name);
+      if (overlaps || nodes.size === 0) pending.delete(command);
+      if (!overlaps && nodes.size === 0) places.set(command, { ...places.get(command)!, precedesReboot: true });
+    }
+  }
+
+  function act(step: ActionStep, target: Target, drained: Drained): void {
+    if (step.action === 'run') run(step, target, drained);
+    else if (step.action === 'drain') for (const name of target.names) drained.set(name, target.isBatch);
+    else if (STOPS_HOST.has(step.action)) stop(step, target);
+    else if (step.action === 'uncordon') {
+      for (const name of target.names) drained.delete(name);
+      for (const [command, nodes] of pending) if (target.names.some((name) => nodes.has(name))) pending.delete(command);
+    }
+  }
+
+  function visit(step: Step, batch: readonly string[], drained: Drained): void {
+    if (step.kind === 'action')
+      return act(step, step.nodes ? { names: namesOf(step.nodes), isBatch: false } : { names: batch, isBatch: true }, drained);
+    const inner = step.kind === 'each' ? namesOf(step.nodes) : batch;
+    // A branch cannot rely on the drains of the branches beside it.
+    const branches = step.steps.map(() => (step.kind === 'parallel' ? new Map(drained) : drained));
+    for (const [index, child] of step.steps.entries()) visit(child, inner, branches[index]!);
+    if (step.kind === 'parallel') {
+      const uncordoned = [...drained.keys()].filter((name) => branches.some((branch) => !branch.has(name)));
+      for (const [name, isBatch] of branches.flatMap((branch) => [...branch])) drained.set(name, isBatch);
+      for (const name of uncordoned) drained.delete(name);
+    } else if (step.kind === 'each') for (const name of inner) if (drained.has(name)) drained.set(name, false);
+  }
+
+  const drained: Drained = new Map();
+  for (const step of plan.steps) visit(step, [], drained);
+  return places;
+}

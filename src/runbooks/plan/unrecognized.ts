@@ -1,0 +1,84 @@
+import { type Call, callsOf, isOpaque, isReadOnly, isReadOnlyCall } from '../../model/effects.js';
+import { list } from '../../model/list.js';
+import { type Place, placeOf } from '../../model/place.js';
+import { type ActionStep, actionsOf, everyStep, type Plan, type Step } from '../../model/plan.js';
+import type { Coverage, TimelineStep } from '../../model/timeline.js';
+import { hasDisruptiveName } from '../commands/disruptive.js';
+import { hostStepOf } from '../commands/idioms.js';
+import { isSimulatedUpgrade } from '../commands/resolve/package-upgrades.js';
+import { looksDisruptive } from '../commands/steps.js';
+
+/** A step whose effect is neither known nor declared under `affects`. */
+export interface Unrecognized {
+  readonly step: ActionStep;
+  readonly place: Place;
+  readonly hasNodes: boolean;
+  /** The rest of its command is simulated. */
+  readonly isPartial: boolean;
+  readonly isDisruptive: boolean;
+  /** It changes something that its node or Kubernetes depends on. */
+  readonly endangersNode?: boolean;
+  /** Nothing suggests that it acts beyond its own host. */
+  readonly staysOnHost?: boolean;
+  /** What the part that is not simulated does, if all of it is recognized. */
+  readonly description?: string | undefined;
+}
+
+const STATIC_PODS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];
+
+/** The steps that cannot be simulated in full, in the order of the plan. */
+export function unrecognizedSteps(steps: readonly Step[], inEach = false): Unrecognized[] {
+  return steps.flatMap((step): Unrecognized[] => {
+    if (step.kind !== 'action') return unrecognizedSteps(step.steps, inEach || step.kind === 'each');
+    if (step.affects !== undefined && step.at.fields?.['affects'] !== 'command') return [];
+    const hasNodes = inEach || step.nodes !== undefined;
+    if (step.action === 'apply' && isOpaque(step))
+      return [{ step, place: placeOf(step, 'manifest'), hasNodes, isPartial: false, isDisruptive: false }];
+    if (step.action !== 'run' || isReadOnly(step) || isSimulatedUpgrade(step, hasNodes)) return [];
+    const isPartial = step.affects !== undefined || !isOpaque(step);
+    const unknown = callsOf(step).filter((call) => !isAccountedFor(call, step, hasNodes));
+    if (unknown.length === 0 && callsOf(step).length > 0) return [];
+    const isDisruptive = unknown.some((call) => call.looksDisruptive) || (!isPartial && hasDisruptiveName(step.id));
+    const descriptions = unknown.flatMap(({ description }) => description ?? []);
+    const description = descriptions.length === unknown.length ? list([...new Set(descriptions)]) : undefined;
+    const place = placeOf(step, step.command === undefined ? 'action' : 'command');
+    const endangersNode = unknown.some((call) => call.endangersNode);
+    const staysOnHost = unknown.length > 0 && unknown.every((call) => call.staysOnHost);
+    return [{ step, place, hasNodes, isPartial, isDisruptive, endangersNode, staysOnHost, description }];
+  });
+}
+
+/** Whether a step is simulated without a part of its command. */
+const isIncomplete = ({ caveats = [] }: Step): boolean => caveats.some(({ incomplete }) => incomplete);
+
+/** Whether a gate's command, which is assumed to be a check, looks disruptive. */
+export const hasDisruptiveGate = ({ gates }: Step): boolean =>
+  gates.some((gate) => typeof gate === 'object' && looksDisruptive(gate.command));
+
+/** Whether a call changes nothing that is running, or its effect is simulated. */
+function isAccountedFor(call: Call, { affects }: ActionStep, hasNodes: boolean): boolean {
+  const { effect } = call;
+  const components = affects?.components ?? [];
+  if (effect.kind === 'log' || isReadOnlyCall(call)) return true;
+  // Rules need the nodes to check that renewed certificates are loaded afterwards.
+  if (effect.kind === 'inert') return hasNodes || !call.tags?.includes('renews-certificates');
+  if (effect.kind === 'delete') return effect.namespaces.length + effect.workloads.length > 0;
+  if (effect.kind === 'uninstall') return affects?.workloads !== undefined;
+  if (effect.kind === 'stop-containers') return components.some((component) => STATIC_PODS.includes(component));
+  if (effect.kind === 'manifests') return components.includes(effect.component ?? 'kube-apiserver');
+  return components.includes(String(hostStepOf(call)['component']));
+}
+
+/** Which of a plan's steps a simulation covered. Steps that were expanded from the same written step count as one. */
+export function coverageOf(plan: Plan, started: readonly TimelineStep[]): Coverage {
+  const keyOf = ({ at }: Step): string => `${at.file}#${at.pointer}`;
+  const written = new Set(actionsOf(plan.steps).map(keyOf));
+  const unrecognized = new Map(unrecognizedSteps(plan.steps).map(({ step, place }) => [keyOf(step), place]));
+  for (const step of actionsOf(plan.steps).filter(hasDisruptiveGate))
+    if (!unrecognized.has(keyOf(step))) unrecognized.set(keyOf(step), placeOf(step, 'gate'));
+  for (const step of everyStep(plan.steps).filter(isIncomplete))
+    if (written.has(keyOf(step)) && !unrecognized.has(keyOf(step))) unrecognized.set(keyOf(step), placeOf(step, 'command'));
+  const simulated = new Set(started.map(({ step }) => keyOf(step)).filter((key) => written.has(key) && !unrecognized.has(key)));
+  const counts = { total: written.size, simulated: simulated.size };
+  return { ...counts, unrecognized: [...unrecognized.values()], ...(plan.isProse && { isProse: true }) };
+}
