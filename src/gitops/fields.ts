@@ -3,7 +3,7 @@
  * Sources: `api/v1` of fluxcd/kustomize-controller and fluxcd/source-controller, `api/v2` of fluxcd/helm-controller,
  * `pkg/apis/application/v1alpha1` of argoproj/argo-cd.
  */
-import { isRecord } from '../model/values.js';
+import { isRecord, lookUp } from '../model/values.js';
 import { memoize } from '../model/memoize.js';
 
 /**
@@ -104,7 +104,7 @@ const isSet = (value: unknown): boolean =>
 
 /** The fields that a spec sets. Of a kind without a table, none is understood. */
 export function fieldsOf(kind: string, group: string, spec: unknown): Field[] {
-  const table = FIELDS[`${kind}.${group}`] ?? (Object.hasOwn(FIELDS, kind) ? FIELDS[kind] : undefined);
+  const table = FIELDS[`${kind}.${group}`] ?? lookUp(FIELDS, kind);
   const index = table && indexOf(table);
   const children = (value: unknown, prefix: string): Field[] => {
     if (Array.isArray(value)) return value.flatMap((item) => children(item, prefix));

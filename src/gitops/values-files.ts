@@ -1,7 +1,7 @@
 /** The values files beside a chart, and the environments that they stand for. */
 import { posix } from 'node:path';
-import { type Json, recordOf } from '../model/values.js';
-import { leavesOf, type Path, valueOf } from './overrides/value-paths.js';
+import { type Json, recordOf, valueAtKeys } from '../model/values.js';
+import { leavesOf, type Path } from './overrides/value-paths.js';
 import type { Unit } from './render/units.js';
 import { joinPath, type Tree } from './tree.js';
 
@@ -40,8 +40,8 @@ export function needsEnvironment(tree: Tree, chart: Unit, files: readonly string
   return findNameKeys(tree, environments).some(
     (path) =>
       environments.length > 1 &&
-      !valueOf(readValues(tree, joinPath(chart.path, 'values.yaml')), path) &&
-      environments.every(({ values }) => valueOf(readValues(tree, values), path)),
+      !valueAtKeys(readValues(tree, joinPath(chart.path, 'values.yaml')), path) &&
+      environments.every(({ values }) => valueAtKeys(readValues(tree, values), path)),
   );
 }
 
@@ -51,5 +51,5 @@ const readValues = (tree: Tree, file: string): Json => recordOf(tree.parsed(file
 const findNameKeys = (tree: Tree, variants: readonly Variant[]): Path[] =>
   variants.flatMap((unit) => {
     const values = readValues(tree, unit.values);
-    return leavesOf(values).filter((path) => valueOf(values, path) === valuesName(unit));
+    return leavesOf(values).filter((path) => valueAtKeys(values, path) === valuesName(unit));
   });

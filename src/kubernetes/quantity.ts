@@ -19,17 +19,23 @@ export function amountOf(resource: string, quantity: unknown): number | undefine
 }
 
 /** A dump repeats a few quantities for thousands of containers. */
-const parseThousandths = memoizeRecent((text) => parseQuantity(text, 3));
-const parseUnits = memoizeRecent((text) => parseQuantity(text, 0));
+const parseThousandths = memoizeRecent((text) => parseAmount(text, 3));
+const parseUnits = memoizeRecent((text) => parseAmount(text, 0));
 
-/** The quantity times ten to the power of `finer`. */
-function parseQuantity(text: string, finer: number): number | undefined {
-  const [, digits, suffix = ''] = /^(\d+\.?\d*|\.\d+)([numkMGTPE]|[KMGTPE]i|[eE][-+]?\d+)?$/.exec(text) ?? [];
+/** An amount has no sign, and at least one digit. */
+function parseAmount(text: string, scale: number): number | undefined {
+  const value = /^\.?\d/.test(text) ? parseQuantity(text, scale) : undefined;
+  return value && Math.ceil(value);
+}
+
+/** The value of a quantity, with its sign and fraction, times ten to the power of `scale`. Undefined if the text is not a quantity. */
+export function parseQuantity(text: string, scale = 0): number | undefined {
+  const [, sign, digits, suffix = ''] = /^(?=.)([-+]?)(\d*(?:\.\d*)?)([numkMGTPE]|[KMGTPE]i|[eE][-+]?\d+)?$/.exec(text) ?? [];
   if (digits === undefined) return undefined;
   const power = BINARY.indexOf(suffix) + 1;
+  const exponent = power > 0 ? 0 : (TENS[suffix] ?? Number(suffix.slice(1)));
   // Scale in the exponent, because 0.57 * 1000 exceeds 570 in floating point.
-  if (power > 0) return Math.ceil(Number(`${digits}e${finer}`) * 1024 ** power);
-  return Math.ceil(Number(`${digits}e${(TENS[suffix] ?? Number(suffix.slice(1))) + finer}`));
+  return Number(`${sign}0${digits}e${exponent + scale}`) * 1024 ** power;
 }
 
 /** Parses a resource list, skipping invalid quantities. */

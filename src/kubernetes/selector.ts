@@ -1,9 +1,10 @@
 /** Label and node selectors (https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors). */
 import type { LabelMap, LabelSelector, Requirement } from '../model/cluster-object.js';
+import { lookUp } from '../model/values.js';
 
 export type { LabelMap, LabelSelector, Requirement };
 
-export const labelValue = (labels: LabelMap, key: string): string | undefined => (Object.hasOwn(labels, key) ? labels[key] : undefined);
+export const labelValue = (labels: LabelMap, key: string): string | undefined => lookUp(labels, key);
 
 /** All requirements of a selector, with `matchLabels` expressed as `In`. */
 export function requirementsOf({ matchLabels = {}, matchExpressions = [] }: LabelSelector): Requirement[] {
@@ -66,6 +67,10 @@ const REQUIREMENT = /^(!\s*)?([^\s=!<>(),]+)(?:\s*(==?|!=|[<>])(.*)|\s+(in|notin
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
 const LABEL_NAME = /^[a-z\d](?:[-\w.]{0,61}[a-z\d])?$/i;
 const LABEL_PREFIX = /^(?=[^/]{1,253}\/)[a-z\d]+(?:(?:-+|\.)[a-z\d]+)*\//;
+
+export const isLabelKey = (key: string): boolean => LABEL_NAME.test(key.replace(LABEL_PREFIX, ''));
+export const isLabelValue = (value: string): boolean => value === '' || LABEL_NAME.test(value);
+
 /** kubernetes `apimachinery/pkg/labels/selector.go`. */
 const OPERATORS: Readonly<Record<string, string>> = {
   '=': 'In',
@@ -79,13 +84,13 @@ const OPERATORS: Readonly<Record<string, string>> = {
 
 function parseRequirement(text: string): Requirement | undefined {
   const [, negated, key = '', symbol, single, word, set] = REQUIREMENT.exec(text.trim()) ?? [];
-  if (!LABEL_NAME.test(key.replace(LABEL_PREFIX, ''))) return undefined;
+  if (!isLabelKey(key)) return undefined;
   const operator = OPERATORS[symbol ?? word ?? ''];
   if (operator === undefined) return { key, operator: negated ? 'DoesNotExist' : 'Exists' };
   // The parser takes commas in pairs, and expects a value after a pair (parseIdentifiersList).
   if (set !== undefined && /(?:^|[^,])(?:,,)+$/.test(set.replaceAll(/\s/g, ''))) return undefined;
   const values = (set?.split(',') ?? [single!]).map((value) => value.trim());
-  if (negated || values.some((value) => value !== '' && !LABEL_NAME.test(value))) return undefined;
+  if (negated || !values.every(isLabelValue)) return undefined;
   return operator.endsWith('In') || parseInteger(values[0]) !== undefined ? { key, operator, values } : undefined;
 }
 

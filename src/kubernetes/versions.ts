@@ -1,3 +1,4 @@
+import { lookUp } from '../model/values.js';
 import { type Fix, FIXES } from './versions/defects.js';
 
 /** A Kubernetes-style version. `pre` is an upstream pre-release and affects ordering. `vendor` is a distribution's suffix and does not. */
@@ -78,10 +79,10 @@ export function defectStatus(fix: Fix, version: string | undefined): 'affected' 
   if (fix.since && !reachesVersion(parsed, parseVersion(fix.since)!)) return 'fixed';
   const minor = `${parsed.major}.${parsed.minor}`;
   if (fix.introduced) {
-    const first = Object.hasOwn(fix.introduced, minor) ? fix.introduced[minor]! : undefined;
+    const first = lookUp(fix.introduced, minor);
     if (first === undefined || parsed.patch < first) return 'fixed';
   }
-  const patch = Object.hasOwn(fix.fixed, minor) ? fix.fixed[minor] : undefined;
+  const patch = lookUp(fix.fixed, minor);
   if (patch === 'never') return 'affected';
   if (patch !== undefined) return parsed.patch > patch || (parsed.patch === patch && parsed.pre === undefined) ? 'fixed' : 'affected';
   return compareMinors(parsed, parseVersion(fix.from)!) >= 0 ? 'fixed' : 'affected';

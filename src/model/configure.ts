@@ -2,7 +2,7 @@ import type { Inventory } from './inventory.js';
 import { matchesWildcard, isPattern } from './pattern.js';
 import { type Origin, type Place, token, tokens } from './place.js';
 import { type Bag, itemOf, located, type Shape, SHAPES } from './shapes.js';
-import { isRecord } from './values.js';
+import { isRecord, lookUp } from './values.js';
 import { normalizeControlPlane, normalizeEtcd, normalizeNode } from './normalize.js';
 
 /** Why an entry of `set` could not be applied. `given` is the name that was not found, and `known` lists the candidates. */
@@ -111,7 +111,7 @@ function put(
 ): Outcome {
   const [name = '', ...rest] = parts;
   const below = shape?.fields?.[name];
-  const current = Object.hasOwn(object, name) ? object[name] : undefined;
+  const current = lookUp(object, name);
   const path = [...trail, name];
   if (rest.length === 0)
     return { value: blame({ ...object, [name]: below ? located(below, value, origin(entry)) : value }, path, entry, trail) };

@@ -68,3 +68,6 @@ export function tokens(pointer: string): string[] {
         .split('/')
         .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
 }
+
+/** The place of a field or list item of the value at `place`. */
+export const below = (place: Place, key: string | number): Place => ({ file: place.file, pointer: `${place.pointer}/${token(key)}` });

@@ -10,6 +10,8 @@ export type Json = Readonly<Record<string, unknown>>;
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+export const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
+
 /** The value if it is a mapping, otherwise an empty mapping. */
 export const recordOf = (value: unknown): Json => (isRecord(value) ? value : {});
 
@@ -26,6 +28,14 @@ export const hasContent = (value: unknown): boolean =>
 /** The value of one key of a mapping. Inherited properties such as `constructor` are not keys. */
 export const fieldOf = (parent: unknown, key: string): unknown =>
   isRecord(parent) && Object.hasOwn(parent, key) ? (parent[key] ?? undefined) : undefined;
+
+/** Like `fieldOf` for a table of a known type, except that null stays null. */
+export const lookUp = <T>(table: Readonly<Record<string, T>>, key: string): T | undefined =>
+  Object.hasOwn(table, key) ? table[key] : undefined;
+
+/** The value below a sequence of keys and list indices, such as the tokens of a JSON Pointer. */
+export const valueAtKeys = (root: unknown, keys: readonly (string | number)[]): unknown =>
+  keys.reduce((parent, key) => (isList(parent) && Object.hasOwn(parent, key) ? parent[Number(key)] : fieldOf(parent, String(key))), root);
 
 /** The source has a few hundred constant paths. The limit bounds the memory for those from input. */
 const MAX_CACHED_PATHS = 1000;

@@ -1,6 +1,7 @@
 import type { Severity } from '../model/finding.js';
 import { isDate } from '../model/time-zone.js';
 import { parseTolerateOption } from '../model/toleration.js';
+import { lookUp } from '../model/values.js';
 import type { RenderOptions } from './gitops/tools.js';
 import { CommandError, quoted } from './errors.js';
 
@@ -103,7 +104,7 @@ export const LINT_OPTIONS: Readonly<Record<keyof LintOptions, OptionType>> = {
 /** Rejects unknown options and invalid values from untyped callers: a misspelled `failOn` must not let a run pass. */
 export function validateOptions(options: object, types: Readonly<Record<string, OptionType>>): void {
   for (const [name, value] of Object.entries(options)) {
-    const type = Object.hasOwn(types, name) ? types[name] : undefined;
+    const type = lookUp(types, name);
     if (!type) throw new CommandError(`unknown option ${quoted(name)}`, `options: ${Object.keys(types).join(', ')}`);
     if (value !== undefined && !type.accepts(value)) throw new CommandError(`${name} must be ${type.expected}`);
   }

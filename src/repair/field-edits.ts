@@ -1,18 +1,17 @@
 /** Edits the fields of one step. */
+import type { Json } from '../model/values.js';
 import { combineEdits, type Outcome } from './edit.js';
 import { eolOf, lineStart } from './lines.js';
 import { appendToBlockList, type Editable, has, removeKey, renameKey, setValue } from './mapping.js';
 import { jsonFlow, yamlFlow } from './write.js';
 
-type Fields = Readonly<Record<string, unknown>>;
-
-export const changedKeys = (old: Fields, next: Fields): string[] =>
+export const changedKeys = (old: Json, next: Json): string[] =>
   Object.keys({ ...old, ...next }).filter((key) => JSON.stringify(old[key]) !== JSON.stringify(next[key]));
 
 /** The keys that can select a step's nodes. */
 const TARGET_KEYS = ['node', 'nodes', 'role', 'labels'];
 
-export function fieldEdits(document: Editable, pointer: string, old: Fields, next: Fields): Outcome {
+export function fieldEdits(document: Editable, pointer: string, old: Json, next: Json): Outcome {
   const changed = changedKeys(old, next);
   const outcomes = changed
     .filter((key) => !TARGET_KEYS.includes(key))
@@ -24,7 +23,7 @@ export function fieldEdits(document: Editable, pointer: string, old: Fields, nex
   return combineEdits(changed.some((key) => TARGET_KEYS.includes(key)) ? [...targetEdits(document, pointer, next), ...outcomes] : outcomes);
 }
 
-function targetEdits(document: Editable, pointer: string, next: Fields): Outcome[] {
+function targetEdits(document: Editable, pointer: string, next: Json): Outcome[] {
   const written = TARGET_KEYS.filter((key) => has(document, pointer, key));
   const wanted = TARGET_KEYS.filter((key) => next[key] !== undefined);
   const replacements = wanted.flatMap((key, index) => {

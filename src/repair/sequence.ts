@@ -1,3 +1,4 @@
+import type { Json } from '../model/values.js';
 import type { Span } from '../source/source.js';
 import { applyEdits, type Edit, type Outcome, editFailure } from './edit.js';
 import { eolOf, lineEnd, lineStart } from './lines.js';
@@ -43,11 +44,9 @@ function withComments(text: string, first: number, column: number): number {
   return start;
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-
 /** An item to insert: a new object, which may end with a list of items, or the edited text of an existing item. */
 export type NewItem =
-  | { readonly fields: Fields; readonly list?: { readonly key: string; readonly items: readonly NewItem[] } }
+  | { readonly fields: Json; readonly list?: { readonly key: string; readonly items: readonly NewItem[] } }
   | { readonly copyOf: string; readonly edits: readonly Edit[] };
 
 /** The lines of an existing item with edits made, without its indentation. */
@@ -93,7 +92,7 @@ export function placeItem(document: Editable, pointer: string, where: 'before' |
   return put(item.end, endsLine ? words + eol : separator + words);
 }
 
-export const insertItem = (document: Editable, pointer: string, where: 'before' | 'after', fields: Fields): Outcome =>
+export const insertItem = (document: Editable, pointer: string, where: 'before' | 'after', fields: Json): Outcome =>
   placeItem(document, pointer, where, { fields });
 
 /** The separator of a flow sequence, with a line break and indentation if the item starts a line. */

@@ -3,7 +3,7 @@
  */
 import type { Node } from '../../model/inventory.js';
 import type { Resource } from '../../model/resource.js';
-import { recordOf, textAt, valuesAt } from '../../model/values.js';
+import { recordOf, textAt, valueAtKeys, valuesAt } from '../../model/values.js';
 import { openText } from '../../source/open.js';
 import { BUDGETS, failsRequirements, REQUIREMENTS } from './node-pool.js';
 
@@ -11,10 +11,7 @@ const POINTER = `/${REQUIREMENTS.replaceAll('.', '/')}`;
 
 /** Applies an add, replace or remove operation of RFC 6902. Returns whether it could. */
 function apply(root: unknown, keys: readonly string[], operation: unknown): boolean {
-  type Container = Record<string, unknown> | undefined;
-  const parent = keys
-    .slice(0, -1)
-    .reduce((value, key) => (value && Object.hasOwn(value, key) ? value[key] : undefined) as Container, root as Container);
+  const parent = valueAtKeys(root, keys.slice(0, -1)) as Record<string, unknown> | undefined;
   const { op, value } = operation as { readonly op?: unknown; readonly value?: unknown };
   const key = keys.at(-1)!;
   if (typeof parent !== 'object' || parent === null || !['add', 'replace', 'remove'].includes(String(op))) return false;

@@ -1,21 +1,22 @@
 import { isRecord } from '../../model/values.js';
-import type { Place } from '../../model/place.js';
-import { below, type Found, type Json, objectsIn } from '../../read/json.js';
+import { below, type Place } from '../../model/place.js';
+import { type ApiObject, objectsIn } from '../../read/balancers/api-fields.js';
+import type { Given } from '../../read/fragment.js';
 
 /** One response of `aws elbv2`. Only the requested list is present. */
 export interface Answer {
   readonly place: Place;
-  readonly loadBalancers?: readonly Json[];
-  readonly listeners?: readonly Json[];
-  readonly targetGroups?: readonly Json[];
-  readonly health?: readonly Json[];
+  readonly loadBalancers?: readonly ApiObject[];
+  readonly listeners?: readonly ApiObject[];
+  readonly targetGroups?: readonly ApiObject[];
+  readonly health?: readonly ApiObject[];
   readonly attributes?: Attributes;
 }
 
 /** An attributes response. It does not name its object, but its keys reveal the object's kind. */
 export interface Attributes {
   readonly of: 'loadBalancer' | 'listener' | 'targetGroup';
-  readonly values: ReadonlyMap<string, Found<string>>;
+  readonly values: ReadonlyMap<string, Given<string>>;
   readonly place: Place;
 }
 
@@ -39,13 +40,13 @@ const ATTRIBUTE_KEYS = {
 export function responseOf(document: unknown, place: Place): Answer | undefined {
   if (!isRecord(document)) return undefined;
   if (isRecord(document['data'])) return responseOf(document['data'], below(place, 'data'));
-  const json: Json = { value: document, place };
+  const json: ApiObject = { value: document, place };
   for (const { key, as, mark } of LISTS) {
     if (!Array.isArray(document[key])) continue;
     const items = objectsIn(json, key)!;
     return items.every(({ value }) => Object.hasOwn(value, mark)) ? { place, [as]: items } : undefined;
   }
-  const values = new Map<string, Found<string>>();
+  const values = new Map<string, Given<string>>();
   for (const { value, place: at } of objectsIn(json, 'Attributes') ?? [])
     if (typeof value['Key'] === 'string' && typeof value['Value'] === 'string')
       values.set(value['Key'], { value: value['Value'], place: below(at, 'Value') });

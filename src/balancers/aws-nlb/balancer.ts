@@ -1,11 +1,12 @@
 import { isRecord } from '../../model/values.js';
 import type { MonitorDocument } from '../../generated/documents.js';
 import type { LoadBalancer, Member } from '../../model/inventory.js';
-import type { Place } from '../../model/place.js';
+import { below, type Place } from '../../model/place.js';
+import { type ApiObject, numberOf, textOf } from '../../read/balancers/api-fields.js';
 import { draft, type Draft, known, origin, take } from '../../read/draft.js';
 import { formatDuration } from '../../model/duration.js';
+import type { Given } from '../../read/fragment.js';
 import { isAddress } from '../../read/join/addresses.js';
-import { below, type Found, type Json, numberOf, textOf } from '../../read/json.js';
 import type { Notes } from '../../read/notes.js';
 import type { Attributes } from './answers.js';
 import { unsimulatedField } from '../../read/balancers/unsimulated.js';
@@ -14,10 +15,10 @@ import { unsimulatedOf } from './unsimulated.js';
 /** A Network Load Balancer with one of its target groups. Either may be missing from the input. */
 export interface Route {
   readonly name: string;
-  readonly balancer?: Json;
-  readonly listener?: Json;
-  readonly group?: Json;
-  readonly health?: readonly Json[];
+  readonly balancer?: ApiObject;
+  readonly listener?: ApiObject;
+  readonly group?: ApiObject;
+  readonly health?: readonly ApiObject[];
   /** In order of precedence: target group, listener, balancer. */
   readonly attributes: readonly Attributes[];
 }
@@ -28,7 +29,7 @@ export function balancerOf(route: Route, notes: Notes): LoadBalancer {
   const to = draft((balancer ?? group)!.place);
   const port = (listener && numberOf(listener, 'Port')) ?? (group && numberOf(group, 'Port'));
   const ofGroup = attributes.find(({ of }) => of === 'targetGroup');
-  const value = (key: string): Found<string> | undefined => attributes.map(({ values }) => values.get(key)).find(Boolean);
+  const value = (key: string): Given<string> | undefined => attributes.map(({ values }) => values.get(key)).find(Boolean);
   const seconds = (field: string, key: string): string | undefined =>
     take(to, field, value(key), (text) => (/^\d{1,7}$/.test(text) ? formatDuration(Number(text) * 1000) : undefined));
   const ends = (field: string, key: string, otherwise: boolean): boolean | undefined => {
@@ -53,7 +54,7 @@ export function balancerOf(route: Route, notes: Notes): LoadBalancer {
   return { ...fields, ...unsimulated, name, vendor: 'aws-nlb', mode: 'pass-through', at: origin(to) };
 }
 
-function members(to: Draft, health: readonly Json[] | undefined, notes: Notes, balancer: string): Member[] | undefined {
+function members(to: Draft, health: readonly ApiObject[] | undefined, notes: Notes, balancer: string): Member[] | undefined {
   if (!health) return undefined;
   const [first] = health;
   if (first) to.fields['members'] = { file: first.place.file, pointer: first.place.pointer.slice(0, first.place.pointer.lastIndexOf('/')) };
@@ -80,7 +81,7 @@ function members(to: Draft, health: readonly Json[] | undefined, notes: Notes, b
   });
 }
 
-function monitorOf(to: Draft, group: Json): MonitorDocument | 'none' {
+function monitorOf(to: Draft, group: ApiObject): MonitorDocument | 'none' {
   const seconds = (amount: number): string => `${amount}s`;
   to.fields['monitor'] = group.place;
   if (group.value['HealthCheckEnabled'] === false) {
@@ -97,7 +98,7 @@ function monitorOf(to: Draft, group: Json): MonitorDocument | 'none' {
   });
 }
 
-function inner(json: Json, key: string): Json | undefined {
+function inner(json: ApiObject, key: string): ApiObject | undefined {
   const value = json.value[key];
   return isRecord(value) ? { value, place: below(json.place, key) as Place } : undefined;
 }

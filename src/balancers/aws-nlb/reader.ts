@@ -1,8 +1,8 @@
 import { append, groupBy } from '../../model/group-by.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
+import { type ApiObject, objectsIn, textOf } from '../../read/balancers/api-fields.js';
 import type { Adapter, Fragment } from '../../read/fragment.js';
-import { type Json, objectsIn, textOf } from '../../read/json.js';
 import { kubectl } from '../../read/kubectl/kubectl.js';
 import { Notes, type NoteTemplate } from '../../read/notes.js';
 import { type Answer, responseOf } from './answers.js';
@@ -53,12 +53,12 @@ function routesOf(all: readonly Answer[], notes: Notes): Route[] {
       if (attributes || health) notes.missing('alone', place.file, place, UNATTRIBUTED, 'info');
     return [];
   }
-  const arn = (json: Json, key: string) => textOf(json, key)?.value;
+  const arn = (json: ApiObject, key: string) => textOf(json, key)?.value;
   const byArn = new Map(balancers.map((one) => [arn(one, 'LoadBalancerArn'), one]));
   const forwarding = new Map(
     listeners.flatMap((one) => [...JSON.stringify(one.value).matchAll(/"TargetGroupArn":"([^"]+)"/g)].map(([, to]) => [to, one] as const)),
   );
-  const about = new Map<Json, Answer[]>();
+  const about = new Map<ApiObject, Answer[]>();
   const left: Answer[] = [];
   for (const answer of all) {
     if (!answer.health && answer.attributes?.of !== 'targetGroup') continue;
@@ -85,9 +85,9 @@ function routesOf(all: readonly Answer[], notes: Notes): Route[] {
 }
 
 /** The target group of an anonymous response: the only one, or the one named in the file name. */
-function groupOfFile(groups: readonly Json[], { file }: Place): Json | undefined {
+function groupOfFile(groups: readonly ApiObject[], { file }: Place): ApiObject | undefined {
   if (groups.length === 1) return groups[0];
-  let [found, most] = [undefined as Json | undefined, 0];
+  let [found, most] = [undefined as ApiObject | undefined, 0];
   for (const group of groups) {
     const name = textOf(group, 'TargetGroupName')?.value ?? '';
     // If both `web` and `web-tls` match, the longer name wins.
@@ -97,8 +97,8 @@ function groupOfFile(groups: readonly Json[], { file }: Place): Json | undefined
 }
 
 /** A balancer with several target groups gets the name `balancer/group` for each. */
-function named(routes: readonly Route[], balancers: readonly Json[]): Route[] {
-  const nameOf = (balancer: Json): string => textOf(balancer, 'LoadBalancerName')?.value ?? 'load balancer';
+function named(routes: readonly Route[], balancers: readonly ApiObject[]): Route[] {
+  const nameOf = (balancer: ApiObject): string => textOf(balancer, 'LoadBalancerName')?.value ?? 'load balancer';
   const byBalancer = groupBy(routes, ({ balancer }) => balancer);
   const made = routes.map((route): Route => {
     if (!route.balancer) return route;
@@ -109,7 +109,7 @@ function named(routes: readonly Route[], balancers: readonly Json[]): Route[] {
   return [...made, ...bare.map((balancer): Route => ({ name: nameOf(balancer), balancer, attributes: [] }))];
 }
 
-function isNetwork(balancer: Json, notes: Notes): boolean {
+function isNetwork(balancer: ApiObject, notes: Notes): boolean {
   const type = textOf(balancer, 'Type');
   if (type === undefined || type.value === 'network') return true;
   notes.ignore('type', textOf(balancer, 'LoadBalancerName')?.value ?? '', type.place, {
@@ -138,7 +138,7 @@ const UNATTRIBUTED: NoteTemplate = {
   remediation: 'add the output of: aws elbv2 describe-load-balancers, and of describe-target-groups',
 };
 
-function noteAmbiguous(left: readonly Answer[], { length }: readonly Json[], notes: Notes): void {
+function noteAmbiguous(left: readonly Answer[], { length }: readonly ApiObject[], notes: Notes): void {
   const ambiguity = `could belong to any of ${length} target groups`;
   for (const { place } of left)
     notes.missing('ambiguous', place.file, place, {

@@ -1,5 +1,6 @@
 import type { Member } from '../../model/inventory.js';
-import { below, numberOf, textOf } from '../../read/json.js';
+import { below } from '../../model/place.js';
+import { numberOf, textOf } from '../../read/balancers/api-fields.js';
 import { anyOf, EFFECT, type Unsimulated } from '../../read/balancers/unsimulated.js';
 import type { Route } from './balancer.js';
 

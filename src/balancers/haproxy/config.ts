@@ -1,8 +1,7 @@
 import { memoize } from '../../model/memoize.js';
-import type { Place } from '../../model/place.js';
+import { below, type Place } from '../../model/place.js';
 import type { Statement } from '../../source/conf/statement.js';
 import type { Given } from '../../read/fragment.js';
-import { below } from '../../read/json.js';
 
 /** A line of a section. A word with an unresolved variable or placeholder is undefined. */
 export interface Line {

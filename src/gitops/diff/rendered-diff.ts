@@ -1,7 +1,7 @@
 /** The rendered diff of a cluster, by object and field, without credentials, chart labels and checksums. */
 import { uniqueBy } from '../../model/group-by.js';
 import type { FieldDiff, ObjectDiff } from '../../model/merge.js';
-import { isRecord, listAt, recordAt, recordOf } from '../../model/values.js';
+import { isRecord, listAt, lookUp, recordAt, recordOf } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { changedFields, childrenOf, type FieldPath, fieldText } from '../desired/changed-fields.js';
 import { kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
@@ -21,8 +21,7 @@ interface Field {
   readonly secrecy: Secrecy;
 }
 
-const childOf = (value: unknown, key: string): unknown =>
-  isRecord(value) ? (Object.hasOwn(value, key) ? value[key] : undefined) : childrenOf(value)?.get(key);
+const childOf = (value: unknown, key: string): unknown => (isRecord(value) ? lookUp(value, key) : childrenOf(value)?.get(key));
 
 const fieldAt = (root: unknown, path: FieldPath): Field =>
   path.reduce<Field>(

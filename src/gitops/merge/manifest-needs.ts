@@ -8,7 +8,7 @@ import { token, tokens } from '../../model/place.js';
 import { apiGroupOf, type DesiredObject, keyOf, kindOf, namespaceOf } from '../../read/desired-object.js';
 import { isPodAutoscaler, scaleTargetOf } from '../desired/replicas.js';
 import { changedValues } from '../desired/values.js';
-import { listAt, recordAt, textAt, valueAt } from '../../model/values.js';
+import { listAt, recordAt, textAt, valueAt, valueAtKeys } from '../../model/values.js';
 import { type MergeSide, shortName } from './sides.js';
 
 /** An edge, or one to a part of its target, such as a key. */
@@ -53,9 +53,7 @@ function keyNeeds({ inventory, providers }: MergeSide): Need[] {
       const source = type === 'reference' && !optional ? providers.get(target)?.object : undefined;
       const keys = source && keysOf(source);
       if (!keys) return [];
-      const holder = tokens(pointer)
-        .slice(0, -1)
-        .reduce<unknown>((value, step) => (value as Record<string, unknown> | undefined)?.[step], providers.get(user.id)?.object.value);
+      const holder = valueAtKeys(providers.get(user.id)?.object.value, tokens(pointer).slice(0, -1));
       const wanted = key === undefined ? listAt(holder, 'items').flatMap((item) => textAt(item, 'key') ?? []) : [key];
       return wanted.map((part): Need => {
         const need = { from: user.id, to: target, ...STATED, when: 'start', via, part, place: placeBelow(user, pointer) } as const;

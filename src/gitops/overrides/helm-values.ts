@@ -4,14 +4,14 @@
  */
 import { isEqual } from '../../model/equal.js';
 import { lazy } from '../../model/memoize.js';
-import { isRecord, type Json, recordAt } from '../../model/values.js';
+import { isRecord, type Json, recordAt, valueAtKeys } from '../../model/values.js';
 import { mergeValues, pick } from '../desired/values.js';
 import type { Release } from '../render/context.js';
 import { type StagedFiles, unlessFailing } from '../render/tools.js';
 import type { Tree } from '../tree.js';
 import { defaultsOf, indexTemplates } from './chart-defaults.js';
 import { type Effect, MAX_RENDERS, type Override, type OverrideSet } from './override.js';
-import { leavesOf, type Path, placeOfValue, valueOf, withValue } from './value-paths.js';
+import { leavesOf, type Path, placeOfValue, withValue } from './value-paths.js';
 
 export interface ChartRun extends Pick<OverrideSet, 'run'> {
   readonly files: StagedFiles;
@@ -79,12 +79,12 @@ export function valueOverrides(tree: Tree, release: Release, run: ChartRun): Ove
     const [values, all] = [mergeValues(inherited, release.values), mergeValues(dependencies, own)];
     const isSwitchedOff = (path: Path): boolean =>
       path.some((key, depth) =>
-        ['enabled', 'enable', 'create'].some((name) => name !== key && valueOf(values, [...path.slice(0, depth), name]) === false),
+        ['enabled', 'enable', 'create'].some((name) => name !== key && valueAtKeys(values, [...path.slice(0, depth), name]) === false),
       );
     const isForAbsent = (path: Path): boolean => run.absent.some((part) => `.${path.join('.')}.`.includes(`.${part}.`));
     return leavesOf(values).map((path) => {
-      const value = valueOf(values, path);
-      const isDefault = isEqual(value, valueOf(valueOf(release.values, path) === undefined ? dependencies : all, path));
+      const value = valueAtKeys(values, path);
+      const isDefault = isEqual(value, valueAtKeys(valueAtKeys(release.values, path) === undefined ? dependencies : all, path));
       return {
         kind: 'value',
         name: path.join('.'),
@@ -113,7 +113,7 @@ export function valueOverrides(tree: Tree, release: Release, run: ChartRun): Ove
         ),
       );
     const files = new Map(run.files).set('values.json', edit(release.values));
-    if (change === 'removed' && values.some(({ path }) => valueOf(release.values, path) === undefined))
+    if (change === 'removed' && values.some(({ path }) => valueAtKeys(release.values, path) === undefined))
       files.set('chart/values.yaml', edit(defaults().own));
     if (values.length > 0) renders++;
     return unlessFailing(() => run.render(files, flags));

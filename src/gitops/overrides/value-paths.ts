@@ -1,7 +1,7 @@
 /** Reads, edits and locates single values of a release. */
 import { isEqual } from '../../model/equal.js';
 import { type Place, token, tokens } from '../../model/place.js';
-import { fieldOf, isRecord, type Json, recordOf } from '../../model/values.js';
+import { fieldOf, isRecord, type Json, recordOf, valueAtKeys } from '../../model/values.js';
 import { isDocument } from '../../source/file-names.js';
 import { isApiObject } from '../../read/desired-object.js';
 import { omit } from '../desired/values.js';
@@ -9,9 +9,6 @@ import type { Release } from '../render/context.js';
 import type { Tree } from '../tree.js';
 
 export type Path = readonly string[];
-
-export const valueOf = (root: unknown, path: Path): unknown =>
-  path.reduce((parent, key) => (Array.isArray(parent) ? (parent[Number(key)] as unknown) : fieldOf(parent, key)), root);
 
 /** The paths of the scalars and lists, which Helm replaces as a whole. */
 export const leavesOf = (values: Json): Path[] =>
@@ -42,7 +39,10 @@ export function placeOfValue(tree: Tree, { place, inputs, patches = [], chart }:
   const own = documentsOf(place.file).filter(({ index }) => String(index) === tokens(place.pointer)[0]);
   const candidates = [...files.filter((file) => file !== place.file).flatMap(documentsOf), ...own].flatMap(({ file, document, index }) =>
     [...(isApiObject(document) ? [] : [{ values: document, pointer: `/${index}` }]), ...valuesWithin(document, `/${index}`)]
-      .map(({ values, pointer }) => ({ found: valueOf(values, path), place: { file, pointer: [pointer, ...path.map(token)].join('/') } }))
+      .map(({ values, pointer }) => ({
+        found: valueAtKeys(values, path),
+        place: { file, pointer: [pointer, ...path.map(token)].join('/') },
+      }))
       .filter(({ found }) => found !== undefined),
   );
   return (candidates.findLast(({ found }) => isEqual(found, value)) ?? candidates.at(-1))?.place;

@@ -1,6 +1,7 @@
 /** Records the values that a chart's schema refuses. */
 import { uniqueBy } from '../../model/group-by.js';
-import { placeOfValue, valueOf } from '../overrides/value-paths.js';
+import { valueAtKeys } from '../../model/values.js';
+import { placeOfValue } from '../overrides/value-paths.js';
 import type { Refusal, Release, RenderContext } from './context.js';
 import { RenderError } from './tools.js';
 import { MISSING, NOT_ALLOWED, type Violation, violationsIn } from './values-schema.js';
@@ -26,7 +27,7 @@ export function passesSchema(
     if (!(error instanceof RenderError)) throw error;
     const refusalOf = ({ chart, path: inner, problem }: Violation): Refusal[] => {
       const path = dependencies().includes(chart) ? [chart, ...inner] : inner;
-      const value = valueOf(release.values, path);
+      const value = valueAtKeys(release.values, path);
       const isOwn = problem === NOT_ALLOWED || (problem !== MISSING && typeof value !== 'object');
       if (hasUnknownValues && (value === undefined || !isOwn)) return [];
       if (problem !== NOT_ALLOWED && PLACEHOLDER.test(JSON.stringify(value ?? ''))) return [];

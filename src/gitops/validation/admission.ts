@@ -2,12 +2,12 @@
 import { cached } from '../../model/cached.js';
 import { isEqual } from '../../model/equal.js';
 import { memoize } from '../../model/memoize.js';
-import { fieldOf, type Json, recordAt, textAt, valueAt } from '../../model/values.js';
+import { fieldOf, type Json, recordAt, textAt, valueAt, valueAtKeys } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import type { DeployedObject } from '../delivery.js';
 import type { Fault, Path, PodSecurityPolicy } from './fault.js';
 import { definedKinds, definitionOf, minorOf, policiesOf, type Side } from './surroundings.js';
-import { inUpdate, valueAtPath } from './updates.js';
+import { inUpdate } from './updates.js';
 import validateObject from './validate-object.js';
 import { mayBePatch, type Verdict, verdictOf } from './verdict.js';
 
@@ -40,7 +40,7 @@ export const affectedKeys = memoize((cluster: ClusterChange): readonly string[] 
 function fieldName(value: unknown, path: Path): string {
   const steps = path.map((step, index) => {
     if (typeof step === 'string') return /^[\w-]+$/.test(step) ? `.${step}` : `[${step}]`;
-    return `[${textAt(valueAtPath(value, path.slice(0, index + 1)), 'name') ?? step}]`;
+    return `[${textAt(valueAtKeys(value, path.slice(0, index + 1)), 'name') ?? step}]`;
   });
   return (
     steps
@@ -58,7 +58,7 @@ const isApplied = ({ partial, value }: DeployedObject): boolean =>
 function isAllowedInBase(cluster: ClusterChange, { value }: DeployedObject, { type, unless, path, reason }: Fault): boolean {
   if (type !== 'conditional' || unless !== undefined) return false;
   const isSame = (other: Fault, holder: Json): boolean =>
-    other.reason === reason && isEqual(other.path, path) && isEqual(valueAtPath(holder, path), valueAtPath(value, path));
+    other.reason === reason && isEqual(other.path, path) && isEqual(valueAtKeys(holder, path), valueAtKeys(value, path));
   return [...cluster.base].some(
     ([key, other]) =>
       other.value.kind === value.kind && admissionOf(cluster, 'base', key).objections.some((one) => isSame(one, other.value)),

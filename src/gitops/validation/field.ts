@@ -1,7 +1,7 @@
-/** A position in a decoded object, for the checks that a schema cannot express. */
+/** What validation adds to model/values.ts: a field collects the faults found in it, and reading a placeholder ends the check. */
+import { parseQuantity } from '../../kubernetes/quantity.js';
 import { fieldOf, isRecord } from '../../model/values.js';
 import type { Fault, FaultType, Path } from './fault.js';
-import { quantityOf } from './formats.js';
 import { isPlaceholder, UNKNOWN } from './placeholders.js';
 
 /** Ends a check that has read a value which cannot be judged. */
@@ -66,7 +66,7 @@ export class Field {
 
   /** NaN if it is absent or no quantity. */
   get quantity(): number {
-    return quantityOf(typeof this.value === 'number' ? this.value : this.text) ?? Number.NaN;
+    return typeof this.value === 'number' ? this.value : (parseQuantity(this.text.trim()) ?? Number.NaN);
   }
 
   /** The items of a list or the entries of a mapping. */

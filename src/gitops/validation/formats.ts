@@ -1,9 +1,11 @@
 /** The formats of names and addresses (kubernetes/apimachinery `pkg/util/validation`). */
 import { isIp } from '../../kubernetes/dependencies/ip-range.js';
+import { parseQuantity } from '../../kubernetes/quantity.js';
+import { isLabelKey, isLabelValue } from '../../kubernetes/selector.js';
 
 export interface Format {
   readonly test: (text: string) => boolean;
-  /** Continues "must be". */
+  /** The expected format, as the end of a sentence that begins with "must be". */
   readonly description: string;
 }
 
@@ -13,7 +15,6 @@ export const format = (description: string, test: RegExp | Format['test'], maxLe
 });
 
 const LABEL = /^[a-z\d](?:[-a-z\d]*[a-z\d])?$/;
-const NAME = /^[a-z\d](?:[-\w.]*[a-z\d])?$/i;
 
 export const dnsLabel = format('at most 63 lowercase letters, digits and inner "-"', LABEL, 63);
 export const dnsSubdomain = format(
@@ -24,12 +25,9 @@ export const dnsSubdomain = format(
 export const wildcardHost = format('a lowercase host name, which may start with "*."', (text) =>
   dnsSubdomain.test(text.replace(/^\*\./, '')),
 );
-export const labelValue = format('at most 63 letters, digits and inner "-", "_" or "."', (text) => text === '' || NAME.test(text), 63);
+export const labelValue = format('at most 63 letters, digits and inner "-", "_" or "."', isLabelValue);
 
-export const qualifiedName = format(`${labelValue.description}, after an optional lowercase domain and "/"`, (text) => {
-  const [name = '', prefix, ...more] = text.split('/').reverse();
-  return name !== '' && labelValue.test(name) && more.length === 0 && (prefix === undefined || dnsSubdomain.test(prefix));
-});
+export const qualifiedName = format(`${labelValue.description}, after an optional lowercase domain and "/"`, isLabelKey);
 
 export const pathSegment = format('a name without "/" or "%"', /^(?!\.\.?$)[^/%]*$/);
 export const dataKey = format('at most 253 letters, digits, "-", "_" and "."', /^(?!\.$|\.\.)[-\w.]+$/, 253);
@@ -60,23 +58,12 @@ export const cidr = format('an address range such as 192.0.2.0/24', (text) => {
   return ipAddress.test(address) && Number(length) <= (address.includes(':') ? 128 : 32);
 });
 
-const POWERS: Readonly<Record<string, number>> = { n: -9, u: -6, m: -3, '': 0, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 };
-
-/** The value of a quantity, with its sign and its fraction (apimachinery `pkg/api/resource/quantity.go`). Undefined if it is none. */
-export function quantityOf(value: string | number): number | undefined {
-  if (typeof value === 'number') return value;
-  const [, sign, digits, suffix = ''] = /^(?=.)([-+]?)(\d*(?:\.\d*)?)([numkMGTPE]|[KMGTPE]i|[eE][-+]?\d+)?$/.exec(value.trim()) ?? [];
-  if (digits === undefined) return undefined;
-  if (suffix.endsWith('i')) return Number(`${sign}0${digits}`) * 1024 ** ('KMGTPE'.indexOf(suffix[0]!) + 1);
-  return Number(`${sign}0${digits}e${POWERS[suffix] ?? Number(suffix.slice(1))}`);
-}
-
 /**
  * The formats that a schema can name (apiextensions-apiserver `pkg/apiserver/validation/formats.go`). Where Go's parser has many cases,
  * the test here accepts more. Others are not checked.
  */
 export const SCHEMA_FORMATS: Readonly<Record<string, Format>> = {
-  quantity: format('a quantity such as 500m or 2Gi', (text) => quantityOf(text) !== undefined),
+  quantity: format('a quantity such as 500m or 2Gi', (text) => parseQuantity(text.trim()) !== undefined),
   byte: base64,
   cidr,
   ipv4: format('an IPv4 address', (text) => ipAddress.test(text) && text.includes('.')),

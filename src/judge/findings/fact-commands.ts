@@ -1,4 +1,5 @@
 import type { Platform } from '../../kubernetes/platforms/platform.js';
+import { lookUp } from '../../model/values.js';
 
 /** The facts that the host script reads, each with the field to set by hand for nodes without a shell. */
 const HOST_FACTS: Readonly<Record<string, string>> = {
@@ -89,7 +90,7 @@ const MANUAL_FIELDS: Readonly<Record<string, string>> = {
 export function fieldForFact(fact: string, platform?: Platform): string | undefined {
   if (Object.hasOwn(HOST_FACTS, fact)) return platform?.hasImmutableHosts ? HOST_FACTS[fact] : undefined;
   const name = nameIn(COMMANDS, fact) ?? fact;
-  return Object.hasOwn(MANUAL_FIELDS, name) ? MANUAL_FIELDS[name] : undefined;
+  return lookUp(MANUAL_FIELDS, name);
 }
 
 export function commandForFact(fact: string, platform?: Platform): string | undefined {

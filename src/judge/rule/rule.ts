@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/values.js';
+import { isRecord, lookUp } from '../../model/values.js';
 import type { Confidence, Severity } from '../../model/finding.js';
 import { token } from '../../model/place.js';
 import { SEVERITIES } from '../../model/severities.js';
@@ -187,7 +187,7 @@ function readRule(
     const entries = Object.entries(value).map(([path, label]): Blame | undefined => {
       const pointer = `/0/blame/${token(path)}`;
       const [name = '', field, ...more] = path.split('.');
-      const relation = Object.hasOwn(bound, name) ? bound[name] : undefined;
+      const relation = lookUp(bound, name);
       if (!relation || more.length > 0)
         return report(`"${name}" is not defined in "for"${didYouMean(name, Object.keys(bound))}`, pointer, true);
       if (field !== undefined && !Object.hasOwn(relation.fields, field))

@@ -1,6 +1,6 @@
 /** The collection k3s.orchestration, from https://github.com/k3s-io/k3s-ansible at 281554e. */
+import { lookUp } from '../../model/values.js';
 import { type GalaxyModels, type PlaybookModel, type RoleModel, service } from '../../runbooks/ansible/galaxy/model.js';
-import { own } from '../../runbooks/ansible/jinja/values.js';
 import { baseName } from '../../source/paths.js';
 import { replaceBinary } from './ansible.js';
 import { XANMANNING_K3S } from './xanmanning.js';
@@ -57,6 +57,6 @@ const PLAYBOOKS: Readonly<Record<string, PlaybookModel>> = {
 
 export const galaxy: GalaxyModels = {
   roles: { ...ROLES, 'xanmanning.k3s': XANMANNING_K3S },
-  playbook: (name) => own(PLAYBOOKS, baseName(name.replace(/k3s-ansible\/playbooks?\//, 'k3s.orchestration.'))),
+  playbook: (name) => lookUp(PLAYBOOKS, baseName(name.replace(/k3s-ansible\/playbooks?\//, 'k3s.orchestration.'))),
   groups: ['k3s_cluster'],
 };

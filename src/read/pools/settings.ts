@@ -1,6 +1,6 @@
 /** Reads a provider's table of rollout settings, from the fields of a pool or from the flags of a command. */
 import type { RolloutOptions } from '../../model/rollout.js';
-import { scalarAt, valuesAt } from '../../model/values.js';
+import { lookUp, scalarAt, valuesAt } from '../../model/values.js';
 import type { PoolSetting, PoolTraits } from '../../kubernetes/platforms/platform.js';
 
 type SettingsTable = Pick<PoolTraits, 'settings' | 'surgeIsSeparate'>;
@@ -21,7 +21,7 @@ export const readAs =
 export const readChoice =
   (choices: Readonly<Record<string, RolloutOptions>>): PoolSetting['read'] =>
   (text) =>
-    Object.hasOwn(choices, text) ? choices[text] : undefined;
+    lookUp(choices, text);
 
 export const NOT_SIMULATED: PoolSetting['read'] = () => undefined;
 

@@ -1,15 +1,14 @@
 /** The tasks of the playbook of `waves`. Its plays run on the controller, and delegate to the nodes of the variable `wave`. */
 import type { Site } from '../../model/site.js';
 import { ADDRESS, type Command, isPerNode, NODE } from '../../kubernetes/platforms/command.js';
+import type { Json } from '../../model/values.js';
 import type { LoopTask } from '../../procedure/node-cycle.js';
 import { oneLine, withWords } from '../../procedure/shell.js';
 import { yamlFlow, yamlLines } from '../write.js';
 import { keywordsOf, listItem, literal, nested } from './ansible-tasks.js';
 import { directive } from './directive.js';
 
-type Fields = Readonly<Record<string, unknown>>;
-
-export const flowTask = (fields: Fields): string => `- ${yamlFlow(fields)}`;
+export const flowTask = (fields: Json): string => `- ${yamlFlow(fields)}`;
 
 /** Lines as a block scalar, or as a quoted string if they have characters that a block would not keep. */
 export const textLines = (key: string, lines: readonly string[]): string[] =>
@@ -18,20 +17,20 @@ export const textLines = (key: string, lines: readonly string[]): string[] =>
     : yamlLines({ [key]: lines.join('\n') });
 
 /** A task that runs templates of Bash after the variable `prelude`. */
-export function bashTask(name: string, lines: readonly string[], keywords: Fields = {}): string[] {
+export function bashTask(name: string, lines: readonly string[], keywords: Json = {}): string[] {
   const all = ['{{ prelude }}', ...lines];
   if (lines.length === 1) return [flowTask({ name, 'ansible.builtin.shell': { cmd: all.join('\n') }, ...keywords })];
   return listItem([...yamlLines({ name }), ...nested('ansible.builtin.shell', textLines('cmd', all)), ...yamlLines(keywords)]);
 }
 
 /** A prompt without a terminal returns at once, with an empty reply. */
-export const promptFields = (prompt: string): Fields => ({
+export const promptFields = (prompt: string): Json => ({
   'ansible.builtin.pause': { prompt },
   register: 'reply',
   failed_when: "reply.user_input != 'y'",
 });
 
-function moduleFields(command: Command, text: string, title: string): Fields {
+function moduleFields(command: Command, text: string, title: string): Json {
   if (command.manual) return promptFields(`${title}${text && `: ${text}`}. Then enter y`);
   if (command.host === undefined) return { 'ansible.builtin.shell': { cmd: text } };
   // The reboot module would wait for each node before it reboots the next.
@@ -40,7 +39,7 @@ function moduleFields(command: Command, text: string, title: string): Fields {
   return { ...module, delegate_to: command.host === NODE ? '{{ item }}' : literal(command.host), become: true };
 }
 
-function resultFields(command: Command): Fields {
+function resultFields(command: Command): Json {
   if (command.bootId === 'record') return { register: 'boot_ids' };
   const keywords = keywordsOf(command.disconnects ? { ...command, disconnects: 'other' } : command);
   const until = 'task_result is succeeded and task_result.stdout != boot_ids.results[wave.index(item)].stdout';

@@ -1,5 +1,6 @@
 /** Runs one module on the hosts of a batch, with `run_once`, `delegate_to`, `async`, `register` and `notify`. */
 
+import { lookUp } from '../../model/values.js';
 import { PLATFORM_ANSIBLE } from '../../registry/platforms/ansible.js';
 import { detached } from '../delays.js';
 import { directiveSteps } from '../directive.js';
@@ -11,7 +12,7 @@ import { cached } from './documents.js';
 import { isLocalhost } from './inventory.js';
 import { type Iteration, iterationsOf, keywordOf, loopKeyOf } from './iterations.js';
 import { render } from './jinja/evaluate.js';
-import { isUnknown, isYes, listOf, mappingOf, Missing, numberOf, OpenMapping, own, partlyKnown, textOf } from './jinja/values.js';
+import { isUnknown, isYes, listOf, mappingOf, Missing, numberOf, OpenMapping, partlyKnown, textOf } from './jinja/values.js';
 import { type Call, type Outcome, resultOf, waitSteps } from './modules/call.js';
 import { isPassive, runModule } from './modules/modules.js';
 import { identifiesHost } from './modules/own-node.js';
@@ -24,7 +25,7 @@ import { type HostState, report, type Scope, type Target } from './state.js';
 import { argumentsOf, type Task } from './task.js';
 import { environmentOf, nodeOf, OMIT } from './variables.js';
 
-const SKIPPED = new OpenMapping('skipped', (key) => own({ skipped: true, changed: false, failed: false }, key) ?? new Missing(key));
+const SKIPPED = new OpenMapping('skipped', (key) => lookUp({ skipped: true, changed: false, failed: false }, key) ?? new Missing(key));
 
 function callOf(iteration: Iteration): Call {
   const { task, scope, target, environment } = iteration;

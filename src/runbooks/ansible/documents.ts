@@ -1,10 +1,11 @@
 /** The YAML files of an Ansible project, with source positions. */
+import { isList, lookUp } from '../../model/values.js';
 import { unknownValue } from '../../source/shell.js';
 import type { Source } from '../../source/source.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { runbookTooLarge } from '../../source/limits.js';
 import { type FileSpan, type RunbookContext, RunbookError } from '../runbook.js';
-import { isList, isMapping, type Mapping, mappingOf, own } from './jinja/values.js';
+import { isMapping, type Mapping, mappingOf } from './jinja/values.js';
 import { joinPath } from './paths.js';
 
 /** A value and where it was written. */
@@ -25,7 +26,7 @@ export interface Documents {
 const VAULT = '$ANSIBLE_VAULT';
 
 export const child = ({ value, source, pointer }: Located, key: string | number): Located => ({
-  value: isList(value) ? value[Number(key)] : own(mappingOf(value), String(key)),
+  value: isList(value) ? value[Number(key)] : lookUp(mappingOf(value), String(key)),
   source,
   pointer: `${pointer}/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`,
 });

@@ -102,6 +102,7 @@ function matchTerm(inventory: HostInventory, term: string, at: FileSpan): readon
   const [, name = term, first, colon, last] = /^([^~].*)\[(-?\d+)(?:([:-])(\d*))?\]$/.exec(term) ?? [];
   const matches = (candidate: string): boolean => {
     if (!/^~|\[/.test(name)) return matchesGlob(candidate, name);
+    // Ansible also has regular expressions after `~`, and the character classes of Python's fnmatch.
     const source = name.startsWith('~')
       ? name.slice(1)
       : `${name.replaceAll('.', '\\.').replaceAll('*', '.*').replaceAll('?', '.').replaceAll('[!', '[^')}$`;

@@ -1,6 +1,7 @@
 /** The command lines of `ansible` and `ansible-playbook`. */
+import { lookUp } from '../../model/values.js';
 import type { FileSpan, RunbookContext } from '../runbook.js';
-import { own, wordSet } from './jinja/values.js';
+import { wordSet } from './jinja/values.js';
 
 export interface Options {
   readonly operands: readonly string[];
@@ -45,7 +46,7 @@ export function parseOptions(words: readonly string[], at: FileSpan, context: Ru
       operands.push(word);
       continue;
     }
-    const name = own(ALIASES, written) ?? written;
+    const name = lookUp(ALIASES, written) ?? written;
     const takesValue = MODELLED.has(name) || IRRELEVANT.has(name);
     if (!values.has(name)) values.set(name, []);
     values.get(name)!.push(takesValue ? (attached ?? pending.pop() ?? '') : '');

@@ -1,4 +1,5 @@
 /** Resolves variables in the precedence order of ansible-core's vars/manager.py. */
+import { isList, lookUp } from '../../model/values.js';
 import { baseName } from '../../source/paths.js';
 import { unknownValue } from '../../source/shell.js';
 import { resolveHost } from '../hosts.js';
@@ -9,19 +10,7 @@ import { factOf } from './facts.js';
 import { asInput, asList, attributeOf, withAttributes } from './inputs.js';
 import { isLocalhost, matchHosts } from './inventory.js';
 import { type Environment, isTemplate, render } from './jinja/evaluate.js';
-import {
-  isList,
-  isMapping,
-  isUnknown,
-  lazyMapping,
-  type Mapping,
-  Missing,
-  namesOf,
-  OpenMapping,
-  own,
-  textOf,
-  truthOf,
-} from './jinja/values.js';
+import { isMapping, isUnknown, lazyMapping, type Mapping, Missing, namesOf, OpenMapping, textOf, truthOf } from './jinja/values.js';
 import { lookup } from './lookups.js';
 import { nodeByAlias } from './node-names.js';
 import { joinPath } from './paths.js';
@@ -154,7 +143,7 @@ function withOutput(result: OpenMapping, stdout: string): OpenMapping {
   const output = { stdout, user_input: stdout, stdout_lines: namesOf(stdout), rc: 0, failed: false };
   const results = result.get('results');
   const ofLoop = isList(results) && { results: results.map((inner) => (inner instanceof OpenMapping ? withOutput(inner, stdout) : inner)) };
-  return new OpenMapping(result.name, (key) => own({ ...output, ...ofLoop }, key) ?? result.get(key));
+  return new OpenMapping(result.name, (key) => lookUp({ ...output, ...ofLoop }, key) ?? result.get(key));
 }
 
 /** The variables of a host at this moment. Values are cached, so each task needs its own. */

@@ -1,6 +1,7 @@
 /** Queries of managed clusters, as far as the inventory can answer them: the version, and the names of the node pools. */
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
-import { attempt, giveUp, joinLines, known, lookUp } from '../text/evaluation.js';
+import { lookUp } from '../../model/values.js';
+import { attempt, giveUp, joinLines, known } from '../text/evaluation.js';
 import { asText } from '../text/fields.js';
 import { valuesAt } from '../text/jsonpath.js';
 import { parseArguments } from '../commands/flags.js';

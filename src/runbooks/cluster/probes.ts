@@ -1,4 +1,5 @@
 /** Commands that look at the cluster or at a host, and what they print. */
+import { lookUp } from '../../model/values.js';
 import { PLATFORM_QUERIES } from '../../registry/platforms/queries.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
@@ -6,7 +7,7 @@ import { distributionOf } from '../../kubernetes/platforms/detect.js';
 import { kubectlSubcommandsOf } from '../../kubernetes/platforms/names.js';
 import { traitsOf } from '../commands/programs.js';
 import { nodesOf, resolveHost } from '../hosts.js';
-import { attempt, lookUp, type Output } from '../text/evaluation.js';
+import { attempt, type Output } from '../text/evaluation.js';
 import { parseArguments } from '../commands/flags.js';
 import { describeNodes } from './describe.js';
 import { probeHost } from './host.js';

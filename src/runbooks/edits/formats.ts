@@ -1,5 +1,5 @@
 /** The syntax of configuration files: from text to named settings, and back in the layout that kubeadm writes. */
-import { isRecord } from '../../model/values.js';
+import { isRecord, lookUp } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 
 /** Values by name: a flag with its dashes, or the slash-separated path of a field. */
@@ -54,7 +54,7 @@ const keysOf = (settings: Settings): string[] => [...new Set(Object.keys(setting
 
 function yamlLines(settings: Settings): string[] {
   return keysOf(settings).flatMap((key) => {
-    const value = Object.hasOwn(settings, key) ? settings[key] : undefined;
+    const value = lookUp(settings, key);
     if (value !== undefined) return `${key}: ${/^\w[\w./:-]*\w$|^\w$/.test(value) ? value : JSON.stringify(value)}`;
     const inner = yamlLines(below(settings, key));
     if (/^\d+$/.test(key)) return inner.map((line, index) => `${index === 0 ? '-' : ' '} ${line}`);

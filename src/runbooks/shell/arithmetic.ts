@@ -1,5 +1,6 @@
+import { lookUp } from '../../model/values.js';
 import { parseShell, type Syntax, unknownValue } from '../../source/shell.js';
-import { attempt, compare, lookUp } from '../text/evaluation.js';
+import { attempt, compare } from '../text/evaluation.js';
 import { expandsUnset } from './early-ends.js';
 import { spender, type State } from './state.js';
 import { entriesOf, scalarOf, unsetValue, valueOf } from './variables.js';

@@ -1,4 +1,5 @@
 /** Decides what an expanded command is: a function, a builtin, a wrapper, another script, a query or a program with effects. */
+import { lookUp } from '../../model/values.js';
 import { PLATFORM_SHELL } from '../../registry/platforms/shell.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { hasSideEffect } from '../commands/call.js';
@@ -8,7 +9,6 @@ import { programOf, traitsOf, unwrapLocally } from '../commands/programs.js';
 import { endangersNode } from '../commands/steps.js';
 import { listInventory } from '../ansible/command.js';
 import { runRecipes } from '../recipes/call.js';
-import { lookUp } from '../text/evaluation.js';
 import { FILTERS } from '../text/filters.js';
 import { withoutAliases } from './aliases.js';
 import { BUILTINS } from './builtins.js';

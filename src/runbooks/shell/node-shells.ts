@@ -1,8 +1,9 @@
 /** Ways other than plain ssh to run a command on a node. */
+import { lookUp } from '../../model/values.js';
 import { PLATFORM_PROGRAMS } from '../../registry/platforms/programs.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
 import { nodesOf, resolveHost } from '../hosts.js';
-import { attempt, lookUp, unescape } from '../text/evaluation.js';
+import { attempt, unescape } from '../text/evaluation.js';
 import { parseArguments } from '../commands/flags.js';
 import { matchesShellGlob } from '../text/patterns.js';
 import { inSubshell, runText, startJob } from './processes.js';

@@ -1,6 +1,7 @@
 /** Parameter expansion: `${name}`, `${list[@]}`, `${name:-default}`, `${name#prefix}` and the like. */
+import { lookUp } from '../../model/values.js';
 import { hasUnknown, quoteWord, type Syntax, unknownNames, unknownValue } from '../../source/shell.js';
-import { attempt, giveUp, known, lookUp } from '../text/evaluation.js';
+import { attempt, giveUp, known } from '../text/evaluation.js';
 import { fromGlob, regexFor } from '../text/patterns.js';
 import { calculateText } from './arithmetic.js';
 import { expandsUnset } from './early-ends.js';

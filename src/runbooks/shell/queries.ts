@@ -1,12 +1,13 @@
 /** Programs that only compute output. Loops repeat them with the same input, so their results are cached. */
 import { regex } from '../../model/regex.js';
 import { NAMES_WITH_UNITS, NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
+import { lookUp } from '../../model/values.js';
 import { hasUnknown, unknownValue } from '../../source/shell.js';
 import { UNIT_HEADING } from '../cluster/host.js';
 import { hasAllLabels } from '../cluster/objects.js';
 import { probe } from '../cluster/probes.js';
 import { resolveHost } from '../hosts.js';
-import { attempt, lookUp, type Output } from '../text/evaluation.js';
+import { attempt, type Output } from '../text/evaluation.js';
 import { OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
 import { FILTERS } from '../text/filters.js';
 import { withUnknownFields } from './records.js';

@@ -1,9 +1,9 @@
+import { lookUp } from '../../model/values.js';
 import { shellComments, unknownValue } from '../../source/shell.js';
 import { startsCommand } from '../commands/programs.js';
 import { leavesOf } from '../groups.js';
 import { resolveHost } from '../hosts.js';
 import { type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
-import { lookUp } from '../text/evaluation.js';
 import { isShellFile, shebangOptions } from './calls.js';
 import { partsByNode } from './pasted-lines.js';
 import { absolutePath, loadScript } from './script.js';

@@ -1,8 +1,9 @@
 /** `test`, `[` and `[[`. A result is undefined if it is known only at run time. */
+import { lookUp } from '../../model/values.js';
 import { hasUnknown, replaceUnknown, type Syntax, unknownValue } from '../../source/shell.js';
 import { hostHasFile } from '../cluster/host.js';
 import { resolveHost } from '../hosts.js';
-import { attempt, compare, known, lookUp } from '../text/evaluation.js';
+import { attempt, compare, known } from '../text/evaluation.js';
 import { matchesShellGlob, regexFor } from '../text/patterns.js';
 import { escapeRegex } from '../../model/regex.js';
 import { integerOf } from './arithmetic.js';

@@ -1,4 +1,5 @@
 /** Shared by the programs whose output is computed. */
+import { lookUp } from '../../model/values.js';
 import { hasUnknown } from '../../source/shell.js';
 import { type Arguments, parseArguments } from '../commands/flags.js';
 
@@ -45,8 +46,6 @@ export const known = <T>(value: T): T => (typeof value === 'string' && hasUnknow
 export const splitLines = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 export const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 export const splitWords = (text: string): string[] => text.split(/\s+/).filter(Boolean);
-export const lookUp = <T>(table: Readonly<Record<string, T>>, key: string): T | undefined =>
-  Object.hasOwn(table, key) ? table[key] : undefined;
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\\': '\\', '"': '"' };
 export const unescape = (text: string): string => text.replaceAll(/\\(.)/g, (whole, letter: string) => ESCAPES[letter] ?? whole);

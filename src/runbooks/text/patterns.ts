@@ -1,6 +1,7 @@
 /** Globs and regular expressions from a runbook. One that could backtrack for long is not evaluated. */
 import { escapeRegex } from '../../model/regex.js';
-import { giveUp, known, lookUp, type Spend } from './evaluation.js';
+import { lookUp } from '../../model/values.js';
+import { giveUp, known, type Spend } from './evaluation.js';
 
 const MAX_BACKTRACKING = 20_000_000;
 const BACKTRACKING_PER_OPERATION = 5_000;
@@ -21,6 +22,7 @@ export const escapeGlob = (text: string): string => text.replaceAll(/[\\*?[\]()]
 export const fromBasic = (pattern: string): string =>
   pattern.replaceAll(/\\.|[(){}|+?]/g, (token) => (token.length === 1 ? `\\${token}` : /[(){}|+?]/.test(token) ? token[1]! : token));
 
+/** Converts a Bash pattern to a regular expression. Unlike `matchesGlob`, Bash has classes and escapes, and its `*` matches a slash. */
 export const fromGlob = (glob: string): string =>
   glob.replaceAll(/\\[^]|[@!+*?]\(|\[[!^]?(?:\[:\w+:\]|[^\][]){1,99}\]|[^]/g, (token) => {
     if (token === '*') return '.*';

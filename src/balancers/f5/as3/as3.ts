@@ -1,10 +1,9 @@
 import { isRecord } from '../../../model/values.js';
-import type { Place } from '../../../model/place.js';
+import { below, type Place } from '../../../model/place.js';
 import { fragmentOf } from '../bigip/fragment.js';
 import { Notes } from '../../../read/notes.js';
 import type { F5Objects, Monitor, Pool, Profile, Virtual } from '../bigip/objects.js';
 import type { Adapter } from '../../../read/fragment.js';
-import { below } from '../../../read/json.js';
 import { customResource, isCustomResource } from './custom-resource.js';
 import { type Application, pathIn } from './pointer.js';
 import { monitorOf, poolOf, profileOf } from './pool.js';

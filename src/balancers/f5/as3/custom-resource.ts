@@ -1,8 +1,7 @@
 import { isRecord } from '../../../model/values.js';
 import type { Finding } from '../../../model/finding.js';
-import type { Place } from '../../../model/place.js';
+import { below, type Place } from '../../../model/place.js';
 import { problem } from '../../../read/explain/problem.js';
-import { below } from '../../../read/json.js';
 
 /** Whether a document is a custom resource of F5's Container Ingress Services (`apiVersion: cis.f5.com/v1`). */
 export const isCustomResource = (document: unknown): document is Record<string, unknown> =>

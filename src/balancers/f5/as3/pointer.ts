@@ -1,7 +1,6 @@
 import { isRecord } from '../../../model/values.js';
 import type { Fact } from '../bigip/objects.js';
-import type { Place } from '../../../model/place.js';
-import { below } from '../../../read/json.js';
+import { below, type Place } from '../../../model/place.js';
 
 /** An application of a declaration. A per-application declaration has no tenant. */
 export interface Application {

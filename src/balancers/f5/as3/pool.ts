@@ -1,3 +1,5 @@
+import { below } from '../../../model/place.js';
+import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
 import { isAddress } from '../../../read/join/addresses.js';
 import { isRecord } from '../../../model/values.js';
 import { baseName } from '../../../source/paths.js';
@@ -5,7 +7,6 @@ import { known } from '../../../read/draft.js';
 import { bareAddress } from '../bigip/names.js';
 import type { Notes } from '../../../read/notes.js';
 import type { Fact, MemberState, Monitor, MonitorRule, Pool, PoolMember, Profile } from '../bigip/objects.js';
-import { below, type Json, numberOf, textOf } from '../../../read/json.js';
 import { type Application, reference } from './pointer.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
 import { monitorTimes, unescaped } from '../bigip/json.js';
@@ -22,7 +23,7 @@ const BUILT_IN_MONITORS: Readonly<Record<string, string>> = {
 };
 
 /** Reads a Pool. Omitted properties have the schema's defaults. */
-export function poolOf(pool: Json, path: string, application: Application, remarks: Notes): Pool {
+export function poolOf(pool: ApiObject, path: string, application: Application, remarks: Notes): Pool {
   const action = textOf(pool, 'serviceDownAction');
   const monitor = ruleOf(pool, application);
   const members = Array.isArray(pool.value['members']) ? (pool.value['members'] as readonly unknown[]) : [];
@@ -40,7 +41,7 @@ export function poolOf(pool: Json, path: string, application: Application, remar
 }
 
 /** `monitors` with `minimumMonitors`, whose default is 1 (AS3's schema, Pool). */
-function ruleOf(json: Json, application: Application): Fact<MonitorRule> | undefined {
+function ruleOf(json: ApiObject, application: Application): Fact<MonitorRule> | undefined {
   const list = json.value['monitors'];
   if (!Array.isArray(list) || list.length === 0) return undefined;
   const place = below(json.place, 'monitors');
@@ -55,7 +56,7 @@ function ruleOf(json: Json, application: Application): Fact<MonitorRule> | undef
 }
 
 /** One member for each address of an entry, or none with `enable: false` (`map_as3.js`, Pool). */
-function membersOf(entry: Json, pool: string, application: Application, remarks: Notes): PoolMember[] {
+function membersOf(entry: ApiObject, pool: string, application: Application, remarks: Notes): PoolMember[] {
   const { value, place } = entry;
   if (value['enable'] === false) return [];
   const port = numberOf(entry, 'servicePort');
@@ -116,17 +117,17 @@ const servers = (value: unknown, place: Fact<string>['place']): Listed[] =>
       )
     : [];
 
-function stateOf(entry: Json): Fact<MemberState> {
+function stateOf(entry: ApiObject): Fact<MemberState> {
   const state = textOf(entry, 'adminState');
   const value: MemberState = state?.value === 'disable' ? 'disabled' : state?.value === 'offline' ? 'forced-offline' : 'enabled';
   return state ? { value, place: state.place } : { value, place: entry.place, basis: 'default' };
 }
 
 /** Does not trim, because spaces matter in a monitor's send and receive strings. */
-const verbatim = ({ value, place }: Json, key: string): Fact<string> | undefined =>
+const verbatim = ({ value, place }: ApiObject, key: string): Fact<string> | undefined =>
   typeof value[key] === 'string' ? { value: value[key], place: below(place, key) } : undefined;
 
-export function monitorOf(json: Json, path: string): Monitor {
+export function monitorOf(json: ApiObject, path: string): Monitor {
   return {
     properties: propertiesOf('monitor', json),
     path,
@@ -139,7 +140,7 @@ export function monitorOf(json: Json, path: string): Monitor {
 }
 
 /** Reads a TCP_Profile or L4_Profile. An idle timeout of -1 means never, and a keepalive interval of 0 means off. */
-export function profileOf(json: Json, path: string, type: 'tcp' | 'fastl4'): Profile {
+export function profileOf(json: ApiObject, path: string, type: 'tcp' | 'fastl4'): Profile {
   const minus = (given: Fact<string> | undefined): Fact<string> | undefined =>
     given && (given.value === '-1' ? { value: 'indefinite', place: given.place } : given);
   const [idleTimeout, keepAliveInterval] = [minus(textOf(json, 'idleTimeout')), textOf(json, 'keepAliveInterval')];

@@ -1,11 +1,12 @@
+import { below } from '../../../model/place.js';
+import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
 import { isAddress } from '../../../read/join/addresses.js';
-import { isRecord } from '../../../model/values.js';
+import { isRecord, lookUp } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import { baseName } from '../../../source/paths.js';
 import { bareAddress } from '../bigip/names.js';
 import type { Notes } from '../../../read/notes.js';
 import type { Fact, ProfileUse, Virtual } from '../bigip/objects.js';
-import { below, type Json, numberOf, textOf } from '../../../read/json.js';
 import { type Application, pathIn, reference } from './pointer.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
 
@@ -23,7 +24,7 @@ const TCP: Readonly<Record<string, string>> = {
  * The virtual servers that AS3 creates for a service: one per address, the second named `name-1-` (`map_as3.js`, Service_Core). It creates
  * none with `enable: false`.
  */
-export function virtualsOf(service: Json, type: string, name: string, application: Application, remarks: Notes): Virtual[] {
+export function virtualsOf(service: ApiObject, type: string, name: string, application: Application, remarks: Notes): Virtual[] {
   if (service.value['enable'] === false) {
     remarks.ignore('service off', pathIn(application, name), below(service.place, 'enable'), {
       one: (path) => identified(`service ${path} is disabled: it is not created on the device`, 'disabled-service', path),
@@ -69,7 +70,7 @@ export function virtualsOf(service: Json, type: string, name: string, applicatio
   }));
 }
 
-function portOf(service: Json, type: string): Fact<number> | undefined {
+function portOf(service: ApiObject, type: string): Fact<number> | undefined {
   if (service.value['virtualPort'] !== undefined) return numberOf(service, 'virtualPort');
   const standard = PORTS[type];
   return standard === undefined ? undefined : { value: standard, place: service.place };
@@ -78,7 +79,7 @@ function portOf(service: Json, type: string): Fact<number> | undefined {
 type Address = Fact<{ address: string; routeDomain?: string }> | undefined;
 
 /** Each item is an address, `[address, source]` or a Service_Address. An address defined only on the device is undefined. */
-function addressesOf(service: Json, application: Application): Address[] {
+function addressesOf(service: ApiObject, application: Application): Address[] {
   const list = service.value['virtualAddresses'];
   if (!Array.isArray(list)) return [];
   return list.map((item: unknown, index): Address => {
@@ -89,7 +90,7 @@ function addressesOf(service: Json, application: Application): Address[] {
     if (typeof first['address'] === 'string') return address(first['address'], place);
     if (typeof first['bigip'] === 'string') return address(baseName(first['bigip']), place);
     const name = typeof first['use'] === 'string' ? baseName(first['use']) : '';
-    const target = Object.hasOwn(application.value, name) ? application.value[name] : undefined;
+    const target = lookUp(application.value, name);
     const used = isRecord(target) ? target['virtualAddress'] : undefined;
     return typeof used === 'string' ? address(used, place) : undefined;
   });
@@ -101,7 +102,7 @@ function address(text: string, place: Fact<string>['place']): Address {
 }
 
 /** As in `map_as3.js`, Service_L4 and forwarding services default to fastL4, and the others to tcp. */
-function profilesOf(service: Json, type: string, application: Application): Fact<ProfileUse>[] {
+function profilesOf(service: ApiObject, type: string, application: Application): Fact<ProfileUse>[] {
   const { value, place } = service;
   const use = (declared: unknown, at: Fact<string>['place'], side: ProfileUse['side'], kind: 'tcp' | 'fastl4'): Fact<ProfileUse> => {
     const word = typeof declared === 'string' || declared === undefined ? String(declared ?? 'normal') : undefined;
@@ -123,7 +124,7 @@ function profilesOf(service: Json, type: string, application: Application): Fact
   return [use(tcp, at, 'both', 'tcp')];
 }
 
-function listed(service: Json, key: string, application: Application): Fact<string>[] {
+function listed(service: ApiObject, key: string, application: Application): Fact<string>[] {
   const value = service.value[key];
   const items: readonly unknown[] = Array.isArray(value) ? value : value === undefined ? [] : [value];
   return items.flatMap(
@@ -133,7 +134,7 @@ function listed(service: Json, key: string, application: Application): Fact<stri
 }
 
 /** `serviceDownImmediateAction` applies only to new connections, and is easily confused with the pool's `serviceDownAction`. */
-function noteImmediateAction(service: Json, name: string, application: Application, remarks: Notes): void {
+function noteImmediateAction(service: ApiObject, name: string, application: Application, remarks: Notes): void {
   const action = textOf(service, 'serviceDownImmediateAction');
   if (!action || action.value === 'none') return;
   remarks.ignore('immediate', pathIn(application, name), action.place, {

@@ -1,9 +1,9 @@
+import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import { isAddress } from '../../../read/join/addresses.js';
 import { identified } from '../../../model/wording.js';
 import { type Place, token } from '../../../model/place.js';
 import type { Adapter } from '../../../read/fragment.js';
 import { fragmentOf } from './fragment.js';
-import type { Json } from '../../../read/json.js';
 import { candidates, endpoint } from './names.js';
 import { Notes } from '../../../read/notes.js';
 import type { F5Node, F5Objects, Fact, Monitor, Pool, Profile, Virtual } from './objects.js';
@@ -94,11 +94,11 @@ function ignored(head: string, place: Place, remarks: Notes): void {
 }
 
 /** The full path of a stanza. `tmsh list` omits the partition from names in the current folder. */
-function pathOf(name: string, block: Json): string {
+function pathOf(name: string, block: ApiObject): string {
   return name.startsWith('/') ? name : `/${text(block, 'partition')?.value ?? 'Common'}/${name}`;
 }
 
-function setAddress(addresses: Map<string, Fact<string>>, path: string, block: Json): void {
+function setAddress(addresses: Map<string, Fact<string>>, path: string, block: ApiObject): void {
   const address = text(block, 'address');
   if (address) addresses.set(path, address);
 }

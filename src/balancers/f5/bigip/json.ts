@@ -1,9 +1,9 @@
+import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
 import { known } from '../../../read/draft.js';
-import { type Json, numberOf, textOf } from '../../../read/json.js';
 import { type Fact, type Monitor } from './objects.js';
 
 /** The path of a REST object: `fullPath`, else partition, sub-path and name. Undefined without a name. */
-export function pathOf(json: Json): string | undefined {
+export function pathOf(json: ApiObject): string | undefined {
   const full = textOf(json, 'fullPath')?.value;
   if (full?.startsWith('/')) return full;
   const name = full ?? textOf(json, 'name')?.value;
@@ -23,7 +23,7 @@ export function linkedPath(link: string): string | undefined {
 }
 
 /** The times of a monitor, which iControl REST and AS3 name alike. */
-export const monitorTimes = (json: Json): Partial<Monitor> =>
+export const monitorTimes = (json: ApiObject): Partial<Monitor> =>
   known<Partial<Monitor>>({
     interval: numberOf(json, 'interval'),
     timeout: numberOf(json, 'timeout'),

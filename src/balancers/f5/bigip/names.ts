@@ -1,3 +1,4 @@
+import { lookUp } from '../../../model/values.js';
 import type { MonitorRule } from './objects.js';
 
 /** The paths that a reference may resolve to, in order: in the referrer's partition, in its folder, and in /Common. */
@@ -94,7 +95,7 @@ export function endpoint(text: string): Endpoint {
 /** A port by number or name; undefined for a name that is not known. */
 export function portNumber(text: string): number | undefined {
   if (/^\d{1,5}$/.test(text)) return Number(text) <= 65_535 ? Number(text) : undefined;
-  return Object.hasOwn(PORTS, text) ? PORTS[text] : undefined;
+  return lookUp(PORTS, text);
 }
 
 /** An address without prefix length and route domain: `10.0.0.0/24`, `10.0.0.1%2`. */

@@ -1,20 +1,20 @@
+import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import { isAddress } from '../../../read/join/addresses.js';
 import type { Place } from '../../../model/place.js';
 import { baseName } from '../../../source/paths.js';
 import { known } from '../../../read/draft.js';
-import type { Json } from '../../../read/json.js';
 import { endpoint } from './names.js';
 import type { F5Node, F5Objects, Fact, MemberState, Monitor, Pool, PoolMember, Profile, ProfileUse, Virtual } from './objects.js';
 import { entries, has, monitor as monitorAt, number, text } from './stanza.js';
 import { propertiesOf } from './unsimulated.js';
 
 /** Reads `ltm default-node-monitor`. */
-export const ruleOf = (block: Json): F5Objects['nodeMonitor'] => monitorAt(block, 'rule');
+export const ruleOf = (block: ApiObject): F5Objects['nodeMonitor'] => monitorAt(block, 'rule');
 
 export const SIDES: Readonly<Record<string, ProfileUse['side']>> = { clientside: 'client', serverside: 'server' };
 
 /** Reads an `ltm virtual`. `address` is the unresolved folder and host of its destination. */
-export function virtualOf(block: Json): Omit<Virtual, 'path' | 'place' | 'complete'> {
+export function virtualOf(block: ApiObject): Omit<Virtual, 'path' | 'place' | 'complete'> {
   const destination = text(block, 'destination');
   const end = destination && endpoint(destination.value);
   const pool = text(block, 'pool');
@@ -43,7 +43,7 @@ export function virtualOf(block: Json): Omit<Virtual, 'path' | 'place' | 'comple
 }
 
 /** Reads an `ltm pool`. */
-export function poolOf(block: Json, path: string): Omit<Pool, 'path' | 'place' | 'complete'> {
+export function poolOf(block: ApiObject, path: string): Omit<Pool, 'path' | 'place' | 'complete'> {
   const action = text(block, 'service-down-action');
   const monitor = monitorAt(block, 'monitor');
   return {
@@ -54,7 +54,7 @@ export function poolOf(block: Json, path: string): Omit<Pool, 'path' | 'place' |
   };
 }
 
-function memberOf(name: string, block: Json, pool: string): PoolMember {
+function memberOf(name: string, block: ApiObject, pool: string): PoolMember {
   const { place } = block;
   const end = endpoint(name);
   const head: Place = { ...place, key: true };
@@ -79,7 +79,7 @@ function memberOf(name: string, block: Json, pool: string): PoolMember {
 }
 
 /** "Force offline" writes `state user-down` and `session user-disabled`. "Disable" writes only the latter. */
-function stateOf(block: Json): Fact<MemberState> | undefined {
+function stateOf(block: ApiObject): Fact<MemberState> | undefined {
   const state = text(block, 'state');
   const session = text(block, 'session');
   const flag = has(block, 'user-down') ?? has(block, 'down');
@@ -91,7 +91,7 @@ function stateOf(block: Json): Fact<MemberState> | undefined {
 }
 
 /** Reads an `ltm node`. */
-export function nodeOf(block: Json, path: string): Omit<F5Node, 'path' | 'place' | 'complete'> {
+export function nodeOf(block: ApiObject, path: string): Omit<F5Node, 'path' | 'place' | 'complete'> {
   const written = text(block, 'address');
   const host = endpoint(written?.value ?? baseName(path)).host;
   const address = isAddress(host) ? { value: host, place: written?.place ?? { ...block.place, key: true as const } } : undefined;
@@ -99,7 +99,7 @@ export function nodeOf(block: Json, path: string): Omit<F5Node, 'path' | 'place'
 }
 
 /** Reads an `ltm monitor TYPE`. */
-export function monitorOf(block: Json, type: string): Omit<Monitor, 'path' | 'place' | 'complete'> {
+export function monitorOf(block: ApiObject, type: string): Omit<Monitor, 'path' | 'place' | 'complete'> {
   const wire = (name: string): Fact<string> | undefined => {
     const found = text(block, name);
     return found && found.value !== 'none' ? { value: unescaped(found.value), place: found.place } : undefined;
@@ -123,7 +123,7 @@ const unescaped = (raw: string): string =>
   raw.replace(/\\([rnt])/g, (_, letter: string) => ({ r: '\r', n: '\n', t: '\t' })[letter] ?? letter);
 
 /** Reads an `ltm profile tcp` or `ltm profile fastl4`. */
-export function profileOf(block: Json, type: 'tcp' | 'fastl4'): Omit<Profile, 'path' | 'place' | 'complete'> {
+export function profileOf(block: ApiObject, type: 'tcp' | 'fastl4'): Omit<Profile, 'path' | 'place' | 'complete'> {
   const reset = text(block, 'reset-on-timeout');
   return known({
     properties: propertiesOf('profile', block),

@@ -1,33 +1,31 @@
-import { isRecord } from '../../../model/values.js';
-import type { Place } from '../../../model/place.js';
-import { below, type Json } from '../../../read/json.js';
+import { isRecord, lookUp } from '../../../model/values.js';
+import { below, type Place } from '../../../model/place.js';
+import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import { monitorRule } from './names.js';
 import type { Fact, MonitorRule } from './objects.js';
 
 /** Any value that is not a block becomes an empty one. */
-export const blockOf = (value: unknown, place: Place): Json => ({ value: isRecord(value) ? value : {}, place });
-
-const get = ({ value }: Json, name: string): unknown => (Object.hasOwn(value, name) ? value[name] : undefined);
+export const blockOf = (value: unknown, place: Place): ApiObject => ({ value: isRecord(value) ? value : {}, place });
 
 /** A property's text. Undefined if it is absent or a block. */
-export function text(block: Json, name: string): Fact<string> | undefined {
-  const found = get(block, name);
+export function text(block: ApiObject, name: string): Fact<string> | undefined {
+  const found = lookUp(block.value, name);
   return typeof found === 'string' ? { value: found, place: below(block.place, name) } : undefined;
 }
 
 /** A property's value as a non-negative integer. */
-export function number(block: Json, name: string): Fact<number> | undefined {
+export function number(block: ApiObject, name: string): Fact<number> | undefined {
   const found = text(block, name);
   return found && /^\d+$/.test(found.value) ? { value: Number(found.value), place: found.place } : undefined;
 }
 
 /** The location of a property's name, if it is present. */
-export const has = (block: Json, name: string): Place | undefined =>
-  get(block, name) === undefined ? undefined : { ...below(block.place, name), key: true };
+export const has = (block: ApiObject, name: string): Place | undefined =>
+  lookUp(block.value, name) === undefined ? undefined : { ...below(block.place, name), key: true };
 
 /** The entries of a block in order. A bare word is an entry without properties. */
-export function entries(block: Json, name: string): { readonly name: string; readonly block: Json }[] {
-  const found = get(block, name);
+export function entries(block: ApiObject, name: string): { readonly name: string; readonly block: ApiObject }[] {
+  const found = lookUp(block.value, name);
   const base = below(block.place, name);
   if (Array.isArray(found))
     return found.map((key: unknown, index) => ({ name: String(key), block: blockOf(undefined, below(base, index)) }));
@@ -35,7 +33,7 @@ export function entries(block: Json, name: string): { readonly name: string; rea
 }
 
 /** The monitor rule of a pool, member or node. Undefined if it is inherited. */
-export function monitor(block: Json, property: string): Fact<MonitorRule | 'none'> | undefined {
+export function monitor(block: ApiObject, property: string): Fact<MonitorRule | 'none'> | undefined {
   const found = text(block, property);
   const rule = found && monitorRule(found.value);
   return rule === undefined ? undefined : { value: rule, place: found!.place };

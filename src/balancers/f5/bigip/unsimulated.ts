@@ -1,4 +1,5 @@
-import { below, type Json } from '../../../read/json.js';
+import { below } from '../../../model/place.js';
+import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import { EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../../read/balancers/unsimulated.js';
 import { chain, type Lookup } from './lookup.js';
 import type { Pool, Virtual } from './objects.js';
@@ -45,7 +46,7 @@ export interface Property extends Unsimulated {
 }
 
 /** The unsimulated properties of an object in any F5 format. Those that are off are kept, because they override a parent's. */
-export function propertiesOf(kind: keyof typeof PROPERTIES, json: Json): Property[] {
+export function propertiesOf(kind: keyof typeof PROPERTIES, json: ApiObject): Property[] {
   const effects: Readonly<Record<string, string>> = PROPERTIES[kind];
   return Object.entries(json.value).flatMap(([setting, value]) => {
     const name = setting.replaceAll('-', '').toLowerCase();

@@ -1,6 +1,7 @@
+import { type ApiObject, numberOf, objectsIn, textOf } from '../../../read/balancers/api-fields.js';
 import { isAddress } from '../../../read/join/addresses.js';
 import { isRecord } from '../../../model/values.js';
-import type { Place } from '../../../model/place.js';
+import { below, type Place } from '../../../model/place.js';
 import { known } from '../../../read/draft.js';
 import { fragmentOf } from '../bigip/fragment.js';
 import { endpoint, monitorRule } from '../bigip/names.js';
@@ -20,7 +21,6 @@ import type {
 } from '../bigip/objects.js';
 import type { Adapter } from '../../../read/fragment.js';
 import { linkedPath, monitorTimes, pathOf, unescaped } from '../bigip/json.js';
-import { below, type Json, numberOf, objectsIn, textOf } from '../../../read/json.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
 import { readingOf } from '../../../read/balancers/reading.js';
 import { SIDES } from '../bigip/properties.js';
@@ -46,7 +46,7 @@ export const icontrol: Adapter = {
   },
 };
 
-interface RestObject extends Json {
+interface RestObject extends ApiObject {
   readonly kind: string;
 }
 
@@ -105,7 +105,7 @@ function objectsOf(answers: readonly RestObject[], place: Place, remarks: Notes)
   return { place, what: 'this API response', whole: false, virtuals, pools, members, nodes, monitors, profiles };
 }
 
-const has = ({ value }: Json, fields: readonly string[]): boolean => fields.some((field) => Object.hasOwn(value, field));
+const has = ({ value }: ApiObject, fields: readonly string[]): boolean => fields.some((field) => Object.hasOwn(value, field));
 
 function unread(answer: RestObject, remarks: Notes): void {
   if (HARMLESS.test(answer.kind)) return;
@@ -131,7 +131,7 @@ function addStrayMember(
 }
 
 /** Resolves a reference from its path, or else from its `*Reference` link. */
-function reference(json: Json, key: string): Fact<string> | undefined {
+function reference(json: ApiObject, key: string): Fact<string> | undefined {
   const named = textOf(json, key);
   if (named) return named.value === '' || named.value === 'none' ? undefined : named;
   const link = json.value[`${key}Reference`];
@@ -139,7 +139,7 @@ function reference(json: Json, key: string): Fact<string> | undefined {
   return path === undefined ? undefined : { value: path, place: below(json.place, `${key}Reference`) };
 }
 
-function virtualOf(json: Json): Omit<Virtual, 'path' | 'place' | 'complete'> {
+function virtualOf(json: ApiObject): Omit<Virtual, 'path' | 'place' | 'complete'> {
   const destination = textOf(json, 'destination');
   const end = destination && endpoint(destination.value);
   const pool = reference(json, 'pool');
@@ -170,18 +170,18 @@ function virtualOf(json: Json): Omit<Virtual, 'path' | 'place' | 'complete'> {
   };
 }
 
-function named(json: Json): Fact<string>[] {
+function named(json: ApiObject): Fact<string>[] {
   const name = textOf(json, 'fullPath')?.value ?? pathOf(json);
   return name === undefined ? [] : [{ value: name, place: json.place }];
 }
 
-const rule = (json: Json): Fact<MonitorRule | 'none'> | undefined => {
+const rule = (json: ApiObject): Fact<MonitorRule | 'none'> | undefined => {
   const found = textOf(json, 'monitor');
   const value = found && monitorRule(found.value);
   return value === undefined ? undefined : { value, place: found!.place };
 };
 
-function poolOf(json: Json): Omit<Pool, 'path' | 'place' | 'complete'> {
+function poolOf(json: ApiObject): Omit<Pool, 'path' | 'place' | 'complete'> {
   const members = objectsIn(json, 'membersReference') ?? objectsIn(json, 'members');
   return known({
     properties: propertiesOf('pool', json),
@@ -191,7 +191,7 @@ function poolOf(json: Json): Omit<Pool, 'path' | 'place' | 'complete'> {
   });
 }
 
-function memberOf(json: Json): PoolMember {
+function memberOf(json: ApiObject): PoolMember {
   const path = pathOf(json) ?? '';
   const end = endpoint(path);
   const written = textOf(json, 'address');
@@ -214,7 +214,7 @@ function memberOf(json: Json): PoolMember {
   };
 }
 
-function stateOf(json: Json): Fact<MemberState> | undefined {
+function stateOf(json: ApiObject): Fact<MemberState> | undefined {
   const state = textOf(json, 'state');
   const session = textOf(json, 'session');
   if (state?.value === 'user-down') return { value: 'forced-offline', place: state.place };
@@ -222,14 +222,14 @@ function stateOf(json: Json): Fact<MemberState> | undefined {
   return session && { value: 'enabled', place: session.place };
 }
 
-function nodeOf(json: Json): Omit<F5Node, 'path' | 'place' | 'complete'> {
+function nodeOf(json: ApiObject): Omit<F5Node, 'path' | 'place' | 'complete'> {
   const written = textOf(json, 'address');
   const host = written && endpoint(written.value).host;
   const address = host !== undefined && isAddress(host) ? { value: host, place: written!.place } : undefined;
   return known({ address, state: stateOf(json), monitor: rule(json) });
 }
 
-function monitorOf(json: Json, type: string): Omit<Monitor, 'path' | 'place' | 'complete'> {
+function monitorOf(json: ApiObject, type: string): Omit<Monitor, 'path' | 'place' | 'complete'> {
   return known({
     properties: propertiesOf('monitor', json),
     type,
@@ -241,7 +241,7 @@ function monitorOf(json: Json, type: string): Omit<Monitor, 'path' | 'place' | '
   });
 }
 
-function profileOf(json: Json, type: 'tcp' | 'fastl4'): Omit<Profile, 'path' | 'place' | 'complete'> {
+function profileOf(json: ApiObject, type: 'tcp' | 'fastl4'): Omit<Profile, 'path' | 'place' | 'complete'> {
   const reset = textOf(json, 'resetOnTimeout');
   return known({
     properties: propertiesOf('profile', json),

@@ -1,9 +1,10 @@
 /** Built-in models of well-known Galaxy roles and playbooks, for projects that do not have them installed. */
+import { lookUp } from '../../../model/values.js';
 import { PLATFORM_GALAXY } from '../../../registry/platforms/galaxy.js';
 import type { FileSpan } from '../../runbook.js';
 import type { Located } from '../documents.js';
 import { render } from '../jinja/evaluate.js';
-import { containsUnknown, listOf, type Mapping, own } from '../jinja/values.js';
+import { containsUnknown, listOf, type Mapping } from '../jinja/values.js';
 import type { Role } from '../roles.js';
 import { report, type Run, type Scope, targetOf } from '../state.js';
 import { environmentOf, unknownConditions } from '../variables.js';
@@ -30,7 +31,7 @@ export const modelledDefaults = (folder: string): Mapping | undefined =>
 
 /** Undefined if there is no model, or if the variables of a host select tasks that it lacks. */
 export function modelledRole(name: string, outer: Scope, at: FileSpan): Role | undefined {
-  const model = own(ROLES, name);
+  const model = lookUp(ROLES, name);
   if (!model) return undefined;
   const { run, hosts } = outer.batch;
   const folder = FOLDER + name;

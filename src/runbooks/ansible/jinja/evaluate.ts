@@ -1,4 +1,5 @@
 /** Interprets Jinja syntax trees. Whatever is not supported evaluates to an unknown value; no text is ever run as JavaScript. */
+import { isList, lookUp } from '../../../model/values.js';
 import { unknownValue } from '../../../source/shell.js';
 import { hasEffect, isMutatingMethod, mutable, mutate, setAttribute, UnknownAssignment, withDoubt } from './assignments.js';
 import { applyFilter, parseJson, takesList } from './filters.js';
@@ -7,7 +8,6 @@ import { type Expression, parseTemplate } from './parse.js';
 import { candidatesOf, either } from './selections.js';
 import {
   checkSize,
-  isList,
   isMapping,
   isUnknown,
   itemsOf,
@@ -16,7 +16,6 @@ import {
   type Mapping,
   mappingOf,
   memberOf,
-  own,
   textOf,
   truthOf,
   unknownFrom,
@@ -139,7 +138,7 @@ function evaluateNode(node: Expression, environment: Environment): unknown {
     case 'ObjectLiteral':
       return Object.fromEntries([...node.value].map(([key, value]) => [textOf(valueOf(key)), valueOf(value)]));
     case 'Identifier':
-      return own(CONSTANTS, node.value) === undefined ? environment.variable(node.value) : CONSTANTS[node.value];
+      return lookUp(CONSTANTS, node.value) === undefined ? environment.variable(node.value) : CONSTANTS[node.value];
     case 'MemberExpression':
       if (node.property.type === 'SliceExpression') return slice(valueOf(node.object), node.property, environment);
       return attribute(node, memberOf(valueOf(node.object), node.computed ? valueOf(node.property) : nameOf(node.property)), environment);

@@ -1,4 +1,5 @@
 /** Common Jinja and Ansible filters, and Python methods. Undefined stands for an unknown result. */
+import { isList, lookUp } from '../../../model/values.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { lookup } from '../lookups.js';
 import { jsonQuery } from './json-query.js';
@@ -8,7 +9,6 @@ import { type Filters, join, ON_TEXT } from './text-filters.js';
 import {
   checkSize,
   containsUnknown,
-  isList,
   isMapping,
   isUnknown,
   isWhollyUnknown,
@@ -21,7 +21,6 @@ import {
   memberOf,
   Missing,
   numberOf,
-  own,
   Selection,
   textOf,
   truthOf,
@@ -152,7 +151,7 @@ const ALIASES: Readonly<Record<string, string>> = { d: 'default', count: 'length
 /** Whether a filter expects a list as its operand (position 0) or as an argument. `length`, `index` and `reverse` are also used on strings. */
 export const takesList = (name: string, position: number): boolean =>
   position === 0
-    ? !/^(?:length|index|reverse)$/.test(name) && (own(ON_ITEMS, name) ?? own(ON_KNOWN_ITEMS, name)) !== undefined
+    ? !/^(?:length|index|reverse)$/.test(name) && (lookUp(ON_ITEMS, name) ?? lookUp(ON_KNOWN_ITEMS, name)) !== undefined
     : /^(?:union|intersect|(?:symmetric_)?difference|zip|product)$/.test(name);
 
 /** Quotes a shell word. Unknown values in it stay unknown values. */
@@ -179,13 +178,13 @@ function selected(name: string, value: unknown, args: readonly unknown[], option
 export function applyFilter(written: string, value: unknown, args: readonly unknown[], options: Mapping): unknown {
   if (written.startsWith('is not ')) return negate(applyTest(written.slice(7), value, args, options));
   if (written.startsWith('is ')) return applyTest(written.slice(3), value, args, options);
-  const name = own(ALIASES, written) ?? written;
-  if (own(ON_ANY, name)) return ON_ANY[name]!(value, args, options);
+  const name = lookUp(ALIASES, written) ?? written;
+  if (lookUp(ON_ANY, name)) return ON_ANY[name]!(value, args, options);
   const selection = selected(name, value, args, options);
   if (selection) return selection;
   if (isUnknown(value) || args.some(isUnknown)) return undefined;
-  if (own(ON_TEXT, name)) return args.some(isList) ? undefined : ON_TEXT[name]!(textOf(value), args.map(textOf), options);
-  if (own(ON_KNOWN_ITEMS, name))
+  if (lookUp(ON_TEXT, name)) return args.some(isList) ? undefined : ON_TEXT[name]!(textOf(value), args.map(textOf), options);
+  if (lookUp(ON_KNOWN_ITEMS, name))
     return containsUnknown([itemsOf(value), args]) ? undefined : ON_KNOWN_ITEMS[name]!(itemsOf(value), args, options);
-  return own(ON_ITEMS, name)?.(itemsOf(value), args, options) ?? own(ON_KNOWN, name)?.(value, args, options);
+  return lookUp(ON_ITEMS, name)?.(itemsOf(value), args, options) ?? lookUp(ON_KNOWN, name)?.(value, args, options);
 }

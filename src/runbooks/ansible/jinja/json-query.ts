@@ -1,5 +1,6 @@
 /** The `json_query` filter, for the JMESPath that playbooks use on Kubernetes objects: paths, indexes, projections, filters and pipes. */
-import { containsUnknown, isList, isMapping, OpenMapping, own, textOf } from './values.js';
+import { isList, lookUp } from '../../../model/values.js';
+import { containsUnknown, isMapping, OpenMapping, textOf } from './values.js';
 
 const TOKEN = /\.?(?:([A-Za-z_]\w*)|"([^"]*)")|\[(-?\d+|\*|)\]|\[\?([^\]]*)\]/y;
 
@@ -32,7 +33,7 @@ function follow(value: unknown, [token, ...rest]: readonly RegExpExecArray[]): u
   if (value instanceof OpenMapping && name) return follow(value.get(name), rest);
   if (!isList(value) && !isMapping(value)) return containsUnknown(value) ? undefined : null;
   const key = name ?? quoted;
-  if (key !== undefined) return isMapping(value) ? follow(own(value, key) ?? null, rest) : null;
+  if (key !== undefined) return isMapping(value) ? follow(lookUp(value, key) ?? null, rest) : null;
   if (!isList(value)) return null;
   if (/\d/.test(index ?? '')) return follow(value.at(Number(index)) ?? null, rest);
   const items = index === '' ? value.flat() : value;

@@ -1,10 +1,10 @@
 /** Jinja's binary operators and tests. Undefined stands for an unknown result. */
+import { isList, lookUp } from '../../../model/values.js';
 import { boundedRegex } from './regex.js';
 import { candidatesOf, someOf } from './selections.js';
 import { ON_TEXT } from './text-filters.js';
 import {
   containsUnknown,
-  isList,
   isMapping,
   isUnknown,
   isWhollyUnknown,
@@ -15,7 +15,6 @@ import {
   Missing,
   numberOf,
   OpenMapping,
-  own,
   Selection,
   textOf,
   truthOf,
@@ -69,7 +68,7 @@ function holds(operator: string, left: unknown, right: unknown): boolean | undef
   if (operator === 'not in') return negate(contains(right, left));
   if (containsUnknown(left) || containsUnknown(right)) return undefined;
   if (operator === '==' || operator === '!=') return (keyOf(left) === keyOf(right)) === (operator === '==');
-  return typeof left === typeof right ? own(SIGNS, operator)?.includes(compare(left, right)) : undefined;
+  return typeof left === typeof right ? lookUp(SIGNS, operator)?.includes(compare(left, right)) : undefined;
 }
 
 export function applyOperator(operator: string, left: unknown, right: unknown): unknown {
@@ -78,7 +77,7 @@ export function applyOperator(operator: string, left: unknown, right: unknown): 
   const [first, second] = [candidatesOf(left), candidatesOf(right)];
   if (operator === '+' && first && second) return someOf(first.concat(second), isList(left) ? right : left);
   if (operator === '%' && typeof left === 'string' && !isUnknown(left)) return ON_TEXT['format']!(left, listOf(right).map(textOf), {});
-  const calculate = own(ARITHMETIC, operator);
+  const calculate = lookUp(ARITHMETIC, operator);
   if (!calculate) return holds(operator, left, right);
   return typeof left === 'number' && typeof right === 'number' ? calculate(left, right) : undefined;
 }
@@ -138,9 +137,9 @@ export function applyTest(name: string, value: unknown, [first, second]: readonl
     case 'version':
     case 'version_compare': {
       const operator = textOf(second ?? options['operator'] ?? '==');
-      return own(SIGNS, own(ALIASES, operator) ?? operator)?.includes(compareVersions(value, first));
+      return lookUp(SIGNS, lookUp(ALIASES, operator) ?? operator)?.includes(compareVersions(value, first));
     }
     default:
-      return holds(own(ALIASES, name) ?? name, value, first);
+      return holds(lookUp(ALIASES, name) ?? name, value, first);
   }
 }

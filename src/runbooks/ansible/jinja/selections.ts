@@ -1,6 +1,7 @@
 /** Lists whose items are chosen at run time from known candidates. */
+import { isList } from '../../../model/values.js';
 import { unknownNames } from '../../../source/shell.js';
-import { containsUnknown, isList, Selection, textOf, unknownFrom } from './values.js';
+import { containsUnknown, Selection, textOf, unknownFrom } from './values.js';
 
 /** The items that a list may have; undefined for any other value. */
 export const candidatesOf = (value: unknown): readonly unknown[] | undefined =>

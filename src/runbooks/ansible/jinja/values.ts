@@ -1,4 +1,5 @@
 /** Jinja values: plain data, undefined variables, and strings that contain values known only at run time. */
+import { isList, lookUp } from '../../../model/values.js';
 import { hasUnknown, replaceUnknown, unknownNames, unknownValue } from '../../../source/shell.js';
 import { LIMITS } from '../../context.js';
 
@@ -37,7 +38,6 @@ export class Selection {
 
 const isOpaque = (value: unknown): value is Missing | OpenMapping | Selection =>
   value instanceof Missing || value instanceof OpenMapping || value instanceof Selection;
-export const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 export const isMapping = (value: unknown): value is Mapping =>
   typeof value === 'object' && value !== null && !isList(value) && !isOpaque(value);
 export const isUnknown = (value: unknown): boolean => isOpaque(value) || (typeof value === 'string' && hasUnknown(value));
@@ -46,13 +46,11 @@ export const containsUnknown = (value: unknown): boolean => hasUnknown(textOf(va
 export const numberOf = (value: unknown): number => Number(textOf(value));
 export const mappingOf = (value: unknown): Mapping => (isMapping(value) ? value : {});
 export const listOf = (value: unknown): readonly unknown[] => (isList(value) ? value : value == null ? [] : [value]);
-export const own = <T>(table: Readonly<Record<string, T>>, key: string): T | undefined =>
-  Object.hasOwn(table, key) ? table[key] : undefined;
 export const wordSet = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/));
 
 /** A mapping whose other keys have unknown values. */
 export const partlyKnown = (name: string, known: Mapping): OpenMapping =>
-  new OpenMapping(name, (key) => own(known, key) ?? unknownValue(name));
+  new OpenMapping(name, (key) => lookUp(known, key) ?? unknownValue(name));
 
 /** The items of a list or of a comma-separated string. */
 export const namesOf = (value: unknown): string[] =>
@@ -99,7 +97,7 @@ export function memberOf(value: unknown, key: unknown): unknown {
   const name = textOf(key);
   if (value instanceof OpenMapping) return value.get(name);
   if (isUnknown(value)) return unknownFrom(value);
-  const member = isMapping(value) ? own(value, name) : /^-?\d+$/.test(name) ? itemsOf(value).at(Number(name)) : undefined;
+  const member = isMapping(value) ? lookUp(value, name) : /^-?\d+$/.test(name) ? itemsOf(value).at(Number(name)) : undefined;
   return member === undefined ? new Missing(name) : member;
 }
 

@@ -2,13 +2,14 @@
 import { BALANCER_SERVICES } from '../../../kubernetes/balancers/vendors.js';
 import { regexWith } from '../../../model/regex.js';
 import { DISTRIBUTION_NAMES, UNIT_ALIASES } from '../../../kubernetes/platforms/names.js';
+import { lookUp } from '../../../model/values.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, parseShell, unknownValue } from '../../../source/shell.js';
 import { installerScriptAt } from '../../commands/installers.js';
 import { inParallel } from '../../groups.js';
 import { isShellFile } from '../../shell/calls.js';
 import { render } from '../jinja/evaluate.js';
-import { isUnknown, own, textOf } from '../jinja/values.js';
+import { isUnknown, textOf } from '../jinja/values.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
 import { placeFile } from './binaries.js';
@@ -58,7 +59,7 @@ export function service(call: Call): Outcome {
   // NetworkManager leaves active interfaces up while it restarts (remove_device in its nm-manager.c).
   const isHarmless = unit.startsWith('NetworkManager') && state !== 'stopped';
   if (VITAL_UNIT.test(unit) && !isHarmless)
-    return runEquivalent(call, commandLine('systemctl', own(VERBS, textOf(state)) ?? 'restart', unit));
+    return runEquivalent(call, commandLine('systemctl', lookUp(VERBS, textOf(state)) ?? 'restart', unit));
   noteUnrecognized(call, `service ${unit}`);
   return NOTHING;
 }

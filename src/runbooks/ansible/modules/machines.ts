@@ -1,8 +1,9 @@
 /** Modules that power the virtual machines of nodes. */
+import { lookUp } from '../../../model/values.js';
 import { POWER_OFF, POWER_ON, REBOOT, REQUEST_SHUTDOWN, RESET, SHUT_DOWN } from '../../commands/programs/power.js';
 import { resolveHost } from '../../hosts.js';
 import type { StepDocument } from '../../runbook.js';
-import { own, textOf } from '../jinja/values.js';
+import { textOf } from '../jinja/values.js';
 import { nodeByAlias } from '../node-names.js';
 import type { Project } from '../project.js';
 import { hostVariables } from '../variables.js';
@@ -43,10 +44,10 @@ function power({ run: { stopped }, at }: Call, node: string, document: StepDocum
 
 /** Undefined for any other module, state or machine. */
 export function powerMachine(call: Call): Outcome | undefined {
-  const states = own(STATES, call.task.module);
+  const states = lookUp(STATES, call.task.module);
   if (!states) return undefined;
   const { name, vmid, mac, state = '' } = call.args();
   const node = resolveHost(call.run.context.inventory, textOf(name)) ?? call.run.machines.get(textOf(vmid ?? mac));
-  const document = own(states, textOf(state));
+  const document = lookUp(states, textOf(state));
   return node === undefined || !document ? undefined : power(call, node, document);
 }

@@ -2,9 +2,10 @@
 import { BALANCERS } from '../../../kubernetes/balancers/vendors.js';
 import { regex } from '../../../model/regex.js';
 import { PROVIDER_NAMES } from '../../../kubernetes/platforms/names.js';
+import { lookUp } from '../../../model/values.js';
 import { showUnknown } from '../../../source/shell.js';
 import { looksDisruptive } from '../../commands/steps.js';
-import { containsUnknown, isYes, own, textOf, wordSet } from '../jinja/values.js';
+import { containsUnknown, isYes, textOf, wordSet } from '../jinja/values.js';
 import { report } from '../state.js';
 import { adviceFor, type Call, type Module, NOTHING, type Outcome } from './call.js';
 import { command, script } from './commands.js';
@@ -60,7 +61,7 @@ const BALANCER_MODULES = BALANCERS.flatMap(({ ansibleModules }) => ansibleModule
 /** Modules that manage machines, load balancers or releases. */
 const INFRASTRUCTURE = regex`^(?:ec2|elb|autoscaling|${PROVIDER_NAMES}|azure|gcp|vmware|proxmox(?!_snap|_backup)|virt|ovirt|hcloud|os_|server|ipmi|redfish|${BALANCER_MODULES}|terraform|helm|k8s|nmcli)`;
 
-export const isPassive = (module: string): boolean => PASSIVE.has(module) || (/_(?:facts|info)$/.test(module) && !own(MODULES, module));
+export const isPassive = (module: string): boolean => PASSIVE.has(module) || (/_(?:facts|info)$/.test(module) && !lookUp(MODULES, module));
 
 function unknownModule(call: Call): Outcome {
   const { module } = call.task;
@@ -81,6 +82,6 @@ function unknownModule(call: Call): Outcome {
 
 export function runModule(call: Call): Outcome {
   const { module } = call.task;
-  const known = waitForNewBoot(call) ?? (isPassive(module) ? NOTHING : own(MODULES, module)?.(call));
+  const known = waitForNewBoot(call) ?? (isPassive(module) ? NOTHING : lookUp(MODULES, module)?.(call));
   return known ?? powerMachine(call) ?? unknownModule(call);
 }

@@ -1,7 +1,7 @@
 /** The expressions, functions and settings of just (casey/just, README.md). */
+import { lookUp } from '../../../model/values.js';
 import { hasUnknown, unknownValue } from '../../../source/shell.js';
 import type { FileSpan } from '../../runbook.js';
-import { lookUp } from '../../text/evaluation.js';
 import { firstFile, parentOf, readDotenv } from '../files.js';
 import type { Command, Host } from '../host.js';
 import { lastSegment, matches, mayHideCommand, replaced, replacedMatches, unknownFrom, withoutPrefix, withoutSuffix } from '../values.js';

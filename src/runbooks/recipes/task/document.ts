@@ -1,9 +1,10 @@
 /** The YAML of a Taskfile, with source positions. */
+import { isList } from '../../../model/values.js';
 import type { Source, Span } from '../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
 import { parsedOnce } from '../files.js';
 import type { Host } from '../host.js';
-import { isList, isMapping, member } from './functions.js';
+import { isMapping, member } from './functions.js';
 
 export interface Entry {
   readonly value: unknown;

@@ -1,6 +1,7 @@
 /** Values and functions of templates (go-task/task, website/src/latest/docs/reference/templating.md). */
+import { isList, lookUp } from '../../../model/values.js';
 import { hasUnknown, unknownValue } from '../../../source/shell.js';
-import { compare, lookUp, splitWords } from '../../text/evaluation.js';
+import { compare, splitWords } from '../../text/evaluation.js';
 import { isUnknown } from '../../text/go-template/evaluate.js';
 import type { Host } from '../host.js';
 import { lastSegment, matches, replaced, replacedMatches, unknownFrom, withoutPrefix, withoutSuffix } from '../values.js';
@@ -20,7 +21,6 @@ export class Unset {
 
 export type Mapping = Readonly<Record<string, unknown>>;
 
-export const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 export const isMapping = (value: unknown): value is Mapping =>
   typeof value === 'object' && value !== null && !isList(value) && !(value instanceof Unset);
 /** An unknown value counts as not empty. */

@@ -1,9 +1,10 @@
 /** The iterations of `for` (go-task/task, variables.go). */
+import { isList } from '../../../model/values.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { LIMITS } from '../../context.js';
 import { splitWords } from '../../text/evaluation.js';
 import { checkKeys, child, entriesOf, type Entry, isPresent, spanOf, textOf } from './document.js';
-import { isList, isMapping, show } from './functions.js';
+import { isMapping, show } from './functions.js';
 import { referencedValue, variableOf } from './render.js';
 import { expanded, type TaskScope } from './variables.js';
 

@@ -1,11 +1,12 @@
 /** The Go templates of a Taskfile. What depends on an unknown value is unknown. */
+import { isList } from '../../../model/values.js';
 import type { FileSpan } from '../../runbook.js';
 import { attempt } from '../../text/evaluation.js';
 import { type Dialect, evaluatePipeline, isUnknown, renderTemplate } from '../../text/go-template/evaluate.js';
 import { parseReference, parseTemplate } from '../../text/go-template/parse.js';
 import type { Host, Piece } from '../host.js';
 import { mayHideCommand, unknownFrom } from '../values.js';
-import { callFunction, isList, isMapping, isTrue, member, show, sortedEntries, Unset } from './functions.js';
+import { callFunction, isMapping, isTrue, member, show, sortedEntries, Unset } from './functions.js';
 
 export interface Scope {
   readonly host: Host;

@@ -1,4 +1,5 @@
 /** Merges a Taskfile with those that it includes (go-task/task, taskfile/ast/taskfile.go and tasks.go). */
+import { captureWildcards } from '../../../model/pattern.js';
 import { type File, firstFile, parentOf } from '../files.js';
 import type { Host } from '../host.js';
 import { withoutPrefix } from '../values.js';
@@ -84,29 +85,13 @@ export function loadTaskfile(host: Host, file: File): Taskfile {
   return taskfile;
 }
 
-/** What the wildcards of a name match, each as much as possible. */
-function wildcardsOf(pattern: string, name: string): string[] | undefined {
-  const [prefix = '', ...parts] = pattern.split('*');
-  const suffix = parts.pop();
-  if (suffix === undefined || !name.startsWith(prefix) || !name.slice(prefix.length).endsWith(suffix)) return undefined;
-  let rest = name.slice(prefix.length, name.length - suffix.length);
-  const matched: string[] = [];
-  for (const part of parts.reverse()) {
-    const index = rest.lastIndexOf(part);
-    if (index < 0) return undefined;
-    matched.push(rest.slice(index + part.length));
-    rest = rest.slice(0, index);
-  }
-  return [rest, ...matched.reverse()];
-}
-
 export function findTask(host: Host, { tasks }: Taskfile, called: string): { task: Task; wildcards: readonly string[] } | undefined {
   const name = withoutPrefix(called, ':');
   host.spend(tasks.reduce((sum, { names }) => sum + names.length, 0) / 100);
   const exact = tasks.find(({ names }) => names[0] === name) ?? tasks.find(({ names }) => names.includes(name));
   if (exact) return { task: exact, wildcards: [] };
   for (const task of tasks) {
-    const wildcards = task.names.map((pattern) => wildcardsOf(pattern, name)).find(Boolean);
+    const wildcards = task.names.map((pattern) => captureWildcards(pattern, name)).find(Boolean);
     if (wildcards) return { task, wildcards };
   }
   return undefined;

@@ -1,9 +1,10 @@
 /** The variables and the environment of a task (go-task/task, compiler.go and variables.go). */
+import { isList } from '../../../model/values.js';
 import { unknownValue } from '../../../source/shell.js';
 import { firstFile, parentOf, readDotenv } from '../files.js';
 import type { Command, Host } from '../host.js';
 import { child, entriesOf, type Entry, isPresent, itemsOf, locatorOf, spanOf, textOf } from './document.js';
-import { isList, isMapping, show, Unset } from './functions.js';
+import { isMapping, show, Unset } from './functions.js';
 import { referencedValue, render, renderText, type Scope, variableOf } from './render.js';
 import type { Definitions, Task, Taskfile } from './taskfile.js';
 

@@ -1,5 +1,6 @@
 /** Expressions of POSIX awk, on integers and strings. */
-import { compare, giveUp, known, lookUp, type Spend, splitWords, type Tokens, unescape } from '../evaluation.js';
+import { lookUp } from '../../../model/values.js';
+import { compare, giveUp, known, type Spend, splitWords, type Tokens, unescape } from '../evaluation.js';
 import { regexFor } from '../patterns.js';
 import { printf } from '../printf.js';
 

@@ -1,5 +1,6 @@
 /** The templates of `kubectl get -o go-template`. Whatever depends on an unknown value makes the whole output unknown. */
-import { giveUp, known, lookUp, type Spend } from '../evaluation.js';
+import { lookUp } from '../../../model/values.js';
+import { giveUp, known, type Spend } from '../evaluation.js';
 import { asText, fieldOf, itemsOf } from '../fields.js';
 import { printf } from '../printf.js';
 import { type Dialect, renderTemplate } from './evaluate.js';

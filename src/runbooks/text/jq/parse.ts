@@ -1,5 +1,6 @@
 /** Compiles the part of the jq language that selects and rearranges data. */
-import { giveUp, known, lookUp, Tokens, unescape } from '../evaluation.js';
+import { lookUp } from '../../../model/values.js';
+import { giveUp, known, Tokens, unescape } from '../evaluation.js';
 import { asText, itemsOf } from '../fields.js';
 import { BUILTINS, isTrue, operate, type Query, string } from './builtins.js';
 
