@@ -1,6 +1,7 @@
 /** What a snapshot keeps so that `gate` can compare a returned node: its annotations and status, and the status of the objects about it. */
+import { isCustomGroup } from '../kubernetes/dependencies/entity.js';
 import { type Json, recordAt, recordOf, textAt } from '../model/values.js';
-import { isCustomGroup, isKindForNodes, nodesNamedBy, STORED_NODE } from './node-references.js';
+import { isKindForNodes, nodesNamedBy, STORED_NODE } from './node-references.js';
 import { plainFields } from './plain-values.js';
 import type { Resource } from './resources.js';
 

@@ -12,9 +12,6 @@ export const NODE_FIELDS: readonly string[] = ['spec', 'status'].flatMap((part) 
 /** Whether the name of a kind, such as `CiliumNode` or `NodeNetworkState`, suggests one object for each node. */
 export const isKindForNodes = (kind: string): boolean => /Node(?![a-z])/.test(kind);
 
-/** Whether an API group is an extension. Those of Kubernetes have no dot, or end in `.k8s.io`. */
-export const isCustomGroup = (group: string): boolean => group.includes('.') && !group.endsWith('.k8s.io');
-
 /** The node that owns an object. */
 export const owningNode = (object: Json): string | undefined =>
   stringOf(recordsOf(valueAt(object, 'metadata.ownerReferences')).find(({ kind }) => kind === 'Node')?.name) || undefined;

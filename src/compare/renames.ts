@@ -1,4 +1,4 @@
-import { append } from '../model/group-by.js';
+import { append, uniqueBy } from '../model/group-by.js';
 import type { Inventory } from '../model/inventory.js';
 import { actionsOf, type Plan } from '../model/plan.js';
 import { stepSignature } from '../report/findings/similarity.js';
@@ -46,7 +46,7 @@ export function renamedClusters(before: readonly Inventory[], after: readonly In
 /** Whether one name is the other plus the file suffix that resolves a name clash. */
 export const isDisambiguatedName = (a: string, b: string): boolean => a.startsWith(`${b} (`) || b.startsWith(`${a} (`);
 
-const unique = <T extends NamedObject>(all: readonly T[]): T[] => [...new Map(all.map((one) => [one.name, one])).values()];
+const unique = <T extends NamedObject>(all: readonly T[]): T[] => uniqueBy(all, (one) => one.name);
 
 /** Renamed plans: those that are otherwise equal, or that share at least half of their actions with a removed plan. */
 export function renamedPlans(before: readonly Plan[], after: readonly Plan[]): ReadonlyMap<string, string> {

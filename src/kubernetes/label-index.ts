@@ -1,13 +1,12 @@
+import type { LabelMap } from '../model/cluster-object.js';
 import { append, groupBy } from '../model/group-by.js';
 import { memoize } from '../model/memoize.js';
 import { cached } from '../model/cached.js';
 import { hasLabels } from './selector.js';
 
-type Labels = Readonly<Record<string, string>>;
-
 interface Labelled {
   readonly namespace?: string | undefined;
-  readonly labels?: Labels | undefined;
+  readonly labels?: LabelMap | undefined;
 }
 
 const byNamespace = memoize((objects: readonly Labelled[]) => groupBy(objects, ({ namespace = 'default' }) => namespace));
@@ -20,7 +19,7 @@ const byLabel = memoize((objects: readonly Labelled[]) => {
 });
 
 /** The objects of a namespace that have all the labels, in their order. The list is indexed on first use and must not change afterwards. */
-export function findByLabels<T extends Labelled>(objects: readonly T[], namespace: string | undefined, labels: Labels | undefined): T[] {
+export function findByLabels<T extends Labelled>(objects: readonly T[], namespace: string | undefined, labels: LabelMap | undefined): T[] {
   const all = byNamespace(objects).get(namespace ?? 'default');
   if (!all) return [];
   let fewest: readonly Labelled[] = all;

@@ -1,8 +1,8 @@
+import type { LabelMap } from '../model/cluster-object.js';
 import { labelValue, matchesRequirement, requirementsOf } from './selector.js';
 import type { Inventory, Webhook } from '../model/inventory.js';
 
 type Selector = NonNullable<Webhook['namespaceSelector']>;
-type Labels = Readonly<Record<string, string>>;
 
 /** A request as the rules of a webhook see it. */
 export interface AdmissionRequest {
@@ -28,7 +28,7 @@ export const namespaceOf = ({ service }: Webhook): string | undefined => service
 export function interceptsPodCreation(
   webhook: Webhook,
   namespace: string,
-  labels: Labels | undefined,
+  labels: LabelMap | undefined,
 ): { known?: boolean; likely: boolean } {
   const own = namespace === namespaceOf(webhook) && webhook.excludesOwnNamespace !== undefined;
   const parts = [
@@ -75,10 +75,10 @@ export function maySelectNamespace({ objects }: Inventory, { namespaceSelector =
 }
 
 /** Whether the webhook's `objectSelector` matches an object with exactly these labels. */
-export const selectsObject = ({ objectSelector = {} }: Webhook, labels: Labels): boolean => selects(objectSelector, labels, true).likely;
+export const selectsObject = ({ objectSelector = {} }: Webhook, labels: LabelMap): boolean => selects(objectSelector, labels, true).likely;
 
 /** Whether a selector matches these labels. If `all` is false, the object may have other labels too. */
-function selects(selector: Selector, labels: Labels, all: boolean): { known?: boolean; likely: boolean } {
+function selects(selector: Selector, labels: LabelMap, all: boolean): { known?: boolean; likely: boolean } {
   const verdicts = requirementsOf(selector).map((requirement) => {
     const value = labelValue(labels, requirement.key);
     const holds = matchesRequirement(value, requirement);

@@ -9,7 +9,7 @@ import { parseInput } from '../read/parse.js';
 import { readPlan } from '../runbooks/plan/plan.js';
 import { expandPlan } from '../load/read.js';
 import { consistencyProblems } from '../load/validate/consistency.js';
-import { yamlFlow, yamlLines, yamlString } from '../repair/write.js';
+import { listItem, yamlFlow, yamlLines, yamlString } from '../repair/write.js';
 import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
 
 /** A step as it stands in a ChangePlan. */
@@ -20,9 +20,7 @@ export const DRAIN = { action: 'drain', flags: { ignoreDaemonsets: true, deleteE
 
 function stepLines({ steps, ...step }: StepDocument): string[] {
   if (!steps) return [`- ${yamlFlow(step)}`];
-  return [...yamlLines(step), 'steps:', ...steps.flatMap(stepLines).map((line) => `  ${line}`)].map(
-    (line, index) => `${index === 0 ? '-' : ' '} ${line}`,
-  );
+  return listItem([...yamlLines(step), 'steps:', ...steps.flatMap(stepLines).map((line) => `  ${line}`)]);
 }
 
 export const planText = (name: string, steps: readonly StepDocument[], window?: number): string =>

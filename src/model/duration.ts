@@ -76,3 +76,6 @@ export function releasedDuration(ms: number): string {
   if (minutes < 120) return `${minutes} min`;
   return minutes % 60 === 0 ? `${minutes / 60} h` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
+
+/** A range of one value, which the simulation does not vary. */
+export const exactDuration = (ms: number): Range => ({ least: ms, likely: ms, most: ms });

@@ -115,3 +115,5 @@ export interface Finding {
 
 /** The rule of findings about an upgrade that the version tables do not fully cover. */
 export const VERSION_DATA = 'input/version-data';
+
+export const placesOf = ({ alike, evidence }: Finding): readonly Place[] => alike?.map(({ place }) => place) ?? [evidence[0].place];

@@ -1,4 +1,5 @@
 import type { VersionTable } from '../generated/versions.js';
+import { sumOf } from './sum.js';
 import { podReferences, workloadReferences } from './workload-ref.js';
 import type { ClusterObject } from './cluster-object.js';
 import { memoize } from './memoize.js';
@@ -153,7 +154,7 @@ export const countOf = (node: Node): number => node.count ?? 1;
 export const namesOfNode = ({ name, count }: Node): string[] =>
   count === undefined ? [name] : Array.from({ length: count }, (_, index) => `${name}-${index + 1}`);
 
-export const nodesIn = (inventory: Inventory): number => inventory.nodes.reduce((sum, node) => sum + countOf(node), 0);
+export const nodesIn = (inventory: Inventory): number => sumOf(inventory.nodes, countOf);
 
 /** Whether a node runs the control plane: its role, or the label or taint that kubeadm gives it (`control-plane`; `master` before 1.24). */
 export function isControlPlane(node: Node): boolean {
@@ -167,7 +168,7 @@ const CONTROL_PLANE_ROLES: ReadonlySet<string> = new Set(['control-plane', 'cont
 export const CONTROL_PLANE_LABEL = 'node-role.kubernetes.io/control-plane';
 export const MASTER_LABEL = 'node-role.kubernetes.io/master';
 
-const ROLE_LABEL = 'node-role.kubernetes.io/';
+export const ROLE_LABEL = 'node-role.kubernetes.io/';
 
 /**
  * A node's label, listed or derived from its zone, architecture and roles
@@ -238,3 +239,14 @@ export function isDns(workload: Workload, dns: Dns): boolean {
 
 /** The scheduler does not count pods in these phases (kubernetes `pkg/scheduler/scheduler.go`, NewInformerFactory). */
 export const TERMINAL_PHASES: ReadonlySet<string> = new Set(['Succeeded', 'Failed']);
+
+/** A node and its inventory entry, which may describe a group of nodes. */
+export interface NamedNode {
+  readonly name: string;
+  readonly node: Node;
+}
+
+/** Every node, with groups expanded. */
+export const individualNodes = memoize((nodes: Inventory['nodes']): readonly NamedNode[] =>
+  nodes.flatMap((node) => namesOfNode(node).map((name) => ({ name, node }))),
+);

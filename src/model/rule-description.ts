@@ -25,3 +25,12 @@ export interface RuleDescription {
   readonly versions?: readonly AffectedVersions[];
   readonly sources: readonly string[];
 }
+
+/** A relation that rules can bind, as documented for rule authors. */
+export interface RelationEntry {
+  readonly name: string;
+  readonly what: string;
+  readonly example?: string;
+  /** The description and type of each field. */
+  readonly fields: Readonly<Record<string, string>>;
+}

@@ -91,3 +91,5 @@ export function numericAt(root: unknown, path: string): number | undefined {
   const text = scalarAt(root, path)?.trim();
   return text && Number.isFinite(Number(text)) ? Number(text) : undefined;
 }
+
+export type Mutable<T> = { -readonly [K in keyof T]: T[K] };

@@ -9,6 +9,7 @@ import {
   isControlPlane,
   isDns,
   type LoadBalancer,
+  namesOfNode,
   type Node,
   type Workload,
 } from '../model/inventory.js';
@@ -18,16 +19,13 @@ import type { Site, SiteBalancer, SiteWorkload } from '../model/site.js';
 import { targetMatchesNode } from '../model/targets.js';
 import { platformCommandsFor } from './platform.js';
 
-const namesOf = ({ name, count }: Node): string[] =>
-  count === undefined ? [name] : Array.from({ length: count }, (_, index) => `${name}-${index + 1}`);
-
 /** The names of the nodes and hosts of a target, in the order in which a plan takes them. */
 export function nodeNames(inventory: Inventory, target: NodeTarget): string[] {
   const named = target.names.flatMap((name) => {
     const node = findNode(inventory, name);
-    return node?.name === name ? namesOf(node) : [name];
+    return node?.name === name ? namesOfNode(node) : [name];
   });
-  return [...new Set([...named, ...inventory.nodes.filter((node) => targetMatchesNode(target, node)).flatMap(namesOf)])];
+  return [...new Set([...named, ...inventory.nodes.filter((node) => targetMatchesNode(target, node)).flatMap(namesOfNode)])];
 }
 
 function packagesOf(nodes: readonly Node[]): Pick<Site, 'packages'> {
@@ -62,7 +60,7 @@ const clusterFacts = memoize((inventory: Inventory): Omit<Site, 'workloads' | 'l
   const mode = nodes[0]?.kubeProxyMode;
   return {
     platform: platform.name,
-    servers: nodes.filter(isControlPlane).flatMap(namesOf),
+    servers: nodes.filter(isControlPlane).flatMap(namesOfNode),
     apiPort: /^\d+$/.exec(controlPlane?.apiserver?.flags?.['secure-port'] ?? '')?.[0] ?? '6443',
     ...(refusesAnonymous(controlPlane?.apiserver?.flags) && { refusesAnonymous: true }),
     etcd: etcdHosts.length > 0 ? 'external' : platform.hasEtcdPods && etcd?.topology !== 'external' ? 'pods' : 'embedded',
@@ -71,7 +69,7 @@ const clusterFacts = memoize((inventory: Inventory): Omit<Site, 'workloads' | 'l
     addresses: nodes.flatMap((node) =>
       node.internalIP !== undefined && (platform.nodeApi || isControlPlane(node)) ? [[node.name, node.internalIP] as const] : [],
     ),
-    cordoned: nodes.filter(({ unschedulable }) => unschedulable).flatMap(namesOf),
+    cordoned: nodes.filter(({ unschedulable }) => unschedulable).flatMap(namesOfNode),
     drainFlags: drainFlagsOf(inventory, minor),
     // "policy/v1 Eviction is available in v1.22+" (https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/).
     evictionVersion: minor < 22 ? 'policy/v1beta1' : 'policy/v1',

@@ -3,7 +3,7 @@ import type { Span } from '../source/source.js';
 import { applyEdits, type Edit, type Outcome, editFailure } from './edit.js';
 import { eolOf, lineEnd, lineStart } from './lines.js';
 import type { Editable } from './mapping.js';
-import { jsonFlow, yamlFlow, yamlLines } from './write.js';
+import { jsonFlow, listItem, yamlFlow, yamlLines } from './write.js';
 
 /** A list item in the source. For a `block` item, `start` and `end` cover whole lines, including its comments. */
 interface Item extends Span {
@@ -57,21 +57,20 @@ function copiedLines(document: Editable, pointer: string, edits: readonly Edit[]
   const lines = applyEdits(document.source.text.slice(item.start, item.end), shifted)
     ?.replace(/\r?\n$/, '')
     .split(/\r?\n/);
-  if (style.block && !item.block) return lines && withDash(lines);
+  if (style.block && !item.block) return lines && listItem(lines);
   return lines?.map((line) => line.replace(new RegExp(`^ {0,${item.column}}`), ''));
 }
 
-const withDash = (lines: readonly string[]): string[] => lines.map((line, index) => (index === 0 ? '- ' : '  ') + line);
 const indented = (lines: readonly string[], columns: number): string[] => lines.map((line) => line && ' '.repeat(columns) + line);
 
 function linesOf(document: Editable, item: NewItem, style: Item): string[] | undefined {
   if ('copyOf' in item) return copiedLines(document, item.copyOf, item.edits, style);
   const { fields, list } = item;
   const flow = document.syntax === 'json' ? jsonFlow : yamlFlow;
-  if (!list) return style.block ? withDash(style.flow ? [flow(fields)] : yamlLines(fields)) : [flow(fields)];
+  if (!list) return style.block ? listItem(style.flow ? [flow(fields)] : yamlLines(fields)) : [flow(fields)];
   const inner = list.items.map((one) => linesOf(document, one, style));
   if (!inner.every((lines) => lines !== undefined)) return undefined;
-  if (style.block) return withDash([...yamlLines(fields), `${list.key}:`, ...indented(inner.flat(), 2)]);
+  if (style.block) return listItem([...yamlLines(fields), `${list.key}:`, ...indented(inner.flat(), 2)]);
   const items = inner.map((lines) => lines.join(eolOf(document.source.text))).join(', ');
   return [flow({ ...fields, [list.key]: [] }).replace(/\[\] }$/, () => `[${items}] }`)];
 }

@@ -30,3 +30,5 @@ export function jsonFlow(value: unknown): string {
   const entries = Object.entries(value).map(([key, inner]) => `${JSON.stringify(key)}: ${jsonFlow(inner)}`);
   return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
 }
+
+export const listItem = (lines: readonly string[]): string[] => lines.map((line, index) => (index === 0 ? '- ' : '  ') + line);

@@ -1,4 +1,4 @@
-import { type Finding, isCountedSeparately } from '../model/finding.js';
+import { type Finding, isCountedSeparately, placesOf } from '../model/finding.js';
 import { groupBy } from '../model/group-by.js';
 import { type Place, token } from '../model/place.js';
 import { matches } from '../model/suppression.js';
@@ -27,8 +27,6 @@ export interface Acceptance {
   /** Causes whose rule is locked, if leaving them would raise the number of errors. */
   readonly lockedCauses: readonly Finding[];
 }
-
-const placesOf = ({ alike, evidence }: Finding): readonly Place[] => alike?.map(({ place }) => place) ?? [evidence[0].place];
 
 /** The configuration that locks a finding's rule, if any. */
 export const lockOf = ({ configFor }: Subject, finding: Finding): string | undefined =>

@@ -1,5 +1,6 @@
 /** The guesses of the runbooks under review, and the answers that are not saved yet. */
 import { parseAnswer } from '../model/answer.js';
+import { uniqueBy } from '../model/group-by.js';
 import { findNode } from '../model/inventory.js';
 import type { Answer, Guess, RunbookReading } from '../model/reading.js';
 import { type AnswerEntry, answersChange } from '../repair/answers.js';
@@ -25,7 +26,7 @@ export function guessItems({ readings, sources }: Subject): GuessItem[] {
       .map((guess) => ({ id: `${answers.file}#${guess.key}`, guess, answers, ...sources.locate(guess.place) }))
       .sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1)),
   );
-  return [...new Map(items.map((item) => [item.id, item])).values()];
+  return uniqueBy(items, (item) => item.id);
 }
 
 export const answerOf = ({ answers }: State, { id, guess }: GuessItem): Answer | undefined => answers?.get(id) ?? guess.answer;

@@ -1,20 +1,9 @@
-import { findNode, type Inventory, type Node } from '../model/inventory.js';
+import { findNode, individualNodes, type Inventory, type NamedNode, type Node } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { baseName } from '../source/paths.js';
 
-export interface NamedNode {
-  readonly name: string;
-  readonly node: Node;
-}
-
 /** Every node, with groups expanded into their members. */
-export const nodesOf = memoize(({ nodes }: Inventory): readonly NamedNode[] =>
-  nodes.flatMap((node) =>
-    node.count === undefined
-      ? { name: node.name, node }
-      : Array.from({ length: node.count }, (_, i) => ({ name: `${node.name}-${i + 1}`, node })),
-  ),
-);
+export const nodesOf = ({ nodes }: Inventory): readonly NamedNode[] => individualNodes(nodes);
 
 /** Without an address, the name leads to the same node. */
 export const addressOf = (name: string, node: Node): string => (node.count === undefined && node.internalIP) || name;

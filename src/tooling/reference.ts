@@ -1,5 +1,6 @@
 /** Renders the reference pages of the manual from the JSON Schemas. */
 import { SCHEMAS, standalone, STEPS } from '../read/schema/schemas.js';
+import { baseName } from '../source/paths.js';
 
 interface Definition {
   readonly $ref?: string;
@@ -18,7 +19,6 @@ type Definitions = Readonly<Record<string, Definition>>;
 const NOTICE = '<!-- Generated from src/read/schema/ by `npm run golden`. -->';
 
 const definitionsOf = (kind: keyof typeof SCHEMAS): Definitions => standalone(SCHEMAS[kind])['$defs'] as Definitions;
-const nameOf = (ref: string): string => ref.slice(ref.lastIndexOf('/') + 1);
 const titleOf = (name: string): string => name.replace(/Document$/, '');
 const prose = (text = ''): string => text.replace(/[|*<]/g, '\\$&').replaceAll('\n', ' ');
 const code = (value: unknown): string => `\`${String(value)}\``;
@@ -29,7 +29,7 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
 
 function typeOf(field: Definition): string {
   if (field.$ref !== undefined) {
-    const title = titleOf(nameOf(field.$ref));
+    const title = titleOf(baseName(field.$ref));
     return `[${title}](#${title.toLowerCase()})`;
   }
   if (field.const !== undefined) return code(field.const);
@@ -45,7 +45,7 @@ function fieldRows(owner: Definition, all: Definitions, prefix = ''): string[][]
   return Object.entries(owner.properties).flatMap(([name, field]) => {
     const path = prefix === '' ? name : `${prefix}.${name}`;
     const label = owner.required?.includes(name) ? `${code(path)} (required)` : code(path);
-    const description = field.description ?? all[nameOf(field.$ref ?? '')]?.description;
+    const description = field.description ?? all[baseName(field.$ref ?? '')]?.description;
     return [[label, typeOf(field), prose(description)], ...fieldRows(field, all, path)];
   });
 }

@@ -1,3 +1,4 @@
+import { findResult } from '../../model/group-by.js';
 import { isRecord } from '../../model/values.js';
 import type { MonitorDocument } from '../../generated/documents.js';
 import type { LoadBalancer, Member } from '../../model/inventory.js';
@@ -29,7 +30,7 @@ export function balancerOf(route: Route, notes: Notes): LoadBalancer {
   const to = draft((balancer ?? group)!.place);
   const port = (listener && numberOf(listener, 'Port')) ?? (group && numberOf(group, 'Port'));
   const ofGroup = attributes.find(({ of }) => of === 'targetGroup');
-  const value = (key: string): Given<string> | undefined => attributes.map(({ values }) => values.get(key)).find(Boolean);
+  const value = (key: string): Given<string> | undefined => findResult(attributes, ({ values }) => values.get(key));
   const seconds = (field: string, key: string): string | undefined =>
     take(to, field, value(key), (text) => (/^\d{1,7}$/.test(text) ? formatDuration(Number(text) * 1000) : undefined));
   const ends = (field: string, key: string, otherwise: boolean): boolean | undefined => {

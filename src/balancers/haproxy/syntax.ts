@@ -2,7 +2,7 @@ import { lineAround, textStart } from '../../source/lines.js';
 import { isPasted } from '../../source/pasted.js';
 import type { Comment, Source, SyntaxProblem } from '../../source/source.js';
 import { commentOf, Names, runAt, type Statement, statementSource, type Word } from '../../source/conf/statement.js';
-import { withPlainSpaces } from '../../source/conf/braces.js';
+import { ESCAPES, withPlainSpaces } from '../../source/conf/braces.js';
 import type { BalancerSyntax } from '../../read/balancers/detect.js';
 
 /**
@@ -88,8 +88,6 @@ interface Line {
   /** The offset of an unclosed quote. */
   readonly unclosed?: number;
 }
-
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
 
 /**
  * Splits a line into words (manual, "Quoting and escaping"). Quotes and backslashes protect spaces and `#`, even inside a word, and any

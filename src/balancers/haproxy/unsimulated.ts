@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
 import type { Given } from '../../read/fragment.js';
 import { anyOf, EFFECT, type Unsimulated } from '../../read/balancers/unsimulated.js';
@@ -70,7 +71,7 @@ export function unsimulatedOf(route: Route, servers: readonly Server[], checked:
 /** A frontend can have thousands of rules and backends: one line per setting keeps the work linear. */
 const ofSection = memoize((proxy: Proxy): Unsimulated[] => {
   const found = proxy.lines.flatMap((line) => ofLine(line) ?? []);
-  return [...new Map(found.map((one) => [one.setting, one])).values()];
+  return uniqueBy(found, (one) => one.setting);
 });
 
 function ofLine(line: Line): Unsimulated | undefined {

@@ -1,5 +1,6 @@
+import { singleQuoted } from '../../model/shell-words.js';
 import type { Command } from '../command.js';
-import { argumentsOf, flagsOf, type Offer, quote, valuesOf, type Words, wordsFirst } from './words.js';
+import { argumentsOf, flagsOf, type Offer, valuesOf, type Words, wordsFirst } from './words.js';
 
 /** A script to source in bash 3.2 or later. Where it offers nothing, bash completes file names. */
 export function bash(words: Words): string {
@@ -39,14 +40,14 @@ function branch(command: Command, words: Words): string {
   const cases = valued.map((option) => `        ${flagsOf(option).join('|')}) ${offer(valuesOf(option))}return ;;`);
   const flags = options.flatMap(flagsOf).join(' ');
   const first =
-    name === 'lint' ? `[ -n "$command" ] || _premortem_offer ${quote(words.commands.map((one) => one.name).join(' '))}\n      ` : '';
+    name === 'lint' ? `[ -n "$command" ] || _premortem_offer ${singleQuoted(words.commands.map((one) => one.name).join(' '))}\n      ` : '';
   return `    ${name})
-${cases.length > 0 ? `      case $prev in\n${cases.join('\n')}\n      esac\n` : ''}      case $cur in -*) ${name === 'lint' ? `[ -n "$command" ] || _premortem_offer --version; ` : ''}_premortem_offer ${quote(flags)}; return ;; esac
+${cases.length > 0 ? `      case $prev in\n${cases.join('\n')}\n      esac\n` : ''}      case $cur in -*) ${name === 'lint' ? `[ -n "$command" ] || _premortem_offer --version; ` : ''}_premortem_offer ${singleQuoted(flags)}; return ;; esac
       ${first}${wordsFirst(command, words) ? '[ "$COMP_CWORD" -ne $((i + 1)) ] || ' : ''}${offer(argumentsOf(command, words)).replace(/; $/, '') || ':'}
       ;;`;
 }
 
 function offer(what: Offer): string {
   if (what === 'rules') return '_premortem_offer "$(_premortem_rules)"; ';
-  return what === 'files' || what === 'nothing' ? '' : `_premortem_offer ${quote(what.join(' '))}; `;
+  return what === 'files' || what === 'nothing' ? '' : `_premortem_offer ${singleQuoted(what.join(' '))}; `;
 }

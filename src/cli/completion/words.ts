@@ -31,6 +31,3 @@ export const wordsFirst = (command: Command, words: Words): boolean =>
 
 /** The option as it is typed, short form first. */
 export const flagsOf = ({ name, short }: Option): string[] => [...(short === undefined ? [] : [`-${short}`]), `--${name}`];
-
-/** Single-quotes text for POSIX shells and zsh. */
-export const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;

@@ -1,5 +1,6 @@
+import { singleQuoted } from '../../model/shell-words.js';
 import type { Command, Option } from '../command.js';
-import { argumentsOf, flagsOf, type Offer, quote, valuesOf, type Words, wordsFirst } from './words.js';
+import { argumentsOf, flagsOf, type Offer, valuesOf, type Words, wordsFirst } from './words.js';
 
 /** A script for zsh, to source after compinit or to save as `_premortem` in an `fpath` folder. */
 export function zsh(words: Words): string {
@@ -15,7 +16,7 @@ _premortem_rules() {
 _premortem_commands() {
   local -a commands
   commands=(
-${commands.map(({ name, summary }) => `    ${quote(`${name}:${summary}`)}`).join('\n')}
+${commands.map(({ name, summary }) => `    ${singleQuoted(`${name}:${summary}`)}`).join('\n')}
   )
   _describe -t commands command commands
 }
@@ -57,16 +58,17 @@ function spec(option: Option): string {
   const several = option.repeatable === true || option.paired === true;
   const says = `[${plain(option.help)}]${option.value === undefined ? '' : `:${option.value}:${action(valuesOf(option))}`}`;
   const [only, ...more] = flags;
-  if (more.length === 0) return quote(`${several ? '*' : ''}${only}${says}`);
+  if (more.length === 0) return singleQuoted(`${several ? '*' : ''}${only}${says}`);
   return several
-    ? flags.map((flag) => quote(`*${flag}${says}`)).join(' ')
-    : `${quote(`(${flagsOf(option).join(' ')})`)}{${flags.join(',')}}${quote(says)}`;
+    ? flags.map((flag) => singleQuoted(`*${flag}${says}`)).join(' ')
+    : `${singleQuoted(`(${flagsOf(option).join(' ')})`)}{${flags.join(',')}}${singleQuoted(says)}`;
 }
 
 function argument(command: Command, words: Words): string[] {
   const { what, most } = command.takes;
-  if (wordsFirst(command, words)) return [quote(`1:${plain(what)}:${action(argumentsOf(command, words))}`), quote('*:PATH:_files')];
-  return most === 0 ? [] : [quote(`${most === 1 ? '1' : '*'}:${plain(what)}:${action(argumentsOf(command, words))}`)];
+  if (wordsFirst(command, words))
+    return [singleQuoted(`1:${plain(what)}:${action(argumentsOf(command, words))}`), singleQuoted('*:PATH:_files')];
+  return most === 0 ? [] : [singleQuoted(`${most === 1 ? '1' : '*'}:${plain(what)}:${action(argumentsOf(command, words))}`)];
 }
 
 const plain = (text: string): string => text.replace(/[[\]:\\]/g, '\\$&');

@@ -1,5 +1,6 @@
 /** The fields that the API server does not let an update change. test/lab/rejections.test.ts checks every row against a real one. */
 import { amountOf } from '../../kubernetes/quantity.js';
+import { parseBase64 } from '../../model/base64.js';
 import { type DesiredObject, keyOf, kindOf } from '../../read/desired-object.js';
 import { omit, pick } from './values.js';
 import { isEqual } from '../../model/equal.js';
@@ -74,8 +75,7 @@ function secretData(_: unknown, secret: Json): unknown {
   const decoded = Object.entries(recordAt(secret, 'data')).map(([key, value]) => [key, decode(value)]);
   return { ...Object.fromEntries(decoded), ...recordAt(secret, 'stringData') };
 }
-const base64 = (text: string): string =>
-  new TextDecoder().decode(Uint8Array.from(atob(text.replaceAll('_', '/')), (character) => character.charCodeAt(0)));
+const base64 = (text: string): string => parseBase64(text.replaceAll('_', '/'));
 
 export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
   ...fields('apps', 'Deployment DaemonSet ReplicaSet StatefulSet', 'spec.selector', ASSIGNED),

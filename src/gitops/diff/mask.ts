@@ -1,4 +1,5 @@
 /** Masks the credentials in the values of a rendered diff. */
+import { parseBase64 } from '../../model/base64.js';
 import { memoizeRecent } from '../../model/memoize.js';
 import { isRecord, type Json, recordAt } from '../../model/values.js';
 import { findSecrets, maskSpans, TEXT } from '../../source/secrets/find.js';
@@ -63,7 +64,7 @@ function maskArguments(items: readonly string[]): string[] {
 
 function decoded(text: unknown): string[] {
   try {
-    return [new TextDecoder().decode(Uint8Array.from(atob(String(text)), (character) => character.charCodeAt(0))).trim()];
+    return [parseBase64(String(text)).trim()];
   } catch {
     return [];
   }

@@ -2,7 +2,7 @@
 import { type EntityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
 import { addressEdges } from '../../kubernetes/dependencies/extractors/addresses.js';
 import { graphOf } from '../../kubernetes/dependencies/graph.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
 import type { ClusterChange } from '../clusters.js';
 import { deletionsOf, isContainment } from './deletions.js';
@@ -44,7 +44,7 @@ function needsOf(side: MergeSide, before: MergeSide): Need[] {
   const all = [...edges, ...named, ...manifestNeeds(side, before), ...probeNeeds(side, before), ...dnsNeeds(side, before)].filter(
     (need) => isCompared(need) && isRequired(need),
   );
-  return [...new Map(all.map((need) => [`${fieldOf(need)} ${targetOf(need)} ${need.type}`, need])).values()];
+  return uniqueBy(all, (need) => `${fieldOf(need)} ${targetOf(need)} ${need.type}`);
 }
 
 const fieldOf = ({ from, via }: Need): string => `${from} ${via}`;

@@ -1,4 +1,5 @@
 /** Reads chart values as Helm does. */
+import { uniqueBy } from '../../model/group-by.js';
 import { mergeValues, setValue } from '../desired/values.js';
 import { type Json, recordOf } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
@@ -53,6 +54,6 @@ export const withParameters = (values: Json, parameters: readonly Parameter[]): 
 
 /** A values file holds every number as a float, while `--set` gives an integer, and templates can tell them apart. */
 export const integerFlags = (parameters: readonly Parameter[]): string[] =>
-  [...new Map(parameters.map((parameter) => [parameter.path, parameter])).values()]
+  uniqueBy(parameters, (parameter) => parameter.path)
     .filter((parameter) => typeof parameterValue(parameter) === 'number')
     .map(({ path, value }) => `--set=${path}=${value}`);

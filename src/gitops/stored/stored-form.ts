@@ -1,5 +1,6 @@
 /** Reduces a manifest to what the API server stores of it, so that two spellings of the same object are equal. */
 import { amountOf } from '../../kubernetes/quantity.js';
+import { encodeBase64 } from '../../model/base64.js';
 import { isEqual } from '../../model/equal.js';
 import { memoize } from '../../model/memoize.js';
 import { hasContent, isRecord, type Json, recordAt, recordOf } from '../../model/values.js';
@@ -49,10 +50,8 @@ const reduceMetadata = (metadata: unknown): Json =>
     ),
   );
 
-const base64 = (text: string): string => btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''));
-
 function withStringData(secret: Json): Json {
-  const encoded = Object.entries(recordAt(secret, 'stringData')).map(([key, text]) => [key, base64(String(text))]);
+  const encoded = Object.entries(recordAt(secret, 'stringData')).map(([key, text]) => [key, encodeBase64(String(text))]);
   return { ...omit(secret, ['stringData']), data: { ...recordAt(secret, 'data'), ...Object.fromEntries(encoded) } };
 }
 

@@ -1,5 +1,6 @@
 /** Documents that are meant as manifests, but lack an API version, a kind or a name. Nothing else sees them as objects. */
 import type { Finding } from '../../model/finding.js';
+import { findResult } from '../../model/group-by.js';
 import { isRecord, type Json, textAt, valueAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
@@ -13,7 +14,7 @@ const IDENTITY = ['apiVersion', 'kind', 'metadata.name'];
 
 /** The configuration of many tools has an API version and a kind, but no name. */
 function isOfKnownKind({ clusters }: RepositoryChange, side: Side, value: Json): boolean {
-  const definition = clusters.map((cluster) => definitionOf(cluster, side, { value })).find(Boolean);
+  const definition = findResult(clusters, (cluster) => definitionOf(cluster, side, { value }));
   return isNamespacedKind(value, definition) !== undefined;
 }
 

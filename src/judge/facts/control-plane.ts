@@ -1,8 +1,8 @@
 import { countOf, type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
+import { sumOf } from '../../model/sum.js';
 
 /** The number of control-plane nodes, including the members of groups. */
-export const controlPlaneSize = ({ nodes }: Inventory): number =>
-  nodes.filter(isControlPlane).reduce((sum, node) => sum + countOf(node), 0);
+export const controlPlaneSize = ({ nodes }: Inventory): number => sumOf(nodes.filter(isControlPlane), countOf);
 
 /** The host names of a control-plane entry. A group is truncated to 99 members. */
 export const hostNamesOf = ({ name, count }: Node): string[] =>

@@ -3,6 +3,7 @@ import { EFFECT_TAGS, hasTag, tagsOf } from '../../model/effects.js';
 import { type Node, countOf, findNode, type Inventory, nodesIn } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { actionsOf } from '../../model/plan.js';
+import { sumOf } from '../../model/sum.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { instantOf } from '../../model/time-zone.js';
 import { serversOf } from '../facts/api-path.js';
@@ -118,7 +119,7 @@ const zoneOf = (node: Node | undefined): string | undefined =>
 function withoutZone({ nodes }: Inventory): { of: string; place: Place; count: number } | undefined {
   const own = nodes.filter((node) => zoneOf(node) === undefined);
   const [first] = own;
-  return first && { of: first.name, place: placeOf(first, 'name'), count: own.reduce((sum, node) => sum + countOf(node), 0) };
+  return first && { of: first.name, place: placeOf(first, 'name'), count: sumOf(own, countOf) };
 }
 
 /** The number of zones that an execution spans. Undefined if a node's zone is unknown. */

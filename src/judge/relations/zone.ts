@@ -4,6 +4,7 @@ import { countOf, findNode, type Node } from '../../model/inventory.js';
 import { NodeSet, sizeOfMembers } from '../../model/node-set.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
+import { sumOf } from '../../model/sum.js';
 import { relation, type Row } from '../relation.js';
 import { ofBatch } from '../facts/targets.js';
 import { groupBy } from '../../model/group-by.js';
@@ -59,7 +60,7 @@ export const zone = relation({
 const zonesOf = memoize((nodes: readonly Node[]) => {
   const zones = new Map<string, { names: string[]; size: number; first: Node }>();
   for (const [name, members] of groupBy(nodes, (node) => node.zone)) {
-    const size = members.reduce((sum, node) => sum + countOf(node), 0);
+    const size = sumOf(members, countOf);
     if (name !== undefined) zones.set(name, { names: members.map((node) => node.name), size, first: members[0]! });
   }
   return zones;

@@ -1,18 +1,10 @@
+import type { RelationEntry } from '../../model/rule-description.js';
 import { BUILT_IN, FUNCTIONS } from '../cel/functions.js';
 import { MACROS } from '../cel/inspect.js';
 import { RELATIONS } from '../relations.js';
 
-/** An entry of the reference for rule authors. */
-export interface Reference {
-  readonly name: string;
-  readonly what: string;
-  readonly example?: string;
-  /** Descriptions by field name or function signature. */
-  readonly fields: Readonly<Record<string, string>>;
-}
-
 /** All relations with their fields, followed by the functions. */
-export function references(): readonly Reference[] {
+export function references(): readonly RelationEntry[] {
   const relations = RELATIONS.map(({ name, what, example, fields }) => ({
     name,
     what,

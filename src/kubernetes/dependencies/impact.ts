@@ -2,6 +2,7 @@
 import { groupBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Edge } from '../../model/edge.js';
+import type { Mutable } from '../../model/values.js';
 import type { EntityId } from './entity.js';
 import { type Graph, graphOf } from './graph.js';
 import { nodesOfGroup } from './node-groups.js';
@@ -90,7 +91,7 @@ function shareOf(inventory: Inventory, edges: readonly Edge[], extents: Extents)
   return share(pods.filter(Boolean).length, pods.length, 'pods');
 }
 
-type Branch = { -readonly [K in keyof ImpactTree]: ImpactTree[K] };
+type Branch = Mutable<ImpactTree>;
 
 /** The dependents of each entity are listed once, where it is nearest to the root. */
 export function impactOf(inventory: Inventory, root: EntityId): ImpactTree {

@@ -3,6 +3,7 @@ import type { ClusterObject, PolicyPeer, PolicyRule } from '../../model/cluster-
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { findByLabels } from '../label-index.js';
+import { NAMESPACE_NAME } from '../scheduler/selection.js';
 import { type LabelSelector, matchesLabelSelector, requirementsOf } from '../selector.js';
 import { workloadId } from './entity.js';
 import { isInRange } from './ip-range.js';
@@ -54,13 +55,11 @@ export function allowsAddress(inventory: Inventory, workload: Workload, address:
   return policies.length === 0 || policies.some(({ policy }) => policy!.egress!.some(allows));
 }
 
-const NAME_LABEL = 'kubernetes.io/metadata.name';
-
 /** True if the labels of the namespace are unknown. */
 function mayMatchNamespace({ objects }: Inventory, namespace: string, selector: LabelSelector): boolean {
   const labels = objects?.get(`Namespace ${namespace}`)?.labels;
-  const known = labels ? selector : { matchExpressions: requirementsOf(selector).filter(({ key }) => key === NAME_LABEL) };
-  return matchesLabelSelector({ ...labels, [NAME_LABEL]: namespace }, known);
+  const known = labels ? selector : { matchExpressions: requirementsOf(selector).filter(({ key }) => key === NAMESPACE_NAME) };
+  return matchesLabelSelector({ ...labels, [NAMESPACE_NAME]: namespace }, known);
 }
 
 /** Whether an `ipBlock` matches pods depends on the network plugin, so it may. */

@@ -1,4 +1,4 @@
-import type { Node, Pod, Workload } from '../../model/inventory.js';
+import type { NamedNode, Pod, Workload } from '../../model/inventory.js';
 import type { Amounts } from '../quantity.js';
 import type { PodCounters } from './pod-counts.js';
 
@@ -14,12 +14,6 @@ export interface Taint {
   readonly key: string;
   readonly value?: string;
   readonly effect: string;
-}
-
-/** A node and its inventory entry, which may describe a group of nodes. */
-export interface NamedNode {
-  readonly name: string;
-  readonly node: Node;
 }
 
 /** The pod that is being scheduled. */

@@ -1,7 +1,6 @@
-import { labelOf } from '../../model/inventory.js';
+import { labelOf, type NamedNode } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { cached } from '../../model/cached.js';
-import type { NamedNode } from './framework.js';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';

@@ -1,5 +1,6 @@
 /** What a simulated mitigation does to one outage. */
 import { approximateDuration } from '../duration.js';
+import { findResult } from '../group-by.js';
 import { worstLength } from '../impacts/intervals.js';
 import { KINDS } from '../impacts/kinds.js';
 import { contains, memoize } from '../memoize.js';
@@ -54,7 +55,7 @@ export function effectOn(mitigation: Counterfactual, indices: readonly number[],
   const untouched = parts.flatMap(({ impact, residue, share }) => (!residue && share > 0 ? impact : []));
   const lengths = [worstLength(untouched), ...parts.flatMap(({ residue }) => (residue ? [residue.longest] : []))];
   const after = lengths.reduce((most, length) => (most === null || length === null ? null : Math.max(most, length)));
-  const kept = indices.map((index) => keptHarmsOf(mitigation).get(index)).find((message) => message !== undefined);
+  const kept = findResult(indices, (index) => keptHarmsOf(mitigation).get(index));
   const verified = mitigation.recheck !== undefined && left === 0 && kept === undefined && !addsHarm(mitigation);
   return { mitigation, verified, kept, left, before: worstLength(parts.map(({ impact }) => impact)), after };
 }

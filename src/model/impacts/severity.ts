@@ -1,6 +1,7 @@
 import type { Certainty, Severity } from '../finding.js';
 import { countOf, type Inventory, isControlPlane, type Node } from '../inventory.js';
 import { memoize } from '../memoize.js';
+import { sumOf } from '../sum.js';
 import type { Impact, ImpactKind, TimelineStep } from '../timeline.js';
 
 /** What decides the severity of a predicted outage. */
@@ -94,9 +95,7 @@ export function isRisk({
 }
 
 /** Whether the control plane is a single node. */
-const isAlone = memoize(
-  (nodes: readonly Node[]): boolean => nodes.filter(isControlPlane).reduce((sum, node) => sum + countOf(node), 0) === 1,
-);
+const isAlone = memoize((nodes: readonly Node[]): boolean => sumOf(nodes.filter(isControlPlane), countOf) === 1);
 
 /** Whether the impact is on the only API server or etcd member, before any step has added another. */
 export function isOnlyOne(

@@ -1,5 +1,6 @@
 import type { Doubt } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
+import { fieldOf } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { REQUESTED_KINDS } from '../../read/kubectl/requested-kinds.js';
 import { INITIAL_NAMESPACES } from '../../read/partial-dumps.js';
@@ -44,7 +45,7 @@ export function bundleGaps(parsed: readonly Parsed[], unread: readonly Parsed[])
 
 /** Both forms of `kubectl cluster-info dump` contain this list once for each namespace, even if it is empty. */
 const namespacesDumped = ({ documents }: Parsed): number =>
-  documents.filter((document) => (document as { kind?: unknown } | null)?.kind === 'ReplicationControllerList').length;
+  documents.filter((document) => fieldOf(document, 'kind') === 'ReplicationControllerList').length;
 
 /** Without `--all-namespaces`, kubectl dumps kube-system and the current namespace, which is fewer than any cluster has. */
 function partialClusterInfo(parsed: readonly Parsed[]): Finding[] {

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import type { Place } from '../../model/place.js';
+import { fieldOf } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { DRILLS, drillText } from '../../read/native/drills.js';
@@ -104,8 +105,7 @@ function withoutOthers(gathered: DiscoveredInputs, configuration: Configuration,
   return { ...gathered, parsed, notes: [...(gathered.notes ?? []), ...notes] };
 }
 
-const isInventory = ({ documents }: Parsed): boolean =>
-  documents.some((document) => (document as { kind?: unknown } | null)?.kind === 'ClusterInventory');
+const isInventory = ({ documents }: Parsed): boolean => documents.some((document) => fieldOf(document, 'kind') === 'ClusterInventory');
 
 /** Whether the facts describe a running cluster. Manifests have no nodes and no scheduled pods. */
 const runs = ({ nodes, loadBalancers, dns, workloads, services }: Inventory): boolean =>
@@ -142,7 +142,7 @@ export const isDrillFile = (name: string): boolean => /[/\\]|\.ya?ml$|\.json$/.t
 
 /** Clusters from the same files share one set of drills, because reading those files yields all of them. */
 export function uniquePlans(drills: readonly Parsed[]): Parsed[] {
-  return [...new Map(drills.map((one) => [JSON.stringify([one.source.text, one.inventory]), one])).values()];
+  return uniqueBy(drills, (one) => JSON.stringify([one.source.text, one.inventory]));
 }
 
 /** One inventory for each cluster of each topmost folder that holds facts itself. */

@@ -2,13 +2,13 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
+import { findResult } from '../../model/group-by.js';
 import { firstOf } from '../../model/list.js';
 import { regexWith } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
 import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import { isPlan } from '../../load/documents.js';
 import type { Parsed } from '../../read/fragment.js';
-import { isNative } from '../../read/native/kind.js';
 import { LIMITS } from '../../runbooks/context.js';
 import { openRunbook } from '../../runbooks/open.js';
 import { readerFor, READERS } from '../../runbooks/readers.js';
@@ -52,7 +52,7 @@ export function configuredPlans(folder: string, configs: readonly string[], conf
 
 function decoded(file: string): string | undefined {
   const bytes = readFileSync(file);
-  return READERS.map((reader) => reader.decode?.(file, bytes)).find((text) => text !== undefined);
+  return findResult(READERS, (reader) => reader.decode?.(file, bytes));
 }
 
 /** Undefined if the file is not named as a plan, or is of no runbook format. */
@@ -74,9 +74,7 @@ export function loadRunbook(
   return { ...openRunbook({ file, text }, reader, given), ...(inventory && { inventory }) };
 }
 
-const mayReadFiles = ({ documents, source }: Parsed): boolean =>
-  documents.some((document) => isNative(document, 'ChangePlan') || isNative(document, 'Drill')) &&
-  /ansible|kubectl|\boc\b|helm/.test(source.text);
+const mayReadFiles = ({ documents, source }: Parsed): boolean => documents.some(isPlan) && /ansible|kubectl|\boc\b|helm/.test(source.text);
 
 /** Applies `--var` and script arguments, which take precedence over the configuration. */
 export function withRunbookOptions(

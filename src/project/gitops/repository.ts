@@ -6,9 +6,8 @@ import { memoize } from '../../model/memoize.js';
 import { nameOf } from '../../read/desired-object.js';
 import { recordOf } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
-import { isNative } from '../../read/native/kind.js';
 import { withIncludes } from '../../runbooks/open.js';
-import { readFile } from '../../load/documents.js';
+import { isPlan, readFile } from '../../load/documents.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';
 import { discoverInputs } from '../discovery/discover.js';
 import { inventoriesByFolder } from '../discovery/drills.js';
@@ -19,8 +18,7 @@ import { plainObjects } from '../../gitops/render/kustomize.js';
 import { findOverrideFiles } from '../../gitops/render/units.js';
 import { isBelow, type Tree } from '../../gitops/tree.js';
 
-export const holdsPlan = ({ documents }: Parsed): boolean =>
-  documents.some((document) => isNative(document, 'ChangePlan') || isNative(document, 'Drill'));
+export const holdsPlan = ({ documents }: Parsed): boolean => documents.some(isPlan);
 
 /** A file with such a name that cannot be parsed may be a damaged snapshot or plan, which must not be skipped. */
 const INPUT_NAME = /^(?:.*[^a-z])?(?:plan|drill|inventory|cluster|dump|snapshot|nodes|pods)[^a-z]/i;

@@ -1,4 +1,4 @@
-import type { Finding } from '../../model/finding.js';
+import { type Finding, placesOf } from '../../model/finding.js';
 import { append } from '../../model/group-by.js';
 import { type Place, samePlace } from '../../model/place.js';
 import { matches, type Suppressed, type Suppression } from '../../model/suppression.js';
@@ -75,8 +75,6 @@ export function suppress(
   }
   return { kept, suppressed, about };
 }
-
-const placesOf = ({ alike, evidence }: Finding): readonly Place[] => alike?.map(({ place }) => place) ?? [evidence[0].place];
 
 function covers(one: Suppression, place: Place, { locate, holdsFor }: SuppressionContext): boolean {
   if (one.by === 'comment') return place.file === one.place.file && locate(place).line === one.line;

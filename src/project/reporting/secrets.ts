@@ -1,10 +1,10 @@
 /** Collects the credentials in a run's inputs, and masks them in its results. See docs/report.md. */
+import { isPlan } from '../../load/documents.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../read/fragment.js';
-import { isNative } from '../../read/native/kind.js';
 import { nodesOf } from '../../runbooks/hosts.js';
 import { withIncludes } from '../../runbooks/open.js';
 import { playbookSecrets } from '../../runbooks/secrets.js';
@@ -45,9 +45,7 @@ export function secretsInFile(parsed: Parsed): Found {
 
 /** Cluster data is large, and its credentials reach no message. Only the lines that are shown of it are searched. The same holds for a Terraform plan. */
 export const isProcedure = ({ syntax, documents, source }: Parsed): boolean =>
-  syntax === 'runbook'
-    ? !isTerraformJson(source.text)
-    : documents.some((document) => isNative(document, 'ChangePlan') || isNative(document, 'Drill'));
+  syntax === 'runbook' ? !isTerraformJson(source.text) : documents.some(isPlan);
 
 /** The last word before an offset on its line, with what follows it. */
 const wordBefore = (text: string, at: number): string =>

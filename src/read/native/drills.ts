@@ -1,3 +1,4 @@
+import { ZONE } from '../../kubernetes/scheduler/topology.js';
 import { type Inventory, isControlPlane, labelOf } from '../../model/inventory.js';
 import { API_VERSION } from './kind.js';
 
@@ -10,8 +11,6 @@ export interface BuiltInDrill {
   /** It is a failure that most clusters do not survive unharmed, so `init` does not configure it. */
   readonly isOptional?: true;
 }
-
-const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 /** Long enough for the pods to be evicted and to start elsewhere: the default toleration of a NotReady node is 5 minutes. */
 const LOSS = 'action: reboot, mode: abrupt, unplanned: true, duration: 15m, downtime: 14m, gate: [node-ready, etcd-healthy], wait: 5m';
@@ -89,9 +88,9 @@ export const DRILLS: Readonly<Record<string, BuiltInDrill>> = {
     lacks: 'no node has a zone',
     isOptional: true,
     steps: ({ nodes }) => {
-      const zones = [...new Set(nodes.flatMap((node) => labelOf(node, ZONE_LABEL) ?? []))].sort();
+      const zones = [...new Set(nodes.flatMap((node) => labelOf(node, ZONE) ?? []))].sort();
       const idOf = (zone: string): string => `lose-${zone.replaceAll(/[^\w-]/g, '-')}`;
-      const steps = zones.map((zone) => `- { id: ${idOf(zone)}, nodes: { labels: { ${ZONE_LABEL}: ${JSON.stringify(zone)} } }, ${LOSS} }`);
+      const steps = zones.map((zone) => `- { id: ${idOf(zone)}, nodes: { labels: { ${ZONE}: ${JSON.stringify(zone)} } }, ${LOSS} }`);
       return steps.length > 0 ? steps : undefined;
     },
   },

@@ -3,6 +3,7 @@ import { groupBy } from '../../model/group-by.js';
 import { countOf, findNode, type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import type { NodeTarget } from '../../model/plan.js';
 import type { NodeAmount, RolloutOptions } from '../../model/rollout.js';
+import { sumOf } from '../../model/sum.js';
 import { targetMatchesNode } from '../../model/targets.js';
 import type { PoolTraits } from '../../kubernetes/platforms/platform.js';
 
@@ -17,7 +18,7 @@ export interface NodeGroup {
   readonly cordonsFirst?: boolean;
 }
 
-export const sizeOf = (nodes: readonly Node[]): number => nodes.reduce((sum, node) => sum + countOf(node), 0);
+export const sizeOf = (nodes: readonly Node[]): number => sumOf(nodes, countOf);
 
 export const poolOf = ({ poolLabel }: PoolTraits, node: Node): string | undefined => poolLabel && labelOf(node, poolLabel);
 

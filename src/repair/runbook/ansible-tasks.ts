@@ -3,7 +3,7 @@ import { hasTrait } from '../../model/actions.js';
 import type { Site } from '../../model/site.js';
 import { ADDRESS, type Command, isPerNode, needsShell, NODE } from '../../kubernetes/platforms/command.js';
 import { INTERVAL, oneLine, remoteWords, SSH, withWords } from '../../procedure/shell.js';
-import { yamlFlow, yamlLines } from '../write.js';
+import { listItem, yamlFlow, yamlLines } from '../write.js';
 import { directive } from './directive.js';
 import { SKIP } from './script-functions.js';
 import { PROMPT_TIMEOUT } from './script-lines.js';
@@ -23,7 +23,6 @@ export interface TaskScope {
 /** Keeps Ansible from reading a text as a template. `NODE` becomes a template later, which no brace may precede. */
 export const literal = (text: string): string => text.replace(/\{[{%#]|\{(?=\uFDE0)/g, (opening) => `{{ '${opening}' }}`);
 
-export const listItem = (lines: readonly string[]): string[] => lines.map((line, index) => (index === 0 ? '- ' : '  ') + line);
 export const nested = (key: string, lines: readonly string[]): string[] => [`${key}:`, ...lines.map((line) => `  ${line}`)];
 
 function moduleOf(command: Command, text: string, title: string): Record<string, unknown> {

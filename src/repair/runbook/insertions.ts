@@ -1,6 +1,6 @@
 /** The commands to put around each line of a runbook. A line in a loop is one step for each iteration, and their commands are merged. */
 import { hasTrait } from '../../model/actions.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep, Plan, Step } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
@@ -106,7 +106,7 @@ export function insertionPlaces(
       const awaits = step.action === 'reboot' && nodes.length > 0 && own.some(({ kind }) => kind === 'gates' || kind === 'after');
       const reboot = (node: string): Command[] => (awaits && !isAwaited ? aroundReboot(step, site, node, usesSsh && hasSsh(site)) : []);
       const ready = (node: string): Command[] => (awaits && !site.otherHosts.includes(node) ? [nodeReady(step)] : []);
-      const distinct = (commands: Command[]): Command[] => [...new Map(commands.map((one) => [identityOf(one), one])).values()];
+      const distinct = (commands: Command[]): Command[] => uniqueBy(commands, (one) => identityOf(one));
       return {
         nodes,
         before: tasksOf(nodes, (node) => [...side(node, true), ...reboot(node).slice(0, 1)]),

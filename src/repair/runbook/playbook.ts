@@ -1,11 +1,12 @@
 /** A whole plan as a new playbook, with one play for each stage. */
+import { uniqueBy } from '../../model/group-by.js';
 import type { Site } from '../../model/site.js';
 import { linesOf } from '../../procedure/paste.js';
 import { oneLine } from '../../procedure/shell.js';
 import type { Progress, Stage, StageTask } from '../../procedure/stages.js';
 import { identityOf } from '../../procedure/tasks.js';
-import { yamlLines } from '../write.js';
-import { listItem, literal, nested, taskLines, type TaskScope, withRescue } from './ansible-tasks.js';
+import { listItem, yamlLines } from '../write.js';
+import { literal, nested, taskLines, type TaskScope, withRescue } from './ansible-tasks.js';
 import { SKIP } from './script-functions.js';
 
 const play = (fields: Record<string, unknown>, tasks: readonly string[], comments: readonly string[] = []): string[] => [
@@ -40,7 +41,7 @@ function stagePlay({ title, batches, tasks, batchProgress, unitProgress }: Stage
   const scopeOf = ({ nodes }: StageTask): TaskScope => ({ site, node: 'inventory_hostname', ...(nodes && { nodes }) });
   // Whatever any task holds, newest first.
   const held = tasks.flatMap(({ rollback }) => rollback.toReversed());
-  const rollback = [...new Map(held.map((task) => [identityOf(task.command) + String(task.nodes), task])).values()].reverse();
+  const rollback = uniqueBy(held, (task) => identityOf(task.command) + String(task.nodes)).reverse();
   const sizes = batches.map(({ length }) => length);
   const serial = sizes.slice(0, -1).every((size) => size === sizes[0]) && sizes.at(-1)! <= sizes[0]! ? sizes[0] : sizes;
   // Outside such a block, `any_errors_fatal` also ends the play for a connection that is expected to break.

@@ -85,3 +85,5 @@ export function scriptLines(command: Command, style: ScriptStyle): string[] {
 /** Sets the commands that run when the script exits, or removes them. */
 export const trapLine = (rollback: readonly string[]): string =>
   rollback.length === 0 ? 'trap - EXIT' : `trap ${shellWord([...(rollback.length > 1 ? ['set +e'] : []), ...rollback].join('; '))} EXIT`;
+
+export const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);

@@ -3,9 +3,7 @@ import type { Site } from '../../model/site.js';
 import { shellWord } from '../../model/shell-words.js';
 import { literalWords, terminalLines, type Words, wordsFor } from '../../procedure/shell.js';
 import type { InsertedTask, Insertion } from './insertions.js';
-import { scriptLines, type ScriptStyle, simpleLine, trapLine } from './script-lines.js';
-
-const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+import { indented, scriptLines, type ScriptStyle, simpleLine, trapLine } from './script-lines.js';
 
 /** The lines of an insertion. `print` writes one command, and a task for only some of the nodes is put under a condition. */
 function guardedLines(

@@ -1,4 +1,5 @@
 /** Writes needs as lines of a shell script. */
+import { findResult } from '../../model/group-by.js';
 import { findNode, type Inventory } from '../../model/inventory.js';
 import type { Step } from '../../model/plan.js';
 import { shellWord } from '../../model/shell-words.js';
@@ -77,7 +78,7 @@ function concurrencyEdits({ file, text }: Source, size: number): Edit[] {
       }
       if (node.type !== 'Command') return;
       const words = [node.name ?? [], node.args].flat();
-      const flag = words.map((word) => LIMIT_FLAGS.get(word.text)).find(Boolean);
+      const flag = findResult(words, (word) => LIMIT_FLAGS.get(word.text));
       const index = flag === undefined ? -1 : words.findIndex((word) => word.text.startsWith(flag));
       const limit = words[words[index]?.text === flag ? index + 1 : index];
       const digits = index < 0 ? undefined : /^(?:-\w)?(\d+)$/.exec(limit?.text ?? '')?.[1];

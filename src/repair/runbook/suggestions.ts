@@ -1,6 +1,6 @@
 /** The lines to add to a runbook, or change in it, so that it reads as a fixed plan. */
 import { describeDuration } from '../../model/duration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/group-by.js';
 import { firstOf } from '../../model/list.js';
 import type { ActionStep, Plan, Step } from '../../model/plan.js';
 import { shellWord } from '../../model/shell-words.js';
@@ -31,7 +31,7 @@ export interface Suggestions {
 }
 
 /** Iterations of a loop repeat the same need at the same line. */
-const distinct = <T>(items: readonly T[]): T[] => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
+const distinct = <T>(items: readonly T[]): T[] => uniqueBy(items, (item) => JSON.stringify(item));
 
 const describeInserted = ({ action, affects, component = affects?.components?.join(', '), workload, pods }: ActionStep): string =>
   [action === 'run' ? 'stop' : action, component ?? workload ?? pods?.join(', ') ?? []].flat().join(' ');

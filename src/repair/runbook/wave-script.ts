@@ -5,10 +5,8 @@ import type { LoopTask } from '../../procedure/node-cycle.js';
 import { SSH } from '../../procedure/shell.js';
 import { addressTable, styleOf } from './script.js';
 import { definition, helperFunction, SKIP, unread } from './script-functions.js';
-import { PRELUDE, RETRY, scriptLines, type ScriptStyle } from './script-lines.js';
+import { indented, PRELUDE, RETRY, scriptLines, type ScriptStyle } from './script-lines.js';
 import * as bash from './wave-loop.js';
-
-const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 
 /** A wait shares its line with its timeout. */
 function commandLines(command: Command, style: ScriptStyle): string[] {

@@ -4,8 +4,8 @@ import { ADDRESS, type Command, isPerNode, NODE } from '../../kubernetes/platfor
 import type { Json } from '../../model/values.js';
 import type { LoopTask } from '../../procedure/node-cycle.js';
 import { oneLine, withWords } from '../../procedure/shell.js';
-import { yamlFlow, yamlLines } from '../write.js';
-import { keywordsOf, listItem, literal, nested } from './ansible-tasks.js';
+import { listItem, yamlFlow, yamlLines } from '../write.js';
+import { keywordsOf, literal, nested } from './ansible-tasks.js';
 import { directive } from './directive.js';
 
 export const flowTask = (fields: Json): string => `- ${yamlFlow(fields)}`;

@@ -1,3 +1,4 @@
+import type { RelationEntry } from '../../model/rule-description.js';
 import { cells, escape, pad, shorten } from '../text/escape.js';
 import { type Line, line, paint, type Style } from '../text/paint.js';
 import { hanging, paragraph } from '../text/frame.js';
@@ -10,15 +11,6 @@ export interface CatalogueEntry {
   readonly confidence: string;
   /** One sentence: what the rule finds. */
   readonly what: string;
-}
-
-/** A relation that rules can bind, as documented for rule authors. */
-export interface RelationEntry {
-  readonly name: string;
-  readonly what: string;
-  readonly example?: string;
-  /** The description and type of each field. */
-  readonly fields: Readonly<Record<string, string>>;
 }
 
 const STYLES: Readonly<Record<string, Style>> = { error: 'error', warning: 'warning', info: 'info' };

@@ -1,7 +1,7 @@
 import type { Answers, Waits } from '../../model/answers.js';
 
-const seconds = (ms: number): number => ms / 1000;
-const secondsOrNull = (ms: number | null): number | null => (ms === null ? null : seconds(ms));
+export const seconds = (ms: number): number => ms / 1000;
+export const secondsOrNull = (ms: number | null): number | null => (ms === null ? null : seconds(ms));
 
 /** The answers to additional questions, in seconds. `null` means no end. */
 export function answersJson({ spare, waits, faults, stops, stopsOf, noReturn }: Answers): Record<string, unknown> {

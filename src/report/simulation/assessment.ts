@@ -1,9 +1,9 @@
+import type { Findings } from '../../decision/decide.js';
 import { countSteps, type StepCounts } from '../../model/coverage.js';
 import { type Finding, isMoreSevere } from '../../model/finding.js';
 import { harmRank } from '../../model/impacts/audience.js';
 import { KINDS } from '../../model/impacts/kinds.js';
 import { memoize } from '../../model/memoize.js';
-import type { Report } from '../../model/report.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import { type Hazard, hazardsOf } from './hazards.js';
 
@@ -27,11 +27,9 @@ export interface Assessment {
   readonly compare: (a: Impact, b: Impact) => number;
 }
 
-type Judged = Pick<Report, 'findings' | 'suppressed'>;
+export const assess = (report: Findings, timeline: Timeline): Assessment => assessments(report)(timeline);
 
-export const assess = (report: Judged, timeline: Timeline): Assessment => assessments(report)(timeline);
-
-const assessments = memoize(({ findings, suppressed }: Judged) =>
+const assessments = memoize(({ findings, suppressed }: Findings) =>
   memoize((timeline: Timeline): Assessment => {
     const impactsOf = ({ plan, cluster, impacts = [] }: Finding): Impact[] =>
       plan === timeline.plan && cluster === timeline.cluster ? impacts.flatMap((index) => timeline.impacts[index] ?? []) : [];

@@ -1,7 +1,7 @@
 import type { Place } from '../../model/place.js';
 import type { Cause, Counterfactual, Impact, Pivot, Timeline } from '../../model/timeline.js';
 import { stepPodsJson } from '../sections/step-pods.js';
-import { answersJson } from './answers-json.js';
+import { answersJson, seconds, secondsOrNull } from './answers-json.js';
 import type { Sources } from '../reporter.js';
 import { countSteps } from '../../model/coverage.js';
 import type { Suppressed } from '../../model/suppression.js';
@@ -11,9 +11,6 @@ export function locationJson(place: Place, sources: Sources): Record<string, unk
   const { file, line, column, endLine, endColumn } = sources.locate(place);
   return { file, line, column, endLine, endColumn };
 }
-
-const seconds = (ms: number): number => ms / 1000;
-const secondsOrNull = (ms: number | null): number | null => (ms === null ? null : seconds(ms));
 
 /** A timeline as `simulate` prints it: seconds from the start of the plan, `null` where nothing ends it, keys in a fixed order. */
 export function timelineJson(timeline: Timeline, sources: Sources, suppressed: readonly Suppressed[] = []): Record<string, unknown> {

@@ -1,4 +1,5 @@
 /** The YAML files of an Ansible project, with source positions. */
+import { token } from '../../model/place.js';
 import { isList, lookUp } from '../../model/values.js';
 import { unknownValue } from '../../source/shell.js';
 import type { Source } from '../../source/source.js';
@@ -28,7 +29,7 @@ const VAULT = '$ANSIBLE_VAULT';
 export const child = ({ value, source, pointer }: Located, key: string | number): Located => ({
   value: isList(value) ? value[Number(key)] : lookUp(mappingOf(value), String(key)),
   source,
-  pointer: `${pointer}/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`,
+  pointer: `${pointer}/${token(key)}`,
 });
 
 export const spanOf = ({ source, pointer }: Located, key = false): FileSpan => ({ file: source.file, ...source.locate(pointer, key) });

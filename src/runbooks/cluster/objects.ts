@@ -1,5 +1,5 @@
 /** Nodes, pods and workloads as kubectl would list them. */
-import { findNode, type Inventory, isControlPlane, isDns, type Node, type Workload } from '../../model/inventory.js';
+import { findNode, type Inventory, isControlPlane, isDns, type Node, ROLE_LABEL, type Workload } from '../../model/inventory.js';
 import { distributionOf } from '../../kubernetes/platforms/detect.js';
 import { addressOf, nodesOf } from '../hosts.js';
 import { giveUp } from '../text/evaluation.js';
@@ -16,7 +16,6 @@ export interface Listed {
   readonly details: () => { readonly spec: object; readonly status: object; readonly columns: Strings; readonly wide?: Strings };
 }
 
-const ROLE = 'node-role.kubernetes.io/';
 const UNSCHEDULABLE = { key: 'node.kubernetes.io/unschedulable', value: undefined, effect: 'NoSchedule' };
 
 const HAS_MASTER_ROLE = /^oc |[ =,]node-role\.kubernetes\.io\/master(?:[= ]|$)/;
@@ -33,8 +32,9 @@ function nodeLabels(name: string, node: Node, { changes, inventory, query = '', 
   if (!hasAllLabels(node)) {
     const isTrue = inventory && distributionOf(inventory, node)?.hasTrueRoleLabels;
     for (const role of node.roles ?? [])
-      if (role !== 'worker' || !mentions?.('<none>') || mentions(`${ROLE}worker`)) labels.set(ROLE + role, isTrue ? 'true' : '');
-    if (isControlPlane(node) && (isTrue || HAS_MASTER_ROLE.test(query))) labels.set(`${ROLE}master`, isTrue ? 'true' : '');
+      if (role !== 'worker' || !mentions?.('<none>') || mentions(`${ROLE_LABEL}worker`))
+        labels.set(ROLE_LABEL + role, isTrue ? 'true' : '');
+    if (isControlPlane(node) && (isTrue || HAS_MASTER_ROLE.test(query))) labels.set(`${ROLE_LABEL}master`, isTrue ? 'true' : '');
     for (const [, key = '', value = ''] of query.matchAll(isControlPlane(node) ? SERVER_LABEL : WORKER_LABEL)) labels.set(key, value);
     if (query.includes('kubernetes.io/os=linux')) labels.set('kubernetes.io/os', 'linux');
     if (node.zone !== undefined) labels.set('topology.kubernetes.io/zone', node.zone);
@@ -57,7 +57,7 @@ function nodeDetails(name: string, node: Node, labels: Strings, view: ClusterVie
     : {};
   const address = addressOf(name, node);
   const taints = [...(node.taints ?? []).filter(({ key }) => key !== UNSCHEDULABLE.key), ...(isCordoned ? [UNSCHEDULABLE] : [])];
-  const roles = Object.keys(labels).flatMap((key) => (key.startsWith(ROLE) ? key.slice(ROLE.length) : []));
+  const roles = Object.keys(labels).flatMap((key) => (key.startsWith(ROLE_LABEL) ? key.slice(ROLE_LABEL.length) : []));
   const { kubeletVersion: version = UNKNOWN_FIELD, kernelVersion = UNKNOWN_FIELD } = reported;
   const { osImage = UNKNOWN_FIELD, containerRuntimeVersion = UNKNOWN_FIELD } = reported;
   return {

@@ -1,4 +1,5 @@
 /** Commands that look at the cluster or at a host, and what they print. */
+import { findResult } from '../../model/group-by.js';
 import { lookUp } from '../../model/values.js';
 import { PLATFORM_QUERIES } from '../../registry/platforms/queries.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
@@ -71,7 +72,7 @@ export function probe(program: string, args: readonly string[], view: ClusterVie
   if (program === 'curl') return curl(args, view, host);
   if (program === 'ping' || program === 'ssh-keyscan' || (/^(?:nc|ncat)$/.test(program) && parseArguments(args, '*').has('z')))
     return reachability(args, view);
-  const query = PLATFORM_QUERIES.map((queries) => lookUp(queries, program)).find(Boolean);
+  const query = findResult(PLATFORM_QUERIES, (queries) => lookUp(queries, program));
   if (query) return query(args, view);
   return host === undefined ? undefined : probeHost(program, args, view, host);
 }

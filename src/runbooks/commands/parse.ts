@@ -125,7 +125,7 @@ const withPipedText = (text: string, commands: ReturnType<typeof simpleCommands>
   });
 
 const GENERATORS = PLATFORM_PROGRAMS.flat().flatMap(({ generates }) => generates ?? []);
-const generatedCommand = (command: SimpleCommand): SimpleCommand | undefined => GENERATORS.map((read) => read(command)).find(Boolean);
+const generatedCommand = (command: SimpleCommand): SimpleCommand | undefined => findResult(GENERATORS, (read) => read(command));
 
 /** A call that prints a command stands for that command, so the shell that it is piped into adds nothing. */
 const withGeneratedCommands = (commands: readonly SimpleCommand[]): SimpleCommand[] =>

@@ -1,19 +1,15 @@
 /** Finds and caches the files of a task runner. */
+import type { Input } from '../../read/fragment.js';
 import { hasUnknown } from '../../source/shell.js';
 import { runbookTooLarge } from '../../source/limits.js';
 import { ancestorsOf } from '../folders.js';
 import type { RunbookContext } from '../runbook.js';
 import type { Host } from './host.js';
 
-export interface File {
-  readonly file: string;
-  readonly text: string;
-}
-
 export const parentOf = (host: Host, path: string): string => host.pathIn(path, '..');
 
 /** The first of these paths that is a file of the repository. */
-export function firstFile(host: Host, folder: string, paths: readonly string[]): File | undefined {
+export function firstFile(host: Host, folder: string, paths: readonly string[]): Input | undefined {
   for (const path of paths) {
     host.spend(0.1);
     const file = host.pathIn(folder, path);
@@ -43,7 +39,7 @@ export function folderFor(host: Host, path: string): string | undefined {
 }
 
 /** The files with one of these names in a folder and above it, nearest first. */
-export function* filesAbove(host: Host, folder: string | undefined, names: readonly string[]): Generator<File, undefined> {
+export function* filesAbove(host: Host, folder: string | undefined, names: readonly string[]): Generator<Input, undefined> {
   for (const ancestor of folder === undefined ? [] : ancestorsOf(folder)) {
     const found = firstFile(host, ancestor, names);
     if (found) yield found;
@@ -51,7 +47,7 @@ export function* filesAbove(host: Host, folder: string | undefined, names: reado
 }
 
 /** Parses each file once for each runbook. */
-export function parsedOnce<T>(parse: (file: File, host: Host) => T): (file: File, host: Host) => T {
+export function parsedOnce<T>(parse: (file: Input, host: Host) => T): (file: Input, host: Host) => T {
   const caches = new WeakMap<RunbookContext, Map<string, T>>();
   return (file, host) => {
     const cache = caches.get(host.context) ?? new Map<string, T>();
@@ -65,7 +61,7 @@ export function parsedOnce<T>(parse: (file: File, host: Host) => T): (file: File
 }
 
 /** The assignments of a `.env` file. A value that refers to other variables is replaced by `unknown`. */
-export function readDotenv(host: Host, { text }: File, unknown: (name: string) => string): Map<string, string> {
+export function readDotenv(host: Host, { text }: Input, unknown: (name: string) => string): Map<string, string> {
   const values = new Map<string, string>();
   for (const line of host.bounded(text).split('\n')) {
     const [, name, rest = ''] = /^(?:export +)?(\w+) *=(.*)/.exec(line.trim()) ?? [];

@@ -2,7 +2,7 @@
 import { findNode } from '../../model/inventory.js';
 import { hasUnknown, showUnknown } from '../../source/shell.js';
 import { looksDisruptive } from '../commands/steps.js';
-import { attempt, joinLines, splitLines, unescape } from '../text/evaluation.js';
+import { attempt, joinLines, negate, splitLines, unescape } from '../text/evaluation.js';
 import { parseArguments } from '../commands/flags.js';
 import { printf } from '../text/printf.js';
 import { calculateText } from './arithmetic.js';
@@ -18,7 +18,7 @@ import { runText } from './processes.js';
 import { absolutePath, pathIn, readFile } from './script.js';
 import { baseName, dirName } from '../../source/paths.js';
 import { type Builtin, hostName, print, report, spender, type State, statusOf, succeeded, UNKNOWN_OUTPUT } from './state.js';
-import { not, testWords } from './tests.js';
+import { testWords } from './tests.js';
 import { emptyInputs } from './unknowns.js';
 import { entriesOf, setVariable, valueOf } from './variables.js';
 import { jobs, sleep, wait } from './waiting.js';
@@ -151,7 +151,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   logout: (state) => Number(!logOut(state)),
   test: (state, args) => statusOf(testWords(state, args)),
   '[': (state, args) => statusOf(testWords(state, args.slice(0, -1))),
-  let: (state, args) => statusOf(not(succeeded(args.map((arg) => calculateText(state, arg)).at(-1)))),
+  let: (state, args) => statusOf(negate(succeeded(args.map((arg) => calculateText(state, arg)).at(-1)))),
   pwd: printing((_, { directory }) => absolutePath(directory)),
   dirname: printing(([path = '']) => dirName(path)),
   basename: printing(([path = '', suffix]) =>

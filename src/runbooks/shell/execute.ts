@@ -2,6 +2,7 @@
 import { hasUnknown, type Syntax, unknownValue, visitShell } from '../../source/shell.js';
 import type { Comment } from '../../source/source.js';
 import { directiveSteps } from '../directive.js';
+import { negate } from '../text/evaluation.js';
 import { calculate } from './arithmetic.js';
 import { runAndOr, runCase, runIf } from './branches.js';
 import { runCommand } from './command.js';
@@ -13,7 +14,7 @@ import { enterPart } from './pasted-lines.js';
 import { capture, inSubshell, runStatements, startJob } from './processes.js';
 import { type Executable, report, scoped, spanOf, type State, type Status, statusOf, succeeded, textOf, UNKNOWN_OUTPUT } from './state.js';
 import { addSteps } from './steps.js';
-import { not, testExpression } from './tests.js';
+import { testExpression } from './tests.js';
 import { traceSyntax } from './trace.js';
 import { variableAdvice } from './unknowns.js';
 import { arrayOf, scalarOf } from './variables.js';
@@ -97,7 +98,7 @@ function run(state: State, node: Executable): Status {
     case 'TestCommand':
       return statusOf(testExpression(state, node.expression));
     case 'ArithmeticCommand':
-      return statusOf(not(succeeded(calculate(state, node.expression, expandText))));
+      return statusOf(negate(succeeded(calculate(state, node.expression, expandText))));
     case 'Function':
       state.session.context.spend(state.at, state.functions.size / 50);
       state.functions = new Map(state.functions).set(node.name.value, { body: node.body, script: state.script });
@@ -133,7 +134,7 @@ function runPipeline(state: State, { commands, prefixes }: Syntax.Pipeline): Sta
   const status = scoped(state, { isTested: state.isTested || isNegated }, () =>
     commands.length === 1 ? execute(state, commands[0]!) : pipe(state, commands),
   );
-  return isNegated && !state.jump ? statusOf(not(succeeded(status))) : status;
+  return isNegated && !state.jump ? statusOf(negate(succeeded(status))) : status;
 }
 
 function pipe(state: State, commands: readonly Syntax.CommandNode[]): Status {

@@ -1,12 +1,12 @@
 /** One interface for `for`, `select`, `while` and `until`. */
 import { hasUnknown, type Syntax, unknownValue } from '../../source/shell.js';
 import type { FileSpan } from '../runbook.js';
+import { negate } from '../text/evaluation.js';
 import { calculate } from './arithmetic.js';
 import { FAILURES, runTested } from './branches.js';
 import { expandText } from './expand.js';
 import { matchingFiles } from './globs.js';
 import { spanOf, type State, succeeded, textOf } from './state.js';
-import { not } from './tests.js';
 import { emptyInputs, setItem } from './unknowns.js';
 import { entriesOf, givenValue, inputFor } from './variables.js';
 import { inputOf } from './streams.js';
@@ -40,7 +40,7 @@ export function loopOf(state: State, node: LoopNode): Loop {
     if (inputOf(state)?.trim() === '' && /\bread\s/.test(clause)) noteEmptyLoop(state, node, '');
     const enter = (inner: State): boolean | undefined => {
       const holds = succeeded(runTested(inner, node.clause));
-      return node.kind === 'while' ? holds : not(holds);
+      return node.kind === 'while' ? holds : negate(holds);
     };
     return {
       node,
@@ -53,7 +53,7 @@ export function loopOf(state: State, node: LoopNode): Loop {
   if (node.type === 'ArithmeticFor') {
     const enter = (inner: State, index: number): boolean | undefined => {
       calculate(inner, index === 0 ? node.initialize : node.update, expandText);
-      return node.test ? not(succeeded(calculate(inner, node.test, expandText))) : true;
+      return node.test ? negate(succeeded(calculate(inner, node.test, expandText))) : true;
     };
     return { node, at, enter, mayPoll: retries, mayRetry: canLeave };
   }

@@ -2,11 +2,11 @@
 import { afterStep } from '../cluster/view.js';
 import { isClusterGate, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
+import { negate } from '../text/evaluation.js';
 import { ignoresFailure } from './effects.js';
 import { type Loop, runBody } from './loop-forms.js';
 import { analyzePoll, type Iteration, type Poll } from './polling.js';
 import { fork, report, type State, textOf } from './state.js';
-import { not } from './tests.js';
 import { mergeStreams } from './streams.js';
 
 /** A loop that waits for more pods than this is analyzed once, and not again for every node. */
@@ -57,8 +57,8 @@ function pollOf(state: State, loop: Loop): Poll | undefined {
   const endsAtOnce = enters === false && entered.observations.length > 0;
   const iterate: Iteration = (trial, isRepeated) => {
     if (!isRepeated) trial.variables = new Map(entered.variables);
-    if (endsAtOnce) return not(loop.enter(trial, 0));
-    return runBody(trial, loop) || (hasUnknownLimit ? false : not(loop.enter(trial, 1)));
+    if (endsAtOnce) return negate(loop.enter(trial, 0));
+    return runBody(trial, loop) || (hasUnknownLimit ? false : negate(loop.enter(trial, 1)));
   };
   const poll = analyzePoll(state, iterate, textOf(state, loop.node), loop.at, endsAtOnce ? { ends: true, final: entered } : undefined);
   if (poll?.waitsWhile && hasUnknownLimit)

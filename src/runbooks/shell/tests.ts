@@ -3,7 +3,7 @@ import { lookUp } from '../../model/values.js';
 import { hasUnknown, replaceUnknown, type Syntax, unknownValue } from '../../source/shell.js';
 import { hostHasFile } from '../cluster/host.js';
 import { resolveHost } from '../hosts.js';
-import { attempt, compare, known } from '../text/evaluation.js';
+import { attempt, compare, known, negate } from '../text/evaluation.js';
 import { matchesShellGlob, regexFor } from '../text/patterns.js';
 import { escapeRegex } from '../../model/regex.js';
 import { integerOf } from './arithmetic.js';
@@ -17,9 +17,8 @@ type Truth = boolean | undefined;
 const LOCAL_HOST = unknownValue('HOSTNAME');
 const NUMERIC = { '-eq': '==', '-ne': '!=', '-lt': '<', '-le': '<=', '-gt': '>', '-ge': '>=' };
 
-export const not = (truth: Truth): Truth => (truth === undefined ? undefined : !truth);
 export const anyOf = (truths: readonly Truth[]): Truth => (truths.includes(true) ? true : truths.includes(undefined) ? undefined : false);
-const allOf = (truths: readonly Truth[]): Truth => not(anyOf(truths.map(not)));
+const allOf = (truths: readonly Truth[]): Truth => negate(anyOf(truths.map(negate)));
 
 function isSet(state: State, reference: string): Truth {
   const [name = '', key] = reference.split(/[[\]]/);
@@ -37,7 +36,7 @@ function isOtherHost(state: State, left: string, right: string): boolean {
 }
 
 function unary(state: State, operator: string, operand: string): Truth {
-  if (operator === '-z') return not(unary(state, '-n', operand));
+  if (operator === '-z') return negate(unary(state, '-n', operand));
   if (operator === '-n') return operand !== '' && (replaceUnknown(operand, () => '') !== '' || undefined);
   if (operator === '-v') return isSet(state, operand);
   if (operand === '') return false;
@@ -68,7 +67,7 @@ export function testWords(state: State, words: readonly string[]): Truth {
     if (at > 0 && at < words.length - 1) return combine([testWords(state, words.slice(0, at)), testWords(state, words.slice(at + 1))]);
   }
   if (words.length <= 1) return unary(state, '-n', first);
-  if (first === '!') return not(testWords(state, words.slice(1)));
+  if (first === '!') return negate(testWords(state, words.slice(1)));
   if (words.length === 2) return /^-\w$/.test(first) || hasUnknown(first) ? unary(state, first, second) : false;
   return words.length === 3 ? binary(state, first, second, third) : undefined;
 }
@@ -91,7 +90,7 @@ export function testExpression(state: State, expression: Syntax.TestExpression):
     case 'TestGroup':
       return testExpression(state, expression.expression);
     case 'TestNot':
-      return expression.negations.reduce(not, testExpression(state, expression.operand));
+      return expression.negations.reduce(negate, testExpression(state, expression.operand));
     case 'TestLogical':
       return (expression.operator === '&&' ? allOf : anyOf)(expression.operands.map((operand) => testExpression(state, operand)));
     case 'TestUnary':
@@ -101,7 +100,7 @@ export function testExpression(state: State, expression: Syntax.TestExpression):
       const left = expandText(state, expression.left);
       if (operator === '=~') return matchesRegex(state, left, right);
       if (operator === '=' || operator === '==') return matchesPattern(state, left, right);
-      return operator === '!=' ? not(matchesPattern(state, left, right)) : binary(state, left, operator, expandText(state, right));
+      return operator === '!=' ? negate(matchesPattern(state, left, right)) : binary(state, left, operator, expandText(state, right));
     }
   }
 }

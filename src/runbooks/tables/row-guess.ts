@@ -3,7 +3,7 @@ import { firstOf } from '../../model/list.js';
 import { workOf } from '../../model/stand-ins.js';
 import { changesCluster, type Clause } from '../markdown/prose/clauses.js';
 import { definiteTarget } from '../markdown/prose/steps.js';
-import { paceOf, type Target } from '../markdown/prose/targets.js';
+import type { Target } from '../markdown/prose/targets.js';
 import { hasDisruptiveLine } from '../markdown/transcript.js';
 import type { Answer } from '../runbook.js';
 import type { StepRow } from './row-details.js';
@@ -21,9 +21,6 @@ export interface RowReading {
   readonly commandsFirst: boolean;
   readonly isWait: boolean;
 }
-
-export const paceIn = (words: string, { nodes, kind }: Target): number | undefined =>
-  paceOf(words, nodes.length) ?? (kind === 'each' || /\d,? (?:and )?then \S+\d|\d ?(?:→|->)/.test(words) ? 1 : undefined);
 
 function describeActions({ clauses, commands }: RowReading): string {
   const actions = clauses

@@ -4,14 +4,14 @@ import { inBatches } from '../groups.js';
 import { isMarkdown } from '../markdown/blocks.js';
 import { hasNodePlaceholder } from '../markdown/placeholders.js';
 import { changesCluster, type Clause } from '../markdown/prose/clauses.js';
-import { clauseSteps, definiteTarget } from '../markdown/prose/steps.js';
+import { clauseSteps, definiteTarget, paceIn } from '../markdown/prose/steps.js';
 import { namedTarget, type Target, targetOf, withoutPace } from '../markdown/prose/targets.js';
 import { DISRUPTION, isFiller } from '../markdown/prose/vocabulary.js';
 import { remember } from '../markdown/session.js';
 import type { RunbookStep } from '../runbook.js';
 import { clausesIn, commandsIn, mentionsDisruption } from './cells.js';
 import { checkSteps, commandSteps, reportRow, type StepRow, waitSteps, withDetails } from './row-details.js';
-import { paceIn, type RowReading, withAnswer } from './row-guess.js';
+import { type RowReading, withAnswer } from './row-guess.js';
 
 const NOT_A_NODE = /^(?:bastion|jump ?(?:host|box)?|workstation|local(?:host)?|cluster|etcd|跳板机|堡垒机|集群)$/i;
 

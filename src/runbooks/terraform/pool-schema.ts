@@ -2,10 +2,9 @@
 import type { NewPool, PoolTemplate } from '../../model/rollout.js';
 import { valuesAt } from '../../model/values.js';
 import { labelsIn, taintsIn } from '../../read/pools/label-fields.js';
+import type { Optional } from '../commands/programs/new-pools.js';
 import type { ResourceChange } from './plan.js';
 import type { Problem } from './resource.js';
-
-type Optional<Fields> = { readonly [Key in keyof Fields]?: Fields[Key] | undefined };
 
 /** Strings are paths of attributes, and lists of them are separated by spaces. */
 export interface PoolSchema {

@@ -88,3 +88,5 @@ export class Tokens {
     if (this.next() !== token) giveUp();
   }
 }
+
+export const negate = (truth: boolean | undefined): boolean | undefined => (truth === undefined ? undefined : !truth);

@@ -1,8 +1,9 @@
 /** Text filters, evaluated on known input. Any option that is not listed makes the output unknown. */
+import { encodeBase64 } from '../../model/base64.js';
 import { lookUp } from '../../model/values.js';
 import { awk } from './awk/program.js';
 import { type Filter, giveUp, joinLines, known, splitLines, splitWords, unescape, knownArguments } from './evaluation.js';
-import { decodeBase64, encodeBase64 } from './base64.js';
+import { decodeBase64 } from './base64.js';
 import { grep } from './grep.js';
 import { jq, yq } from './jq/programs.js';
 import { type Arguments } from '../commands/flags.js';

@@ -15,6 +15,7 @@ import { namesOfPart, partNamed } from '../../model/node-set.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
 import { qualifiedName } from '../../model/resource.js';
+import { sumOf } from '../../model/sum.js';
 import type { Cause } from '../../model/timeline.js';
 import type { VirtualIp } from '../../model/virtual-ip.js';
 import type { NodeClass, Population } from '../nodes/population.js';
@@ -107,9 +108,7 @@ function targetOf(inventory: Inventory, { path, host }: ApiEndpoint): EndpointTa
   return shared && hasSeveralServers(inventory) ? { kind: 'any' } : undefined;
 }
 
-const hasSeveralServers = memoize(
-  ({ nodes }: Inventory): boolean => nodes.filter(isControlPlane).reduce((sum, node) => sum + countOf(node), 0) > 1,
-);
+const hasSeveralServers = memoize(({ nodes }: Inventory): boolean => sumOf(nodes.filter(isControlPlane), countOf) > 1);
 
 /** Undefined if nothing of the client runs while its endpoint is down. */
 function workloadClient(

@@ -1,3 +1,4 @@
+import { majorityOf } from '../../kubernetes/addons/members.js';
 import { describeDuration, type Range } from '../../model/duration.js';
 import type { Place } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
@@ -28,8 +29,6 @@ export interface Membership {
 }
 
 type Quorum = Pick<Etcd, 'quorum' | 'out' | 'isNeeded' | 'rejoinTimes' | 'allRejoinedAt'>;
-
-const majorityOf = (size: number): number => Math.floor(size / 2) + 1;
 
 const isCertainlyIn = ({ replaced, rejoin }: MemberState, now: number): boolean =>
   replaced === undefined && (rejoin === null || (rejoin !== undefined && rejoin.most <= now));

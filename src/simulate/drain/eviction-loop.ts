@@ -1,4 +1,5 @@
 import { matchesSelectorString } from '../../kubernetes/selector.js';
+import { compareText } from '../../model/compare-text.js';
 import { milliseconds } from '../../model/duration.js';
 import { groupBy } from '../../model/group-by.js';
 import { identified, type Wording } from '../../model/wording.js';
@@ -23,7 +24,7 @@ export const skipsAfter = ({ flags: { skipWaitForDeleteTimeout: seconds } }: Dra
 /** The API lists pods by namespace and name. */
 export function inApiOrder(pods: readonly SelectedPod[]): readonly SelectedPod[] {
   const byNamespace = groupBy(pods, ({ set }) => set.facts.namespace ?? '');
-  const byName = (a: SelectedPod, b: SelectedPod): number => (a.pod.name < b.pod.name ? -1 : a.pod.name > b.pod.name ? 1 : 0);
+  const byName = (a: SelectedPod, b: SelectedPod): number => compareText(a.pod.name, b.pod.name);
   const namespaces = [...byNamespace.keys()].sort((a, b) => (`${a}/` < `${b}/` ? -1 : 1));
   return namespaces.flatMap((namespace) => byNamespace.get(namespace)!.toSorted(byName));
 }

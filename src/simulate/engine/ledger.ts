@@ -1,7 +1,9 @@
+import { compareText } from '../../model/compare-text.js';
 import { memoize } from '../../model/memoize.js';
 import { samePlace } from '../../model/place.js';
 import { type Cause, type ClassKey, type Impact, IMPACT_KINDS, type ImpactKind } from '../../model/timeline.js';
 import { groupBy } from '../../model/group-by.js';
+import type { Mutable } from '../../model/values.js';
 
 /** One interval of an impact in one run. */
 export interface Interval {
@@ -45,7 +47,7 @@ export const areSameIntervals = (some: readonly Interval[], others: readonly Int
     return from === other.from && to === other.to && fraction === other.fraction && pinned === other.pinned;
   });
 
-type OpenInterval = { -readonly [Field in keyof Interval]: Interval[Field] };
+type OpenInterval = Mutable<Interval>;
 
 /** The current state of one lane. By default, an impact is total, exact, confirmed and not about particular nodes. */
 export type LedgerEntry = Partial<Omit<Interval, 'kind' | 'key' | 'from' | 'to' | 'endedBy'>> & Pick<Interval, 'causes'>;
@@ -147,8 +149,10 @@ export function createLedger(now: () => number): Ledger {
     },
     close() {
       return [...done, ...allOpen().filter((interval) => !initial.has(interval))].sort(
-        (a, b) => a.from - b.from || (a.kind < b.kind ? -1 : a.kind > b.kind ? 1 : 0) || (a.key < b.key ? -1 : a.key > b.key ? 1 : 0),
+        (a, b) => a.from - b.from || compareText(a.kind, b.kind) || compareText(a.key, b.key),
       );
     },
   };
 }
+
+export const NO_INTERVALS: readonly Interval[] = [];

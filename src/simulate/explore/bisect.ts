@@ -3,7 +3,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import { type Dimension, LIKELY_SCENARIO, type Scenario } from '../engine/choices.js';
-import type { Exploration } from './explore.js';
+import { type Exploration, extraRunLimit } from './explore.js';
 import { lanesOf } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 import type { Work } from './work.js';
@@ -11,9 +11,6 @@ import { causeSignature } from '../results/worst-case.js';
 
 /** The precision of the search, in milliseconds. */
 const PRECISION = 1000;
-
-/** The runs that bisection may use in addition to `limit`. */
-const runsFor = (limit: number): number => Math.floor(limit / 4);
 
 /** `ranges`: the number of duration ranges. `turned`: whether all were searched for thresholds. */
 export interface BisectedExploration extends Exploration {
@@ -41,7 +38,7 @@ export function* bisectTimeRanges(base: Exploration, inventory: Inventory, plan:
   const ranges = base.likely.asked.filter(({ values }) => values !== undefined);
   const all = [...base.dimensions.values()].filter(({ values }) => values !== undefined).length;
   if (ranges.length === 0) return { ...base, ranges: all, turned: all === 0 };
-  let left = runsFor(limit);
+  let left = extraRunLimit(limit);
   if (left < ranges.length * 2) return { ...base, ranges: all, turned: false };
   const job = (scenario: Scenario) => ({ inventory, plan, scenario });
   const ends = yield ranges.flatMap(({ key, values }) =>

@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import { type Dimension, LIKELY_SCENARIO, type Scenario, singleFactPicks } from '../engine/choices.js';
@@ -152,7 +153,7 @@ function* factorise(
     return all.flatMap((one, index) => all.slice(index + 1).map((other) => [one, other]));
   };
   /** One lane for each distinct set of dependencies. */
-  const distinct = () => [...new Map(influence.lanes().map((lane) => [[...influence.of(lane)].sort().join('\n'), lane])).values()];
+  const distinct = () => uniqueBy(influence.lanes(), (lane) => [...influence.of(lane)].sort().join('\n'));
   const wanted = () => [...distinct().flatMap(targetsOf), ...pairs()];
 
   const extremes = runsLeft() >= 2;
@@ -214,3 +215,6 @@ function* factorise(
     ...(!exhaustive && usedSeed !== undefined && { seed: usedSeed }),
   };
 }
+
+/** How many runs bisection and hill climbing may each use in addition to `limit`. */
+export const extraRunLimit = (limit: number): number => Math.floor(limit / 4);

@@ -1,6 +1,6 @@
 import type { Dimension } from '../engine/choices.js';
 import { type OptionVector, valueIn } from './covering-array.js';
-import { areSameIntervals, type Interval, lanesOf } from '../engine/ledger.js';
+import { areSameIntervals, lanesOf, NO_INTERVALS } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 
 /** Two runs that differ in a lane but agree on its known dependencies, so it has another. */
@@ -25,7 +25,6 @@ export interface Influence {
 const ASKED = 'asked\0';
 /** Stands for a lane that holds when the plan ends, or which step blocks the plan. */
 const END = '\0end';
-const NO_INTERVALS: readonly Interval[] = [];
 
 /** A lane is assumed to depend on nothing until two runs contradict that. */
 export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }): Influence {

@@ -3,20 +3,17 @@ import { IMPACT_KINDS, type ImpactKind } from '../../model/timeline.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import type { Scenario } from '../engine/choices.js';
-import type { Exploration } from './explore.js';
+import { type Exploration, extraRunLimit } from './explore.js';
 import { impactTotalsOf } from '../results/impact-totals.js';
 import type { Run } from '../engine/run.js';
 import type { Work } from './work.js';
-
-/** The runs that this search may use in addition to `limit`. */
-const runsFor = (limit: number): number => Math.floor(limit / 4);
 
 /**
  * Hill climbing after a non-exhaustive exploration. For each outage kind, it starts at the run with the longest outage and changes one
  * choice at a time while that makes it longer. It misses a worse case that needs two changes at once.
  */
 export function* searchAroundWorst<T extends Exploration>(base: T, inventory: Inventory, plan: Plan, limit: number): Work<T> {
-  let left = runsFor(limit);
+  let left = extraRunLimit(limit);
   if (base.exhaustive || base.runs.every((run) => countNeighbours(run) > left)) return base;
   const runs = [...base.runs];
   const dimensions = new Map(base.dimensions);

@@ -1,6 +1,5 @@
 import { isBalancer } from '../../kubernetes/balancers/vendors.js';
 import { actionsWith } from '../../model/actions.js';
-import type { Range } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
 import { type Inventory, type LoadBalancer, nodesIn } from '../../model/inventory.js';
 import { list } from '../../model/list.js';
@@ -110,9 +109,6 @@ export const ownersOf = (names: string): Owner => ({ who: `the owners of ${names
 export function insertedStep(beside: Step, step: Omit<ActionStep, 'kind' | 'at' | 'gates'> & { gates?: ActionStep['gates'] }): ActionStep {
   return { kind: 'action', gates: [], ...step, at: beside.at };
 }
-
-/** Inserted steps have a single duration, so that proposals are comparable. */
-export const exactDuration = (ms: number): Range => ({ least: ms, likely: ms, most: ms });
 
 /** The loop of a runbook has no name of its own, so it is named after its first action. */
 export const stepLabel = (step: Step): string =>

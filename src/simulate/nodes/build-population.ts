@@ -1,8 +1,17 @@
 import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { cached } from '../../model/cached.js';
-import { constrainedWorkloads, individualNodes } from '../scheduler/constrained-workloads.js';
+import { constrainedWorkloads } from '../scheduler/constrained-workloads.js';
 import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
-import { apiBalancer, countOf, etcdHost, findNode, type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
+import {
+  apiBalancer,
+  countOf,
+  etcdHost,
+  findNode,
+  individualNodes,
+  type Inventory,
+  isControlPlane,
+  type Node,
+} from '../../model/inventory.js';
 import { namesOfPart, partNamed } from '../../model/node-set.js';
 import { type Located, placeOf } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';

@@ -1,4 +1,5 @@
 import { matchesNodeSelection, selectedLabelKeys } from '../../kubernetes/scheduler/filters/node-affinity.js';
+import type { Mutable } from '../../model/values.js';
 import { constraintsKey } from '../scheduler/static-filters.js';
 import type { SchedulingConstraints } from '../workload/facts.js';
 import { cached } from '../../model/cached.js';
@@ -28,8 +29,6 @@ export interface NodeLabels {
 }
 
 const NO_NODES: ReadonlySet<Node> = new Set();
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Starts from the inventory's labels, and copies them only on a change. */
 export function createNodeLabels(inventory: Inventory, population: Population): NodeLabels {

@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../model/group-by.js';
 import type { DownBatch } from '../nodes/down-nodes.js';
 import type { Population } from '../nodes/population.js';
 import { stopCause, type Machine } from '../nodes/machines.js';
@@ -97,7 +98,7 @@ function observeAllWorkersDown(
   }
 
   function stopCauses(): readonly Cause[] {
-    const steps = [...new Map([...downNodes.all, ...downNodes.removed].map((down) => [down.step, down])).values()];
+    const steps = uniqueBy([...downNodes.all, ...downNodes.removed], (down) => down.step);
     if (steps.length === 0) return hosts.down.flatMap(({ host }) => stopCause(machines, host.name));
     return steps.map((down) => downCause({ ...down, nodes: down.all, concurrent: (down.concurrent * down.all) / down.nodes }));
   }

@@ -1,5 +1,6 @@
 import type { Inventory } from '../../model/inventory.js';
 import type { Cause } from '../../model/timeline.js';
+import type { Mutable } from '../../model/values.js';
 import type { Connections } from '../connections/connections.js';
 import type { StaleEpisode } from '../connections/stale-episodes.js';
 import type { LedgerEntry, Ledger } from '../engine/ledger.js';
@@ -86,7 +87,7 @@ export function watchStaleServiceRules(
     target?: string,
     afterRetries?: DnsLookups['afterRetries'],
   ): LedgerEntry => {
-    const made: { -readonly [Field in keyof LedgerEntry]: LedgerEntry[Field] } = {
+    const made: Mutable<LedgerEntry> = {
       class: of.classOf(episode),
       nodes: episode.weight,
       exact: episode.exact,

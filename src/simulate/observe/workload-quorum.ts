@@ -1,3 +1,4 @@
+import { majorityOf } from '../../kubernetes/addons/members.js';
 import { isEtcdCluster } from '../../kubernetes/pod-data.js';
 import type { Ledger } from '../engine/ledger.js';
 import { budgetStatus } from '../drain/disruption-budget.js';
@@ -10,8 +11,6 @@ const STATEFUL_KINDS = /(?:Stateful|Pod|Instance)Set$/;
 
 /** Volume types that hold persistent data, whose replicas may need consensus. */
 const DATA_VOLUMES: ReadonlySet<string> = new Set(['persistentVolumeClaim', 'local', 'zonal', 'hostPath']);
-
-const majorityOf = (replicas: number): number => Math.floor(replicas / 2) + 1;
 
 /** Whether a workload may need a quorum that no budget protects. One with a budget for its primary gets that from the API, not by vote. */
 function mayNeedQuorum(set: PodSet): boolean {

@@ -1,4 +1,4 @@
-import type { Range } from '../../model/duration.js';
+import { exactDuration, type Range } from '../../model/duration.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { StepProgress, Plan } from '../../model/plan.js';
 import { leafExecutions, likelyDurationOf, type StepExecution, executionsOf } from './executions.js';
@@ -94,7 +94,7 @@ function assignTimes(executions: readonly StepExecution[], start: number, end: n
 function recordFinished(execution: StepExecution, from: number, took: number, anchoring: Anchoring): void {
   for (const executions of execution.branches) assignTimes(executions, from, from + took, anchoring);
   const { known } = anchoring;
-  known.set(execution.id, { from, lasts: exactly(Math.floor(took / Math.max(1, execution.batch.rounds))), ended: true, over: true });
+  known.set(execution.id, { from, lasts: exactDuration(Math.floor(took / Math.max(1, execution.batch.rounds))), ended: true, over: true });
   for (const { id } of execution.closes) known.set(id, { over: true });
 }
 
@@ -113,7 +113,7 @@ function recordLatest([first, ...others]: readonly StepExecution[], from: number
   const usual = step.duration ?? DURATIONS[step.action];
   const assume = (how: AssumedProgress['how']) => assumed.push({ id, how, taken: now - from, likely: usual.likely });
   if (ended !== undefined)
-    known.set(id, { from, lasts: exactly(Math.floor((ended - from) / Math.max(1, first!.batch.rounds))), ended: true });
+    known.set(id, { from, lasts: exactDuration(Math.floor((ended - from) / Math.max(1, first!.batch.rounds))), ended: true });
   else if (startedGroups.has(id)) {
     assume('as planned');
     recordAsPlanned(
@@ -124,7 +124,7 @@ function recordLatest([first, ...others]: readonly StepExecution[], from: number
   } else if (step.wait && now - from >= usual.likely) {
     // A step with a wait that is past its likely duration is assumed to have ended, with the plan now waiting.
     assume('ended');
-    known.set(id, { from, lasts: exactly(usual.likely), ended: true });
+    known.set(id, { from, lasts: exactDuration(usual.likely), ended: true });
   } else {
     // Before its minimum duration it must still be running, so nothing is assumed.
     if (now - from >= usual.least) assume('under way');
@@ -143,5 +143,3 @@ const durationAfter = ({ least, likely, most }: Range, taken: number): Range => 
   likely: taken >= likely ? taken + OVERDUE_MARGIN : likely,
   most: taken + OVERDUE_MARGIN >= most ? Math.max(most, 2 * taken) : most,
 });
-
-const exactly = (ms: number): Range => ({ least: ms, likely: ms, most: ms });

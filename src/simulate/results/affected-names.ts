@@ -1,3 +1,4 @@
+import { compareText } from '../../model/compare-text.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import type { Impact } from '../../model/timeline.js';
 
@@ -14,7 +15,7 @@ export function withAffectedNames(inventory: Inventory, impacts: readonly Impact
   return impacts.map((impact) => {
     const names = impact.exact ? namesOf(inventory, impact) : undefined;
     if (names === undefined) return impact;
-    const hit = [...new Set(names.flatMap((name) => owners.get(name) ?? []))].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+    const hit = [...new Set(names.flatMap((name) => owners.get(name) ?? []))].sort(compareText);
     return { ...impact, names: names.slice(0, MAX_NAMES), ...(hit.length > 0 && { owners: hit.slice(0, MAX_NAMES) }) };
   });
 }

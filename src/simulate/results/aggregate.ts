@@ -1,6 +1,8 @@
+import { compareText } from '../../model/compare-text.js';
 import type { Certainty } from '../../model/finding.js';
 import type { Impact, ImpactKind } from '../../model/timeline.js';
 import type { OutageInterval } from '../../model/impacts/intervals.js';
+import type { Mutable } from '../../model/values.js';
 import type { Exploration } from '../explore/explore.js';
 import { type Interval, lanesOf } from '../engine/ledger.js';
 import { BUDGET_WAIT, BRIEF_IMPACT_THRESHOLD, DIAL_TIMEOUT, RENEW_DEADLINE, RETRY_PERIOD } from '../engine/timing.js';
@@ -34,7 +36,9 @@ export interface LaneImpacts {
 
 export function impactsInTimeOrder(lanes: readonly LaneImpacts[]): Impact[] {
   const impacts = lanes.flatMap(({ impacts: own }) => own);
-  return impacts.sort((a, b) => a.from - b.from || compare(a.kind, b.kind) || compare(JSON.stringify(a.class), JSON.stringify(b.class)));
+  return impacts.sort(
+    (a, b) => a.from - b.from || compareText(a.kind, b.kind) || compareText(JSON.stringify(a.class), JSON.stringify(b.class)),
+  );
 }
 
 /** The impacts of each lane. Those of the likely run that do not occur in all name the assumed facts on which they rest. */
@@ -94,7 +98,7 @@ function aggregateLanes(
             : inLikely
               ? 'likely'
               : 'possible';
-      const impact: { -readonly [Field in keyof Impact]: Impact[Field] } = {
+      const impact: Mutable<Impact> = {
         kind: interval.kind,
         class: interval.class,
         nodes: interval.nodes,
@@ -178,5 +182,3 @@ export function isMaskedByRetries(interval: Interval, length: number, fraction =
   if (interval.kind === 'client-stale' || interval.kind === 'client-disconnected') return length <= 60_000;
   return interval.kind === 'service-routing-stale' && interval.target === undefined && length <= 60_000;
 }
-
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

@@ -2,7 +2,7 @@ import { memoize } from '../../model/memoize.js';
 import { type OutageInterval, mergeIntervals } from '../../model/impacts/intervals.js';
 import type { Impact } from '../../model/timeline.js';
 import { describeScenario, type Dimension } from '../engine/choices.js';
-import { areSameIntervals, type Interval } from '../engine/ledger.js';
+import { areSameIntervals, type Interval, NO_INTERVALS } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 import { groupBy } from '../../model/group-by.js';
 
@@ -151,8 +151,6 @@ const impactsByKindAndClass = memoize((intervals: readonly Interval[]) =>
     kindAndClassOf,
   ),
 );
-
-const NO_INTERVALS: readonly Interval[] = [];
 
 type VariantMatcher = (intervals: readonly Interval[]) => ReadonlyMap<number, readonly Interval[]>;
 

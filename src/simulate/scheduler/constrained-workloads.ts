@@ -1,5 +1,5 @@
 import { constraintsAmong, membersOf, repellingTerms, type ResolvedTerm } from '../../kubernetes/scheduler/constraints.js';
-import type { NamedNode, PodTemplate } from '../../kubernetes/scheduler/framework.js';
+import type { PodTemplate } from '../../kubernetes/scheduler/framework.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Population } from '../nodes/population.js';
@@ -11,15 +11,6 @@ export const allWorkloads = memoize((inventory: Inventory): readonly WorkloadFac
   const dns = dnsFacts(inventory);
   return dns ? [dns, ...workloadFacts(inventory)] : workloadFacts(inventory);
 });
-
-/** Every node, with groups expanded. */
-export const individualNodes = memoize((nodes: Inventory['nodes']): readonly NamedNode[] =>
-  nodes.flatMap((node) =>
-    node.count === undefined
-      ? { name: node.name, node }
-      : Array.from({ length: node.count }, (_, index) => ({ name: `${node.name}-${index + 1}`, node })),
-  ),
-);
 
 /** The workloads whose placement depends on other pods or on volumes. They need every node to be simulated individually. */
 export const constrainedWorkloads = memoize((inventory: Inventory): ReadonlySet<WorkloadFacts> => {

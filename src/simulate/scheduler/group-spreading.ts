@@ -3,6 +3,7 @@ import { cached } from '../../model/cached.js';
 import { matchesNodeSelection } from '../../kubernetes/scheduler/filters/node-affinity.js';
 import { countOf, findNode, type Inventory, type Node } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
+import { sumOf } from '../../model/sum.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { PodSet } from '../workload/pod-set.js';
 import type { SchedulerContext } from './context.js';
@@ -16,7 +17,7 @@ const selections = memoize((_inventory: Inventory) => new Map<string, { nodes: R
 const selectedNodes = (inventory: Inventory, facts: WorkloadFacts) =>
   cached(selections(inventory), constraintsKey(facts), () => {
     const nodes = inventory.nodes.filter((node) => matchesNodeSelection(node, facts, facts.selectorIsKnown));
-    return { nodes: new Set(nodes), total: nodes.reduce((sum, node) => sum + countOf(node), 0) };
+    return { nodes: new Set(nodes), total: sumOf(nodes, countOf) };
   });
 
 /** The fewest replicas on any selected node. Pods on unknown nodes are assumed to fill the emptiest nodes first. */

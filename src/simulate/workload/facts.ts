@@ -1,3 +1,4 @@
+import { compareText } from '../../model/compare-text.js';
 import {
   type Dns,
   type Inventory,
@@ -252,7 +253,7 @@ export const workloadFacts = memoize((inventory: Inventory): readonly WorkloadFa
       const pods = podsOf(workload);
       return pods.length === 0 || (dns && isDns(workload, dns)) ? [] : [factsOf(inventory, workload, pods)];
     })
-    .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
+    .sort((a, b) => compareText(a.key, b.key));
 });
 
 /** The endpoints of a Service without a known workload, as if they were one. */

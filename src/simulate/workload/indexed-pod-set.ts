@@ -1,6 +1,7 @@
 import { cached } from '../../model/cached.js';
 import type { Budget } from '../../model/inventory.js';
 import type { Cause } from '../../model/timeline.js';
+import type { Mutable } from '../../model/values.js';
 import type { WorkloadFacts } from './facts.js';
 import { MIN_INDEXED_PODS } from './inventory-pod.js';
 import { PodAddresses } from './pod-addresses.js';
@@ -28,7 +29,7 @@ export class IndexedPodSet implements PodSet {
   replicas: number;
   version = 0;
   readonly #hooks: PodSetHooks;
-  readonly #byName = new Map<string, { -readonly [Field in keyof RunningPod]: RunningPod[Field] }>();
+  readonly #byName = new Map<string, Mutable<RunningPod>>();
   readonly #namesByHost: Map<string, Set<string>> | undefined;
   readonly #addresses = new PodAddresses();
   readonly #deleted: RunningPod[] = [];

@@ -108,7 +108,7 @@ type Token =
   | { readonly kind: 'end' | 'open' | 'close' | 'text-end' | 'unclosed'; readonly at: number };
 
 const LINE_END = /^\\\r?\n/;
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
+export const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
 
 /** The tokenizer. Comments are collected separately. */
 class Reader {

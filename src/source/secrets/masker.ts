@@ -1,4 +1,5 @@
 /** Masks known credentials wherever they appear. */
+import { encodeBase64 } from '../../model/base64.js';
 import { quoteWord } from '../shell.js';
 import type { Span } from '../source.js';
 import { maskSpans } from './find.js';
@@ -16,9 +17,7 @@ export type Masker = <T>(data: T) => T;
 /** Fields that are keys into files and tables, and never hold a user's credential. */
 const KEYS: ReadonlySet<string> = new Set(['file', 'planFile', 'pointer', 'rule', 'key', 'identityHash']);
 
-function base64(value: string): string {
-  return btoa(Array.from(new TextEncoder().encode(value), (byte) => String.fromCharCode(byte)).join('')).replace(/=+$/, '');
-}
+const base64 = (value: string): string => encodeBase64(value).replace(/=+$/, '');
 
 /** A value as quoting, step ids and the usual filters change it. */
 function spellingsOf(value: string): string[] {

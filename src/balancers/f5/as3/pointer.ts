@@ -1,6 +1,6 @@
 import { isRecord } from '../../../model/values.js';
-import type { Fact } from '../bigip/objects.js';
 import { below, type Place } from '../../../model/place.js';
+import type { Given } from '../../../read/fragment.js';
 
 /** An application of a declaration. A per-application declaration has no tenant. */
 export interface Application {
@@ -35,7 +35,7 @@ export function pointerPath(text: string, from: Application): string {
 }
 
 /** Resolves a reference: a name, `{ use }` within the declaration, or `{ bigip }` on the device. */
-export function reference(value: unknown, place: Place, from: Application): Fact<string> | undefined {
+export function reference(value: unknown, place: Place, from: Application): Given<string> | undefined {
   if (typeof value === 'string' && value !== '') return { value: pointerPath(value, from), place };
   if (!isRecord(value)) return undefined;
   if (typeof value['use'] === 'string') return { value: pointerPath(value['use'], from), place: below(place, 'use') };

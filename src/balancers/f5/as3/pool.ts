@@ -1,12 +1,13 @@
 import { below } from '../../../model/place.js';
 import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
+import type { Given } from '../../../read/fragment.js';
 import { isAddress } from '../../../read/join/addresses.js';
 import { isRecord } from '../../../model/values.js';
 import { baseName } from '../../../source/paths.js';
 import { known } from '../../../read/draft.js';
 import { bareAddress } from '../bigip/names.js';
 import type { Notes } from '../../../read/notes.js';
-import type { Fact, MemberState, Monitor, MonitorRule, Pool, PoolMember, Profile } from '../bigip/objects.js';
+import type { MemberState, Monitor, MonitorRule, Pool, PoolMember, Profile } from '../bigip/objects.js';
 import { type Application, reference } from './pointer.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
 import { monitorTimes, unescaped } from '../bigip/json.js';
@@ -41,7 +42,7 @@ export function poolOf(pool: ApiObject, path: string, application: Application, 
 }
 
 /** `monitors` with `minimumMonitors`, whose default is 1 (AS3's schema, Pool). */
-function ruleOf(json: ApiObject, application: Application): Fact<MonitorRule> | undefined {
+function ruleOf(json: ApiObject, application: Application): Given<MonitorRule> | undefined {
   const list = json.value['monitors'];
   if (!Array.isArray(list) || list.length === 0) return undefined;
   const place = below(json.place, 'monitors');
@@ -92,7 +93,7 @@ function membersOf(entry: ApiObject, pool: string, application: Application, rem
   });
 }
 
-const onDevice = (node: Fact<string>): { address?: Fact<string> } => {
+const onDevice = (node: Given<string>): { address?: Given<string> } => {
   const bare = bareAddress(baseName(node.value)).address;
   return isAddress(bare) ? { address: { value: bare, place: node.place } } : {};
 };
@@ -100,15 +101,15 @@ const onDevice = (node: Fact<string>): { address?: Fact<string> } => {
 interface Listed {
   readonly address: string;
   readonly name?: string;
-  readonly at: Fact<string>['place'];
+  readonly at: Given<string>['place'];
 }
 
-const strings = (value: unknown, place: Fact<string>['place']): Listed[] =>
+const strings = (value: unknown, place: Given<string>['place']): Listed[] =>
   Array.isArray(value)
     ? value.flatMap((item: unknown, index) => (typeof item === 'string' ? [{ address: item, at: below(place, index) }] : []))
     : [];
 
-const servers = (value: unknown, place: Fact<string>['place']): Listed[] =>
+const servers = (value: unknown, place: Given<string>['place']): Listed[] =>
   Array.isArray(value)
     ? value.flatMap((item: unknown, index) =>
         isRecord(item) && typeof item['address'] === 'string'
@@ -117,14 +118,14 @@ const servers = (value: unknown, place: Fact<string>['place']): Listed[] =>
       )
     : [];
 
-function stateOf(entry: ApiObject): Fact<MemberState> {
+function stateOf(entry: ApiObject): Given<MemberState> {
   const state = textOf(entry, 'adminState');
   const value: MemberState = state?.value === 'disable' ? 'disabled' : state?.value === 'offline' ? 'forced-offline' : 'enabled';
   return state ? { value, place: state.place } : { value, place: entry.place, basis: 'default' };
 }
 
 /** Does not trim, because spaces matter in a monitor's send and receive strings. */
-const verbatim = ({ value, place }: ApiObject, key: string): Fact<string> | undefined =>
+const verbatim = ({ value, place }: ApiObject, key: string): Given<string> | undefined =>
   typeof value[key] === 'string' ? { value: value[key], place: below(place, key) } : undefined;
 
 export function monitorOf(json: ApiObject, path: string): Monitor {
@@ -141,7 +142,7 @@ export function monitorOf(json: ApiObject, path: string): Monitor {
 
 /** Reads a TCP_Profile or L4_Profile. An idle timeout of -1 means never, and a keepalive interval of 0 means off. */
 export function profileOf(json: ApiObject, path: string, type: 'tcp' | 'fastl4'): Profile {
-  const minus = (given: Fact<string> | undefined): Fact<string> | undefined =>
+  const minus = (given: Given<string> | undefined): Given<string> | undefined =>
     given && (given.value === '-1' ? { value: 'indefinite', place: given.place } : given);
   const [idleTimeout, keepAliveInterval] = [minus(textOf(json, 'idleTimeout')), textOf(json, 'keepAliveInterval')];
   const reset = json.value['resetOnTimeout'];

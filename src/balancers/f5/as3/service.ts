@@ -1,12 +1,13 @@
 import { below } from '../../../model/place.js';
 import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
+import type { Given } from '../../../read/fragment.js';
 import { isAddress } from '../../../read/join/addresses.js';
 import { isRecord, lookUp } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import { baseName } from '../../../source/paths.js';
 import { bareAddress } from '../bigip/names.js';
 import type { Notes } from '../../../read/notes.js';
-import type { Fact, ProfileUse, Virtual } from '../bigip/objects.js';
+import type { ProfileUse, Virtual } from '../bigip/objects.js';
 import { type Application, pathIn, reference } from './pointer.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
 
@@ -70,13 +71,13 @@ export function virtualsOf(service: ApiObject, type: string, name: string, appli
   }));
 }
 
-function portOf(service: ApiObject, type: string): Fact<number> | undefined {
+function portOf(service: ApiObject, type: string): Given<number> | undefined {
   if (service.value['virtualPort'] !== undefined) return numberOf(service, 'virtualPort');
   const standard = PORTS[type];
   return standard === undefined ? undefined : { value: standard, place: service.place };
 }
 
-type Address = Fact<{ address: string; routeDomain?: string }> | undefined;
+type Address = Given<{ address: string; routeDomain?: string }> | undefined;
 
 /** Each item is an address, `[address, source]` or a Service_Address. An address defined only on the device is undefined. */
 function addressesOf(service: ApiObject, application: Application): Address[] {
@@ -96,15 +97,15 @@ function addressesOf(service: ApiObject, application: Application): Address[] {
   });
 }
 
-function address(text: string, place: Fact<string>['place']): Address {
+function address(text: string, place: Given<string>['place']): Address {
   const bare = bareAddress(text);
   return isAddress(bare.address) ? { value: bare, place } : undefined;
 }
 
 /** As in `map_as3.js`, Service_L4 and forwarding services default to fastL4, and the others to tcp. */
-function profilesOf(service: ApiObject, type: string, application: Application): Fact<ProfileUse>[] {
+function profilesOf(service: ApiObject, type: string, application: Application): Given<ProfileUse>[] {
   const { value, place } = service;
-  const use = (declared: unknown, at: Fact<string>['place'], side: ProfileUse['side'], kind: 'tcp' | 'fastl4'): Fact<ProfileUse> => {
+  const use = (declared: unknown, at: Given<string>['place'], side: ProfileUse['side'], kind: 'tcp' | 'fastl4'): Given<ProfileUse> => {
     const word = typeof declared === 'string' || declared === undefined ? String(declared ?? 'normal') : undefined;
     const name =
       kind === 'fastl4' && word !== undefined
@@ -124,7 +125,7 @@ function profilesOf(service: ApiObject, type: string, application: Application):
   return [use(tcp, at, 'both', 'tcp')];
 }
 
-function listed(service: ApiObject, key: string, application: Application): Fact<string>[] {
+function listed(service: ApiObject, key: string, application: Application): Given<string>[] {
   const value = service.value[key];
   const items: readonly unknown[] = Array.isArray(value) ? value : value === undefined ? [] : [value];
   return items.flatMap(

@@ -2,13 +2,14 @@ import type { LoadBalancerDocument, MonitorDocument } from '../../../generated/d
 import type { LoadBalancer, Member } from '../../../model/inventory.js';
 import type { Place } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
+import type { Given } from '../../../read/fragment.js';
 import { baseName } from '../../../source/paths.js';
 import { SERVICE_DOWN_ACTION } from './defaults.js';
 import { draft, type Draft, known, origin, take } from '../../../read/draft.js';
 import type { Lookup } from './lookup.js';
 import { monitorOf, type ResolvedMonitor } from './monitor.js';
 import type { Notes } from '../../../read/notes.js';
-import type { Fact, MemberState, Pool, PoolMember, Virtual } from './objects.js';
+import type { MemberState, Pool, PoolMember, Virtual } from './objects.js';
 import { transportOf } from './profile.js';
 import { noteAssumedTimers, tcpOf } from './tcp.js';
 import type { WithUnsimulated } from '../../../read/balancers/unsimulated.js';
@@ -143,7 +144,7 @@ function remarks(virtual: Virtual, notes: Notes): void {
 function ofPool(pool: Pool, lookup: Lookup, notes: Notes): Part {
   return (to) => {
     const members = lookup.members(pool);
-    const action: Fact<string> | undefined =
+    const action: Given<string> | undefined =
       pool.serviceDownAction ??
       (pool.complete ? { value: SERVICE_DOWN_ACTION, place: { ...pool.place, key: true }, basis: 'default' } : undefined);
     if (action?.basis === 'default') {
@@ -217,7 +218,7 @@ function memberOf(member: PoolMember, pool: Pool, lookup: Lookup, notes: Notes):
   return { ...fields, at: origin(to) };
 }
 
-function monitorDocument(to: Draft, { value, place, basis }: Fact<ResolvedMonitor | 'none'>, notes: Notes): MonitorDocument | 'none' {
+function monitorDocument(to: Draft, { value, place, basis }: Given<ResolvedMonitor | 'none'>, notes: Notes): MonitorDocument | 'none' {
   if (value === 'none') {
     to.fields['monitor'] = basis === 'default' ? { ...place, key: true } : place;
     if (basis !== undefined) to.basis['monitor'] = basis;

@@ -1,12 +1,13 @@
+import { findResult } from '../../../model/group-by.js';
 import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import { isAddress } from '../../../read/join/addresses.js';
 import { identified } from '../../../model/wording.js';
 import { type Place, token } from '../../../model/place.js';
-import type { Adapter } from '../../../read/fragment.js';
+import type { Adapter, Given } from '../../../read/fragment.js';
 import { fragmentOf } from './fragment.js';
 import { candidates, endpoint } from './names.js';
 import { Notes } from '../../../read/notes.js';
-import type { F5Node, F5Objects, Fact, Monitor, Pool, Profile, Virtual } from './objects.js';
+import type { F5Node, F5Objects, Monitor, Pool, Profile, Virtual } from './objects.js';
 import { monitorOf, nodeOf, poolOf, profileOf, ruleOf, virtualOf } from './properties.js';
 import { blockOf, text } from './stanza.js';
 import { readingOf } from '../../../read/balancers/reading.js';
@@ -40,7 +41,7 @@ function objectsOf(document: unknown, place: Place, text: string, remarks: Notes
   const nodes: F5Node[] = [];
   const monitors: Monitor[] = [];
   const profiles: Profile[] = [];
-  const addresses = new Map<string, Fact<string>>();
+  const addresses = new Map<string, Given<string>>();
   let nodeMonitor: F5Objects['nodeMonitor'];
   let whole = /^#TMSH-VERSION/m.test(text.slice(0, 4096));
   for (const [head, value] of Object.entries(typeof document === 'object' && document !== null ? document : {})) {
@@ -98,21 +99,19 @@ function pathOf(name: string, block: ApiObject): string {
   return name.startsWith('/') ? name : `/${text(block, 'partition')?.value ?? 'Common'}/${name}`;
 }
 
-function setAddress(addresses: Map<string, Fact<string>>, path: string, block: ApiObject): void {
+function setAddress(addresses: Map<string, Given<string>>, path: string, block: ApiObject): void {
   const address = text(block, 'address');
   if (address) addresses.set(path, address);
 }
 
 /** Resolves a destination that names an `ltm virtual-address`, and reports an unknown address or port. */
-function addressed(virtual: Virtual, addresses: ReadonlyMap<string, Fact<string>>, remarks: Notes): Virtual {
+function addressed(virtual: Virtual, addresses: ReadonlyMap<string, Given<string>>, remarks: Notes): Virtual {
   const { address, ...rest } = virtual;
   const written = address?.value ?? '';
   const host = written.slice(written.lastIndexOf('/') + 1);
   const named =
     address && !isAddress(host)
-      ? candidates(written.replace(/^\/(?=[^/]*$)/, ''), virtual.path)
-          .map((path) => addresses.get(path))
-          .find((found) => found !== undefined)
+      ? findResult(candidates(written.replace(/^\/(?=[^/]*$)/, ''), virtual.path), (path) => addresses.get(path))
       : undefined;
   const value = isAddress(host) ? host : named && endpoint(named.value).host;
   const resolved: Virtual = value === undefined ? rest : { ...rest, address: { value, place: address!.place } };

@@ -1,10 +1,11 @@
 import type { Finding } from '../../../model/finding.js';
 import { append } from '../../../model/group-by.js';
 import { Remarks } from '../../../model/remarks.js';
+import type { Given } from '../../../read/fragment.js';
 import { contradiction, keepsClients } from '../../../read/merge.js';
 import { SERVICE_DOWN_ACTION } from './defaults.js';
 import { candidates } from './names.js';
-import type { Fact, F5Objects, Pool } from './objects.js';
+import type { F5Objects, Pool } from './objects.js';
 
 interface PoolInDump {
   readonly pool: Pool;
@@ -59,8 +60,8 @@ function mergePools(kept: Pool, other: Pool, remarks: Remarks): Pool {
   return { ...kept, ...((takesOther || !action) && next && { serviceDownAction: next }), ...(!monitor && check && { monitor: check }) };
 }
 
-const actionOf = ({ serviceDownAction, complete, place }: Pool): Fact<string> | undefined =>
+const actionOf = ({ serviceDownAction, complete, place }: Pool): Given<string> | undefined =>
   serviceDownAction ?? (complete ? { value: SERVICE_DOWN_ACTION, place, basis: 'default' } : undefined);
 
-const disagree = (field: string, { path }: Pool, used: Fact<unknown>, other: Fact<unknown>, remarks: Remarks): void =>
+const disagree = (field: string, { path }: Pool, used: Given<unknown>, other: Given<unknown>, remarks: Remarks): void =>
   contradiction({ kind: 'pool', name: path }, field, { ...used, written: false, worse: keepsClients(field) }, other, remarks);

@@ -1,6 +1,7 @@
 import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
 import { known } from '../../../read/draft.js';
-import { type Fact, type Monitor } from './objects.js';
+import type { Given } from '../../../read/fragment.js';
+import type { Monitor } from './objects.js';
 
 /** The path of a REST object: `fullPath`, else partition, sub-path and name. Undefined without a name. */
 export function pathOf(json: ApiObject): string | undefined {
@@ -31,7 +32,7 @@ export const monitorTimes = (json: ApiObject): Partial<Monitor> =>
   });
 
 /** A monitor's send or receive string with its line breaks decoded. Undefined if it is empty. */
-export const unescaped = (given: Fact<string> | undefined): Fact<string> | undefined =>
+export const unescaped = (given: Given<string> | undefined): Given<string> | undefined =>
   given && given.value !== '' && given.value !== 'none'
     ? { value: given.value.replaceAll('\\r', '\r').replaceAll('\\n', '\n'), place: given.place }
     : undefined;

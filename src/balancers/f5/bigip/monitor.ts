@@ -1,16 +1,17 @@
 import type { Place } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
+import type { Given } from '../../../read/fragment.js';
 import { builtInMonitor, hasMonitorDefaults, MONITOR } from './defaults.js';
 import { chain, type Lookup, inheritedFields } from './lookup.js';
 import type { Notes } from '../../../read/notes.js';
-import { type Fact, type Monitor, type MonitorRule, type Pool, type PoolMember } from './objects.js';
+import type { Monitor, MonitorRule, Pool, PoolMember } from './objects.js';
 
 /** A monitor with its inherited settings. Times are in seconds, and an absent field is unknown. */
 export interface ResolvedMonitor extends Pick<Monitor, 'interval' | 'timeout' | 'timeUntilUp' | 'send' | 'recv'> {
   readonly name: string;
   /** The monitor's definition, or else the reference to it. */
   readonly place: Place;
-  readonly type?: Fact<string>;
+  readonly type?: Given<string>;
 }
 
 /**
@@ -23,7 +24,7 @@ export function monitorOf(
   members: readonly PoolMember[] | undefined,
   lookup: Lookup,
   notes: Notes,
-): Fact<ResolvedMonitor | 'none'> | Fact<'none'> | undefined {
+): Given<ResolvedMonitor | 'none'> | Given<'none'> | undefined {
   const rule = ruleOf(pool, members, lookup, notes);
   if (!rule) return pool.complete ? { value: 'none', place: pool.place, basis: 'default' } : undefined;
   if (rule.value === 'none') return { value: 'none', place: rule.place };
@@ -46,7 +47,7 @@ function ruleOf(
   members: readonly PoolMember[] | undefined,
   lookup: Lookup,
   notes: Notes,
-): Fact<MonitorRule | 'none'> | undefined {
+): Given<MonitorRule | 'none'> | undefined {
   const own = (members ?? []).filter((member) => member.monitor !== undefined);
   if (own.length > 0 && own.length === members!.length && own.every((member) => same(member.monitor!.value, own[0]!.monitor!.value)))
     return own[0]!.monitor;
@@ -131,6 +132,6 @@ function resolve(reference: string, from: string, place: Place, lookup: Lookup, 
 
 function defaults(type: string, place: Place): Partial<ResolvedMonitor> {
   if (!hasMonitorDefaults(type)) return {};
-  const fact = (value: number): Fact<number> => ({ value, place, basis: 'default' });
+  const fact = (value: number): Given<number> => ({ value, place, basis: 'default' });
   return { interval: fact(MONITOR.interval), timeout: fact(MONITOR.timeout), timeUntilUp: fact(MONITOR.timeUntilUp) };
 }

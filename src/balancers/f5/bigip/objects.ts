@@ -1,12 +1,6 @@
 import type { Place } from '../../../model/place.js';
+import type { Given } from '../../../read/fragment.js';
 import type { Property } from './unsimulated.js';
-
-/** A value with its location. `basis` is set if the dump omits it and the documented default applies. */
-export interface Fact<T> {
-  readonly value: T;
-  readonly place: Place;
-  readonly basis?: 'default';
-}
 
 /** A BIG-IP object from any dump format. */
 export interface F5Object {
@@ -20,20 +14,20 @@ export interface F5Object {
 }
 
 export interface Virtual extends F5Object {
-  readonly address?: Fact<string>;
-  readonly port?: Fact<number>;
+  readonly address?: Given<string>;
+  readonly port?: Given<number>;
   readonly routeDomain?: string;
   /** As written: a path, or a name relative to the virtual server's own folder. */
-  readonly pool?: Fact<string>;
+  readonly pool?: Given<string>;
   /** Absent: the dump does not list them. */
-  readonly profiles?: readonly Fact<ProfileUse>[];
+  readonly profiles?: readonly Given<ProfileUse>[];
   /** Set where it forwards packets by itself: `ip-forward`, `l2-forward`, `performance-l4`. */
-  readonly forwards?: Fact<string>;
+  readonly forwards?: Given<string>;
   readonly protocol?: string;
   readonly disabled?: Place;
   /** iRules and policies on it. */
-  readonly attached: readonly Fact<string>[];
-  readonly persistence?: Fact<string>;
+  readonly attached: readonly Given<string>[];
+  readonly persistence?: Given<string>;
 }
 
 export interface ProfileUse {
@@ -50,8 +44,8 @@ export interface MonitorRule {
 }
 
 export interface Pool extends F5Object {
-  readonly serviceDownAction?: Fact<string>;
-  readonly monitor?: Fact<MonitorRule | 'none'>;
+  readonly serviceDownAction?: Given<string>;
+  readonly monitor?: Given<MonitorRule | 'none'>;
   /** Absent: the dump does not list them. */
   readonly members?: readonly PoolMember[];
 }
@@ -63,42 +57,42 @@ export interface PoolMember {
   readonly properties?: readonly Property[];
   /** Path of its node. */
   readonly node?: string;
-  readonly address?: Fact<string>;
+  readonly address?: Given<string>;
   readonly routeDomain?: string | undefined;
-  readonly port?: Fact<number>;
-  readonly state?: Fact<MemberState>;
+  readonly port?: Given<number>;
+  readonly state?: Given<MemberState>;
   /** Its own monitor instead of the pool's. */
-  readonly monitor?: Fact<MonitorRule | 'none'>;
+  readonly monitor?: Given<MonitorRule | 'none'>;
   /** A monitor had marked it down when the dump was taken. */
   readonly down?: Place;
 }
 export type MemberState = 'enabled' | 'disabled' | 'forced-offline';
 
 export interface F5Node extends F5Object {
-  readonly address?: Fact<string>;
-  readonly state?: Fact<MemberState>;
-  readonly monitor?: Fact<MonitorRule | 'none'>;
+  readonly address?: Given<string>;
+  readonly state?: Given<MemberState>;
+  readonly monitor?: Given<MonitorRule | 'none'>;
 }
 
 export interface Monitor extends F5Object {
   readonly type: string;
-  readonly defaultsFrom?: Fact<string>;
-  readonly interval?: Fact<number>;
-  readonly timeout?: Fact<number>;
-  readonly timeUntilUp?: Fact<number>;
-  readonly send?: Fact<string>;
-  readonly recv?: Fact<string>;
+  readonly defaultsFrom?: Given<string>;
+  readonly interval?: Given<number>;
+  readonly timeout?: Given<number>;
+  readonly timeUntilUp?: Given<number>;
+  readonly send?: Given<string>;
+  readonly recv?: Given<string>;
   readonly manualResume?: Place;
 }
 
 /** A tcp or fastL4 profile. Seconds as they are written: a number, or a word such as `indefinite`. */
 export interface Profile extends F5Object {
   readonly type: 'tcp' | 'fastl4';
-  readonly defaultsFrom?: Fact<string>;
-  readonly idleTimeout?: Fact<string>;
-  readonly keepAliveInterval?: Fact<string>;
-  readonly resetOnTimeout?: Fact<boolean>;
-  readonly maxRetransmissions?: Fact<number>;
+  readonly defaultsFrom?: Given<string>;
+  readonly idleTimeout?: Given<string>;
+  readonly keepAliveInterval?: Given<string>;
+  readonly resetOnTimeout?: Given<boolean>;
+  readonly maxRetransmissions?: Given<number>;
 }
 
 /** The members in a REST response to `.../members`. `pool` is set if the response names it. */
@@ -122,5 +116,5 @@ export interface F5Objects {
   readonly monitors: readonly Monitor[];
   readonly profiles: readonly Profile[];
   /** The rule of `ltm default-node-monitor`. */
-  readonly nodeMonitor?: Fact<MonitorRule | 'none'>;
+  readonly nodeMonitor?: Given<MonitorRule | 'none'>;
 }

@@ -1,16 +1,17 @@
 import type { Place } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
+import type { Given } from '../../../read/fragment.js';
 import { builtInProfile, TIMERS } from './defaults.js';
 import { chain, type Lookup, inheritedFields } from './lookup.js';
 import type { Notes } from '../../../read/notes.js';
-import { type Fact, type Profile, type Virtual } from './objects.js';
+import type { Profile, Virtual } from './objects.js';
 
 /** The timers of a profile, including inherited ones. */
 export type Timers = Pick<Profile, 'type' | 'place' | 'idleTimeout' | 'keepAliveInterval' | 'resetOnTimeout' | 'maxRetransmissions'>;
 
 /** Whether a virtual server terminates TCP or forwards packets, and its timers on each side. */
 export interface Transport {
-  readonly mode?: Fact<'proxy' | 'pass-through'>;
+  readonly mode?: Given<'proxy' | 'pass-through'>;
   readonly client?: Timers;
   readonly server?: Timers;
 }
@@ -32,7 +33,7 @@ export function transportOf(virtual: Virtual, lookup: Lookup, notes: Notes): Tra
     if (!virtual.forwards) noteUnknownTransport(virtual, lookup, notes);
     return forwards;
   }
-  const mode: Fact<'proxy' | 'pass-through'> = { value: any.type === 'fastl4' ? 'pass-through' : 'proxy', place: any.place };
+  const mode: Given<'proxy' | 'pass-through'> = { value: any.type === 'fastl4' ? 'pass-through' : 'proxy', place: any.place };
   return { mode: forwards.mode ?? mode, ...(client && { client }), ...(server && { server }) };
 }
 

@@ -1,10 +1,11 @@
 import type { ApiObject } from '../../../read/balancers/api-fields.js';
+import type { Given } from '../../../read/fragment.js';
 import { isAddress } from '../../../read/join/addresses.js';
 import type { Place } from '../../../model/place.js';
 import { baseName } from '../../../source/paths.js';
 import { known } from '../../../read/draft.js';
 import { endpoint } from './names.js';
-import type { F5Node, F5Objects, Fact, MemberState, Monitor, Pool, PoolMember, Profile, ProfileUse, Virtual } from './objects.js';
+import type { F5Node, F5Objects, MemberState, Monitor, Pool, PoolMember, Profile, ProfileUse, Virtual } from './objects.js';
 import { entries, has, monitor as monitorAt, number, text } from './stanza.js';
 import { propertiesOf } from './unsimulated.js';
 
@@ -79,7 +80,7 @@ function memberOf(name: string, block: ApiObject, pool: string): PoolMember {
 }
 
 /** "Force offline" writes `state user-down` and `session user-disabled`. "Disable" writes only the latter. */
-function stateOf(block: ApiObject): Fact<MemberState> | undefined {
+function stateOf(block: ApiObject): Given<MemberState> | undefined {
   const state = text(block, 'state');
   const session = text(block, 'session');
   const flag = has(block, 'user-down') ?? has(block, 'down');
@@ -100,7 +101,7 @@ export function nodeOf(block: ApiObject, path: string): Omit<F5Node, 'path' | 'p
 
 /** Reads an `ltm monitor TYPE`. */
 export function monitorOf(block: ApiObject, type: string): Omit<Monitor, 'path' | 'place' | 'complete'> {
-  const wire = (name: string): Fact<string> | undefined => {
+  const wire = (name: string): Given<string> | undefined => {
     const found = text(block, name);
     return found && found.value !== 'none' ? { value: unescaped(found.value), place: found.place } : undefined;
   };

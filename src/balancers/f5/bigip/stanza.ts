@@ -1,20 +1,21 @@
 import { isRecord, lookUp } from '../../../model/values.js';
 import { below, type Place } from '../../../model/place.js';
 import type { ApiObject } from '../../../read/balancers/api-fields.js';
+import type { Given } from '../../../read/fragment.js';
 import { monitorRule } from './names.js';
-import type { Fact, MonitorRule } from './objects.js';
+import type { MonitorRule } from './objects.js';
 
 /** Any value that is not a block becomes an empty one. */
 export const blockOf = (value: unknown, place: Place): ApiObject => ({ value: isRecord(value) ? value : {}, place });
 
 /** A property's text. Undefined if it is absent or a block. */
-export function text(block: ApiObject, name: string): Fact<string> | undefined {
+export function text(block: ApiObject, name: string): Given<string> | undefined {
   const found = lookUp(block.value, name);
   return typeof found === 'string' ? { value: found, place: below(block.place, name) } : undefined;
 }
 
 /** A property's value as a non-negative integer. */
-export function number(block: ApiObject, name: string): Fact<number> | undefined {
+export function number(block: ApiObject, name: string): Given<number> | undefined {
   const found = text(block, name);
   return found && /^\d+$/.test(found.value) ? { value: Number(found.value), place: found.place } : undefined;
 }
@@ -33,7 +34,7 @@ export function entries(block: ApiObject, name: string): { readonly name: string
 }
 
 /** The monitor rule of a pool, member or node. Undefined if it is inherited. */
-export function monitor(block: ApiObject, property: string): Fact<MonitorRule | 'none'> | undefined {
+export function monitor(block: ApiObject, property: string): Given<MonitorRule | 'none'> | undefined {
   const found = text(block, property);
   const rule = found && monitorRule(found.value);
   return rule === undefined ? undefined : { value: rule, place: found!.place };

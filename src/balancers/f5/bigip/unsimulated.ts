@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../../model/group-by.js';
 import { below } from '../../../model/place.js';
 import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import { EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../../read/balancers/unsimulated.js';
@@ -66,9 +67,7 @@ export function unsimulatedOf(virtual: Virtual | undefined, pool: Pool | undefin
 /** The properties that are on, given an object followed by its parents. */
 function active(objects: readonly { readonly properties?: readonly Property[] }[]): Property[] {
   const parentsFirst = objects.toReversed().flatMap(({ properties }) => properties ?? []);
-  return [...new Map(parentsFirst.map((one) => [one.name, one])).values()].filter(
-    ({ name, value }) => !OFF.test(value) && !DEFAULTS.has(`${name}=${value}`),
-  );
+  return uniqueBy(parentsFirst, (one) => one.name).filter(({ name, value }) => !OFF.test(value) && !DEFAULTS.has(`${name}=${value}`));
 }
 
 function ofVirtual(virtual: Virtual, lookup: Lookup): Unsimulated[] {

@@ -9,7 +9,6 @@ import { Notes } from '../../../read/notes.js';
 import type {
   F5Node,
   F5Objects,
-  Fact,
   MemberList,
   MemberState,
   Monitor,
@@ -19,7 +18,7 @@ import type {
   Profile,
   Virtual,
 } from '../bigip/objects.js';
-import type { Adapter } from '../../../read/fragment.js';
+import type { Adapter, Given } from '../../../read/fragment.js';
 import { linkedPath, monitorTimes, pathOf, unescaped } from '../bigip/json.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
 import { readingOf } from '../../../read/balancers/reading.js';
@@ -131,7 +130,7 @@ function addStrayMember(
 }
 
 /** Resolves a reference from its path, or else from its `*Reference` link. */
-function reference(json: ApiObject, key: string): Fact<string> | undefined {
+function reference(json: ApiObject, key: string): Given<string> | undefined {
   const named = textOf(json, key);
   if (named) return named.value === '' || named.value === 'none' ? undefined : named;
   const link = json.value[`${key}Reference`];
@@ -170,12 +169,12 @@ function virtualOf(json: ApiObject): Omit<Virtual, 'path' | 'place' | 'complete'
   };
 }
 
-function named(json: ApiObject): Fact<string>[] {
+function named(json: ApiObject): Given<string>[] {
   const name = textOf(json, 'fullPath')?.value ?? pathOf(json);
   return name === undefined ? [] : [{ value: name, place: json.place }];
 }
 
-const rule = (json: ApiObject): Fact<MonitorRule | 'none'> | undefined => {
+const rule = (json: ApiObject): Given<MonitorRule | 'none'> | undefined => {
   const found = textOf(json, 'monitor');
   const value = found && monitorRule(found.value);
   return value === undefined ? undefined : { value, place: found!.place };
@@ -214,7 +213,7 @@ function memberOf(json: ApiObject): PoolMember {
   };
 }
 
-function stateOf(json: ApiObject): Fact<MemberState> | undefined {
+function stateOf(json: ApiObject): Given<MemberState> | undefined {
   const state = textOf(json, 'state');
   const session = textOf(json, 'session');
   if (state?.value === 'user-down') return { value: 'forced-offline', place: state.place };

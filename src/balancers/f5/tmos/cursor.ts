@@ -1,10 +1,6 @@
-import type { Comment, Span } from '../../../source/source.js';
+import type { Word } from '../../../source/conf/statement.js';
+import type { Comment } from '../../../source/source.js';
 import { beginsStanza } from './irule.js';
-
-/** A word's value without quotes and escapes, and its span. */
-export interface Word extends Span {
-  readonly value: string;
-}
 
 const NEWLINE = 10;
 const QUOTE = 34;

@@ -1,5 +1,7 @@
+import { tokens } from '../../../model/place.js';
+import type { Word } from '../../../source/conf/statement.js';
 import type { Comment, Source, Span, SyntaxProblem } from '../../../source/source.js';
-import { Cursor, type Word } from './cursor.js';
+import { Cursor } from './cursor.js';
 import { beginsStanza, endOfProgram, HEAD, isProgram } from './irule.js';
 import { type Broken, readBlock, type TmosEntry, type TmosNode } from './stanza.js';
 import { withPlainSpaces } from '../../../source/conf/braces.js';
@@ -177,10 +179,7 @@ function sourceOf(file: string, text: string, stanzas: ReadonlyMap<string, Stanz
   };
   const find = (pointer: string): { key: Span; node: Span & { value?: string }; whole: boolean } => {
     const all = { start: 0, end: text.length };
-    const [, head, ...path] = pointer
-      .split('/')
-      .slice(1)
-      .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
+    const [, head, ...path] = tokens(pointer);
     const stanza = head === undefined ? undefined : stanzas.get(head);
     if (head === undefined || !stanza) return { key: all, node: all, whole: pointer.split('/').length <= 2 };
     let node = nodeOf(head, stanza);

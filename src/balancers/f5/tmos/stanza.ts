@@ -1,5 +1,6 @@
+import type { Word } from '../../../source/conf/statement.js';
 import type { Span } from '../../../source/source.js';
-import type { Cursor, Word } from './cursor.js';
+import type { Cursor } from './cursor.js';
 import { beginsStanza } from './irule.js';
 
 /** A value in a stanza: text, a bare name, or a block of entries. Offsets include quotes and braces. */

@@ -1,7 +1,8 @@
 /** The objects that describe each node. */
 import { GATE_RESOURCES } from '../../../collect/health.js';
-import { isCustomGroup, nodesNamedBy, owningNode } from '../../../collect/node-references.js';
+import { nodesNamedBy, owningNode } from '../../../collect/node-references.js';
 import { SIGNING_REQUESTS } from '../../../collect/signing-requests.js';
+import { isCustomGroup } from '../../../kubernetes/dependencies/entity.js';
 import { groupBy } from '../../../model/group-by.js';
 import { memoize } from '../../../model/memoize.js';
 import { stringOf } from '../../../model/values.js';

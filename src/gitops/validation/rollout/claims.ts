@@ -2,6 +2,7 @@
 import { workloadsById } from '../../../kubernetes/dependencies/objects.js';
 import { amountOf } from '../../../kubernetes/quantity.js';
 import { rolloutPace } from '../../../kubernetes/rolling-update.js';
+import { HOSTNAME } from '../../../kubernetes/scheduler/topology.js';
 import { isEqual } from '../../../model/equal.js';
 import type { Finding } from '../../../model/finding.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
@@ -68,8 +69,6 @@ function staysOnOneNode(object: DesiredObject, workload: Workload, inventory: In
     return true;
   return inventory.nodes.length > 0 && new RolloutScheduler(inventory, new Set(), []).begin(workload, false).eligible.length <= 1;
 }
-
-const HOSTNAME = 'kubernetes.io/hostname';
 
 function conflictsOf(cluster: ClusterChange, side: Side, key: string): Conflict[] {
   const object = cluster[side].get(key);

@@ -2,13 +2,12 @@
 import { nameOfEntity } from '../../../kubernetes/dependencies/entity.js';
 import { edgesOf } from '../../../kubernetes/dependencies/graph.js';
 import { workloadsById } from '../../../kubernetes/dependencies/objects.js';
+import { HOSTNAME } from '../../../kubernetes/scheduler/topology.js';
 import { groupBy } from '../../../model/group-by.js';
 import { isPinnedToNode, type Workload } from '../../../model/inventory.js';
 import { qualifiedName } from '../../../model/resource.js';
 import type { Impact } from '../../../model/timeline.js';
 import { changesName, type Retirement, type Retirements, type StaleReference } from './retirements.js';
-
-const HOSTNAME = 'kubernetes.io/hostname';
 
 /** The kubelet, the cloud provider and installers set the labels in Kubernetes' own namespaces on a new node too. */
 const canBeLost = (key: string): boolean => key === HOSTNAME || !/(?:^|\.)(?:kubernetes|k8s)\.io\//.test(key);

@@ -1,5 +1,6 @@
+import type { NamedNode } from '../../../model/inventory.js';
 import { constraintsAmong, membersOf, type ResolvedTerm } from '../constraints.js';
-import type { ClusterView, Filter, IncomingPod, NamedNode } from '../framework.js';
+import type { ClusterView, Filter, IncomingPod } from '../framework.js';
 import { domainOf, lacksLabel, topologyOf } from '../topology.js';
 
 const AFFINITY = ["node(s) didn't match pod affinity rules"];

@@ -1,4 +1,5 @@
 /** Built-in models of well-known Galaxy roles and playbooks, for projects that do not have them installed. */
+import { findResult } from '../../../model/group-by.js';
 import { lookUp } from '../../../model/values.js';
 import { PLATFORM_GALAXY } from '../../../registry/platforms/galaxy.js';
 import type { FileSpan } from '../../runbook.js';
@@ -47,7 +48,7 @@ export function modelledRole(name: string, outer: Scope, at: FileSpan): Role | u
 }
 
 const playbookModel = (path: string): PlaybookModel | undefined =>
-  PLATFORM_GALAXY.map(({ playbook }) => playbook?.(path.replace(/\.ya?ml$/, ''))).find(Boolean);
+  findResult(PLATFORM_GALAXY, ({ playbook }) => playbook?.(path.replace(/\.ya?ml$/, '')));
 
 export const isModelledPlaybook = (path: string): boolean => playbookModel(path) !== undefined;
 

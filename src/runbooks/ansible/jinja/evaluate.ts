@@ -1,9 +1,10 @@
 /** Interprets Jinja syntax trees. Whatever is not supported evaluates to an unknown value; no text is ever run as JavaScript. */
 import { isList, lookUp } from '../../../model/values.js';
 import { unknownValue } from '../../../source/shell.js';
+import { negate } from '../../text/evaluation.js';
 import { hasEffect, isMutatingMethod, mutable, mutate, setAttribute, UnknownAssignment, withDoubt } from './assignments.js';
 import { applyFilter, parseJson, takesList } from './filters.js';
-import { applyOperator, negate } from './operators.js';
+import { applyOperator } from './operators.js';
 import { type Expression, parseTemplate } from './parse.js';
 import { candidatesOf, either } from './selections.js';
 import {

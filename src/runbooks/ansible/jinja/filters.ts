@@ -1,9 +1,11 @@
 /** Common Jinja and Ansible filters, and Python methods. Undefined stands for an unknown result. */
+import { uniqueBy } from '../../../model/group-by.js';
 import { isList, lookUp } from '../../../model/values.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
+import { negate } from '../../text/evaluation.js';
 import { lookup } from '../lookups.js';
 import { jsonQuery } from './json-query.js';
-import { applyTest, compare, compareVersions, keyOf, negate } from './operators.js';
+import { applyTest, compare, compareVersions, keyOf } from './operators.js';
 import { candidatesOf, either, someOf } from './selections.js';
 import { type Filters, join, ON_TEXT } from './text-filters.js';
 import {
@@ -29,7 +31,7 @@ import {
 
 const attributeOf = (value: unknown, path: unknown): unknown =>
   path === undefined ? value : textOf(path).split('.').reduce(memberOf, value);
-const unique = (items: readonly unknown[]): unknown[] => [...new Map(items.map((item) => [keyOf(item), item])).values()];
+const unique = (items: readonly unknown[]): unknown[] => uniqueBy(items, (item) => keyOf(item));
 
 function select(items: readonly unknown[], wanted: boolean, [path, test = 'truthy', ...args]: readonly unknown[]): unknown {
   const results = items.map((item) => applyTest(textOf(test), attributeOf(item, path), args, {}));

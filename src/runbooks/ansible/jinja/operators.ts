@@ -1,5 +1,6 @@
 /** Jinja's binary operators and tests. Undefined stands for an unknown result. */
 import { isList, lookUp } from '../../../model/values.js';
+import { negate } from '../../text/evaluation.js';
 import { boundedRegex } from './regex.js';
 import { candidatesOf, someOf } from './selections.js';
 import { ON_TEXT } from './text-filters.js';
@@ -42,8 +43,6 @@ const ALIASES: Readonly<Record<string, string>> = {
   gt: '>',
   ge: '>=',
 };
-
-export const negate = (truth: boolean | undefined): boolean | undefined => (truth === undefined ? undefined : !truth);
 
 export function compare(left: unknown, right: unknown): number {
   if (typeof left === 'number' && typeof right === 'number') return Math.sign(left - right);

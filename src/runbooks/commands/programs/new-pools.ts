@@ -6,7 +6,7 @@ import type { Arguments } from '../flags.js';
 import { clusterStep, type Program, type Reading, UNKNOWN } from '../program.js';
 import { type FlagParser, onPool, rolloutOf } from './node-pools.js';
 
-type Optional<Fields> = { readonly [Key in keyof Fields]?: Fields[Key] | undefined };
+export type Optional<Fields> = { readonly [Key in keyof Fields]?: Fields[Key] | undefined };
 
 export const parseCount = (text: string): number | undefined => (/^\d+$/.test(text) ? Number(text) : undefined);
 

@@ -2,7 +2,7 @@
 import { PLATFORM_PROGRAMS } from '../../../registry/platforms/programs.js';
 import type { Range } from '../../../model/duration.js';
 import { findResult, groupBy } from '../../../model/group-by.js';
-import type { Inventory, Node } from '../../../model/inventory.js';
+import { type Inventory, namesOfNode } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { type ActionStep, actionsOf, type Caveat, type Plan } from '../../../model/plan.js';
 import type { NodeTemplate, RolloutSettings } from '../../../model/rollout.js';
@@ -29,9 +29,6 @@ const chosenByPlatform = (pool: string, names: readonly string[], total: number)
 
 const withCaveat = (step: ActionStep, caveat: Caveat): ActionStep => ({ ...step, caveats: [...(step.caveats ?? []), caveat] });
 
-const namesOf = ({ name, count }: Node): string[] =>
-  count === undefined ? [name] : Array.from({ length: count }, (_, index) => `${name}-${index + 1}`);
-
 /** The nodes with the most pods that have volumes, and then with the most pods. */
 function busiestFirst(names: readonly string[], { workloads }: Inventory): string[] {
   const pods = workloads.flatMap((workload) => (workload.kind === 'DaemonSet' ? [] : (workload.pods ?? [])));
@@ -46,7 +43,7 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
   /** The pools that the plan has created or resized so far. */
   const pools = new Map<string, { readonly names: readonly string[]; readonly template: NodeTemplate }>();
   if (!actions.some(({ rollout }) => rollout?.creates ?? rollout?.configuredGroups ?? rollout?.size !== undefined)) return plan;
-  const taken = new Set(inventory.nodes.flatMap(namesOf));
+  const taken = new Set(inventory.nodes.flatMap(namesOfNode));
   const scaledAway = new Set<string>();
 
   function add(step: ActionStep, rollout: RolloutSettings, pool: string, template: NodeTemplate, size: number): ActionStep {
@@ -93,7 +90,7 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
     const nodes = selectNodes(inventory, step.nodes!);
     const known = pools.get(pool);
     if (!known && nodes.length === 0) return undefined;
-    const { names, template } = known ?? { names: nodes.flatMap(namesOf), template: templateOfExistingPool(nodes, 0) };
+    const { names, template } = known ?? { names: nodes.flatMap(namesOfNode), template: templateOfExistingPool(nodes, 0) };
     const zones = platform.sizeIsPerZone ? Math.max(1, (template.zones ?? zonesOf(nodes.length > 0 ? nodes : inventory.nodes)).length) : 1;
     const growth = size * zones - names.length;
     pools.set(pool, { names, template });
@@ -109,7 +106,7 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
     const { rollout, nodes } = step;
     if (rollout?.creates ?? rollout?.configuredGroups) return create(step, rollout);
     if (rollout && nodes && scaledAway.size > 0 && (step.action === 'upgrade' || step.action === 'replace')) {
-      const selected = selectNodes(inventory, nodes).flatMap((node) => (node.count === 1 ? node.name : namesOf(node)));
+      const selected = selectNodes(inventory, nodes).flatMap((node) => (node.count === 1 ? node.name : namesOfNode(node)));
       const names = selected.filter((name) => !scaledAway.has(name));
       if (names.length < selected.length) return [names.length > 0 ? { ...step, nodes: { names } } : unchanged(step)];
     }

@@ -24,8 +24,7 @@ export function stepsOn(
 }
 
 /** The batch size of an instruction. Without a pace, it is the more disruptive reading. */
-export const batchOf = (text: string, { nodes, kind }: Target): number =>
-  paceOf(text, nodes.length) ?? (kind === 'each' || /\d,? (?:and )?then \S+\d|\d ?(?:→|->)/.test(text) ? 1 : nodes.length);
+export const batchOf = (text: string, target: Target): number => paceIn(text, target) ?? target.nodes.length;
 
 export const definiteTarget = ({ target }: Pick<Clause, 'target'>): Target | undefined =>
   target?.kind === 'any' && target.nodes.length !== 1 ? undefined : target;
@@ -52,3 +51,6 @@ export function clauseSteps(
     return inBatches(iterations, batch, at);
   });
 }
+
+export const paceIn = (words: string, { nodes, kind }: Target): number | undefined =>
+  paceOf(words, nodes.length) ?? (kind === 'each' || /\d,? (?:and )?then \S+\d|\d ?(?:→|->)/.test(words) ? 1 : undefined);

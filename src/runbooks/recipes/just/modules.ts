@@ -1,5 +1,6 @@
 /** A justfile together with its imports, and the search for a recipe in its modules (casey/just, README.md). */
-import { type File, firstFile, parentOf } from '../files.js';
+import type { Input } from '../../../read/fragment.js';
+import { firstFile, parentOf } from '../files.js';
 import type { Host } from '../host.js';
 import { type Justfile, parseJustfile, type Recipe, type Reference } from './justfile.js';
 
@@ -31,12 +32,12 @@ export function isSet({ settings }: Module, name: string): boolean {
 const suitsLinux = (recipe: Recipe): boolean =>
   hasAttribute(recipe, 'linux') || hasAttribute(recipe, 'unix') || !recipe.attributes.some(({ name }) => PLATFORM.test(name));
 
-function referenced(host: Host, { path, at }: Reference, candidates: (path: string | undefined) => string[]): File | undefined {
+function referenced(host: Host, { path, at }: Reference, candidates: (path: string | undefined) => string[]): Input | undefined {
   if (path && path.kind !== 'text') return undefined;
   return firstFile(host, parentOf(host, at.file), candidates(path?.text));
 }
 
-export function loadModule(host: Host, root: File, overrides: Module['overrides'], parent?: Module): Module {
+export function loadModule(host: Host, root: Input, overrides: Module['overrides'], parent?: Module): Module {
   const module: Module = {
     file: root.file,
     parent,

@@ -1,6 +1,7 @@
 /** The command line of just (casey/just, README.md and src/arguments.rs). */
+import type { Input } from '../../../read/fragment.js';
 import { parseArguments } from '../../commands/flags.js';
-import { type File, filesAbove, folderFor } from '../files.js';
+import { filesAbove, folderFor } from '../files.js';
 import type { Host, Runner } from '../host.js';
 import type { Recipe } from './justfile.js';
 import { isSet, JUSTFILES, loadModule, type Module, takeTarget } from './modules.js';
@@ -70,7 +71,7 @@ export const runJust: Runner = (args, host) => {
   const words = first === folder ? rest : [first.slice(folder.length), ...rest];
   const named = value('justfile');
   const start = folderFor(host, folder);
-  const files: Iterable<File | undefined> =
+  const files: Iterable<Input | undefined> =
     named === undefined ? filesAbove(host, start, JUSTFILES) : [filesAbove(host, start, [named]).next().value];
   for (const file of files) {
     const root = file && loadModule(host, file, overrides);

@@ -1,5 +1,5 @@
 /** The tokens and expressions of a justfile (casey/just, GRAMMAR.md). */
-import type { File } from '../files.js';
+import type { Input } from '../../../read/fragment.js';
 import type { Host } from '../host.js';
 import type { FileSpan } from '../../runbook.js';
 import { LIMITS } from '../../context.js';
@@ -30,7 +30,7 @@ export class Scanner {
   private brackets = 0;
   private depth = 0;
 
-  constructor({ file, text }: File, host: Host) {
+  constructor({ file, text }: Input, host: Host) {
     this.file = file;
     this.text = text;
     this.host = host;

@@ -1,4 +1,5 @@
 /** The YAML of a Taskfile, with source positions. */
+import { token } from '../../../model/place.js';
 import { isList } from '../../../model/values.js';
 import type { Source, Span } from '../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
@@ -22,7 +23,7 @@ export const parseTaskfile = parsedOnce(({ file, text }, host): Entry => {
 export const child = ({ value, source, pointer }: Entry, key: string | number): Entry => ({
   value: isMapping(value) || (isList(value) && typeof key === 'number') ? member(value, key) : undefined,
   source,
-  pointer: `${pointer}/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`,
+  pointer: `${pointer}/${token(key)}`,
 });
 
 export const isPresent = ({ value }: Entry): boolean => value !== undefined && value !== null;

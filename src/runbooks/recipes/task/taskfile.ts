@@ -1,6 +1,8 @@
 /** Merges a Taskfile with those that it includes (go-task/task, taskfile/ast/taskfile.go and tasks.go). */
+import { findResult } from '../../../model/group-by.js';
 import { captureWildcards } from '../../../model/pattern.js';
-import { type File, firstFile, parentOf } from '../files.js';
+import type { Input } from '../../../read/fragment.js';
+import { firstFile, parentOf } from '../files.js';
 import type { Host } from '../host.js';
 import { withoutPrefix } from '../values.js';
 import { checkKeys, child, entriesOf, type Entry, isPresent, itemsOf, parseTaskfile, spanOf, textOf } from './document.js';
@@ -72,7 +74,7 @@ function include(host: Host, into: Taskfile, namespace: string, entry: Entry): v
   }
 }
 
-export function loadTaskfile(host: Host, file: File): Taskfile {
+export function loadTaskfile(host: Host, file: Input): Taskfile {
   const root = parseTaskfile(file, host);
   const tasks = entriesOf(child(root, 'tasks')).map(([name, entry]): Task => {
     const aliases = itemsOf(child(entry, 'aliases')).map((alias) => textOf(host, alias));
@@ -91,7 +93,7 @@ export function findTask(host: Host, { tasks }: Taskfile, called: string): { tas
   const exact = tasks.find(({ names }) => names[0] === name) ?? tasks.find(({ names }) => names.includes(name));
   if (exact) return { task: exact, wildcards: [] };
   for (const task of tasks) {
-    const wildcards = task.names.map((pattern) => captureWildcards(pattern, name)).find(Boolean);
+    const wildcards = findResult(task.names, (pattern) => captureWildcards(pattern, name));
     if (wildcards) return { task, wildcards };
   }
   return undefined;

@@ -1,6 +1,6 @@
 /** Functions and operators, as in https://jqlang.org/manual/. Any other makes the output unknown. */
+import { encodeBase64 } from '../../../model/base64.js';
 import { isRecord } from '../../../model/values.js';
-import { encodeBase64 } from '../base64.js';
 import { compare, giveUp, known, type Spend } from '../evaluation.js';
 import { asText, fieldOf, itemsOf } from '../fields.js';
 import { regexFor } from '../patterns.js';

@@ -1,4 +1,5 @@
 import { allowsNoEviction, isUncountable, oneEvictionLimit, type Selected } from '../../../kubernetes/disruption-budget.js';
+import { exactDuration } from '../../../model/duration.js';
 import type { Budget, Inventory } from '../../../model/inventory.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import { actionsOf, type ActionStep } from '../../../model/plan.js';
@@ -8,7 +9,6 @@ import { canScaleUp } from '../scalability.js';
 import { affectedPodNodes } from '../../workload/affected-nodes.js';
 import {
   type MitigationCandidate,
-  exactDuration,
   insertedStep,
   formatStepIds,
   type Proposer,

@@ -1,15 +1,7 @@
+import { exactDuration } from '../../../model/duration.js';
 import { apiBalancer } from '../../../model/inventory.js';
 import type { ActionStep, Step } from '../../../model/plan.js';
-import {
-  exactDuration,
-  formatStepIds,
-  insertedStep,
-  perMember,
-  propose,
-  type Proposer,
-  replaceSteps,
-  stepsCausingStaleWatches,
-} from '../mitigation.js';
+import { formatStepIds, insertedStep, perMember, propose, type Proposer, replaceSteps, stepsCausingStaleWatches } from '../mitigation.js';
 
 /** After a connection is deleted, the load balancer answers the client's next packet with an RST. */
 export const deleteConnections: Proposer = (situation) => {

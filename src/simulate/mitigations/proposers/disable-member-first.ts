@@ -1,9 +1,9 @@
 import { actionsWith } from '../../../model/actions.js';
+import { exactDuration } from '../../../model/duration.js';
 import { apiBalancer } from '../../../model/inventory.js';
 import { type Action, type ActionStep, type Step, actionsOf } from '../../../model/plan.js';
 import { balancerTraitsOf } from '../../../kubernetes/balancers/vendors.js';
 import {
-  exactDuration,
   formatStepIds,
   HOST_STOPPING_ACTIONS,
   insertedStep,

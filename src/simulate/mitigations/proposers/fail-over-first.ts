@@ -1,9 +1,9 @@
 import { balancersBy, isBalancer, runsAs } from '../../../kubernetes/balancers/vendors.js';
 import { actionsWith } from '../../../model/actions.js';
+import { exactDuration } from '../../../model/duration.js';
 import type { ActionStep } from '../../../model/plan.js';
 import {
   stepsCausing,
-  exactDuration,
   insertedStep,
   formatNames,
   formatStepIds,

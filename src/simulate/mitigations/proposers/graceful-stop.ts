@@ -1,9 +1,9 @@
+import { exactDuration } from '../../../model/duration.js';
 import { findNode, isControlPlane } from '../../../model/inventory.js';
 import type { ActionStep, Step } from '../../../model/plan.js';
 import { apiServerStop } from '../../../procedure/api-server.js';
 import {
   stepsCausingStaleWatches,
-  exactDuration,
   insertedStep,
   formatStepIds,
   type Proposer,

@@ -1,7 +1,8 @@
+import { exactDuration } from '../../../model/duration.js';
 import { findNode, type Inventory, isControlPlane, isDns } from '../../../model/inventory.js';
 import { namesOfPart } from '../../../model/node-set.js';
 import type { ActionStep } from '../../../model/plan.js';
-import { exactDuration, insertedStep, predicts, propose, type Proposer } from '../mitigation.js';
+import { insertedStep, predicts, propose, type Proposer } from '../mitigation.js';
 
 /** DNS pods of a DaemonSet, as on OpenShift, cannot be moved or scaled. */
 export const isDnsDaemonSet = ({ dns, workloads }: Inventory): boolean =>

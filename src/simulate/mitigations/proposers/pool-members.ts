@@ -1,7 +1,8 @@
+import { exactDuration } from '../../../model/duration.js';
 import { isControlPlane, type LoadBalancer, type Member } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { type ActionStep, actionsOf, type Step } from '../../../model/plan.js';
-import { exactDuration, insertedStep, type MitigationContext, propose, type Proposer, rewriteSteps, withBalancer } from '../mitigation.js';
+import { insertedStep, type MitigationContext, propose, type Proposer, rewriteSteps, withBalancer } from '../mitigation.js';
 
 /** The API load balancers, if there is a full API outage. */
 const balancersInOutage = ({ inventory, impacts }: MitigationContext): readonly LoadBalancer[] =>

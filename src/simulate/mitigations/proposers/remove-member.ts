@@ -1,7 +1,8 @@
 import { leavesStaleMembers } from '../../../kubernetes/stale-etcd-members.js';
 import { actionsWith } from '../../../model/actions.js';
+import { exactDuration } from '../../../model/duration.js';
 import { actionsOf } from '../../../model/plan.js';
-import { exactDuration, formatStepIds, insertedStep, propose, type Proposer, rewriteSteps, stepsCausing } from '../mitigation.js';
+import { formatStepIds, insertedStep, propose, type Proposer, rewriteSteps, stepsCausing } from '../mitigation.js';
 import { touchesControlPlane, withGates } from '../recovery.js';
 
 const DISCARDS = actionsWith('discardsHost');

@@ -1,6 +1,6 @@
+import { exactDuration } from '../../../model/duration.js';
 import { EVERY_NODE } from '../../../model/targets.js';
 import {
-  exactDuration,
   formatStepIds,
   insertedStep,
   type MitigationCandidate,

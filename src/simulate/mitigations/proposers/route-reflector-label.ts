@@ -1,6 +1,7 @@
 import { hasLabels } from '../../../kubernetes/selector.js';
+import { exactDuration } from '../../../model/duration.js';
 import type { Inventory } from '../../../model/inventory.js';
-import { exactDuration, insertedStep, propose, type Proposer, replaceSteps } from '../mitigation.js';
+import { insertedStep, propose, type Proposer, replaceSteps } from '../mitigation.js';
 
 /** The label that Calico's documentation uses for route reflectors. No upgrade removes it. */
 const OWN = { 'route-reflector': 'true' };

@@ -1,6 +1,7 @@
+import { exactDuration } from '../../../model/duration.js';
 import { placeOf, samePlace } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
-import { type MitigationCandidate, exactDuration, insertedStep, type Proposer, type MitigationContext } from '../mitigation.js';
+import { type MitigationCandidate, insertedStep, type Proposer, type MitigationContext } from '../mitigation.js';
 import { isDnsDaemonSet } from './move-dns.js';
 
 /** Adds as many DNS pods as were missing at the worst point of an overload. */

@@ -1,7 +1,7 @@
-import { describeDuration } from '../../../model/duration.js';
+import { describeDuration, exactDuration } from '../../../model/duration.js';
 import type { ActionStep } from '../../../model/plan.js';
 import { balancerTraitsOf } from '../../../kubernetes/balancers/vendors.js';
-import { stepsCausing, exactDuration, formatStepIds, type Proposer, replaceSteps, propose } from '../mitigation.js';
+import { stepsCausing, formatStepIds, type Proposer, replaceSteps, propose } from '../mitigation.js';
 
 const TAKES_OUT: ReadonlySet<ActionStep['action']> = new Set<ActionStep['action']>(['lb-member']);
 

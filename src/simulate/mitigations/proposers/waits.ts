@@ -1,8 +1,7 @@
-import { describeDuration } from '../../../model/duration.js';
+import { describeDuration, exactDuration } from '../../../model/duration.js';
 import type { ImpactKind } from '../../../model/timeline.js';
 import {
   stepsCausingStaleWatches,
-  exactDuration,
   stepsWithSuccessor,
   formatStepIds,
   type Proposer,

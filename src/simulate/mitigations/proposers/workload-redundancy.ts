@@ -1,3 +1,4 @@
+import { exactDuration } from '../../../model/duration.js';
 import { groupBy } from '../../../model/group-by.js';
 import { feltRank } from '../../../model/impacts/audience.js';
 import type { Action, Step } from '../../../model/plan.js';
@@ -8,7 +9,6 @@ import { canScaleUp } from '../scalability.js';
 import {
   stepsCausing,
   type MitigationCandidate,
-  exactDuration,
   insertedStep,
   type Proposer,
   type MitigationContext,
