@@ -20,29 +20,29 @@ import { simulateWithPods } from '../simulate/pods/step-pods.js';
 import type { Assessor } from './assessor.js';
 import { DRAIN, drainsFile, planOn, planText } from './plans.js';
 
-/** The document is read once, however many nodes are asked about. */
-const templateOf = memoize((inventory: Inventory): Plan => {
+/** A plan with one drain step, which is parsed once and reused for every node. */
+const readDrainTemplate = memoize((inventory: Inventory): Plan => {
   const text = planText('drain', [{ id: 'drain', ...DRAIN, nodes: { labels: {} } }]);
   return planOn(inventory, text, drainsFile(inventory)).plan;
 });
 
 /** A plan that drains these nodes at once. */
-export function drainOf(inventory: Inventory, names: readonly string[]): Plan {
-  const template = templateOf(inventory);
+export function planDrain(inventory: Inventory, names: readonly string[]): Plan {
+  const template = readDrainTemplate(inventory);
   return { ...template, name: `drain-${names[0]}`, steps: [{ ...(template.steps[0] as ActionStep), nodes: { names: [...names] } }] };
 }
 
 export interface JudgedPlan {
   readonly timeline: Timeline;
-  /** After the policy. */
+  /** The findings with the policy applied. */
   readonly findings: Findings;
 }
 
-/** The harms of a plan with its pods, with one for each blocked workload. */
+/** The harms of a plan, with a separate harm for each workload that blocks a drain. The timeline must include pods. */
 export const harmsByWorkload = ({ timeline, findings }: JudgedPlan): Harm[] =>
   withBlockedWorkloads(decide(findings, timeline).harms, timeline);
 
-function endedJobs(inventory: Inventory, { pods = [] }: Timeline): EndedJob[] {
+function findEndedJobs(inventory: Inventory, { pods = [] }: Timeline): EndedJob[] {
   const jobs = pods
     .flatMap((step) => step.pods.filter(({ loses }) => loses !== undefined))
     .flatMap((pod): EndedJob[] => {
@@ -52,8 +52,8 @@ function endedJobs(inventory: Inventory, { pods = [] }: Timeline): EndedJob[] {
   return uniqueBy(jobs, ({ name }) => name);
 }
 
-/** `timeline` is that of `drainOf`, with its pods. */
-export function nodeResultOf(inventory: Inventory, nodes: readonly string[], timeline: Timeline, findings: Findings): NodeResult {
+/** The result that `drainable` reports for `nodes`. `timeline` must come from the plan of `planDrain`, and include pods. */
+export function summarizeDrain(inventory: Inventory, nodes: readonly string[], timeline: Timeline, findings: Findings): NodeResult {
   const { result, harms } = decide(findings, timeline);
   const cordoned = nodes.filter((name) => isCordoned(findNode(inventory, name)!));
   const neverEnds = harms.some((harm) => (harm.accepted ?? harm).result === 'blocked' && harm.kind !== 'rule' && !harm.isPossible);
@@ -64,13 +64,13 @@ export function nodeResultOf(inventory: Inventory, nodes: readonly string[], tim
     harms: [...harms, ...cordoned.map((name) => plainHarm('safe', 'rule', name, `${name} is cordoned already`))],
     pods: timeline.pods?.[0]?.pods.length ?? 0,
     takes: neverEnds ? null : timeline.duration.likely,
-    jobs: endedJobs(inventory, timeline),
+    jobs: findEndedJobs(inventory, timeline),
   };
 }
 
-/** From the likely durations, each unknown fact on its own, and the rules about outages, at a cost that hardly grows with the cluster. */
-export function quickDrain({ inventory, findingsOf }: Assessor, name: string): JudgedPlan {
-  const plan = drainOf(inventory, [name]);
+/** Judges a node's drain with likely durations, varying one unknown fact at a time. The cost hardly grows with the cluster. */
+export function simulateQuickDrain({ inventory, findingsOf }: Assessor, name: string): JudgedPlan {
+  const plan = planDrain(inventory, [name]);
   const population = buildDrainPopulation(inventory, plan, name);
   const watched = simulateWithPods(inventory, plan, population);
   const others = singleFactPicks(watched.run.asked).map((picks) => simulateRun(inventory, plan, { picks, bias: 'likely' }, population));
@@ -78,13 +78,14 @@ export function quickDrain({ inventory, findingsOf }: Assessor, name: string): J
   return { timeline, findings: findingsOf(plan, timeline) };
 }
 
-export function quickResultOf(assessor: Assessor, name: string): NodeResult {
-  const { timeline, findings } = quickDrain(assessor, name);
-  return nodeResultOf(assessor.inventory, [name], timeline, findings);
+export function summarizeQuickDrain(assessor: Assessor, name: string): NodeResult {
+  const { timeline, findings } = simulateQuickDrain(assessor, name);
+  return summarizeDrain(assessor.inventory, [name], timeline, findings);
 }
 
-const longest = ({ harms: [worst] }: NodeResult): number => (worst?.result === 'downtime' ? (worst.lasts ?? Number.MAX_SAFE_INTEGER) : 0);
+const worstDowntime = ({ harms: [worst] }: NodeResult): number =>
+  worst?.result === 'downtime' ? (worst.lasts ?? Number.MAX_SAFE_INTEGER) : 0;
 const hasNote = ({ harms }: NodeResult): number => Number(harms.length > 0);
 
 export const worstNodeFirst = (a: NodeResult, b: NodeResult): number =>
-  rankOf(a) - rankOf(b) || longest(b) - longest(a) || hasNote(b) - hasNote(a) || compareNames(a.name, b.name);
+  rankOf(a) - rankOf(b) || worstDowntime(b) - worstDowntime(a) || hasNote(b) - hasNote(a) || compareNames(a.name, b.name);

@@ -12,22 +12,22 @@ import { worded } from '../model/wording.js';
 import type { Run } from '../simulate/engine/run.js';
 import { type Members, membersByNode } from '../simulate/plan/disruption-limits.js';
 import type { Assessor } from './assessor.js';
-import { quickResultOf } from './drains.js';
+import { summarizeQuickDrain } from './drains.js';
 import type { GeneratedPlan } from './plans.js';
-import { impatientTrial, isNewTo, limitsUnderPolicy, type Trial, type WavesTrial, wavesSimulator } from './trials.js';
+import { runSerialTrial, createNewHarmTest, limitsUnderPolicy, type Trial, type WavesTrial, createWavesSimulator } from './trials.js';
 import { splitSerialHarms } from './unavoidable.js';
 import { type Search, searchWaves } from './wave-search.js';
-import { exposedWorkloads, isServer, type Layout, type Work } from './wave-steps.js';
+import { findWorkloadsAtRisk, isServer, type WaveLayout, type NodeWork } from './wave-steps.js';
 
 export interface OrderRequest {
   readonly nodes: readonly string[];
-  readonly work: Work;
+  readonly work: NodeWork;
   readonly maxWave: number | undefined;
   readonly onProgress: (stage: string) => void;
 }
 
-/** Somebody took these out of service, and the plan would uncordon them. */
-export function outOfService(inventory: Inventory, name: string): LeftOut[] {
+/** Leaves out a node that is NotReady or cordoned, because the plan would end by uncordoning it. */
+export function excludeIfOutOfService(inventory: Inventory, name: string): LeftOut[] {
   const node = findNode(inventory, name)!;
   if (node.ready === false) return [{ node: name, reason: 'it is NotReady', remedy: 'Repair or remove the node first.' }];
   return isCordoned(node) ? [{ node: name, reason: 'it is cordoned already', remedy: 'Uncordon it if it should take part.' }] : [];
@@ -35,7 +35,7 @@ export function outOfService(inventory: Inventory, name: string): LeftOut[] {
 
 const ASK_OWNER = 'Ask the owner of the workload';
 
-function remedyOf(harm: Harm): string {
+function suggestRemedy(harm: Harm): string {
   const { kind, result, message, heldBy } = harm;
   if (heldBy) return HOLD_REMEDIES[heldBy]!;
   const accept = tolerateOptions([harm]).map((option) => ` To accept the loss, add ${option}`);
@@ -49,10 +49,10 @@ function remedyOf(harm: Harm): string {
 }
 
 /**
- * A plan with this harm would never end, or would lose something that waiting saves. The loss of an emptyDir is only possible, since it
+ * Whether a harm keeps a node out of the plan: it never ends, or loses data. The loss of an emptyDir is only possible, since it
  * may be a cache. Ignoring a blocked drain does not end it, and a rule's error is no fault of one node.
  */
-function rulesOut({ result, accepted, lasts, isPossible, kind }: Harm): boolean {
+function excludesNode({ result, accepted, lasts, isPossible, kind }: Harm): boolean {
   if (isPossible || kind === 'rule') return false;
   const isEndless = result === 'downtime' && lasts === null && kind !== 'protected-pod';
   return isEndless || result === 'data loss' || (accepted?.result ?? result) === 'blocked';
@@ -64,72 +64,76 @@ function harmsByDrain({ run, decide }: Trial): { readonly drain: TimelineStep; r
   return drains.map((drain, index) => ({ drain, harms: decide(drain.from, drains[index + 1]?.from).harms }));
 }
 
-interface Baseline {
+interface SerialBaseline {
   readonly nodes: readonly string[];
   readonly leftOut: readonly LeftOut[];
-  readonly takes: number;
+  readonly duration: number;
   readonly byNode: ReadonlyMap<string, readonly Harm[]>;
 }
 
 /** The serial order of the nodes that can be maintained at all. */
-function serialBaseline(assessor: Assessor, { nodes: selected, work, onProgress }: OrderRequest): Baseline {
+function simulateSerialOrder(assessor: Assessor, { nodes: selected, work, onProgress }: OrderRequest): SerialBaseline {
   const { inventory } = assessor;
-  const leftOut = selected.flatMap((name) => outOfService(inventory, name));
+  const leftOut = selected.flatMap((name) => excludeIfOutOfService(inventory, name));
   for (;;) {
     const excluded = new Set(leftOut.map(({ node }) => node));
     const nodes = selected.filter((name) => !excluded.has(name));
-    if (nodes.length === 0) return { nodes, leftOut, takes: 0, byNode: new Map() };
+    if (nodes.length === 0) return { nodes, leftOut, duration: 0, byNode: new Map() };
     onProgress(`simulating ${nodes.length} nodes, one at a time`);
-    const trial = impatientTrial(assessor, work, nodes);
+    const trial = runSerialTrial(assessor, work, nodes);
     const drains = harmsByDrain(trial);
     const { stuck, end } = trial.run;
-    const fatal = drains.flatMap(({ drain, harms }, index): LeftOut[] => {
-      const [node, harm] = [drain.nodes[0]!, harms.find(rulesOut)];
-      if (harm) return [{ node, reason: harm.message, remedy: remedyOf(harm) }];
+    const exclusions = drains.flatMap(({ drain, harms }, index): LeftOut[] => {
+      const [node, harm] = [drain.nodes[0]!, harms.find(excludesNode)];
+      if (harm) return [{ node, reason: harm.message, remedy: suggestRemedy(harm) }];
       const isStuck = stuck && index === drains.length - 1;
       return isStuck ? [{ node, reason: `afterwards, ${worded(stuck.why).message}`, remedy: `See premortem drainable ${node}.` }] : [];
     });
-    if (fatal.length === 0)
-      return { nodes, leftOut, takes: end, byNode: new Map(drains.map(({ drain, harms }) => [drain.nodes[0]!, harms])) };
-    leftOut.push(...fatal);
+    if (exclusions.length === 0)
+      return { nodes, leftOut, duration: end, byNode: new Map(drains.map(({ drain, harms }) => [drain.nodes[0]!, harms])) };
+    leftOut.push(...exclusions);
   }
 }
 
 /** Up to this many nodes, each is also drained on its own. The serial order blames a node for the pods that have moved there. */
 const MAX_DRAINED_ALONE = 10;
 
-/** The first node should run pods, so that it proves the patch, but few that users would miss. */
-function byPreference(assessor: Assessor, nodes: readonly string[], { byNode }: Baseline, members: Members): string[] {
+/** Sorts nodes for the first wave. Its node should run pods, so that it proves the patch, but few that users would miss. */
+function rankForFirstWave(assessor: Assessor, nodes: readonly string[], { byNode }: SerialBaseline, members: Members): string[] {
   const harmsOf = (node: string): readonly Harm[] =>
-    nodes.length > MAX_DRAINED_ALONE ? (byNode.get(node) ?? []) : quickResultOf(assessor, node).harms;
+    nodes.length > MAX_DRAINED_ALONE ? (byNode.get(node) ?? []) : summarizeQuickDrain(assessor, node).harms;
   const harms = new Map(nodes.map((node) => [node, harmsOf(node)]));
-  const more = (a: string, b: string, result: Harm['result']): number =>
+  const compareHarmCounts = (a: string, b: string, result: Harm['result']): number =>
     sumOf(harms.get(a)!, (harm) => Number(harm.result === result)) - sumOf(harms.get(b)!, (harm) => Number(harm.result === result));
   return nodes.toSorted(
-    (a, b) => Number(members.has(b)) - Number(members.has(a)) || more(a, b, 'data loss') || more(a, b, 'downtime') || compareNames(a, b),
+    (a, b) =>
+      Number(members.has(b)) - Number(members.has(a)) ||
+      compareHarmCounts(a, b, 'data loss') ||
+      compareHarmCounts(a, b, 'downtime') ||
+      compareNames(a, b),
   );
 }
 
 /** What the search for the waves of the workers needs. */
 interface PreparedSearch extends Omit<Search, 'onObstacle'> {
-  readonly baseline: Baseline;
+  readonly baseline: SerialBaseline;
   readonly isNew: (harm: Harm) => boolean;
-  /** It also takes control-plane nodes. */
-  readonly simulate: (layout: Layout) => WavesTrial;
+  /** Unlike `Search.simulate`, accepts waves of control-plane nodes and returns the whole trial. */
+  readonly simulate: (layout: WaveLayout) => WavesTrial;
 }
 
 export function prepareSearch(assessor: Assessor, request: OrderRequest): PreparedSearch {
   const { inventory } = assessor;
-  const baseline = serialBaseline(assessor, request);
+  const baseline = simulateSerialOrder(assessor, request);
   const members = membersByNode(limitsUnderPolicy(assessor));
   const workers = baseline.nodes.filter((name) => !isServer(inventory, name));
-  const isNew = isNewTo([...baseline.byNode.values()].flat());
-  const simulate = wavesSimulator(assessor, request.work, baseline.nodes, isNew);
+  const isNew = createNewHarmTest([...baseline.byNode.values()].flat());
+  const simulate = createWavesSimulator(assessor, request.work, baseline.nodes, isNew);
   return {
     baseline,
     isNew,
     members,
-    nodes: byPreference(assessor, workers, baseline, members),
+    nodes: rankForFirstWave(assessor, workers, baseline, members),
     maxWave: request.maxWave ?? workers.length,
     simulate,
   };
@@ -144,11 +148,11 @@ export interface SimulatedPlan {
 export function findOrder(assessor: Assessor, request: OrderRequest): Order & { readonly simulated?: SimulatedPlan } {
   const { inventory } = assessor;
   const { baseline, isNew, ...prepared } = prepareSearch(assessor, request);
-  const { leftOut, takes: takesOneAtATime } = baseline;
+  const { leftOut, duration: takesOneAtATime } = baseline;
   const servers = baseline.nodes.filter((name) => isServer(inventory, name)).map((name) => [name]);
   const obstacles = new Map<string, number>();
   let tried = 0;
-  let last: { readonly layout: Layout; readonly trial: WavesTrial } | undefined;
+  let last: { readonly layout: WaveLayout; readonly trial: WavesTrial } | undefined;
   const search: Search = {
     ...prepared,
     onObstacle: (name) => void obstacles.set(name, (obstacles.get(name) ?? 0) + 1),
@@ -166,7 +170,7 @@ export function findOrder(assessor: Assessor, request: OrderRequest): Order & { 
   const layout = [...workers, ...servers];
   if (layout.length === 0) return { waves: [], takes: 0, takesOneAtATime, limitedBy: [], unavoidable: [], alsoOneAtATime: [], leftOut };
   const { starts, decide, run, generated } = last?.layout === workers ? last.trial : prepared.simulate(layout);
-  const exposed = exposedWorkloads(inventory, layout);
+  const exposed = findWorkloadsAtRisk(inventory, layout);
   const isCapped = workers.some(({ length }) => length === request.maxWave);
   const limits = [...obstacles].sort(([, a], [, b]) => b - a).map(([name]) => name);
   return {

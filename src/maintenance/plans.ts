@@ -1,4 +1,4 @@
-/** The plans that `drainable` and `waves` simulate. They are written as documents and read like a user's, so that they mean the same. */
+/** The plans that `drainable` and `waves` simulate. They are written as YAML, and go through the same reader as a user's plan. */
 import { formatDuration } from '../model/duration.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
@@ -12,10 +12,10 @@ import { consistencyProblems } from '../load/validate/consistency.js';
 import { listItem, yamlFlow, yamlLines, yamlString } from '../repair/write.js';
 import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
 
-/** A step as it stands in a ChangePlan. */
+/** A step as it is written in a ChangePlan. */
 export type StepDocument = Readonly<Record<string, unknown>> & { readonly steps?: readonly StepDocument[] };
 
-/** Without `--force`, which would delete pods that nothing recreates. */
+/** The drain step of generated plans. It omits `--force`, which would delete pods that nothing recreates. */
 export const DRAIN = { action: 'drain', flags: { ignoreDaemonsets: true, deleteEmptydirData: true } } as const;
 
 function stepLines({ steps, ...step }: StepDocument): string[] {
@@ -38,11 +38,11 @@ export const planText = (name: string, steps: readonly StepDocument[], window?: 
 export interface GeneratedPlan {
   readonly parsed: Parsed;
   readonly plan: Plan;
-  /** What `lint` would say about reading it, such as a command that is not simulated. */
+  /** The input findings that `lint` would report for the plan, such as a command that is not simulated. */
   readonly problems: () => Finding[];
 }
 
-/** A generated plan lies beside the cluster, whose configuration applies to it. */
+/** The path of a generated plan. It is in the folder of the cluster's file, so that the same configuration applies. */
 export const wavesFile = ({ at }: Inventory): string => at.file.replace(/[^/]*$/, '<waves>');
 export const drainsFile = ({ at }: Inventory): string => at.file.replace(/[^/]*$/, COMMANDS_FILE);
 

@@ -6,7 +6,8 @@ import { describedPoolOf, MANAGED_POOLS, POOL_TRAITS } from '../kubernetes/platf
 import { readFlags } from '../read/pools/settings.js';
 import type { StepDocument } from './plans.js';
 
-export interface Offer {
+/** The rollout of a pool with one batch size, and the provider's arguments that set it. */
+export interface RolloutOffer {
   /** The rollout with the offered setting, or without that setting if it is refused. */
   readonly step: StepDocument;
   readonly arguments?: string;
@@ -17,25 +18,25 @@ export interface Offer {
 export interface Pool {
   readonly name: string;
   readonly provider: string;
-  /** All of its nodes, selected or not. */
+  /** All nodes of the pool, selected or not. */
   readonly nodes: readonly string[];
   readonly maxBatch?: number | undefined;
-  readonly offer: (batch: number, surges: boolean) => Offer;
+  readonly offer: (batch: number, surges: boolean) => RolloutOffer;
 }
 
-function groupsWith(inventory: Inventory, selected: readonly string[], label: string): [string, Node[]][] {
+function groupByPoolLabel(inventory: Inventory, selected: readonly string[], label: string): [string, Node[]][] {
   const entries = new Set(selected.map((name) => findNode(inventory, name)));
   const groups = groupBy(inventory.nodes, (node) => labelOf(node, label) ?? '');
   return [...groups].filter(([name, nodes]) => name !== '' && nodes.some((node) => entries.has(node)));
 }
 
-/** The managed pools that have any of these nodes. The arguments of an offer are read like those of the provider's command. */
-export const managedPoolsOf = (inventory: Inventory, selected: readonly string[]): Pool[] =>
+/** The managed pools that have a selected node. The arguments of an offer are read like those of the provider's command. */
+export const findManagedPools = (inventory: Inventory, selected: readonly string[]): Pool[] =>
   MANAGED_POOLS.flatMap((traits) =>
-    groupsWith(inventory, selected, traits.poolLabel!).map(([name, nodes]) => {
+    groupByPoolLabel(inventory, selected, traits.poolLabel!).map(([name, nodes]) => {
       const platform = Object.keys(POOL_TRAITS).find((key) => POOL_TRAITS[key] === traits);
       const step = { action: 'replace', nodes: { labels: { [traits.poolLabel!]: name } }, rollout: { platform } };
-      function offer(batch: number, surges: boolean): Offer {
+      function offer(batch: number, surges: boolean): RolloutOffer {
         const flags = traits.batchArguments?.(batch, surges, describedPoolOf(inventory, nodes[0]!)?.settings ?? {});
         if (flags === undefined) return { step, refusal: `the settings of ${traits.title} are not known` };
         const values = new Map([...flags.matchAll(/--(\S+)(?: (?!-)(\S+))?/g)].map(([, flag, value = '']) => [flag, value]));
@@ -48,12 +49,12 @@ export const managedPoolsOf = (inventory: Inventory, selected: readonly string[]
   );
 
 /** The rollout of a provisioner is simulated only for nodes that are listed one by one. */
-const provisionedPoolsOf = (inventory: Inventory, selected: readonly string[]): Pool[] =>
+const findProvisionedPools = (inventory: Inventory, selected: readonly string[]): Pool[] =>
   PROVISIONERS.flatMap(({ title, poolLabel, rolloutWith }) =>
-    groupsWith(inventory, selected, poolLabel)
+    groupByPoolLabel(inventory, selected, poolLabel)
       .filter(([, nodes]) => nodes.every(({ count }) => count === undefined))
       .map(([name, nodes]) => {
-        function offer(batch: number, surges: boolean): Offer {
+        function offer(batch: number, surges: boolean): RolloutOffer {
           const { setting, command } = rolloutWith(name, batch);
           const step = { action: 'run', command };
           return surges ? { step, arguments: setting } : { step, refusal: `${title} launches replacements before it drains a node` };
@@ -62,10 +63,10 @@ const provisionedPoolsOf = (inventory: Inventory, selected: readonly string[]): 
       }),
   );
 
-/** The pools that have any of these nodes. A node of a provisioner is in no managed pool, whatever its other labels say. */
-export function poolsOf(inventory: Inventory, selected: readonly string[]): Pool[] {
-  const provisioned = provisionedPoolsOf(inventory, selected);
+/** The pools that have a selected node. A node of a provisioner is in no managed pool, whatever its other labels say. */
+export function findPools(inventory: Inventory, selected: readonly string[]): Pool[] {
+  const provisioned = findProvisionedPools(inventory, selected);
   const taken = new Set(provisioned.flatMap(({ nodes }) => nodes));
   const others = selected.filter((name) => !taken.has(name));
-  return [...managedPoolsOf(inventory, others), ...provisioned];
+  return [...findManagedPools(inventory, others), ...provisioned];
 }

@@ -4,17 +4,14 @@ import type { PoolBatch, PoolSettings } from '../model/maintenance.js';
 import { everyStep, type Plan } from '../model/plan.js';
 import type { Assessor } from './assessor.js';
 import { planOn, planText } from './plans.js';
-import type { Offer, Pool } from './pool-rollouts.js';
-import { isNewTo, limitsUnderPolicy, obstacleOf, trialOf } from './trials.js';
+import type { RolloutOffer, Pool } from './pool-rollouts.js';
+import { createNewHarmTest, limitsUnderPolicy, describeObstacle, runTrial } from './trials.js';
 import { splitSerialHarms } from './unavoidable.js';
 
-/** The provider chooses the order, so no batch may be able to hold more pods of a workload without a budget than it can spare. */
-function largestInAnyOrder(
-  assessor: Assessor,
-  { nodes, maxBatch }: Pool,
-): { readonly most: number; readonly limitedBy: string | undefined } {
+/** The largest batch that, in any order of nodes, stops no more pods than each workload without a budget can spare. */
+function boundBatchSize(assessor: Assessor, { nodes, maxBatch }: Pool): { readonly most: number; readonly limitedBy: string | undefined } {
   const inPool = new Set(nodes);
-  let largest = { most: Math.min(nodes.length, maxBatch ?? nodes.length), limitedBy: undefined as string | undefined };
+  let largestBatch = { most: Math.min(nodes.length, maxBatch ?? nodes.length), limitedBy: undefined as string | undefined };
   for (const { name, nodes: members, allowed, isBudget } of limitsUnderPolicy(assessor)) {
     const own = members.filter((node) => inPool.has(node));
     if (isBudget || own.length <= allowed || own.length < 2) continue;
@@ -24,32 +21,33 @@ function largestInAnyOrder(
       1,
       counts.findIndex((count) => (down += count) > allowed),
     );
-    if (most < largest.most) largest = { most, limitedBy: name };
+    if (most < largestBatch.most) largestBatch = { most, limitedBy: name };
   }
-  return largest;
+  return largestBatch;
 }
 
-const planOf = ({ inventory }: Assessor, { step }: Offer): Plan => planOn(inventory, planText('pool', [{ id: 'update', ...step }])).plan;
+const planRollout = ({ inventory }: Assessor, { step }: RolloutOffer): Plan =>
+  planOn(inventory, planText('pool', [{ id: 'update', ...step }])).plan;
 
-/** A batch is safe if it does no harm that a single surge node does not do. */
-export function settingsOf(assessor: Assessor, pool: Pool): PoolSettings {
-  const plan = planOf(assessor, pool.offer(1, true));
-  const gentlest = trialOf(assessor, plan);
-  const { harms } = gentlest.decide();
-  const isNew = isNewTo(harms);
-  const bound = largestInAnyOrder(assessor, pool);
+/** Bisects for the largest batches, with and without surge, that add no harm to a rollout with one surge node. */
+export function findPoolSettings(assessor: Assessor, pool: Pool): PoolSettings {
+  const plan = planRollout(assessor, pool.offer(1, true));
+  const singleSurgeTrial = runTrial(assessor, plan);
+  const { harms } = singleSurgeTrial.decide();
+  const isNew = createNewHarmTest(harms);
+  const bound = boundBatchSize(assessor, pool);
   const blocker = harms.find((harm) => (harm.accepted ?? harm).result === 'blocked');
 
-  function largest(surges: boolean): PoolBatch {
+  function largestBatch(surges: boolean): PoolBatch {
     const { refusal } = pool.offer(1, surges);
     if (refusal) return { nodes: 0, takes: 0, arguments: undefined, limitedBy: undefined, refusal };
-    let found = { nodes: 0, takes: 0, limitedBy: blocker ? obstacleOf(blocker) : bound.limitedBy };
+    let found = { nodes: 0, takes: 0, limitedBy: blocker ? describeObstacle(blocker) : bound.limitedBy };
     for (let [low, high] = [1, blocker ? 0 : bound.most]; low <= high; ) {
       const batch = Math.ceil((low + high) / 2);
-      const trial = batch === 1 && surges ? gentlest : trialOf(assessor, planOf(assessor, pool.offer(batch, surges)));
-      const worse = trial.decide().harms.find(isNew);
-      if (worse || trial.run.stuck)
-        [high, found] = [batch - 1, { ...found, limitedBy: worse ? obstacleOf(worse) : 'the room for the evicted pods' }];
+      const trial = batch === 1 && surges ? singleSurgeTrial : runTrial(assessor, planRollout(assessor, pool.offer(batch, surges)));
+      const newHarm = trial.decide().harms.find(isNew);
+      if (newHarm || trial.run.stuck)
+        [high, found] = [batch - 1, { ...found, limitedBy: newHarm ? describeObstacle(newHarm) : 'the room for the evicted pods' }];
       else [low, found] = [batch + 1, { ...found, nodes: batch, takes: trial.run.end }];
     }
     return { ...found, arguments: found.nodes === 0 ? undefined : pool.offer(found.nodes, surges).arguments };
@@ -58,8 +56,8 @@ export function settingsOf(assessor: Assessor, pool: Pool): PoolSettings {
     name: pool.name,
     provider: pool.provider,
     size: pool.nodes.length,
-    surge: largest(true),
-    unavailable: largest(false),
+    surge: largestBatch(true),
+    unavailable: largestBatch(false),
     harms,
     warnings: [...new Set(everyStep(plan.steps).flatMap(({ caveats = [] }) => caveats.map(({ message }) => message)))],
     serial: splitSerialHarms(assessor, pool.nodes, harms),

@@ -1,4 +1,4 @@
-/** What can make requests or evictions fail on every node alike, and is therefore said once for the cluster. */
+/** Notes on settings that can fail requests or evictions on any node. They are reported once for the cluster. */
 import { canStopEvictions, seesEvictionsOf } from '../kubernetes/maintenance-webhooks.js';
 import { containersWithoutPreStop, servingOf } from '../kubernetes/serving.js';
 import { compareText } from '../model/compare-text.js';
@@ -6,7 +6,7 @@ import type { Inventory, Workload } from '../model/inventory.js';
 import type { ClusterNote } from '../model/maintenance.js';
 import { qualifiedName } from '../model/resource.js';
 
-/** Only the workloads that a drain of these nodes evicts count. */
+/** The notes on the workloads that a drain of `nodes` evicts. */
 export function requestNotes(inventory: Inventory, nodes: readonly string[]): ClusterNote[] {
   const selected = new Set<string | undefined>(nodes);
   const evicted = inventory.workloads.filter(({ kind, pods }) => kind !== 'DaemonSet' && pods?.some(({ node }) => selected.has(node)));

@@ -15,7 +15,7 @@ import { type Limit, limitsOf, type Members, membersByNode, type MovedPods } fro
 import { simulateWithPods, type WatchedRun } from '../simulate/pods/step-pods.js';
 import type { Assessor } from './assessor.js';
 import { type GeneratedPlan, planOn, planText } from './plans.js';
-import { isServer, type Layout, stepsOfWaves, waveOf, type Work } from './wave-steps.js';
+import { isServer, type WaveLayout, buildWaveSteps, parseWaveIndex, type NodeWork } from './wave-steps.js';
 
 /** A run of the likely scenario. */
 export interface Trial extends WatchedRun {
@@ -23,7 +23,7 @@ export interface Trial extends WatchedRun {
   readonly decide: (from?: number, to?: number) => Decision;
 }
 
-export function trialOf({ inventory, findingsOf }: Assessor, plan: Plan, population?: Population): Trial {
+export function runTrial({ inventory, findingsOf }: Assessor, plan: Plan, population?: Population): Trial {
   const watched = simulateWithPods(inventory, plan, population && { ...population, steps: plan.steps });
   const timeline = likelyTimeline(plan, watched);
   const findings = lazy(() => findingsOf(plan, timeline));
@@ -40,28 +40,30 @@ export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: Assessor,
     return own.length === 0 || !own.every(toleratesAnyDowntime);
   });
 
-/** Workers first, so that a bad patch shows before it reaches the control plane. */
-export function serialPlan(inventory: Inventory, work: Work, nodes: readonly string[]): Plan {
-  const layout = [false, true].flatMap((isOne) => nodes.flatMap((name) => (isServer(inventory, name) === isOne ? [[name]] : [])));
-  return planOn(inventory, planText('waves', stepsOfWaves(inventory, work, layout))).plan;
+/** A plan that maintains one node at a time. Workers go first, so that a bad patch shows before it reaches the control plane. */
+export function serialPlan(inventory: Inventory, work: NodeWork, nodes: readonly string[]): Plan {
+  const layout = [false, true].flatMap((isControlPlane) =>
+    nodes.flatMap((name) => (isServer(inventory, name) === isControlPlane ? [[name]] : [])),
+  );
+  return planOn(inventory, planText('waves', buildWaveSteps(inventory, work, layout))).plan;
 }
 
 /** Every drain gives up after an hour and the plan goes on, so that one run finds all nodes that are blocked. */
-const impatient = (plan: Plan): Plan => ({
+const withDrainTimeouts = (plan: Plan): Plan => ({
   ...plan,
   steps: mapSteps(plan.steps, (step) =>
     step.kind === 'action' && step.action === 'drain' ? { ...step, insists: true, flags: { ...step.flags, timeout: '1h' } } : step,
   ),
 });
 
-export const impatientTrial = (assessor: Assessor, work: Work, nodes: readonly string[]): Trial =>
-  trialOf(assessor, impatient(serialPlan(assessor.inventory, work, nodes)));
+export const runSerialTrial = (assessor: Assessor, work: NodeWork, nodes: readonly string[]): Trial =>
+  runTrial(assessor, withDrainTimeouts(serialPlan(assessor.inventory, work, nodes)));
 
-/** Something that an order does and the serial order does not. */
+/** A harm or a blocked step that occurs with waves, but not with one node at a time. */
 export interface Regression {
-  /** The index of the wave in which it begins. */
+  /** The index of the wave in which the regression begins. */
   readonly wave: number;
-  /** A noun phrase for what it runs into. */
+  /** What limits the wave, as a noun phrase such as "the availability of shop/web". */
   readonly obstacle: string;
   /** The other nodes cannot take the pods, whichever nodes share the wave. */
   readonly isCapacity: boolean;
@@ -69,26 +71,26 @@ export interface Regression {
 
 export interface WavesTrial extends Trial {
   readonly generated: GeneratedPlan;
-  /** When each wave starts, and at the end when the last is over. */
+  /** When each wave starts, followed by the end of the last wave. */
   readonly starts: readonly number[];
   readonly regressions: readonly Regression[];
   /** The members of each limit on each node after the last wave. */
   readonly membersAfter: () => Members;
 }
 
-const keyOf = (harm: Harm): string => `${harm.kind} ${harm.target} ${(harm.accepted ?? harm).result} ${harm.lasts === null}`;
+const harmKey = (harm: Harm): string => `${harm.kind} ${harm.target} ${(harm.accepted ?? harm).result} ${harm.lasts === null}`;
 
 /**
  * Whether a harm has another kind or target than all the `known` ones, or lasts longer. How often it occurs does not count. A tolerated
  * harm is never new, but one that is merely ignored can be: an ignore hides a finding, and does not ask for more of it.
  */
-export function isNewTo(known: readonly Harm[]): (harm: Harm) => boolean {
+export function createNewHarmTest(known: readonly Harm[]): (harm: Harm) => boolean {
   const longest = new Map<string, number>();
-  for (const harm of known) longest.set(keyOf(harm), Math.max(longest.get(keyOf(harm)) ?? 0, harm.lasts ?? 0));
-  return (harm) => !isTolerated(harm) && (!longest.has(keyOf(harm)) || (harm.lasts ?? 0) > withMargin(longest.get(keyOf(harm))!));
+  for (const harm of known) longest.set(harmKey(harm), Math.max(longest.get(harmKey(harm)) ?? 0, harm.lasts ?? 0));
+  return (harm) => !isTolerated(harm) && (!longest.has(harmKey(harm)) || (harm.lasts ?? 0) > withMargin(longest.get(harmKey(harm))!));
 }
 
-export function obstacleOf({ kind, target, message, heldBy }: Harm): string {
+export function describeObstacle({ kind, target, message, heldBy }: Harm): string {
   if (heldBy) return `the termination of the pods of ${target}`;
   if (kind === 'pods-pending') return `the room for the pods of ${target}`;
   if (kind === 'drain-blocked') return `the PodDisruptionBudget of ${target}`;
@@ -96,26 +98,26 @@ export function obstacleOf({ kind, target, message, heldBy }: Harm): string {
 }
 
 /** When each wave starts. A wave that the plan never reaches starts at its end. */
-function startsOf({ run: { steps, end } }: Trial, count: number): number[] {
+function findWaveStarts({ run: { steps, end } }: Trial, count: number): number[] {
   const starts = new Map<number, number>();
-  for (const { id, from } of steps) cached(starts, waveOf(id), () => from);
+  for (const { id, from } of steps) cached(starts, parseWaveIndex(id), () => from);
   return Array.from({ length: count + 1 }, (_, index) => starts.get(index) ?? end);
 }
 
-/** `isNew` compares a harm with those of the serial order. */
-export function wavesSimulator(
+/** Returns a function that simulates waves and finds their regressions. `isNew` compares a harm with those of the serial order. */
+export function createWavesSimulator(
   assessor: Assessor,
-  work: Work,
+  work: NodeWork,
   nodes: readonly string[],
   isNew: (harm: Harm) => boolean,
-): (layout: Layout) => WavesTrial {
+): (layout: WaveLayout) => WavesTrial {
   const { inventory } = assessor;
   // With the population of the whole maintenance, its first waves place pods as they would in the complete plan.
   const population = lazy(() => buildPopulation(inventory, serialPlan(inventory, work, nodes)));
   return (layout) => {
-    const generated = planOn(inventory, planText('waves', stepsOfWaves(inventory, work, layout)));
-    const trial = trialOf(assessor, generated.plan, layout.flat().length === nodes.length ? undefined : population());
-    const starts = startsOf(trial, layout.length);
+    const generated = planOn(inventory, planText('waves', buildWaveSteps(inventory, work, layout)));
+    const trial = runTrial(assessor, generated.plan, layout.flat().length === nodes.length ? undefined : population());
+    const starts = findWaveStarts(trial, layout.length);
     const { stuck } = trial.run;
     const firstParallel = layout.findIndex((wave) => wave.length > 1);
     const regressions = layout.flatMap((_, index): Regression[] => {
@@ -127,11 +129,11 @@ export function wavesSimulator(
       return harms.flatMap((harm) =>
         !isNew(harm)
           ? []
-          : { wave: index, obstacle: obstacleOf(harm), isCapacity: harm.kind === 'pods-pending' || harm.kind === 'drain-blocked' },
+          : { wave: index, obstacle: describeObstacle(harm), isCapacity: harm.kind === 'pods-pending' || harm.kind === 'drain-blocked' },
       );
     });
     const halt = stuck && {
-      wave: waveOf(trial.run.steps.at(-1)!.id),
+      wave: parseWaveIndex(trial.run.steps.at(-1)!.id),
       obstacle: 'the room for the evicted pods',
       isCapacity: true,
     };

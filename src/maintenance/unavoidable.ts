@@ -1,23 +1,23 @@
-/** Tells the harms that the drain of a node causes on its own from those that the work, or the pods that have moved, add. */
+/** Separates the harms that the drain of a node causes on its own from those that the work, or the pods that have moved, add. */
 import { topicOf } from '../decision/decide.js';
 import { subjectOf } from '../decision/subjects.js';
 import { cached } from '../model/cached.js';
 import { counts, type Harm } from '../model/decision.js';
 import type { SerialHarms } from '../model/maintenance.js';
 import type { Assessor } from './assessor.js';
-import { quickResultOf } from './drains.js';
-import { isNewTo } from './trials.js';
+import { summarizeQuickDrain } from './drains.js';
+import { createNewHarmTest } from './trials.js';
 
 const isLonger = (one: Harm, other: Harm): boolean => other.lasts !== null && (one.lasts === null || one.lasts > other.lasts);
 
-/** `harms` are those of maintaining `nodes` one at a time. An unavoidable harm is never worse than `drainable` says for one of them. */
+/** Splits the harms of maintaining `nodes` one at a time. An unavoidable harm is never worse than `drainable` reports for a node. */
 export function splitSerialHarms(assessor: Assessor, nodes: readonly string[], harms: readonly Harm[]): SerialHarms {
   const selected = new Set(nodes);
   const drained = new Map<string, readonly Harm[]>();
   function causedByOneDrain(harm: Harm): Harm | undefined {
     const pods = subjectOf(assessor.inventory, harm)?.workloads.flatMap((workload) => workload.pods ?? []) ?? [];
     for (const { node = '' } of pods) {
-      const alone = selected.has(node) ? cached(drained, node, () => quickResultOf(assessor, node).harms) : [];
+      const alone = selected.has(node) ? cached(drained, node, () => summarizeQuickDrain(assessor, node).harms) : [];
       const same = alone.find((other) => other.result === harm.result && topicOf(other) === topicOf(harm));
       if (same) return same;
     }
@@ -27,7 +27,7 @@ export function splitSerialHarms(assessor: Assessor, nodes: readonly string[], h
   for (const harm of harms.filter(({ result }) => result !== 'unknown')) {
     const alone = counts(harm) ? causedByOneDrain(harm) : harm;
     if (alone) unavoidable.push(isLonger(harm, alone) ? alone : harm);
-    if (!alone || (isLonger(harm, alone) && isNewTo([alone])(harm))) alsoOneAtATime.push(harm);
+    if (!alone || (isLonger(harm, alone) && createNewHarmTest([alone])(harm))) alsoOneAtATime.push(harm);
   }
   return { unavoidable, alsoOneAtATime };
 }

@@ -5,9 +5,9 @@ import type { ControlPlaneUpgrade } from '../model/maintenance.js';
 import { platformOf } from '../kubernetes/platforms/detect.js';
 import type { Assessor } from './assessor.js';
 import { planOn, planText, type StepDocument } from './plans.js';
-import { trialOf } from './trials.js';
+import { runTrial } from './trials.js';
 import { clusterVersion, isManaged } from './upgrade-path.js';
-import { batchSteps, isServer, type Work } from './wave-steps.js';
+import { batchSteps, isServer, type NodeWork } from './wave-steps.js';
 
 export interface UpgradeOrder {
   /** The steps before the first wave. */
@@ -18,7 +18,7 @@ export interface UpgradeOrder {
   readonly nodes: readonly string[];
 }
 
-function firstSteps(inventory: Inventory, work: Work, to: string, servers: readonly string[]): StepDocument[] {
+function firstSteps(inventory: Inventory, work: NodeWork, to: string, servers: readonly string[]): StepDocument[] {
   const upgrade = { id: 'upgrade-control-plane', action: 'upgrade', component: 'control-plane', to };
   if (isManaged(inventory)) return [upgrade];
   const inTurn = platformOf(inventory)?.bundlesKubelet
@@ -28,7 +28,7 @@ function firstSteps(inventory: Inventory, work: Work, to: string, servers: reado
 }
 
 /** Nodes that have the version are skipped, so that an interrupted upgrade can go on. */
-export function upgradeOrder(assessor: Assessor, work: Work, to: string, selected: readonly string[]): UpgradeOrder {
+export function upgradeOrder(assessor: Assessor, work: NodeWork, to: string, selected: readonly string[]): UpgradeOrder {
   const { inventory } = assessor;
   const outdated = selected.filter((name) => !isSince(findNode(inventory, name)!.kubeletVersion, to));
   const isBundled = platformOf(inventory)?.bundlesKubelet === true;
@@ -40,7 +40,7 @@ export function upgradeOrder(assessor: Assessor, work: Work, to: string, selecte
   const nodes = isBundled ? outdated.filter((name) => !servers.includes(name)) : outdated;
   if (isManaged(inventory) ? !isBehind : servers.length === 0) return { steps: [], controlPlane: undefined, nodes };
   const steps = firstSteps(inventory, work, to, servers);
-  const { run, decide } = trialOf(assessor, planOn(inventory, planText('control-plane', steps)).plan);
+  const { run, decide } = runTrial(assessor, planOn(inventory, planText('control-plane', steps)).plan);
   return { steps, controlPlane: { to, nodes: servers, takes: run.end, harms: decide().harms }, nodes };
 }
 

@@ -3,16 +3,16 @@ import { compareNames } from '../model/compare-text.js';
 import { sumOf } from '../model/sum.js';
 import { createUsage, type Members, type Usage } from '../simulate/plan/disruption-limits.js';
 import type { WavesTrial } from './trials.js';
-import type { Layout } from './wave-steps.js';
+import type { WaveLayout } from './wave-steps.js';
 
 export interface Search {
-  /** In the order of preference for the first wave, which has one node. */
+  /** The workers, in order of preference for the first wave, which has one node. */
   readonly nodes: readonly string[];
-  /** Before the first wave. */
+  /** How many members of each budget, quorum or workload each node has before the first wave. */
   readonly members: Members;
   readonly maxWave: number;
-  readonly simulate: (layout: Layout) => Pick<WavesTrial, 'regressions' | 'membersAfter'>;
-  /** Called whenever something keeps nodes out of one wave. */
+  readonly simulate: (layout: WaveLayout) => Pick<WavesTrial, 'regressions' | 'membersAfter'>;
+  /** Called with the name of each limit or harm that keeps nodes from sharing a wave. */
   readonly onObstacle: (name: string) => void;
 }
 
@@ -22,7 +22,7 @@ const MAX_RUNS = 400;
 /** How often the waves that fail are halved before all waves become smaller. */
 const MAX_SPLITS = 3;
 
-export const searchWaves = (search: Search): Layout =>
+export const searchWaves = (search: Search): WaveLayout =>
   search.nodes.length <= MAX_SUBSET_NODES ? searchSubsets(search) : searchSizes(search);
 
 /** The name of the first limit that the nodes exceed together. */
@@ -37,34 +37,34 @@ function exceededLimit(members: Members, nodes: readonly string[]): string | und
 }
 
 /** Branch and bound over sets of nodes, which are bit masks. */
-function searchSubsets({ nodes, members, maxWave, simulate, onObstacle }: Search): Layout {
+function searchSubsets({ nodes, members, maxWave, simulate, onObstacle }: Search): WaveLayout {
   const all = 2 ** nodes.length - 1;
-  const namesOf = Array.from({ length: all + 1 }, (_, set) => nodes.filter((_node, index) => set & (1 << index)).sort(compareNames));
-  const largestFirst = [...namesOf.keys()].slice(1).sort((a, b) => namesOf[b]!.length - namesOf[a]!.length || a - b);
-  function fits(set: number, placement: Members): boolean {
-    const limit = exceededLimit(placement, namesOf[set]!);
+  const namesBySet = Array.from({ length: all + 1 }, (_, set) => nodes.filter((_node, index) => set & (1 << index)).sort(compareNames));
+  const largestFirst = [...namesBySet.keys()].slice(1).sort((a, b) => namesBySet[b]!.length - namesBySet[a]!.length || a - b);
+  function isWithinLimits(set: number, placement: Members): boolean {
+    const limit = exceededLimit(placement, namesBySet[set]!);
     if (limit !== undefined) onObstacle(limit);
     return limit === undefined;
   }
-  const candidates = largestFirst.filter((set) => namesOf[set]!.length <= maxWave && fits(set, members));
+  const candidates = largestFirst.filter((set) => namesBySet[set]!.length <= maxWave && isWithinLimits(set, members));
   // Pods stay on a node until its own wave, so the initial placement gives a lower bound.
-  const fewest = [0];
+  const minWaves = [0];
   for (let set = 1; set <= all; set++)
-    fewest[set] = 1 + Math.min(...candidates.flatMap((wave) => ((wave & set) === wave ? fewest[set ^ wave]! : [])));
+    minWaves[set] = 1 + Math.min(...candidates.flatMap((wave) => ((wave & set) === wave ? minWaves[set ^ wave]! : [])));
 
-  let best: Layout = nodes.map((node) => [node]);
+  let best: WaveLayout = nodes.map((node) => [node]);
   let runs = 0;
   /** How often the simulation has rejected each set. One that fails twice is assumed to fail anywhere, and so are its supersets. */
   const failures = new Map<number, number>();
-  const isHopeless = (wave: number): boolean => [...failures].some(([set, count]) => count > 1 && (set & wave) === set);
-  function extend(layout: Layout, remaining: number, placement: Members): void {
+  const containsFailedSet = (wave: number): boolean => [...failures].some(([set, count]) => count > 1 && (set & wave) === set);
+  function extend(layout: WaveLayout, remaining: number, placement: Members): void {
     if (remaining === 0) best = layout;
-    const waves = candidates.filter((wave) => (wave & remaining) === wave && (layout.length > 0 || namesOf[wave]!.length === 1));
-    for (const wave of waves.sort((a, b) => fewest[remaining ^ a]! - fewest[remaining ^ b]!)) {
-      if (runs >= MAX_RUNS || layout.length + 1 + fewest[remaining ^ wave]! >= best.length) return;
-      if (!fits(wave, placement) || (namesOf[wave]!.length > 1 && isHopeless(wave))) continue;
+    const waves = candidates.filter((wave) => (wave & remaining) === wave && (layout.length > 0 || namesBySet[wave]!.length === 1));
+    for (const wave of waves.sort((a, b) => minWaves[remaining ^ a]! - minWaves[remaining ^ b]!)) {
+      if (runs >= MAX_RUNS || layout.length + 1 + minWaves[remaining ^ wave]! >= best.length) return;
+      if (!isWithinLimits(wave, placement) || (namesBySet[wave]!.length > 1 && containsFailedSet(wave))) continue;
       runs++;
-      const extended = [...layout, namesOf[wave]!];
+      const extended = [...layout, namesBySet[wave]!];
       const { regressions, membersAfter } = simulate(extended);
       if (regressions.length === 0) extend(extended, remaining ^ wave, membersAfter());
       else {
@@ -77,8 +77,8 @@ function searchSubsets({ nodes, members, maxWave, simulate, onObstacle }: Search
   return best;
 }
 
-/** First fit, starting with the nodes that conflict with most others. */
-function colour({ nodes: [first, ...others], members, onObstacle }: Search, size: number): string[][] {
+/** Packs nodes into waves of at most `size` by first fit, starting with the nodes that conflict with most others. */
+function packWaves({ nodes: [first, ...others], members, onObstacle }: Search, size: number): string[][] {
   const conflicts = new Map(
     others.map((node) => [
       node,
@@ -99,8 +99,8 @@ function colour({ nodes: [first, ...others], members, onObstacle }: Search, size
   return [[first!], ...waves.map(({ nodes }) => nodes.sort(compareNames))];
 }
 
-/** Halves the waves that fail. Undefined if the other nodes lack room, or if that does not end. */
-function verified({ simulate, onObstacle }: Search, proposed: Layout): Layout | undefined {
+/** Halves the waves that fail. Undefined if the other nodes lack room, or if waves still fail after `MAX_SPLITS` rounds. */
+function splitFailingWaves({ simulate, onObstacle }: Search, proposed: WaveLayout): WaveLayout | undefined {
   for (let [layout, splits] = [proposed, 0]; splits <= MAX_SPLITS; splits++) {
     // A wave of one node cannot be halved. Its harm is reported with it.
     const regressions = simulate(layout).regressions.filter(({ wave, isCapacity }) => isCapacity || (layout[wave]?.length ?? 1) > 1);
@@ -116,15 +116,15 @@ function verified({ simulate, onObstacle }: Search, proposed: Layout): Layout | 
   return undefined;
 }
 
-/** Colours the nodes, and bisects the size of the largest wave if the simulation rejects the result. */
-function searchSizes(search: Search): Layout {
-  const unlimited = colour(search, search.maxWave);
-  const whole = verified(search, unlimited);
+/** Packs the nodes into waves, and bisects the size of the largest wave if the simulation rejects the result. */
+function searchSizes(search: Search): WaveLayout {
+  const unlimited = packWaves(search, search.maxWave);
+  const whole = splitFailingWaves(search, unlimited);
   if (whole) return whole;
-  let best: Layout = search.nodes.map((node) => [node]);
+  let best: WaveLayout = search.nodes.map((node) => [node]);
   for (let [low, high] = [2, Math.max(...unlimited.map(({ length }) => length)) - 1]; low <= high; ) {
     const size = Math.floor((low + high) / 2);
-    const layout = verified(search, colour({ ...search, onObstacle: () => undefined }, size));
+    const layout = splitFailingWaves(search, packWaves({ ...search, onObstacle: () => undefined }, size));
     if (layout && layout.length < best.length) best = layout;
     if (layout) low = size + 1;
     else high = size - 1;

@@ -8,26 +8,27 @@ import { type Limit, limitsOf, membersByNode } from '../simulate/plan/disruption
 import { type WorkloadFacts, workloadFacts } from '../simulate/workload/facts.js';
 import { isReadyBeforeServing } from '../simulate/workload/serving.js';
 import { DRAIN, type StepDocument } from './plans.js';
-import { fixedCommands, fixedSteps, surgeSteps, workloadsWith } from './preparation/commands.js';
+import { buildPlacementCommands, buildPlacementSteps, surgeSteps, workloadsWithRemedy } from './preparation/commands.js';
 import type { Remedy } from './preparation/remedies.js';
 
 /** What is done to each node between its drain and its uncordon. */
-export interface Work {
+export interface NodeWork {
   readonly commands: readonly string[];
   readonly reboots: boolean;
-  /** The version of Kubernetes that it installs, after the commands. */
+  /** The version of Kubernetes to install, after the commands. */
   readonly upgradesTo?: string | undefined;
-  /** What precedes each drain. */
+  /** The restarts, switchovers and waits for Jobs that precede each drain. */
   readonly remedies?: readonly Remedy[];
   /** The workloads whose evicted pods must be Ready before the work on the only control-plane node. */
   readonly awaitedOnServer?: readonly string[];
 }
 
-export type Layout = readonly (readonly string[])[];
+/** The node names of each wave, in order. */
+export type WaveLayout = readonly (readonly string[])[];
 
 export const isServer = (inventory: Inventory, name: string): boolean => isControlPlane(findNode(inventory, name)!);
 
-/** A budget counts a pod without a readiness probe as available before it listens, and so protects nothing. */
+/** The replicated workloads on each node that no budget protects. A budget does not help if pods are Ready before they listen. */
 const unprotectedByNode = memoize((inventory: Inventory) =>
   membersByNode(
     limitsOf(inventory).filter(
@@ -37,11 +38,11 @@ const unprotectedByNode = memoize((inventory: Inventory) =>
 );
 
 /** The workloads with several replicas whose new pods may not listen yet when they are Ready. */
-const unprobedOf = memoize((inventory: Inventory): readonly WorkloadFacts[] =>
+const findUnprobedWorkloads = memoize((inventory: Inventory): readonly WorkloadFacts[] =>
   workloadFacts(inventory).filter((facts) => facts.replicas > 1 && isReadyBeforeServing(inventory, facts)),
 );
 
-/** How long such a pod gets to start before the next drain, since no gate can tell. */
+/** How long a pod without a readiness probe gets to start before the next drain, since no gate can tell. */
 const UNPROBED_PAUSE = { wait: formatDuration(POD_START.most) };
 
 /** How a step names a workload. Cluster DNS may be known only by its provider. */
@@ -51,22 +52,22 @@ const referenceOf = ({ dns, key, label, name, namespace }: WorkloadFacts): strin
  * For each wave, the workloads without a budget that could have too many pods on its nodes. Pods that earlier waves evicted may be on any
  * node, whatever the simulated scheduler chose.
  */
-export function exposedWorkloads(inventory: Inventory, layout: Layout): string[][] {
+export function findWorkloadsAtRisk(inventory: Inventory, layout: WaveLayout): string[][] {
   const members = unprotectedByNode(inventory);
   const moved = new Map<Limit, number>();
   return layout.map((wave) => {
-    const here = (limit: Limit): number => wave.filter((node) => members.get(node)?.has(limit)).length;
+    const countNodesInWave = (limit: Limit): number => wave.filter((node) => members.get(node)?.has(limit)).length;
     const exposed =
       wave.length === 1
         ? []
-        : [...moved].filter(([limit, count]) => Math.min(wave.length, here(limit) + count) > Math.max(1, limit.allowed));
+        : [...moved].filter(([limit, count]) => Math.min(wave.length, countNodesInWave(limit) + count) > Math.max(1, limit.allowed));
     for (const node of wave) for (const [limit, count] of members.get(node) ?? []) moved.set(limit, (moved.get(limit) ?? 0) + count);
     return exposed.map(([{ workload }]) => referenceOf(workload!));
   });
 }
 
-/** A control-plane node must also serve again before the next one stops. */
-function workSteps(inventory: Inventory, work: Work, suffix: string, isOnServer: boolean, pauses: boolean): StepDocument[] {
+/** The steps after a drain, up to the uncordon. A control-plane node must also serve again before the next one stops. */
+function workSteps(inventory: Inventory, work: NodeWork, suffix: string, isOnServer: boolean, pauses: boolean): StepDocument[] {
   const { commands, reboots, upgradesTo: to, awaitedOnServer: awaited = [] } = work;
   const gate = ['node-ready', ...(isOnServer ? ['apiserver-ready', 'etcd-healthy'] : [])];
   const component = platformOf(inventory)?.bundlesKubelet ? 'kubernetes' : 'kubelet';
@@ -81,7 +82,7 @@ function workSteps(inventory: Inventory, work: Work, suffix: string, isOnServer:
 }
 
 /** What a wave does for the workloads that may have a pod on its nodes by then. */
-interface Care {
+interface WavePrecautions {
   /** The nodes are drained in turn, with a wait for these workloads. That needs a single batch. */
   readonly waitsFor?: readonly string[];
   readonly surges?: readonly Workload[];
@@ -92,17 +93,17 @@ interface Care {
 /** Maintains `nodes` in batches. */
 export function batchSteps(
   inventory: Inventory,
-  work: Work,
+  work: NodeWork,
   suffix: string,
   nodes: readonly string[],
   batch: number,
-  { waitsFor = [], surges = [], pauses = false }: Care = {},
+  { waitsFor = [], surges = [], pauses = false }: WavePrecautions = {},
 ): StepDocument[] {
   const drain = { id: `drain-${suffix}`, ...DRAIN };
   const rest = workSteps(inventory, work, suffix, isServer(inventory, nodes[0]!), pauses);
   if (waitsFor.length === 0)
     return [{ id: `wave-${suffix}`, each: { nodes, batch }, steps: [...surgeSteps(surges, suffix), drain, ...rest] }];
-  const isUnprobed = unprobedOf(inventory).some((facts) => waitsFor.includes(referenceOf(facts)));
+  const isUnprobed = findUnprobedWorkloads(inventory).some((facts) => waitsFor.includes(referenceOf(facts)));
   const wait = { id: `wait-${suffix}`, action: 'gate', gate: 'pods-ready', pods: waitsFor, ...(isUnprobed && UNPROBED_PAUSE) };
   return [
     ...(surges.length > 0 ? surgeSteps(surges, suffix, nodes) : [{ id: `cordon-${suffix}`, action: 'cordon', nodes }]),
@@ -112,36 +113,39 @@ export function batchSteps(
 }
 
 /** Consecutive waves of one size and role share a loop. The ids of the steps end in the numbers of their waves. */
-export function stepsOfWaves(inventory: Inventory, work: Work, layout: Layout, from = 0, to = layout.length): StepDocument[] {
+export function buildWaveSteps(inventory: Inventory, work: NodeWork, layout: WaveLayout, from = 0, to = layout.length): StepDocument[] {
   const { remedies = [] } = work;
-  const exposed = exposedWorkloads(inventory, layout);
-  const fixed = fixedCommands(inventory, remedies, layout);
-  const isSpecial = (index: number): boolean =>
+  const exposed = findWorkloadsAtRisk(inventory, layout);
+  const fixed = buildPlacementCommands(inventory, remedies, layout);
+  const needsOwnSteps = (index: number): boolean =>
     exposed[index]!.length + fixed[index]!.switchovers.length + fixed[index]!.jobWaits.length > 0;
-  const kindOf = (index: number): string =>
-    isSpecial(index) ? `${index}` : `${layout[index]!.length} ${isServer(inventory, layout[index]![0]!)}`;
+  const loopKey = (index: number): string =>
+    needsOwnSteps(index) ? `${index}` : `${layout[index]!.length} ${isServer(inventory, layout[index]![0]!)}`;
   const waveByNode = new Map(layout.flatMap((nodes, index) => nodes.map((name): [string | undefined, number] => [name, index])));
   /** Once a pod has been evicted, it may be on the nodes of any later wave. */
   const isReachedBefore = (end: number, { pods = [] }: Pick<Workload, 'pods'> | WorkloadFacts): boolean =>
     pods.some(({ node }) => (waveByNode.get(node) ?? end) < end);
   const steps: StepDocument[] = [];
   for (let [first, next] = [from, from + 1]; first < to; next++) {
-    if (next < to && kindOf(next) === kindOf(first)) continue;
+    if (next < to && loopKey(next) === loopKey(first)) continue;
     const suffix = next === first + 1 ? `${next}` : `${first + 1}-to-${next}`;
     const nodes = layout.slice(first, next).flat();
-    const care = {
+    const precautions = {
       waitsFor: exposed[first]!,
-      surges: workloadsWith(remedies, 'surge').filter((one) => isReachedBefore(next, one)),
-      pauses: first < layout.length - 1 && unprobedOf(inventory).some((one) => isReachedBefore(next, one)),
+      surges: workloadsWithRemedy(remedies, 'surge').filter((one) => isReachedBefore(next, one)),
+      pauses: first < layout.length - 1 && findUnprobedWorkloads(inventory).some((one) => isReachedBefore(next, one)),
     };
-    steps.push(...fixedSteps(fixed[first]!, nodes, suffix), ...batchSteps(inventory, work, suffix, nodes, layout[first]!.length, care));
+    steps.push(
+      ...buildPlacementSteps(fixed[first]!, nodes, suffix),
+      ...batchSteps(inventory, work, suffix, nodes, layout[first]!.length, precautions),
+    );
     first = next;
   }
   return steps;
 }
 
-/** The index of the wave to which an execution of these steps belongs. */
-export function waveOf(id: string): number {
+/** The index of the wave of an executed step, from an id such as `drain-2-to-4#3`. */
+export function parseWaveIndex(id: string): number {
   const [, first, loop, batch = 1] = /-(\d+)(-to-\d+)?(?:#(\d+))?/.exec(id)!;
   return Number(first) - 1 + (loop ? Number(batch) - 1 : 0);
 }

@@ -26,10 +26,10 @@ export interface Base {
 
 export const cursorOf = (value: Json, base: Base): Cursor => ({ value, parent: undefined, key: '', index: -1, base });
 
-const QUIET: Base = { file: '', pointer: '', remarks: { add: () => undefined } };
+const UNREPORTED_DOCUMENT: Base = { file: '', pointer: '', remarks: { add: () => undefined } };
 
 /** A cursor that reports nothing, for an object whose errors another reader reports. Its pointers are relative to the object. */
-export const quietCursor = (value: Json): Cursor => cursorOf(value, QUIET);
+export const quietCursor = (value: Json): Cursor => cursorOf(value, UNREPORTED_DOCUMENT);
 
 export function pointerOf(cursor: Cursor, below?: string): string {
   if (cursor.base.embedded) return cursor.base.pointer;
@@ -49,7 +49,7 @@ export const originOf = (cursor: Cursor, fields: NonNullable<Origin['fields']>):
   fields,
 });
 
-/** Unlike `fieldOf`, this needs no checks on the hot path: the value is a mapping, and keys are constants or its own. */
+/** Reads a field without the checks of `fieldOf`, for speed: the value is a mapping, and keys are constants or its own. */
 const field = (cursor: Cursor | undefined, key: string): unknown => cursor?.value[key] ?? undefined;
 
 /** The value of a string field. Undefined if it is absent, null or empty, or has another type, which is reported. */
@@ -107,16 +107,16 @@ export function children(parent: Cursor | undefined, key: string, passes?: (valu
 /** All mappings at a path. As in `valuesAt`, a list contributes each of its items. */
 export function childrenAt(parent: Cursor | undefined, path: string): Cursor[] {
   const found: Cursor[] = [];
-  descend(parent, pathKeys(path), 0, found);
+  collectChildren(parent, pathKeys(path), 0, found);
   return found;
 }
 
-function descend(cursor: Cursor | undefined, keys: readonly string[], depth: number, found: Cursor[]): void {
+function collectChildren(cursor: Cursor | undefined, keys: readonly string[], depth: number, found: Cursor[]): void {
   if (!cursor) return;
   const key = keys[depth];
   if (key === undefined) found.push(cursor);
-  else if (Array.isArray(cursor.value[key])) for (const item of children(cursor, key)) descend(item, keys, depth + 1, found);
-  else descend(child(cursor, key), keys, depth + 1, found);
+  else if (Array.isArray(cursor.value[key])) for (const item of children(cursor, key)) collectChildren(item, keys, depth + 1, found);
+  else collectChildren(child(cursor, key), keys, depth + 1, found);
 }
 
 /** The strings in a list field. Other items are reported. */
@@ -136,9 +136,9 @@ export function strings(cursor: Cursor | undefined, key: string): Record<string,
   const below = child(cursor, key);
   if (!below) return undefined;
   const { value } = below;
-  let plain = true;
-  for (const name in value) if (typeof value[name] !== 'string') plain = false;
-  if (plain) return value as Record<string, string>;
+  let hasOnlyStrings = true;
+  for (const name in value) if (typeof value[name] !== 'string') hasOnlyStrings = false;
+  if (hasOnlyStrings) return value as Record<string, string>;
   const entries = Object.entries(value).filter(([name, entry]) => entry === '' || text(below, name) !== undefined);
   return Object.fromEntries(entries) as Record<string, string>;
 }
@@ -154,12 +154,12 @@ export function word<T extends string>(cursor: Cursor | undefined, key: string, 
 export const reportInvalidValue = (cursor: Cursor | undefined, key: string, value: unknown, expected: string): undefined =>
   value === undefined || !cursor ? undefined : reportMismatch(cursor, key, token(key), value, expected);
 
-/** Several readers may look at one field, which must count once. */
+/** The invalid fields of a document that were reported already, since several readers may read the same field. */
 const reportedFields = memoize((_: Base) => new Set<string>());
 
-/** `below` is the pointer of the value relative to the cursor: `key`, or an item of the list under it. */
+/** Reports a value of the wrong type. `below` is its pointer relative to the cursor: `key`, or an item of that list. */
 function reportMismatch(cursor: Cursor, key: string, below: string, value: unknown, expected: string): undefined {
-  if (cursor.base === QUIET) return undefined;
+  if (cursor.base === UNREPORTED_DOCUMENT) return undefined;
   const [path, place, reported] = [fieldPath(cursor, key), placeAt(cursor, below), reportedFields(cursor.base)];
   if (reported.has(`${place.pointer} ${path}`)) return undefined;
   reported.add(`${place.pointer} ${path}`);

@@ -8,15 +8,15 @@ import { isRecord, type Json, listAt, recordAt, textAt, valueAt } from '../model
 /** A Kubernetes object as a repository declares it, after rendering. */
 export interface DesiredObject {
   readonly value: Json;
-  /** The document that declares it. Pointers below it resolve to the closest line that exists there. */
+  /** The document that declares the object. Pointers into the object resolve to the closest line that exists there. */
   readonly place: Place;
-  /** Other files that may have shaped it: kustomizations, patches, values, templates. */
+  /** Other files that may have contributed to the object: kustomizations, patches, values, templates. */
   readonly inputs: readonly string[];
-  /** The deployments that produced it, outermost first. */
+  /** The deployers that produced the object, such as Applications and HelmReleases, outermost first. */
   readonly owners: readonly string[];
-  /** Derived from chart values without the chart: only replicas, placement and budgets are known. */
+  /** The object was derived from chart values without the chart: only replicas, placement and budgets are known. */
   readonly partial?: true;
-  /** Its deployment does not prune, so it stays in the cluster when it leaves the repository. */
+  /** The deployer does not prune, so the object stays in the cluster when it leaves the repository. */
   readonly retained?: true;
   /**
    * Set on an Application of a cluster generator, whose real destination is not known. With a `selector`, which may be empty, it stands
@@ -27,7 +27,7 @@ export interface DesiredObject {
     readonly exceptions: readonly string[];
     /** Only the list of a merge generator names the cluster. */
     readonly isListed: boolean;
-    /** It does so only on the other side of the change. */
+    /** The list names the cluster only on the other side of the change. */
     readonly isAssumed?: true;
   };
 }
@@ -43,27 +43,28 @@ export const isKind = (object: HasValue, group: string, kind: string): boolean =
 const isArgoRollout = (object: HasValue): boolean =>
   isKind(object, 'argoproj.io', 'Rollout') && valueAt(object.value, 'spec.template') !== undefined;
 
-/** An Argo Rollout with its own template owns ReplicaSets like a Deployment, and its pods appear as those of one in a snapshot. */
+/** Turns an Argo Rollout with its own template into a Deployment: both own ReplicaSets, so their pods look alike in a snapshot. */
 export const asBuiltIn = (object: HasValue): Json =>
   isArgoRollout(object) ? { ...object.value, apiVersion: 'apps/v1', kind: 'Deployment' } : object.value;
 
 export const objectKey = (kind: string, namespace: string | undefined, name: string): string => `${kind} ${namespace ?? 'default'}/${name}`;
 
 /** Identifies an object in its cluster, such as `Deployment shop/web`. Custom resources include their group. */
-export const keyOf = ({ value }: HasValue): string => keyOfValue(value);
+export const keyOf = ({ value }: HasValue): string => computeKey(value);
 
-const keyOfValue = memoize((value: Json): string => {
+const computeKey = memoize((value: Json): string => {
   const object = { value };
   if (isArgoRollout(object)) return objectKey('Deployment', namespaceOf(object), nameOf(object));
   const [kind, group] = [kindOf(object), apiGroupOf(object)];
   const qualified = entityKind(group, kind);
-  return CLUSTER_SCOPED.has(qualified) ? `${kind} ${nameOf(object)}` : objectKey(qualified, namespaceOf(object), nameOf(object));
+  return CLUSTER_SCOPED_KINDS.has(qualified) ? `${kind} ${nameOf(object)}` : objectKey(qualified, namespaceOf(object), nameOf(object));
 });
 
 /**
- * From `kubectl api-resources --namespaced=false`, and the Gateway API. Helm and kustomize may give these a namespace, which is ignored.
+ * From `kubectl api-resources --namespaced=false`, and the Gateway API. Helm and kustomize may give these kinds a namespace, which is
+ * ignored.
  */
-const CLUSTER_SCOPED: ReadonlySet<string> = new Set(
+const CLUSTER_SCOPED_KINDS: ReadonlySet<string> = new Set(
   `Namespace Node PersistentVolume StorageClass CSIDriver VolumeSnapshotClass PriorityClass RuntimeClass IngressClass GatewayClass APIService
    CustomResourceDefinition ClusterRole ClusterRoleBinding MutatingWebhookConfiguration ValidatingWebhookConfiguration
    ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding FlowSchema PriorityLevelConfiguration`.split(/\s+/),
@@ -91,7 +92,7 @@ export function withNamespace(object: DesiredObject, namespace: string | undefin
 export const withDefaultNamespace = (object: DesiredObject, namespace: string | undefined): DesiredObject =>
   textAt(object.value, 'metadata.namespace') === undefined ? withNamespace(object, namespace) : object;
 
-/** A place of its own for a generated object. It is shown at `parent`, because the last token exists in no document. */
+/** A distinct place for a generated object. It is shown at `parent`, because the last token exists in no document. */
 export const generatedPlace = (parent: Place, value: Json): Place => ({
   file: parent.file,
   pointer: `${parent.pointer}/#${kindOf({ value })}.${nameOf({ value }).replaceAll('/', '.')}`,

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { drainOf, nodeResultOf, quickResultOf } from '../../src/maintenance/drains.js';
+import { planDrain, summarizeDrain, summarizeQuickDrain } from '../../src/maintenance/drains.js';
 import { likelyTimeline } from '../../src/simulate/likely-timeline.js';
 import { simulateWithPods } from '../../src/simulate/pods/step-pods.js';
 import { clusterObjects } from '../bench/production-cluster.js';
@@ -120,10 +120,10 @@ test('leaving out the workloads of other nodes changes no result', () => {
   );
   const assessor = withoutPolicy(inventory);
   const results = inventory.nodes.map(({ name }) => {
-    const plan = drainOf(inventory, [name]);
+    const plan = planDrain(inventory, [name]);
     const timeline = likelyTimeline(plan, simulateWithPods(inventory, plan));
-    const whole = nodeResultOf(inventory, [name], timeline, assessor.findingsOf(plan, timeline));
-    assert.equal(quickResultOf(assessor, name), whole);
+    const whole = summarizeDrain(inventory, [name], timeline, assessor.findingsOf(plan, timeline));
+    assert.equal(summarizeQuickDrain(assessor, name), whole);
     return whole.result;
   });
   assert.ok(new Set(results).size > 1, results.join());

@@ -1,7 +1,7 @@
 /** Invariants of pod placement during drains, for generated clusters, workloads and drain orders. */
 import fc from 'fast-check';
 import { suite } from 'uvu';
-import { choicesOf, LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
+import { createChoices, LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
 import { simulateRun } from '../../src/simulate/engine/run.js';
 import { executeSteps } from '../../src/simulate/plan/executor.js';
 import type { World } from '../../src/simulate/engine/world.js';
@@ -119,7 +119,7 @@ function pair(one: GeneratedCluster, more = 0, turned = false): ReturnType<typeo
 
 /** Simulates the likely run, and inspects the cluster after every step of the clock. */
 function watch({ inventory, plan }: ReturnType<typeof pairOf>, look: (world: World) => void): void {
-  const world = createWorld(inventory, buildPopulation(inventory, plan), choicesOf(LIKELY_SCENARIO));
+  const world = createWorld(inventory, buildPopulation(inventory, plan), createChoices(LIKELY_SCENARIO));
   const execution = executeSteps(world, plan);
   do {
     world.observe();

@@ -1,13 +1,13 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { choicesOf, describeScenario } from '../../src/simulate/engine/choices.js';
-import { howLong, howSoon } from '../../src/simulate/engine/questions.js';
+import { createChoices, describeScenario } from '../../src/simulate/engine/choices.js';
+import { durationQuestion, delayQuestion } from '../../src/simulate/engine/questions.js';
 
 const place = { file: 'plan.yaml', pointer: '' };
 
 function describe(picks, ask) {
   const scenario = { picks: new Map(Object.entries(picks)), bias: 'likely' };
-  const choices = choicesOf(scenario);
+  const choices = createChoices(scenario);
   ask(choices);
   return describeScenario({ scenario, taken: choices.taken }, new Map(choices.asked.map((dimension) => [dimension.key, dimension])));
 }
@@ -15,9 +15,9 @@ function describe(picks, ask) {
 test("the condition for a step's duration is phrased correctly, whatever the step is called", () => {
   const range = { least: 0, likely: 60_000, most: 600_000 };
   const { conditions } = describe({ a: 2, b: 0, c: 2 }, (choices) => {
-    choices.range('a', range, howLong('x; y: z takes', 'takes', ' to start'), place);
-    choices.range('b', range, howLong('cordon', 'takes'), place);
-    choices.range('c', range, howSoon('the standby takes over'), place);
+    choices.range('a', range, durationQuestion('x; y: z takes', 'takes', ' to start'), place);
+    choices.range('b', range, durationQuestion('cordon', 'takes'), place);
+    choices.range('c', range, delayQuestion('the standby takes over'), place);
   });
   assert.equal(conditions, ['x; y: z takes takes 10m to start', 'cordon takes no time', 'the standby takes over after 10m']);
 });

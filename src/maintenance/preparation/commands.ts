@@ -11,21 +11,27 @@ import type { Remedy } from './remedies.js';
 /** How long the printed commands wait. The project's own choices. */
 const [ROLLOUT_TIMEOUT, JOB_TIMEOUT] = ['10m', '1h'];
 
-export const workloadsWith = (remedies: readonly Remedy[], kind: RemedyKind): Workload[] =>
+export const workloadsWithRemedy = (remedies: readonly Remedy[], kind: RemedyKind): Workload[] =>
   remedies.flatMap((remedy) => (remedy.kind === kind ? remedy.workload : []));
 
-/** What depends on where the pods of the input run. A Job that is awaited does not move, and a primary moves only as it is told to. */
-export interface FixedCommands {
-  /** They precede the cordon, which would start a switchover of the operator's own. */
+/** The commands that follow from the initial placement of pods. An awaited Job never moves, and a primary only by a switchover. */
+export interface PlacementCommands {
+  /** Switchovers precede the cordon, which would make the operator start its own. */
   readonly switchovers: readonly string[];
   readonly jobWaits: readonly string[];
 }
 
-/** For groups of nodes that are drained one after the other. */
-export function fixedCommands(inventory: Inventory, remedies: readonly Remedy[], groups: readonly (readonly string[])[]): FixedCommands[] {
-  const installations = workloadsWith(remedies, 'switchover').map((one) => installationsByWorkload(inventory).get(workloadPath(one))!);
+/** The commands for each group of nodes. The groups are drained in order. */
+export function buildPlacementCommands(
+  inventory: Inventory,
+  remedies: readonly Remedy[],
+  groups: readonly (readonly string[])[],
+): PlacementCommands[] {
+  const installations = workloadsWithRemedy(remedies, 'switchover').map(
+    (one) => installationsByWorkload(inventory).get(workloadPath(one))!,
+  );
   const switchovers = [...new Set(installations)].map(({ switchover }) => switchover!(groups));
-  const jobs = workloadsWith(remedies, 'job');
+  const jobs = workloadsWithRemedy(remedies, 'job');
   return groups.map((nodes, index) => ({
     switchovers: switchovers.flatMap((own) => own[index]!),
     jobWaits: jobs
@@ -37,34 +43,38 @@ export function fixedCommands(inventory: Inventory, remedies: readonly Remedy[],
   }));
 }
 
-export const runSteps = (name: string, suffix: string, commands: readonly string[]): StepDocument[] =>
+export const toRunSteps = (name: string, suffix: string, commands: readonly string[]): StepDocument[] =>
   commands.map((command, index) => ({ id: `${name}${index + 1}-${suffix}`, action: 'run', command }));
 
 /** The steps that precede the drain of these nodes, apart from the surge. */
-export const fixedSteps = ({ switchovers, jobWaits }: FixedCommands, nodes: readonly string[], suffix: string): StepDocument[] => [
-  ...runSteps('switchover', suffix, switchovers),
-  ...(jobWaits.length > 0 ? [{ id: `close-${suffix}`, action: 'cordon', nodes }, ...runSteps('job', suffix, jobWaits)] : []),
+export const buildPlacementSteps = (
+  { switchovers, jobWaits }: PlacementCommands,
+  nodes: readonly string[],
+  suffix: string,
+): StepDocument[] => [
+  ...toRunSteps('switchover', suffix, switchovers),
+  ...(jobWaits.length > 0 ? [{ id: `close-${suffix}`, action: 'cordon', nodes }, ...toRunSteps('job', suffix, jobWaits)] : []),
 ];
 
-/** Without `nodes`, the step applies to the batch of its loop. */
+/** The step that moves workloads by a rolling restart. Without `nodes`, it applies to the batch of its loop. */
 export const surgeSteps = (workloads: readonly Workload[], suffix: string, nodes?: readonly string[]): StepDocument[] =>
   workloads.length > 0 ? [{ id: `surge-${suffix}`, action: 'surge', pods: workloads.map(workloadPath), ...(nodes && { nodes }) }] : [];
 
-const objectOf = ({ kind, name }: Workload): string => shellWord(`${kind!.toLowerCase()}/${name}`);
+const kubectlReference = ({ kind, name }: Workload): string => shellWord(`${kind!.toLowerCase()}/${name}`);
 
 export const rolloutStatus = (workload: Workload): string =>
-  `${kubectlIn(workload.namespace)} rollout status ${objectOf(workload)} --timeout=${ROLLOUT_TIMEOUT}`;
+  `${kubectlIn(workload.namespace)} rollout status ${kubectlReference(workload)} --timeout=${ROLLOUT_TIMEOUT}`;
 
-/** What an operator runs before draining these nodes now. */
+/** The commands that apply the remedies before `nodes` are drained. */
 export function commandsBeforeDrain(inventory: Inventory, remedies: readonly Remedy[], nodes: readonly string[]): string[] {
-  const { switchovers, jobWaits } = fixedCommands(inventory, remedies, [nodes])[0]!;
-  const surged = workloadsWith(remedies, 'surge');
-  const open = nodes.filter((name) => !isCordoned(findNode(inventory, name)!));
+  const { switchovers, jobWaits } = buildPlacementCommands(inventory, remedies, [nodes])[0]!;
+  const surged = workloadsWithRemedy(remedies, 'surge');
+  const uncordoned = nodes.filter((name) => !isCordoned(findNode(inventory, name)!));
   return [
     ...switchovers,
-    ...(surged.length + jobWaits.length > 0 && open.length > 0 ? [`kubectl cordon ${open.map(shellWord).join(' ')}`] : []),
+    ...(surged.length + jobWaits.length > 0 && uncordoned.length > 0 ? [`kubectl cordon ${uncordoned.map(shellWord).join(' ')}`] : []),
     ...[...groupBy(surged, ({ namespace }) => namespace)].map(
-      ([namespace, own]) => `${kubectlIn(namespace)} rollout restart ${own.map(objectOf).join(' ')}`,
+      ([namespace, own]) => `${kubectlIn(namespace)} rollout restart ${own.map(kubectlReference).join(' ')}`,
     ),
     ...surged.map(rolloutStatus),
     ...jobWaits,

@@ -6,20 +6,20 @@ import type { Plan } from '../../model/plan.js';
 import { qualifiedName } from '../../model/resource.js';
 import { harmsByWorkload, type JudgedPlan } from '../drains.js';
 import { DRAIN, drainsFile, planOn, planText } from '../plans.js';
-import { commandsBeforeDrain, fixedCommands, fixedSteps, surgeSteps, workloadsWith } from './commands.js';
+import { commandsBeforeDrain, buildPlacementCommands, buildPlacementSteps, surgeSteps, workloadsWithRemedy } from './commands.js';
 import { chooseRemedies } from './remedies.js';
 
-/** `judge` must judge a plan in the same way as the plain `drain` was judged. */
+/** Chooses remedies for the harms of `drain`. `judge` must use the rules and scenarios that produced `drain`. */
 export function prepareDrain(
   inventory: Inventory,
   nodes: readonly string[],
   drain: JudgedPlan,
   judge: (plan: Plan) => JudgedPlan,
 ): Preparation {
-  const { remedies, ...result } = chooseRemedies(inventory, harmsByWorkload(drain), (some) => {
+  const { remedies, ...result } = chooseRemedies(inventory, harmsByWorkload(drain), (candidates) => {
     const steps = [
-      ...fixedSteps(fixedCommands(inventory, some, [nodes])[0]!, nodes, '1'),
-      ...surgeSteps(workloadsWith(some, 'surge'), '1', nodes),
+      ...buildPlacementSteps(buildPlacementCommands(inventory, candidates, [nodes])[0]!, nodes, '1'),
+      ...surgeSteps(workloadsWithRemedy(candidates, 'surge'), '1', nodes),
       { id: 'drain', ...DRAIN, nodes },
     ];
     // Baselines and ignores know the plan by the name and the file of the plain drain.
@@ -31,6 +31,6 @@ export function prepareDrain(
     ...result,
     kinds: [...new Set(remedies.map(({ kind }) => kind))],
     commands: commandsBeforeDrain(inventory, remedies, nodes),
-    unprobed: workloadsWith(remedies, 'surge').flatMap((one) => (servingOf(inventory, one)?.lacksProbe ? qualifiedName(one) : [])),
+    unprobed: workloadsWithRemedy(remedies, 'surge').flatMap((one) => (servingOf(inventory, one)?.lacksProbe ? qualifiedName(one) : [])),
   };
 }

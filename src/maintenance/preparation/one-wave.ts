@@ -3,7 +3,7 @@ import { type Inventory, workloadPath } from '../../model/inventory.js';
 import { shellWord } from '../../model/shell-words.js';
 import type { Assessor } from '../assessor.js';
 import { type GeneratedPlan, planOn, planText } from '../plans.js';
-import { stepsOfWaves, type Work } from '../wave-steps.js';
+import { buildWaveSteps, type NodeWork } from '../wave-steps.js';
 import { commandsBeforeDrain, rolloutStatus } from './commands.js';
 import { prepareWork } from './waves.js';
 
@@ -13,7 +13,7 @@ export interface PreparedWave {
 }
 
 /** The drain of the only control-plane node is a part of its preparation, so that the wait for the evicted pods can follow it. */
-function earlyDrain({ workloads }: Inventory, awaited: readonly string[], node: string): string[] {
+function controlPlaneDrainCommands({ workloads }: Inventory, awaited: readonly string[], node: string): string[] {
   const drain = `kubectl drain ${shellWord(node)} --ignore-daemonsets --delete-emptydir-data --timeout=15m`;
   return awaited.length === 0 ? [] : [drain, ...workloads.filter((one) => awaited.includes(workloadPath(one))).map(rolloutStatus)];
 }
@@ -21,7 +21,7 @@ function earlyDrain({ workloads }: Inventory, awaited: readonly string[], node: 
 /** Without `runsCommands`, the plan has only what every loop does: drain, work and uncordon. */
 export function prepareWave(
   assessor: Assessor,
-  given: Work,
+  given: NodeWork,
   nodes: readonly string[],
   runsCommands: boolean,
   prepares: boolean,
@@ -30,7 +30,7 @@ export function prepareWave(
   const { work } = runsCommands ? prepareWork(assessor, given, nodes, prepares) : { work: given };
   const { remedies = [], awaitedOnServer = [] } = work;
   return {
-    generated: planOn(inventory, planText('waves', stepsOfWaves(inventory, work, [nodes]))),
-    commands: [...commandsBeforeDrain(inventory, remedies, nodes), ...earlyDrain(inventory, awaitedOnServer, nodes[0]!)],
+    generated: planOn(inventory, planText('waves', buildWaveSteps(inventory, work, [nodes]))),
+    commands: [...commandsBeforeDrain(inventory, remedies, nodes), ...controlPlaneDrainCommands(inventory, awaitedOnServer, nodes[0]!)],
   };
 }

@@ -13,18 +13,18 @@ export interface Remedy {
   readonly workload: Workload;
 }
 
-/** The harms with these remedies. Undefined if the preparation itself never ends. */
-export type Attempt = (remedies: readonly Remedy[]) => readonly Harm[] | undefined;
+/** Returns the harms that remain with `remedies` applied. Undefined if the preparation itself never ends. */
+export type RemedySimulator = (remedies: readonly Remedy[]) => readonly Harm[] | undefined;
 
 export interface ChosenRemedies extends Pick<Preparation, 'avoided' | 'obstacles'> {
   readonly remedies: readonly Remedy[];
 }
 
-const workloadsOf = (inventory: Inventory, harm: Harm): readonly Workload[] =>
+const findHarmedWorkloads = (inventory: Inventory, harm: Harm): readonly Workload[] =>
   counts(harm) && harm.result !== 'unknown' ? (subjectOf(inventory, harm)?.workloads ?? []) : [];
 
 /** The remedy that may help a workload, or why there is none. */
-function remedyFor(inventory: Inventory, workload: Workload): Remedy | string {
+function proposeRemedy(inventory: Inventory, workload: Workload): Remedy | string {
   if (workload.kind === 'Job') return { kind: 'job', workload };
   if (installationsByWorkload(inventory).get(workloadPath(workload))?.switchover) return { kind: 'switchover', workload };
   return surgeObstacle(inventory, workload) ?? { kind: 'surge', workload };
@@ -32,10 +32,10 @@ function remedyFor(inventory: Inventory, workload: Workload): Remedy | string {
 
 /** Whether a remedy would be tried for a harm. Only a simulation shows whether it helps. */
 export const hasRemedy = (inventory: Inventory, harm: Harm): boolean =>
-  workloadsOf(inventory, harm).some((workload) => typeof remedyFor(inventory, workload) !== 'string');
+  findHarmedWorkloads(inventory, harm).some((workload) => typeof proposeRemedy(inventory, workload) !== 'string');
 
 /** Adds as many of `candidates` to `kept` as cause no new harm, and splits them only where they do. */
-function harmless(
+function addHarmlessRemedies(
   kept: readonly Remedy[],
   candidates: readonly Remedy[],
   isHarmless: (all: readonly Remedy[]) => boolean,
@@ -43,18 +43,18 @@ function harmless(
   if (candidates.length === 0 || isHarmless([...kept, ...candidates])) return [...kept, ...candidates];
   if (candidates.length === 1) return kept;
   const half = candidates.length >> 1;
-  return harmless(harmless(kept, candidates.slice(0, half), isHarmless), candidates.slice(half), isHarmless);
+  return addHarmlessRemedies(addHarmlessRemedies(kept, candidates.slice(0, half), isHarmless), candidates.slice(half), isHarmless);
 }
 
-/** Each of the chosen remedies removes a harm, and together they add none. */
-export function chooseRemedies(inventory: Inventory, harms: readonly Harm[], attempt: Attempt): ChosenRemedies {
-  const found = [...new Set(harms.flatMap((harm) => workloadsOf(inventory, harm)))].map((workload) => ({
+/** Chooses remedies that each remove a harm, and together add none. */
+export function chooseRemedies(inventory: Inventory, harms: readonly Harm[], simulate: RemedySimulator): ChosenRemedies {
+  const found = [...new Set(harms.flatMap((harm) => findHarmedWorkloads(inventory, harm)))].map((workload) => ({
     workload,
-    remedy: remedyFor(inventory, workload),
+    remedy: proposeRemedy(inventory, workload),
   }));
   let avoided: readonly Harm[] = [];
   function isHarmless(some: readonly Remedy[]): boolean {
-    const after = attempt(some);
+    const after = simulate(some);
     const changes = after && compareHarms(harms, after);
     if (changes?.added.length === 0) avoided = changes.removed;
     return changes?.added.length === 0;
@@ -62,8 +62,8 @@ export function chooseRemedies(inventory: Inventory, harms: readonly Harm[], att
   let remedies: readonly Remedy[] = found.flatMap(({ remedy }) => (typeof remedy === 'string' ? [] : remedy));
   for (let tried = 0; remedies.length !== tried; ) {
     avoided = [];
-    const kept = harmless([], remedies, isHarmless);
-    const helped = new Set(avoided.flatMap((harm) => workloadsOf(inventory, harm)));
+    const kept = addHarmlessRemedies([], remedies, isHarmless);
+    const helped = new Set(avoided.flatMap((harm) => findHarmedWorkloads(inventory, harm)));
     tried = kept.length;
     remedies = kept.filter(({ workload }) => helped.has(workload));
   }

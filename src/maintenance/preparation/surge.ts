@@ -12,8 +12,9 @@ function hasUnfinishedRollout({ pods = [], replicas }: Workload): boolean {
 }
 
 /**
- * Why a surge is not safe or would not help, as a predicate. The evidence that a workload may run twice is its own strategy, which then
- * runs two pods at every release (https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#max-surge).
+ * Why a surge is not safe or would not help, as words that follow the workload's name. The evidence that a workload may run twice is its
+ * own strategy, which then runs two pods at every release
+ * (https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#max-surge).
  */
 export function surgeObstacle(inventory: Inventory, workload: Workload): string | undefined {
   const { kind = 'workload', managedBy, pods = [], replicas = 1 } = workload;

@@ -6,20 +6,20 @@ import { groupBy } from '../../model/group-by.js';
 import { findNode, isControlPlane, namesOfNode, workloadPath } from '../../model/inventory.js';
 import type { Waves } from '../../model/maintenance.js';
 import type { Assessor } from '../assessor.js';
-import { impatientTrial, type Trial } from '../trials.js';
-import { isServer, type Work } from '../wave-steps.js';
+import { runSerialTrial, type Trial } from '../trials.js';
+import { isServer, type NodeWork } from '../wave-steps.js';
 import { chooseRemedies } from './remedies.js';
 
 /**
  * While the only API server is down, no pod becomes an endpoint, so the pods that have left its node must be Ready first. Those that
  * cannot be, because they need the node back, are not awaited. Without a taint, the node may also get pods from earlier waves.
  */
-function awaitedBeforeApiStops(assessor: Assessor, work: Work, nodes: readonly string[]): string[] {
+function findWorkloadsToAwait(assessor: Assessor, work: NodeWork, nodes: readonly string[]): string[] {
   const { inventory } = assessor;
   const [server, ...others] = inventory.nodes.filter(isControlPlane).flatMap(namesOfNode);
   if (others.length > 0 || !nodes.some((name) => isServer(inventory, name)) || !(work.reboots || work.upgradesTo)) return [];
-  const isOpen = !findNode(inventory, server!)!.taints?.some(({ effect }) => effect !== 'PreferNoSchedule');
-  const stopped = impatientTrial(assessor, work, isOpen ? nodes : [server!]).pods.flatMap(({ step, pods }) =>
+  const acceptsPods = !findNode(inventory, server!)!.taints?.some(({ effect }) => effect !== 'PreferNoSchedule');
+  const stopped = runSerialTrial(assessor, work, acceptsPods ? nodes : [server!]).pods.flatMap(({ step, pods }) =>
     step.startsWith('drain') ? pods : [],
   );
   return [...groupBy(stopped, (pod) => workloadOfPod(inventory, pod))].flatMap(([workload, pods]) =>
@@ -32,21 +32,25 @@ function awaitedBeforeApiStops(assessor: Assessor, work: Work, nodes: readonly s
 }
 
 /** A terminating pod bridges the gap only if its replacement starts as fast as before, and a surge does not depend on that. */
-const asAvoidable = (harm: Harm): Harm => (harm.cause === 'terminating-pod' ? { ...harm, result: 'downtime' } : harm);
+const countAsDowntime = (harm: Harm): Harm => (harm.cause === 'terminating-pod' ? { ...harm, result: 'downtime' } : harm);
 
-/** Without `usesRemedies`, nothing is restarted or promoted, and no Job is awaited. */
+/** Adds waits and remedies to the work. Without `usesRemedies`, nothing is restarted or promoted, and no Job is awaited. */
 export function prepareWork(
   assessor: Assessor,
-  given: Work,
+  given: NodeWork,
   nodes: readonly string[],
   usesRemedies: boolean,
-): { readonly work: Work; readonly preparation: Waves['preparation'] } {
-  const work = { ...given, awaitedOnServer: awaitedBeforeApiStops(assessor, given, nodes) };
+): { readonly work: NodeWork; readonly preparation: Waves['preparation'] } {
+  const work = { ...given, awaitedOnServer: findWorkloadsToAwait(assessor, given, nodes) };
   if (!usesRemedies || nodes.length === 0) return { work, preparation: undefined };
-  const harmsOf = (trial: Trial): Harm[] => withBlockedWorkloads(trial.decide().harms.map(asAvoidable), trial);
-  const { remedies, ...preparation } = chooseRemedies(assessor.inventory, harmsOf(impatientTrial(assessor, work, nodes)), (some) => {
-    const trial = impatientTrial(assessor, { ...work, remedies: some }, nodes);
-    return trial.run.stuck && trial.run.steps.at(-1)!.action === 'surge' ? undefined : harmsOf(trial);
-  });
+  const collectHarms = (trial: Trial): Harm[] => withBlockedWorkloads(trial.decide().harms.map(countAsDowntime), trial);
+  const { remedies, ...preparation } = chooseRemedies(
+    assessor.inventory,
+    collectHarms(runSerialTrial(assessor, work, nodes)),
+    (candidates) => {
+      const trial = runSerialTrial(assessor, { ...work, remedies: candidates }, nodes);
+      return trial.run.stuck && trial.run.steps.at(-1)!.action === 'surge' ? undefined : collectHarms(trial);
+    },
+  );
   return { work: { ...work, remedies }, preparation };
 }

@@ -3,7 +3,7 @@ import { judgeTimeline, reportsHarms } from '../../check.js';
 import type { Findings } from '../../decision/decide.js';
 import { toleratesAnyDowntime } from '../../decision/tolerate.js';
 import type { Assessor } from '../../maintenance/assessor.js';
-import { drainOf } from '../../maintenance/drains.js';
+import { planDrain } from '../../maintenance/drains.js';
 import type { Finding } from '../../model/finding.js';
 import { namesOfNode } from '../../model/inventory.js';
 import type { Timeline } from '../../model/timeline.js';
@@ -20,7 +20,7 @@ export interface ClusterAssessor extends Assessor {
 
 export function assessorOf({ context, inventory, doubts: ofInput, policy }: Cluster): ClusterAssessor {
   const { ruleset, options, config } = context;
-  const everyDrain = drainOf(inventory, inventory.nodes.flatMap(namesOfNode));
+  const everyDrain = planDrain(inventory, inventory.nodes.flatMap(namesOfNode));
   const doubts = [...ofInput, ...unsimulatedConstraints(everyDrain, inventory), ...addonFieldProblems(everyDrain, inventory)];
   const rules = ruleset.rules.filter(reportsHarms);
   const tolerations = tolerationsFor(inventory, config.of(relativeToCwd(everyDrain.at.file)), policy);

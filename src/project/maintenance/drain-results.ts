@@ -1,7 +1,7 @@
 /** The decision about one drain in all scenarios and by all rules, and how many such decisions are affordable. */
 import { judgePair } from '../../check.js';
 import { isManifestRule } from '../../judge/manifests/judge.js';
-import { drainOf, harmsByWorkload, type JudgedPlan, quickDrain } from '../../maintenance/drains.js';
+import { planDrain, harmsByWorkload, type JudgedPlan, simulateQuickDrain } from '../../maintenance/drains.js';
 import type { Harm } from '../../model/decision.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
@@ -30,5 +30,5 @@ export function drainHarms(cluster: Cluster): (nodes: readonly string[], isThoro
   const assessor = assessorOf(cluster);
   const judge = thoroughJudge(cluster, assessor);
   return (nodes, isThorough) =>
-    harmsByWorkload(isThorough ? judge(drainOf(cluster.inventory, nodes), false) : quickDrain(assessor, nodes[0]!));
+    harmsByWorkload(isThorough ? judge(planDrain(cluster.inventory, nodes), false) : simulateQuickDrain(assessor, nodes[0]!));
 }

@@ -1,6 +1,6 @@
 /** Decides the drain of each node on its own, or of several nodes together. */
 import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
-import { drainOf, nodeResultOf, quickResultOf, worstNodeFirst } from '../../maintenance/drains.js';
+import { planDrain, summarizeDrain, summarizeQuickDrain, worstNodeFirst } from '../../maintenance/drains.js';
 import { prepareDrain } from '../../maintenance/preparation/one-drain.js';
 import type { Drainable, NodeDetail, NodeResult } from '../../model/maintenance.js';
 import { assessorOf } from './assessor.js';
@@ -41,8 +41,8 @@ export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }
   const isDetailed = (nodes: readonly string[]): boolean => nodes.some((name) => detailed.includes(name));
 
   function assessThoroughly(nodes: readonly string[]): NodeResult {
-    const { timeline, findings } = judge(drainOf(inventory, nodes), isDetailed(nodes));
-    const result = nodeResultOf(inventory, nodes, timeline, findings);
+    const { timeline, findings } = judge(planDrain(inventory, nodes), isDetailed(nodes));
+    const result = summarizeDrain(inventory, nodes, timeline, findings);
     if (!isDetailed(nodes)) return result;
     const preparation = prepareDrain(inventory, nodes, { timeline, findings }, (plan) => judge(plan, false));
     details.set(result.name, { findings: findings.findings, timeline, preparation });
@@ -52,7 +52,7 @@ export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }
   const isAffordable = canAffordThorough(inventory, drains.length);
   const isQuick = (nodes: readonly string[]): boolean => !isAffordable && nodes.length === 1 && !isDetailed(nodes);
   const results: NodeResult[] = [];
-  for (const nodes of drains) yield results.push(isQuick(nodes) ? quickResultOf(assessor, nodes[0]!) : assessThoroughly(nodes));
+  for (const nodes of drains) yield results.push(isQuick(nodes) ? summarizeQuickDrain(assessor, nodes[0]!) : assessThoroughly(nodes));
   const quick = [...drains.keys()].filter((index) => isQuick(drains[index]!));
   while (isDecisive && quick.length > 0 && results.every(({ result }) => result === 'safe')) {
     const index = quick.shift()!;

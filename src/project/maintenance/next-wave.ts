@@ -3,12 +3,12 @@ import { describeIntolerable, tolerateOptions } from '../../decision/advice.js';
 import { decide } from '../../decision/decide.js';
 import { hasAftereffects, judgeNextStep, type PastRestart } from '../../gate/next-step.js';
 import { isManifestRule } from '../../judge/manifests/judge.js';
-import { chooseWave, type Objections } from '../../maintenance/next-wave.js';
-import { outOfService } from '../../maintenance/order.js';
-import { managedPoolsOf } from '../../maintenance/pool-rollouts.js';
+import { chooseWave, type WaveCheck } from '../../maintenance/next-wave.js';
+import { excludeIfOutOfService } from '../../maintenance/order.js';
+import { findManagedPools } from '../../maintenance/pool-rollouts.js';
 import { type PreparedWave, prepareWave } from '../../maintenance/preparation/one-wave.js';
 import { hasRemedy } from '../../maintenance/preparation/remedies.js';
-import { limitsUnderPolicy, trialOf } from '../../maintenance/trials.js';
+import { limitsUnderPolicy, runTrial } from '../../maintenance/trials.js';
 import { upgradeOrder } from '../../maintenance/upgrade-order.js';
 import { isServer } from '../../maintenance/wave-steps.js';
 import { cached } from '../../model/cached.js';
@@ -54,7 +54,7 @@ function judgesOf(cluster: Cluster, { work, prepares, isMarked, forecast, restar
   const prepared = (nodes: readonly string[]): PreparedWave =>
     cached(waves, nodes.join(), () => prepareWave(assessor, work, nodes, prepares || isMarked, prepares));
   const likely = (nodes: readonly string[]): Decision =>
-    cached(decisions, nodes.join(), () => trialOf(assessor, prepared(nodes).generated.plan).decide());
+    cached(decisions, nodes.join(), () => runTrial(assessor, prepared(nodes).generated.plan).decide());
   const isBinding = ({ result, kind }: Harm): boolean => failOn !== 'never' || (result !== 'unknown' && kind !== 'rule');
 
   function inAllScenarios(nodes: readonly string[], after: readonly PastRestart[]): Harm[] {
@@ -69,7 +69,7 @@ function judgesOf(cluster: Cluster, { work, prepares, isMarked, forecast, restar
     for (const harm of harms) fleeting.add(harm);
     return harms;
   }
-  const checks: Objections[] = [
+  const checks: WaveCheck[] = [
     (nodes) => unforeseenInLikely(forecast, likely(nodes).harms).filter(isBinding),
     (nodes) => inAllScenarios(nodes, []),
     ...(past.length > 0 ? [afterRestarts] : []),
@@ -96,10 +96,10 @@ export function decideNextWave(cluster: Cluster, request: NextWaveRequest): Next
   if (forecast && forecast.cluster !== inventory.name)
     throw new CommandError(`${forecast.file} is a forecast for ${forecast.cluster}, and this cluster is ${inventory.name}`);
   const [interrupted, pending] = [nodesAt(stages, 'interrupted'), nodesAt(stages, 'pending')];
-  const [pool] = request.isInPlace ? [] : managedPoolsOf(inventory, [...interrupted, ...pending]);
+  const [pool] = request.isInPlace ? [] : findManagedPools(inventory, [...interrupted, ...pending]);
   if (pool)
     throw new CommandError(`the provider replaces the nodes of the pool ${pool.name} itself`, 'add --in-place, or use gate --watch');
-  const refused = pending.flatMap((name) => outOfService(inventory, name));
+  const refused = pending.flatMap((name) => excludeIfOutOfService(inventory, name));
   // No other node is begun while one is interrupted.
   const open = interrupted.length > 0 ? interrupted : pending.filter((name) => !refused.some(({ node }) => node === name));
   const { assessor, prepared, likely, checks, fleeting } = judgesOf(cluster, request);

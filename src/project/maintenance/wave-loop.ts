@@ -1,8 +1,8 @@
 /** Writes the script or playbook of `waves` as a loop around `waves --next`, where the input and the work allow that. */
 import { planOn, planText, type StepDocument } from '../../maintenance/plans.js';
-import { workloadsWith } from '../../maintenance/preparation/commands.js';
+import { workloadsWithRemedy } from '../../maintenance/preparation/commands.js';
 import type { UpgradeOrder } from '../../maintenance/upgrade-order.js';
-import { batchSteps, isServer, type Work } from '../../maintenance/wave-steps.js';
+import { batchSteps, isServer, type NodeWork } from '../../maintenance/wave-steps.js';
 import { workloadPath } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import { recordOf, recordsOf, stringOf } from '../../model/values.js';
@@ -65,7 +65,7 @@ export interface WindowOrder {
   /** The upgrade, if its steps for the control plane open this window. */
   readonly upgrade: UpgradeOrder | undefined;
   /** The remedies of the forecast. */
-  readonly remedies: Work['remedies'];
+  readonly remedies: NodeWork['remedies'];
 }
 
 const WRITERS = { shell: waveScriptOf, ansible: wavePlaybookOf } as const;
@@ -98,7 +98,7 @@ export function waveLoopFor(
   const opening = before.length > 0 ? openingOf(planOf(before), inventory) : { backup: [], servers: [], upgrade: [] };
   if (!opening) return { obstacle: 'the nodes need different commands' };
   const selection = (nodes.length === request.nodes.length ? request.selection : undefined) ?? nodes;
-  const surges = workloadsWith(remedies, 'surge').map(workloadPath);
+  const surges = workloadsWithRemedy(remedies, 'surge').map(workloadPath);
   const loop = {
     cluster: inventory.name,
     identity,

@@ -1,13 +1,13 @@
 /** Finds the order, splits it by the window, and lints each part as the plan that `--emit` prints. */
 import { decide, topicOf } from '../../decision/decide.js';
-import { findOrder, outOfService, type SimulatedPlan } from '../../maintenance/order.js';
+import { findOrder, excludeIfOutOfService, type SimulatedPlan } from '../../maintenance/order.js';
 import { planOn, planText } from '../../maintenance/plans.js';
-import { poolsOf } from '../../maintenance/pool-rollouts.js';
-import { settingsOf } from '../../maintenance/pools.js';
+import { findPools } from '../../maintenance/pool-rollouts.js';
+import { findPoolSettings } from '../../maintenance/pools.js';
 import { hasRemedy } from '../../maintenance/preparation/remedies.js';
 import { prepareWork } from '../../maintenance/preparation/waves.js';
 import { upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
-import { stepsOfWaves, type Work as NodeWork } from '../../maintenance/wave-steps.js';
+import { buildWaveSteps, type NodeWork } from '../../maintenance/wave-steps.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import { uniqueBy } from '../../model/group-by.js';
@@ -128,10 +128,10 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   const { upgradesTo } = request.work;
   const upgrade = upgradesTo === undefined ? undefined : upgradeOrder(assessor, request.work, upgradesTo, request.nodes);
   const selected = upgrade?.nodes ?? request.nodes;
-  const pools = request.isInPlace ? [] : poolsOf(inventory, selected);
+  const pools = request.isInPlace ? [] : findPools(inventory, selected);
   const pooled = new Set(pools.flatMap((pool) => pool.nodes));
   const nodes = selected.filter((name) => !pooled.has(name));
-  const inService = nodes.filter((name) => outOfService(inventory, name).length === 0);
+  const inService = nodes.filter((name) => excludeIfOutOfService(inventory, name).length === 0);
   const { work, preparation } = prepareWork(assessor, request.work, inService, request.prepares);
   const { simulated, ...order } = findOrder(assessor, { ...request, work, nodes, onProgress: progress.stage });
   const layout = order.waves.map((wave) => wave.nodes);
@@ -142,7 +142,7 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   const [parts, versions]: [Part[], LintedVersion[]] = [[], []];
   for (const [index, { from, to }] of ranges.entries()) {
     const first = index === 0 ? (upgrade?.steps ?? []) : [];
-    const steps = [...first, ...stepsOfWaves(inventory, work, layout, from, to)];
+    const steps = [...first, ...buildWaveSteps(inventory, work, layout, from, to)];
     const text = planText(ranges.length > 1 ? `waves-${index + 1}` : 'waves', steps, window);
     const found = index > 0 && controlPlane ? withControlPlaneAt(inventory, controlPlane.to) : inventory;
     const { version, ...linted } = await runWork(lintPart({ ...cluster, inventory: found }, text, simulated), progress);
@@ -153,7 +153,7 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   }
   const settings = pools.map((pool) => {
     progress.stage(`simulating the pool ${pool.name}`);
-    return settingsOf(assessor, pool);
+    return findPoolSettings(assessor, pool);
   });
   const likelyHarms = [...order.waves, ...settings, ...(controlPlane ? [controlPlane] : [])].flatMap(({ harms }) => harms);
   const nouns = [work.commands.length > 0 && 'your work', work.upgradesTo && `upgrade to ${work.upgradesTo}`, work.reboots && 'reboot'];

@@ -9,7 +9,7 @@ import { resolvePendingApiserverStarts } from '../control-plane/apiserver.js';
 import { isUnknownApiPath, type Population } from '../nodes/population.js';
 import { type HostStop, describeStopped } from '../nodes/machines.js';
 import { exposeStaticPodDeadlock } from '../control-plane/static-pods.js';
-import { downtimeOf } from '../engine/timing.js';
+import { estimateRebootDowntime } from '../engine/timing.js';
 import type { ClientSelection } from '../connections/connections.js';
 import { clientsOfBatch } from '../plan/batches.js';
 import type { World } from '../engine/world.js';
@@ -53,7 +53,7 @@ function stop(world: World, host: string, step: ActionStep, id: string, downtime
     resolvePendingApiserverStarts(world, host, step);
     assumeBalancedEndpoint(world, stopped);
   }
-  world.machines.stop(host, stopped, downtime === undefined || gone ? undefined : (step.downtime ?? downtimeOf(downtime)));
+  world.machines.stop(host, stopped, downtime === undefined || gone ? undefined : (step.downtime ?? estimateRebootDowntime(downtime)));
   // The host's own clients stop with it, which ends their stale watches. Hosts that share a class are counted when they return.
   if (machine.host.hasOwnClass) world.connections.restart('all', clientsOfHost(world, host), reconnectRestartedNodes(world, step));
   world.rotation.memberStopped(host, !stopped.abrupt);

@@ -14,7 +14,7 @@ import { startTimeFor } from '../workload/start-time.js';
 import { UNKNOWN_HOST } from '../workload/workloads.js';
 import type { ActionHandler } from './handler.js';
 import { removedFlagRefusal } from '../drain/removed-flag.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 
 function setCordoned(world: World, step: ActionStep, batch: Batch, on: boolean): void {
   const by = on ? placeOf(step, 'action') : undefined;
@@ -113,7 +113,7 @@ function replacedPods(pods: readonly SelectedPod[], { action }: ActionStep): rea
 function readyWithin({ choices }: World, { id, duration, at }: ActionStep, facts: WorkloadFacts, turns: number): number {
   const most = duration === undefined ? POD_START.most : Math.round(duration.most / turns);
   const range = { least: Math.min(POD_START.least, most), likely: Math.min(POD_START.likely, most), most };
-  const pick = (): number => choices.range(`start ${id}`, range, howLong('pods', 'take', ` to start at ${id}`), at);
+  const pick = (): number => choices.range(`start ${id}`, range, durationQuestion('pods', 'take', ` to start at ${id}`), at);
   return duration === undefined && facts.observedStart ? startTimeFor(choices, facts, pick) : pick();
 }
 

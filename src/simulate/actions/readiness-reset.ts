@@ -6,7 +6,7 @@ import { EVENT_RANK } from '../engine/clock.js';
 import type { Batch } from '../plan/batches.js';
 import { READINESS_REPROBE } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 
 /** The feature gate that restores the old behaviour from 1.35 on. */
 const GATE = 'ChangeContainerStatusOnKubeletRestart';
@@ -39,7 +39,7 @@ export function resetPodReadiness(world: World, step: ActionStep, batch: Batch):
         : choices.range(
             'probed again',
             READINESS_REPROBE,
-            howLong('pods', 'take', ' to become Ready after a kubelet restart'),
+            durationQuestion('pods', 'take', ' to become Ready after a kubelet restart'),
             placeOf(step, 'component'),
           );
     if (delay === 0) continue;

@@ -23,7 +23,7 @@ import {
 import { operatorsOf } from '../addons/operators.js';
 import type { Batch } from '../plan/batches.js';
 import { startStoppedProcess } from './stopped-processes.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 
 /**
  * The nodes of a batch are upgraded together. Without nodes, the control plane is upgraded host by host
@@ -82,7 +82,7 @@ const upgradeDowntime = ({ choices }: World, step: ActionStep): number =>
   choices.range(
     `renewal ${step.id}`,
     step.downtime ?? STATIC_POD_UPGRADE_DOWNTIME,
-    howLong(`an ${step.component === 'etcd' ? 'etcd member' : 'API server'}`, 'takes', ` to restart in ${step.id}`),
+    durationQuestion(`an ${step.component === 'etcd' ? 'etcd member' : 'API server'}`, 'takes', ` to restart in ${step.id}`),
     placeOf(step, step.downtime === undefined ? 'action' : 'downtime'),
   );
 

@@ -10,7 +10,7 @@ import type { World } from '../engine/world.js';
 import { originalPodName } from '../workload/pod-names.js';
 import type { PodSet, RunningPod } from '../workload/pod-set.js';
 import { samePlace } from '../../model/place.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 import type { NodeChanges } from './node-changes.js';
 
 /** Why the pod at an address stopped, or else why the last pod of its set did. Empty while a terminating pod still runs. */
@@ -79,7 +79,7 @@ export class RunningInstallation {
       this.outOfSync.set(member, 'syncing');
       this.syncWithin(
         member,
-        this.world.choices.range(`resync ${addon}`, RESYNC, howLong(addon, 'takes', ' to catch up after a pod is Ready'), place),
+        this.world.choices.range(`resync ${addon}`, RESYNC, durationQuestion(addon, 'takes', ' to catch up after a pod is Ready'), place),
       );
     } else this.outOfSync.delete(member);
   }

@@ -17,7 +17,7 @@ import { withLeaseEndpoint } from './lease-endpoint.js';
 import { ownEndpointsOf } from './own-endpoints.js';
 import { createVrrp } from './vrrp.js';
 import { healthChecks } from './health-checks.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 
 /** The members in rotation whose API server is serving. Queried at every event, so cached until a machine or rotation changes. */
 function watchServingMembers(machines: Machines, revision: () => number): (balancer: Balancer) => readonly string[] {
@@ -195,7 +195,7 @@ function administer(
     changed();
   };
   if (!balancer?.traits.disableDelay) return disable();
-  const what = howLong(name, 'takes', ' to stop sending new connections to a disabled member');
+  const what = durationQuestion(name, 'takes', ' to stop sending new connections to a disabled member');
   const delay = choices.range(`lingers ${name}`, balancer.traits.disableDelay, what, balancer.placeOf('vendor'));
   clock.schedule(clock.now + delay, EVENT_RANK.network, disable);
 }

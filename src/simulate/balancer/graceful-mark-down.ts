@@ -5,7 +5,7 @@ import type { Connections } from '../connections/connections.js';
 import type { Interval } from '../engine/ledger.js';
 import { type Machines, stopCause } from '../nodes/machines.js';
 import type { Balancer } from './balancers.js';
-import { RECONNECT } from '../engine/timing.js';
+import { RECONNECT_DELAY } from '../engine/timing.js';
 import { closesAtMarkDown } from './settings.js';
 
 /**
@@ -39,7 +39,7 @@ export function markDownServingMember(
     nodes: connected,
     exact: false,
     from: clock.now,
-    to: clock.now + RECONNECT,
+    to: clock.now + RECONNECT_DELAY,
     fraction: connected / population.total,
     pinned: false,
     exposure: false,

@@ -6,7 +6,7 @@ import type { Balancer } from './balancers.js';
 import type { Choices } from '../engine/choices.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import type { Rotation, RotationContext } from './rotation.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 
 /** Marks members down and up as their API servers stop and start. */
 export function healthChecks(
@@ -41,7 +41,7 @@ export function healthChecks(
           : choices.range(
               `detection ${balancer.name} ${host} ${change}`,
               { ...detection, likely: detection.most },
-              howLong(`${balancer.name}'s health check`, 'takes', ` to mark ${host} down`),
+              durationQuestion(`${balancer.name}'s health check`, 'takes', ` to mark ${host} down`),
               balancer.placeOf(detectionField),
             );
     clock.schedule(clock.now + delay, EVENT_RANK.network, () => {

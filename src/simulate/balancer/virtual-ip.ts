@@ -4,8 +4,8 @@ import { placeOf } from '../../model/place.js';
 import { BALANCER_SERVICES, balancerTraitsOf, runsAs } from '../../kubernetes/balancers/vendors.js';
 import type { Choices } from '../engine/choices.js';
 import type { HostStop } from '../nodes/machines.js';
-import { CHECK_FAILOVER, TAKEOVER } from '../engine/timing.js';
-import { VALUE, howSoon } from '../engine/questions.js';
+import { TRACK_SCRIPT_FAILOVER, STANDBY_TAKEOVER } from '../engine/timing.js';
+import { OPTION_PLACEHOLDER, delayQuestion } from '../engine/questions.js';
 
 const FIND_HOLDER = 'ip -br address, on each control-plane node: look for the virtual IP';
 
@@ -40,7 +40,7 @@ export const initialHolder = (balancer: LoadBalancer, hosts: readonly string[], 
         key: `holder ${balancer.name}`,
         options: hosts,
         what: `which host holds the virtual IP of ${balancer.name}`,
-        clause: `${VALUE} holds the virtual IP of ${balancer.name}`,
+        clause: `${OPTION_PLACEHOLDER} holds the virtual IP of ${balancer.name}`,
         place: placeOf(balancer, 'hosts'),
         collect: FIND_HOLDER,
       });
@@ -85,16 +85,16 @@ export function takeoverTime(balancer: LoadBalancer, stop: HostStop, choices: Ch
   const { name } = balancer;
   if (needsVrrpCheck(balancer, stop)) {
     const given = range(balancer.checkFailover);
-    const what = howSoon(`a VRRP check moves the virtual IP of ${name} after the process stops`);
-    return choices.range(`check ${name}`, given ?? CHECK_FAILOVER, what, placeOf(balancer, given ? 'checkFailover' : 'hosts'));
+    const what = delayQuestion(`a VRRP check moves the virtual IP of ${name} after the process stops`);
+    return choices.range(`check ${name}`, given ?? TRACK_SCRIPT_FAILOVER, what, placeOf(balancer, given ? 'checkFailover' : 'hosts'));
   }
   if (!stop.abrupt) return 0;
   const given = range(balancer.failover);
-  const time = given ?? balancerTraitsOf(balancer).takeover ?? TAKEOVER;
+  const time = given ?? balancerTraitsOf(balancer).takeover ?? STANDBY_TAKEOVER;
   return choices.range(
     `takeover ${name}`,
     time,
-    howSoon(`the standby of ${name} takes over`),
+    delayQuestion(`the standby of ${name} takes over`),
     placeOf(balancer, given ? 'failover' : 'hosts'),
   );
 }

@@ -5,7 +5,7 @@ import type { Cause } from '../../model/timeline.js';
 import type { TrackedCheck, VirtualIp, VrrpInstance } from '../../model/virtual-ip.js';
 import type { Peer } from '../connections/teardown/dead-connection.js';
 import { EVENT_RANK } from '../engine/clock.js';
-import { TAKEOVER } from '../engine/timing.js';
+import { STANDBY_TAKEOVER } from '../engine/timing.js';
 import { type HostStop, stopCause } from '../nodes/machines.js';
 import type { HaInstances } from './balancers.js';
 import { closedPortPeer } from './ha-instances.js';
@@ -61,7 +61,7 @@ export function createVrrp(
     const before = holder;
     [previous, holder] = [before ?? previous, next];
     // A master that stops in order announces priority 0, so its successor does not wait for missing advertisements (RFC 5798, 6.4.3).
-    readyAt = clock.now + (before && next && stop.abrupt ? (milliseconds(next.instance.takeover ?? '') ?? TAKEOVER.likely) : 0);
+    readyAt = clock.now + (before && next && stop.abrupt ? (milliseconds(next.instance.takeover ?? '') ?? STANDBY_TAKEOVER.likely) : 0);
     const from = readyAt;
     if (from > clock.now) clock.schedule(from, EVENT_RANK.network, changed);
     changed();

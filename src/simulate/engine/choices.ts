@@ -1,7 +1,7 @@
 import { describeDuration, type Range } from '../../model/duration.js';
 import type { Place } from '../../model/place.js';
 import type { Impact } from '../../model/timeline.js';
-import { type Question, VALUE } from './questions.js';
+import { type Question, OPTION_PLACEHOLDER } from './questions.js';
 
 /** An unknown of the simulation: a fact that the input does not give, or a duration. */
 export interface Dimension extends Question {
@@ -23,16 +23,17 @@ export interface Choices {
   readonly pick: (dimension: Dimension) => number;
   /** Chooses the value of an unknown fact. The first option is the likely one. */
   readonly fact: (fact: Omit<Dimension, 'kind' | 'likely'>) => number;
-  /** Picks a value from a range. A range of one value is no unknown. `longest` labels the maximum if that differs between callers. */
+  /** Picks a value from a range. A single value is not explored. `longest` labels a maximum that differs between callers. */
   readonly range: (key: string, range: Range, question: Question, place: Place, longest?: string) => number;
+  /** The unknowns that have arisen in the run, in order. */
   readonly asked: readonly Dimension[];
   /** The chosen option of each dimension. */
   readonly taken: ReadonlyMap<string, number>;
-  /** Every dimension takes its likely option. */
+  /** Whether every dimension takes its likely option. */
   readonly isLikely: boolean;
 }
 
-/** The option of each dimension. Others take their likely option, or for durations the one that `bias` selects. */
+/** The options of one run. A fact that is not in `picks` takes its likely option, and a duration the one that `bias` selects. */
 export interface Scenario {
   readonly picks: ReadonlyMap<string, number>;
   /** Durations between the options of a range, in milliseconds. `picks` refers to them by an index past the last option. */
@@ -59,7 +60,7 @@ function padOptions(values: number[], index: number, time: number): void {
   while (values.length <= index) values.push(time);
 }
 
-export function choicesOf(scenario: Scenario): Choices {
+export function createChoices(scenario: Scenario): Choices {
   const asked: Dimension[] = [];
   const taken = new Map<string, number>();
   function pick(dimension: Dimension): number {
@@ -101,8 +102,10 @@ export function choicesOf(scenario: Scenario): Choices {
 }
 
 /** The clause that states an option, if the dimension has its own wording. */
-export function clauseOf({ clauses, clause, zeroClause, options, values }: Dimension, option: number): string | undefined {
-  return clauses?.[option] ?? (values?.[option] === 0 ? zeroClause : undefined) ?? clause?.split(VALUE).join(options[option] ?? '?');
+export function describeOption({ clauses, clause, zeroClause, options, values }: Dimension, option: number): string | undefined {
+  return (
+    clauses?.[option] ?? (values?.[option] === 0 ? zeroClause : undefined) ?? clause?.split(OPTION_PLACEHOLDER).join(options[option] ?? '?')
+  );
 }
 
 /** Describes how a run differs from the likely scenario. `only` limits this to the unknowns that matter. */
@@ -117,7 +120,7 @@ export function describeScenario(
     const dimension = dimensions.get(key);
     if (!dimension || dimension.likely === index || !taken.has(key)) return [];
     const option = dimension.options[index] ?? '?';
-    const clause = dimension.conditions?.[index] ?? clauseOf(dimension, index) ?? `${dimension.what} is ${option}`;
+    const clause = dimension.conditions?.[index] ?? describeOption(dimension, index) ?? `${dimension.what} is ${option}`;
     return [{ text: `${dimension.what}: ${option}`, clause }];
   });
   if (only === undefined && scenario.bias !== 'likely') {

@@ -36,7 +36,7 @@ export function startClock(): Clock {
   const due: Slot[] = [];
   let isMarked = false;
 
-  // `now` is a field and no getter, because it is read very often.
+  // `now` is a field instead of a getter, because it is read very often.
   const clock = {
     now: 0,
     hasChanged: true,

@@ -5,7 +5,7 @@ import { type Cause, type ClassKey, type Impact, IMPACT_KINDS, type ImpactKind }
 import { groupBy } from '../../model/group-by.js';
 import type { Mutable } from '../../model/values.js';
 
-/** One interval of an impact in one run. */
+/** One interval of an impact in one run. `Impact` documents the fields that the two share. */
 export interface Interval {
   readonly kind: ImpactKind;
   /** Distinguishes simultaneous impacts of one kind. Intervals with the same key form a lane. */
@@ -37,7 +37,9 @@ export interface Interval {
 export const laneOf = ({ kind, key, exposure }: Interval): string => `${kind}|${key}|${exposure}`;
 
 /** The intervals of a run, grouped by lane and in time order. */
-export const lanesOf = memoize((intervals: readonly Interval[]): ReadonlyMap<string, readonly Interval[]> => groupBy(intervals, laneOf));
+export const groupByLane = memoize(
+  (intervals: readonly Interval[]): ReadonlyMap<string, readonly Interval[]> => groupBy(intervals, laneOf),
+);
 
 /** Whether a lane has the same times and fractions in two runs. */
 export const areSameIntervals = (some: readonly Interval[], others: readonly Interval[]): boolean =>

@@ -1,12 +1,12 @@
 /** Stands for the chosen option in `Question.clause`. No name or id can contain it. */
-export const VALUE = '\0';
+export const OPTION_PLACEHOLDER = '\0';
 
 /** How reports name an unknown, and how they state each of its options. Without a clause, that is "`what` is option". */
 export interface Question {
   readonly what: string;
   /** One clause for each option. */
   readonly clauses?: readonly string[];
-  /** One clause for all options, with `VALUE` in their place. */
+  /** One clause for all options, with `OPTION_PLACEHOLDER` in their place. */
   readonly clause?: string;
   /** Replaces `clause` for a duration of zero. */
   readonly zeroClause?: string;
@@ -16,10 +16,10 @@ export interface Question {
   readonly negation?: string;
 }
 
-export const howLong = (subject: string, verb: 'take' | 'takes', rest = ''): Question => ({
+export const durationQuestion = (subject: string, verb: 'take' | 'takes', rest = ''): Question => ({
   what: `how long ${subject} ${verb}${rest}`,
-  clause: `${subject} ${verb} ${VALUE}${rest}`,
+  clause: `${subject} ${verb} ${OPTION_PLACEHOLDER}${rest}`,
   zeroClause: `${subject} ${verb} no time${rest}`,
 });
 
-export const howSoon = (event: string): Question => ({ what: `how soon ${event}`, clause: `${event} after ${VALUE}` });
+export const delayQuestion = (event: string): Question => ({ what: `how soon ${event}`, clause: `${event} after ${OPTION_PLACEHOLDER}` });

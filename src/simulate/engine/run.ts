@@ -2,7 +2,7 @@ import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import type { Spare } from '../../model/answers.js';
 import type { Assumption, BusiestApiServer, TimelineStep } from '../../model/timeline.js';
-import { choicesOf, type Dimension, type Scenario } from './choices.js';
+import { createChoices, type Dimension, type Scenario } from './choices.js';
 import type { Population } from '../nodes/population.js';
 import type { FailureDetection } from '../connections/stale-episodes.js';
 import type { Interval } from './ledger.js';
@@ -30,7 +30,7 @@ export interface Run {
   /** See `FreeResources.headroom`. */
   readonly headroom: number;
   readonly assumed: readonly Assumption[];
-  /** Only set for the likely scenario. */
+  /** The API server with the most kubelet connections. Only set for the likely scenario. */
   readonly busiestApiServer?: BusiestApiServer;
   /** The final number of etcd members, without those on removed machines. Absent if the inventory does not describe etcd. */
   readonly members?: number;
@@ -48,7 +48,7 @@ export interface Run {
 /** What differs from the initial state after the plan, for individually simulated hosts. */
 export interface LeftoverState {
   readonly down: readonly string[];
-  /** Permanently removed from the cluster. */
+  /** The hosts that were permanently removed from the cluster. */
   readonly removed: readonly string[];
   /** For each load balancer, the members that are up but out of rotation. */
   readonly out: readonly { readonly balancer: string; readonly members: readonly string[] }[];
@@ -58,7 +58,7 @@ export interface LeftoverState {
 /** A guard against endless loops. No plan that the schema accepts comes near it. */
 const MAX_EVENTS = 2_000_000;
 
-/** Simulates one scenario of a plan. Pure and deterministic. What `watch` returns is called after each step of the clock. */
+/** Simulates one scenario of a plan. Pure and deterministic. The callback that `watch` returns runs after each step of the clock. */
 export function simulateRun(
   inventory: Inventory,
   plan: Plan,
@@ -67,7 +67,7 @@ export function simulateRun(
   tracksRedundancy = false,
   watch?: (world: World) => (execution: PlanExecution) => void,
 ): Run {
-  const choices = choicesOf(scenario);
+  const choices = createChoices(scenario);
   const world = createWorld(inventory, population, choices);
   const shares = world.connections.shares('kube-proxy');
   const spare = tracksRedundancy ? watchRedundancy(world) : undefined;
@@ -105,13 +105,14 @@ export function simulateRun(
     assumed: world.assumed,
     failureDetections: world.connections.detections,
     ...(busiestApiServer && { busiestApiServer }),
-    ...(world.etcd?.isUndeclared === false && { members: world.etcd.members().filter((host) => !isGone(world, host)).length }),
+    ...(world.etcd?.isUndeclared === false && { members: world.etcd.members().filter((host) => !isHostRemoved(world, host)).length }),
     ...(blocker && { stuck: blocker }),
     ...(spare && { spare: spare.close(), left: leftoverState(world) }),
   };
 }
 
-const isGone = ({ machines }: World, host: string): boolean => machines.get(host)?.up === false && machines.get(host)?.stop?.gone === true;
+const isHostRemoved = ({ machines }: World, host: string): boolean =>
+  machines.get(host)?.up === false && machines.get(host)?.stop?.gone === true;
 
 function leftoverState({ machines, rotation, workloads: { dns } }: World): LeftoverState {
   const names = (some: World['machines']['all']) => some.map(({ host }) => host.name);

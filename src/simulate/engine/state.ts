@@ -4,7 +4,7 @@ import { nameOfPart, namesOfPart, sizeOfPart } from '../../model/node-set.js';
 import type { SeenClients, SeenEndpoint, State } from '../../model/state.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { HOST_STOPPING_ACTIONS } from '../mitigations/mitigation.js';
-import { choicesOf, LIKELY_SCENARIO, type Scenario } from './choices.js';
+import { createChoices, LIKELY_SCENARIO, type Scenario } from './choices.js';
 import { executeSteps, type PlanExecution } from '../plan/executor.js';
 import type { World } from './world.js';
 import { buildPopulation } from '../nodes/build-population.js';
@@ -12,9 +12,9 @@ import { createWorld } from './create-world.js';
 import { describePod } from '../workload/pod-names.js';
 
 /** The nodes that a step has down at a time. For merged batches, these are the nodes of the current round. */
-function stoppedNow({ parts, nodeCount, from, to, rounds = 1, turn = nodeCount }: TimelineStep, at: number): State['hosts'] {
-  const lasts = (to - from) / rounds;
-  const round = Math.floor((at - from) / lasts);
+function listStoppedNodes({ parts, nodeCount, from, to, rounds = 1, turn = nodeCount }: TimelineStep, at: number): State['hosts'] {
+  const roundDuration = (to - from) / rounds;
+  const round = Math.floor((at - from) / roundDuration);
   let [before, left] = [round * turn, turn];
   const names = parts.flatMap((part): string[] => {
     const size = sizeOfPart(part);
@@ -25,12 +25,12 @@ function stoppedNow({ parts, nodeCount, from, to, rounds = 1, turn = nodeCount }
     left -= count;
     return count === 0 ? [] : count < 3 ? namesOfPart(own) : [nameOfPart(own)];
   });
-  return names.map((name) => ({ name, up: false, serving: false, since: from + round * lasts }));
+  return names.map((name) => ({ name, up: false, serving: false, since: from + round * roundDuration }));
 }
 
 /** One run that is simulated as far as needed, and whose earlier states are kept. */
 export interface Replay {
-  /** `at`: milliseconds from the start of the plan. The result does not depend on earlier calls. */
+  /** The state `at` milliseconds after the start of the plan. The result does not depend on earlier calls. */
   readonly stateAt: (at: number) => State;
   /** Simulates the next events ahead of need; false once the run has ended. */
   readonly advance: () => boolean;
@@ -38,7 +38,7 @@ export interface Replay {
 
 export function createReplay(inventory: Inventory, plan: Plan, scenario: Scenario = LIKELY_SCENARIO): Replay {
   const population = buildPopulation(inventory, plan);
-  const world = createWorld(inventory, population, choicesOf(scenario));
+  const world = createWorld(inventory, population, createChoices(scenario));
   const execution = executeSteps(world, plan);
   const { clock, machines } = world;
   const hostNames = machines.all.map(({ host }) => host.name);
@@ -47,7 +47,7 @@ export function createReplay(inventory: Inventory, plan: Plan, scenario: Scenari
   function record(): void {
     world.observe();
     execution.update();
-    moments.push({ state: currentState(world, execution, hostNames, dnsPods), running: execution.running() });
+    moments.push({ state: captureState(world, execution, hostNames, dnsPods), running: execution.running() });
   }
   function advance(): boolean {
     if (!clock.step()) return false;
@@ -62,7 +62,7 @@ export function createReplay(inventory: Inventory, plan: Plan, scenario: Scenari
       const { state, running } = moments.findLast((moment) => moment.state.at <= at) ?? moments[0]!;
       const groupNodes = running
         .filter(({ action, to }) => HOST_STOPPING_ACTIONS.has(action) && at < to)
-        .flatMap((step) => stoppedNow(step, at).filter(({ name }) => machines.get(name) === undefined));
+        .flatMap((step) => listStoppedNodes(step, at).filter(({ name }) => machines.get(name) === undefined));
       return { ...state, at, hosts: [...state.hosts, ...groupNodes] };
     },
   };
@@ -72,7 +72,7 @@ export function createReplay(inventory: Inventory, plan: Plan, scenario: Scenari
 type PodsByAddress = Map<string, Pick<SeenEndpoint, 'pod' | 'host'>>;
 
 /** The state now, without the stopped nodes that are not simulated individually. */
-function currentState(world: World, execution: PlanExecution, hostNames: readonly string[], dnsPods: PodsByAddress): State {
+function captureState(world: World, execution: PlanExecution, hostNames: readonly string[], dnsPods: PodsByAddress): State {
   const { machines, rotation, connections, etcd } = world;
   const { dns } = world.workloads;
   const liveAddresses = new Set((dns?.pods ?? []).filter(({ alive }) => alive).map(({ address }) => address));

@@ -25,7 +25,7 @@ export const NODE_MONITOR_PERIOD = 5 * s;
  */
 export const RUNTIME_DOWN_THRESHOLD = 35 * s;
 /** kubelet `nodeStatusUpdateFrequency`: a recovered node reports Ready within this time (kubelet configuration types). */
-export const STATUS_UPDATE = 10 * s;
+export const NODE_STATUS_UPDATE_PERIOD = 10 * s;
 /** `tolerationSeconds` that the DefaultTolerationSeconds admission plugin gives for not-ready and unreachable. */
 export const DEFAULT_TOLERATION = 300 * s;
 
@@ -45,7 +45,7 @@ export const RETRY_PERIOD = 2 * s;
 /** How long an endpoint change takes to reach kube-proxy: the EndpointSlice controller plus `minSyncPeriod` of 1 s. An estimate. */
 export const ENDPOINTS_LAG = 1 * s;
 /** How much later than its timestamps say a new pod may get requests: they have whole seconds, and kube-proxy follows after the lag. */
-export const HANDOVER = 1 * s + ENDPOINTS_LAG;
+export const POD_HANDOVER_MARGIN = 1 * s + ENDPOINTS_LAG;
 /** CoreDNS's `health { lameduck 5s }` of kubeadm's default Corefile (kubernetes 1.17 and later). */
 export const LAMEDUCK = 5 * s;
 /** From a pod's creation until it is Ready. An estimate. */
@@ -62,7 +62,11 @@ export const POD_GRACE = DEFAULT_GRACE_SECONDS * s;
  * From SIGTERM until the pod is gone: between almost at once and the whole grace period. The likely value is that of a program that exits
  * at once, as measured with real kubelets (docs/lab.md).
  */
-export const terminationOf = (grace: number): Range => ({ least: Math.min(grace, 1 * s), likely: Math.min(grace, 2 * s), most: grace });
+export const estimateTermination = (grace: number): Range => ({
+  least: Math.min(grace, 1 * s),
+  likely: Math.min(grace, 2 * s),
+  most: grace,
+});
 /** kubectl drain retries a refused eviction after this time (kubectl `pkg/cmd/drain`, EvictErrorRetryDelay). */
 export const EVICTION_RETRY = 5 * s;
 
@@ -95,7 +99,7 @@ export const LARGE_CLUSTER = 1000;
 export const WATCH_CACHE_WARMUP = min;
 
 /** A client reconnects at once after a FIN or RST. Inferred from client-go's backoff, which starts below a second. */
-export const RECONNECT = 1 * s;
+export const RECONNECT_DELAY = 1 * s;
 /** The dial timeout of the kubelet and client-go (`client-go/transport/cache.go`). A hanging connect is retried after it. */
 export const DIAL_TIMEOUT = 30 * s;
 
@@ -103,13 +107,13 @@ export const DIAL_TIMEOUT = 30 * s;
  * From the failure of an active load balancer instance until its standby responds. An estimate: F5's network failover waits 3 s, and VRRP
  * three advertisements of 1 s plus the skew.
  */
-export const TAKEOVER: Range = { least: 1 * s, likely: 3 * s, most: 10 * s };
+export const STANDBY_TAKEOVER: Range = { least: 1 * s, likely: 3 * s, most: 10 * s };
 /**
  * From a load balancer process stopping until VRRP moves its address: `interval` times `fall` of the tracking script. That is 1 s by
  * default (keepalived.conf(5)) and 30 s in kubeadm's sample (kubernetes/kubeadm `docs/ha-considerations.md`). The likely value is an
  * estimate.
  */
-export const CHECK_FAILOVER: Range = { least: 1 * s, likely: 3 * s, most: 30 * s };
+export const TRACK_SCRIPT_FAILOVER: Range = { least: 1 * s, likely: 3 * s, most: 30 * s };
 
 /** client-go's TLSHandshakeTimeout (`client-go/transport/cache.go`). */
 export const TLS_HANDSHAKE_TIMEOUT = 10 * s;
@@ -118,7 +122,7 @@ export const TLS_HANDSHAKE_TIMEOUT = 10 * s;
 export const BRIEF_IMPACT_THRESHOLD = 5 * s;
 
 /** A drain that a PodDisruptionBudget blocks for up to this long is reported as info only (the project's own threshold). */
-export const BUDGET_WAIT = 5 * min;
+export const BRIEF_BUDGET_WAIT = 5 * min;
 
 /** Linux `nf_conntrack_udp_timeout`, for a UDP flow without a reply (kernel `nf_conntrack-sysctl`). */
 export const UDP_TIMEOUT = 30 * s;
@@ -172,7 +176,7 @@ export const DURATIONS: Readonly<Record<Action, Range>> = {
 };
 
 /** When the kernel of a rebooting host responds again if the step gives no `downtime`. An estimate relative to the reboot's duration. */
-export const downtimeOf = (duration: number): Range => ({
+export const estimateRebootDowntime = (duration: number): Range => ({
   least: Math.min(20 * s, Math.round(duration / 4)),
   likely: Math.round(duration / 2),
   most: duration,

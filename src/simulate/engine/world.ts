@@ -28,6 +28,7 @@ export interface World {
   readonly choices: Choices;
   readonly population: Population;
   readonly machines: Machines;
+  /** The load balancers, and which of their members get new connections. */
   readonly rotation: Rotation;
   readonly connections: Connections;
   readonly etcd: Etcd | undefined;
@@ -53,6 +54,7 @@ export interface World {
   readonly expose: Exposures['expose'];
   /** Reports restarted kubelets, which have dropped any broken connection. */
   readonly kubeletsRestarted: (who: ClientSelection, cause: Cause) => void;
+  /** How long a node may be silent before it is marked NotReady. */
   readonly grace: number;
   /** The etcd snapshots that the plan has taken, with their start times. */
   readonly backups: { readonly id: string; readonly at: number }[];
@@ -68,6 +70,7 @@ export interface World {
    */
   readonly reconfigure: (next: Inventory, closed: ReadonlyMap<string, Cause>, by?: HostStop) => void;
   readonly upgrade: (component: Component, classes: readonly string[], traits: (nodeClass: NodeClass) => ClientTraits) => void;
+  /** Whether the API accepts writes. */
   readonly apiWorks: () => boolean;
   readonly busiestApiServer: () => BusiestApiServer | undefined;
   readonly assume: RunAssumptions['assume'];

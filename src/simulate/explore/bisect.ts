@@ -4,13 +4,13 @@ import { memoize } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import { type Dimension, LIKELY_SCENARIO, type Scenario } from '../engine/choices.js';
 import { type Exploration, extraRunLimit } from './explore.js';
-import { lanesOf } from '../engine/ledger.js';
+import { groupByLane } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 import type { Work } from './work.js';
 import { causeSignature } from '../results/worst-case.js';
 
 /** The precision of the search, in milliseconds. */
-const PRECISION = 1000;
+const THRESHOLD_PRECISION = 1000;
 
 /** `ranges`: the number of duration ranges. `turned`: whether all were searched for thresholds. */
 export interface BisectedExploration extends Exploration {
@@ -18,15 +18,16 @@ export interface BisectedExploration extends Exploration {
   readonly turned: boolean;
 }
 
-interface Point {
+interface DurationSample {
   readonly time: number;
   readonly run: Run;
 }
 
+/** Two values of a duration range (`whole`), and the part that still contains a threshold (`between`). */
 interface Segment {
   readonly dimension: Dimension;
-  readonly whole: readonly [Point, Point];
-  readonly between: readonly [Point, Point];
+  readonly whole: readonly [DurationSample, DurationSample];
+  readonly between: readonly [DurationSample, DurationSample];
 }
 
 /**
@@ -36,71 +37,72 @@ interface Segment {
  */
 export function* bisectTimeRanges(base: Exploration, inventory: Inventory, plan: Plan, limit: number): Work<BisectedExploration> {
   const ranges = base.likely.asked.filter(({ values }) => values !== undefined);
-  const all = [...base.dimensions.values()].filter(({ values }) => values !== undefined).length;
-  if (ranges.length === 0) return { ...base, ranges: all, turned: all === 0 };
-  let left = extraRunLimit(limit);
-  if (left < ranges.length * 2) return { ...base, ranges: all, turned: false };
+  const rangeCount = [...base.dimensions.values()].filter(({ values }) => values !== undefined).length;
+  if (ranges.length === 0) return { ...base, ranges: rangeCount, turned: rangeCount === 0 };
+  let runsLeft = extraRunLimit(limit);
+  if (runsLeft < ranges.length * 2) return { ...base, ranges: rangeCount, turned: false };
   const job = (scenario: Scenario) => ({ inventory, plan, scenario });
   const ends = yield ranges.flatMap(({ key, values }) =>
     values!.map((_, option) => job({ ...LIKELY_SCENARIO, picks: new Map([[key, option]]) })),
   );
   let at = 0;
   let open = ranges.flatMap((dimension): Segment[] => {
-    const points = dimension.values!.map((time): Point => ({ time, run: ends[at++]! })).sort((a, b) => a.time - b.time);
+    const points = dimension.values!.map((time): DurationSample => ({ time, run: ends[at++]! })).sort((a, b) => a.time - b.time);
     return points.slice(1).map((point, index) => ({ dimension, whole: [points[index]!, point], between: [points[index]!, point] }));
   });
-  left -= ends.length;
-  const thresholds = new Map<Dimension, Point[]>();
+  runsLeft -= ends.length;
+  const thresholds = new Map<Dimension, DurationSample[]>();
   const lanes = new Map<string, Set<string>>();
   for (;;) {
-    open = open.flatMap(remaining);
-    if (open.length === 0 || left < open.length) break;
-    left -= open.length;
+    open = open.flatMap(narrowSegment);
+    if (open.length === 0 || runsLeft < open.length) break;
+    runsLeft -= open.length;
     const middles = open.map(({ between: [low, high] }) => Math.round((low.time + high.time) / 2));
-    const made = yield open.map(({ dimension: { key, values } }, index) =>
+    const middleRuns = yield open.map(({ dimension: { key, values } }, index) =>
       job({ picks: new Map([[key, values!.length]]), times: new Map([[key, middles[index]!]]), bias: 'likely' }),
     );
     open = open.map(({ dimension, whole, between: [low, high] }, index) => {
-      const middle: Point = { time: middles[index]!, run: made[index]! };
-      return { dimension, whole, between: shape(middle.run) === shape(low.run) ? [middle, high] : [low, middle] };
+      const middle: DurationSample = { time: middles[index]!, run: middleRuns[index]! };
+      return { dimension, whole, between: summarizeOutcome(middle.run) === summarizeOutcome(low.run) ? [middle, high] : [low, middle] };
     });
   }
 
   /** Returns what is left to bisect. Once a threshold is located, the search continues above it. */
-  function remaining(segment: Segment): Segment[] {
+  function narrowSegment(segment: Segment): Segment[] {
     const { dimension, whole, between } = segment;
     const [low, high] = between;
-    if (shape(low.run) === shape(high.run)) return [];
-    if (high.time - low.time > PRECISION) return [segment];
+    if (summarizeOutcome(low.run) === summarizeOutcome(high.run)) return [];
+    if (high.time - low.time > THRESHOLD_PRECISION) return [segment];
     thresholds.set(dimension, [...(thresholds.get(dimension) ?? []), low, high]);
-    for (const lane of new Set([...shapes(low.run).keys(), ...shapes(high.run).keys()]))
-      if (shapes(low.run).get(lane) !== shapes(high.run).get(lane)) lanes.set(lane, (lanes.get(lane) ?? new Set()).add(dimension.key));
-    return high === whole[1] ? [] : remaining({ dimension, whole: [high, whole[1]], between: [high, whole[1]] });
+    for (const lane of new Set([...summarizeLanes(low.run).keys(), ...summarizeLanes(high.run).keys()]))
+      if (summarizeLanes(low.run).get(lane) !== summarizeLanes(high.run).get(lane))
+        lanes.set(lane, (lanes.get(lane) ?? new Set()).add(dimension.key));
+    return high === whole[1] ? [] : narrowSegment({ dimension, whole: [high, whole[1]], between: [high, whole[1]] });
   }
-  return { ...extended(base, thresholds, lanes), ranges: all, turned: open.length === 0 };
+  return { ...addThresholdRuns(base, thresholds, lanes), ranges: rangeCount, turned: open.length === 0 };
 }
 
 /** The outcome of each lane without its times: the fraction and causes of each interval. */
-const shapes = memoize(
+const summarizeLanes = memoize(
   (run: Run): ReadonlyMap<string, string> =>
     new Map(
-      [...lanesOf(run.intervals)].map(([lane, intervals]) => [
+      [...groupByLane(run.intervals)].map(([lane, intervals]) => [
         lane,
         intervals.map((interval) => `${interval.fraction} ${causeSignature(interval)}`).join('\n'),
       ]),
     ),
 );
-const shape = memoize((run: Run): string =>
-  [...shapes(run)]
+const summarizeOutcome = memoize((run: Run): string =>
+  [...summarizeLanes(run)]
     .map(([lane, text]) => `${lane}\n${text}`)
     .sort()
     .join('\n\n'),
 );
 
 /** Adds the runs next to the thresholds, each time as a new option. `lanes`: the ranges whose thresholds change each lane. */
-function extended(
+function addThresholdRuns(
   base: Exploration,
-  thresholds: ReadonlyMap<Dimension, readonly Point[]>,
+  thresholds: ReadonlyMap<Dimension, readonly DurationSample[]>,
   lanes: ReadonlyMap<string, ReadonlySet<string>>,
 ): Exploration {
   if (thresholds.size === 0) return base;

@@ -3,15 +3,15 @@ import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import { type Dimension, LIKELY_SCENARIO, type Scenario, singleFactPicks } from '../engine/choices.js';
 import {
-  combinations,
+  countCombinations,
   buildCoveringArray,
   isTargetCovered,
   indexCoverage,
   type CoverageTarget,
-  valueIn,
+  optionInVector,
   type OptionVector,
 } from './covering-array.js';
-import { differingDimensions, createInfluence, type Influence, vectorOf } from './influence.js';
+import { differingDimensions, createInfluence, type Influence, toOptionVector } from './influence.js';
 import type { Run } from '../engine/run.js';
 import { seededShuffler } from './shuffle.js';
 import type { Work } from './work.js';
@@ -38,14 +38,14 @@ export interface Exploration {
   readonly shortest?: number;
 }
 
-/** With more unknowns, each option is run, but not each pair. */
-const PAIRED = 40;
+/** Up to this many unknowns, every pair of options is run. Beyond it, each option is run at least once. */
+const MAX_PAIRED_UNKNOWNS = 40;
 
 /** Learning which unknowns interact takes about this many runs, so a smaller product is run in full. The project's own figure. */
 const SMALL_PRODUCT = 32;
 
 export interface ExploreOptions {
-  /** Varies the selection of scenarios if not all fit. */
+  /** Varies the selection of scenarios if they exceed the limit of runs. */
   readonly seed?: number | undefined;
   /** `product` runs the full product whenever it fits, and `factorised` never does. */
   readonly always?: 'factorised' | 'product';
@@ -76,7 +76,7 @@ function startSearch(inventory: Inventory, plan: Plan, likely: Run): Search {
  */
 export function* explore(inventory: Inventory, plan: Plan, limit: number, { seed, always }: ExploreOptions = {}): Work<Exploration> {
   const likely = (yield [{ inventory, plan, scenario: LIKELY_SCENARIO }])[0]!;
-  const product = combinations(likely.asked);
+  const product = countCombinations(likely.asked);
   const search = startSearch(inventory, plan, likely);
   if (always !== 'factorised' && product <= limit) {
     if (always !== 'product' && product > SMALL_PRODUCT) {
@@ -94,7 +94,7 @@ export function* explore(inventory: Inventory, plan: Plan, limit: number, { seed
 function* runFullProduct({ likely, runs, simulate }: Search, limit: number): Work<boolean> {
   let level: { run: Run; after: number }[] = [{ run: likely, after: 0 }];
   while (level.length > 0) {
-    const candidates = level.flatMap(({ run, after }) => deviations(run, after));
+    const candidates = level.flatMap(({ run, after }) => listDeviations(run, after));
     if (runs.length + candidates.length > limit) return false;
     const made = yield* simulate(candidates.map(({ scenario }) => scenario));
     level = made.map((run, index) => ({ run, after: candidates[index]!.position + 1 }));
@@ -103,7 +103,7 @@ function* runFullProduct({ likely, runs, simulate }: Search, limit: number): Wor
 }
 
 /** The scenarios with one more deviation, at position `after` or later, so that each combination is generated once. */
-function deviations(run: Run, after: number): { scenario: Scenario; position: number }[] {
+function listDeviations(run: Run, after: number): { scenario: Scenario; position: number }[] {
   return run.asked.flatMap((dimension, position) => {
     if (position < after || run.scenario.picks.has(dimension.key)) return [];
     return dimension.options.flatMap((_, option) =>
@@ -117,8 +117,8 @@ function deviations(run: Run, after: number): { scenario: Scenario; position: nu
 /**
  * Varies unknowns that affect no common lane in the same runs. Dependencies are learned, starting from all pairs of unknowns. If a lane
  * differs between two runs that agree on its known dependencies, the responsible unknown is found and added. All combinations of a lane's
- * dependencies are run with each option of every other unknown, until nothing new appears. The search misses a lane that changes only if two
- * unknowns change together under one combination of others.
+ * dependencies are run with each option of every other unknown, until nothing new appears. The search misses a lane that changes only if
+ * two unknowns change together under one combination of others.
  */
 function* factorise(
   { likely, runs, dimensions, simulate }: Search,
@@ -127,34 +127,36 @@ function* factorise(
   seed: number | undefined,
 ): Work<Exploration> {
   // Likely options are fixed too, because which one is likely can depend on other choices.
-  const scenarioOf = (vector: OptionVector): Scenario => ({
-    picks: new Map([...dimensions.values()].map((dimension) => [dimension.key, valueIn(vector, dimension)])),
+  const toScenario = (vector: OptionVector): Scenario => ({
+    picks: new Map([...dimensions.values()].map((dimension) => [dimension.key, optionInVector(vector, dimension)])),
     bias: 'likely',
   });
   const shuffle = seed === undefined ? undefined : seededShuffler(seed);
   let usedSeed: number | undefined;
-  let learnt = 0;
+  let learnedRuns = 0;
   const learn = () => {
-    for (; learnt < runs.length; learnt++) influence.learn(runs[learnt]!);
+    for (; learnedRuns < runs.length; learnedRuns++) influence.learn(runs[learnedRuns]!);
   };
-  const coverage = () => indexCoverage(runs.map((run) => vectorOf(run, dimensions)));
+  const coverage = () => indexCoverage(runs.map((run) => toOptionVector(run, dimensions)));
   const runsLeft = () => limit - runs.length;
-  const targetOf = (keys: Iterable<string>): CoverageTarget => [...influence.closure(keys)].map((key) => dimensions.get(key)!);
+  const buildTarget = (keys: Iterable<string>): CoverageTarget => [...influence.closure(keys)].map((key) => dimensions.get(key)!);
 
   /** A lane's dependencies, combined with each other unknown in turn. */
-  const targetsOf = (lane: string): CoverageTarget[] => {
-    const own = targetOf(influence.of(lane));
+  const buildLaneTargets = (lane: string): CoverageTarget[] => {
+    const own = buildTarget(influence.of(lane));
     const others = [...dimensions.values()].filter((dimension) => !own.includes(dimension));
-    return dimensions.size > PAIRED || others.length === 0 ? [own] : others.map(({ key }) => targetOf([...influence.of(lane), key]));
+    return dimensions.size > MAX_PAIRED_UNKNOWNS || others.length === 0
+      ? [own]
+      : others.map(({ key }) => buildTarget([...influence.of(lane), key]));
   };
   const pairs = (): CoverageTarget[] => {
     const all = [...dimensions.values()];
-    if (all.length > PAIRED) return all.map((dimension) => [dimension]);
+    if (all.length > MAX_PAIRED_UNKNOWNS) return all.map((dimension) => [dimension]);
     return all.flatMap((one, index) => all.slice(index + 1).map((other) => [one, other]));
   };
   /** One lane for each distinct set of dependencies. */
-  const distinct = () => uniqueBy(influence.lanes(), (lane) => [...influence.of(lane)].sort().join('\n'));
-  const wanted = () => [...distinct().flatMap(targetsOf), ...pairs()];
+  const distinctLanes = () => uniqueBy(influence.lanes(), (lane) => [...influence.of(lane)].sort().join('\n'));
+  const allTargets = () => [...distinctLanes().flatMap(buildLaneTargets), ...pairs()];
 
   const extremes = runsLeft() >= 2;
   if (extremes)
@@ -162,47 +164,50 @@ function* factorise(
       { picks: new Map(), bias: 'least' },
       { picks: new Map(), bias: 'most' },
     ]);
-  const alone = singleFactPicks(likely.asked);
+  const singleFacts = singleFactPicks(likely.asked);
   const first = Math.max(0, Math.floor(runsLeft() / 2));
-  if (shuffle && alone.length > first) usedSeed = seed;
-  yield* simulate((usedSeed === undefined ? alone : shuffle!(alone)).slice(0, first).map(scenarioOf));
+  if (shuffle && singleFacts.length > first) usedSeed = seed;
+  yield* simulate((usedSeed === undefined ? singleFacts : shuffle!(singleFacts)).slice(0, first).map(toScenario));
   learn();
   for (;;) {
     for (let conflict = influence.conflict(); conflict && runsLeft() > 0; conflict = influence.conflict()) {
       const { lane, one, other } = conflict;
       // Bisects the differences between the two runs to find the unknown that changes the lane.
       const steps = differingDimensions(one, other, dimensions);
-      let [same, turned] = [0, steps.length];
-      while (turned - same > 1 && runsLeft() > 0) {
-        const half = (same + turned) >> 1;
+      let [lastSame, firstDifferent] = [0, steps.length];
+      while (firstDifferent - lastSame > 1 && runsLeft() > 0) {
+        const half = (lastSame + firstDifferent) >> 1;
         const picks = new Map([
-          ...vectorOf(one, dimensions),
+          ...toOptionVector(one, dimensions),
           ...steps.slice(0, half).map(({ dimension, option }) => [dimension.key, option] as const),
         ]);
-        const [run] = yield* simulate([scenarioOf(picks)]);
+        const [run] = yield* simulate([toScenario(picks)]);
         learn();
-        if (influence.isSame(lane, run!, one)) same = half;
-        else turned = half;
+        if (influence.isSame(lane, run!, one)) lastSame = half;
+        else firstDifferent = half;
       }
-      if (turned - same > 1) break;
-      influence.add(lane, steps[same]!.dimension.key);
+      if (firstDifferent - lastSame > 1) break;
+      influence.add(lane, steps[lastSame]!.dimension.key);
     }
     if (influence.conflict()) break;
     const before = coverage();
-    let vectors = buildCoveringArray(wanted(), before, runsLeft());
-    // The seed only matters if not everything fits.
+    let vectors = buildCoveringArray(allTargets(), before, runsLeft());
+    // The seed only matters if the targets need more runs than are left.
     if (shuffle && vectors.length > 0 && vectors.length === runsLeft()) {
-      vectors = buildCoveringArray(wanted(), before, runsLeft(), shuffle);
+      vectors = buildCoveringArray(allTargets(), before, runsLeft(), shuffle);
       usedSeed = seed;
     }
     if (vectors.length === 0) break;
-    yield* simulate(vectors.map(scenarioOf));
+    yield* simulate(vectors.map(toScenario));
     learn();
   }
   const made = coverage();
-  const met = dimensions.size <= PAIRED && !influence.conflict() && pairs().every((target) => isTargetCovered(target, made));
-  const covered = new Map(influence.lanes().map((lane) => [lane, met && targetsOf(lane).every((target) => isTargetCovered(target, made))]));
-  const exhaustive = met && [...covered.values()].every(Boolean);
+  const arePairsCovered =
+    dimensions.size <= MAX_PAIRED_UNKNOWNS && !influence.conflict() && pairs().every((target) => isTargetCovered(target, made));
+  const covered = new Map(
+    influence.lanes().map((lane) => [lane, arePairsCovered && buildLaneTargets(lane).every((target) => isTargetCovered(target, made))]),
+  );
+  const exhaustive = arePairsCovered && [...covered.values()].every(Boolean);
   return {
     likely,
     runs,

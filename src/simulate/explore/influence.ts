@@ -1,9 +1,9 @@
 import type { Dimension } from '../engine/choices.js';
-import { type OptionVector, valueIn } from './covering-array.js';
-import { areSameIntervals, lanesOf, NO_INTERVALS } from '../engine/ledger.js';
+import { type OptionVector, optionInVector } from './covering-array.js';
+import { areSameIntervals, groupByLane, NO_INTERVALS } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 
-/** Two runs that differ in a lane but agree on its known dependencies, so it has another. */
+/** Two runs that differ in a lane but agree on its known dependencies, so the lane depends on a further unknown. */
 export interface InfluenceConflict {
   readonly lane: string;
   readonly one: Run;
@@ -14,7 +14,7 @@ export interface InfluenceConflict {
 export interface Influence {
   readonly lanes: () => readonly string[];
   readonly of: (lane: string) => ReadonlySet<string>;
-  /** These unknowns, plus those that decide whether they arise. */
+  /** The unknowns in `keys`, plus those that decide whether they arise. */
   readonly closure: (keys: Iterable<string>) => ReadonlySet<string>;
   readonly add: (lane: string, key: string) => void;
   readonly learn: (run: Run) => void;
@@ -22,56 +22,57 @@ export interface Influence {
   readonly isSame: (lane: string, one: Run, other: Run) => boolean;
 }
 
-const ASKED = 'asked\0';
-/** Stands for a lane that holds when the plan ends, or which step blocks the plan. */
-const END = '\0end';
+const ASKED_LANE_PREFIX = 'asked\0';
+/** A pseudo-lane whose value is the end time of the plan and the step that blocks it. */
+const PLAN_END_LANE = '\0end';
 
 /** A lane is assumed to depend on nothing until two runs contradict that. */
 export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }): Influence {
   const runs: Run[] = [];
   const depends = new Map<string, Set<string>>();
-  const tables = new Map<string, Map<string, Run>>();
-  const pending: InfluenceConflict[] = [];
+  const runsByChoices = new Map<string, Map<string, Run>>();
+  const conflicts: InfluenceConflict[] = [];
 
   function isSame(lane: string, one: Run, other: Run): boolean {
-    if (lane === END) return one.end === other.end && one.stuck?.step.id === other.stuck?.step.id;
+    if (lane === PLAN_END_LANE) return one.end === other.end && one.stuck?.step.id === other.stuck?.step.id;
     // Whether an unknown arises is tracked like a lane, which finds the unknowns that it is conditional on.
-    if (lane.startsWith(ASKED)) return one.taken.has(lane.slice(ASKED.length)) === other.taken.has(lane.slice(ASKED.length));
-    return areSameIntervals(lanesOf(one.intervals).get(lane) ?? NO_INTERVALS, lanesOf(other.intervals).get(lane) ?? NO_INTERVALS);
+    if (lane.startsWith(ASKED_LANE_PREFIX))
+      return one.taken.has(lane.slice(ASKED_LANE_PREFIX.length)) === other.taken.has(lane.slice(ASKED_LANE_PREFIX.length));
+    return areSameIntervals(groupByLane(one.intervals).get(lane) ?? NO_INTERVALS, groupByLane(other.intervals).get(lane) ?? NO_INTERVALS);
   }
 
   /** Indexes a run by its choices for the lane's dependencies, and records a conflict if a run with the same choices differs. */
   function indexRun(lane: string, run: Run): boolean {
-    const table = tables.get(lane)!;
+    const table = runsByChoices.get(lane)!;
     let signature = '';
     for (const key of depends.get(lane)!) signature += `${run.taken.get(key) ?? '-'} `;
     const other = table.get(signature);
     if (!other) table.set(signature, run);
     else if (!isSame(lane, other, run)) {
-      pending.push({ lane, one: other, other: run });
+      conflicts.push({ lane, one: other, other: run });
       return false;
     }
     return true;
   }
 
   function reindex(lane: string): void {
-    tables.set(lane, new Map());
+    runsByChoices.set(lane, new Map());
     for (const run of runs) if (!indexRun(lane, run)) return;
   }
 
   return {
     isSame,
-    lanes: () => [...depends.keys()].filter((lane) => !lane.startsWith(ASKED)),
+    lanes: () => [...depends.keys()].filter((lane) => !lane.startsWith(ASKED_LANE_PREFIX)),
     closure(keys) {
       const all = new Set(keys);
       // The loop also visits the keys that it adds.
-      for (const key of all) for (const under of depends.get(ASKED + key) ?? []) all.add(under);
+      for (const key of all) for (const under of depends.get(ASKED_LANE_PREFIX + key) ?? []) all.add(under);
       return all;
     },
     of: (lane) => depends.get(lane) ?? new Set(),
     add(lane, key) {
       depends.get(lane)!.add(key);
-      for (let i = pending.length - 1; i >= 0; i--) if (pending[i]!.lane === lane) pending.splice(i, 1);
+      for (let i = conflicts.length - 1; i >= 0; i--) if (conflicts[i]!.lane === lane) conflicts.splice(i, 1);
       reindex(lane);
     },
     learn(run) {
@@ -79,16 +80,16 @@ export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }):
       runs.push(run);
       for (const lane of known) indexRun(lane, run);
       for (const lane of [
-        ...(tracksEnd ? [END] : []),
-        ...lanesOf(run.intervals).keys(),
-        ...[...run.taken.keys()].map((key) => ASKED + key),
+        ...(tracksEnd ? [PLAN_END_LANE] : []),
+        ...groupByLane(run.intervals).keys(),
+        ...[...run.taken.keys()].map((key) => ASKED_LANE_PREFIX + key),
       ]) {
         if (depends.has(lane)) continue;
         depends.set(lane, new Set());
         reindex(lane);
       }
     },
-    conflict: () => pending[0],
+    conflict: () => conflicts[0],
   };
 }
 
@@ -101,13 +102,13 @@ export function differingDimensions(
   const keys = new Set([...one.taken.keys(), ...other.taken.keys()]);
   return [...keys].flatMap((key) => {
     const dimension = dimensions.get(key)!;
-    const option = valueIn(other.taken, dimension);
-    return valueIn(one.taken, dimension) === option ? [] : [{ dimension, option }];
+    const option = optionInVector(other.taken, dimension);
+    return optionInVector(one.taken, dimension) === option ? [] : [{ dimension, option }];
   });
 }
 
 /** The choices of a run that are not the likely ones. */
-export function vectorOf(run: Run, dimensions: ReadonlyMap<string, Dimension>): OptionVector {
+export function toOptionVector(run: Run, dimensions: ReadonlyMap<string, Dimension>): OptionVector {
   const full = new Map([...run.scenario.picks, ...run.taken]);
   for (const [key, option] of full) if (dimensions.get(key)?.likely === option) full.delete(key);
   return full;

@@ -13,24 +13,27 @@ import type { Work } from './work.js';
  * choice at a time while that makes it longer. It misses a worse case that needs two changes at once.
  */
 export function* searchAroundWorst<T extends Exploration>(base: T, inventory: Inventory, plan: Plan, limit: number): Work<T> {
-  let left = extraRunLimit(limit);
-  if (base.exhaustive || base.runs.every((run) => countNeighbours(run) > left)) return base;
+  let runsLeft = extraRunLimit(limit);
+  if (base.exhaustive || base.runs.every((run) => countNeighbours(run) > runsLeft)) return base;
   const runs = [...base.runs];
   const dimensions = new Map(base.dimensions);
-  const lasts = (run: Run, kind: ImpactKind): number => lengthsOf(run).get(kind) ?? 0;
-  const worstOf = (among: readonly Run[], kind: ImpactKind) =>
-    among.reduce((worst, run) => (lasts(run, kind) > lasts(worst, kind) ? run : worst));
+  const outageDuration = (run: Run, kind: ImpactKind): number => measureLongestOutages(run).get(kind) ?? 0;
+  const findWorstRun = (among: readonly Run[], kind: ImpactKind) =>
+    among.reduce((worst, run) => (outageDuration(run, kind) > outageDuration(worst, kind) ? run : worst));
   for (const kind of IMPACT_KINDS) {
-    for (let worst = worstOf(runs, kind); lasts(worst, kind) > 0 && lasts(worst, kind) < Number.POSITIVE_INFINITY; ) {
-      if (countNeighbours(worst) > left) break;
-      const near = neighbours(worst);
-      left -= near.length;
+    for (
+      let worst = findWorstRun(runs, kind);
+      outageDuration(worst, kind) > 0 && outageDuration(worst, kind) < Number.POSITIVE_INFINITY;
+    ) {
+      if (countNeighbours(worst) > runsLeft) break;
+      const near = listNeighbours(worst);
+      runsLeft -= near.length;
       const made = yield near.map((scenario) => ({ inventory, plan, scenario }));
       for (const run of made) {
         runs.push(run);
         for (const dimension of run.asked) if (!dimensions.has(dimension.key)) dimensions.set(dimension.key, dimension);
       }
-      const next = worstOf([worst, ...made], kind);
+      const next = findWorstRun([worst, ...made], kind);
       if (next === worst) break;
       worst = next;
     }
@@ -39,17 +42,17 @@ export function* searchAroundWorst<T extends Exploration>(base: T, inventory: In
 }
 
 /** The longest outage of each kind in a run, milliseconds. */
-const lengthsOf = memoize((run: Run): ReadonlyMap<ImpactKind, number> => {
+const measureLongestOutages = memoize((run: Run): ReadonlyMap<ImpactKind, number> => {
   const totals = impactTotalsOf([run]);
   const lengthOf = (longest: number | null | undefined) => (longest === null ? Number.POSITIVE_INFINITY : (longest ?? 0));
   return new Map(IMPACT_KINDS.map((kind) => [kind, lengthOf(totals.longest(kind, false))]));
 });
 
-/** Counts without building them: a plan that moves hundreds of pods has hundreds of unknowns. */
+/** Counts the scenarios that differ from a run in one choice. Building them is costly, since each moved pod can add an unknown. */
 const countNeighbours = ({ asked, taken }: Run): number =>
   asked.reduce((sum, { key, options }) => sum + options.length - (taken.has(key) ? 1 : 0), 0);
 
-const neighbours = ({ scenario, asked, taken }: Run): Scenario[] =>
+const listNeighbours = ({ scenario, asked, taken }: Run): Scenario[] =>
   asked.flatMap(({ key, options }) =>
     options.flatMap((_, option) => (option === taken.get(key) ? [] : [{ ...scenario, picks: new Map([...taken, [key, option]]) }])),
   );

@@ -2,7 +2,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import { type Dimension, LIKELY_SCENARIO, type Scenario } from '../engine/choices.js';
-import { type Interval, lanesOf } from '../engine/ledger.js';
+import { type Interval, groupByLane } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 import type { Population } from '../nodes/population.js';
 import { isMaskedByRetries } from '../results/aggregate.js';
@@ -15,8 +15,8 @@ import { countMovablePods, reducePopulation } from './workload-sample.js';
 /** With fewer pods to move, simulating every scenario in full takes a few seconds at most (`npm run bench -- production`). */
 const MIN_SCREENED_PODS = 1000;
 
-const SHORTEST: Scenario = { picks: new Map(), bias: 'least' };
-const ALWAYS_IN_FULL: readonly Scenario[] = [LIKELY_SCENARIO, { picks: new Map(), bias: 'most' }];
+const SHORTEST_SCENARIO: Scenario = { picks: new Map(), bias: 'least' };
+const UNSCREENED_SCENARIOS: readonly Scenario[] = [LIKELY_SCENARIO, { picks: new Map(), bias: 'most' }];
 
 /** Whether a plan moves many pods, and a sample of its workloads has less than half of them. */
 export function isWorthScreening(population: Population, plan: Plan): boolean {
@@ -37,34 +37,34 @@ export function* screenScenarios(
   limit: number,
 ): Work<BisectedExploration | undefined> {
   const job = (scenario: Scenario) => ({ inventory, plan, scenario });
-  const extremes = yield ALWAYS_IN_FULL.map(job);
+  const extremes = yield UNSCREENED_SCENARIOS.map(job);
   if (mayStopAnywhere(extremes)) return undefined;
-  const sample = yield* onSample(search);
-  const sampleExtremes = yield ALWAYS_IN_FULL.map((scenario) => ({ ...job(scenario), subset: 'sample' as const }));
+  const sample = yield* runOnSample(search);
+  const sampleExtremes = yield UNSCREENED_SCENARIOS.map((scenario) => ({ ...job(scenario), subset: 'sample' as const }));
   const [core, shortest] = yield [
     { ...job(LIKELY_SCENARIO), subset: 'core' },
-    { ...job(SHORTEST), subset: 'timing' },
+    { ...job(SHORTEST_SCENARIO), subset: 'timing' },
   ];
   const likely = extremes[0]!;
-  const variations = variationsOf(extremes, core!).slice(0, Math.floor(limit / 2));
+  const variations = varyWorkloadFacts(extremes, core!).slice(0, Math.floor(limit / 2));
   const varied = yield variations.map(({ scenario }) => job(scenario));
-  const notable = yield notableRuns(sample.runs, sampleExtremes).map(({ scenario }) => job(scenario));
+  const notable = yield selectWorstRuns(sample.runs, sampleExtremes).map(({ scenario }) => job(scenario));
   const runs = [...extremes, ...varied, ...notable];
   return {
     ...sample,
     likely,
     runs,
-    dimensions: dimensionsOf(runs, sample),
+    dimensions: collectDimensions(runs, sample),
     exhaustive: false,
     extremes: true,
     covers: () => false,
-    depends: dependenciesOf(sample, variations, varied),
+    depends: inferDependencies(sample, variations, varied),
     screened: sample.runs.length,
     shortest: shortest!.end,
   };
 }
 
-function* onSample<T>(work: Work<T>): Work<T> {
+function* runOnSample<T>(work: Work<T>): Work<T> {
   let step = work.next();
   while (!step.done) step = work.next(yield step.value.map((job) => ({ ...job, subset: 'sample' as const })));
   return step.value;
@@ -85,7 +85,7 @@ interface Variation {
 }
 
 /** Varies each fact that does not arise with the core workloads alone, in the first run in which it arises. */
-function variationsOf(runs: readonly Run[], core: Run): Variation[] {
+function varyWorkloadFacts(runs: readonly Run[], core: Run): Variation[] {
   const seen = new Set(core.taken.keys());
   const variations: Variation[] = [];
   for (const base of runs)
@@ -99,7 +99,7 @@ function variationsOf(runs: readonly Run[], core: Run): Variation[] {
 }
 
 /** The unknowns of the full runs; time ranges keep the values that bisection added. */
-function dimensionsOf(runs: readonly Run[], sample: Exploration): ReadonlyMap<string, Dimension> {
+function collectDimensions(runs: readonly Run[], sample: Exploration): ReadonlyMap<string, Dimension> {
   const dimensions = new Map<string, Dimension>();
   for (const dimension of runs.flatMap(({ asked }) => asked))
     if (!dimensions.has(dimension.key))
@@ -108,10 +108,10 @@ function dimensionsOf(runs: readonly Run[], sample: Exploration): ReadonlyMap<st
 }
 
 /** What a run shows that could be reported: the weight of each lane, each distinct cause in it, and a blocked plan. */
-const outcomesOf = memoize(({ intervals, stuck }: Run): ReadonlyMap<string, number> => {
+const weighOutcomes = memoize(({ intervals, stuck }: Run): ReadonlyMap<string, number> => {
   const outcomes = new Map<string, number>();
   if (stuck) outcomes.set(`stuck ${stuck.step.id} ${stuck.gate}`, 1);
-  for (const [lane, own] of lanesOf(intervals))
+  for (const [lane, own] of groupByLane(intervals))
     for (const interval of own) {
       if (isMaskedByRetries(interval, (interval.to ?? Number.POSITIVE_INFINITY) - interval.from)) continue;
       outcomes.set(lane, (outcomes.get(lane) ?? 0) + intervalWeight(interval));
@@ -121,11 +121,11 @@ const outcomesOf = memoize(({ intervals, stuck }: Run): ReadonlyMap<string, numb
 });
 
 /** A greedy choice of runs that, together with `known`, show every outcome at its worst. */
-function notableRuns(runs: readonly Run[], known: readonly Run[]): Run[] {
+function selectWorstRuns(runs: readonly Run[], known: readonly Run[]): Run[] {
   const missing = new Map<string, number>();
-  for (const [key, weight] of runs.flatMap((run) => [...outcomesOf(run)])) missing.set(key, Math.max(weight, missing.get(key) ?? 0));
+  for (const [key, weight] of runs.flatMap((run) => [...weighOutcomes(run)])) missing.set(key, Math.max(weight, missing.get(key) ?? 0));
   const shownBy = (run: Run) =>
-    [...outcomesOf(run)].filter(([key, weight]) => missing.has(key) && !exceedsWeight(missing.get(key)!, weight));
+    [...weighOutcomes(run)].filter(([key, weight]) => missing.has(key) && !exceedsWeight(missing.get(key)!, weight));
   for (const [key] of known.flatMap(shownBy)) missing.delete(key);
   const chosen: Run[] = [];
   while (missing.size > 0) {
@@ -139,14 +139,14 @@ function notableRuns(runs: readonly Run[], known: readonly Run[]): Run[] {
 
 const kindOf = (lane: string): string => lane.slice(0, lane.indexOf('|'));
 
-/** A lane depends on what it, or else its kind, depends on in the sample, and on each fact whose other value changes it in a full run. */
-function dependenciesOf(sample: Exploration, variations: readonly Variation[], varied: readonly Run[]): Exploration['depends'] {
-  const sampleLanes = new Set(sample.runs.flatMap(({ intervals }) => [...lanesOf(intervals).keys()]));
+/** The unknowns of each lane: those of the same lane or impact kind in the sample, and each fact that changes it in a full run. */
+function inferDependencies(sample: Exploration, variations: readonly Variation[], varied: readonly Run[]): Exploration['depends'] {
+  const sampleLanes = new Set(sample.runs.flatMap(({ intervals }) => [...groupByLane(intervals).keys()]));
   const byKind = new Map<string, ReadonlySet<string>>();
   for (const lane of sampleLanes) byKind.set(kindOf(lane), new Set([...(byKind.get(kindOf(lane)) ?? []), ...(sample.depends(lane) ?? [])]));
   return (lane) => {
     const inSample = sampleLanes.has(lane) ? sample.depends(lane) : byKind.get(kindOf(lane));
-    const changed = variations.filter(({ base }, index) => outcomesOf(varied[index]!).get(lane) !== outcomesOf(base).get(lane));
+    const changed = variations.filter(({ base }, index) => weighOutcomes(varied[index]!).get(lane) !== weighOutcomes(base).get(lane));
     return new Set([...(inSample ?? []), ...changed.map(({ key }) => key)]);
   };
 }

@@ -21,7 +21,7 @@ import { dependencyWorkloads } from '../../kubernetes/dependencies/detect.js';
 export type WorkloadSubset = 'core' | 'sample' | 'timing' | readonly string[];
 
 /** Our own choices: the workloads kept per profile, and the replica count from which workloads count as equivalent. */
-const REPRESENTATIVES = 2;
+const WORKLOADS_PER_PROFILE = 2;
 const MANY_REPLICAS = 4;
 
 /** The pods on nodes that are simulated individually, except those of DaemonSets. */
@@ -30,21 +30,22 @@ export const countMovablePods = memoize(({ workloads, hosts }: Population): numb
   return movable.reduce((sum, { pods }) => sum + pods.filter(({ node }) => hosts.has(node ?? '')).length, 0);
 });
 
-const subsets = memoize((_population: Population) => new Map<string, Population>());
+const reducedPopulations = memoize((_population: Population) => new Map<string, Population>());
 
 /** A population with only some of its workloads. The pods of the others stay where they are and keep their resources. */
 export function reducePopulation(population: Population, plan: Plan, subset: WorkloadSubset): Population {
   const id = String(subset);
   const reduced =
-    subsets(population).get(id) ?? restrictTo(population, [...coreWorkloads(population, plan), ...besidesCore(population, subset)]);
-  subsets(population).set(id, reduced);
+    reducedPopulations(population).get(id) ??
+    restrictTo(population, [...coreWorkloads(population, plan), ...selectExtraWorkloads(population, subset)]);
+  reducedPopulations(population).set(id, reduced);
   return reduced;
 }
 
-function besidesCore(population: Population, subset: WorkloadSubset): readonly WorkloadFacts[] {
+function selectExtraWorkloads(population: Population, subset: WorkloadSubset): readonly WorkloadFacts[] {
   if (subset === 'core') return [];
-  if (subset === 'sample') return representatives(population);
-  if (subset === 'timing') return [...representatives(population), ...slowestOnEachNode(population)];
+  if (subset === 'sample') return selectRepresentatives(population);
+  if (subset === 'timing') return [...selectRepresentatives(population), ...slowestOnEachNode(population)];
   const keys = new Set(subset);
   return population.workloads.filter(({ key }) => keys.has(key));
 }
@@ -81,24 +82,24 @@ function firstOnEachNode(workloads: readonly WorkloadFacts[]): WorkloadFacts[] {
   });
 }
 
-const representatives = memoize((population: Population): readonly WorkloadFacts[] => {
+const selectRepresentatives = memoize((population: Population): readonly WorkloadFacts[] => {
   const counts = new Map<string, number>();
   return population.workloads.filter((facts) => {
     const services = servicesByWorkload(population.services).get(facts.key) ?? [];
     if (facts.kind === 'DaemonSet' && services.length === 0) return false;
-    const profile = profileOf(facts, services, population);
+    const profile = computeProfile(facts, services, population);
     counts.set(profile, (counts.get(profile) ?? 0) + 1);
-    return counts.get(profile)! <= REPRESENTATIVES;
+    return counts.get(profile)! <= WORKLOADS_PER_PROFILE;
   });
 });
 
-/** Fields that identify a workload, or that `profileOf` summarizes. Every other field distinguishes profiles. */
-const SUMMARIZED: ReadonlySet<string> = new Set(
+/** Fields that identify a workload, or that `computeProfile` summarizes. Every other field distinguishes profiles. */
+const SUMMARIZED_FIELDS: ReadonlySet<string> = new Set(
   'key label name namespace namespaceLabels scheduling labels pods replicas requests volumes images observedStart'.split(' '),
 );
 
-/** Equal for workloads that react to a disruption in the same way. */
-function profileOf(facts: WorkloadFacts, services: readonly ServiceFacts[], { hosts, inventory }: Population): string {
+/** A key that is equal for workloads that react to a disruption in the same way. */
+function computeProfile(facts: WorkloadFacts, services: readonly ServiceFacts[], { hosts, inventory }: Population): string {
   const { budget, pods, replicas } = facts;
   const spare = typeof budget?.minAvailable === 'number' ? replicas - budget.minAvailable : 0;
   const summary = [
@@ -112,16 +113,16 @@ function profileOf(facts: WorkloadFacts, services: readonly ServiceFacts[], { ho
   const ownNames = [facts.key, facts.label, facts.name, facts.namespace, budget?.name, ...Object.values(facts.labels ?? {})];
   let profile = JSON.stringify(summary);
   for (const [field, value] of Object.entries(facts))
-    if (value !== undefined && !SUMMARIZED.has(field)) profile += ` ${field}=${anonymized(value, ownNames)}`;
+    if (value !== undefined && !SUMMARIZED_FIELDS.has(field)) profile += ` ${field}=${anonymizeSetting(value, ownNames)}`;
   return profile;
 }
 
 /** A setting as text, without source positions and without the names by which a workload refers to itself. */
-function anonymized(value: unknown, ownNames: readonly unknown[]): string {
+function anonymizeSetting(value: unknown, ownNames: readonly unknown[]): string {
   if (typeof value !== 'object' || value === null) return ownNames.includes(value) ? '*' : String(value);
   if ('pointer' in value) return '';
   const entries = Object.entries(value instanceof Set || value instanceof Map ? [...value] : value);
-  return `{${entries.map(([key, inner]) => `${key}:${anonymized(inner, ownNames)}`).join()}}`;
+  return `{${entries.map(([key, inner]) => `${key}:${anonymizeSetting(inner, ownNames)}`).join()}}`;
 }
 
 const servicesByWorkload = memoize((services: readonly ServiceFacts[]): ReadonlyMap<string, readonly ServiceFacts[]> => {

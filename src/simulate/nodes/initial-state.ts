@@ -6,7 +6,7 @@ import { MOST_POD_HOSTS } from './build-population.js';
 import type { Population } from './population.js';
 import { etcdMembers } from '../control-plane/etcd-members.js';
 import type { RunAssumptions } from '../engine/run-assumptions.js';
-import { VALUE } from '../engine/questions.js';
+import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
 /**
  * The control-plane and etcd hosts that do not serve when the plan begins. The API server and etcd member of a NotReady node may still
@@ -21,7 +21,7 @@ export function initiallyDownHosts(population: Population, members: readonly str
       key: `ready ${name}`,
       options: ['out', 'still serving'],
       what: `what runs on ${name} (not Ready)`,
-      clause: `what runs on ${name} (not Ready) is ${VALUE}`,
+      clause: `what runs on ${name} (not Ready) is ${OPTION_PLACEHOLDER}`,
       place,
       collect: 'etcdctl endpoint health --cluster',
     });

@@ -4,7 +4,7 @@ import type { Place } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import type { Choices } from '../engine/choices.js';
 import type { Host } from './population.js';
-import { VALUE } from '../engine/questions.js';
+import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
 /** How a host went down. */
 export interface HostStop {
@@ -183,7 +183,12 @@ function startMachine(host: Host, choices: Choices) {
       if (stop?.gone) return undefined;
       if (up || !kernel) return up ? 0 : undefined;
       const what = `${host.name}'s kernel responds again`;
-      const from = choices.range(`kernel ${host.name} ${stop!.step}`, kernel, { what, clause: `${what} after ${VALUE}` }, stop!.place);
+      const from = choices.range(
+        `kernel ${host.name} ${stop!.step}`,
+        kernel,
+        { what, clause: `${what} after ${OPTION_PLACEHOLDER}` },
+        stop!.place,
+      );
       kernel = { least: from, likely: from, most: from };
       return from;
     },

@@ -5,7 +5,7 @@ import type { Connections, ClientSelection } from '../connections/connections.js
 import type { StaleEpisode } from '../connections/stale-episodes.js';
 import type { TaintingMode } from '../nodes/eviction-policy.js';
 import type { Interval, Ledger } from '../engine/ledger.js';
-import { NODE_MONITOR_PERIOD, STATUS_UPDATE } from '../engine/timing.js';
+import { NODE_MONITOR_PERIOD, NODE_STATUS_UPDATE_PERIOD } from '../engine/timing.js';
 import type { Lifecycle } from '../nodes/lifecycle-controller.js';
 import type { StaleWatchClass } from './stale-watch-class.js';
 import type { Observer } from './observer.js';
@@ -110,7 +110,7 @@ export function watchStaleKubelets(
           key: `late ${of.keyOf(episode)}`,
           ...nodesOf(episode),
           from: episode.at + grace - NODE_MONITOR_PERIOD,
-          to: clock.now + STATUS_UPDATE,
+          to: clock.now + NODE_STATUS_UPDATE_PERIOD,
           exposure: missing < grace,
           causes: [...episode.causes, why],
           endedBy: 'the kubelets send their next status update',

@@ -9,7 +9,7 @@ import { type Batch, batchesOf, batchWithout } from './batches.js';
 import { DURATIONS } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 import { waitTime, type Blockers } from './blockers.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 
 /** Runs actions on batches of nodes, and records when each began and ended. */
 export interface ActionRunner {
@@ -69,7 +69,12 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
     const handler = ACTION_HANDLERS[step.action];
     const range = known?.lasts ?? step.duration ?? handler.lasts?.(world, step, batch) ?? DURATIONS[step.action];
     const name = known?.lasts ? id : step.id;
-    const once = choices.range(`duration ${name}`, range, howLong(name, 'takes'), placeOf(step, step.duration ? 'duration' : 'action'));
+    const once = choices.range(
+      `duration ${name}`,
+      range,
+      durationQuestion(name, 'takes'),
+      placeOf(step, step.duration ? 'duration' : 'action'),
+    );
     const rounds = Math.max(1, batch.rounds);
     const duration = once * rounds + waitTime(world, course, step, id) * (rounds - 1);
     const from = clock.now;

@@ -3,7 +3,7 @@ import { NodeSet } from '../../model/node-set.js';
 import { placeOf } from '../../model/place.js';
 import type { Step } from '../../model/plan.js';
 import { identified, type Worded } from '../../model/wording.js';
-import { downtimeOf } from '../engine/timing.js';
+import { estimateRebootDowntime } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 import type { DownBatch } from '../nodes/down-nodes.js';
 import type { Batch } from './batches.js';
@@ -54,7 +54,7 @@ function stoppedHosts(world: World, batch: Batch, hosts: readonly string[]): Sto
     .map(({ step, at, downtime }) => ({
       name: `a node that ${step} stops`,
       since: at,
-      answersFrom: () => (downtime === undefined ? undefined : at + downtimeOf(downtime).likely),
+      answersFrom: () => (downtime === undefined ? undefined : at + estimateRebootDowntime(downtime).likely),
     }));
   return [...named, ...grouped];
 }

@@ -4,8 +4,8 @@ import type { Impact, ImpactKind } from '../../model/timeline.js';
 import type { OutageInterval } from '../../model/impacts/intervals.js';
 import type { Mutable } from '../../model/values.js';
 import type { Exploration } from '../explore/explore.js';
-import { type Interval, lanesOf } from '../engine/ledger.js';
-import { BUDGET_WAIT, BRIEF_IMPACT_THRESHOLD, DIAL_TIMEOUT, RENEW_DEADLINE, RETRY_PERIOD } from '../engine/timing.js';
+import { type Interval, groupByLane } from '../engine/ledger.js';
+import { BRIEF_BUDGET_WAIT, BRIEF_IMPACT_THRESHOLD, DIAL_TIMEOUT, RENEW_DEADLINE, RETRY_PERIOD } from '../engine/timing.js';
 import {
   unrelatedIntervals,
   exceedsWeight,
@@ -47,7 +47,7 @@ export function impactsByLane(sample: RunSample, total: number): readonly LaneIm
   const isNoticed = (interval: Interval): boolean => !isMaskedByRetries(interval, lengthOf(interval));
   return aggregateLanes(sample, total).map(({ lane, impacts }) => {
     if (!impacts.some(isLikely)) return { lane, impacts };
-    const occursIn = new Set(sample.runs.filter(({ intervals }) => lanesOf(intervals).get(lane)?.some(isNoticed)));
+    const occursIn = new Set(sample.runs.filter(({ intervals }) => groupByLane(intervals).get(lane)?.some(isNoticed)));
     const assumes = occursIn.size < sample.runs.length ? assumedConditions(sample, sample.depends(lane), occursIn) : [];
     return { lane, impacts: assumes.length === 0 ? impacts : impacts.map((one) => (isLikely(one) ? { ...one, assumes } : one)) };
   });
@@ -61,7 +61,7 @@ function aggregateLanes(
 ): readonly LaneImpacts[] {
   const lanes = new Map<string, RunIntervals[] | null>();
   for (const run of runs) {
-    for (const [id, intervals] of lanesOf(run.intervals)) {
+    for (const [id, intervals] of groupByLane(run.intervals)) {
       const seen = lanes.get(id);
       if (seen) seen.push({ run, intervals });
       else if (seen === undefined) lanes.set(id, counts(id, intervals[0]!.kind) ? [{ run, intervals }] : null);
@@ -175,7 +175,7 @@ const lengthOf = ({ from, to }: OutageInterval): number => (to === null ? Number
  */
 export function isMaskedByRetries(interval: Interval, length: number, fraction = interval.fraction): boolean {
   // A drain that waits for a budget and then continues is normal. One that gives up has failed, however soon.
-  if (interval.kind === 'drain-blocked') return interval.endedBy === undefined && length <= BUDGET_WAIT;
+  if (interval.kind === 'drain-blocked') return interval.endedBy === undefined && length <= BRIEF_BUDGET_WAIT;
   if (length <= BRIEF_IMPACT_THRESHOLD) return true;
   // In a full outage, controller leaders give up first. Their last attempt is one retry period before the renew deadline.
   if (interval.kind === 'api-unavailable') return fraction < 1 ? length <= DIAL_TIMEOUT : length < RENEW_DEADLINE - RETRY_PERIOD;

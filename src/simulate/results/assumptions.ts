@@ -13,7 +13,7 @@ import { kubernetesVersionOf } from '../connections/clients/watcher.js';
 import type { Population } from '../nodes/population.js';
 import type { Exploration } from '../explore/explore.js';
 import { isSimulatedGate } from '../../kubernetes/addons/recovery.js';
-import { clauseOf } from '../engine/choices.js';
+import { describeOption } from '../engine/choices.js';
 
 /** Versions newer than the built-in version tables are simulated as the newest known one. */
 function beyondTables({ nodes, etcd }: Inventory): Assumption[] {
@@ -79,7 +79,7 @@ export function collectAssumptions(
       ? [
           {
             fact: dimension.what,
-            isNoun: clauseOf(dimension, dimension.likely) === undefined,
+            isNoun: describeOption(dimension, dimension.likely) === undefined,
             assumed: dimension.options[dimension.likely]!,
             why: 'not specified; the other values were also simulated, within the stated scope',
             place: dimension.place,

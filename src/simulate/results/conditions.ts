@@ -1,7 +1,7 @@
 /** The assumed facts on which an impact of the likely scenario rests. */
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
-import { clauseOf, type Dimension } from '../engine/choices.js';
+import { describeOption, type Dimension } from '../engine/choices.js';
 import type { Run } from '../engine/run.js';
 import type { Exploration } from '../explore/explore.js';
 import { deviationFromLikely } from './worst-case.js';
@@ -36,6 +36,6 @@ export function assumedConditions(sample: Sample, matters: ReadonlySet<string> |
     const prevents = (runs: readonly Run[]): boolean =>
       !runs.some(occurs) && (runs.some(differsOnce) || (runs.length > 1 && assumed.every(occurs)));
     if (!others.some(prevents)) return [];
-    return clauseOf(dimension, dimension.likely) ?? `${dimension.what} is ${dimension.options[dimension.likely]}`;
+    return describeOption(dimension, dimension.likely) ?? `${dimension.what} is ${dimension.options[dimension.likely]}`;
   });
 }

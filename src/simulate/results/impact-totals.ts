@@ -5,7 +5,7 @@ import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { mergeIntervals } from '../../model/impacts/intervals.js';
 import { UNBOUNDED_DURATION } from '../../model/advice/effect.js';
 import { isMaskedByRetries } from './aggregate.js';
-import { type Interval, lanesOf } from '../engine/ledger.js';
+import { type Interval, groupByLane } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 import { intervalWeight } from './worst-case.js';
 import { sumOf } from '../../model/sum.js';
@@ -43,7 +43,7 @@ export function impactTotalsOf(runs: readonly Run[]): ImpactTotals {
   const longest = new Map<string, number | null>();
   for (const run of runs) {
     const outages = new Map<string, Interval[]>();
-    for (const [id, intervals] of lanesOf(run.intervals)) {
+    for (const [id, intervals] of groupByLane(run.intervals)) {
       const counted = intervals.filter(isNoticed);
       const first = counted[0];
       if (!first) continue;

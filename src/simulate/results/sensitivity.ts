@@ -10,7 +10,7 @@ import { isBackground } from '../../model/impacts/audience.js';
 import type { Exploration } from '../explore/explore.js';
 import type { Run } from '../engine/run.js';
 import { groupBy } from '../../model/group-by.js';
-import { clauseOf } from '../engine/choices.js';
+import { describeOption } from '../engine/choices.js';
 
 /**
  * For each unknown fact and each of its values: the longest outage among those that differ between the values, and whether any error
@@ -53,10 +53,10 @@ export function analyzeSensitivity(exploration: Exploration, total: number, lane
           own.length === 1 ? longestOutage(own) : longestInOne(answered, own),
         ]),
       );
-      return [{ value, clause: clauseOf(dimension, option), lengths, error: impacts.some(isError) || hasOtherError(dependsOnFact) }];
+      return [{ value, clause: describeOption(dimension, option), lengths, error: impacts.some(isError) || hasOtherError(dependsOnFact) }];
     });
     if (values.length < 2) return [];
-    const assumedClause = clauseOf(dimension, dimension.likely);
+    const assumedClause = describeOption(dimension, dimension.likely);
     const same = (lane: string) => new Set(values.map(({ lengths }) => (lengths.has(lane) ? lengths.get(lane) : 'none'))).size === 1;
     const worst = (lengths: ReadonlyMap<string, number | null>) => {
       const differing = [...lengths].filter(([lane]) => !same(lane)).map(([, length]) => length);

@@ -6,7 +6,7 @@ import type { NodeSearch } from './node-search.js';
 import type { PodLocation } from './possible-locations.js';
 import { staticFilter } from './static-filters.js';
 import type { SchedulingRequest } from './types.js';
-import { VALUE } from '../engine/questions.js';
+import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
 type Choice = (request: SchedulingRequest, reason: DisruptionReason, checkResources: boolean) => PodLocation | undefined;
 
@@ -50,7 +50,7 @@ export function createDnsScenarios({ population, choices }: SchedulerContext, se
       key: `placement ${reason.id} ${increment(placements, reason.id, 1)}`,
       options: locations.map(({ host }) => host ?? 'a worker'),
       what: `where the replacement of ${request.replaced?.name ?? reason.id} runs`,
-      clause: `the replacement of ${request.replaced?.name ?? reason.id} runs on ${VALUE}`,
+      clause: `the replacement of ${request.replaced?.name ?? reason.id} runs on ${OPTION_PLACEHOLDER}`,
       negation: `the replacement of ${request.replaced?.name ?? reason.id} does not run on`,
       place: reason.replacementPlace ?? reason.place,
     });

@@ -10,7 +10,7 @@ import type { SchedulerContext } from './context.js';
 import type { PodLocation } from './possible-locations.js';
 import type { ResourceShortage, UnschedulablePod } from './types.js';
 import { hasLocalVolume, hasZonalVolume } from './volumes.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 
 export interface QueuedPod extends UnschedulablePod {
   readonly replaced: RunningPod | undefined;
@@ -73,7 +73,12 @@ export function createSchedulingQueue({ inventory, workloads, cordonsAndTaints, 
     const clauses = ['adds', 'does not add'].map((verb) => `${autoscaler.name} ${verb} nodes for unschedulable pods`);
     const options = ['it does', 'it does not'];
     if (choices.fact({ key: 'autoscaler adds nodes', options, what, clauses, place }) === 1) return;
-    const delay = choices.range('a node is added', NODE_PROVISIONING_TIME, howLong(autoscaler.name, 'takes', ' to add a node'), place);
+    const delay = choices.range(
+      'a node is added',
+      NODE_PROVISIONING_TIME,
+      durationQuestion(autoscaler.name, 'takes', ' to add a node'),
+      place,
+    );
     clock.schedule(clock.now + delay, EVENT_RANK.control, () => {
       if (!queue.has(pod) || !triggersScaleUp(pod)) return;
       dequeue(pod);

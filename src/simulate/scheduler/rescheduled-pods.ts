@@ -10,7 +10,7 @@ import type { PodSet, SelectedPod } from '../workload/pod-set.js';
 import type { RunContext } from '../workload/run-context.js';
 import { groupNodeParts } from './group-nodes.js';
 import type { FeasibleNodes, PossibleNodes } from './possible-locations.js';
-import { VALUE } from '../engine/questions.js';
+import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
 /** How many of a pod's possible nodes the plan has not reached, and the probability that the pod is on one of those. */
 interface Estimate {
@@ -49,7 +49,7 @@ function pickScenario({ choices }: RunContext, { facts }: PodSet): (typeof SCENA
       ? ['on any nodes', 'on nodes that the plan disrupts early', 'on nodes that the plan disrupts last or not at all']
       : ['anywhere', 'on nodes that the plan disrupts next', 'on nodes that the plan has finished or disrupts last'],
     what: isUnlisted ? `where unlisted ${pods} run` : `where rescheduled ${pods} run`,
-    clause: `${isUnlisted ? 'unlisted' : 'rescheduled'} ${pods} run ${VALUE}`,
+    clause: `${isUnlisted ? 'unlisted' : 'rescheduled'} ${pods} run ${OPTION_PLACEHOLDER}`,
     place: facts.place,
     collect: facts.dns ? 'kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide' : 'kubectl get pods -A -o wide',
   });

@@ -4,7 +4,7 @@ import type { RunContext } from '../workload/run-context.js';
 import { constraintsKey } from './static-filters.js';
 import { type VolumeLocation, volumeLocationsOf } from './volume-locations.js';
 import { hasLocalVolume } from './volumes.js';
-import { VALUE } from '../engine/questions.js';
+import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
 /**
  * A host for each unlisted pod with a node-bound or zonal volume; undefined for a node that the plan does not affect. Each location is a
@@ -36,7 +36,7 @@ export function placeVolumeBoundPods(
           // A disrupted location is likely once at least one pod is there with a probability of 50%.
           likely: mayBeUnaffected && (all - unaffected) * count * 2 < all ? disrupted.length : sizes.indexOf(Math.max(...sizes)),
           what: 'which nodes run the pods whose volumes cannot move',
-          clause: `the pods whose volumes cannot move run on ${VALUE}`,
+          clause: `the pods whose volumes cannot move run on ${OPTION_PLACEHOLDER}`,
         });
   const location = disrupted[index];
   if (!location) return unplaced;

@@ -4,7 +4,7 @@ import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import type { Choices } from '../engine/choices.js';
 import { ENDPOINTS_LAG } from '../engine/timing.js';
-import { VALUE } from '../engine/questions.js';
+import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
 /** The node with the longest minSyncPeriod, in milliseconds; undefined if none exceeds the default. */
 const slowest = memoize((nodes: readonly Node[]): { readonly node: Node; readonly period: number } | undefined => {
@@ -28,7 +28,7 @@ export function endpointsLag({ nodes }: Inventory, choices: Choices): number {
     { least: ENDPOINTS_LAG, likely: slow.period, most: slow.period },
     {
       what: `how long kube-proxy delays rule updates (minSyncPeriod ${describeDuration(slow.period)})`,
-      clause: `kube-proxy delays rule updates by ${VALUE}`,
+      clause: `kube-proxy delays rule updates by ${OPTION_PLACEHOLDER}`,
     },
     placeOf(slow.node, 'kubeProxy/minSyncPeriod'),
   );

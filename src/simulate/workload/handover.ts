@@ -1,6 +1,6 @@
 /** The race between the preStop sleep of an evicted pod and the start of its replacement. */
 import { describeDuration } from '../../model/duration.js';
-import { HANDOVER, POD_START } from '../engine/timing.js';
+import { POD_HANDOVER_MARGIN, POD_START } from '../engine/timing.js';
 import { REPLACES_AT_ONCE } from './facts.js';
 import type { SelectedPod } from './pod-set.js';
 import type { RunContext } from './run-context.js';
@@ -17,7 +17,7 @@ export function startBesideSleep({ inventory, assume }: RunContext, { set, pod }
   const sleep = REPLACES_AT_ONCE.has(facts.kind) && !facts.attachedVolume ? fallbackTimeOf(inventory, facts) : 0;
   if (sleep === 0 || set.pods.some(({ alive, terminating, host }) => alive && !terminating && host !== pod.host)) return time;
   const longest = observedStart ? Math.max(observedStart.longest, POD_START.least) : minStartSeconds * 1000 + POD_START.most;
-  if (longest + HANDOVER > sleep) return Math.max(time, sleep + HANDOVER);
+  if (longest + POD_HANDOVER_MARGIN > sleep) return Math.max(time, sleep + POD_HANDOVER_MARGIN);
   if (observedStart)
     assume({
       fact: `how long new pods of ${facts.label} take to start`,
@@ -25,5 +25,5 @@ export function startBesideSleep({ inventory, assume }: RunContext, { set, pod }
       why: 'those in the dump did; a node that must pull the image may take longer',
       place: observedStart.place,
     });
-  return Math.min(time, sleep - HANDOVER);
+  return Math.min(time, sleep - POD_HANDOVER_MARGIN);
 }

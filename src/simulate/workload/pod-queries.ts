@@ -7,7 +7,7 @@ import { findPodSet, refersToPod } from './pod-names.js';
 import type { PodSet, SelectedPod } from './pod-set.js';
 import type { RunContext } from './run-context.js';
 import { UNKNOWN_HOST } from './workloads.js';
-import { VALUE } from '../engine/questions.js';
+import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
 /**
  * How many of a set's pods in a batch are disrupted at the same time. The scheduler spreads replicas over the nodes. Unlisted DNS pods
@@ -26,7 +26,7 @@ function podsPerRound({ choices }: RunContext, { facts, pods }: PodSet, found: r
     key: `pods of ${facts.key} share a ${inRounds ? 'round' : 'node'}`,
     options: inRounds ? ['on nodes in different batches', 'on nodes in the same batch'] : ['each on a separate node', 'all on one node'],
     what: `where the pods of ${facts.label} ${hasUnknownPlacement(facts) ? 'run' : 'run after rescheduling'}`,
-    clause: `the pods of ${facts.label} ${hasUnknownPlacement(facts) ? 'run' : 'are rescheduled'} ${VALUE}`,
+    clause: `the pods of ${facts.label} ${hasUnknownPlacement(facts) ? 'run' : 'are rescheduled'} ${OPTION_PLACEHOLDER}`,
     place: facts.place,
     collect: 'kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide',
   });

@@ -4,7 +4,7 @@ import { isControlPlane, type Node } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
-import { maxTerminationTime, POD_GRACE, terminationOf } from '../engine/timing.js';
+import { maxTerminationTime, POD_GRACE, estimateTermination } from '../engine/timing.js';
 import type { HostStop } from '../nodes/machines.js';
 import { endpointsLag } from '../service/sync.js';
 import type { DisruptionReason } from './disruption-reason.js';
@@ -12,7 +12,7 @@ import { lameduckOf } from './lameduck.js';
 import { describePod } from './pod-names.js';
 import type { PodSet, RunningPod, SelectedPod } from './pod-set.js';
 import type { RunContext } from './run-context.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 import { fallbackTimeOf } from './serving.js';
 
 export interface PodTerminations {
@@ -41,8 +41,8 @@ function terminationTime({ inventory, choices, assume }: RunContext, { facts }: 
   const longest = maxTerminationTime(grace);
   if (facts.dns) return Math.min(lameduckOf(inventory).time, longest);
   const usual = reason.grace ?? POD_GRACE;
-  const what = howLong('pods', 'take', ` to terminate at ${reason.id}`);
-  const time = choices.range(`termination ${reason.id}`, terminationOf(usual), what, reason.place, 'their whole grace period');
+  const what = durationQuestion('pods', 'take', ` to terminate at ${reason.id}`);
+  const time = choices.range(`termination ${reason.id}`, estimateTermination(usual), what, reason.place, 'their whole grace period');
   const preStop = (facts.preStopSeconds ?? 0) * 1000;
   if (preStop + longest < grace)
     assume({

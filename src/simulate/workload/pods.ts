@@ -6,7 +6,7 @@ import type { DisruptionReason } from './disruption-reason.js';
 import { unknownPodAddress } from './pod-names.js';
 import type { PodSet, RunningPod } from './pod-set.js';
 import { startTimeFor } from './start-time.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 
 export const initialPod = (pod: Pod, host: string | undefined): RunningPod => ({
   name: pod.name,
@@ -42,7 +42,7 @@ export const isExploredPerPod = ({ facts, replicas }: PodSet): boolean => facts.
 export function startTimeOf(choices: Choices, set: PodSet, pod: RunningPod, { id, place }: DisruptionReason): number {
   return startTimeFor(choices, set.facts, () =>
     isExploredPerPod(set)
-      ? choices.range(`start ${id} ${pod.name}`, POD_START, howLong(`the replacement of ${pod.name}`, 'takes', ' to start'), place)
-      : choices.range(`start ${id}`, POD_START, howLong('pods', 'take', ` to start at ${id}`), place),
+      ? choices.range(`start ${id} ${pod.name}`, POD_START, durationQuestion(`the replacement of ${pod.name}`, 'takes', ' to start'), place)
+      : choices.range(`start ${id}`, POD_START, durationQuestion('pods', 'take', ` to start at ${id}`), place),
   );
 }

@@ -3,7 +3,7 @@ import { approximateDuration } from '../../model/duration.js';
 import type { InferredFact } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import type { Choices } from '../engine/choices.js';
-import { howLong } from '../engine/questions.js';
+import { durationQuestion } from '../engine/questions.js';
 import { POD_START } from '../engine/timing.js';
 import type { WorkloadFacts } from './facts.js';
 
@@ -27,7 +27,7 @@ export function startTimeFor(choices: Choices, facts: WorkloadFacts, pickDefault
   const least = Math.min(delay + POD_START.least, median);
   if (exceedsDefault(facts)) {
     const range = { least: Math.min(Math.max(least, observed.warmUp), median), likely: median, most: observed.longest };
-    return choices.range(`start of ${key}`, range, howLong(`pods of ${label}`, 'take', ' to start'), observed.place);
+    return choices.range(`start of ${key}`, range, durationQuestion(`pods of ${label}`, 'take', ' to start'), observed.place);
   }
   // Quick workloads share one unknown, whose three values stand for their own.
   const time = pickDefault();

@@ -2,7 +2,7 @@
 import { EVENT_RANK } from '../engine/clock.js';
 import type { HostStop } from '../nodes/machines.js';
 import type { RunContext } from './run-context.js';
-import { VALUE } from '../engine/questions.js';
+import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
 export interface NodeOutage {
   readonly stop: HostStop;
@@ -40,7 +40,7 @@ export function scheduleTaintEviction(run: RunContext, outage: NodeOutage, zone:
     afterObserving(run, clock.now + toleration, toleration, () => {
       if (!isDown()) return;
       const what = `how long after the first node of ${stop.step} a pod's node${zone && ` in ${zone}`} is tainted`;
-      const clause = `a pod's node${zone && ` in ${zone}`} is tainted ${VALUE} after the first node of ${stop.step}`;
+      const clause = `a pod's node${zone && ` in ${zone}`} is tainted ${OPTION_PLACEHOLDER} after the first node of ${stop.step}`;
       const delay = choices.range(`taint ${stop.step}${zone && ` ${zone}`}`, queueTime, { what, clause }, stop.place);
       if (delay === 0) expire();
       else clock.schedule(clock.now + delay, EVENT_RANK.control, () => isDown() && expire());

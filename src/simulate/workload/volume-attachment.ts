@@ -3,7 +3,7 @@ import type { Range } from '../../model/duration.js';
 import type { Cause } from '../../model/timeline.js';
 import type { Choices } from '../engine/choices.js';
 import type { WorkloadFacts } from './facts.js';
-import { VALUE, howLong } from '../engine/questions.js';
+import { OPTION_PLACEHOLDER, durationQuestion } from '../engine/questions.js';
 
 /** https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#storage-force-detach-on-timeout */
 export const FORCE_DETACH_TIMEOUT = 6 * 60_000;
@@ -13,7 +13,9 @@ export const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
 const REATTACH: Range = { least: 5000, likely: 15_000, most: 60_000 };
 
 export function reattachTime({ attachedVolume }: WorkloadFacts, choices: Choices): number {
-  return attachedVolume ? choices.range('reattach', REATTACH, howLong('a volume', 'takes', ' to detach and attach'), attachedVolume) : 0;
+  return attachedVolume
+    ? choices.range('reattach', REATTACH, durationQuestion('a volume', 'takes', ' to detach and attach'), attachedVolume)
+    : 0;
 }
 
 /** Why a surge pod never starts: the old pod keeps the volume until the new one is Ready. Undefined if they share a node. */
@@ -30,7 +32,7 @@ export function multiAttachError(
       key: 'multi-attach',
       options,
       what,
-      clause: `a rolling update schedules a pod with a ReadWriteOnce volume ${VALUE}`,
+      clause: `a rolling update schedules a pod with a ReadWriteOnce volume ${OPTION_PLACEHOLDER}`,
       place,
     }) === 0
   )

@@ -1,7 +1,7 @@
 /** Asks `drainable` about each node of generated clusters, and then drains it on a real control plane. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { quickResultOf } from '../../../src/maintenance/drains.js';
+import { summarizeQuickDrain } from '../../../src/maintenance/drains.js';
 import type { Harm } from '../../../src/model/decision.js';
 import type { NodeResult } from '../../../src/model/maintenance.js';
 import { inventoryOf, withoutPolicy } from '../../maintenance/clusters.js';
@@ -27,7 +27,7 @@ function verdictOf({ result, harms }: NodeResult, { isBlocked, down, pending }: 
 }
 
 /** What the table of a large cluster would say. */
-const quickResult = (file: string, node: string) => quickResultOf(withoutPolicy(inventoryOf(readFileSync(file, 'utf8'))), node);
+const quickResult = (file: string, node: string) => summarizeQuickDrain(withoutPolicy(inventoryOf(readFileSync(file, 'utf8'))), node);
 
 async function drainOnce(plane: ControlPlane, cases: readonly GeneratedCase[], ids: readonly string[]): Promise<Seen[]> {
   const workloads = (await listAll(plane, ids, 'Deployment', 'StatefulSet')).filter(({ spec }) => spec.replicas! > 0);

@@ -1,7 +1,7 @@
 import { milliseconds, type Range } from '../../../model/duration.js';
 import type { Node } from '../../../model/inventory.js';
 import { type KeepAlive, TCP_RETRIES2, sysctl } from '../../../model/tcp-timers.js';
-import { CLIENT_KEEPALIVE, NODE_LEASE, STATUS_UPDATE, TLS_HANDSHAKE_TIMEOUT } from '../../engine/timing.js';
+import { CLIENT_KEEPALIVE, NODE_LEASE, NODE_STATUS_UPDATE_PERIOD, TLS_HANDSHAKE_TIMEOUT } from '../../engine/timing.js';
 
 /** The TCP settings of a client's socket. */
 export interface ClientTcp {
@@ -42,5 +42,5 @@ export function secondHeartbeatFailureTime(node: Node): Range {
 
 const heartbeats = ({ kubelet }: Node) => ({
   lease: kubelet?.nodeLeaseDurationSeconds === undefined ? NODE_LEASE : kubelet.nodeLeaseDurationSeconds * 1000,
-  status: milliseconds(kubelet?.nodeStatusUpdateFrequency ?? '') ?? STATUS_UPDATE,
+  status: milliseconds(kubelet?.nodeStatusUpdateFrequency ?? '') ?? NODE_STATUS_UPDATE_PERIOD,
 });

@@ -1,6 +1,6 @@
 import type { DeadConnection } from './dead-connection.js';
 import { nextRetransmissionAt } from '../../../model/tcp-timers.js';
-import { howSoon } from '../../engine/questions.js';
+import { delayQuestion } from '../../engine/questions.js';
 
 /** Schedules the client's own detection of a dead connection, which does not depend on the balancer. */
 export function scheduleClientTeardown(connection: DeadConnection, checked: boolean): void {
@@ -24,7 +24,7 @@ function healthCheck({ at, client, peer, clock, choices, key, later, cause, name
       : choices.range(
           `health check ${client.version} ${client.healthCheckTime.most} ${key}`,
           client.healthCheckTime,
-          howSoon(`${name}'s health check detects the stop of ${peer.name}`),
+          delayQuestion(`${name}'s health check detects the stop of ${peer.name}`),
           client.place,
         );
   const limit = client.pingTimeout;

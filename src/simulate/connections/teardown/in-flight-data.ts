@@ -1,7 +1,7 @@
 import type { Cause } from '../../../model/timeline.js';
 import { type DeadConnection, closeOnFirstReply } from './dead-connection.js';
 import { nextRetransmissionAt } from '../../../model/tcp-timers.js';
-import { VALUE } from '../../engine/questions.js';
+import { OPTION_PLACEHOLDER } from '../../engine/questions.js';
 
 /** Unacknowledged data closes a connection by a timeout after `limit`, or by a RST from the peer once it is back. */
 export interface InFlightData {
@@ -33,7 +33,7 @@ export function firstWriteTime({ client, choices, key, selfHealing, name }: Dead
     { least: 0, likely: Math.round(every / 2), most: every },
     {
       what: `how soon ${name} writes its next heartbeat after the stop`,
-      clause: `${name} writes its next heartbeat ${VALUE} after the stop`,
+      clause: `${name} writes its next heartbeat ${OPTION_PLACEHOLDER} after the stop`,
     },
     client.place,
   );
