@@ -1,9 +1,7 @@
 /** `premortem waves --next`: waits like the gate, and prints the nodes that may go now. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type NextWaveAnswer, nextWaveJson, nextWaveLines, nextWaveText } from '../gate/output/next-wave.js';
-import { isSelectorString } from '../kubernetes/selector.js';
 import type { NextWave } from '../model/maintenance.js';
-import { quoted } from '../project/errors.js';
 import { type OpenedGate, openGate } from '../project/gate/gate.js';
 import { openRollout, type Rollout, type RolloutRequest } from '../project/maintenance/rollout.js';
 import type { Progress } from '../project/progress.js';
@@ -14,7 +12,7 @@ import { type GateValues, timingOf } from './gate/options.js';
 import { type OwnChecks, ownChecksOf } from './gate/own-checks.js';
 import { pollGate, type Timing } from './gate/poll.js';
 import { limitedKubectl, waitingNotes } from './gate/waiting.js';
-import { nodeNameOf } from './node-name.js';
+import { checkSelector, nodeNameOf } from './node-name.js';
 import { note, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput } from './output.js';
 import { isPath } from './selected-nodes.js';
 import { terminalProgress } from './terminal/progress.js';
@@ -32,8 +30,7 @@ function checkUsage({ since, current, live, selector, format }: NextValues): voi
   if (since === undefined) throw new CommandError('--next needs --since', 'collect a snapshot before the first node');
   if (live && current !== undefined) throw new CommandError('--live and --current exclude each other');
   if (format === 'markdown') throw new CommandError('--next has no Markdown', 'use --format json');
-  if (selector !== undefined && !isSelectorString(selector))
-    throw new CommandError(`--selector takes a label selector such as pool=general, not ${quoted(selector)}`);
+  checkSelector(selector);
 }
 
 async function decideOnce({ current, question }: OpenedGate, rollout: Rollout, ownChecks: OwnChecks): Promise<NextWaveAnswer> {

@@ -1,4 +1,5 @@
-import { CommandError } from './command.js';
+import { isSelectorString } from '../kubernetes/selector.js';
+import { CommandError, quoted } from '../project/errors.js';
 
 /** The resource type as `kubectl get nodes -o name` prints it, with its plural and its short name. */
 const TYPE_PREFIX = /^(?:nodes?|no)\//i;
@@ -9,4 +10,9 @@ export function nodeNameOf(word: string): string {
   if (name.trim() !== '') return name;
   const folder = name === word ? '' : `; for a folder, write ./${word.trim()}`;
   throw new CommandError('the node name is empty', `check that the shell variable is set${folder}`);
+}
+
+export function checkSelector(selector: string | undefined): void {
+  if (selector !== undefined && !isSelectorString(selector))
+    throw new CommandError(`--selector takes a label selector such as pool=general, not ${quoted(selector)}`);
 }

@@ -1,13 +1,10 @@
 /** Tells the nodes among the arguments of `drainable` and `waves` from the paths. */
 import { existsSync } from 'node:fs';
-import { isSelectorString } from '../kubernetes/selector.js';
 import { findNode } from '../model/inventory.js';
 import type { DiscoveredInputs } from '../project/discovery/discover.js';
-import { quoted } from '../project/errors.js';
 import { type Cluster, selectNodes } from '../project/maintenance/cluster.js';
 import type { Progress } from '../project/progress.js';
-import { CommandError } from './command.js';
-import { nodeNameOf } from './node-name.js';
+import { checkSelector, nodeNameOf } from './node-name.js';
 import { type ClusterValues, openFromArguments } from './open-cluster.js';
 
 export interface SelectionValues extends ClusterValues {
@@ -33,8 +30,7 @@ export async function selectFromArguments(
   discovered?: DiscoveredInputs,
 ): Promise<Selection> {
   const { selector, to } = values;
-  if (selector !== undefined && !isSelectorString(selector))
-    throw new CommandError(`--selector takes a label selector such as pool=general, not ${quoted(selector)}`);
+  checkSelector(selector);
   const cluster = await openFromArguments(words.filter(isPath), values, progress, to === undefined ? 'pods' : 'both', discovered);
   const { inventory } = cluster;
   // A folder may have the name of a node, and then it stands for both.

@@ -17,7 +17,7 @@ import type { GeneratedPlan } from './plans.js';
 import { runSerialTrial, createNewHarmTest, limitsUnderPolicy, type Trial, type WavesTrial, createWavesSimulator } from './trials.js';
 import { splitSerialHarms } from './unavoidable.js';
 import { type Search, searchWaves } from './wave-search.js';
-import { findWorkloadsAtRisk, isServer, type WaveLayout, type NodeWork } from './wave-steps.js';
+import { findWorkloadsAtRisk, isControlPlaneNode, type WaveLayout, type NodeWork } from './wave-steps.js';
 
 export interface OrderRequest {
   readonly nodes: readonly string[];
@@ -126,7 +126,7 @@ export function prepareSearch(assessor: Assessor, request: OrderRequest): Prepar
   const { inventory } = assessor;
   const baseline = simulateSerialOrder(assessor, request);
   const members = membersByNode(limitsUnderPolicy(assessor));
-  const workers = baseline.nodes.filter((name) => !isServer(inventory, name));
+  const workers = baseline.nodes.filter((name) => !isControlPlaneNode(inventory, name));
   const isNew = createNewHarmTest([...baseline.byNode.values()].flat());
   const simulate = createWavesSimulator(assessor, request.work, baseline.nodes, isNew);
   return {
@@ -149,7 +149,7 @@ export function findOrder(assessor: Assessor, request: OrderRequest): Order & { 
   const { inventory } = assessor;
   const { baseline, isNew, ...prepared } = prepareSearch(assessor, request);
   const { leftOut, duration: takesOneAtATime } = baseline;
-  const servers = baseline.nodes.filter((name) => isServer(inventory, name)).map((name) => [name]);
+  const servers = baseline.nodes.filter((name) => isControlPlaneNode(inventory, name)).map((name) => [name]);
   const obstacles = new Map<string, number>();
   let tried = 0;
   let last: { readonly layout: WaveLayout; readonly trial: WavesTrial } | undefined;

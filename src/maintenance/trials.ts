@@ -15,7 +15,7 @@ import { type Limit, limitsOf, type Members, membersByNode, type MovedPods } fro
 import { simulateWithPods, type WatchedRun } from '../simulate/pods/step-pods.js';
 import type { Assessor } from './assessor.js';
 import { type GeneratedPlan, planOn, planText } from './plans.js';
-import { isServer, type WaveLayout, buildWaveSteps, parseWaveIndex, type NodeWork } from './wave-steps.js';
+import { isControlPlaneNode, type WaveLayout, buildWaveSteps, parseWaveIndex, type NodeWork } from './wave-steps.js';
 
 /** A run of the likely scenario. */
 export interface Trial extends WatchedRun {
@@ -43,7 +43,7 @@ export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: Assessor,
 /** A plan that maintains one node at a time. Workers go first, so that a bad patch shows before it reaches the control plane. */
 export function serialPlan(inventory: Inventory, work: NodeWork, nodes: readonly string[]): Plan {
   const layout = [false, true].flatMap((isControlPlane) =>
-    nodes.flatMap((name) => (isServer(inventory, name) === isControlPlane ? [[name]] : [])),
+    nodes.flatMap((name) => (isControlPlaneNode(inventory, name) === isControlPlane ? [[name]] : [])),
   );
   return planOn(inventory, planText('waves', buildWaveSteps(inventory, work, layout))).plan;
 }

@@ -7,7 +7,7 @@ import type { Assessor } from './assessor.js';
 import { planOn, planText, type StepDocument } from './plans.js';
 import { runTrial } from './trials.js';
 import { clusterVersion, isManaged } from './upgrade-path.js';
-import { batchSteps, isServer, type NodeWork } from './wave-steps.js';
+import { batchSteps, isControlPlaneNode, type NodeWork } from './wave-steps.js';
 
 export interface UpgradeOrder {
   /** The steps before the first wave. */
@@ -33,7 +33,7 @@ export function upgradeOrder(assessor: Assessor, work: NodeWork, to: string, sel
   const outdated = selected.filter((name) => !isSince(findNode(inventory, name)!.kubeletVersion, to));
   const isBundled = platformOf(inventory)?.bundlesKubelet === true;
   const isBehind = !isSince(clusterVersion(inventory)?.text, to);
-  const selectedServers = outdated.filter((name) => isServer(inventory, name));
+  const selectedServers = outdated.filter((name) => isControlPlaneNode(inventory, name));
   const allServers = isBehind && selectedServers.length > 0 ? inventory.nodes.filter(isControlPlane).flatMap(namesOfNode) : [];
   // Where the kubelet is a part of the server, the node is done with it.
   const servers = isBundled ? selectedServers : allServers;

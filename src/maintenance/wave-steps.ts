@@ -26,7 +26,7 @@ export interface NodeWork {
 /** The node names of each wave, in order. */
 export type WaveLayout = readonly (readonly string[])[];
 
-export const isServer = (inventory: Inventory, name: string): boolean => isControlPlane(findNode(inventory, name)!);
+export const isControlPlaneNode = (inventory: Inventory, name: string): boolean => isControlPlane(findNode(inventory, name)!);
 
 /** The replicated workloads on each node that no budget protects. A budget does not help if pods are Ready before they listen. */
 const unprotectedByNode = memoize((inventory: Inventory) =>
@@ -100,7 +100,7 @@ export function batchSteps(
   { waitsFor = [], surges = [], pauses = false }: WavePrecautions = {},
 ): StepDocument[] {
   const drain = { id: `drain-${suffix}`, ...DRAIN };
-  const rest = workSteps(inventory, work, suffix, isServer(inventory, nodes[0]!), pauses);
+  const rest = workSteps(inventory, work, suffix, isControlPlaneNode(inventory, nodes[0]!), pauses);
   if (waitsFor.length === 0)
     return [{ id: `wave-${suffix}`, each: { nodes, batch }, steps: [...surgeSteps(surges, suffix), drain, ...rest] }];
   const isUnprobed = findUnprobedWorkloads(inventory).some((facts) => waitsFor.includes(referenceOf(facts)));
@@ -120,7 +120,7 @@ export function buildWaveSteps(inventory: Inventory, work: NodeWork, layout: Wav
   const needsOwnSteps = (index: number): boolean =>
     exposed[index]!.length + fixed[index]!.switchovers.length + fixed[index]!.jobWaits.length > 0;
   const loopKey = (index: number): string =>
-    needsOwnSteps(index) ? `${index}` : `${layout[index]!.length} ${isServer(inventory, layout[index]![0]!)}`;
+    needsOwnSteps(index) ? `${index}` : `${layout[index]!.length} ${isControlPlaneNode(inventory, layout[index]![0]!)}`;
   const waveByNode = new Map(layout.flatMap((nodes, index) => nodes.map((name): [string | undefined, number] => [name, index])));
   /** Once a pod has been evicted, it may be on the nodes of any later wave. */
   const isReachedBefore = (end: number, { pods = [] }: Pick<Workload, 'pods'> | WorkloadFacts): boolean =>

@@ -93,3 +93,11 @@ export function numericAt(root: unknown, path: string): number | undefined {
 }
 
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
+export function jsonOrUndefined(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,7 +1,7 @@
 import { lineAround, textStart } from '../../source/lines.js';
 import { isPasted } from '../../source/pasted.js';
 import type { Comment, Source, SyntaxProblem } from '../../source/source.js';
-import { commentOf, Names, runAt, type Statement, statementSource, type Word } from '../../source/conf/statement.js';
+import { commentOf, Names, runAt, type Statement, statementSource, truncateProblems, type Word } from '../../source/conf/statement.js';
 import { ESCAPES, withPlainSpaces } from '../../source/conf/braces.js';
 import type { BalancerSyntax } from '../../read/balancers/detect.js';
 
@@ -16,8 +16,6 @@ const BEGINNING = /^(?:healthcheck|global|defaults|frontend|backend|listen|userl
 /** A typical line inside a section. */
 const INSIDE =
   /^[ \t]*(?:acl|balance|bind|daemon|default-server|default_backend|errorfile|group|log|maxconn|mode|nameserver|option|peer|server|stats|timeout|use_backend|user|chroot|nbproc|nbthread|tune\.\S+)(?:[ \t]|$)/m;
-/** Further problems are only counted. */
-const MAX_PROBLEMS = 100;
 
 /** Keywords whose first argument is part of the statement's name. */
 const NAMED =
@@ -73,8 +71,7 @@ export function parseHaproxy(file: string, text: string): { source: Source; docu
     }
   }
   close();
-  const more = problems.length - MAX_PROBLEMS;
-  if (more > 0) problems.splice(MAX_PROBLEMS, more, { message: `${more} more problems like these`, span: problems[MAX_PROBLEMS]!.span });
+  truncateProblems(problems);
   return { source: statementSource(file, text, sections, comments), documents: [sections], problems };
 }
 

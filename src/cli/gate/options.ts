@@ -1,9 +1,9 @@
-import { isSelectorString } from '../../kubernetes/selector.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
 import { SETTLE_TIME } from '../../model/gate-command.js';
 import { quoted } from '../../project/errors.js';
 import type { KubectlTarget } from '../collect/kubectl.js';
 import { CommandError, type Values } from '../command.js';
+import { checkSelector } from '../node-name.js';
 import type { Timing } from './poll.js';
 
 export interface GateValues extends Values, KubectlTarget {
@@ -31,8 +31,7 @@ export function checkUsage(node: string | undefined, values: GateValues): void {
   if (watch && other)
     throw new CommandError(`--watch follows a rollout on the live cluster, so it takes no ${other}`, 'select nodes with --selector');
   if (selector !== undefined && !watch) throw new CommandError('--selector needs --watch');
-  if (selector !== undefined && !isSelectorString(selector))
-    throw new CommandError(`--selector takes a label selector such as pool=general, not ${quoted(selector)}`);
+  checkSelector(selector);
   if ([node, run, since, check, alerts, watch].every((value) => value === undefined))
     throw new CommandError('gate has nothing to check', 'give a NODE, --run, --since or --watch');
 }

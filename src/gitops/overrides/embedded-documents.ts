@@ -1,6 +1,6 @@
 /** Reports JSON or YAML inside a string of an object that parsed before a change, and does not after it. */
 import type { Finding } from '../../model/finding.js';
-import { fieldOf, isRecord, textAt } from '../../model/values.js';
+import { fieldOf, isRecord, jsonOrUndefined, textAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 import { parseYaml } from '../../source/yaml/parse.js';
@@ -38,13 +38,7 @@ function editsOf(before: unknown, after: unknown, field: string, name: string): 
   return Object.entries(after).flatMap(([key, item]) => editsOf(fieldOf(before, key), item, below(key), key === 'value' ? name : key));
 }
 
-function isJson(text: string): boolean {
-  try {
-    return typeof JSON.parse(text) === 'object';
-  } catch {
-    return false;
-  }
-}
+const isJson = (text: string): boolean => typeof jsonOrUndefined(text) === 'object';
 
 const isYaml = (text: string): boolean => !/^\s*[^\s#-]|^\s*- /m.test(text) || parseYaml('text', text).problems.length === 0;
 

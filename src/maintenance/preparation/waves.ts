@@ -7,7 +7,7 @@ import { findNode, isControlPlane, namesOfNode, workloadPath } from '../../model
 import type { Waves } from '../../model/maintenance.js';
 import type { Assessor } from '../assessor.js';
 import { runSerialTrial, type Trial } from '../trials.js';
-import { isServer, type NodeWork } from '../wave-steps.js';
+import { isControlPlaneNode, type NodeWork } from '../wave-steps.js';
 import { chooseRemedies } from './remedies.js';
 
 /**
@@ -17,7 +17,7 @@ import { chooseRemedies } from './remedies.js';
 function findWorkloadsToAwait(assessor: Assessor, work: NodeWork, nodes: readonly string[]): string[] {
   const { inventory } = assessor;
   const [server, ...others] = inventory.nodes.filter(isControlPlane).flatMap(namesOfNode);
-  if (others.length > 0 || !nodes.some((name) => isServer(inventory, name)) || !(work.reboots || work.upgradesTo)) return [];
+  if (others.length > 0 || !nodes.some((name) => isControlPlaneNode(inventory, name)) || !(work.reboots || work.upgradesTo)) return [];
   const acceptsPods = !findNode(inventory, server!)!.taints?.some(({ effect }) => effect !== 'PreferNoSchedule');
   const stopped = runSerialTrial(assessor, work, acceptsPods ? nodes : [server!]).pods.flatMap(({ step, pods }) =>
     step.startsWith('drain') ? pods : [],

@@ -10,7 +10,7 @@ import { type PreparedWave, prepareWave } from '../../maintenance/preparation/on
 import { hasRemedy } from '../../maintenance/preparation/remedies.js';
 import { limitsUnderPolicy, runTrial } from '../../maintenance/trials.js';
 import { upgradeOrder } from '../../maintenance/upgrade-order.js';
-import { isServer } from '../../maintenance/wave-steps.js';
+import { isControlPlaneNode } from '../../maintenance/wave-steps.js';
 import { cached } from '../../model/cached.js';
 import { compareNames } from '../../model/compare-text.js';
 import type { Decision, Harm } from '../../model/decision.js';
@@ -48,7 +48,7 @@ function judgesOf(cluster: Cluster, { work, prepares, isMarked, forecast, restar
   const rules = context.ruleset.rules.filter((rule) => !isManifestRule(rule));
   const past = restarts.filter((one) => {
     const node = findNode(inventory, one.node ?? '');
-    return node?.ready !== false && hasAftereffects(one, time, inventory, node !== undefined && isServer(inventory, node.name));
+    return node?.ready !== false && hasAftereffects(one, time, inventory, node !== undefined && isControlPlaneNode(inventory, node.name));
   });
   const [waves, decisions, fleeting] = [new Map<string, PreparedWave>(), new Map<string, Decision>(), new Set<Harm>()];
   const prepared = (nodes: readonly string[]): PreparedWave =>
@@ -110,7 +110,7 @@ export function decideNextWave(cluster: Cluster, request: NextWaveRequest): Next
     return { ...NO_WAVE, status: 'failed', isFinal: true, refused: open.map((node) => ({ node, ...why })) };
   }
   const members = membersByNode(limitsUnderPolicy(assessor));
-  const [servers, workers] = [true, false].map((is) => open.filter((name) => isServer(inventory, name) === is));
+  const [servers, workers] = [true, false].map((is) => open.filter((name) => isControlPlaneNode(inventory, name) === is));
   // The first node goes alone and should run pods, so that a bad patch shows early. The order of a forecast has precedence.
   const isFirst = interrupted.length === 0 && nodesAt(stages, 'done').length === 0;
   const positions = new Map([...(forecast?.takes.keys() ?? [])].map((name, index) => [name, index]));

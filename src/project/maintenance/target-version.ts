@@ -1,7 +1,7 @@
 /** Checks the version that the user wants to upgrade to. */
 import { compareMinors, compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { hasPatch, isManaged, upgradePath } from '../../maintenance/upgrade-path.js';
-import { isServer } from '../../maintenance/wave-steps.js';
+import { isControlPlaneNode } from '../../maintenance/wave-steps.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { CommandError, quoted } from '../errors.js';
 import type { VersionedCluster } from './current-version.js';
@@ -34,7 +34,7 @@ export function versionOfWaves(cluster: VersionedCluster, wanted: string, nodes:
       `${platform.title} upgrades Kubernetes on all nodes with one command`,
       `check it with premortem upgradable ${wanted}`,
     );
-  const upgradesControlPlane = isManaged(inventory) || nodes.some((name) => isServer(inventory, name));
+  const upgradesControlPlane = isManaged(inventory) || nodes.some((name) => isControlPlaneNode(inventory, name));
   if (!upgradesControlPlane && compareMinors(parseVersion(path[0]!)!, from) > 0)
     throw new CommandError(
       `the selected kubelets would be newer than the control plane, which runs ${from.text}`,

@@ -2,7 +2,7 @@
 import { planOn, planText, type StepDocument } from '../../maintenance/plans.js';
 import { workloadsWithRemedy } from '../../maintenance/preparation/commands.js';
 import type { UpgradeOrder } from '../../maintenance/upgrade-order.js';
-import { batchSteps, isServer, type NodeWork } from '../../maintenance/wave-steps.js';
+import { batchSteps, isControlPlaneNode, type NodeWork } from '../../maintenance/wave-steps.js';
 import { workloadPath } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import { recordOf, recordsOf, stringOf } from '../../model/values.js';
@@ -86,10 +86,10 @@ export function waveLoopFor(
   const isBundled = platformOf(inventory)?.bundlesKubelet === true && servers.length > 0;
   const nodes = isBundled ? [...servers, ...inWaves] : inWaves;
   // The forecast refuses to upgrade only workers while the control plane is behind.
-  if (nodes.length === 0 || (servers.length > 0 && !nodes.some((name) => isServer(inventory, name))))
+  if (nodes.length === 0 || (servers.length > 0 && !nodes.some((name) => isControlPlaneNode(inventory, name))))
     return { obstacle: 'this window upgrades the control plane, but none of its kubelets' };
   const steps = [false, true].flatMap((isOne, index) => {
-    const own = nodes.filter((name) => isServer(inventory, name) === isOne);
+    const own = nodes.filter((name) => isControlPlaneNode(inventory, name) === isOne);
     return own.length > 0 ? batchSteps(inventory, request.work, `${index + 1}`, own, 1) : [];
   });
   const cycle = nodeCycleOf(planOf(steps), inventory);

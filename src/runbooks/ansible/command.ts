@@ -1,4 +1,5 @@
 /** `ansible` and `ansible-playbook` as commands in a script or a `run` step. */
+import { jsonOrUndefined } from '../../model/values.js';
 import { hasUnknown } from '../../source/shell.js';
 import type { FileSpan, RunbookContext, RunbookStep } from '../runbook.js';
 import { playbookSecrets } from '../secrets.js';
@@ -7,7 +8,6 @@ import { runAction } from './action.js';
 import { linearSteps } from './batches.js';
 import { merge } from './documents.js';
 import { selectHosts } from './host-selection.js';
-import { parseJson } from './jinja/filters.js';
 import { isModelledPlaybook, modelledPlaybook } from './galaxy/galaxy.js';
 import { parseOptions, runsNothing } from './options.js';
 import { joinPath } from './paths.js';
@@ -36,7 +36,7 @@ function runAdHoc(run: Run, folder: string, at: FileSpan): RunbookStep[] {
   const task = {
     at,
     module: shortName(last('module-name') ?? 'command'),
-    args: parseJson(args) ?? args,
+    args: jsonOrUndefined(args) ?? args,
     fields: { async: last('background'), poll: last('poll') },
   };
   if (hosts.length > 0) runAction(task, emptyScope(batch), hosts.map(targetOf));

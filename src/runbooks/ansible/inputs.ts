@@ -1,6 +1,6 @@
 /** Names unknown values after what `--var` can set, and takes their values from there. */
+import { jsonOrUndefined } from '../../model/values.js';
 import { unknownNames, unknownValue } from '../../source/shell.js';
-import { parseJson } from './jinja/filters.js';
 import {
   isMapping,
   isUnknown,
@@ -23,7 +23,7 @@ const OUTPUT = wordSet('stdout stdout_lines user_input');
 export const isAnonymous = (name: string): boolean => /^(?:template|expression|output|_|lines)$/.test(name);
 
 /** Unlike `-e`, `--var reboot=false` is a Boolean. */
-export const typed = (text: string): unknown => (/^(?:true$|false$|\d+$|[[{])/.test(text) ? (parseJson(text) ?? text) : text);
+export const typed = (text: string): unknown => (/^(?:true$|false$|\d+$|[[{])/.test(text) ? (jsonOrUndefined(text) ?? text) : text);
 
 const PLACEHOLDER = /^(?:<[\w -]+>|(?:change|replace|set)[-_ ]?(?:me|this)|todo|x{3,})$/i;
 

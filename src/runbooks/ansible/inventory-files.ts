@@ -1,9 +1,9 @@
 /** Reads INI and YAML inventories. */
+import { jsonOrUndefined } from '../../model/values.js';
 import { LIMITS } from '../context.js';
 import { type FileSpan, type RunbookContext, RunbookError } from '../runbook.js';
 import { child, type Located, parseDocument, spanOf } from './documents.js';
 import type { HostInventory } from './inventory.js';
-import { parseJson } from './jinja/filters.js';
 import { isMapping, type Mapping, mappingOf } from './jinja/values.js';
 import { keyValues, unquote } from './key-values.js';
 
@@ -28,7 +28,7 @@ function expandHosts(pattern: string, at: FileSpan, context: RunbookContext): st
 /** INI values are Python literals where they parse as such: `False` is a Boolean, `false` is text. */
 function literal(text: string): unknown {
   if (text === 'True' || text === 'False') return text === 'True';
-  return /^(?:-?\d+$|[[{])/.test(text) ? (parseJson(text.replaceAll("'", '"')) ?? text) : unquote(text);
+  return /^(?:-?\d+$|[[{])/.test(text) ? (jsonOrUndefined(text.replaceAll("'", '"')) ?? text) : unquote(text);
 }
 
 function addVariables(inventory: HostInventory, name: string, variables: Mapping): void {

@@ -1,9 +1,10 @@
 /** Answers what a playbook asks the cluster through lookups, and lists the nodes that a query may print. */
+import { jsonOrUndefined } from '../../model/values.js';
 import { hasUnknown } from '../../source/shell.js';
 import { isReadOnlyCommand } from '../commands/steps.js';
 import { nodesOf } from '../hosts.js';
 import type { FileSpan } from '../runbook.js';
-import { parseJson, quote } from './jinja/filters.js';
+import { quote } from './jinja/filters.js';
 import { listOf, type Mapping, mappingOf, Selection, textOf } from './jinja/values.js';
 import type { Run } from './state.js';
 
@@ -31,7 +32,7 @@ export function clusterLookup(
   const { kind, resource_name: name, label_selector: selector, field_selector: fields } = options;
   if (textOf(kind).toLowerCase() !== 'node' || fields !== undefined) return undefined;
   const words = [...listOf(name), ...(selector === undefined ? [] : ['-l', selector])].map(textOf).map(quote);
-  const found = parseJson(outputOf(run, `kubectl get nodes ${words.join(' ')} -o json`, at) ?? '');
+  const found = jsonOrUndefined(outputOf(run, `kubectl get nodes ${words.join(' ')} -o json`, at) ?? '');
   return found === undefined ? undefined : listOf(mappingOf(found)['items'] ?? found);
 }
 

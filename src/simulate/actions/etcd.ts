@@ -7,7 +7,7 @@ import type { Cause } from '../../model/timeline.js';
 import { defectStatus } from '../../kubernetes/versions.js';
 import { FIXES } from '../../kubernetes/versions/defects.js';
 import { identified, type Worded } from '../../model/wording.js';
-import { hangApiserver, startApiserver } from '../control-plane/apiserver.js';
+import { hangApiserver, hostCause, startApiserver } from '../control-plane/apiserver.js';
 import type { Etcd } from '../control-plane/etcd.js';
 import type { Batch } from '../plan/batches.js';
 import type { World } from '../engine/world.js';
@@ -22,10 +22,7 @@ export function targetedEtcdHosts(world: World, step: ActionStep, batch: Batch):
 }
 
 const stepCause = (world: World, step: ActionStep, host: string, event: string, label: string): Cause => ({
-  at: world.clock.now,
-  event,
-  nodes: [host],
-  label,
+  ...hostCause(world, step, host, event, label),
   place: placeOf(step, 'operation' in step && step.operation !== undefined ? 'operation' : 'action'),
 });
 

@@ -5,7 +5,7 @@ import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { Cause } from '../../model/timeline.js';
-import { resolvePendingApiserverStarts } from '../control-plane/apiserver.js';
+import { hostCause, resolvePendingApiserverStarts } from '../control-plane/apiserver.js';
 import { isUnknownApiPath, type Population } from '../nodes/population.js';
 import { type HostStop, describeStopped } from '../nodes/machines.js';
 import { exposeStaticPodDeadlock } from '../control-plane/static-pods.js';
@@ -182,25 +182,23 @@ export const replace: ActionHandler = {
       if (world.etcd?.stacked)
         for (const host of batch.hosts)
           if (world.population.hosts.get(host)?.controlPlane)
-            world.etcd.add(host, {
-              at: world.clock.now,
-              event: `the new ${host} joins etcd but has not caught up yet`,
-              nodes: [host],
-              label: `the new ${host} joins etcd`,
-              place: placeOf(step, 'action'),
-            });
+            world.etcd.add(
+              host,
+              hostCause(world, step, host, `the new ${host} joins etcd but has not caught up yet`, `the new ${host} joins etcd`),
+            );
       if (typeof end === 'function') end();
     };
   },
 };
 
-const stillListed = (world: World, host: string, step: ActionStep): Cause => ({
-  at: world.clock.now,
-  event: `the etcd member of the old ${host} is not removed and still counts toward quorum`,
-  nodes: [host],
-  label: `the etcd member of the old ${host} may still count toward quorum`,
-  place: placeOf(step, 'action'),
-});
+const stillListed = (world: World, host: string, step: ActionStep): Cause =>
+  hostCause(
+    world,
+    step,
+    host,
+    `the etcd member of the old ${host} is not removed and still counts toward quorum`,
+    `the etcd member of the old ${host} may still count toward quorum`,
+  );
 
 const halt = (gone: boolean): ActionHandler => ({
   begin(world, step, batch, { id }) {

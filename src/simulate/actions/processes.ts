@@ -4,7 +4,7 @@ import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { EVERY_NODE } from '../../model/targets.js';
 import { platformOfService } from '../../kubernetes/platforms/detect.js';
-import { hangApiserver, shutdownDelay, startApiserver, stopApiserver } from '../control-plane/apiserver.js';
+import { hangApiserver, hostCause, shutdownDelay, startApiserver, stopApiserver } from '../control-plane/apiserver.js';
 import type { NodeClass } from '../nodes/population.js';
 import { kubeletTraits } from '../connections/clients/kubelet.js';
 import { kubeProxyTraits } from '../connections/clients/kube-proxy.js';
@@ -170,13 +170,10 @@ function restartDistribution(
   const startKubelets = stopKubelets(world, step, { ...targeted, ...nodes }, Math.max(1, batch.rounds), execution);
   const members = etcdHostsIn(world, { ...selection, hosts: new Set(servers) });
   for (const host of members)
-    world.etcd?.memberStopped(host, {
-      at: world.clock.now,
-      event: `${step.component} on ${host} stops, which stops its etcd member`,
-      nodes: [host],
-      label: `etcd stops on ${host}`,
-      place: placeOf(step, 'action'),
-    });
+    world.etcd?.memberStopped(
+      host,
+      hostCause(world, step, host, `${step.component} on ${host} stops, which stops its etcd member`, `etcd stops on ${host}`),
+    );
   for (const host of servers) stopApiserver(world, host, step, execution.id, execution.duration);
   if (servers.length > 0) world.leaders.lost(placeOf(step, 'component'));
   return startPerNode(nodes, (some) => {
@@ -213,13 +210,7 @@ export function scheduleProcessStart(world: World, host: string): void {
 
 /** With stacked etcd, the local API server hangs while its member is down. */
 export function stopEtcdMember(world: World, host: string, step: ActionStep): void {
-  world.etcd?.memberStopped(host, {
-    at: world.clock.now,
-    event: `etcd on ${host} stops`,
-    nodes: [host],
-    label: `etcd stops on ${host}`,
-    place: placeOf(step, 'action'),
-  });
+  world.etcd?.memberStopped(host, hostCause(world, step, host, `etcd on ${host} stops`, `etcd stops on ${host}`));
   if (world.etcd?.stacked) hangApiserver(world, host, step, 'stops');
 }
 

@@ -3,7 +3,7 @@ import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
-import { shutdownDelay, stopApiserver } from '../control-plane/apiserver.js';
+import { hostCause, shutdownDelay, stopApiserver } from '../control-plane/apiserver.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { STATIC_POD_UPGRADE_DOWNTIME } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
@@ -112,13 +112,7 @@ function upgradesEtcd({ etcd, before }: World, { component, to }: ActionStep): b
 }
 
 function stopMemberUntil(world: World, host: string, step: ActionStep, until: number): void {
-  world.etcd?.memberStopped(host, {
-    at: world.clock.now,
-    event: `${step.id} replaces etcd on ${host}`,
-    nodes: [host],
-    label: `also replaces etcd on ${host}`,
-    place: placeOf(step, 'action'),
-  });
+  world.etcd?.memberStopped(host, hostCause(world, step, host, `${step.id} replaces etcd on ${host}`, `also replaces etcd on ${host}`));
   world.clock.schedule(until, EVENT_RANK.world, () => {
     world.etcd?.hostReady(host);
     scheduleRejoinCheck(world);

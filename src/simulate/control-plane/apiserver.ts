@@ -15,7 +15,7 @@ export function stopApiserver(world: World, host: string, step: ActionStep, id: 
   const delay = Math.min(shutdownDelay(world, step), within);
   world.rotation.memberStopped(host, true, (balancer) => balancer.checksReadiness);
   const end = (): void => {
-    world.machines.serve(host, halted(world, step, host, `kube-apiserver on ${host} stops`, `stops kube-apiserver on ${host}`));
+    world.machines.serve(host, hostCause(world, step, host, `kube-apiserver on ${host} stops`, `stops kube-apiserver on ${host}`));
     world.rotation.memberStopped(host, true, (balancer) => !balancer.checksReadiness);
     world.connections.lose(host, { at: world.clock.now, abrupt: false, step: id, place: placeOf(step, 'action'), gone: false });
   };
@@ -58,7 +58,7 @@ export function resolvePendingApiserverStarts(world: World, stopping: string, st
     });
     world.readySince.delete(host);
     if (late === 0) continue;
-    const cause = halted(
+    const cause = hostCause(
       world,
       step,
       host,
@@ -77,11 +77,12 @@ export function resolvePendingApiserverStarts(world: World, stopping: string, st
 export function hangApiserver(world: World, host: string, step: ActionStep, why: string): void {
   const event = `etcd on ${host} ${why}, so kube-apiserver on that node stops responding`;
   const label = `etcd ${why}: the local kube-apiserver stops responding`;
-  world.machines.serve(host, halted(world, step, host, event, label), { hangs: true });
+  world.machines.serve(host, hostCause(world, step, host, event, label), { hangs: true });
   world.rotation.memberHung(host);
 }
 
-const halted = (world: World, step: ActionStep, host: string, event: string, label: string): Cause => ({
+/** A cause for what a step does to a host now. */
+export const hostCause = (world: World, step: ActionStep, host: string, event: string, label: string): Cause => ({
   at: world.clock.now,
   event,
   nodes: [host],

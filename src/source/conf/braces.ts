@@ -1,6 +1,6 @@
 import { textStart } from '../lines.js';
 import type { Comment, Source, SyntaxProblem } from '../source.js';
-import { commentOf, Names, runAt, type Statement, statementSource, type Word } from './statement.js';
+import { commentOf, Names, runAt, type Statement, statementSource, truncateProblems, type Word } from './statement.js';
 
 /** The syntax of a brace-delimited configuration. nginx ends statements with a semicolon, keepalived at the end of a line. */
 export interface Grammar {
@@ -19,8 +19,6 @@ interface Frame {
 }
 
 const MAX_DEPTH = 200;
-/** Further problems are only counted. */
-const MAX_PROBLEMS = 100;
 
 /**
  * Parses a brace-delimited configuration into one document, its list of statements. An unclosed block is reported and skipped. Takes linear
@@ -98,8 +96,7 @@ export function parseBraces(
     unclosed(frame, whole ? '' : ', so it is not read');
     if (whole) push(text.length, frame.body, frame.words);
   }
-  const more = problems.length - MAX_PROBLEMS;
-  if (more > 0) problems.splice(MAX_PROBLEMS, more, { message: `${more} more problems like these`, span: problems[MAX_PROBLEMS]!.span });
+  truncateProblems(problems);
   return { source: statementSource(file, text, top.body, reader.comments), documents: [top.body], problems };
 }
 

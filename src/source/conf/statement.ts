@@ -1,5 +1,5 @@
 import { tokens } from '../../model/place.js';
-import type { Comment, Source, Span } from '../source.js';
+import type { Comment, Source, Span, SyntaxProblem } from '../source.js';
 
 /** A word's value without quotes and escapes, and its span including them. */
 export interface Word extends Span {
@@ -75,4 +75,12 @@ const RUN = /[\w.:/*+=,@%-]+/y;
 export function runAt(text: string, at: number): number {
   RUN.lastIndex = at;
   return RUN.test(text) ? RUN.lastIndex : at;
+}
+
+const MAX_PROBLEMS = 100;
+
+/** Replaces the problems beyond the limit with their count. */
+export function truncateProblems(problems: SyntaxProblem[]): void {
+  const more = problems.length - MAX_PROBLEMS;
+  if (more > 0) problems.splice(MAX_PROBLEMS, more, { message: `${more} more problems like these`, span: problems[MAX_PROBLEMS]!.span });
 }

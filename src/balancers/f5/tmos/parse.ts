@@ -1,5 +1,5 @@
 import { tokens } from '../../../model/place.js';
-import type { Word } from '../../../source/conf/statement.js';
+import { truncateProblems, type Word } from '../../../source/conf/statement.js';
 import type { Comment, Source, Span, SyntaxProblem } from '../../../source/source.js';
 import { Cursor } from './cursor.js';
 import { beginsStanza, endOfProgram, HEAD, isProgram } from './irule.js';
@@ -16,8 +16,6 @@ const FIRST_STANZA = new RegExp(`^${HEAD.source}`, 'm');
 /** Text that gets pasted along: prompts, pager lines and shell banners. */
 const NOISE =
   /^(?:[^\s@]*@.*[#$>]\s*(?:tmsh\b.*|list\b.*|show\b.*|cat\b.*)?|\[\S[^\s@]*@[^\]]*\][^#$]*[#$].*|---\(.*\)---.*|Display all \d+ items\?.*|\(END\))$/;
-/** Further problems are only counted. */
-const MAX_PROBLEMS = 100;
 /** How far into a text the first stanza may start, to allow for a banner. */
 const LOOK_AHEAD = 65_536;
 
@@ -94,8 +92,7 @@ export function parseTmos(file: string, original: string): { source: Source; doc
     values.set(key, plain(node, true));
   }
   settle();
-  const more = problems.length - MAX_PROBLEMS;
-  if (more > 0) problems.splice(MAX_PROBLEMS, more, { message: `${more} more problems like these`, span: problems[MAX_PROBLEMS]!.span });
+  truncateProblems(problems);
   const source = { ...sourceOf(file, text, stanzas, cursor.comments), text: original };
   return { source, documents: [Object.fromEntries(values)], problems };
 }

@@ -2,7 +2,7 @@
 import { OWN_ANNOTATIONS } from '../../../collect/node-details.js';
 import { isConditionsKey } from '../../../collect/plain-values.js';
 import { memoize } from '../../../model/memoize.js';
-import { isRecord, type Json, recordAt, recordOf, recordsOf, stringOf } from '../../../model/values.js';
+import { isRecord, type Json, jsonOrUndefined, recordAt, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 
 export interface Fact {
   /** An `item` is a named item of a list, or an entry with conditions of its own, such as a disk. */
@@ -25,13 +25,7 @@ export type Facts = ReadonlyMap<string, Fact>;
 export const ANNOTATION = 'the annotation ';
 
 /** An annotation may hold JSON. */
-function decoded(value: unknown): unknown {
-  try {
-    return typeof value === 'string' && /^[[{]/.test(value) ? JSON.parse(value) : value;
-  } catch {
-    return value;
-  }
-}
+const decoded = (value: unknown): unknown => (typeof value === 'string' && /^[[{]/.test(value) && jsonOrUndefined(value)) || value;
 
 function flatten(encoded: unknown, path: string, key: string, item: string | undefined): Fact[] {
   const value = decoded(encoded);

@@ -1,9 +1,9 @@
 /** Interprets Jinja syntax trees. Whatever is not supported evaluates to an unknown value; no text is ever run as JavaScript. */
-import { isList, lookUp } from '../../../model/values.js';
+import { isList, jsonOrUndefined, lookUp } from '../../../model/values.js';
 import { unknownValue } from '../../../source/shell.js';
 import { negate } from '../../text/evaluation.js';
 import { hasEffect, isMutatingMethod, mutable, mutate, setAttribute, UnknownAssignment, withDoubt } from './assignments.js';
-import { applyFilter, parseJson, takesList } from './filters.js';
+import { applyFilter, takesList } from './filters.js';
 import { applyOperator } from './operators.js';
 import { type Expression, parseTemplate } from './parse.js';
 import { candidatesOf, either } from './selections.js';
@@ -61,7 +61,7 @@ export function render(value: unknown, environment: Environment): unknown {
   if (typeof result !== 'string' || body[0]?.type === 'FilterExpression') return result;
   // Ansible converts rendered text that looks like a Boolean or a list.
   if (result === 'True' || result === 'False') return result === 'True';
-  return result.startsWith('[') ? (parseJson(result.replaceAll("'", '"').replace(/,\s*\]\s*$/, ']')) ?? result) : result;
+  return result.startsWith('[') ? (jsonOrUndefined(result.replaceAll("'", '"').replace(/,\s*\]\s*$/, ']')) ?? result) : result;
 }
 
 function withLocals(environment: Environment, initial: Mapping): Environment {

@@ -1,6 +1,6 @@
 /** Common Jinja and Ansible filters, and Python methods. Undefined stands for an unknown result. */
 import { uniqueBy } from '../../../model/group-by.js';
-import { isList, lookUp } from '../../../model/values.js';
+import { isList, jsonOrUndefined, lookUp } from '../../../model/values.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { negate } from '../../text/evaluation.js';
 import { lookup } from '../lookups.js';
@@ -49,14 +49,6 @@ function combine(mappings: readonly Mapping[], recursive: boolean): Mapping {
     const values = mappings.filter((mapping) => Object.hasOwn(mapping, key)).map((mapping) => mapping[key]);
     return recursive && values.every(isMapping) ? combine(values, true) : values.at(-1);
   });
-}
-
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Undefined unless the text is one valid document. */
@@ -135,7 +127,7 @@ const ON_ANY: Filters<unknown> = {
     value instanceof Missing || ((orFalse || boolean) && truthOf(value) === false) ? fallback : value,
   json_query: (value, [query]) => (isUnknown(query) ? undefined : jsonQuery(value, query)),
   from_yaml: (value) => (isWhollyUnknown(value) ? undefined : fromYaml(textOf(value))),
-  from_json: (value) => parseJson(textOf(value)),
+  from_json: (value) => jsonOrUndefined(textOf(value)),
   mandatory: (value) => value,
   string: textOf,
   quote: (value) => quote(textOf(value)),

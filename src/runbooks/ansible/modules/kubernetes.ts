@@ -1,6 +1,7 @@
 /** The kubernetes.core modules, as the equivalent kubectl and helm commands. */
+import { jsonOrUndefined } from '../../../model/values.js';
 import { hasUnknown } from '../../../source/shell.js';
-import { fromYaml, parseJson } from '../jinja/filters.js';
+import { fromYaml } from '../jinja/filters.js';
 import { isUnknown, isYes, listOf, type Mapping, mappingOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
 import { type Call, NOTHING, notSimulated, type Outcome } from './call.js';
@@ -158,7 +159,7 @@ export function info(call: Call): Outcome {
   if (isYes(args['wait']) && /^(?:deployment|statefulset|daemonset)$/.test(kind)) return kubectl(call, 'rollout', 'status', kind, words);
   if (!isRetried(call) && kind !== 'node') return NOTHING;
   return runShell(call, commandLine('kubectl', 'get', kind, words, '-o', 'json'), ({ stdout }) => {
-    const found = parseJson(withoutNulls(stdout));
+    const found = jsonOrUndefined(withoutNulls(stdout));
     return found === undefined ? {} : { failed: false, resources: mappingOf(found)['items'] ?? [found] };
   });
 }

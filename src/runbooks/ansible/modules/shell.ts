@@ -1,5 +1,6 @@
 /** Runs the command of a task, or the command that is equivalent to its module, in the shell interpreter. */
 import { clusterGateSettleTime } from '../../../kubernetes/addons/recovery.js';
+import { jsonOrUndefined } from '../../../model/values.js';
 import { PLATFORM_ANSIBLE } from '../../../registry/platforms/ansible.js';
 import { regex } from '../../../model/regex.js';
 import { DISTRIBUTION_NAMES } from '../../../kubernetes/platforms/names.js';
@@ -15,7 +16,7 @@ import type { RunbookStep } from '../../runbook.js';
 import type { ShellResult } from '../../shell/shell.js';
 import { merge } from '../documents.js';
 import { render } from '../jinja/evaluate.js';
-import { parseJson, quote } from '../jinja/filters.js';
+import { quote } from '../jinja/filters.js';
 import { isMapping, isWhollyUnknown, type Mapping, mappingOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
 import { adviceFor, type Call, NOTHING, type Outcome, withNamedExpressions } from './call.js';
@@ -43,7 +44,7 @@ export const isRetried = ({ task }: Call): boolean => 'until' in task.fields || 
 
 /** The API omits unset fields, which matters to `is defined`. */
 export function withoutNulls(stdout: string): string {
-  const object = stdout.includes('"metadata"') && parseJson(stdout);
+  const object = stdout.includes('"metadata"') && jsonOrUndefined(stdout);
   return object ? JSON.stringify(object, (_, value) => value ?? undefined, 4) : stdout;
 }
 
