@@ -1,5 +1,5 @@
 /** The commands, links, code and output in the README and `docs/` match the product. */
-import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { load, YAML11_SCHEMA } from 'js-yaml';
 import { suite } from 'uvu';
@@ -7,6 +7,7 @@ import * as assert from 'uvu/assert';
 import { COMMANDS } from '../src/cli/commands.js';
 import { RESOURCES } from '../src/collect/resources.js';
 import { RESULTS } from '../src/model/decision.js';
+import { repository } from './cli/git.js';
 import { folderWith, premortem, root } from './cli/premortem.js';
 import { KUBECTL } from './collect/kubectl.js';
 
@@ -37,14 +38,17 @@ function assertShown(index: number, printed: string) {
     );
 }
 
-readme('the README shows what collect, drainable and waves print for examples/shop', () => {
+/** Calls back with an empty folder, and an environment whose kubectl serves examples/shop. */
+function withShop(use: (folder: string, env: { PATH: string }) => void) {
   const { items } = load(textOf('examples/shop/cluster.yaml'), { schema: YAML11_SCHEMA });
   const lists = RESOURCES.map(({ name, kind, group }) => [
     name,
     JSON.stringify({ items: items.filter((item) => item.kind === kind && item.apiVersion.replace(/\/?v1$/, '') === group) }),
   ]);
   const bin = folderWith({
-    kubectl: KUBECTL,
+    // The gate asks for several resources at once.
+    kubectl: KUBECTL.replace('  get*)', '  get*,*) key=all ;;\n  get*)'),
+    all: JSON.stringify({ items }),
     version: '{"serverVersion":{"gitVersion":"v1.34.3"}}',
     config: 'https://shop.invalid',
     metrics: 'apiserver_request_total 1\n',
@@ -54,7 +58,16 @@ readme('the README shows what collect, drainable and waves print for examples/sh
   const { folder, remove } = folderWith({});
   try {
     chmodSync(join(bin.folder, 'kubectl'), 0o755);
-    const collected = premortem(['collect'], { cwd: folder, env: { PATH: `${bin.folder}:/usr/bin:/bin` }, alone: true });
+    use(folder, { PATH: `${bin.folder}:${process.env.PATH}` });
+  } finally {
+    bin.remove();
+    remove();
+  }
+}
+
+readme('the README shows what collect, drainable and waves print for examples/shop', () =>
+  withShop((folder, env) => {
+    const collected = premortem(['collect'], { cwd: folder, env, alone: true });
     assert.is(collected.status, 0, collected.stderr);
     const answers = ['drainable', 'waves'].map((command) => {
       const { stdout } = premortem([command], { cwd: folder });
@@ -62,11 +75,58 @@ readme('the README shows what collect, drainable and waves print for examples/sh
       return `$ premortem ${command}\n${stdout}`;
     });
     assertShown(1, [`$ premortem collect\n${collected.stderr}`, ...answers].join('\n'));
-  } finally {
-    bin.remove();
-    remove();
-  }
-});
+  }),
+);
+
+/** The exit status of each command, in the order of the README, and a part of its output. */
+const OUTCOMES = [
+  ['collect', 0, 'wrote snapshot.json'],
+  ['drainable', 0, '8 of 11 nodes'],
+  ['waves', 1, 'Left out: worker-5'],
+  ['drainable', 0, /^worker-1\b.*safe/m],
+  ['fix', 1, 'No patch was found'],
+  ['waves', 1, /^#!.*apt-get -y upgrade/s],
+  ['upgradable', 0, 'NO KNOWN BLOCKER'],
+  ['waves', 1, 'upgrade to'],
+  ['lint', 1, 'DO NOT START'],
+  ['lint', 1, 'reboot-control-plane.sh'],
+  ['fix', 0, /^\+\+\+ .*plan.yaml/m],
+  ['review', 0, 'outage/dns-resolution'],
+  ['impact', 0, 'shop/frontend'],
+  ['gate', 0, /^PASSED/m],
+  ['diff', 0, 'No finding has changed'],
+] as const;
+
+readme('every command of the README runs on the example that it names', () =>
+  withShop((folder, env) => {
+    const lines = [...textOf('README.md').matchAll(/`premortem ([^`]+)`|^\$ premortem (.+)|^premortem (.+?) +#/gm)];
+    const commands = lines.map((match) =>
+      [
+        ...match
+          .slice(1)
+          .join('')
+          .matchAll(/'([^']*)'|\S+/g),
+      ].map(([word, quoted]) => quoted ?? word),
+    );
+    assert.equal(
+      commands.map(([name]) => name),
+      OUTCOMES.map(([name]) => name),
+    );
+    const gitops = join(folder, '.gitops-example');
+    cpSync(join(root, 'examples/gitops'), gitops, { recursive: true });
+    repository(gitops);
+    const wrong = commands.flatMap((args, index) => {
+      const [name, status, part] = OUTCOMES[index];
+      const cwd = name === 'diff' ? gitops : args.some((word) => word.startsWith('examples/')) ? root : folder;
+      // The test has no terminal, and its cluster needs no time to settle.
+      const more = { review: ['--plain'], gate: ['--settle', '0s'] }[name] ?? [];
+      const result = premortem([...args, ...more], { cwd, env, input: 'quit\n' });
+      const output = result.stdout + result.stderr;
+      return result.status === status && output.match(part) ? [] : `${args.join(' ')}: status ${result.status}: ${output.slice(-400)}`;
+    });
+    assert.equal(wrong, []);
+  }),
+);
 
 readme("the README shows the incident's actual first finding and verdict", () => {
   const lines = premortem(['lint', 'examples/master-reboot']).stdout.split('\n');
