@@ -8,7 +8,7 @@ import { BuildSources, SourceTexts } from './render/build-sources.js';
 import { emptyRecords, type Gap, type RenderContext, type Rendering, type StagedBuild, startOf } from './render/context.js';
 import type { DeployedObject, Deployer } from './delivery.js';
 import { fieldsOf } from './fields.js';
-import { isFluxKustomization } from './render/flux.js';
+import { isFluxKustomization, withoutVariableNames } from './render/flux.js';
 import { isHelmRelease } from './render/helm-release.js';
 import { isHelmChart } from './render/helm-controller.js';
 import { deliveryOf, policyOf } from './policies.js';
@@ -91,7 +91,7 @@ export class Deployments {
         host: target,
         owner: unit.values ?? unit.path,
         place: startOf(unit.file),
-        render: (context) => renderUnit(context, unit),
+        render: (context) => withoutVariableNames(renderUnit(context, unit)),
       };
     });
     this.pending[0]!.push(...tasks);

@@ -36,6 +36,15 @@ test('a deployer whose name is a placeholder deploys nothing', () => {
   assert.equal(byCluster(prepared({ ...flux, ...template }, { 'apps/web/web.yaml': deployment(3) })), ['prod: update Deployment shop/web']);
 });
 
+test('a folder that substitutes its own variables has each object once', () => {
+  const files = (replicas: number) => ({
+    'clusters/prod/kustomization.yaml': { resources: ['sync.yaml', 'web.yaml'] },
+    'clusters/prod/sync.yaml': fluxKustomization('root', { path: './clusters/prod', postBuild: { substitute: { SITE: 'east' } } }),
+    'clusters/prod/web.yaml': deployment(replicas, {}, 'web-${SITE}'),
+  });
+  assert.equal(byCluster(prepared(files(2), files(3))), ['prod: update Deployment shop/web-east']);
+});
+
 test('overlays that declare the same workload are separate clusters, unless their namespaces differ', () => {
   const overlay = (name: string, namespace?: string) => ({
     [`production/${name}/kustomization.yaml`]: { namespace, resources: ['../../base'] },

@@ -133,7 +133,7 @@ function describeChanges(old: DesiredObject, now: DesiredObject, paths: readonly
   const noise = paths.flatMap((path) => (paths.every(noiseOf) || path[0] !== 'metadata' ? (noiseOf(path) ?? []) : []));
   const fields = fieldNames(paths.filter((path) => !noiseOf(path)));
   const others = [...fields.filter((field) => !described.has(field)), ...new Set(noise)];
-  return [...fields.flatMap((field) => described.get(field) ?? []), ...(others.length > 0 ? [firstOf(others, LISTED)] : [])];
+  return [...new Set(fields.flatMap((field) => described.get(field) ?? [])), ...(others.length > 0 ? [firstOf(others, LISTED)] : [])];
 }
 
 function describeReaders(cluster: ClusterChange, key: string): string[] {

@@ -1,6 +1,6 @@
 /** Flux Kustomizations. */
 import { posix } from 'node:path';
-import { apiGroupOf, type DesiredObject, isKind, kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
+import { apiGroupOf, type DesiredObject, isKind, keyOf, kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
 import { mapStrings, mergeValues, pick, scalarOf } from '../desired/values.js';
 import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { variableOverrides } from '../overrides/flux-variables.js';
@@ -89,6 +89,12 @@ function artifactPath({ find }: RenderContext, name: unknown, path: string): str
 }
 
 const VARIABLE = /(?<!\$)\$\{(\w+)(?::?[=-]([^}]*))?\}/g;
+
+/** In a folder that Flux is bootstrapped from, an object with a variable in its name exists only once a Kustomization has substituted the variable. */
+export function withoutVariableNames(objects: DesiredObject[]): DesiredObject[] {
+  const substitutes = objects.some((object) => isFluxKustomization(object) && valueAt(object.value, 'spec.postBuild'));
+  return substitutes ? objects.filter((object) => isFluxKustomization(object) || !keyOf(object).includes('${')) : objects;
+}
 
 function takesVariables({ value }: DesiredObject): boolean {
   const marks = { ...recordAt(value, 'metadata.labels'), ...recordAt(value, 'metadata.annotations') };
