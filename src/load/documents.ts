@@ -1,4 +1,4 @@
-/** What the documents of one file are, and what they contain. */
+/** Classifies the documents of a file, and reads each with its adapter. */
 import { VERSION_KINDS } from '../generated/versions.js';
 import { recordOf, stringOf } from '../model/values.js';
 import { identified } from '../model/wording.js';
@@ -33,7 +33,7 @@ export const holdsFacts = (parsed: Parsed): boolean =>
 
 const OWN_KIND = `kind["']?\\s*:\\s*["']?(?:${KINDS.join('|')})\\b`;
 const MENTIONS_OWN_FORMAT = new RegExp(`premortem\\.dev/|\\b${OWN_KIND}`);
-/** The key starts a line or follows a brace or comma, unlike one in an excerpt behind a line number. */
+/** Matches our `apiVersion` or `kind` as a real key: at the start of a line or after a brace or comma, not in a numbered excerpt. */
 const DECLARES_OWN_FORMAT = new RegExp(`(?:^|[{,])[ \\t"'-]{0,40}(?:apiVersion["']?\\s*:\\s*["']?premortem\\.dev/|${OWN_KIND})`, 'm');
 
 /**

@@ -1,4 +1,4 @@
-/** Joins the facts of files into inventories, and pairs each plan with its own. */
+/** Joins the facts of files into inventories, and pairs each plan with the inventories that it is checked against. */
 import { cached } from '../model/cached.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
@@ -19,7 +19,7 @@ export interface Pair {
   readonly inventory: Inventory;
 }
 
-/** A file, and what it contains. */
+/** A parsed file with the facts and plans that were read from it. */
 export type FileReading = Reading & { readonly parsed: Parsed };
 
 export interface Pairing {
@@ -41,12 +41,16 @@ export function pairPlans(readings: readonly FileReading[], override: readonly s
   const findings = new Set<Finding>();
   const joined = new Map<string, Inventory[]>();
   const selfContained = new Set(readings.filter(isSelfContained));
-  const plans = readings.flatMap((home) =>
-    home.plans.map((plan) => ({ plan, home, given: override ?? (plan.inventory.length === 0 ? home.parsed.inventory : undefined) })),
+  const plans = readings.flatMap((planFile) =>
+    planFile.plans.map((plan) => ({
+      plan,
+      home: planFile,
+      given: override ?? (plan.inventory.length === 0 ? planFile.parsed.inventory : undefined),
+    })),
   );
   let isIncomplete = false;
 
-  /** Plans with the same files share their inventories. */
+  /** Joins files into inventories. Plans with the same files share the result. */
   function join(files: readonly FileReading[]): Inventory[] {
     const fragments = files.flatMap((file) => file.fragments);
     return cached(joined, fragments.map(({ at }) => `${at.file}${at.pointer}`).join('\n'), () => {
@@ -56,14 +60,14 @@ export function pairPlans(readings: readonly FileReading[], override: readonly s
     });
   }
 
-  const pairs = plans.flatMap(({ plan, home, given }) => {
+  const pairs = plans.flatMap(({ plan, home: planFile, given }) => {
     const files = readings.filter(({ parsed }) => isInventoryOf(parsed.file, plan, given));
-    const standsAlone = given === undefined && plan.inventory.length === 0 && selfContained.has(home);
-    const inventories = join(standsAlone ? files.filter((file) => file === home || !selfContained.has(file)) : files);
+    const standsAlone = given === undefined && plan.inventory.length === 0 && selfContained.has(planFile);
+    const inventories = join(standsAlone ? files.filter((file) => file === planFile || !selfContained.has(file)) : files);
     if (inventories.length === 0) isIncomplete = true;
     // An invalid inventory is reported at its own lines.
     if (inventories.length === 0 && !files.some(isInvalid)) findings.add(missingInventory(plan, readings, override !== undefined));
-    const intended = inventories.filter(({ name }) => name === home.parsed.cluster);
+    const intended = inventories.filter(({ name }) => name === planFile.parsed.cluster);
     return (intended.length > 0 ? intended : inventories).map((inventory) => ({ plan, inventory }));
   });
   if (plans.length === 0) join(readings);
@@ -73,11 +77,13 @@ export function pairPlans(readings: readonly FileReading[], override: readonly s
     readings,
   );
   const factsOnly = [...selfContained].flatMap(({ parsed }) => (parsed.factsOnly ? parsed.file : []));
-  const neighbors = plans.flatMap(({ plan, home }) => (selfContained.has(home) ? selfContainedNeighbors(plan, factsOnly) : []));
+  const neighbors = plans.flatMap(({ plan, home: planFile }) =>
+    selfContained.has(planFile) ? selfContainedNeighbors(plan, factsOnly) : [],
+  );
   return { pairs, inventories: [...joined.values()].flat(), findings: [...findings, ...unlisted, ...neighbors], isIncomplete };
 }
 
-const someOf = (files: readonly string[]): string => (files.length > 3 ? firstOf(files, 3) : files.join(', '));
+const listFiles = (files: readonly string[]): string => (files.length > 3 ? firstOf(files, 3) : files.join(', '));
 
 /** Reports inventories beside a plan that no plan uses, because the plan names other files. */
 function unlistedInventories(plans: readonly Plan[], readings: readonly FileReading[]): Finding[] {
@@ -87,11 +93,11 @@ function unlistedInventories(plans: readonly Plan[], readings: readonly FileRead
       fragments.some(({ upgradePlans }) => upgradePlans === undefined) && !plans.some((plan) => isInventoryOf(parsed.file, plan)),
   );
   return plans.flatMap((plan): Finding[] => {
-    const beside = unused.filter(({ parsed }) => isInventoryOf(parsed.file, { ...plan, inventory: [] }));
-    if (beside.length === 0) return [];
-    const dumps = beside.filter(({ fragments }) => fragments.some(({ authority }) => authority === 'dumped'));
-    const files = (dumps.length > 0 ? dumps : beside).map(({ parsed }) => parsed.file);
-    const [listed, named] = [plan.inventory.join(', '), someOf(files)];
+    const siblings = unused.filter(({ parsed }) => isInventoryOf(parsed.file, { ...plan, inventory: [] }));
+    if (siblings.length === 0) return [];
+    const dumps = siblings.filter(({ fragments }) => fragments.some(({ authority }) => authority === 'dumped'));
+    const files = (dumps.length > 0 ? dumps : siblings).map(({ parsed }) => parsed.file);
+    const [listed, named] = [plan.inventory.join(', '), listFiles(files)];
     const text = `${plan.name} is checked only against ${listed}: ${named} in the same directory ${files.length === 1 ? 'is' : 'are'} not used`;
     const message = identified(text, 'unlisted-inventories', plan.name, listed, named);
     const place: Place = { file: plan.at.file, pointer: `${plan.at.pointer}/spec/inventory` };
@@ -102,12 +108,12 @@ function unlistedInventories(plans: readonly Plan[], readings: readonly FileRead
 
 /** Reports which of the other self-contained files lie beside a self-contained plan, and are therefore not used. */
 function selfContainedNeighbors(plan: Plan, others: readonly string[]): Finding[] {
-  const beside = plan.inventory.length === 0 ? others.filter((file) => isInventoryOf(file, plan)) : [];
-  if (beside.length === 0) return [];
+  const siblings = plan.inventory.length === 0 ? others.filter((file) => isInventoryOf(file, plan)) : [];
+  if (siblings.length === 0) return [];
   const { file, pointer } = plan.at;
-  const [verb, subject] = beside.length === 1 ? ['is', 'it'] : ['are', 'each'];
-  const text = `${someOf(beside)} next to ${file} ${verb} not used: ${subject} contains its own plan and inventory, as this file does`;
-  const message = identified(text, 'self-contained-neighbors', someOf(beside), file, beside.length);
+  const [verb, subject] = siblings.length === 1 ? ['is', 'it'] : ['are', 'each'];
+  const text = `${listFiles(siblings)} next to ${file} ${verb} not used: ${subject} contains its own plan and inventory, as this file does`;
+  const message = identified(text, 'self-contained-neighbors', listFiles(siblings), file, siblings.length);
   return [{ ...problem('input/ignored', { file, pointer }, message, 'to use it, list it under inventory', 'info'), plan: plan.name }];
 }
 

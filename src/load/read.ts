@@ -11,14 +11,14 @@ import { isInvalid, type Pair, pairPlans } from './pairing.js';
 import { withUniqueNames } from './unique-names.js';
 import { userVersionsOf } from '../read/user-versions.js';
 import type { Parsed } from '../read/fragment.js';
-import { withNames } from '../runbooks/plan/patterns.js';
+import { withExpandedPatterns } from '../runbooks/plan/patterns.js';
 import { withAppliedObjects } from '../runbooks/commands/resolve/applied-objects.js';
 import { withSetupToolUpgrades } from '../runbooks/commands/resolve/package-upgrades.js';
-import { withDrains } from './plan/drains.js';
-import { withMachines } from './plan/machines.js';
+import { withSequentialDrains } from './plan/drains.js';
+import { withReplacementDrains } from './plan/machines.js';
 import { withNewNodes } from './plan/new-nodes.js';
-import { withPools } from './plan/node-pools.js';
-import { withServers } from './plan/servers.js';
+import { withPoolRollouts } from './plan/node-pools.js';
+import { withJoiningServers } from './plan/servers.js';
 import { withBatchSizes } from './plan/batch-sizes.js';
 import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
 import { consistencyProblems } from './validate/consistency.js';
@@ -37,7 +37,7 @@ export interface Read {
   readonly findings: readonly Finding[];
   readonly sources: ReadonlyMap<string, Source>;
   readonly invalid: boolean;
-  /** One for each runbook and cluster, also if the runbook has no steps. */
+  /** How each runbook was read for each cluster, including runbooks without steps. */
   readonly readings: readonly RunbookReading[];
 }
 
@@ -80,7 +80,7 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
 
   const upgradePlans = readings.flatMap(({ fragments }) => fragments.flatMap((fragment) => fragment.upgradePlans ?? []));
   const pairs = valid.map(({ plan: written, inventory }): Pair => {
-    const upgraded = PLATFORM_MANIFESTS.reduce((own, { expand }) => expand(own, inventory, upgradePlans), written);
+    const upgraded = PLATFORM_MANIFESTS.reduce((expanded, { expand }) => expand(expanded, inventory, upgradePlans), written);
     const plan = resolveCommands(withAppliedObjects(upgraded, inventory, files), inventory);
     findings.push(...PLATFORM_MANIFESTS.flatMap(({ check }) => check(written, upgraded)));
     findings.push(...consistencyProblems(plan, inventory, options.today));
@@ -103,19 +103,19 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
   };
 }
 
-/** These resolve node names and batch sizes, and add the steps that the cluster's installer and provider perform. */
+/** The passes that resolve node names and batch sizes, and add the steps that the cluster's installer and provider perform. */
 const PLAN_PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
-  withDrains,
+  withSequentialDrains,
   withNewNodes,
-  withNames,
-  withServers,
+  withExpandedPatterns,
+  withJoiningServers,
   withSetupToolUpgrades,
   withBatchSizes,
-  withPools,
-  withMachines,
+  withPoolRollouts,
+  withReplacementDrains,
 ];
 
-/** For a plan whose commands are resolved. */
+/** Applies all passes to a plan whose commands are already resolved. */
 export const expandPlan = (plan: Plan, inventory: Inventory): Plan => PLAN_PASSES.reduce((current, pass) => pass(current, inventory), plan);
 
 const isSameProblem = (one: Finding, other: Finding): boolean =>

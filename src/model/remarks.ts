@@ -3,10 +3,10 @@ import type { Evidence, Finding } from './finding.js';
 import type { Place } from './place.js';
 import { withSimilar, worded, type Wording } from './wording.js';
 
-/** How many places of one kind are kept as evidence; the rest is counted. */
-const PLACES = 20;
+/** How many locations one finding keeps as evidence. Further remarks are only counted. */
+const MAX_EVIDENCE = 20;
 
-/** A problem of the input. Remarks with the same `rule` and `key` become one finding. */
+/** One occurrence of a problem in the input. Remarks with the same `rule` and `key` become one finding. */
 export interface Remark {
   readonly rule: 'input/schema' | 'input/ignored' | 'input/contradiction' | 'input/reference' | 'input/unknown';
   readonly severity: Finding['severity'];
@@ -20,7 +20,7 @@ export interface Remark {
   readonly evidence: readonly [Evidence, ...Evidence[]];
   readonly remediation?: string;
   readonly missing?: Finding['missing'];
-  /** The lists of the remarks of one key are joined. */
+  /** The workloads, namespaces or nodes whose results the problem makes unknown. Remarks of one key merge their lists. */
   readonly doubt?: Doubt;
 }
 
@@ -41,7 +41,7 @@ export class Remarks {
     let group = this.groups.get(key);
     if (!group) this.groups.set(key, (group = { first: remark, evidence: [], subjects: [], doubts: [], count: 0 }));
     group.count++;
-    if (group.evidence.length < PLACES) group.evidence.push(...remark.evidence);
+    if (group.evidence.length < MAX_EVIDENCE) group.evidence.push(...remark.evidence);
     if (remark.subject !== undefined) group.subjects.push(remark.subject);
     if (remark.doubt) group.doubts.push(remark.doubt);
   }

@@ -10,7 +10,7 @@ import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operato
 import {
   copiedAfter,
   findResource,
-  graded,
+  gradedSymptom,
   groupWorkloads,
   majorityOf,
   membersOf,
@@ -60,7 +60,7 @@ export const elasticsearch: Addon = {
     plural: 'elasticsearches',
     paths: ['status.health'],
     // ElasticsearchHealth in the API types of elastic/cloud-on-k8s.
-    symptoms: (cluster) => graded(cluster, 'status.health', ['yellow', 'red', 'unknown'], 'has the health'),
+    symptoms: (cluster) => gradedSymptom(cluster, 'status.health', ['yellow', 'red', 'unknown'], 'has the health'),
   },
   waitingUrl: /[?&]wait_for_status=/,
   detect: (inventory) =>

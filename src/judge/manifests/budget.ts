@@ -17,8 +17,8 @@ const FIELDS = {
   autoscaled: { type: 'bool', what: 'whether an autoscaler can add replicas' },
 } as const;
 
-export const selects = ({ namespace, selector }: DeclaredBudget, { namespace: own = 'default', labels }: Workload): boolean =>
-  namespace === own && selector !== undefined && labels !== undefined && matchesLabelSelector(labels, selector);
+export const selects = ({ namespace, selector }: DeclaredBudget, { namespace: ownNamespace = 'default', labels }: Workload): boolean =>
+  namespace === ownNamespace && selector !== undefined && labels !== undefined && matchesLabelSelector(labels, selector);
 
 const isEvictable = ({ kind, replicas }: Workload): boolean => kind !== 'DaemonSet' && replicas !== 0;
 
@@ -48,7 +48,7 @@ function budgetRow(budget: DeclaredBudget, selected: readonly Workload[], autosc
 
 function overlapRow(workload: Workload, budgets: readonly DeclaredBudget[]): Row<typeof FIELDS> {
   const names = [workload.budget!.name ?? '', ...workload.budget!.others!].sort();
-  const own = budgets.filter(({ namespace, name }) => namespace === workload.namespace && names.includes(name));
+  const overlapping = budgets.filter(({ namespace, name }) => namespace === workload.namespace && names.includes(name));
   const place = placeOf(workload, 'labels');
   return {
     values: {
@@ -64,7 +64,7 @@ function overlapRow(workload: Workload, budgets: readonly DeclaredBudget[]): Row
     place,
     chain: [
       { place, label: 'has several budgets' },
-      ...own.map((budget) => ({ place: placeOf(budget, 'selector'), label: 'selects these pods' })),
+      ...overlapping.map((budget) => ({ place: placeOf(budget, 'selector'), label: 'selects these pods' })),
     ],
   };
 }
@@ -78,7 +78,7 @@ export const manifestBudget = relation({
   declaredRows({ inventory: { workloads }, budgets, rollouts }) {
     const byNamespace = groupBy(workloads, ({ namespace = 'default' }) => namespace);
     const autoscaled = new Set(rollouts.filter((rollout) => rollout.autoscaled).map(({ workload }) => workloadName(workload)));
-    const single = budgets
+    const budgetRows = budgets
       .filter(({ selector }) => selector)
       .map((budget) => {
         const selected = (byNamespace.get(budget.namespace) ?? []).filter((workload) => selects(budget, workload));
@@ -88,6 +88,6 @@ export const manifestBudget = relation({
           selected.some((workload) => autoscaled.has(workloadName(workload))),
         );
       });
-    return [...single, ...workloads.filter(({ budget }) => budget?.others).map((workload) => overlapRow(workload, budgets))];
+    return [...budgetRows, ...workloads.filter(({ budget }) => budget?.others).map((workload) => overlapRow(workload, budgets))];
   },
 });

@@ -19,7 +19,7 @@ export interface DeclaredRollout {
 /** The input of the rules that need no plan: one cluster with its manifests applied. */
 export interface DeclaredCluster {
   readonly inventory: Inventory;
-  /** That of the snapshot, else the one that the repository declares. */
+  /** The Kubernetes version of the snapshot, or else the version that the repository declares. */
   readonly kubernetesVersion: string | undefined;
   readonly budgets: readonly DeclaredBudget[];
   readonly rollouts: readonly DeclaredRollout[];
@@ -35,5 +35,5 @@ export interface DeclaredCluster {
   };
 }
 
-/** Such as `Deployment shop/web`. */
+/** The kind, namespace and name of a workload, such as `Deployment shop/web`. */
 export const workloadName = ({ kind = 'Deployment', namespace = 'default', name }: Workload): string => `${kind} ${namespace}/${name}`;

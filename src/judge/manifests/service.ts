@@ -28,21 +28,23 @@ export const manifestService = relation({
     const namespaces = new Set([...replaced, ...previous.services].map(({ namespace }) => namespace));
     const affected = services.filter(({ namespace, selector = {} }) => namespaces.has(namespace) && Object.keys(selector).length > 0);
     return affected.map((service) => {
-      const old = earlier.get(serviceName(service)) ?? service;
-      const backend = workloadsBehind(old, replaced)[0] ?? workloadsBehind(old, running)[0];
-      const now = backend && current.get(workloadName(backend));
+      const oldService = earlier.get(serviceName(service)) ?? service;
+      const backend = workloadsBehind(oldService, replaced)[0] ?? workloadsBehind(oldService, running)[0];
+      const backendNow = backend && current.get(workloadName(backend));
       const place = placeOf(service, 'selector');
-      const served = now ? [{ place: placeOf(now, isRunning(now) ? 'labels' : 'replicas'), label: 'served the Service' }] : [];
+      const backendEvidence = backendNow
+        ? [{ place: placeOf(backendNow, isRunning(backendNow) ? 'labels' : 'replicas'), label: 'served the Service' }]
+        : [];
       return {
         values: {
           name: serviceName(service),
           served: workloadsBehind(service, running).length > 0,
           backend: backend ? workloadName(backend) : '',
-          backendState: now ? (isRunning(now) ? 'running' : 'stopped') : 'deleted',
+          backendState: backendNow ? (isRunning(backendNow) ? 'running' : 'stopped') : 'deleted',
           snapshot: nodes.length > 0,
         },
         place,
-        chain: [{ place, label: 'selects no pod' }, ...served],
+        chain: [{ place, label: 'selects no pod' }, ...backendEvidence],
       };
     });
   },

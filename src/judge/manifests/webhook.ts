@@ -22,19 +22,19 @@ export const manifestWebhook = relation({
   declaredRows({ inventory: { webhooks, services, workloads }, deletedWorkloads, previous }) {
     const candidates = [...workloads, ...deletedWorkloads];
     return webhooks.map((webhook) => {
-      const isOwn = (one: Service): boolean => serviceId(one) === `Service ${webhook.service}`;
-      const service = services.find(isOwn);
+      const isWebhookService = (one: Service): boolean => serviceId(one) === `Service ${webhook.service}`;
+      const service = services.find(isWebhookService);
       const backends = service ? workloadsBehind(service, candidates) : [];
       const [backend] = backends;
-      const isDeclared = backend !== undefined && backends.every(({ replicas }) => replicas !== undefined);
+      const hasReplicaCounts = backend !== undefined && backends.every(({ replicas }) => replicas !== undefined);
       return {
         values: {
           name: webhook.name,
           service: webhook.service ?? '',
-          serviceDeleted: !service && previous.services.some(isOwn),
+          serviceDeleted: !service && previous.services.some(isWebhookService),
           failsClosed: webhook.failurePolicy !== 'Ignore',
           backend: backend ? workloadId({ kind: 'Deployment', ...backend }) : '',
-          replicas: isDeclared ? backends.reduce((sum, { replicas }) => sum + replicas!, 0) : -1,
+          replicas: hasReplicaCounts ? backends.reduce((sum, { replicas }) => sum + replicas!, 0) : -1,
           blocksPods: ['default', service?.namespace ?? 'default'].some((one) => interceptsPodCreation(webhook, one, undefined).likely),
         },
         place: placeOf(webhook),

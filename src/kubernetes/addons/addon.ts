@@ -13,28 +13,28 @@ import type { ConditionReport, HealthReport } from './health.js';
 export interface Addon {
   /** The product's name, as in `Installation.addon`. */
   readonly name: string;
-  /** The objects that it reads. Budgets owned by one of these API groups belong to it. */
+  /** The kinds to read for the add-on. A PodDisruptionBudget whose owner is in one of these API groups belongs to the add-on. */
   readonly requests: readonly ResourceRequest[];
   readonly health?: HealthReport;
   readonly conditions?: ConditionReport;
-  /** The image of its controller, which watches the API, and its `role` among the inventory's clients. */
+  /** The image of the add-on's controller, which watches the API, and the controller's `role` among the inventory's clients. */
   readonly apiClient?: { readonly image: RegExp; readonly role: string };
-  /** The programs with which a script checks its recovery, besides kubectl and curl. */
+  /** The programs with which a script checks the add-on's recovery, besides kubectl and curl. */
   readonly clients?: readonly string[];
-  /** Matches a URL that answers only once it has recovered. */
+  /** Matches a URL that answers only once the add-on has recovered. */
   readonly waitingUrl?: RegExp;
-  /** A program that acts on all its nodes, and that scripts run in a container, with `kubectl exec` or this plugin of kubectl. */
+  /** An administration program that acts on a whole installation. Scripts run it with `kubectl exec` or this kubectl plugin. */
   readonly toolbox?: { readonly program: string; readonly plugin: string };
-  /** The `args` and `env` that a snapshot keeps of its containers, given the last part of the image's path. Undefined for others. */
+  /** The `args` and `env` that a snapshot keeps of a container, given the base name of its image. Undefined for unrelated images. */
   readonly containerSettings?: (container: Json, image: string) => Json | undefined;
   /** The ConfigMap to collect for a StatefulSet, and what to keep of it. */
   readonly configMap?: { readonly nameFor: (name: string, statefulSet: Json) => string | undefined; readonly data: FieldMap };
-  /** Set if its pods start sealed. `unsealedBy` is undefined for the spec of any other pod. */
+  /** Set if the add-on's pods start sealed. `unsealedBy` returns undefined for the spec of an unrelated pod. */
   readonly seal?: { readonly unsealedBy: (spec: Cursor) => Workload['unsealedBy']; readonly statusCommand: string };
   /** A PodDisruptionBudget that counts failure domains instead of pods. */
   readonly perNodeBudget?: { readonly name: string; readonly ownerKind: string };
   readonly provisioner?: Provisioner;
-  /** Where it keeps data on the disks of nodes. */
+  /** The directories in which the add-on keeps data on nodes. */
   readonly hostDirectories?: (inventory: Inventory) => HostDirectory[];
   /** Facts about a workload that only knowledge of the add-on reveals. */
   readonly refine?: (workload: Workload, inventory: Inventory) => Partial<Workload> | undefined;
@@ -46,17 +46,17 @@ export interface Provisioner {
   readonly title: string;
   /** The setting that lets the provisioner replace this many nodes of a pool at once, and a command that simulates such a rollout. */
   readonly rolloutWith: (pool: string, batch: number) => { readonly setting: string; readonly command: string };
-  /** The node label that names the pool, which is one of its cluster-scoped resources. */
+  /** The node label that names the pool. A pool is a cluster-scoped resource of the provisioner. */
   readonly poolLabel: string;
-  /** The key of the taint on a node that it is removing. */
+  /** The key of the taint on a node that the provisioner is removing. */
   readonly leavingTaint: string;
-  /** The annotation that protects a pod or a node from it. */
+  /** The annotation that keeps the provisioner from disrupting a pod or a node. */
   readonly annotation: string;
-  /** The name of its workload, and a part of that image. */
+  /** The name of the provisioner's workload, and a substring of its image. */
   readonly controller: { readonly name: string; readonly image: string };
-  /** Whether it may replace a node by itself after an upgrade of the control plane. */
+  /** Whether the provisioner may replace a node unprompted after an upgrade of the control plane. */
   readonly mayReplaceAfterUpgrade: (node: Node) => boolean;
-  /** The nodes that it replaces when an object changes. `objects` are those of the cluster afterwards, and `nodes` come from a snapshot. */
+  /** The nodes that are replaced when an object changes. `objects` lists the cluster after the change; `nodes` come from a snapshot. */
   readonly replacementsAfter: (
     change: ObjectChange,
     objects: () => readonly Json[],
@@ -70,13 +70,13 @@ export interface ObjectChange {
 }
 
 export interface NodeReplacement {
-  /** Such as `NodePool default`. */
+  /** The kind and name of the pool, such as `NodePool default`. */
   readonly pool: string;
-  /** The changed fields that cause it. */
+  /** The changed fields that cause the replacement. */
   readonly fields: readonly string[];
-  /** Undefined without a snapshot. */
+  /** How many nodes are replaced. Undefined without a snapshot. */
   readonly nodes: number | undefined;
-  /** Undefined if it depends on the unknown size of the pool. */
+  /** How many nodes are replaced at once. Undefined if that depends on the unknown size of the pool. */
   readonly atOnce: number | undefined;
   /** False if the nodes may still fit the new settings. */
   readonly isCertain: boolean;
@@ -86,7 +86,7 @@ export interface NodeReplacement {
 export interface Member {
   readonly workload: Workload;
   readonly pod: string;
-  /** Its node when the plan starts. */
+  /** The pod's node when the plan starts. */
   readonly node: string | undefined;
 }
 
@@ -98,26 +98,26 @@ export interface Installation {
   readonly namespace: string | undefined;
   readonly place: Place;
   readonly members: readonly Member[];
-  /** Other workloads whose changes call `update`. */
+  /** Workloads besides the members whose changes trigger `Operator.update`. */
   readonly consumers?: readonly Workload[];
   /** Set if a member that is Ready still has to catch up. */
   readonly resyncs?: true;
-  /** Set if its PodDisruptionBudgets only hold back drains, and say nothing about availability. */
+  /** Set if the installation's PodDisruptionBudgets only delay drains, and state no availability requirement. */
   readonly budgetsOnlyHoldDrains?: boolean;
   /** The members whose budget allows no disruption until their node is cordoned. Karpenter replaces no drifted node that has one. */
   readonly awaitingCordon?: readonly Member[];
-  /** The `AddonSetting.addon` of the commands that apply to it. */
+  /** The `AddonSetting.addon` of the commands that configure the installation. */
   readonly settings?: string;
-  /** It announces the addresses of LoadBalancer Services, in place of a cloud load balancer. */
+  /** The installation announces the addresses of LoadBalancer Services, in place of a cloud load balancer. */
   readonly announcesServices?: true;
-  /** Its operator reacts to `ClusterView.upgradedTo`. */
+  /** The simulated operator reacts to `ClusterView.upgradedTo`. */
   readonly simulatesUpgrade?: true;
   readonly remedy: string;
-  /** For groups of nodes that are drained in turn: the commands that move its primary off each group beforehand. */
+  /** For groups of nodes that are drained in turn: the commands that move the primary off each group beforehand. */
   readonly switchover?: (groups: readonly (readonly string[])[]) => string[][];
   /** A command that succeeds only after recovery, and the patterns that equivalent commands all match. */
   readonly recovery: { readonly command: string; readonly patterns: readonly RegExp[] };
-  /** Called once for each simulated scenario. */
+  /** Creates the simulated operator, once for each scenario. */
   readonly simulate?: (view: ClusterView) => Operator;
 }
 
@@ -135,9 +135,9 @@ export interface Outage {
   readonly kind: 'data-unavailable' | 'service-unreachable';
   readonly target: string;
   readonly reason: Reason;
-  /** The members whose absence causes it. */
+  /** The members whose absence causes the outage. */
   readonly members: readonly Member[];
-  /** It depends on data placement or on how long catching up takes. */
+  /** The outage is not certain: it depends on data placement or on how long members take to catch up. */
   readonly isPossible: boolean;
 }
 
@@ -153,11 +153,11 @@ export interface Operator {
   readonly onNodeRemoved?: (member: Member) => void;
   /** Reacts to a change, and returns what is unavailable now. */
   readonly update?: () => readonly Outage[];
-  /** By default, recovery means that all members are in sync. */
+  /** Whether the installation has recovered. By default, all members must be in sync. */
   readonly isRecovered?: () => boolean;
   /** Why a recovery check with this text fails even after recovery. */
   readonly obstacleTo?: (check: string) => string | undefined;
-  /** Whether external traffic for a Service may enter through a node; undefined for the Services of others. */
+  /** Whether external traffic for a Service may enter through a node. Undefined if the add-on does not announce the Service. */
   readonly routesThrough?: (service: string, node: string) => boolean | undefined;
 }
 
@@ -188,6 +188,6 @@ export interface ClusterView {
   readonly upgradedTo: () => string | undefined;
   /** The values of each `AddonSetting` so far, in order. */
   readonly settings: readonly string[];
-  /** Whether a time has passed since this was first asked. It starts again when the member goes down. */
+  /** Whether `duration` has passed since the first call for this member and `what`. The timer restarts when the member goes down. */
   readonly hasElapsed: (member: Member, what: string, duration: Range) => boolean;
 }

@@ -11,19 +11,19 @@ export interface Symptom {
   readonly key: string;
   /** A higher degree of the same symptom is worse. */
   readonly degree: number;
-  /** A predicate for the object: `is degraded`. */
+  /** The end of a sentence that begins with the object's name, such as `is degraded`. */
   readonly text: string;
-  /** The key of the symptom that a snapshot of an earlier version shows in its place. */
+  /** The key that this symptom has in a snapshot from an earlier version of premortem. */
   readonly formerKey?: string;
 }
 
 export interface HealthReport extends ResourceRequest {
   readonly plural: string;
-  /** As in `Installation.addon`. */
+  /** The product's name, as in `Installation.addon`. */
   readonly addon: string;
-  /** Set if it is healthy while members still catch up. Selects their pods by label. */
+  /** Set if the status is healthy while members still catch up. Selects the pods of those members by label. */
   readonly omitsResync?: (labels: Readonly<Record<string, string>>) => boolean;
-  /** Set if its objects are storage that workloads of any namespace may use. */
+  /** Set if the objects are storage that workloads of any namespace may use. */
   readonly isStorage?: true;
   /** What `collect` keeps besides `paths`. */
   readonly kept?: FieldMap;
@@ -41,19 +41,19 @@ export interface ReportedHealth {
 
 /** The conditions of a custom resource whose names do not say what they mean. */
 export interface ConditionReport {
-  /** `Kind.group`. */
+  /** The custom resource, as `Kind.group`. */
   readonly kind: string;
-  /** Undefined leaves the meaning to the words of the type. */
+  /** What a condition means. If undefined, the meaning is inferred from the words in `type`. */
   readonly meaningOf: (type: string, reason: string) => ConditionMeaning | undefined;
-  /** Set if its conditions have no `status`. */
+  /** Set if the resource's conditions have no `status` field. */
   readonly isTrueIfPresent?: true;
   /** Matches the images of the pods that reconcile objects of this kind. */
   readonly controllerImage?: RegExp;
-  /** Set if it reports health outside of its conditions. `collect` keeps the text at `paths`, masked. */
+  /** Set if the resource reports health outside of its conditions. `collect` keeps the text at `paths`, masked. */
   readonly health?: { readonly paths: readonly string[]; readonly unhealthyState: (object: Json) => ReportedHealth | undefined };
 }
 
-/** By `Kind.group`. */
+/** The condition reports of all add-ons, by `Kind.group`. */
 export const CONDITION_REPORTS: ReadonlyMap<string, ConditionReport> = new Map(
   fromAddons(({ conditions }) => conditions).map((report) => [report.kind, report]),
 );

@@ -8,7 +8,7 @@ import { type Json, scalarAt, textAt, valuesAt } from '../../model/values.js';
 import type { ClusterView, Member, Outage, Reason } from './addon.js';
 import type { Symptom } from './health.js';
 
-/** From Ready to in sync. It depends on the amount of data, so this is the project's own estimate. */
+/** The time that a Ready member takes to catch up. It depends on the amount of data, so this is the project's own estimate. */
 export const RESYNC: Range = { least: 10_000, likely: 60_000, most: 30 * 60_000 };
 /** How long a drain is assumed to wait for data to be copied. The report states this assumption. */
 export const AWAITED_RESYNC = 120_000;
@@ -60,7 +60,7 @@ export interface Redundancy {
   /** How many domains may be out of sync. */
   readonly tolerates: number;
   readonly reason: Reason;
-  /** Undefined for members that hold none of the data. */
+  /** The failure domain of a member. Undefined if the member holds none of the data. */
   readonly domainOf: (member: Member) => string | undefined;
   /** Set if the replication settings are defaults that the data may not follow. */
   readonly isAssumed?: boolean;
@@ -68,7 +68,7 @@ export interface Redundancy {
 
 export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
-/** An outage while fewer than `needed` of these members run. Catching up does not count. */
+/** An outage while fewer than `needed` voters run. A voter that is catching up counts as running. */
 export function quorumOutages(
   { outOfSync }: ClusterView,
   voters: readonly Member[],
@@ -93,8 +93,8 @@ export function redundancyOutages({ outOfSync }: ClusterView, { target, tolerate
   return [{ kind: 'data-unavailable', target, reason, members, isPossible: isAssumed === true || down <= tolerates }];
 }
 
-/** A status field whose bad values are listed from the mildest to the worst. */
-export const graded = (object: Json, path: string, bad: readonly string[], verb: string): Symptom[] => {
+/** The symptom of a status field, if its value is among `bad`, which is ordered from the mildest to the worst. */
+export const gradedSymptom = (object: Json, path: string, bad: readonly string[], verb: string): Symptom[] => {
   const value = scalarAt(object, path) ?? '';
   return bad.includes(value) ? [{ key: path, degree: bad.indexOf(value) + 1, text: `${verb} ${value}` }] : [];
 };

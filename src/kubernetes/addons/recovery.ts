@@ -7,7 +7,7 @@ import type { Installation } from './addon.js';
 import { HEALTH_REPORTS } from './health.js';
 import { installationsOf } from './installations.js';
 
-const MAX_DEPTH = 3;
+const MAX_SCRIPT_DEPTH = 3;
 
 const cacheOf = memoize((_inventory: Inventory) => new Map<string, readonly Installation[]>());
 
@@ -16,7 +16,7 @@ export function installationsCheckedBy(inventory: Inventory, gate: Gate): readon
   if (typeof gate === 'string') return [];
   const key = JSON.stringify([gate.command, gate.expect]);
   const cache = cacheOf(inventory);
-  if (!cache.has(key)) cache.set(key, canFail(gate.command) ? matching(installationsOf(inventory), gate) : []);
+  if (!cache.has(key)) cache.set(key, canFail(gate.command) ? matchInstallations(installationsOf(inventory), gate) : []);
   return cache.get(key)!;
 }
 
@@ -33,7 +33,7 @@ export const clusterGateSettleTime = memoizeRecent((command: string): number | u
 export const isSimulatedGate = (inventory: Inventory, gate: Gate): boolean =>
   typeof gate === 'string' || clusterGateSettleTime(gate.command) !== undefined || installationsCheckedBy(inventory, gate).length > 0;
 
-/** The status of a Kafka cluster does not show whether its replicas have caught up. */
+/** Whether the status of an installation shows that its replicas have caught up. The status of a Kafka cluster does not. */
 const showsRecovery = ({ addon }: Installation): boolean => HEALTH_REPORTS.some((report) => report.addon === addon && !report.omitsResync);
 
 const alwaysSucceeds = (node: Syntax.SyntaxNode): boolean =>
@@ -41,16 +41,16 @@ const alwaysSucceeds = (node: Syntax.SyntaxNode): boolean =>
     ? node.operators.at(-1) === '||' && alwaysSucceeds(node.commands.at(-1)!)
     : node.type === 'Command' && /^(?:echo|printf|true|:)$/.test(node.name?.value ?? '');
 
-/** A polling loop holds the plan even if a message follows it. */
+/** Whether a gate's command can block the plan. A polling loop can, even if a message follows the loop. */
 const canFail = (text: string): boolean => {
   const commands = parseShell(text).statements.map(({ command }) => command);
   return !commands.every(alwaysSucceeds) && !(commands.at(-1)!.type === 'AndOr' && alwaysSucceeds(commands.at(-1)!));
 };
 
-/** The words of each call, also of those in a quoted script. */
+/** The words of each command in a shell text, including commands in quoted scripts. */
 function callsIn(text: string, depth = 0): (readonly string[])[] {
   const calls = simpleCommands(text).map(({ words }) => words);
-  const scripts = depth < MAX_DEPTH ? calls.flat().filter((word) => /\s/.test(word)) : [];
+  const scripts = depth < MAX_SCRIPT_DEPTH ? calls.flat().filter((word) => /\s/.test(word)) : [];
   return [...calls, ...scripts.flatMap((script) => callsIn(script, depth + 1))];
 }
 
@@ -63,8 +63,8 @@ function splitNamespace(words: readonly string[]): { namespace: string | undefin
   return { namespace: /^[a-z0-9-]+$/.exec(all[index + 1] ?? '')?.[0], rest: all.toSpliced(index, 2) };
 }
 
-/** What a check looks for is in its queries and filters, so the patterns of an add-on apply to the text. */
-function matching(installations: readonly Installation[], { command, expect }: Exclude<Gate, string>): readonly Installation[] {
+/** The installations that a gate checks. Patterns match the whole text, because queries and filters show what the gate tests. */
+function matchInstallations(installations: readonly Installation[], { command, expect }: Exclude<Gate, string>): readonly Installation[] {
   if (clusterGateSettleTime(command) !== undefined) return installations.filter(showsRecovery);
   const text = expect === undefined ? command : `${command} | grep ${expect}`;
   const calls = callsIn(command).map(splitNamespace);

@@ -25,7 +25,7 @@ export interface OwnedBudget {
   readonly workload: Workload;
   readonly budget: Budget;
   readonly owner: string;
-  /** Whether an add-on models its operator. */
+  /** Whether an add-on models the operator that owns the budget. */
   readonly isKnown: boolean;
 }
 
@@ -48,6 +48,6 @@ const operatorBudgets = memoize(
   (inventory: Inventory): ReadonlySet<Budget> => new Set(ownedBudgets(inventory).map(({ budget }) => budget)),
 );
 
-/** An operator's budget may protect data, and the operator would undo a change to it. */
+/** Whether an operator manages a budget. Such a budget may protect data, and the operator would revert an edit. */
 export const isOperatorBudget = (inventory: Inventory, budget: Budget): boolean =>
   budget.perNode === true || operatorBudgets(inventory).has(budget);

@@ -4,7 +4,7 @@ import { CHECK_FIELDS, type CheckTimes, ms, NO_CHECK, upTo } from './health-chec
 import { DEFAULT_BALANCER_TRAITS, fixedSetting, type BalancerTraits } from './traits.js';
 import type { BalancerVendor } from './vendor.js';
 
-const CHECK = { interval: 5000, fall: 3 };
+const DEFAULT_CHECK = { interval: 5000, fall: 3 };
 
 /** A balancer of an unknown product. Missing settings are explored, and the riskier value is assumed. */
 export const generic: BalancerVendor = {
@@ -23,24 +23,24 @@ export const generic: BalancerVendor = {
       passThrough: balancer.mode === 'pass-through',
       ...checkTimes(balancer),
       closes: { value: closes, field: 'serviceDownAction', default: false, words: { true: 'reset', false: 'none' } },
-      keepAlive: timer(balancer.tcp?.keepAliveInterval, 'tcp/keepAliveInterval'),
-      idle: timer(balancer.tcp?.idleTimeout, 'tcp/idleTimeout'),
+      keepAlive: timerSetting(balancer.tcp?.keepAliveInterval, 'tcp/keepAliveInterval'),
+      idle: timerSetting(balancer.tcp?.idleTimeout, 'tcp/idleTimeout'),
       keepAlivesRefreshIdle: { value: balancer.tcp?.keepAlivesRefreshIdle, field: 'tcp/keepAlivesRefreshIdle', default: true, words: {} },
       retransmission: retransmissionTimeoutAt(sysctl(balancer.sysctl, 'net.ipv4.tcp_retries2') ?? TCP_RETRIES2),
     };
   },
 };
 
-const timer = (text: string | undefined, field: string): BalancerTraits['idle'] =>
+const timerSetting = (text: string | undefined, field: string): BalancerTraits['idle'] =>
   text === undefined ? { value: undefined, field, default: 'none', words: {} } : fixedSetting(ms(text) ?? 'none', field);
 
 /** Without `fall`, a timeout that exceeds the interval covers the whole detection, as on F5. Otherwise it limits each check. */
 function checkTimes({ monitor }: LoadBalancer): CheckTimes {
-  if (monitor === 'none') return { ...NO_CHECK, markUp: CHECK.interval };
-  const interval = ms(monitor?.interval) ?? CHECK.interval;
+  if (monitor === 'none') return { ...NO_CHECK, markUp: DEFAULT_CHECK.interval };
+  const interval = ms(monitor?.interval) ?? DEFAULT_CHECK.interval;
   const timeout = ms(monitor?.timeout);
   const isTotal = timeout !== undefined && monitor?.fall === undefined && timeout > (ms(monitor?.interval) ?? 0);
-  const refusal = isTotal ? timeout : interval * (monitor?.fall ?? CHECK.fall);
+  const refusal = isTotal ? timeout : interval * (monitor?.fall ?? DEFAULT_CHECK.fall);
   const detection = isTotal ? timeout : refusal + (timeout ?? interval);
   const markUp = interval * (monitor?.rise ?? 1) + (ms(monitor?.timeUntilUp) ?? 0);
   return { detection: upTo(detection, interval), refusal: { ...upTo(refusal, interval), least: 0 }, markUp };

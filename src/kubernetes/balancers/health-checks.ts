@@ -13,7 +13,7 @@ export const ms = (text: string | undefined): number | undefined => (text === un
 /** Without a health check, no member is ever marked down. */
 export const NO_CHECK: CheckTimes = { detection: undefined, refusal: undefined, markUp: 0 };
 
-/** A member can fail at any point of the interval between two checks. */
+/** A detection time of at most `most`. It varies by one interval, because a member can fail at any point between two checks. */
 export const upTo = (most: number, interval: number): Range => ({
   least: Math.max(0, most - interval),
   likely: most - Math.round(interval / 2),
@@ -31,7 +31,7 @@ export function periodicCheck(
   if (monitor === 'none') return NO_CHECK;
   const interval = ms(monitor?.interval) ?? defaults.interval;
   const pauses = ((monitor?.fall ?? defaults.fall) - 1) * interval;
-  const from = (least: number): Range => ({ least, likely: least + Math.round(interval / 2), most: least + interval });
+  const rangeFrom = (least: number): Range => ({ least, likely: least + Math.round(interval / 2), most: least + interval });
   const timeout = ms(monitor?.timeout) ?? defaults.timeout ?? interval;
-  return { detection: from(pauses + timeout), refusal: from(pauses), markUp: interval * (monitor?.rise ?? defaults.rise ?? 1) };
+  return { detection: rangeFrom(pauses + timeout), refusal: rangeFrom(pauses), markUp: interval * (monitor?.rise ?? defaults.rise ?? 1) };
 }

@@ -22,7 +22,7 @@ export interface BalancerTraits {
   readonly passThrough: boolean;
   /** The time to mark an unresponsive member down. Undefined if members are never marked down. */
   readonly detection: Range | undefined;
-  /** The same for a member that refuses connections or returns errors, so that checks fail without timing out. */
+  /** The time to mark down a member that refuses connections or returns errors, so that checks fail without timing out. */
   readonly refusal: Range | undefined;
   /** The field that determines `detection`. */
   readonly detectionField: string;
@@ -30,7 +30,7 @@ export interface BalancerTraits {
   readonly closes: BalancerSetting<boolean>;
   /** The name and values of `closes` in the vendor's user interface, and the inventory's `value` that closes. */
   readonly closesInUi?: { readonly name: string; readonly keeps: string; readonly closes: string; readonly value: string };
-  /** How the client learns of that: by an immediate FIN or RST, or by a RST in reply to its next packet. */
+  /** How a client learns that its connection was closed: by an immediate FIN or RST, or by a RST in reply to its next packet. */
   readonly closing: 'at-once' | 'next-packet';
   /** The time from the mark-down until connections are closed. */
   readonly closingDelay: number;
@@ -38,13 +38,13 @@ export interface BalancerTraits {
   readonly dropsServerSide: boolean;
   /** The idle time before the balancer sends a TCP keepalive to the member. */
   readonly keepAlive: BalancerSetting<number | 'none'>;
-  /** The probes after the first. Undefined if no limit is documented: they then continue until one is answered. */
+  /** The keepalive probes after the first. Undefined if no limit is documented: probes then continue until one is answered. */
   readonly probing: { readonly interval: number; readonly probes: number } | undefined;
   /** The idle timeout for client connections. */
   readonly idle: BalancerSetting<number | 'none'>;
   /** Sends RST or FIN when an idle connection expires. */
   readonly notifiesClientOnIdleTimeout: boolean;
-  /** An earlier idle timeout, after which it sends a FIN to the member only. */
+  /** An earlier idle timeout, after which the balancer sends a FIN to the member only. */
   readonly halfClose: { readonly value: number; readonly field: string } | undefined;
   /** Whether the client's TCP keepalives reset the idle timer. */
   readonly keepAlivesRefreshIdle: BalancerSetting<boolean>;
@@ -70,16 +70,16 @@ export interface BalancerTraits {
   readonly failsOpen: boolean;
   /** Applies new settings in a new process, while established connections stay with the old one. */
   readonly reloads: boolean;
-  /** How long it retransmits to a dead member, from the first unacknowledged write. */
+  /** How long the balancer retransmits to a dead member, from the first unacknowledged write. */
   readonly retransmission: number;
   /** The time from a member serving again until it is back in rotation. */
   readonly markUp: number;
-  /** How long it tries to connect to a member before trying another. Undefined if it never does. */
+  /** How long the balancer tries to connect to a member before trying another. Undefined if it never tries another. */
   readonly redispatch: number | undefined;
   /** With `redispatch`: how many other members one connection may try, and until when. */
   readonly maxRetries: number;
   readonly retryWindow: number;
-  /** Without `redispatch`, how long it tries to connect before closing the client's connection. Undefined if unknown. */
+  /** Without `redispatch`, how long the balancer tries to connect before closing the client's connection. Undefined if unknown. */
   readonly connectTimeout: number | undefined;
 }
 

@@ -5,7 +5,7 @@ import type { Monitor } from './health-checks.js';
 import type { BalancerTraits } from './traits.js';
 
 export interface BalancerVendor {
-  /** As in `vendor`. Unless it is `managed`, a product with `runsAs` is also a `component` of that name. */
+  /** The `vendor` in an inventory. If `runsAs` is set and not `managed`, also the `component` by which a step stops the balancer. */
   readonly name: NonNullable<LoadBalancer['vendor']>;
   /** Other spellings of the name, in lower case and without separators. */
   readonly aliases?: readonly string[];
@@ -17,19 +17,19 @@ export interface BalancerVendor {
    * control-plane nodes, which elect the holder of the address. `managed`: a cloud provider runs it, and keeps it redundant.
    */
   readonly runsAs?: 'proxy' | 'vrrp' | 'pod' | 'managed';
-  /** Its service has other common uses, so its name in a runbook does not show a balancer. */
+  /** The service has other common uses, so its name in a runbook does not imply a load balancer. */
   readonly hasOtherUses?: true;
-  /** The prefix of the Ansible modules that manage it. */
+  /** The prefix of the Ansible modules that manage the balancer. */
   readonly ansibleModules?: string;
-  /** When rules may rely on its default health check. Otherwise they need an interval or a timeout. */
+  /** When rules may rely on the vendor's default health check. Otherwise they need an interval or a timeout. */
   readonly hasCheckDefaults?: 'always' | 'with-monitor';
   /** Whether an HTTP health check accepts every status. */
   readonly acceptsAnyStatus?: (monitor: Monitor) => boolean;
-  /** The default of `redispatch`, if it can retry a connection on another member. */
+  /** The default of `redispatch`, if the balancer can retry a connection on another member. */
   readonly redispatch?: boolean;
   readonly usesFirstBackupOnly?: true;
   readonly appliance?: Appliance;
-  /** How the operator changes a member or a setting, if that has no command. */
+  /** Instructions for changing a member or a setting by hand, where `fix` has no command to print. */
   readonly memberHint?: (pool: string, member: string, operation: string) => string;
   readonly settingHint?: (pool: string, field: string, value: string) => string | undefined;
 }
@@ -38,13 +38,13 @@ export interface BalancerVendor {
 export interface Appliance {
   readonly maker: string;
   readonly product: string;
-  /** The Ansible variable with its ssh destination. Scripts use it in upper case. */
+  /** The Ansible variable with the appliance's ssh destination. Scripts use the name in upper case. */
   readonly variable: string;
   readonly program: string;
   readonly setMember: (balancer: SiteBalancer, member: SiteMember, operation: string, apiPort: string) => string;
   readonly deleteConnections: (address: string, port: string | number) => string;
   readonly showMembers: (balancer: SiteBalancer) => string;
-  /** Changes that persist. `setField` is undefined for a field without a command. */
+  /** The commands that change a setting persistently. Undefined for a field without a command. */
   readonly setField: (balancer: SiteBalancer, field: string, value: string) => string[] | undefined;
   readonly addMember: (balancer: SiteBalancer, member: SiteMember, apiPort: string) => string[];
 }

@@ -8,7 +8,7 @@ import type { ResourceRequest } from '../../model/resource.js';
 export interface PlatformChange {
   readonly id: string;
   readonly isPlatform: (node: Node) => boolean;
-  /** It takes effect when the control plane reaches a version, or when nodes with an operating system are first added. */
+  /** The change takes effect when the control plane reaches a version, or when nodes with an operating system are first added. */
   readonly trigger: { readonly kubernetes: string } | { readonly osImage: string; readonly defaultSince: string };
   readonly severity: 'error' | 'warning';
   /** The fields that `affected` reads from `Inventory.resources`. */

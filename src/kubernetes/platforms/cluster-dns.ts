@@ -3,7 +3,7 @@ import { PLATFORMS } from '../../registry/platforms.js';
 /** Generic names for cluster DNS. */
 const DNS_WORDS: ReadonlySet<string> = new Set(['dns', 'coredns', 'kube-dns']);
 
-/** Where the platforms that do not use CoreDNS's usual names run it. */
+/** The cluster DNS of each platform that does not use CoreDNS's usual names. */
 export const PLATFORM_DNS = PLATFORMS.flatMap(({ dns }) => (dns?.names ? { namespace: 'kube-system', ...dns, names: dns.names } : []));
 
 export const DNS_NAMESPACES: ReadonlySet<string> = new Set(['kube-system', ...PLATFORM_DNS.map(({ namespace }) => namespace)]);
@@ -14,12 +14,12 @@ export const DNS_NAMES: ReadonlySet<string> = new Set(['coredns', 'kube-dns', ..
 export const runsOnEveryNode = (name = ''): boolean =>
   PLATFORM_DNS.some((dns) => dns.runsOnEveryNode && (dns.namespace === name || dns.names.includes(name)));
 
-/** Whether a name or namespace/Kind/name in a step refers to cluster DNS. `own` lists its other names in this cluster. */
-export function refersToDns(given: string, own: readonly (string | undefined)[]): boolean {
-  const [namespace, kind, ...rest] = given.toLowerCase().split('/');
+/** Whether a name or namespace/Kind/name in a step refers to cluster DNS. `aliases` are the other names of DNS in this cluster. */
+export function refersToDns(reference: string, aliases: readonly (string | undefined)[]): boolean {
+  const [namespace, kind, ...rest] = reference.toLowerCase().split('/');
   const base = rest.at(-1) ?? kind ?? namespace!;
   return (
-    (DNS_WORDS.has(base) || own.some((name) => name?.toLowerCase() === base)) &&
+    (DNS_WORDS.has(base) || aliases.some((name) => name?.toLowerCase() === base)) &&
     (kind === undefined || kind === base || DNS_NAMESPACES.has(namespace!))
   );
 }

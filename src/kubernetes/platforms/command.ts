@@ -13,38 +13,38 @@ export const OLD_BOOT_IDS = '\uFDE2';
 export interface Command {
   /** An instruction without a full stop: `Drain NODE`. */
   readonly title: string;
-  /** POSIX shell. Empty if a manual command has none. */
+  /** The command line, in POSIX shell. May be empty for a manual command. */
   readonly text: string;
-  /** The host on which it runs as root: `NODE` or a name. Without it, it runs on the operator's machine. */
+  /** The host on which the command runs as root: `NODE` or a name. By default, it runs on the operator's machine. */
   readonly host?: string;
-  /** The load balancer in whose shell it runs. */
+  /** The load balancer in whose shell the command runs. */
   readonly appliance?: Appliance;
-  /** It is repeated until it succeeds, for at most this many seconds. */
+  /** The command is retried until it succeeds, for at most this many seconds. */
   readonly timeout?: number;
   /** The plan continues after the timeout. */
   readonly mayTimeOut?: true;
-  /** `record` keeps the output, and `compare` succeeds once the output differs from it. */
+  /** For a command that prints a boot ID: `record` saves the ID, and `compare` succeeds once the ID has changed. */
   readonly bootId?: 'record' | 'compare';
-  /** It takes the host down, which may break the connection. `reboot`: it does nothing else. */
+  /** The command takes its host down, which may break the connection. `reboot`: it does nothing but reboot. */
   readonly disconnects?: 'reboot' | 'other';
-  /** The operator does it by hand, because the input does not show how. `text` is then only a hint. */
+  /** The operator acts by hand, because the input does not determine a command. `text` is then only a hint. */
   readonly manual?: true;
-  /** The step that it performs, if a reader cannot tell from the text. */
+  /** The step that the command performs, if a runbook reader cannot infer the step from `text`. */
   readonly declares?: ActionStep;
-  /** The command that reverts it. It must be harmless if this one has not run. */
+  /** The reverse command, which must be harmless if this command has not run. */
   readonly undo?: Command;
-  /** Names what it leaves stopped, moved or disabled. An abort runs `undo`, until a command releases that. */
+  /** A name for what the command leaves stopped, moved or disabled. An abort runs `undo` until another command releases the name. */
   readonly holds?: string;
-  /** The start of the names that it releases. */
+  /** The command releases every `holds` name with this prefix. */
   readonly releases?: string;
-  /** Replaces it in a rollback that no operator watches. */
+  /** The command to use instead in an unattended rollback. */
   readonly unattended?: Command;
   readonly drains?: true;
-  /** A script defines a function of this name for it, which takes the node. */
+  /** The name of the shell function that wraps the command in a script, and takes the node as its argument. */
   readonly helper?: string;
-  /** It is no step of the plan, so `lint` is told to skip it. */
+  /** The command is not a step of the plan, so `lint` is told to skip it. */
   readonly isPrecaution?: true;
-  /** It only marks a place for the user's own commands. */
+  /** The command only marks a place for the user's own commands. */
   readonly isPlaceholder?: true;
 }
 
@@ -54,7 +54,7 @@ const DEFAULT_TIMEOUT = 900;
 export const timeoutOf = ({ duration }: Pick<ActionStep, 'duration'>): number =>
   Math.max(DEFAULT_TIMEOUT, 60 * Math.ceil((duration?.most ?? 0) / 30_000));
 
-/** The same as a flag of kubectl or talosctl. */
+/** The timeout of a step as a flag of kubectl or talosctl. */
 export const timeoutFlag = (step: Pick<ActionStep, 'duration'>): string => `--timeout=${timeoutOf(step) / 60}m`;
 
 /** Whether a text needs a shell: it has operators, expansions or assignments, and is not only a program with arguments. */
@@ -74,5 +74,5 @@ export const addressOf = ({ addresses }: Site, node: string): string => addresse
 /** The address of `host`, which is `NODE` or a name, as a word of a command. */
 export const addressWord = (site: Site, host: string): string => (host === NODE ? ADDRESS : shellWord(addressOf(site, host)));
 
-/** The PATH of sudo lacks these folders on the RHEL family and SLES (https://github.com/k3s-io/k3s/issues/10175). */
+/** Adds the directories that the PATH of sudo lacks on the RHEL family and SLES (https://github.com/k3s-io/k3s/issues/10175). */
 export const withLocalPath = (text: string): string => (text.startsWith('/') ? text : `PATH=$PATH:/usr/local/bin:/opt/bin ${text}`);

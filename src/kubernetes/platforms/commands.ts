@@ -2,11 +2,11 @@ import type { ActionStep } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
 import type { Command } from './command.js';
 
-/** The commands in which platforms differ. The other files of this folder fall back to kubectl, ssh and systemctl. */
+/** The commands in which platforms differ. `procedure/` falls back to kubectl, ssh and systemctl. */
 export interface PlatformCommands {
-  /** As in `Site.platform`. Installers with the same layout share it. */
+  /** The value of `Site.platform` that selects these commands. */
   readonly name: string;
-  /** Its nodes accept no ssh. */
+  /** Nodes accept no ssh connections. */
   readonly lacksSsh?: true;
   /**
    * The systemd units that run the kubelet and the container runtime: those of the packages, or one for all of them.
@@ -30,18 +30,18 @@ export interface PlatformCommands {
   readonly nodeApi?: NodeApi;
   /** One command upgrades the whole cluster. */
   readonly upgradesAtOnce?: true;
-  /** Undefined if the upgrade is left to the operator. */
+  /** The commands of an upgrade step. Undefined if the upgrade is left to the operator. */
   readonly upgrade?: (request: UpgradeRequest, site: Site) => Command[] | undefined;
 }
 
 export interface UpgradeRequest {
   readonly step: ActionStep;
-  /** Empty for the whole cluster. */
+  /** The node to upgrade, or empty for the whole cluster. */
   readonly node: string;
   readonly title: string;
   /** A component, or `kubernetes` for all of them. */
   readonly target: string;
-  /** Such as `1.34.3`. */
+  /** The target version, such as `1.34.3`. */
   readonly version: string;
   /** The build metadata of the version with its plus sign, or empty. */
   readonly build: string;
@@ -53,13 +53,13 @@ export const etcdCertificateFlags = (folder: string, ca: string, client: string)
 /** Commands for nodes that are managed through an API instead of a shell. Each follows `client(address)`, and returns when it is done. */
 export interface NodeApi {
   readonly program: string;
-  /** The option that names its configuration file. */
+  /** The option that names the program's configuration file. */
   readonly configOption: string;
   readonly client: (address: string) => string;
   readonly ping: string;
   readonly reboot: string;
   readonly shutdown: string;
-  /** Undefined for a component that is not one of its services, and for a verb that the API refuses. */
+  /** The subcommand that controls a component. Undefined if the component is not a service, or the API refuses the verb. */
   readonly service: (component: string, verb: string) => string | undefined;
   readonly etcd: Readonly<Record<'health' | 'snapshot' | 'defrag' | 'leave', string>>;
 }

@@ -4,7 +4,7 @@ import type { ServiceScope } from './platform.js';
 import { DEFAULT_PLATFORM, PLATFORMS } from '../../registry/platforms.js';
 
 /** The Kubernetes components whose stop is simulated, by their names in steps. */
-const KUBERNETES: ReadonlySet<string> = new Set([
+const KUBERNETES_COMPONENTS: ReadonlySet<string> = new Set([
   'coredns',
   'kube-dns',
   'kubelet',
@@ -19,7 +19,7 @@ const KUBERNETES: ReadonlySet<string> = new Set([
 const RUNTIMES: ReadonlySet<string> = new Set(['containerd', 'cri-o', 'crio', 'cri-docker', 'cri-dockerd']);
 export const isRuntime = (component: string | undefined): boolean => component !== undefined && RUNTIMES.has(component);
 
-/** These run only while a container is created, so a new version stops nothing. */
+/** OCI runtimes run only while a container is created, so upgrading one stops nothing. */
 export const OCI_RUNTIMES: readonly string[] = ['runc', 'crun'];
 
 /** Docker stops its containers with it, unless live restore is enabled. */
@@ -34,11 +34,11 @@ export const isBoundToContainerd = ({ containerRuntimeVersion = '' }: Pick<Node,
   /^docker:\/\/(?:18\.0?9|19\.0?3)\./.test(containerRuntimeVersion);
 
 /** The services of distributions that run all components of a node, and the nodes that they run on. */
-const DISTRIBUTIONS: ReadonlyMap<string, ServiceScope> = new Map(PLATFORMS.flatMap(({ services = {} }) => Object.entries(services)));
+const SERVICE_SCOPES: ReadonlyMap<string, ServiceScope> = new Map(PLATFORMS.flatMap(({ services = {} }) => Object.entries(services)));
 
 /** The nodes that a distribution's service runs on. Undefined for any other component. */
 export const distributionOn = (component: string | undefined): ServiceScope | undefined =>
-  component === undefined ? undefined : DISTRIBUTIONS.get(component);
+  component === undefined ? undefined : SERVICE_SCOPES.get(component);
 
 /** Whether two names may refer to the same service on a node, like `k3s` and `k3s-agent`. */
 export const isSameService = (one: string | undefined, other: string | undefined): boolean =>
@@ -52,8 +52,8 @@ export const WHOLE_CLUSTER: ReadonlySet<string> = new Set(['cluster', 'kubernete
 
 /** Whether upgrading this component upgrades all of Kubernetes on the step's nodes. */
 export const isAllOfKubernetes = (component: string | undefined): boolean => {
-  const on = distributionOn(component);
-  return component === undefined || WHOLE_CLUSTER.has(component) || on === 'both' || on === 'servers';
+  const scope = distributionOn(component);
+  return component === undefined || WHOLE_CLUSTER.has(component) || scope === 'both' || scope === 'servers';
 };
 
 /**
@@ -66,10 +66,10 @@ export const changesStore = (component: string | undefined): boolean =>
 
 /** The components whose stop is simulated for any inventory. */
 export const SIMULATED_COMPONENTS: ReadonlySet<string> = new Set([
-  ...KUBERNETES,
+  ...KUBERNETES_COMPONENTS,
   ...RUNTIMES,
   ...DOCKER,
-  ...DISTRIBUTIONS.keys(),
+  ...SERVICE_SCOPES.keys(),
   ...BALANCER_PROCESSES,
 ]);
 
@@ -77,7 +77,7 @@ export const SIMULATED_COMPONENTS: ReadonlySet<string> = new Set([
  * Whether stopping `component` implies or masks stopping `other`. For example, a stopped kubelet masks its runtime, and giving up the
  * virtual IP masks the balancer's process.
  */
-const includes = (component: string, other: string): boolean =>
+const subsumes = (component: string, other: string): boolean =>
   other === component ||
   coversService(component, other) ||
   (isDocker(component) && (other === 'kubelet' || isRuntime(other))) ||
@@ -87,4 +87,4 @@ const includes = (component: string, other: string): boolean =>
 
 /** The component that includes all the others, if there is one. */
 export const broadestComponent = (components: readonly string[]): string | undefined =>
-  components.find((one) => components.every((other) => includes(one, other)));
+  components.find((one) => components.every((other) => subsumes(one, other)));

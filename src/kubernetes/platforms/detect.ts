@@ -30,7 +30,7 @@ export const platformOfOs = ({ osImage = '' }: Pick<Node, 'osImage'>): Platform 
 export const platformOfService = (service = ''): Platform | undefined =>
   INSTALLERS.find(({ services = {} }) => Object.hasOwn(services, service));
 
-/** The managed service of a node, and the label that shows it. Without a label, the kubelet's version does. */
+/** The managed service of a node, and the label that reveals the service, unless only the kubelet's version does. */
 export function providerOf({
   labels = {},
   kubeletVersion,
@@ -74,7 +74,7 @@ export function distributionOf(inventory: ClusterFacts, node = inventory.nodes[0
   return platform?.services && platform;
 }
 
-/** As `platformOf`, or else as the upgrades of a plan show it: by their command, their version or their service. */
+/** The platform of a cluster, or else the one that the command, version or service of an upgrade step reveals. */
 export function platformInPlan(inventory: Inventory, executions: readonly { readonly step: ActionStep }[]): Platform | undefined {
   const shownBy = ({ installer, to, component }: ActionStep): Platform | undefined =>
     installer === undefined ? (platformOfVersion(to) ?? platformOfService(component)) : platformNamed(installer);

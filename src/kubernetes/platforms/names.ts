@@ -18,7 +18,7 @@ export function unitsOf(platform: Platform | undefined): Exclude<PlatformCommand
 export const PROVIDER_NAMES = platformsWith(({ isManaged }) => isManaged);
 export const OS_NAMES = platformsWith(({ signs }) => signs?.osImage);
 export const DISTRIBUTION_NAMES = platformsWith(({ services }) => services);
-/** Those of them that have units for servers and agents, and these units. */
+/** The distributions that have separate systemd units for servers and agents. */
 export const NAMES_WITH_UNITS = platformsWith(unitsOf);
 export const SERVER_UNITS = fromPlatforms((platform) => unitsOf(platform)?.server);
 export const AGENT_UNITS = fromPlatforms((platform) => unitsOf(platform)?.agent);
@@ -35,7 +35,7 @@ export const PLATFORM_FOLDERS = fromPlatforms(({ folders }) => folders);
 export const SNAPS = platformsWith(({ isSnap }) => isSnap);
 
 export const UPGRADE_CONTROLLERS = fromPlatforms(({ controller }) => (controller?.onlyUpgrades ? controller : undefined));
-/** Many projects have a kind named Plan, so it is known by its group. */
+/** The API groups of upgrade Plans. Unrelated projects also have a kind named Plan. */
 export const PLAN_GROUPS = fromPlatforms(({ controller }) => (controller?.kinds.includes('Plan') ? controller.group : undefined));
 export const UNIT_ALIASES: ReadonlyMap<string, string> = new Map(fromPlatforms(({ unitAliases = {} }) => Object.entries(unitAliases)));
 

@@ -7,22 +7,22 @@ import type { Json } from '../../model/values.js';
 import type { PlatformCommands } from './commands.js';
 
 export interface Platform extends HostTraits, RunbookTraits {
-  /** As in `controlPlane.installer`. */
+  /** The value of `controlPlane.installer` that selects the platform. */
   readonly name: string;
   readonly title: string;
   /** A provider runs the control plane. */
   readonly isManaged?: true;
-  /** What reveals it on a node: a part of the kubelet's version, the start of the OS image, or label keys. */
+  /** How a node reveals the platform: by a part of the kubelet's version, the start of the OS image, or label keys. */
   readonly signs?: { readonly version?: string; readonly osImage?: string; readonly labels?: readonly string[] };
   /** A label that marks a control-plane node in place of the standard ones. */
   readonly controlPlaneLabel?: string;
   /** A server has both standard role labels, with the value `true`. */
   readonly hasTrueRoleLabels?: true;
-  /** The domains of the labels that it sets on nodes, other than those of Kubernetes and of the clouds. */
+  /** The domains of the platform's node labels, other than those of Kubernetes and of the clouds. */
   readonly labelDomains?: readonly string[];
-  /** Matches the namespaces of its own components, other than kube-system. */
+  /** Matches the namespaces of the platform's components, other than kube-system. */
   readonly systemNamespaces?: RegExp;
-  /** The types of the conditions that it sets to True on a node with a problem, unless their words say so. */
+  /** The node condition types that report a problem when True, although their names do not suggest one. */
   readonly nodeProblems?: readonly string[];
 
   /** The services of a distribution that runs all components of a node, and the nodes that each is for. */
@@ -31,14 +31,14 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly bundlesKubelet?: true;
   /** kube-proxy is in the kubelet's binary. */
   readonly bundlesKubeProxy?: true;
-  /** The API server and etcd are static Pods that outlive its service. */
+  /** The API server and etcd are static Pods that keep running while the distribution's service restarts. */
   readonly keepsStaticPods?: true;
   /** Agents balance over all servers themselves, whichever one they registered with. */
   readonly balancesOnEachNode?: true;
   readonly hasUntaintedServers?: true;
   /** A node renews its expiring certificates, except authorities, whenever it starts. */
   readonly renewsCertificatesOnStart?: true;
-  /** Its nodes have neither a shell nor a package manager. */
+  /** Nodes have neither a shell nor a package manager. */
   readonly hasImmutableHosts?: true;
 
   /** etcd runs on every control-plane node without a Pod, and is upgraded with the operating system instead of with Kubernetes. */
@@ -53,15 +53,15 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly localControllersSince?: string;
   /** From this version on, an upgrade or a join points a control-plane kubelet at the API server of its host. */
   readonly localKubeletSince?: string;
-  /** Whether its control-plane kubelets use only the API server of their host, whatever their version. */
+  /** Whether control-plane kubelets use only the API server of their host, whatever their version. */
   readonly hasLocalKubelet?: (inventory: Inventory) => boolean;
-  /** From this version on, it upgrades kube-proxy on all nodes once the whole control plane has the new version. */
+  /** From this version on, kube-proxy is upgraded on all nodes once the whole control plane has the new version. */
   readonly upgradesAddonsLastSince?: string;
   /** No upgrade of the control plane or of a node changes kube-proxy. */
   readonly leavesKubeProxy?: true;
   readonly removedLabels?: readonly RemovedLabel[];
   readonly addedTaints?: readonly AddedTaint[];
-  /** Whether its upgrade removes a kubelet flag, given as name=value. */
+  /** Whether the platform removes a kubelet flag, given as name=value, during an upgrade. */
   readonly removesKubeletFlag?: (flag: string) => boolean;
 
   /** The platform's add-on that an object belongs to, and the label that shows or suggests the add-on. */
@@ -70,30 +70,30 @@ export interface Platform extends HostTraits, RunbookTraits {
     name: string,
   ) => { readonly name: string; readonly label: string; readonly inferred?: true } | undefined;
   readonly dns?: ClusterDns;
-  /** Its names for the DaemonSets of network plugins, by plugin. */
+  /** The platform's names for the DaemonSets of network plugins, by plugin. */
   readonly networkAgents?: Readonly<Record<string, string>>;
-  /** The ConfigMap in kube-system that has its configuration, including the API endpoint. */
+  /** The ConfigMap in kube-system with the platform's configuration, including the API endpoint. */
   readonly configMap?: string;
   readonly controller?: NodeController;
-  /** The API group of its MachineHealthChecks. */
+  /** The API group of the platform's MachineHealthChecks. */
   readonly healthCheckGroup?: string;
-  /** It publishes node images for each version, to which Karpenter moves its nodes after an upgrade of the control plane. */
+  /** The provider publishes node images for each version, to which Karpenter moves nodes after an upgrade of the control plane. */
   readonly hasVersionedImages?: true;
-  /** By the values of `rollout.platform` in a step. */
+  /** How the platform rolls out node pools, by the value of `rollout.platform` in a step. */
   readonly pools?: Readonly<Record<string, PoolTraits>>;
-  /** The kinds of its configuration files. No API server serves them, so they are read but not collected. */
+  /** The kinds of the platform's configuration files. No API server serves them, so they are read but not collected. */
   readonly configurationKinds?: readonly ResourceRequest[];
-  /** The commands for its nodes. Without them, only kubectl and ssh are used. */
+  /** The commands that `fix` prints for the platform's nodes. By default, only kubectl and ssh are used. */
   readonly commands?: PlatformCommands;
 }
 
-/** What it installs on a node. */
+/** What a platform installs on a node. */
 interface HostTraits {
   readonly setupTool?: SetupTool;
   readonly isSnap?: true;
   /** The subcommands with which the program of a distribution runs kubectl. */
   readonly kubectlSubcommands?: readonly string[];
-  /** The folders of its configuration, credentials and data. */
+  /** The directories of the platform's configuration, credentials and data. */
   readonly folders?: readonly string[];
   /** Matches the paths that exist on all nodes of a role, and on no other. */
   readonly files?: Readonly<Partial<Record<ServiceScope, RegExp>>>;
@@ -119,11 +119,11 @@ interface SetupTool {
   readonly tableHeader: RegExp;
 }
 
-/** How runbooks refer to it. The patterns match a part of a command line, and capture nothing. */
+/** How runbooks refer to a platform. The patterns match a part of a command line, and capture nothing. */
 interface RunbookTraits {
-  /** Words for its nodes in the names of Ansible groups, other than those of its programs or its operating system. */
+  /** Words for the platform's nodes in the names of Ansible groups, besides the names of its programs and operating system. */
   readonly groupWords?: readonly string[];
-  /** The name of the image that installs its operating system. Its tag is no version of Kubernetes. */
+  /** The name of the image that installs the operating system. The image's tag is not a Kubernetes version. */
   readonly installerImage?: string;
   /** Any command about a managed cluster. */
   readonly clusterCommand?: RegExp;
@@ -132,7 +132,7 @@ interface RunbookTraits {
   readonly nodeCommand?: RegExp;
   /** A command that drains, restarts or reboots nodes as a part of its work. */
   readonly rolloutCommand?: RegExp;
-  /** What its controller does for a manifest, and the command that simulates it. */
+  /** Descriptions of what the platform's controller does for a manifest, each with the command that simulates that work. */
   readonly standIns?: readonly { readonly work: string; readonly standIn: string }[];
 }
 
@@ -147,14 +147,14 @@ export interface NodeController {
   readonly onlyUpgrades?: true;
 }
 
-/** How its cluster DNS differs from CoreDNS in kube-system. */
+/** How a platform's cluster DNS differs from CoreDNS in kube-system. */
 export interface ClusterDns {
   readonly namespace?: string;
   /** The names of the workload. Its Service and ConfigMap have the first. */
   readonly names?: readonly string[];
-  /** A label key of its pods. */
+  /** A label key of the DNS pods. */
   readonly label?: string;
-  /** A DaemonSet runs it, and nodes use another pod only if they have none. */
+  /** DNS runs as a DaemonSet, and a node uses a remote DNS pod only if it has no local one. */
   readonly runsOnEveryNode?: true;
   readonly avoidsControlPlane?: true;
   readonly requiresAntiAffinity?: true;
@@ -193,14 +193,14 @@ export interface PoolSetting {
   /** A pool with another strategy ignores the field. */
   readonly strategy?: NonNullable<RolloutOptions['strategy']>;
   readonly affectsDeletion?: true;
-  /** Undefined for a value that is not simulated. */
+  /** Converts a value of the setting to rollout options. Undefined for a value that is not simulated. */
   readonly read: (text: string) => RolloutOptions | undefined;
 }
 
 /** How a platform updates and deletes the nodes of a pool. docs/model.md shows the defaults of each. */
 export interface PoolTraits {
   readonly title: string;
-  /** Matches the labels that it sets on nodes outside its own domains. */
+  /** Matches the node labels that the platform sets outside its `labelDomains`. */
   readonly ownLabels?: RegExp;
   /** The node label that names the pool. */
   readonly poolLabel?: string;
@@ -222,7 +222,7 @@ export interface PoolTraits {
   /** Why the provider refuses these settings for the pool of a node, as a clause. */
   readonly refusalOf?: (node: Node, options: RolloutOptions) => string | undefined;
   readonly maxBatch?: number;
-  /** The arguments of its command for a pool's settings that make it update this many nodes at once, with surge nodes or without. */
+  /** The arguments of the provider's CLI that make a pool update `batch` nodes at once, with surge nodes or without. */
   readonly batchArguments?: (batch: number, surges: boolean, current: RolloutOptions) => string;
   readonly surgesControlPlane?: true;
   readonly oneZoneAtATime?: true;
@@ -238,6 +238,6 @@ export interface PoolTraits {
   readonly poolLabelAlias?: string;
   /** The settings of a pool in the platform's configuration files. */
   readonly configured?: (inventory: Inventory, pool: string | undefined) => RolloutOptions;
-  /** Whether those files tell the platform to leave the nodes of a pool alone. */
+  /** Whether the platform's configuration files exclude a pool from rolling updates. */
   readonly isUpdateDisabled?: (inventory: Inventory, pool: string | undefined) => boolean;
 }

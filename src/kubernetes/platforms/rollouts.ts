@@ -8,10 +8,10 @@ export const POOL_TRAITS: Readonly<Record<string, PoolTraits>> = Object.fromEntr
   PLATFORMS.flatMap(({ pools = {} }) => Object.entries(pools)),
 );
 
-/** Those of managed services. */
+/** The pool traits of the managed services. */
 export const MANAGED_POOLS: readonly PoolTraits[] = PLATFORMS.flatMap(({ name, isManaged, pools }) => (isManaged && pools?.[name]) || []);
 
-/** A managed service that has no traits. */
+/** The pool traits of a managed service that premortem does not know. */
 export const UNKNOWN_PROVIDER: PoolTraits = { title: 'the provider', update: {} };
 
 export const poolTraitsOf = (name: string): PoolTraits => POOL_TRAITS[name] ?? UNKNOWN_PROVIDER;
@@ -36,6 +36,6 @@ export const describedPoolOf = ({ pools }: Inventory, node: Node): DescribedPool
 
 /** Whether a cluster has neither control-plane nodes nor the node pools of a different provider. */
 export function mayBeManagedBy(provider: string, { nodes }: Inventory): boolean {
-  const foreign = MANAGED_POOLS.filter((pools) => pools !== poolTraitsOf(provider)).map(({ poolLabel }) => poolLabel!);
-  return !nodes.some((node) => isControlPlane(node) || foreign.some((label) => labelOf(node, label) !== undefined));
+  const foreignLabels = MANAGED_POOLS.filter((pools) => pools !== poolTraitsOf(provider)).map(({ poolLabel }) => poolLabel!);
+  return !nodes.some((node) => isControlPlane(node) || foreignLabels.some((label) => labelOf(node, label) !== undefined));
 }

@@ -1,4 +1,4 @@
-/** The commands that simulate work for which a runbook has none. */
+/** A stand-in is a command that simulates work which the input describes without giving a command. */
 import { PATCHING, withoutCommand, workOf } from '../../model/stand-ins.js';
 import { PLATFORMS } from '../../registry/platforms.js';
 
@@ -7,6 +7,6 @@ const STAND_INS = [PATCHING, ...PLATFORMS.flatMap(({ standIns = [] }) => standIn
 /** The command that decides the effects of a step: its own, or else its stand-in. */
 export const simulatedCommand = (command: string): string => STAND_INS.find(({ work }) => work === workOf(command))?.standIn ?? command;
 
-/** What a step says in place of a command that only simulates it. */
-export const inPlaceOf = (command: string): string =>
+/** The description that a step shows in place of its stand-in command. */
+export const describeStandIn = (command: string): string =>
   withoutCommand(STAND_INS.find(({ standIn }) => standIn === command)?.work ?? 'upgrade the node');

@@ -8,23 +8,27 @@ import { targetMatchesNode } from '../../model/targets.js';
  * `maxUnavailable`).
  */
 export function withBatchSizes(plan: Plan, inventory: Inventory): Plan {
-  const sized = (step: Step): Step => {
-    const own = step.kind === 'action' ? step : { ...step, steps: step.steps.map(sized) };
-    if (own.kind === 'parallel' || own.kind === 'sequence' || own.nodes === undefined || own.maxUnavailable === undefined) return own;
-    return { ...own, batch: Math.min(own.batch ?? Number.POSITIVE_INFINITY, unavailableCount(own.maxUnavailable, own.nodes, inventory)) };
+  const withBatchSize = (step: Step): Step => {
+    const resized = step.kind === 'action' ? step : { ...step, steps: step.steps.map(withBatchSize) };
+    if (resized.kind === 'parallel' || resized.kind === 'sequence' || resized.nodes === undefined || resized.maxUnavailable === undefined)
+      return resized;
+    return {
+      ...resized,
+      batch: Math.min(resized.batch ?? Number.POSITIVE_INFINITY, unavailableCount(resized.maxUnavailable, resized.nodes, inventory)),
+    };
   };
-  const isLimited = (step: Step): boolean =>
-    ('maxUnavailable' in step && step.maxUnavailable !== undefined) || (step.kind !== 'action' && step.steps.some(isLimited));
-  return plan.steps.some(isLimited) ? { ...plan, steps: plan.steps.map(sized) } : plan;
+  const hasMaxUnavailable = (step: Step): boolean =>
+    ('maxUnavailable' in step && step.maxUnavailable !== undefined) || (step.kind !== 'action' && step.steps.some(hasMaxUnavailable));
+  return plan.steps.some(hasMaxUnavailable) ? { ...plan, steps: plan.steps.map(withBatchSize) } : plan;
 }
 
 function unavailableCount(maxUnavailable: number | string, target: NodeTarget, inventory: Inventory): number {
   const share = typeof maxUnavailable === 'string' ? Number.parseFloat(maxUnavailable) / 100 : undefined;
-  return Math.max(1, share === undefined ? Number(maxUnavailable) : Math.floor(share * countOf(target, inventory)));
+  return Math.max(1, share === undefined ? Number(maxUnavailable) : Math.floor(share * countNodes(target, inventory)));
 }
 
 /** The number of nodes in a target. A group name counts all its members. */
-function countOf(target: NodeTarget, inventory: Inventory): number {
+function countNodes(target: NodeTarget, inventory: Inventory): number {
   const named = new Set(target.names);
   const entries = inventory.nodes.filter((node) => named.delete(node.name) || targetMatchesNode(target, node));
   return entries.reduce((sum, { count = 1 }) => sum + count, named.size);

@@ -11,16 +11,16 @@ import { normalize, valueAt } from '../../read/native/normalize.js';
 import { canonicalComponent } from '../../read/native/spellings.js';
 import { namesMatching } from '../../runbooks/plan/patterns.js';
 
-/** As commands, these go to kubectl, which refuses a node name in the wrong case. */
+/** The actions that kubectl performs. It refuses a node name in the wrong case, so names in such commands are not corrected. */
 const KUBECTL_ACTIONS: ReadonlySet<string> = new Set(['cordon', 'uncordon', 'drain', 'label', 'taint']);
 
 /** Resolves the spellings that depend on the cluster: node names in another case, and the values that `configure` sets. */
 export function canonicalPlan(plan: Plan, inventory: Inventory, sources: ReadonlyMap<string, Source>): { plan: Plan; notes: Finding[] } {
   const notes: Finding[] = [];
-  const nameOf = nameResolver(plan, inventory);
-  const targetOf = (target: NodeTarget): NodeTarget => ({ ...target, names: target.names.map(nameOf) });
+  const resolveName = nameResolver(plan, inventory);
+  const resolveTarget = (target: NodeTarget): NodeTarget => ({ ...target, names: target.names.map(resolveName) });
 
-  function setting({ at }: ActionStep, path: string, value: unknown): unknown {
+  function normalizeSetting({ at }: ActionStep, path: string, value: unknown): unknown {
     const parts = documentPath(inventory, path);
     if (parts === undefined) return value;
     const prefix = `/spec/${parts.map(token).join('/')}`;
@@ -34,23 +34,23 @@ export function canonicalPlan(plan: Plan, inventory: Inventory, sources: Readonl
 
   function resolve(step: Step): Step {
     if (step.kind === 'parallel' || step.kind === 'sequence') return { ...step, steps: step.steps.map(resolve) };
-    if (step.kind === 'each') return { ...step, nodes: targetOf(step.nodes), steps: step.steps.map(resolve) };
+    if (step.kind === 'each') return { ...step, nodes: resolveTarget(step.nodes), steps: step.steps.map(resolve) };
     const { action, nodes, affects, member, replacement, to, set } = step;
     if (KUBECTL_ACTIONS.has(action) && step.at.fields?.['nodes'] === 'command') return step;
     return {
       ...step,
-      ...(nodes && { nodes: targetOf(nodes) }),
+      ...(nodes && { nodes: resolveTarget(nodes) }),
       ...(affects && {
         affects: {
           ...affects,
-          ...(affects.nodes && { nodes: affects.nodes.map(nameOf) }),
+          ...(affects.nodes && { nodes: affects.nodes.map(resolveName) }),
           ...(affects.components && { components: affects.components.map(canonicalComponent) }),
         },
       }),
-      ...(member !== undefined && !inventory.etcd?.members?.some(({ name }) => name === member) && { member: nameOf(member) }),
-      ...(action === 'failover' && to !== undefined && { to: nameOf(to) }),
-      ...(replacement?.node !== undefined && { replacement: { ...replacement, node: nameOf(replacement.node) } }),
-      ...(set && { set: Object.fromEntries(Object.entries(set).map(([path, value]) => [path, setting(step, path, value)])) }),
+      ...(member !== undefined && !inventory.etcd?.members?.some(({ name }) => name === member) && { member: resolveName(member) }),
+      ...(action === 'failover' && to !== undefined && { to: resolveName(to) }),
+      ...(replacement?.node !== undefined && { replacement: { ...replacement, node: resolveName(replacement.node) } }),
+      ...(set && { set: Object.fromEntries(Object.entries(set).map(([path, value]) => [path, normalizeSetting(step, path, value)])) }),
     };
   }
 
@@ -62,14 +62,14 @@ export function canonicalPlan(plan: Plan, inventory: Inventory, sources: Readonl
 /** Maps a name to the only host that differs from it in case alone. Any other name is kept. */
 function nameResolver(plan: Plan, inventory: Inventory): (name: string) => string {
   const added = actionsOf(plan.steps).flatMap(({ action, nodes }) => (action === 'add' ? (nodes?.names ?? []) : []));
-  const others = new Set([...machinesOf(inventory), ...added]);
+  const otherHosts = new Set([...machinesOf(inventory), ...added]);
   return (name) => {
-    if (findNode(inventory, name) || others.has(name)) return name;
+    if (findNode(inventory, name) || otherHosts.has(name)) return name;
     const lower = name.toLowerCase();
     if (isPattern(name)) return [name, lower].find((pattern) => namesMatching(pattern, inventory).length > 0) ?? name;
     const number = /-\d+$/.exec(name)?.[0] ?? '';
     const nodes = inventory.nodes.flatMap((node) => [node.name, `${node.name}${number}`]).filter((known) => findNode(inventory, known));
-    const matches = [...new Set([...nodes, ...others])].filter((known) => known.toLowerCase() === lower);
+    const matches = [...new Set([...nodes, ...otherHosts])].filter((known) => known.toLowerCase() === lower);
     return matches.length === 1 ? matches[0]! : name;
   };
 }

@@ -16,7 +16,7 @@ function drainsBeforeReplacing(inventory: Inventory): boolean {
  * abruptly. Cluster API waits indefinitely, since `nodeDrainTimeout` is unset by default
  * (cluster-api.sigs.k8s.io/tasks/automated-machine-management/machine_deletions; kubernetes/kops, docs/cli/kops_rolling-update_cluster.md).
  */
-export function withMachines(plan: Plan, inventory: Inventory): Plan {
+export function withReplacementDrains(plan: Plan, inventory: Inventory): Plan {
   if (!drainsBeforeReplacing(inventory)) return plan;
   const steps = withPlatformDrains(plan.steps);
   return areSame(steps, plan.steps) ? plan : { ...plan, steps };
@@ -35,12 +35,12 @@ function withPlatformDrains(steps: readonly Step[]): Step[] {
     if (step.action === 'drain') drained.push(step.nodes);
     if (step.action !== 'replace' || step.mode === 'abrupt' || step.pool || drained.some((target) => overlap(target, step.nodes)))
       return [step];
-    return replaced(step);
+    return drainThenReplace(step);
   });
 }
 
 /** The replacement is graceful, because the machine is deleted only after the drain. */
-function replaced(step: ActionStep): Step[] {
+function drainThenReplace(step: ActionStep): Step[] {
   const { id, at, nodes, batch, gates, wait, ...rest } = step;
   const drain = platformDrain(step);
   if (nodes === undefined || batch === undefined)

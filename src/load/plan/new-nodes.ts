@@ -9,21 +9,21 @@ export const addsItsNodes = (step: Step): step is EachStep =>
 /** Unrolls every `each` over new nodes into its batches. */
 export function withNewNodes(plan: Plan, inventory: Inventory): Plan {
   const isNew = (name: string) => findNode(inventory, name) === undefined;
-  const read = (step: Step): Step[] => {
+  const unroll = (step: Step): Step[] => {
     if (step.kind === 'action') return [step];
-    if (!addsItsNodes(step) || !step.nodes.names.every(isNew)) return [{ ...step, steps: step.steps.flatMap(read) }];
+    if (!addsItsNodes(step) || !step.nodes.names.every(isNew)) return [{ ...step, steps: step.steps.flatMap(unroll) }];
     const { names } = step.nodes;
     const size = Math.min(step.batch, names.length);
-    const batches = Array.from({ length: Math.ceil(names.length / size) }, (_, turn) => names.slice(turn * size, (turn + 1) * size));
-    return batches.flatMap((own, turn) =>
-      [...step.steps, ...after(step)].map((one) => forBatch(one, own, turn === 0 ? '' : `#${turn + 1}`)),
+    const batches = Array.from({ length: Math.ceil(names.length / size) }, (_, index) => names.slice(index * size, (index + 1) * size));
+    return batches.flatMap((batch, index) =>
+      [...step.steps, ...closingGate(step)].map((one) => forBatch(one, batch, index === 0 ? '' : `#${index + 1}`)),
     );
   };
-  return plan.steps.some((step) => step.kind !== 'action') ? { ...plan, steps: plan.steps.flatMap(read) } : plan;
+  return plan.steps.some((step) => step.kind !== 'action') ? { ...plan, steps: plan.steps.flatMap(unroll) } : plan;
 }
 
 /** The gates and wait that follow each batch. */
-const after = ({ id, at, gates, wait }: EachStep): ActionStep[] =>
+const closingGate = ({ id, at, gates, wait }: EachStep): ActionStep[] =>
   gates.length > 0 || wait ? [{ kind: 'action', id, at, action: 'gate', gates, ...(wait && { wait }) }] : [];
 
 /** A step for one batch. It targets the batch's nodes unless it has a target of its own. */

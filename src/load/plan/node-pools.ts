@@ -1,4 +1,4 @@
-/** Replaces the steps that a platform carries out with what it does to the nodes. */
+/** Expands each node pool operation into the cordons, drains and replacements that the platform performs. */
 import type { Inventory, Node } from '../../model/inventory.js';
 import { type ActionStep, actionsOf, everyStep, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
 import type { RolloutOptions, RolloutSettings } from '../../model/rollout.js';
@@ -19,7 +19,7 @@ interface Rollout {
   readonly stored: readonly RolloutSettings[];
 }
 
-export function withPools(plan: Plan, inventory: Inventory): Plan {
+export function withPoolRollouts(plan: Plan, inventory: Inventory): Plan {
   const provider = managedPoolsOf(inventory);
   const manual = manuallyDrained(plan);
   const stored: RolloutSettings[] = [];
@@ -34,11 +34,11 @@ export function withPools(plan: Plan, inventory: Inventory): Plan {
     const earlier = running.filter((other) => other.pools.some((pool) => pools.includes(pool)));
     const queued = waitFor(step, 'queue', earlier);
     const { async = returnsImmediately(step, settings), ...blocking } = step;
-    if (!async && step.at.fields?.['action'] !== 'command') return [...queued, ...stepsOf(blocking, rollout)];
+    if (!async && step.at.fields?.['action'] !== 'command') return [...queued, ...rolloutSteps(blocking, rollout)];
 
     // The gates of a command are checked when it returns, not between its batches.
     const { gates, wait, ...command } = blocking;
-    const steps = stepsOf({ ...command, gates: [] }, rollout);
+    const steps = rolloutSteps({ ...command, gates: [] }, rollout);
     const after = gates.length > 0 || wait ? [derivedStep(step, 'gate', { gates, ...(wait && { wait }) })] : [];
     if (!async) return [...queued, ...steps, ...after];
     const background = backgroundSequence(step, steps);
@@ -57,7 +57,7 @@ export function withPools(plan: Plan, inventory: Inventory): Plan {
   });
 }
 
-/** A managed service upgrades no kubelet in place, even if the step does not name the platform. */
+/** The pool traits of a managed cluster. They apply even if a step names no platform, since providers upgrade no kubelet in place. */
 function managedPoolsOf({ controlPlane, nodes }: Inventory): PoolTraits | undefined {
   if (controlPlane?.managed !== true) return undefined;
   return MANAGED_POOLS.find((platform) => nodes.some((node) => poolOf(platform, node) !== undefined)) ?? UNKNOWN_PROVIDER;
@@ -72,22 +72,22 @@ function manuallyDrained({ steps }: Plan): ReadonlySet<ActionStep> {
   return new Set(groups.filter((group) => group.some(({ action }) => action === 'drain' || action === 'replace')).flat());
 }
 
-/** A duration says how long the operator waits, and so does a gate on new nodes. */
+/** Whether the plan continues during a rollout. A duration, or a gate on new nodes, shows that the operator waits instead. */
 const returnsImmediately = ({ action, duration, gates }: ActionStep, settings: RolloutOptions): boolean =>
   settings.returnsImmediately === true && duration === undefined && !(action === 'add' && gates.length > 0);
 
-function stepsOf(step: ActionStep, rollout: Rollout): Step[] {
+function rolloutSteps(step: ActionStep, rollout: Rollout): Step[] {
   if (step.action === 'add') return [step.newNodes ? { duration: POOL_CREATION, ...step } : step];
   if (step.action === 'start') return [step];
   const narrowed = rollout.settings.pools && step.nodes ? { ...step, nodes: targetOf(rollout.nodes) } : step;
-  if (['remove', 'shutdown', 'drain'].includes(step.action)) return deletion(narrowed, rollout);
+  if (['remove', 'shutdown', 'drain'].includes(step.action)) return expandDeletion(narrowed, rollout);
   const includesControlPlane = step.component === 'cluster' && step.nodes && rollout.inventory.controlPlane?.managed;
-  return [...(includesControlPlane ? [controlPlaneOf(step)] : []), ...update(narrowed, rollout)];
+  return [...(includesControlPlane ? [controlPlaneUpgrade(step)] : []), ...expandUpdate(narrowed, rollout)];
 }
 
 const targetOf = (nodes: readonly Node[]): NodeTarget => ({ names: nodes.map(({ name }) => name) });
 
-function controlPlaneOf({ id, nodes: _nodes, wait: _wait, ...step }: ActionStep): ActionStep {
+function controlPlaneUpgrade({ id, nodes: _nodes, wait: _wait, ...step }: ActionStep): ActionStep {
   return { ...step, id: `${id}/control-plane`, component: 'control-plane', gates: [], unwritten: true };
 }
 
@@ -103,7 +103,7 @@ const withVersion = (step: ActionStep, { version }: RolloutOptions): ActionStep 
     ? step
     : { ...step, action: 'upgrade', component: 'cluster', ...(version && { to: version }) };
 
-function update(written: ActionStep, rollout: Rollout): Step[] {
+function expandUpdate(written: ActionStep, rollout: Rollout): Step[] {
   const { platform, inventory } = rollout;
   // A step that names its nodes, such as `kops delete instance`, replaces them regardless.
   const isWholeCluster = rollout.nodes.length === inventory.nodes.length;
@@ -131,7 +131,7 @@ function update(written: ActionStep, rollout: Rollout): Step[] {
   });
 }
 
-function deletion(step: ActionStep, rollout: Rollout): Step[] {
+function expandDeletion(step: ActionStep, rollout: Rollout): Step[] {
   const { platform, nodes, settings } = rollout;
   const { respectBudgetsOnDeletion } = optionsOf(rollout, nodes[0]);
   const options = { ...platform.deletion, ...(respectBudgetsOnDeletion && { respectBudgets: true }), ...settings };

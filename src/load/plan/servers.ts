@@ -6,22 +6,26 @@ import { isControlRole } from '../../model/targets.js';
  * Marks the added nodes that join the control plane: by the step's role, or else because they become members of an API balancer or are
  * named like control-plane nodes only (`cp-2` next to `cp-1`).
  */
-export function withServers(plan: Plan, inventory: Inventory): Plan {
+export function withJoiningServers(plan: Plan, inventory: Inventory): Plan {
   const actions = actionsOf(plan.steps);
   if (!actions.some(({ action }) => action === 'add')) return plan;
-  const fronting = new Set(inventory.loadBalancers.flatMap(({ name, fronts }) => (fronts === 'kube-apiserver' ? [name] : [])));
+  const apiBalancers = new Set(inventory.loadBalancers.flatMap(({ name, fronts }) => (fronts === 'kube-apiserver' ? [name] : [])));
   const members = new Set(
     actions.flatMap(({ action, operation, loadBalancer, member }) =>
-      action === 'lb-member' && operation === 'enable' && member !== undefined && (loadBalancer === undefined || fronting.has(loadBalancer))
+      action === 'lb-member' &&
+      operation === 'enable' &&
+      member !== undefined &&
+      (loadBalancer === undefined || apiBalancers.has(loadBalancer))
         ? [member]
         : [],
     ),
   );
-  const own = new Set<string>();
-  const others = new Set<string>();
-  for (const node of inventory.nodes) (isControlPlane(node) ? own : others).add(node.count === undefined ? stemOf(node.name) : node.name);
-  const isServer = (name: string) => members.has(name) || (own.has(stemOf(name)) && !others.has(stemOf(name)));
-  const read = (step: ActionStep): ActionStep => {
+  const serverStems = new Set<string>();
+  const workerStems = new Set<string>();
+  for (const node of inventory.nodes)
+    (isControlPlane(node) ? serverStems : workerStems).add(node.count === undefined ? stemOf(node.name) : node.name);
+  const isServer = (name: string) => members.has(name) || (serverStems.has(stemOf(name)) && !workerStems.has(stemOf(name)));
+  const markServers = (step: ActionStep): ActionStep => {
     const { role, nodes } = step;
     if (step.action !== 'add' || !nodes) return step;
     const servers = nodes.names.filter(
@@ -29,7 +33,7 @@ export function withServers(plan: Plan, inventory: Inventory): Plan {
     );
     return servers.length === 0 ? step : { ...step, servers };
   };
-  const walk = (step: Step): Step => (step.kind === 'action' ? read(step) : { ...step, steps: step.steps.map(walk) });
+  const walk = (step: Step): Step => (step.kind === 'action' ? markServers(step) : { ...step, steps: step.steps.map(walk) });
   return { ...plan, steps: plan.steps.map(walk) };
 }
 

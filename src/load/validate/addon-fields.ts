@@ -11,12 +11,12 @@ import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 import { selectNodes } from '../../read/pools/groups.js';
 
-const TAKES_NODES_AWAY: ReadonlySet<Action> = new Set<Action>(['drain', 'reboot', 'shutdown', 'replace', 'remove', 'upgrade']);
+const DISRUPTIVE_ACTIONS: ReadonlySet<Action> = new Set<Action>(['drain', 'reboot', 'shutdown', 'replace', 'remove', 'upgrade']);
 
 /** The names of the nodes that a plan drains, stops or upgrades. */
 function disruptedNodes({ steps }: Plan, inventory: Inventory): ReadonlySet<string> {
   const targets = everyStep(steps).flatMap((step) =>
-    'nodes' in step && step.nodes && actionsOf([step]).some(({ action }) => TAKES_NODES_AWAY.has(action)) ? step.nodes : [],
+    'nodes' in step && step.nodes && actionsOf([step]).some(({ action }) => DISRUPTIVE_ACTIONS.has(action)) ? step.nodes : [],
   );
   return new Set(targets.flatMap((target) => selectNodes(inventory, target)).map(({ name }) => name));
 }
@@ -25,9 +25,9 @@ function disruptedNodes({ steps }: Plan, inventory: Inventory): ReadonlySet<stri
 function nodesOf({ name, namespace }: Resource, addon: Addon, inventory: Inventory): string[] {
   const poolLabel = addon.provisioner?.poolLabel ?? '';
   if (namespace === undefined) return inventory.nodes.flatMap((node) => (node.labels?.[poolLabel] === name ? node.name : []));
-  const nearby = installationsOf(inventory).filter((one) => one.addon === addon.name && one.namespace === namespace);
-  const own = nearby.filter((one) => one.name === name);
-  return (own.length > 0 ? own : nearby).flatMap(({ members }) => members.flatMap(({ node }) => node ?? []));
+  const inNamespace = installationsOf(inventory).filter((one) => one.addon === addon.name && one.namespace === namespace);
+  const sameName = inNamespace.filter((one) => one.name === name);
+  return (sameName.length > 0 ? sameName : inNamespace).flatMap(({ members }) => members.flatMap(({ node }) => node ?? []));
 }
 
 type FieldUse = ReturnType<typeof unreadFields>[number] & { readonly resource: Resource; readonly nodes: readonly string[] };

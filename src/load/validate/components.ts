@@ -17,7 +17,7 @@ import { installationsOf } from '../../kubernetes/addons/installations.js';
  * Components whose stop is not simulated, but whose restart a rule checks (`kubelet/cpu-after-containerd`, `node/networkd-flushes-rules`,
  * `service/rules-flushed`, `dns/node-cache-restarted`, `network/proxied-connections-cut`).
  */
-const JUDGED: readonly string[] = [
+const CHECKED_ON_RESTART: readonly string[] = [
   'containerd',
   'systemd',
   'systemd-networkd',
@@ -30,7 +30,7 @@ const JUDGED: readonly string[] = [
 ];
 
 /** Further components whose upgrade a rule checks (`upgrade/runtime-too-old`, `network/plugin-changed-with-stops`). */
-const UPGRADED: readonly string[] = [
+const CHECKED_ON_UPGRADE: readonly string[] = [
   ...WHOLE_CLUSTER,
   'control-plane',
   'docker',
@@ -44,7 +44,7 @@ const UPGRADED: readonly string[] = [
 
 /** Warns of restarted or upgraded components that are unknown or not in the inventory. They are simulated as if nothing stopped. */
 export function componentProblems(plan: Plan, inventory: Inventory): Finding[] {
-  const restarted = [...SIMULATED_COMPONENTS, ...JUDGED, ...inventory.clients.map(({ name }) => name)];
+  const restarted = [...SIMULATED_COMPONENTS, ...CHECKED_ON_RESTART, ...inventory.clients.map(({ name }) => name)];
   return actionsOf(plan.steps).flatMap((step) => {
     const { id, action, component } = step;
     if (!hasTrait(action, 'restartsProcess') || component === undefined) return [];
@@ -53,7 +53,7 @@ export function componentProblems(plan: Plan, inventory: Inventory): Finding[] {
     const known =
       action === 'restart'
         ? restarted
-        : [...restarted, ...UPGRADED, ...OCI_RUNTIMES, ...operatorsWithApiTables(versionTablesOf(inventory))];
+        : [...restarted, ...CHECKED_ON_UPGRADE, ...OCI_RUNTIMES, ...operatorsWithApiTables(versionTablesOf(inventory))];
     const why = known.includes(component) ? unmatchedBalancerReason(step, component, inventory) : 'which is not a known component';
     if (why === undefined) return [];
     const hint = known.includes(component) ? '' : didYouMean(component, known);

@@ -10,7 +10,7 @@ import { actionsOf, type Plan } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
 import { didYouMean, nearest } from '../../source/nearest.js';
 import { problem } from '../../read/explain/problem.js';
-import { withNames } from '../../runbooks/plan/patterns.js';
+import { withExpandedPatterns } from '../../runbooks/plan/patterns.js';
 import { ambiguousReferences } from './ambiguous.js';
 import { componentProblems } from './components.js';
 import { emptyEvictionProblems } from './empty-evictions.js';
@@ -26,12 +26,12 @@ import { pastWindow } from './window.js';
 /** Problems that the schema cannot detect, such as references to missing objects, or an uncordon without a cordon. */
 export function consistencyProblems(plan: Plan, inventory: Inventory, today: string | undefined): Finding[] {
   const about = { plan: plan.name, cluster: inventory.name };
-  const named = withNames(plan, inventory);
+  const named = withExpandedPatterns(plan, inventory);
   const found = [
     ...memberProblems(named, inventory),
     ...nodeProblems(plan, inventory).map((finding) => (plan.isProse && finding.rule === 'input/reference' ? asUnread(finding) : finding)),
     ...stackedEtcdProblems(inventory),
-    ...references(plan, inventory),
+    ...referenceProblems(plan, inventory),
     ...ambiguousReferences(plan, inventory),
     ...orderProblems(named, inventory),
     ...emptyEvictionProblems(named, inventory),
@@ -45,8 +45,8 @@ export function consistencyProblems(plan: Plan, inventory: Inventory, today: str
   return found.map((finding) => ({ ...finding, ...about }));
 }
 
-/** Balancers, workloads and paths that are not in the inventory. */
-function references(plan: Plan, inventory: Inventory): Finding[] {
+/** Reports load balancers, workloads and field paths that are not in the inventory. */
+function referenceProblems(plan: Plan, inventory: Inventory): Finding[] {
   const balancers = inventory.loadBalancers.map(({ name }) => name);
   return actionsOf(plan.steps).flatMap((step): Finding[] => {
     const found: Finding[] = [];
@@ -57,9 +57,9 @@ function references(plan: Plan, inventory: Inventory): Finding[] {
       found.push(problem('input/reference', placeOf(step, 'loadBalancer'), message, 'no such load balancer'));
     }
     const workloads = step.action === 'apply' ? [] : [step.workload ?? []].flat();
-    const takes = hasTrait(step.action, 'mayEmptyWorkload');
-    for (const name of workloads) found.push(...workloadProblem(name, placeOf(step, 'workload'), inventory, takes));
-    for (const name of step.pods ?? []) found.push(...workloadProblem(name, placeOf(step, 'pods'), inventory, takes));
+    const removesPods = hasTrait(step.action, 'mayEmptyWorkload');
+    for (const name of workloads) found.push(...workloadProblem(name, placeOf(step, 'workload'), inventory, removesPods));
+    for (const name of step.pods ?? []) found.push(...workloadProblem(name, placeOf(step, 'pods'), inventory, removesPods));
     if (step.set)
       for (const { message, place, given, known } of applySet(inventory, step.set, step.at).problems) {
         const hint = given === undefined ? '' : didYouMean(given, known ?? []);
@@ -73,22 +73,20 @@ const lowercaseAliases = memoize(
   (workloads: Inventory['workloads']): ReadonlySet<string> => new Set(workloads.flatMap(workloadAliases).map((name) => name.toLowerCase())),
 );
 
-/**
- * Reports an unknown workload or pod. DNS also matches its provider's name. Without known workloads, the effect of a step that `takes` pods
- * is unknown.
- */
-function workloadProblem(given: string, place: Place, { workloads, dns, unsaid }: Inventory, takes: boolean): Finding[] {
+/** Reports an unknown workload or pod. DNS also matches its provider's name. Without workloads, only `removesPods` is reported. */
+function workloadProblem(given: string, place: Place, { workloads, dns, unsaid }: Inventory, removesPods: boolean): Finding[] {
   if (lowercaseAliases(workloads).has(given.toLowerCase())) return [];
   if (dns && refersToDns(given, [dns.provider, dns.workload])) return [];
-  const serving = [dns?.provider, dns?.workload, ...(dns?.pods ?? []).map((pod) => pod.name), ...(dns ? ['coredns'] : [])];
+  const dnsNames = [dns?.provider, dns?.workload, ...(dns?.pods ?? []).map((pod) => pod.name), ...(dns ? ['coredns'] : [])];
   const wanted = given.toLowerCase();
-  if (serving.some((name) => name?.toLowerCase() === wanted)) return [];
-  const known = [...workloads.flatMap(workloadAliases), ...serving.flatMap((name) => name ?? [])];
-  // A DNS pod, if those are not listed.
-  if (dns && dns.pods === undefined && serving.some((name) => name !== undefined && wanted.startsWith(`${name.toLowerCase()}-`))) return [];
+  if (dnsNames.some((name) => name?.toLowerCase() === wanted)) return [];
+  const known = [...workloads.flatMap(workloadAliases), ...dnsNames.flatMap((name) => name ?? [])];
+  // If the DNS pods are not listed, any name with their prefix may be one.
+  if (dns && dns.pods === undefined && dnsNames.some((name) => name !== undefined && wanted.startsWith(`${name.toLowerCase()}-`)))
+    return [];
   if (workloads.length === 0 && (unsaid?.has('workloads') ?? true) && nearest(given, known) === undefined) {
     const text = `the input has no workloads, so the impact of losing the pods of ${given} is not simulated`;
-    return takes ? [problem('input/plan', place, identified(text, 'no-workloads', given), 'not known', 'warning')] : [];
+    return removesPods ? [problem('input/plan', place, identified(text, 'no-workloads', given), 'not known', 'warning')] : [];
   }
   const hint = didYouMean(given, known);
   const message = identified(`no workload or pod is named ${given}${hint}`, 'unknown-workload', given, hint);

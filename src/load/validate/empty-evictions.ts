@@ -8,11 +8,11 @@ import { actionsOf, type Plan } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 
-/** Warns of an eviction from nodes that run none of the pods. The author expects them to be moved, but a later step may hit them. */
+/** Warns of an eviction from nodes that run none of the named pods. The pods stay where they are, and a later step may stop them. */
 export function emptyEvictionProblems(plan: Plan, inventory: Inventory): Finding[] {
   const steps = actionsOf(plan.steps);
-  const moving = steps.findIndex(({ action }) => !hasTrait(action, 'keepsPods'));
-  const step = steps[moving];
+  const firstMoveIndex = steps.findIndex(({ action }) => !hasTrait(action, 'keepsPods'));
+  const step = steps[firstMoveIndex];
   if (!step || !hasTrait(step.action, 'targetsPods') || !step.pods?.length || !step.nodes?.names.length) return [];
   const from = step.nodes.names;
   const selected = step.pods.map((name) => podsOf(name, inventory));

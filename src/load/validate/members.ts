@@ -17,18 +17,18 @@ export function memberProblems(plan: Plan, inventory: Inventory): Finding[] {
   const joined = new Set<string>();
   const removed = new Map<string, ActionStep>();
   for (const step of everyStep(plan.steps)) if (addsItsNodes(step)) for (const name of step.nodes.names) joined.add(name);
-  const repeated = new Set(everyStep(plan.steps).flatMap((step) => (step.kind === 'each' ? actionsOf(step.steps) : [])));
+  const stepsInEach = new Set(everyStep(plan.steps).flatMap((step) => (step.kind === 'each' ? actionsOf(step.steps) : [])));
   for (const step of actionsOf(plan.steps)) {
     if (step.action === 'add') for (const name of step.nodes?.names ?? []) joined.add(name);
-    if (hasTrait(step.action, 'targetsEtcd')) found.push(...ofEtcd(step, inventory, added, removed));
+    if (hasTrait(step.action, 'targetsEtcd')) found.push(...etcdMemberProblems(step, inventory, added, removed));
     else if (step.action === 'lb-member' && step.member !== undefined) {
-      if (step.operation !== 'enable' || !joined.has(step.member)) found.push(...ofBalancer(step, step.member, inventory));
-    } else if (step.action === 'lb-member' && !repeated.has(step)) found.push(unspecified(step, 'a member', '"member" is missing'));
+      if (step.operation !== 'enable' || !joined.has(step.member)) found.push(...balancerMemberProblems(step, step.member, inventory));
+    } else if (step.action === 'lb-member' && !stepsInEach.has(step)) found.push(unspecified(step, 'a member', '"member" is missing'));
   }
   return found;
 }
 
-function ofEtcd(step: ActionStep, inventory: Inventory, added: Set<string>, removed: Map<string, ActionStep>): Finding[] {
+function etcdMemberProblems(step: ActionStep, inventory: Inventory, added: Set<string>, removed: Map<string, ActionStep>): Finding[] {
   const named = step.member === undefined ? (step.nodes?.names ?? []) : [step.member];
   if (step.operation === 'add') {
     for (const name of named) {
@@ -40,10 +40,10 @@ function ofEtcd(step: ActionStep, inventory: Inventory, added: Set<string>, remo
   const place = placeOf(step, step.member === undefined ? 'nodes' : 'member');
   const known = etcdNames(inventory);
   const found = named.flatMap((name): Finding[] => {
-    const gone = removed.get(name);
-    if (gone) {
-      const message = identified(`etcd no longer has a member ${name}: ${gone.id} removed it`, 'removed-etcd-member', name, gone.id);
-      return [removedBy(gone, place, message, 'no such member')];
+    const removal = removed.get(name);
+    if (removal) {
+      const message = identified(`etcd no longer has a member ${name}: ${removal.id} removed it`, 'removed-etcd-member', name, removal.id);
+      return [removedBy(removal, place, message, 'no such member')];
     }
     const matching = inventory.etcd?.members?.filter((member) => member.name === name) ?? [];
     if (matching.length > 1) {
@@ -58,7 +58,7 @@ function ofEtcd(step: ActionStep, inventory: Inventory, added: Set<string>, remo
         .map((member) => ({ place: placeOf(member, 'name'), label: `${member.address ?? 'one'} has this name` }));
       return [problem('input/reference', place, message, 'ambiguous', 'error', places)];
     }
-    return known === undefined || known.includes(name) || added.has(name) ? [] : [unknown('etcd', name, place, known)];
+    return known === undefined || known.includes(name) || added.has(name) ? [] : [unknownMember('etcd', name, place, known)];
   });
   if (step.operation === 'remove') for (const name of named) removed.set(name, step);
   return found;
@@ -76,17 +76,17 @@ function etcdNames({ etcd, nodes }: Inventory): string[] | undefined {
   return control.flatMap(({ name, count }) => (count === undefined ? [name] : Array.from({ length: count }, (_, i) => `${name}-${i + 1}`)));
 }
 
-function ofBalancer(step: ActionStep, member: string, { loadBalancers }: Inventory): Finding[] {
+function balancerMemberProblems(step: ActionStep, member: string, { loadBalancers }: Inventory): Finding[] {
   const matching = loadBalancers.filter(({ name }) => step.loadBalancer === undefined || name === step.loadBalancer);
   if (matching.length === 0 || matching.some(({ members }) => members === undefined)) return [];
   const known = matching
     .flatMap(({ members }) => members!.flatMap(({ name, node, address }) => [name, node, address]))
     .filter((name) => name !== undefined);
   if (known.includes(member)) return [];
-  return [unknown(matching.length === 1 ? matching[0]!.name : undefined, member, placeOf(step, 'member'), known)];
+  return [unknownMember(matching.length === 1 ? matching[0]!.name : undefined, member, placeOf(step, 'member'), known)];
 }
 
-function unknown(owner: string | undefined, name: string, place: Place, known: readonly string[]): Finding {
+function unknownMember(owner: string | undefined, name: string, place: Place, known: readonly string[]): Finding {
   const hint = didYouMean(name, [...new Set(known)]);
   const message =
     owner === undefined

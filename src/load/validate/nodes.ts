@@ -40,7 +40,7 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
       for (const inner of step.steps) visit(inner, inEach || step.kind === 'each');
       return;
     }
-    if (step.action === 'add') return add(step, inEach);
+    if (step.action === 'add') return visitAdd(step, inEach);
     if (hasTrait(step.action, 'targetsNodeObject'))
       for (const [index, name] of (step.nodes?.names ?? []).entries())
         if (machines.has(name) && !findNode(inventory, name)) {
@@ -55,17 +55,17 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
     if (step.nodes) found.push(...targetProblems(step, step.nodes));
     else if (hasTrait(step.action, 'requiresNodes') && !inEach) found.push(unspecified(step, 'a node', 'no node is named'));
     for (const [index, name] of (step.affects?.nodes ?? []).entries())
-      found.push(...nameProblems(name, below(placeOf(step, 'affects/nodes'), index)));
-    const where = step.replacement?.node;
-    if (where !== undefined && step.action === 'replace') added.add(where);
-    else if (where !== undefined) found.push(...nameProblems(where, placeOf(step, 'replacement/node')));
+      found.push(...nameProblems(name, itemPlace(placeOf(step, 'affects/nodes'), index)));
+    const replacementNode = step.replacement?.node;
+    if (replacementNode !== undefined && step.action === 'replace') added.add(replacementNode);
+    else if (replacementNode !== undefined) found.push(...nameProblems(replacementNode, placeOf(step, 'replacement/node')));
     if (step.action === 'remove') for (const name of step.nodes?.names ?? []) removed.set(name, step);
   }
 
-  function add(step: ActionStep, inEach: boolean): void {
+  function visitAdd(step: ActionStep, inEach: boolean): void {
     if (!step.nodes?.names.length && !inEach) found.push(unspecified(step, 'which node it adds', 'no name'));
     // A join command may rejoin a host that was reset, so its node may already exist.
-    const again = step.at.fields?.['action'] === 'command';
+    const mayRejoin = step.at.fields?.['action'] === 'command';
     for (const [index, name] of (step.nodes?.names ?? []).entries()) {
       if (isPattern(name)) {
         const message = identified(`${step.id} adds nodes, but ${name} matches only existing nodes`, 'only-existing-nodes', step.id, name);
@@ -73,7 +73,7 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
         continue;
       }
       const node = removed.has(name) ? undefined : findNode(inventory, name);
-      if (node && !again) {
+      if (node && !mayRejoin) {
         const message = identified(`${step.id} adds ${name}, which already exists`, 'existing-node', step.id, name);
         const existing = { place: placeOf(node, 'name'), label: 'already exists' };
         found.push(problem('input/contradiction', nameAt(step, index), message, 'added here', 'error', [existing]));
@@ -118,13 +118,13 @@ function duplicateName(step: Step, name: string, index: number): Finding {
   return problem('input/contradiction', nameAt(step, index), message, 'again here', 'warning');
 }
 
-const below = (place: Place, index: number): Place => ({ ...place, pointer: `${place.pointer}/${index}` });
+const itemPlace = (place: Place, index: number): Place => ({ ...place, pointer: `${place.pointer}/${index}` });
 
 /** The location of a target's name, in `node: a`, `nodes: [a, b]`, `nodes: {names: [a, b]}` or a command. */
 function nameAt(step: Step, index: number): Place {
   const place = placeOf(step, 'nodes');
   if (/\/(?:node|command)$/.test(place.pointer)) return place;
-  return below(place, index);
+  return itemPlace(place, index);
 }
 
 const NO_NODES = 'no node is known: save the output of kubectl get nodes -o json next to the plan';
@@ -139,7 +139,7 @@ function noMatchMessage({ role, labels }: NodeTarget, { nodes }: Inventory): str
   return `no node has the role ${role}${didYouMean(role!, ['control-plane', 'worker', ...nodes.flatMap((node) => node.roles ?? [])])}`;
 }
 
-const examplesOf = ({ nodes }: Inventory): string =>
+const firstNodeHint = ({ nodes }: Inventory): string =>
   nodes.length === 0 ? '' : `: the first is ${nodes[0]!.name}${nodes[0]!.count === undefined ? '' : '-1'}`;
 
 /** Words that users write for many nodes, with the correct syntax. */
@@ -158,7 +158,9 @@ function nodeMissing(name: string, place: Place, inventory: Inventory): Finding 
     ...(suggestion !== undefined && { fix: { say: `write ${suggestion}`, place, text: suggestion } }),
   });
   if (isPattern(name))
-    return noMatch(identified(`no node matches ${name}${examplesOf(inventory)}`, 'unmatched-node-pattern', name, examplesOf(inventory)));
+    return noMatch(
+      identified(`no node matches ${name}${firstNodeHint(inventory)}`, 'unmatched-node-pattern', name, firstNodeHint(inventory)),
+    );
   if (/[[\]{}?]/.test(name))
     return noMatch(identified(`no node matches ${name}: the only supported wildcard is *`, 'unsupported-wildcard', name));
   const words = GROUP_HINTS.get(name.toLowerCase());
@@ -166,16 +168,16 @@ function nodeMissing(name: string, place: Place, inventory: Inventory): Finding 
   const group = inventory.nodes.find(
     (node) => node.count !== undefined && name.startsWith(`${node.name}-`) && /^\d+$/.test(name.slice(node.name.length + 1)),
   );
-  const called = inventory.nodes.find(
+  const intended = inventory.nodes.find(
     (node) => node.internalIP === name || isQualifiedName(name, node.name) || isQualifiedName(node.name, name),
   );
-  if (called?.internalIP === name) return noNode(`: that is the address of ${called.name}`, called.name);
-  if (called) return noNode(`; did you mean "${called.name}"?`, called.name);
+  if (intended?.internalIP === name) return noNode(`: that is the address of ${intended.name}`, intended.name);
+  if (intended) return noNode(`; did you mean "${intended.name}"?`, intended.name);
   if (group) return noNode(`: the group ${group.name} ends at ${group.name}-${group.count}`);
   const host = inventory.etcd?.members?.find((member) => member.name === name)?.host;
   if (host !== undefined) return noNode(`: the etcd member of that name runs on ${host}`, host);
   const known = [...candidates(name, inventory.nodes), ...machinesOf(inventory)];
-  return noNode(didYouMean(name, known) || ofBalancer(name, inventory), nearest(name, known));
+  return noNode(didYouMean(name, known) || balancerHostHint(name, inventory), nearest(name, known));
 }
 
 /** Balancers that a provider runs, or that run on the nodes. */
@@ -185,7 +187,7 @@ const MAKERS = APPLIANCES.map(({ maker }) => maker);
 const BALANCER_HOST = regexWith('i')`(?:^|[^a-z])(?:s?lb|${MAKERS}|vip)(?![a-z])|balanc|proxy|${BALANCER_SERVICES}`;
 
 /** A hint for a name that may be a balancer host, which no cluster dump contains. */
-function ofBalancer(name: string, { loadBalancers }: Inventory): string {
+function balancerHostHint(name: string, { loadBalancers }: Inventory): string {
   const unknown = loadBalancers.filter(({ hosts, vendor }) => hosts === undefined && !WITHOUT_MACHINES.has(vendor));
   const own = unknown.find((balancer) => balancer.name === name);
   if (own) return `: ${name} is a load balancer; list its machines under hosts`;

@@ -23,11 +23,11 @@ export function opaqueProblems(plan: Plan, inventory: Inventory): Finding[] {
     );
   });
   const steps = everyStep(plan.steps);
-  const found = oncePerLine([...commands, ...steps.filter(hasDisruptiveGate).map(disruptiveGate), ...steps.flatMap(caveatsOf)]);
+  const found = oncePerLine([...commands, ...steps.filter(hasDisruptiveGate).map(disruptiveGate), ...steps.flatMap(caveatProblems)]);
   return plan.isProse ? found.map(asUnread) : found;
 }
 
-/** A line of a runbook is one step for each iteration of its loop. A message begins with the id of its step. */
+/** Drops repeated findings of a runbook line, which yields a step per loop iteration. The step id in a message is ignored. */
 function oncePerLine(findings: readonly Finding[]): Finding[] {
   const seen = new Set<string>();
   return findings.filter(({ evidence: [{ place }], severity, message }) => {
@@ -36,7 +36,7 @@ function oncePerLine(findings: readonly Finding[]): Finding[] {
   });
 }
 
-const caveatsOf = (step: Step): Finding[] =>
+const caveatProblems = (step: Step): Finding[] =>
   (step.caveats ?? []).map(({ key, severity, message, advice }) =>
     problem('input/plan', placeOf(step, 'command'), identified(`${step.id}: ${message}`, 'step-caveat', step.id, key), advice, severity),
   );
@@ -53,12 +53,12 @@ function disruptiveGate(step: Step): Finding {
 const splitAdvice = (step: ActionStep): string =>
   callsOf(step).filter(({ effect }) => effect.kind !== 'log').length > 1 ? 'split it into separate steps, or ' : '';
 
-/** The severity of a command that is not simulated, by what it does and where, and the reason if the place decides it. */
+/** The severity of a command that is not simulated, with the reason if the role or state of its nodes decides the severity. */
 function severityOf(
   { step, hasNodes, isPartial, isDisruptive, endangersNode, staysOnHost }: Unrecognized,
   place: CommandPlace | undefined,
 ): [Severity, reason?: string] {
-  // A reboot does not undo such a change.
+  // A reboot does not undo a change to something that the node depends on.
   if (endangersNode && place?.onControlPlane) return ['error', ', and it runs on the control plane'];
   if (isDisruptive && staysOnHost && place?.precedesReboot) return ['warning', ', but its node is drained and then rebooted'];
   if (isDisruptive) return ['error'];
@@ -93,7 +93,7 @@ function notSimulated(unrecognized: Unrecognized, where: CommandPlace | undefine
   return { ...finding, remediation };
 }
 
-/** `affects` says where a command acts. Without `mode`, no node is stopped. */
+/** Warns of a disruptive command that has `affects` but no `mode`, and so stops nothing in the simulation. */
 function missingMode(step: ActionStep): Finding | undefined {
   const { affects, mode } = step;
   if (mode !== undefined || !(affects?.nodes?.length || affects?.components?.length) || affects.workloads) return undefined;

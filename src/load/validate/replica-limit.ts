@@ -8,7 +8,7 @@ import { problem } from '../../read/explain/problem.js';
 /** The most pods that a cluster supports (https://kubernetes.io/docs/setup/best-practices/cluster-large/). */
 export const MAX_REPLICAS = 150_000;
 
-function excess(rule: string, owner: string, replicas: number | undefined, place: () => Place): Finding[] {
+function checkReplicas(rule: string, owner: string, replicas: number | undefined, place: () => Place): Finding[] {
   if (replicas === undefined || replicas <= MAX_REPLICAS) return [];
   const [count, limit] = [replicas, MAX_REPLICAS].map((number) => number.toLocaleString('en-US'));
   const message = `${owner} cannot be simulated with ${count} replicas: the limit is ${limit}`;
@@ -18,12 +18,12 @@ function excess(rule: string, owner: string, replicas: number | undefined, place
 /** Errors for replica counts above the limit. Each pod is simulated, so such a plan must not run. DaemonSets only count nodes. */
 export const replicaLimitProblems = (plan: Plan, { dns, workloads }: Inventory): Finding[] => [
   ...workloads.flatMap((one) =>
-    one.kind === 'DaemonSet' ? [] : excess('input/schema', one.name, one.replicas, () => placeOf(one, 'replicas')),
+    one.kind === 'DaemonSet' ? [] : checkReplicas('input/schema', one.name, one.replicas, () => placeOf(one, 'replicas')),
   ),
   ...(dns?.workload === undefined || !workloads.some(({ replicas }) => replicas === dns.replicas)
-    ? excess('input/schema', 'cluster DNS', dns?.replicas, () => placeOf(dns!, 'replicas'))
+    ? checkReplicas('input/schema', 'cluster DNS', dns?.replicas, () => placeOf(dns!, 'replicas'))
     : []),
   ...actionsOf(plan.steps).flatMap((step) =>
-    excess('input/schema', step.workload ?? step.id, step.replicas, () => placeOf(step, 'replicas')),
+    checkReplicas('input/schema', step.workload ?? step.id, step.replicas, () => placeOf(step, 'replicas')),
   ),
 ];

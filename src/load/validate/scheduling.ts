@@ -20,18 +20,20 @@ export function unsimulatedConstraints(plan: Plan, inventory: Inventory): Findin
   );
   if (!movesPods) return [];
   const remarks = new Remarks();
-  for (const workload of withPods(inventory).filter(({ scheduling, kind }) => scheduling && kind !== 'DaemonSet' && kind !== 'Pod'))
-    for (const constraint of new Set(gapsOf(workload, inventory))) {
+  for (const workload of workloadsWithPods(inventory).filter(
+    ({ scheduling, kind }) => scheduling && kind !== 'DaemonSet' && kind !== 'Pod',
+  ))
+    for (const constraint of new Set(findUnsimulated(workload, inventory))) {
       const subject = workloadPath(workload);
-      const say = (names: string) =>
+      const messageFor = (names: string) =>
         identified(`${constraint} is not simulated: pods of ${names} may stay Pending if they move`, 'unsimulated-constraint', constraint);
       remarks.add({
         rule: 'input/ignored',
         severity: 'warning',
         key: constraint,
         subject,
-        message: say(subject),
-        many: (_count, names) => say(names),
+        message: messageFor(subject),
+        many: (_count, names) => messageFor(names),
         doubt: { workloads: [qualifiedName(workload)], field: constraint },
         evidence: [evidence(placeOf(workload, 'scheduling'), 'not simulated')],
         remediation: 'check that the remaining nodes can run these pods, then suppress this warning with a reason',
@@ -42,10 +44,10 @@ export function unsimulatedConstraints(plan: Plan, inventory: Inventory): Findin
 
 const keysOf = (selector: LabelSelector = {}): string[] => requirementsOf(selector).map(({ key }) => key);
 
-function* gapsOf(workload: Workload, inventory: Inventory): Generator<string> {
+function* findUnsimulated(workload: Workload, inventory: Inventory): Generator<string> {
   const { podAffinity = [], podAntiAffinity = [], topologySpreadConstraints = [], unsimulated = [] } = workload.scheduling ?? {};
   yield* unsimulated;
-  if (podAffinity.some((term) => selectWorkloads(withPods(inventory), workload, term).length === 0))
+  if (podAffinity.some((term) => selectWorkloads(workloadsWithPods(inventory), workload, term).length === 0))
     yield 'pod affinity that selects no known pod';
   const terms: readonly Term[] = [...podAffinity, ...podAntiAffinity, ...topologySpreadConstraints];
   for (const term of terms) {
@@ -59,11 +61,11 @@ function* gapsOf(workload: Workload, inventory: Inventory): Generator<string> {
   }
 }
 
-const withPods = memoize(({ workloads }: Inventory) =>
+const workloadsWithPods = memoize(({ workloads }: Inventory) =>
   workloads.filter(({ pods, kind, replicas = 0 }) => (pods ? pods.length > 0 : kind !== 'DaemonSet' && replicas > 0)),
 );
 
-const lacksNamespaces = memoize((inventory: Inventory) => withPods(inventory).some(({ namespaceLabels }) => !namespaceLabels));
+const lacksNamespaces = memoize((inventory: Inventory) => workloadsWithPods(inventory).some(({ namespaceLabels }) => !namespaceLabels));
 
 const isUnknownOnNodes = memoize(({ nodes }: Inventory) =>
   memoizeRecent(

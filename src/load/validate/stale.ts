@@ -28,21 +28,25 @@ export function staleFacts({ file, documents }: Pick<Parsed, 'file' | 'documents
         ...problem('input/reference', place, message, 'invalid', 'warning'),
         ...cluster,
       });
-      const lost = unmatchedPointerReason(pointer, spec as Readonly<Record<string, unknown>>);
-      const wrong = lost === undefined ? [] : [invalid(lost, { file, pointer: at, key: true })];
-      if (typeof observed !== 'string') return wrong;
+      const mismatch = unmatchedPointerReason(pointer, spec as Readonly<Record<string, unknown>>);
+      const pointerProblems = mismatch === undefined ? [] : [invalid(mismatch, { file, pointer: at, key: true })];
+      if (typeof observed !== 'string') return pointerProblems;
       const day = /^\d{4}-\d{2}-\d{2}/.test(observed) ? Date.parse(`${observed.slice(0, 10)}T00:00:00Z`) : Number.NaN;
       const days = Math.round((Date.parse(`${today}T00:00:00Z`) - day) / DAY);
-      const when = { file, pointer: `${at}/observed` };
+      const datePlace = { file, pointer: `${at}/observed` };
       if (Number.isNaN(days))
-        return [...wrong, invalid(`"${observed}" is not a date such as ${today}: the age of ${pointer} is unknown`, when)];
-      if (days < 0) return [...wrong, invalid(`${pointer} was observed on ${observed.slice(0, 10)}, which is after today, ${today}`, when)];
-      if (after === 0 || days <= after) return wrong;
+        return [...pointerProblems, invalid(`"${observed}" is not a date such as ${today}: the age of ${pointer} is unknown`, datePlace)];
+      if (days < 0)
+        return [
+          ...pointerProblems,
+          invalid(`${pointer} was observed on ${observed.slice(0, 10)}, which is after today, ${today}`, datePlace),
+        ];
+      if (after === 0 || days <= after) return pointerProblems;
       const by = typeof source === 'string' ? ` (${source})` : '';
       const date = observed.slice(0, 10);
       const text = `${pointer} was observed ${days} days ago, on ${date}${by}: it may have changed since`;
       const message = identified(text, 'stale-fact', pointer, days, date, by);
-      return [...wrong, { ...problem('input/stale', when, message, 'verify it again', 'info'), ...cluster }];
+      return [...pointerProblems, { ...problem('input/stale', datePlace, message, 'verify it again', 'info'), ...cluster }];
     });
   });
 }
@@ -67,26 +71,26 @@ function staleSnapshot(collectedAt: unknown, place: Place, today: string, after:
 function unmatchedPointerReason(pointer: string, spec: Readonly<Record<string, unknown>>): string | undefined {
   const [head, ...tokens] = pointer.split('/').map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
   if (head !== '') return `"${pointer}" matches no field: a pointer begins with a slash, as in /${Object.keys(spec)[0] ?? 'nodes'}`;
-  let here: unknown = spec;
+  let current: unknown = spec;
   for (const part of tokens) {
-    if (Array.isArray(here)) {
-      const items: readonly unknown[] = here;
-      here = items[Number(part)] ?? items.find((item) => isCalled(item, part));
-      if (here === undefined) return `${pointer} matches no field of this inventory: there is no "${part}"`;
+    if (Array.isArray(current)) {
+      const items: readonly unknown[] = current;
+      current = items[Number(part)] ?? items.find((item) => hasName(item, part));
+      if (current === undefined) return `${pointer} matches no field of this inventory: there is no "${part}"`;
     } else {
-      const known: Readonly<Record<string, unknown>> = typeof here === 'object' && here !== null ? { ...here } : {};
+      const known: Readonly<Record<string, unknown>> = typeof current === 'object' && current !== null ? { ...current } : {};
       if (!Object.hasOwn(known, part)) {
         const suggestion = didYouMean(part, Object.keys(known));
         return suggestion === '' ? undefined : `${pointer} matches no field of this inventory${suggestion}`;
       }
-      here = known[part];
+      current = known[part];
     }
   }
   return undefined;
 }
 
 /** Whether a list item has this name, or is a group with such a member. */
-function isCalled(item: unknown, part: string): boolean {
+function hasName(item: unknown, part: string): boolean {
   const { name, count } = (item ?? {}) as { readonly name?: unknown; readonly count?: unknown };
   return name === part || (typeof name === 'string' && count !== undefined && part.startsWith(`${name}-`));
 }

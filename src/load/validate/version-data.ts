@@ -23,8 +23,8 @@ function programOf({ component }: ActionStep): Program | undefined {
   return isAllOfKubernetes(component) || distributionOn(component) || KUBERNETES_PARTS.test(component!) ? 'kubernetes' : undefined;
 }
 
-/** The label is also the verdict, so it is a whole clause. */
-const gap = (step: ActionStep, message: Wording, label: string, severity: Severity): Finding => ({
+/** A finding about missing version data. `label` is also printed as the verdict, so it must be a whole clause. */
+const coverageGap = (step: ActionStep, message: Wording, label: string, severity: Severity): Finding => ({
   ...problem(VERSION_DATA, placeOf(step, 'to'), message, label, severity),
   remediation: 'read the release notes, and update premortem or add version tables of your own',
 });
@@ -40,15 +40,15 @@ export function versionDataProblems(plan: Plan, inventory: Inventory, today: str
     const target = `${PROGRAM_NAMES[program]} ${to}`;
     if (isBeyondTables(tables, program, to)) {
       const text = `${target} is newer than the version data (${newestMinor(tables, program)}, as of ${dataDate(tables, program)}): its removals and defects are unknown`;
-      return gap(step, identified(text, 'versions/newer-target', target), 'the target is newer than the version data', 'warning');
+      return coverageGap(step, identified(text, 'versions/newer-target', target), 'the target is newer than the version data', 'warning');
     }
     const last = notesUpTo(tables, program, to);
     if (last === undefined) return [];
     const text = `the version data covers ${target} only up to ${last}: later removals and defects are unknown`;
-    return gap(step, identified(text, 'versions/partly-covered', target), 'the version data of the target is incomplete', 'info');
+    return coverageGap(step, identified(text, 'versions/partly-covered', target), 'the version data of the target is incomplete', 'info');
   });
   if (today === undefined || !isDataStale(tables, today)) return found;
-  // A note, so that the passing of time alone fails no pipeline.
+  // The severity is info, so that the passing of time alone fails no pipeline.
   const text = `the version data is of ${dataDate(tables, 'kubernetes')}, more than two release cycles ago: defects found since are unknown`;
-  return [...found, gap(upgrades[0]!, identified(text, 'versions/stale'), 'the version data is out of date', 'info')];
+  return [...found, coverageGap(upgrades[0]!, identified(text, 'versions/stale'), 'the version data is out of date', 'info')];
 }

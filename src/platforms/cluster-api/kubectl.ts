@@ -9,9 +9,7 @@ const DEPLOYMENT = /^(?:md|machinedeployments?)\b/i;
 const VERSION =
   /^\{spec:(?:\{template:\{spec:)?\{version:([^,{}]+)\}+$|^\[\{op:replace,path:\/spec\/(?:template\/spec\/)?version,value:([^,{}]+)\}\]$/;
 
-/**
- * `body` is the patch without quotes and spaces. The inventory does not say which workers a MachineDeployment has, so it stands for all.
- */
+/** `body` is the patch without quotes and spaces. The workers of a MachineDeployment are unknown, so all workers are assumed. */
 function patchedMachines(body: string, { operands: [kind = ''] }: Arguments): Reading | undefined {
   const isControlPlane = CONTROL_PLANE.test(kind);
   const isCluster = /^(?:cl|clusters?)\b/i.test(kind) && body.includes('topology');

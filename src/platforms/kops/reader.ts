@@ -13,7 +13,7 @@ const isNodeup = (document: unknown): boolean =>
   (document.KubernetesVersion !== undefined || document.ClusterName !== undefined);
 
 /**
- * kops' node settings: kubelet, kube-proxy's image, the version that nodes are to have (https://github.com/kubernetes/kops,
+ * Reads the kubelet's settings, kube-proxy's image and the intended Kubernetes version (https://github.com/kubernetes/kops,
  * pkg/apis/nodeup/config.go).
  */
 function readNodeup(cursor: Cursor, draft: Draft): void {

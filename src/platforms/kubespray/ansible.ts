@@ -9,7 +9,7 @@ import type { AnsiblePart } from '../../runbooks/platform-parts.js';
 const DNS_TOPIC = /^Preinstall \| (?:propagate resolvconf to k8s components|update resolvconf for networkmanager)$/;
 
 /**
- * The tasks that notify these write the same resolver settings on every run once a node has joined (`dns_early` in the role's
+ * The tasks that notify the DNS handlers write the same resolver settings on every run once a node has joined (`dns_early` in the role's
  * tasks/0020-set_facts.yml). They change something only if the operator has changed the DNS variables.
  */
 function isUnchangedDnsSetting(call: Call, topic: string): boolean {

@@ -36,7 +36,7 @@ const kubernetesMinorOf = (minor: number): number => minor + (minor < 3 ? 12 : 1
  * An update ends with the reboots of both pools (docs.redhat.com, "Cluster update phases"). `release` is a version, or an image that may
  * have one as its tag.
  */
-function update(release: string): Reading {
+function clusterUpdate(release: string): Reading {
   const minor = /(?:^|:)4\.(\d+)(?:\.|$)/.exec(release)?.[1];
   const version = minor && `v1.${kubernetesMinorOf(Number(minor))}`;
   return {
@@ -49,7 +49,7 @@ function update(release: string): Reading {
 /** `oc adm upgrade` sets `desiredUpdate`. `body` is the patch without quotes and spaces. */
 function patchedClusterVersion(body: string, { operands: [kind = ''] }: Arguments): Reading | undefined {
   if (!/^clusterversions?\b/i.test(kind) || !/desiredUpdate(?!:null)/.test(body) || body.includes('op:remove')) return undefined;
-  return update(/version(?:,value)?:([^,{}]+)/.exec(body)?.[1] ?? /image(?:,value)?:([^,{}]+)/.exec(body)?.[1] ?? '');
+  return clusterUpdate(/version(?:,value)?:([^,{}]+)/.exec(body)?.[1] ?? /image(?:,value)?:([^,{}]+)/.exec(body)?.[1] ?? '');
 }
 
 const OPENSHIFT_COMMANDS: Readonly<Record<string, Subcommand>> = {
@@ -58,7 +58,7 @@ const OPENSHIFT_COMMANDS: Readonly<Record<string, Subcommand>> = {
     irrelevant: 'allow-explicit-upgrade allow-not-recommended allow-upgrade-with-warnings force include-not-recommended',
     read({ operands, unknown, has, value }) {
       const target = ['to', 'to-image', 'to-latest'].find((flag) => has(flag));
-      if (target) return update(target === 'to-latest' ? '' : (value(target) ?? ''));
+      if (target) return clusterUpdate(target === 'to-latest' ? '' : (value(target) ?? ''));
       if (operands[0] === 'channel') return INERT;
       return unknown.length === 0 && ['', 'status', 'recommend'].includes(operands.join()) ? READ_ONLY : described('upgrades OpenShift');
     },

@@ -1,4 +1,4 @@
-/** For runbook readers: the Plans of the system-upgrade-controller that a runbook spells out. */
+/** Converts the system-upgrade-controller Plans that a runbook contains inline to steps. */
 import type { Inventory } from '../../model/inventory.js';
 import { type ActionStep, actionsOf, type Caveat, type Step } from '../../model/plan.js';
 import type { ManifestsPart, ManifestSteps } from '../../runbooks/platform-parts.js';
@@ -15,12 +15,12 @@ const NOWHERE = { file: '', pointer: '' };
 
 function plansIn(text: string): UpgradePlan[] {
   if (!text.includes(PLAN_GROUP)) return [];
-  // An unknown value becomes a plain scalar that is no version.
+  // An unknown value becomes a plain scalar that does not parse as a version.
   const { documents } = parseYaml('', hasUnknown(text) ? text.replaceAll(/[\uFDD0\uFDD1]/g, '_') : text);
   return documents.flatMap((document) => readDocument(document, NOWHERE).fragments.flatMap(({ upgradePlans = [] }) => upgradePlans));
 }
 
-/** An `upgrade` step needs a version. Without one, the restart remains. */
+/** Whether an upgrade has no target version, and is therefore simulated as a restart. */
 const lacksVersion = ({ action, to = '' }: ActionStep): boolean => action === 'upgrade' && versionIn(to) === undefined;
 
 const UNKNOWN_VERSION: Caveat = {
@@ -38,7 +38,7 @@ const actionDocument = (step: ActionStep): StepDocument => ({
   ...(step.wait && { wait: `${Math.round(step.wait.likely / 1000)}s` }),
 });
 
-function together(steps: readonly Step[]): StepDocument[] {
+function parallelRollouts(steps: readonly Step[]): StepDocument[] {
   const documents = steps.flatMap((step) =>
     step.kind === 'each'
       ? {
@@ -58,7 +58,7 @@ function readText(text: string, inventory: Inventory): ManifestSteps {
   );
   const caveats = phases.flat().flatMap((step) => step.caveats ?? []);
   return {
-    steps: phases.flatMap(together),
+    steps: phases.flatMap(parallelRollouts),
     caveats: actionsOf(phases.flat()).some(lacksVersion) ? [...caveats, UNKNOWN_VERSION] : caveats,
   };
 }

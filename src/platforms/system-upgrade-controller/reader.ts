@@ -36,7 +36,7 @@ function readUpgradePlan({ cursor }: KubeObject, draft: Draft): void {
     ...(version !== undefined && { version: version.replace(/-(?=k3s|rke2)/, '+') }),
     concurrency: Math.max(1, integer(spec, 'concurrency') ?? 1),
     cordon: flag(spec, 'cordon') === true,
-    ...(drain && { drain: flagsOf(drain, drainLimit(spec, drain)) }),
+    ...(drain && { drain: drainFlags(drain, drainLimit(spec, drain)) }),
     selector: nodes ? selectorOf(nodes) : {},
     ...(verb === 'prepare' && after !== undefined && { after }),
     at: originOf(cursor, { version: version === undefined ? 'spec/channel' : tag === undefined ? 'spec/version' : 'spec/upgrade/image' }),
@@ -53,7 +53,7 @@ const selectorText = (selector: Cursor): string =>
     .join();
 
 /** The flags of the Job's kubectl drain (rancher/system-upgrade-controller v0.20.1, `pkg/upgrade/job/job.go`). */
-function flagsOf(drain: Cursor, timeout: string | undefined): Readonly<Record<string, unknown>> {
+function drainFlags(drain: Cursor, timeout: string | undefined): Readonly<Record<string, unknown>> {
   const grace = integer(drain, 'gracePeriod');
   const pods = child(drain, 'podSelector');
   const podSelector = pods && selectorText(pods);

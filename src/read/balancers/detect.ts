@@ -7,11 +7,11 @@ import { blankTerminalText } from '../../source/terminal.js';
 
 /** What the `syntax.ts` of a balancer exports. */
 export interface BalancerSyntax {
-  /** As in `Parsed.syntax`. */
+  /** The value of `Parsed.syntax` for a file with this syntax. */
   readonly name: string;
   /** Whether a text has this syntax, given its first statement and its beginning. */
   readonly matches: (first: string, text: string) => boolean;
-  /** A statement that only its configuration has. */
+  /** Matches a statement that occurs only in this balancer's configuration. */
   readonly statement: RegExp;
   readonly parse: (file: string, text: string) => ParsedConfiguration;
 }

@@ -9,7 +9,7 @@ import type { Notes } from '../notes.js';
 /** What the `reader.ts` of a balancer exports. */
 export interface BalancerReader {
   readonly adapters: readonly Adapter[];
-  /** Rebuilds the fragments of its files that form one configuration, and returns the others unchanged. */
+  /** Merges the fragments of files that together form one configuration, and returns other fragments unchanged. */
   readonly combine?: (fragments: readonly Fragment[]) => readonly Fragment[];
   /** Matches the API group of the custom resources that an adapter accepts. */
   readonly apiGroup?: RegExp;
@@ -22,7 +22,7 @@ export interface PodBalancer {
   readonly read: (spec: Cursor, draft: Draft) => void;
   /** Combines the instances into balancers. */
   readonly join: (instances: readonly LoadBalancer[], controlPlane: ReadonlySet<string>) => LoadBalancer[];
-  /** As for an add-on. */
+  /** The `args` and `env` that a snapshot keeps of a container. Undefined for unrelated images. */
   readonly containerSettings: (container: Json, image: string) => Json | undefined;
 }
 

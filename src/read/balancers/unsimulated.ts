@@ -7,7 +7,7 @@ export interface Unsimulated {
   readonly setting: string;
   readonly effect: string;
   readonly place: Place;
-  /** For a connection limit: the connections that it allows. It is reported only if the nodes need more. */
+  /** For a connection limit: the number of connections allowed. The limit is reported only if the nodes need more. */
   readonly capacity?: number;
 }
 
@@ -30,7 +30,7 @@ export const EFFECT = {
 export const anyOf = (names: string): RegExp =>
   new RegExp(`^(?:${names.trim().replaceAll('.', '\\.').replaceAll('*', '.*').split(/\s+/).join('|')})$`);
 
-/** One for the kubelet, and one for kube-proxy or its replacement. */
+/** One API connection for the kubelet, and one for kube-proxy or its replacement. */
 const CONNECTIONS_PER_NODE = 2;
 
 export const appliesTo = ({ capacity }: Unsimulated, nodes: number): boolean =>

@@ -12,14 +12,14 @@ export function moves(failed: Scripts, first: FloatingAddress, next: FloatingAdd
   if (failed.some(({ weight }) => weight === 0)) return true;
   if (!next.returns) return false;
   if (first.priority === undefined || next.priority === undefined) return true;
-  return first.priority + adjustment(first.watched, failed) < next.priority + adjustment(next.watched, []);
+  return first.priority + priorityChange(first.watched, failed) < next.priority + priorityChange(next.watched, []);
 }
 
 /** Positive weights count while a script succeeds, negative ones while it fails (keepalived.conf(5), "VRRP script(s)"). */
-const adjustment = (scripts: Scripts, failed: Scripts): number =>
+const priorityChange = (scripts: Scripts, failed: Scripts): number =>
   scripts.reduce((sum, script) => sum + (failed.includes(script) ? Math.min(0, script.weight) : Math.max(0, script.weight)), 0);
 
-/** The scripts that move the address, in order of failure: one if that suffices, else as many as it takes. Empty if it stays. */
+/** The tracking scripts whose failure moves the virtual IP, in order: one if that suffices. Empty if the address never moves. */
 export function decidingScripts(first: FloatingAddress, next: FloatingAddress): Scripts {
   const scripts = first.watched.toSorted((a, b) => milliseconds(a.after)! - milliseconds(b.after)!);
   const alone = scripts.find((script) => moves([script], first, next));

@@ -3,9 +3,9 @@ import type { Arguments } from './flags.js';
 import { INERT, type Program, type Reading, type Subcommand } from './program.js';
 import type { Objects } from './programs/kubectl/objects.js';
 
-/** What the `commands.ts` of an add-on exports. Its functions return undefined for the objects of others. */
+/** What the `commands.ts` of an add-on exports. Each function returns undefined for objects that are not the add-on's. */
 export interface AddonCommands {
-  /** Keyed by space-separated names. */
+  /** The add-on's programs. A key may list several names, separated by spaces. */
   readonly programs?: Readonly<Record<string, Program>>;
   readonly kubectlPlugin?: Readonly<Record<string, Subcommand>>;
   /** Reads `kubectl patch`. The body has neither double quotes nor spaces. */

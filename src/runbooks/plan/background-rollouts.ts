@@ -18,10 +18,11 @@ export function awaitedBy(step: ActionStep, running: readonly BackgroundRollout[
     ...gateCalls.filter(({ program, awaitedPool }) => awaitedPool !== undefined || traitsOf(program).managesCloud),
     ...callsOf(step).filter(({ awaitedPool }) => awaitedPool !== undefined),
   ];
-  return running.filter((rollout) => waits.some((call) => covers(call, rollout)));
+  return running.filter((rollout) => waits.some((call) => awaitsRollout(call, rollout)));
 }
 
-const covers = ({ awaitedPool = '*' }: Call, { pools }: BackgroundRollout): boolean => awaitedPool === '*' || pools.includes(awaitedPool);
+const awaitsRollout = ({ awaitedPool = '*' }: Call, { pools }: BackgroundRollout): boolean =>
+  awaitedPool === '*' || pools.includes(awaitedPool);
 
 export const waitFor = (step: Step, name: string, rollouts: readonly BackgroundRollout[]): ActionStep[] =>
   rollouts.length === 0 ? [] : [derivedStep(step, 'gate', { id: `${step.id}/${name}`, awaits: rollouts.map(({ id }) => id) })];

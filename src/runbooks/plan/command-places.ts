@@ -8,9 +8,9 @@ import { isNodeVariable } from '../commands/parse.js';
 
 export interface CommandPlace {
   readonly onControlPlane: boolean;
-  /** All of its nodes are drained. */
+  /** All nodes of the command are drained. */
   readonly isDrained: boolean;
-  /** They also stop before they are uncordoned, so what it stops on them adds no outage. */
+  /** The nodes also stop before they are uncordoned, so whatever the command stops on them adds no outage. */
   readonly precedesReboot: boolean;
 }
 
@@ -20,12 +20,12 @@ interface Target {
   readonly isBatch: boolean;
 }
 
-/** By drained node: whether it is drained only during its own batch. */
+/** Maps each drained node to whether it is drained only during its own batch. */
 type Drained = Map<string, boolean>;
 
 const STOPS_HOST = new Set(['reboot', 'shutdown', 'replace', 'remove']);
 
-/** The place of each `run` step that has nodes. */
+/** The role and state of the nodes of each `run` step that has nodes. */
 export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<ActionStep, CommandPlace> {
   const places = new Map<ActionStep, CommandPlace>();
   /** The commands on drained nodes, with those nodes that have not stopped since. */
@@ -41,7 +41,7 @@ export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<Act
       .flatMap(({ name, count }) => (count === undefined ? name : Array.from({ length: count }, (_, index) => `${name}-${index + 1}`))),
   ];
 
-  function run(step: ActionStep, own: Target, drained: Drained): void {
+  function recordCommand(step: ActionStep, own: Target, drained: Drained): void {
     const hosts = callsOf(step).flatMap(({ host, targetHost = host }) =>
       targetHost === undefined || isNodeVariable(targetHost) ? [] : targetHost,
     );
@@ -54,7 +54,7 @@ export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<Act
     if (isDrained) pending.set(step, new Set(names));
   }
 
-  function stop(step: ActionStep, { names }: Target): void {
+  function recordStop(step: ActionStep, { names }: Target): void {
     const isAtOnce = step.batch === undefined && step.maxUnavailable === undefined;
     const stopped = new Set(names);
     for (const [command, nodes] of pending) {
@@ -68,10 +68,10 @@ export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<Act
     }
   }
 
-  function act(step: ActionStep, target: Target, drained: Drained): void {
-    if (step.action === 'run') run(step, target, drained);
+  function visitAction(step: ActionStep, target: Target, drained: Drained): void {
+    if (step.action === 'run') recordCommand(step, target, drained);
     else if (step.action === 'drain') for (const name of target.names) drained.set(name, target.isBatch);
-    else if (STOPS_HOST.has(step.action)) stop(step, target);
+    else if (STOPS_HOST.has(step.action)) recordStop(step, target);
     else if (step.action === 'uncordon') {
       for (const name of target.names) drained.delete(name);
       for (const [command, nodes] of pending) if (target.names.some((name) => nodes.has(name))) pending.delete(command);
@@ -80,7 +80,7 @@ export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<Act
 
   function visit(step: Step, batch: readonly string[], drained: Drained): void {
     if (step.kind === 'action')
-      return act(step, step.nodes ? { names: namesOf(step.nodes), isBatch: false } : { names: batch, isBatch: true }, drained);
+      return visitAction(step, step.nodes ? { names: namesOf(step.nodes), isBatch: false } : { names: batch, isBatch: true }, drained);
     const inner = step.kind === 'each' ? namesOf(step.nodes) : batch;
     // A branch cannot rely on the drains of the branches beside it.
     const branches = step.steps.map(() => (step.kind === 'parallel' ? new Map(drained) : drained));

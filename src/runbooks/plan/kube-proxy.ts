@@ -3,7 +3,7 @@ import type { ActionStep } from '../../model/plan.js';
 const KUBE_PROXY = /(^|\/)kube-proxy$/;
 
 /** A rollout of the kube-proxy DaemonSet, or a deletion of its pods, is a restart of kube-proxy. */
-export function asRestart(step: ActionStep): ActionStep {
+export function asKubeProxyRestart(step: ActionStep): ActionStep {
   const { action, workload, pods, replacement: _, ...rest } = step;
   const field = action === 'rollout' ? 'workload' : action === 'delete' ? 'pods' : undefined;
   const names = field === 'workload' ? [workload ?? ''] : (pods ?? []);

@@ -4,25 +4,25 @@ import { matchesWildcard, isPattern } from '../../model/pattern.js';
 import { actionsOf, everyStep, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
 
 /** Expands patterns such as `worker-*` to node names. A group whose members all match keeps its own name. */
-export function withNames(plan: Plan, inventory: Inventory): Plan {
-  const isWritten =
+export function withExpandedPatterns(plan: Plan, inventory: Inventory): Plan {
+  const hasPatterns =
     everyStep(plan.steps).some((step) => 'nodes' in step && step.nodes?.names.some(isPattern)) ||
     actionsOf(plan.steps).some(({ affects }) => affects?.nodes?.some(isPattern));
-  if (!isWritten) return plan;
-  const namesOf = (names: readonly string[]): readonly string[] =>
+  if (!hasPatterns) return plan;
+  const expandNames = (names: readonly string[]): readonly string[] =>
     names.some(isPattern) ? [...new Set(names.flatMap((name) => (isPattern(name) ? namesMatching(name, inventory) : [name])))] : names;
-  const target = (nodes: NodeTarget): NodeTarget => ({ ...nodes, names: namesOf(nodes.names) });
-  const named = (step: Step): Step => {
-    if (step.kind === 'parallel' || step.kind === 'sequence') return { ...step, steps: step.steps.map(named) };
-    if (step.kind === 'each') return { ...step, nodes: target(step.nodes), steps: step.steps.map(named) };
+  const expandTarget = (nodes: NodeTarget): NodeTarget => ({ ...nodes, names: expandNames(nodes.names) });
+  const expandStep = (step: Step): Step => {
+    if (step.kind === 'parallel' || step.kind === 'sequence') return { ...step, steps: step.steps.map(expandStep) };
+    if (step.kind === 'each') return { ...step, nodes: expandTarget(step.nodes), steps: step.steps.map(expandStep) };
     const { nodes, affects } = step;
     return {
       ...step,
-      ...(nodes && { nodes: target(nodes) }),
-      ...(affects?.nodes && { affects: { ...affects, nodes: namesOf(affects.nodes) } }),
+      ...(nodes && { nodes: expandTarget(nodes) }),
+      ...(affects?.nodes && { affects: { ...affects, nodes: expandNames(affects.nodes) } }),
     };
   };
-  return { ...plan, steps: plan.steps.map(named) };
+  return { ...plan, steps: plan.steps.map(expandStep) };
 }
 
 /** The nodes that match a pattern, or else the balancer and etcd hosts that do. */

@@ -31,7 +31,7 @@ interface PlanDocument {
   };
 }
 
-/** With `cluster`, commands that query it are evaluated. */
+/** Reads a ChangePlan or Drill. If `cluster` is given, commands that query the cluster are evaluated. */
 export function readPlan(kind: Plan['kind'], written: unknown, index: number, parsed: Parsed, cluster?: Inventory): Reading {
   const { document, findings } = readDocument(`${kind}Document`, written, index, parsed);
   if (findings.length > 0) return { fragments: [], plans: [], problems: findings, invalid: true };
@@ -43,7 +43,7 @@ export function readPlan(kind: Plan['kind'], written: unknown, index: number, pa
     file: parsed.file,
     files: parsed.repository,
   });
-  const clock = startTimeProblems(window, origin('/spec/window'));
+  const timeProblems = startTimeProblems(window, origin('/spec/window'));
   const plan: Plan = {
     kind,
     name: metadata.name,
@@ -60,20 +60,20 @@ export function readPlan(kind: Plan['kind'], written: unknown, index: number, pa
     steps,
     ...(commands.size > 0 && { commands }),
   };
-  // An imported runbook without steps lists the reasons.
-  const none =
+  // An imported runbook without steps needs no warning: `unresolved` lists the reasons.
+  const emptyGroups =
     steps.length === 0 && !('unresolved' in spec)
       ? [withoutSteps(plan.name, { file: parsed.file, pointer: `/${index}/spec/steps` })]
       : everyStep(steps)
           .filter((step) => step.kind !== 'action' && step.steps.length === 0)
           .map((step) => withoutSteps(step.id, placeOf(step, step.kind === 'each' ? 'steps' : step.kind)));
   // An invalid plan is not simulated, since dropping the value would change its meaning.
-  const wrong = [...problems, ...clock].filter(({ severity }) => severity === 'error');
-  if (wrong.length > 0) return { fragments: [], plans: [], problems: wrong, invalid: true };
+  const errors = [...problems, ...timeProblems].filter(({ severity }) => severity === 'error');
+  if (errors.length > 0) return { fragments: [], plans: [], problems: errors, invalid: true };
   return {
     fragments: [],
     plans: [plan],
-    problems: [...problems, ...duplicateIds(plan.steps), ...excessDowntime(plan.steps), ...none, ...clock],
+    problems: [...problems, ...duplicateIds(plan.steps), ...excessDowntime(plan.steps), ...emptyGroups, ...timeProblems],
     invalid: false,
   };
 }
@@ -82,19 +82,24 @@ export function readPlan(kind: Plan['kind'], written: unknown, index: number, pa
 function startTimeProblems({ start, zone }: NonNullable<PlanDocument['spec']['window']> = {}, at: Origin): Finding[] {
   const local = start === undefined ? undefined : localTime(start);
   if (!local?.dated || local.offset !== undefined || zone === undefined) return [];
-  const doubt = timeAmbiguity(local, zone);
-  if (!doubt) return [];
+  const ambiguity = timeAmbiguity(local, zone);
+  if (!ambiguity) return [];
   const place = { file: at.file, pointer: `${at.pointer}/start` };
-  if (doubt.kind === 'gap') {
-    const message = identified(`${doubt.said}; the next one is ${doubt.instead[0]}`, 'skipped-time', doubt.said, doubt.instead[0]);
+  if (ambiguity.kind === 'gap') {
+    const message = identified(
+      `${ambiguity.said}; the next one is ${ambiguity.instead[0]}`,
+      'skipped-time',
+      ambiguity.said,
+      ambiguity.instead[0],
+    );
     return [problem('input/schema', place, message, 'no such time')];
   }
-  const choices = doubt.instead.join(' or ');
-  const message = identified(`${doubt.said}; specify which one: ${choices}`, 'repeated-time', doubt.said, choices);
+  const choices = ambiguity.instead.join(' or ');
+  const message = identified(`${ambiguity.said}; specify which one: ${choices}`, 'repeated-time', ambiguity.said, choices);
   return [problem('input/window', place, message, 'comes twice', 'warning')];
 }
 
-/** A reboot ends when its host is back, so a longer downtime would be cut short and hide an overlap with the next one. */
+/** Reports a downtime that exceeds its step's duration. It would be cut short, and hide an overlap with the next reboot. */
 function excessDowntime(steps: readonly Step[]): Finding[] {
   return actionsOf(steps).flatMap((step) => {
     const { action, duration, downtime } = step;

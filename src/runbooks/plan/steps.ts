@@ -8,7 +8,7 @@ import { below, problem } from '../../read/explain/problem.js';
 import { commandCaveats } from '../commands/caveats.js';
 import { parseCommand } from '../commands/parse.js';
 import { writtenCommand } from '../commands/written.js';
-import { asRestart } from './kube-proxy.js';
+import { asKubeProxyRestart } from './kube-proxy.js';
 import { plainCommand, plainGate } from '../commands/run-step.js';
 import { partsOf, type Surroundings } from '../run-step.js';
 import { canonicalComponent, canonicalRole } from '../../read/native/spellings.js';
@@ -16,15 +16,15 @@ import { listField } from '../documents.js';
 import { problemFinding } from '../problems.js';
 import { platformNamed } from '../../kubernetes/platforms/detect.js';
 
-type Bag = Readonly<Record<string, unknown>>;
+type Fields = Readonly<Record<string, unknown>>;
 
-/** Actions that stop a host or a process: only these take a default `mode`. A command stops something only where its own step says so. */
-const STOPPING = actionsWith('stopsHost', 'restartsProcess');
+/** The actions that take a default `mode`. A `run` step stops something only if it sets `mode` itself. */
+const STOPPING_ACTIONS = actionsWith('stopsHost', 'restartsProcess');
 /** Limits the time spent on parsing one command. */
 const MAX_COMMAND_LENGTH = 10_000;
 /** Fields that `defaults` may give, and which steps take them. */
-const DEFAULTS: Readonly<Record<string, (action: Action, step: Bag) => boolean>> = {
-  mode: (action) => STOPPING.has(action),
+const TAKES_DEFAULT: Readonly<Record<string, (action: Action, step: Fields) => boolean>> = {
+  mode: (action) => STOPPING_ACTIONS.has(action),
   duration: (action) => action !== 'gate',
   downtime: (action) => hasTrait(action, 'hostReturns'),
   wait: () => true,
@@ -34,22 +34,20 @@ const DEFAULTS: Readonly<Record<string, (action: Action, step: Bag) => boolean>>
   maxUnavailable: (_, step) => 'nodes' in step || 'role' in step,
 };
 
-/**
- * The steps of a document that fits its schema, with the defaults filled in (and their places), ids given and durations in milliseconds.
- */
+/** Converts schema-valid step documents to steps: applies defaults, assigns ids and converts durations to milliseconds. */
 export function stepsOf(
   documents: readonly unknown[],
-  defaults: Bag,
+  defaults: Fields,
   at: Origin,
   defaultsAt: Origin,
   surroundings: Surroundings = {},
 ): { steps: Step[]; problems: Finding[]; commands: ReadonlyMap<string, WrittenCommand> } {
   const problems: Finding[] = [];
   const commands = new Map<string, WrittenCommand>();
-  /** `within`: whether the steps are done to the nodes of an `each`. */
-  const read = (list: readonly unknown[], origin: Origin, prefix: string, within: boolean): Step[] =>
+  /** `inEach`: whether the steps act on the nodes of an enclosing `each`. */
+  const readSteps = (list: readonly unknown[], origin: Origin, prefix: string, inEach: boolean): Step[] =>
     list.flatMap((written, index) => {
-      const document = written as Bag;
+      const document = written as Fields;
       const at = { file: origin.file, pointer: `${origin.pointer}/${index}` };
       const { command } = document;
       if (typeof command === 'string' && command.length > MAX_COMMAND_LENGTH) {
@@ -62,65 +60,69 @@ export function stepsOf(
         problems.push(problem('input/schema', { file: at.file, pointer: below(at.pointer, 'command') }, message, 'too long'));
         return [];
       }
-      const fallback = `${prefix}${index + 1}`;
-      const parts = partsOf(document, within || targetOf(document) !== undefined, surroundings, (assumption) =>
+      const defaultId = `${prefix}${index + 1}`;
+      const parts = partsOf(document, inEach || targetOf(document) !== undefined, surroundings, (assumption) =>
         problems.push(problemFinding(assumption, { file: at.file, pointer: below(at.pointer, 'command') })),
       );
-      if (!parts) return one(document, at, fallback, within);
-      const id = typeof document['id'] === 'string' ? document['id'] : fallback;
-      return parts.map((part, turn) => partOf(part, at, parts.length === 1 ? id : `${id}/${turn + 1}`, within, document));
+      if (!parts) return readStep(document, at, defaultId, inEach);
+      const id = typeof document['id'] === 'string' ? document['id'] : defaultId;
+      return parts.map((part, turn) => readPart(part, at, parts.length === 1 ? id : `${id}/${turn + 1}`, inEach, document));
     });
 
-  /** A part of the command of `whole`, which may be a group. All of it is located at that command. */
-  function partOf(part: Bag, origin: Origin, id: string, within: boolean, whole: Bag): Step {
-    if ('action' in part) return action(part, origin, id, within, whole);
+  /** Reads one action or group that the command of the step `whole` was split into. Its source location is that command. */
+  function readPart(part: Fields, origin: Origin, id: string, inEach: boolean, whole: Fields): Step {
+    if ('action' in part) return readAction(part, origin, id, inEach, whole);
     const field = listField(part);
-    const steps = (part[field] as Bag[]).map((inner, index) =>
-      partOf(inner, origin, `${id}/${index + 1}`, within || 'each' in part, whole),
+    const steps = (part[field] as Fields[]).map((inner, index) =>
+      readPart(inner, origin, `${id}/${index + 1}`, inEach || 'each' in part, whole),
     );
-    const group = one({ ...part, [field]: [] }, origin, id, within) as Exclude<Step, ActionStep>;
+    const group = readStep({ ...part, [field]: [] }, origin, id, inEach) as Exclude<Step, ActionStep>;
     return { ...group, at: { ...origin, fields: { nodes: 'command', batch: 'command' } }, unwritten: true, steps };
   }
 
-  function one(document: Bag, origin: Origin, fallback: string, within: boolean): Step {
-    const id = typeof document['id'] === 'string' ? document['id'] : fallback;
+  function readStep(document: Fields, origin: Origin, defaultId: string, inEach: boolean): Step {
+    const id = typeof document['id'] === 'string' ? document['id'] : defaultId;
     for (const kind of ['parallel', 'sequence'] as const) {
       if (!(kind in document)) continue;
-      const steps = read(document[kind] as unknown[], { file: origin.file, pointer: `${origin.pointer}/${kind}` }, `${id}/`, within);
-      return { kind, ...common(document, origin, id), steps };
+      const steps = readSteps(document[kind] as unknown[], { file: origin.file, pointer: `${origin.pointer}/${kind}` }, `${id}/`, inEach);
+      return { kind, ...commonFields(document, origin, id), steps };
     }
     if ('each' in document) {
-      const each = document['each'] as Bag;
+      const each = document['each'] as Fields;
       const step: EachStep = {
         kind: 'each',
-        ...common(document, { ...origin, fields: { nodes: each['nodes'] === undefined ? 'each' : 'each/nodes', batch: 'each/batch' } }, id),
+        ...commonFields(
+          document,
+          { ...origin, fields: { nodes: each['nodes'] === undefined ? 'each' : 'each/nodes', batch: 'each/batch' } },
+          id,
+        ),
         nodes: targetOf(each) ?? { names: [], labels: {} },
-        // How many `maxUnavailable` allows is settled with the inventory.
+        // `withBatchSizes` applies `maxUnavailable` once the inventory is known.
         batch: typeof each['batch'] === 'number' ? each['batch'] : each['maxUnavailable'] === undefined ? 1 : Number.POSITIVE_INFINITY,
         ...(each['maxUnavailable'] !== undefined && { maxUnavailable: each['maxUnavailable'] as number | string }),
-        steps: read(document['steps'] as unknown[], { file: origin.file, pointer: `${origin.pointer}/steps` }, `${id}/`, true),
+        steps: readSteps(document['steps'] as unknown[], { file: origin.file, pointer: `${origin.pointer}/steps` }, `${id}/`, true),
       };
       return step;
     }
-    return action(document, origin, id, within);
+    return readAction(document, origin, id, inEach);
   }
 
-  /** `whole`: what the document says, where the step is one part of its command. */
-  function action(written: Bag, origin: Origin, id: string, within: boolean, whole = written): ActionStep {
-    const document = plainCommand(written, within || targetOf(written) !== undefined);
+  /** If the action is one part of a split command, `whole` is the original step. */
+  function readAction(written: Fields, origin: Origin, id: string, inEach: boolean, whole = written): ActionStep {
+    const document = plainCommand(written, inEach || targetOf(written) !== undefined);
     const name = document['action'] as Action;
     const fields: Record<string, string | Place> = {
       gates: 'gate',
-      ...(document !== whole && byCommand(document, whole)),
+      ...(document !== whole && commandOrigins(document, whole)),
       ...(name === 'gate' && written['gate'] === undefined && { gate: 'command' }),
     };
     const filled: Record<string, unknown> = { ...document };
-    for (const [field, takes] of Object.entries(DEFAULTS)) {
-      if (filled[field] !== undefined || defaults[field] === undefined || !takes(name, document)) continue;
+    for (const [field, takesDefault] of Object.entries(TAKES_DEFAULT)) {
+      if (filled[field] !== undefined || defaults[field] === undefined || !takesDefault(name, document)) continue;
       filled[field] = defaults[field];
       fields[field] = { file: defaultsAt.file, pointer: below(defaultsAt.pointer, field) };
     }
-    // Of nodes that are not there yet the role is what they get.
+    // In an `add` step, `role` is assigned to the new nodes and selects none.
     const target = targetOf(name === 'add' ? { ...filled, role: undefined } : filled);
     if (target)
       fields['nodes'] ??= fields['node'] ?? (filled['node'] !== undefined ? 'node' : filled['nodes'] !== undefined ? 'nodes' : 'role');
@@ -130,62 +132,62 @@ export function stepsOf(
     const own = effects && writtenCommand(written['command'] as string, effects, filled['command'] === undefined);
     if (own) commands.set(id, { ...own, isDeclared: written['affects'] !== undefined });
     const pods = filled['pods'];
-    const keep = <T>(field: string): T | undefined => filled[field] as T | undefined;
-    const rollout = keep<NonNullable<ActionStep['rollout']>>('rollout');
+    const get = <T>(field: string): T | undefined => filled[field] as T | undefined;
+    const rollout = get<NonNullable<ActionStep['rollout']>>('rollout');
     const step: ActionStep = {
       kind: 'action',
-      // Written out: what is spread and then added to is of a kind of its own for V8 (11.3), and each later look at it takes a microsecond.
-      ...common(filled, { file: origin.file, pointer: origin.pointer, fields }, id),
+      // The origin is a literal: in V8 11.3, an extended spread gets its own hidden class, and each later access takes a microsecond.
+      ...commonFields(filled, { file: origin.file, pointer: origin.pointer, fields }, id),
       action: name,
       ...(target && { nodes: target }),
-      ...defined('role', name === 'add' ? canonicalRole(keep<string>('role')) : undefined),
-      ...defined('join', keep<NonNullable<ActionStep['join']>>('join')),
-      ...defined('batch', keep<number>('batch')),
-      ...defined('maxUnavailable', keep<number | string>('maxUnavailable')),
+      ...defined('role', name === 'add' ? canonicalRole(get<string>('role')) : undefined),
+      ...defined('join', get<NonNullable<ActionStep['join']>>('join')),
+      ...defined('batch', get<number>('batch')),
+      ...defined('maxUnavailable', get<number | string>('maxUnavailable')),
       ...defined('rollout', rollout),
       ...(rollout && platformNamed(rollout.platform).etcdManager && { keepsEtcdMember: true }),
-      ...defined('osImage', keep<string>('osImage')),
-      ...defined('fault', keep<true>('unplanned')),
-      ...defined('mode', keep<'graceful' | 'abrupt'>('mode')),
-      ...defined('duration', time(filled, 'duration', origin)),
-      ...defined('downtime', time(filled, 'downtime', origin)),
+      ...defined('osImage', get<string>('osImage')),
+      ...defined('fault', get<true>('unplanned')),
+      ...defined('mode', get<'graceful' | 'abrupt'>('mode')),
+      ...defined('duration', readRange(filled, 'duration', origin)),
+      ...defined('downtime', readRange(filled, 'downtime', origin)),
       ...defined('pods', pods === undefined ? undefined : typeof pods === 'string' ? [pods] : (pods as readonly string[])),
-      ...defined('replacement', keep<NonNullable<ActionStep['replacement']>>('replacement')),
-      ...defined('component', canonicalComponent(keep<string>('component'))),
-      ...defined('to', keep<string>('to')),
-      ...defined('workload', keep<string>('workload')),
-      ...defined('replicas', keep<number>('replicas')),
-      ...defined('manifest', keep<string>('manifest')),
-      ...defined('set', keep<Readonly<Record<string, unknown>>>('set')),
-      ...defined('loadBalancer', keep<string>('loadBalancer')),
-      ...defined('member', keep<string>('member')),
+      ...defined('replacement', get<NonNullable<ActionStep['replacement']>>('replacement')),
+      ...defined('component', canonicalComponent(get<string>('component'))),
+      ...defined('to', get<string>('to')),
+      ...defined('workload', get<string>('workload')),
+      ...defined('replicas', get<number>('replicas')),
+      ...defined('manifest', get<string>('manifest')),
+      ...defined('set', get<Readonly<Record<string, unknown>>>('set')),
+      ...defined('loadBalancer', get<string>('loadBalancer')),
+      ...defined('member', get<string>('member')),
       ...defined('operation', operation === undefined ? undefined : typeof operation === 'string' ? operation : JSON.stringify(operation)),
-      ...defined('flags', keep<Readonly<Record<string, unknown>>>('flags')),
-      ...defined('repeats', keep<boolean>('repeats')),
-      ...defined('command', keep<string>('command')),
+      ...defined('flags', get<Readonly<Record<string, unknown>>>('flags')),
+      ...defined('repeats', get<boolean>('repeats')),
+      ...defined('command', get<string>('command')),
       ...defined('effects', filled['command'] === undefined ? undefined : effects),
       ...(caveats.length > 0 && { caveats }),
-      ...defined('affects', keep<NonNullable<ActionStep['affects']>>('affects')),
-      ...defined('continueAfter', time(filled, 'continueAfter', origin)?.likely),
-      ...defined('async', keep<boolean>('async')),
+      ...defined('affects', get<NonNullable<ActionStep['affects']>>('affects')),
+      ...defined('continueAfter', readRange(filled, 'continueAfter', origin)?.likely),
+      ...defined('async', get<boolean>('async')),
       ...(name === 'reboot' && filled['async'] === undefined && isUnawaited(whole) && { unawaited: true as const }),
     };
-    return asRestart(step);
+    return asKubeProxyRestart(step);
   }
 
-  function common(document: Bag, origin: Origin, id: string): Pick<ActionStep, 'id' | 'at' | 'gates' | 'wait' | 'rollback'> {
+  function commonFields(document: Fields, origin: Origin, id: string): Pick<ActionStep, 'id' | 'at' | 'gates' | 'wait' | 'rollback'> {
     const gate = document['gate'];
     return {
       id,
       at: origin,
-      gates: gate === undefined ? [] : (Array.isArray(gate) ? (gate as Gate[]) : [gate as Gate]).map((one) => plainGate(one)),
-      ...defined('wait', time(document, 'wait', origin)),
+      gates: gate === undefined ? [] : (Array.isArray(gate) ? (gate as Gate[]) : [gate as Gate]).map((item) => plainGate(item)),
+      ...defined('wait', readRange(document, 'wait', origin)),
       ...defined('rollback', document['rollback'] as string | undefined),
     };
   }
 
-  /** Reports a range whose values are out of order. */
-  function time(document: Bag, field: string, origin: Origin): Range | undefined {
+  /** Reads a duration range, and reports one whose values are out of order. */
+  function readRange(document: Fields, field: string, origin: Origin): Range | undefined {
     const value = range(document[field] as Parameters<typeof range>[0]);
     if (!value || (value.least <= value.likely && value.likely <= value.most)) return value;
     const message = identified(`${field} must satisfy least <= likely <= most`, 'unordered-range', field);
@@ -193,15 +195,15 @@ export function stepsOf(
     return undefined;
   }
 
-  return { steps: read(documents, at, 'step-', false), problems, commands };
+  return { steps: readSteps(documents, at, 'step-', false), problems, commands };
 }
 
-/** Whether a command that takes its host down is all that a step says: nothing tells when the host is back. */
-const isUnawaited = (written: Bag): boolean =>
+/** Whether a `run` step has no field that tells when its host is back. */
+const isUnawaited = (written: Fields): boolean =>
   written['action'] === 'run' && ['async', 'duration', 'downtime', 'wait', 'gate'].every((field) => written[field] === undefined);
 
-/** What a command says in the place of fields: they are found there. */
-const byCommand = (document: Bag, written: Bag): Record<string, string> => ({
+/** Locates the fields that were derived from a step's command at that command. */
+const commandOrigins = (document: Fields, written: Fields): Record<string, string> => ({
   action: 'command',
   component: 'command',
   operation: 'command',
@@ -212,8 +214,8 @@ const byCommand = (document: Bag, written: Bag): Record<string, string> => ({
   ),
 });
 
-/** The nodes that a document names; undefined where it names none. */
-function targetOf(document: Bag): NodeTarget | undefined {
+/** The nodes that a step document selects, if any. */
+function targetOf(document: Fields): NodeTarget | undefined {
   const { node, nodes, role, labels } = document;
   if (typeof node === 'string') return { names: [node] };
   if (typeof nodes === 'string') return { names: [nodes] };
@@ -223,7 +225,7 @@ function targetOf(document: Bag): NodeTarget | undefined {
   return { names: selector.names ?? [], ...defined('role', canonicalRole(selector.role)), ...defined('labels', selector.labels) };
 }
 
-/** An object of that one field, or an empty one where there is no value. */
+/** `{ [key]: value }`, or an empty object if the value is undefined. */
 function defined<K extends string, T>(key: K, value: T | undefined): { [P in K]?: T } {
   return value === undefined ? {} : ({ [key]: value } as { [P in K]: T });
 }

@@ -13,14 +13,14 @@ export interface Unrecognized {
   readonly step: ActionStep;
   readonly place: Place;
   readonly hasNodes: boolean;
-  /** The rest of its command is simulated. */
+  /** A part of the command is simulated. */
   readonly isPartial: boolean;
   readonly isDisruptive: boolean;
-  /** It changes something that its node or Kubernetes depends on. */
+  /** The command changes something that its node or Kubernetes depends on. */
   readonly endangersNode?: boolean;
-  /** Nothing suggests that it acts beyond its own host. */
+  /** Nothing suggests that the command acts beyond its own host. */
   readonly staysOnHost?: boolean;
-  /** What the part that is not simulated does, if all of it is recognized. */
+  /** What the calls that are not simulated do, if each of them has a description. */
   readonly description?: string | undefined;
 }
 

@@ -19,7 +19,7 @@ interface Upgrade {
   startedKubelet?: string;
 }
 
-/** Undefined if the command does anything that is not part of the guide. */
+/** The parts of a kubeadm upgrade that a command performs. Undefined if the command also does something else. */
 function readUpgrade({ calls, flow }: CommandEffects): Upgrade | undefined {
   const upgrade: Upgrade = {};
   for (const call of flow === 'sequential' ? significantCalls(calls) : []) {
@@ -37,7 +37,7 @@ function readUpgrade({ calls, flow }: CommandEffects): Upgrade | undefined {
   return upgrade;
 }
 
-/** Undefined unless a command upgrades the control plane or a kubelet, and does nothing else. */
+/** The upgrade of the control plane or a kubelet that a command performs. Undefined if it does neither, or also something else. */
 export function upgradeOf(effects: CommandEffects): Upgrade | undefined {
   const upgrade = readUpgrade(effects);
   return upgrade?.runsSetupTool || upgrade?.startedKubelet ? upgrade : undefined;
@@ -86,7 +86,7 @@ export function withSetupToolUpgrades(plan: Plan, inventory: Inventory): Plan {
   });
 }
 
-const keysOf = (target: NodeTarget | undefined): readonly string[] =>
+const targetKeys = (target: NodeTarget | undefined): readonly string[] =>
   target?.names.length ? target.names : [JSON.stringify(target ?? null)];
 
 /** A restart of the kubelet is an upgrade if an earlier step installed a kubelet package on the same nodes. */
@@ -94,7 +94,7 @@ export function withKubeletPackages(plan: Plan): Plan {
   const pending = new Map<string, { step: ActionStep; to: string }>();
   const used = new Set<ActionStep>();
   const upgraded = rewriteActions(plan, (step, batch) => {
-    const keys = keysOf(step.nodes ?? batch);
+    const keys = targetKeys(step.nodes ?? batch);
     const { installedKubelet, startedKubelet } = readUpgrade(inferredEffects(step)) ?? {};
     if (installedKubelet && !startedKubelet) for (const key of keys) pending.set(key, { step, to: installedKubelet });
     const installed = pending.get(keys[0]!);

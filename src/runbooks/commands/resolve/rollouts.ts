@@ -5,7 +5,7 @@ import type { RenderedWorkload, Rolled } from '../../../model/edits.js';
 import { type Call, callsOf, isReadOnlyCall } from '../../../model/effects.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import type { ActionStep, Plan, Step } from '../../../model/plan.js';
-import { asRestart } from '../../plan/kube-proxy.js';
+import { asKubeProxyRestart } from '../../plan/kube-proxy.js';
 import { significantCalls } from '../parse.js';
 import { isWorkloadKind } from '../programs/kubectl/objects.js';
 import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from './rewrite.js';
@@ -99,7 +99,7 @@ export const withRollouts = (plan: Plan, inventory: Inventory): Plan =>
       const id = `${step.id}/${index + 1}`;
       const known = rendered && inventory.workloads.find((one) => referenceOf(one) === workload);
       const { newImages, replicas } = known ? chartChanges(rendered, known, inventory) : { ...rolls!, replicas: undefined };
-      const rollout = asRestart(simulatedAs({ ...base, id, ...(newImages && { newImages }) }, { action: 'rollout', workload }));
+      const rollout = asKubeProxyRestart(simulatedAs({ ...base, id, ...(newImages && { newImages }) }, { action: 'rollout', workload }));
       if (replicas === undefined) return rollout;
       const scale = simulatedAs({ ...base, id: `${id}/scale` }, { action: 'scale', workload, replicas });
       return replicas === 0

@@ -5,7 +5,7 @@ import type { Effect, WorkloadQuery } from '../../../model/effects.js';
 import { type Inventory, type Workload, workloadAliases } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import type { ActionStep, Caveat, Plan, Step } from '../../../model/plan.js';
-import { asRestart } from '../../plan/kube-proxy.js';
+import { asKubeProxyRestart } from '../../plan/kube-proxy.js';
 import { soleEffect } from '../run-step.js';
 import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 
@@ -81,9 +81,9 @@ function onWorkloads(
   references: readonly string[],
 ): Step {
   if (action === 'delete')
-    return asRestart(simulatedAs(step, { action, pods: references, ...(node !== undefined && { nodes: { names: [node] } }) }));
+    return asKubeProxyRestart(simulatedAs(step, { action, pods: references, ...(node !== undefined && { nodes: { names: [node] } }) }));
   const on = (base: ActionStep, workload: string): ActionStep =>
-    asRestart(simulatedAs(base, { action, workload, ...(replicas !== undefined && { replicas }) }));
+    asKubeProxyRestart(simulatedAs(base, { action, workload, ...(replicas !== undefined && { replicas }) }));
   if (references.length === 1) return on(step, references[0]!);
   const { wait, caveats = [], ...shared } = step;
   const steps = references.map((workload, index) => on({ ...shared, id: `${step.id}/${index + 1}`, gates: [], unwritten: true }, workload));

@@ -15,7 +15,7 @@ import type { Block } from '../blocks.js';
 import { addInstruction, type Outline } from '../outline.js';
 import { type Excerpt, report, type Session } from '../session.js';
 import type { PlacedSteps, UpgradeRequest } from './requests.js';
-import { inPlaceOf } from '../../../kubernetes/platforms/stand-ins.js';
+import { describeStandIn } from '../../../kubernetes/platforms/stand-ins.js';
 
 function rolloutSteps(session: Session, text: string): RunbookStep['document'][] {
   const { inventory } = session;
@@ -36,7 +36,7 @@ function rolloutSteps(session: Session, text: string): RunbookStep['document'][]
 /** A controller runs no command of the runbook. */
 function withoutCommands({ at, document, steps }: RunbookStep): RunbookStep {
   if (steps) return { at, document, steps: steps.map(withoutCommands) };
-  return { at, document: document['command'] ? { ...document, command: inPlaceOf(String(document['command'])) } : document };
+  return { at, document: document['command'] ? { ...document, command: describeStandIn(String(document['command'])) } : document };
 }
 
 /** None if the manifest starts no upgrade. */
