@@ -20,8 +20,7 @@ const word = (host: string): string => (host === NODE ? NODE : shellWord(host));
 
 function etcdctl(site: Site, host: string | undefined, args: string): Pick<Command, 'text' | 'host'> | undefined {
   if (host === undefined || site.etcd === 'embedded') return undefined;
-  const { etcdctlWrapper, etcdCertificates = DEFAULT_PLATFORM.commands!.etcdCertificates } = platformCommands(site);
-  const text = `${etcdctlWrapper ?? `etcdctl ${etcdCertificates}`} ${args}`;
+  const text = `${platformCommands(site).etcdctl ?? DEFAULT_PLATFORM.commands!.etcdctl} ${args}`;
   return site.etcd === 'external'
     ? { text: withLocalPath(text), host }
     : { text: `kubectl -n kube-system exec etcd-${word(host)} -- ${text}` };

@@ -72,5 +72,6 @@ export function restart(step: ActionStep, site: Site, node: string): Command[] {
   if (nodeApi && service) return [operate(operation, component, (verb) => ({ text: `${nodeApi.client(ADDRESS)} ${service} ${verb}` }))];
   const unit = site.etcdHosts.includes(node) && component === 'etcd' ? 'etcd' : unitOf(platform, component, site.servers.includes(node));
   if (unit !== undefined) return [systemctl(operation, unit)];
-  return platform.hasManifests && site.etcd === 'pods' && CONTROL_PLANE.has(component) ? staticPod(operation, component) : manual;
+  const hasManifests = platform.units === 'packages' && site.etcd === 'pods';
+  return hasManifests && CONTROL_PLANE.has(component) ? staticPod(operation, component) : manual;
 }

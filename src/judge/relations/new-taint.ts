@@ -1,7 +1,7 @@
 import { installerOf } from '../../kubernetes/platforms/detect.js';
 import { isControlPlane } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { addedBetween } from '../../kubernetes/platforms/node-role-changes.js';
+import { roleRenamesBetween } from '../../kubernetes/platforms/node-role-changes.js';
 import { clusterUpgradesIn } from '../facts/upgrades.js';
 import { relation } from '../relation.js';
 
@@ -26,10 +26,10 @@ export const newTaint = relation({
     // The first upgrade to a version taints every node.
     const seen = new Set<string>();
     return clusterUpgradesIn((whole ?? own).timeline.steps, inventory).flatMap((step) =>
-      (addedBetween(inventory.kubernetesVersion, step.to) ?? [])
+      (roleRenamesBetween(inventory.kubernetesVersion, step.to) ?? [])
         .filter(({ former }) => controlPlane.some(({ taints }) => taints === undefined || taints.some(({ key }) => key === former)))
-        .filter(({ taint }) => !seen.has(taint) && seen.add(taint))
-        .map(({ taint, former, version, by }) => ({
+        .filter(({ current }) => !seen.has(current) && seen.add(current))
+        .map(({ current: taint, former, version, by }) => ({
           values: { step: step.id, taint, former, version, by, applies: installer === undefined ? undefined : installer === by },
           place: placeOf(step, 'to'),
           places,

@@ -1,6 +1,6 @@
 import { installerOf } from '../../kubernetes/platforms/detect.js';
 import { placeOf } from '../../model/place.js';
-import { removedBetween } from '../../kubernetes/platforms/node-role-changes.js';
+import { roleRenamesBetween } from '../../kubernetes/platforms/node-role-changes.js';
 import { clusterUpgradesIn } from '../facts/upgrades.js';
 import { relation, type Row } from '../relation.js';
 
@@ -27,13 +27,13 @@ export const removal = relation({
       const installer = installerOf(inventory);
       const common = { place: placeOf(step, 'to'), of: step.id, steps: [step.id] };
       const unknownValues = { step: step.id, label: undefined, version: undefined, by: undefined, instead: undefined, applies: undefined };
-      const removed = removedBetween(inventory.kubernetesVersion, step.to);
+      const removed = roleRenamesBetween(inventory.kubernetesVersion, step.to);
       // Without the current version, the removed labels are unknown.
       if (!removed)
         return !first() ? [] : [{ ...common, values: unknownValues, places: placesOfUnknowns(placeOf(inventory, 'kubernetesVersion')) }];
       return removed
-        .filter(({ label }) => first(label))
-        .map(({ label, version, by, instead }) => ({
+        .filter(({ former }) => first(former))
+        .map(({ former: label, current: instead, version, by }) => ({
           ...common,
           values: { step: step.id, label, version, by, instead, applies: installer === undefined ? undefined : installer === by },
           places,

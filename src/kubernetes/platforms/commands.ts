@@ -10,21 +10,18 @@ export interface PlatformCommands {
   readonly lacksSsh?: true;
   /**
    * The systemd units that run the kubelet and the container runtime: those of the packages, or one for all of them.
+   * With `packages`, a self-hosted control plane runs as static Pods with manifests in /etc/kubernetes/manifests.
    * `embedsControlPlane`: the API server, etcd, the controllers and kube-proxy run in its process too. Unknown if absent.
    */
   readonly units?: 'packages' | { readonly server: string; readonly agent: string; readonly embedsControlPlane?: true };
-  /** The control plane runs as static Pods with manifests in /etc/kubernetes/manifests. */
-  readonly hasManifests?: true;
   /** A server answers `/readyz` on localhost without credentials. */
   readonly hasAnonymousReadyz?: boolean;
   /** A kubectl on each server that uses the node's credentials, for a platform that refuses anonymous requests. */
   readonly localKubectl?: string;
   /** etcd runs in Pods named `etcd-NODE`. */
   readonly hasEtcdPods?: true;
-  /** The certificate flags of etcdctl. */
-  readonly etcdCertificates?: string;
-  /** A program on the etcd hosts that runs etcdctl with the certificate flags. */
-  readonly etcdctlWrapper?: string;
+  /** etcdctl with its certificate flags, or a wrapper that adds them. */
+  readonly etcdctl?: string;
   /** Saves a snapshot on a server, in place of etcdctl. */
   readonly etcdSnapshot?: string;
   readonly nodeApi?: NodeApi;
@@ -47,8 +44,8 @@ export interface UpgradeRequest {
   readonly build: string;
 }
 
-export const etcdCertificateFlags = (folder: string, ca: string, client: string): string =>
-  `--cacert=${folder}/${ca}.crt --cert=${folder}/${client}.crt --key=${folder}/${client}.key`;
+export const etcdctlWithCertificates = (folder: string, ca: string, client: string): string =>
+  `etcdctl --cacert=${folder}/${ca}.crt --cert=${folder}/${client}.crt --key=${folder}/${client}.key`;
 
 /** Commands for nodes that are managed through an API instead of a shell. Each follows `client(address)`, and returns when it is done. */
 export interface NodeApi {

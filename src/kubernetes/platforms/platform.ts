@@ -4,6 +4,7 @@ import type { Gate } from '../../model/plan.js';
 import type { ResourceRequest } from '../../model/resource.js';
 import type { RolloutOptions } from '../../model/rollout.js';
 import type { Json } from '../../model/values.js';
+import type { Version } from '../versions.js';
 import type { PlatformCommands } from './commands.js';
 
 export interface Platform extends HostTraits, RunbookTraits {
@@ -29,8 +30,6 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly services?: Readonly<Record<string, ServiceScope>>;
   /** The kubelet is part of the distribution. On a server it has the version of the local API server, and connects to it. */
   readonly bundlesKubelet?: true;
-  /** kube-proxy is in the kubelet's binary. */
-  readonly bundlesKubeProxy?: true;
   /** The API server and etcd are static Pods that keep running while the distribution's service restarts. */
   readonly keepsStaticPods?: true;
   /** Agents balance over all servers themselves, whichever one they registered with. */
@@ -45,9 +44,8 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly hasEtcdInOs?: true;
   /** What becomes of the etcd member of a machine that is gone: it stays registered, or is removed when the Node is deleted. */
   readonly etcdMemberOfLostNode?: 'stays' | 'leaves-with-node';
-  /** The image and `controlPlane.keeper` of its own controller for etcd members. */
+  /** The image and `controlPlane.keeper` of a controller for etcd members. Such a platform drains a machine before replacing it. */
   readonly etcdManager?: { readonly image: RegExp; readonly keeper: string };
-  readonly drainsBeforeReplacing?: true;
 
   /** From this version on, kube-controller-manager and kube-scheduler use only the API server of their host. */
   readonly localControllersSince?: string;
@@ -59,8 +57,8 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly upgradesAddonsLastSince?: string;
   /** No upgrade of the control plane or of a node changes kube-proxy. */
   readonly leavesKubeProxy?: true;
-  readonly removedLabels?: readonly RemovedLabel[];
-  readonly addedTaints?: readonly AddedTaint[];
+  /** The node roles that an upgrade between two versions renames. */
+  readonly roleRenames?: (from: Version, to: Version) => readonly RoleRename[];
   /** Whether the platform removes a kubelet flag, given as name=value, during an upgrade. */
   readonly removesKubeletFlag?: (flag: string) => boolean;
 
@@ -160,23 +158,12 @@ export interface ClusterDns {
   readonly requiresAntiAffinity?: true;
 }
 
-interface NodeRoleChange {
+/** An upgrade removes the label `former` from all nodes, and adds the taint `current` to the nodes that have the taint `former`. */
+export interface RoleRename {
+  readonly former: string;
+  readonly current: string;
   /** The first version whose upgrade makes the change. */
   readonly version: string;
-  readonly sources: readonly string[];
-}
-
-/** A node label that an upgrade removes, after which selectors that use it match nothing. */
-export interface RemovedLabel extends NodeRoleChange {
-  readonly label: string;
-  /** The label that replaces it. */
-  readonly instead: string;
-}
-
-/** A taint that an upgrade adds next to an older one. Pods that tolerate only the older taint can no longer be scheduled there. */
-export interface AddedTaint extends NodeRoleChange {
-  readonly taint: string;
-  readonly former: string;
 }
 
 /** One setting of a managed pool, under the names that the provider's API, Terraform and the command line have for the setting. */
@@ -226,9 +213,8 @@ export interface PoolTraits {
   readonly batchArguments?: (batch: number, surges: boolean, current: RolloutOptions) => string;
   readonly surgesControlPlane?: true;
   readonly oneZoneAtATime?: true;
-  /** What must hold before the next batch. */
-  readonly gates?: readonly Gate[];
-  readonly controlPlaneGates?: readonly Gate[];
+  /** What must hold before the next batch of a group of nodes. */
+  readonly gates?: (hasControlPlane: boolean) => readonly Gate[];
   readonly update: RolloutOptions;
   readonly deletion?: RolloutOptions;
   /** How scaling down differs from deletion. */

@@ -8,7 +8,7 @@ import { platformDrain } from '../../runbooks/plan/pool-steps.js';
 function drainsBeforeReplacing(inventory: Inventory): boolean {
   const keeper = inventory.controlPlane?.keeper ?? '';
   const platform = PLATFORMS.find(({ etcdManager }) => etcdManager?.keeper === keeper) ?? platformOf(inventory);
-  return keeper.endsWith('ControlPlane') || platform?.drainsBeforeReplacing === true;
+  return keeper.endsWith('ControlPlane') || platform?.etcdManager !== undefined;
 }
 
 /**

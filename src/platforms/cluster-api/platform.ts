@@ -10,7 +10,7 @@ export const clusterApi: Platform = {
       title: 'Cluster API',
       surgesControlPlane: true,
       // The controller continues only when every machine is healthy (preflightChecks of KubeadmControlPlane).
-      controlPlaneGates: ['etcd-healthy', 'apiserver-ready'],
+      gates: (hasControlPlane) => (hasControlPlane ? ['etcd-healthy', 'apiserver-ready'] : []),
       update: { maxSurge: 1, onDrainTimeout: 'continue' },
       deletion: { onDrainTimeout: 'continue' },
     },

@@ -36,7 +36,6 @@ export const k3s: Platform = {
   signs: { version: '+k3s' },
   // A server runs the API server, etcd, the controllers, kubelet and kube-proxy, and an agent the last two (https://docs.k3s.io/architecture).
   services: { k3s: 'both', 'k3s-server': 'servers', 'k3s-agent': 'agents' },
-  bundlesKubeProxy: true,
   kubectlSubcommands: ['kubectl'],
   hasOneUnit: true,
   unitAliases: { 'k3s-node': 'k3s-agent', 'k3s*': 'k3s' },

@@ -15,7 +15,7 @@ export const INSTANCE_GROUPS = {
   surgesByDefault: runsOnAws,
   replacesTerminatedMachines: true,
   // Validation waits for every critical pod of the control plane. That this covers the etcd member is an assumption.
-  gates: ['node-ready', 'apiserver-ready', 'etcd-healthy'],
+  gates: () => ['node-ready', 'apiserver-ready', 'etcd-healthy'],
   update: { maxSurge: 1, drainTimeout: '15m', onDrainTimeout: 'fail', soak: '5s', interval: '15s' },
   configured: kopsOptions,
   isUpdateDisabled,
@@ -28,8 +28,6 @@ export const kops: Platform = {
   // A new control-plane machine mounts the etcd volume of the old machine, so the member returns (`docs/boot-sequence.md`).
   // etcd-manager adds and removes the members, and backs etcd up every 15 minutes (kubernetes/kops `docs/operations/etcd_backup_restore_encryption.md`).
   etcdManager: { image: /^etcd-manager/, keeper: 'etcd-manager' },
-  // `docs/cli/kops_rolling-update_cluster.md`
-  drainsBeforeReplacing: true,
   // `nodeup/pkg/model/context.go`
   hasLocalKubelet: () => true,
   // `upup/models/cloudup/resources/addons/coredns.addons.k8s.io`

@@ -1,7 +1,7 @@
 import type { Site } from '../../model/site.js';
 import type { Command } from '../../kubernetes/platforms/command.js';
 import { nodeReady, onNode, systemctl } from '../../procedure/node-commands.js';
-import { etcdCertificateFlags, type PlatformCommands, type UpgradeRequest } from '../../kubernetes/platforms/commands.js';
+import { etcdctlWithCertificates, type PlatformCommands, type UpgradeRequest } from '../../kubernetes/platforms/commands.js';
 
 export const KUBEADM_APPLY = 'kubeadm upgrade apply';
 export const KUBEADM_NODE = 'kubeadm upgrade node';
@@ -46,7 +46,6 @@ function upgrade({ step, node, target, version, build }: UpgradeRequest, site: S
 export const kubeadmLayout: PlatformCommands = {
   name: 'kubeadm',
   units: 'packages',
-  hasManifests: true,
   hasAnonymousReadyz: true,
 };
 
@@ -54,6 +53,6 @@ export const kubeadmCommands: PlatformCommands = {
   ...kubeadmLayout,
   hasEtcdPods: true,
   // https://kubernetes.io/docs/reference/setup-tools/kubeadm/generated/kubeadm_init_phase_certs_etcd-healthcheck-client/
-  etcdCertificates: etcdCertificateFlags('/etc/kubernetes/pki/etcd', 'ca', 'healthcheck-client'),
+  etcdctl: etcdctlWithCertificates('/etc/kubernetes/pki/etcd', 'ca', 'healthcheck-client'),
   upgrade,
 };

@@ -1,4 +1,5 @@
 import { CONTROL_PLANE_LABEL, MASTER_LABEL } from '../../model/inventory.js';
+import { parseVersion, reachesVersion } from '../../kubernetes/versions.js';
 import type { Platform } from '../../kubernetes/platforms/platform.js';
 import { KUBEADM_APPLY, KUBEADM_NODE, kubeadmCommands } from './commands.js';
 
@@ -7,6 +8,18 @@ export const KUBEADM_CONFIG_MAP = 'kubeadm-config';
 const FLAGS_FILE = 'kubeadm-flags.env';
 /** kubeadm `cmd/kubeadm/app/cmd/certs.go` */
 export const CERTIFICATES_HEADER = /^CERTIFICATE\s+EXPIRES\s+RESIDUAL TIME\s/;
+
+/**
+ * `kubeadm upgrade apply` removes the master label from all nodes once the first control-plane node is upgraded (kubernetes v1.24
+ * `cmd/kubeadm/app/cmd/upgrade/apply.go`, RemoveOldControlPlaneLabel; https://github.com/kubernetes/kubernetes/pull/107533;
+ * https://github.com/kubernetes/enhancements/tree/master/keps/sig-cluster-lifecycle/kubeadm/2067-rename-master-label-taint).
+ * From 1.24.1 on, only nodes with the master taint get the new taint (https://github.com/kubernetes/kubernetes/pull/109840).
+ */
+const roleRenames: Platform['roleRenames'] = (from, to) => {
+  const rename = { former: MASTER_LABEL, current: CONTROL_PLANE_LABEL, version: '1.24.0' };
+  const since = parseVersion(rename.version)!;
+  return !reachesVersion(from, since) && reachesVersion(to, since) ? [rename] : [];
+};
 
 export const kubeadm: Platform = {
   name: 'kubeadm',
@@ -18,28 +31,7 @@ export const kubeadm: Platform = {
   localKubeletSince: '1.33.0',
   // kubernetes#117660, kubernetes#116570
   upgradesAddonsLastSince: '1.28.0',
-  // `kubeadm upgrade apply` removes the label from all nodes once the first control-plane node is upgraded (kubernetes v1.24
-  // `cmd/kubeadm/app/cmd/upgrade/apply.go`, RemoveOldControlPlaneLabel).
-  removedLabels: [
-    {
-      label: MASTER_LABEL,
-      version: '1.24.0',
-      instead: CONTROL_PLANE_LABEL,
-      sources: [
-        'https://github.com/kubernetes/kubernetes/pull/107533',
-        'https://github.com/kubernetes/enhancements/tree/master/keps/sig-cluster-lifecycle/kubeadm/2067-rename-master-label-taint',
-      ],
-    },
-  ],
-  // From 1.24.1 on, only nodes with the older taint get it.
-  addedTaints: [
-    {
-      taint: CONTROL_PLANE_LABEL,
-      former: MASTER_LABEL,
-      version: '1.24.0',
-      sources: ['https://github.com/kubernetes/kubernetes/pull/107533', 'https://github.com/kubernetes/kubernetes/pull/109840'],
-    },
-  ],
+  roleRenames,
   // https://github.com/kubernetes/kubernetes/pull/133778
   removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${FLAGS_FILE}`,
   configMap: KUBEADM_CONFIG_MAP,

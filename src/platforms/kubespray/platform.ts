@@ -10,5 +10,5 @@ export const kubespray: Platform = {
   etcdMemberOfLostNode: 'stays',
   // kubernetes-sigs/kubespray, `kube_apiserver_endpoint`
   hasLocalKubelet: ({ loadBalancers }) => !loadBalancers.some(({ fronts }) => fronts === 'kube-apiserver'),
-  commands: { ...kubeadmLayout, name: 'kubespray', etcdctlWrapper: ETCDCTL_WRAPPER },
+  commands: { ...kubeadmLayout, name: 'kubespray', etcdctl: ETCDCTL_WRAPPER },
 };

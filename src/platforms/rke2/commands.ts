@@ -1,7 +1,7 @@
 import type { Site } from '../../model/site.js';
 import type { Command } from '../../kubernetes/platforms/command.js';
 import { nodeReady, onNode, systemctl } from '../../procedure/node-commands.js';
-import { etcdCertificateFlags, type PlatformCommands, type UpgradeRequest } from '../../kubernetes/platforms/commands.js';
+import { etcdctlWithCertificates, type PlatformCommands, type UpgradeRequest } from '../../kubernetes/platforms/commands.js';
 
 const UNITS = { server: 'rke2-server', agent: 'rke2-agent' };
 
@@ -19,7 +19,7 @@ export const rke2Commands: PlatformCommands = {
   localKubectl: '/var/lib/rancher/rke2/bin/kubectl --kubeconfig=/etc/rancher/rke2/rke2.yaml',
   hasEtcdPods: true,
   // k3s-io/k3s `pkg/daemons/control/deps/deps.go`, CreateRuntimeCertFiles, in the data directory of RKE2
-  etcdCertificates: etcdCertificateFlags('/var/lib/rancher/rke2/server/tls/etcd', 'server-ca', 'server-client'),
+  etcdctl: etcdctlWithCertificates('/var/lib/rancher/rke2/server/tls/etcd', 'server-ca', 'server-client'),
   // https://docs.rke2.io/datastore/backup_restore
   etcdSnapshot: 'rke2 etcd-snapshot save',
   upgrade,

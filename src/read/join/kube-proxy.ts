@@ -2,6 +2,7 @@ import { groupBy } from '../../model/group-by.js';
 import type { Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { platformOfVersion } from '../../kubernetes/platforms/detect.js';
+import { unitsOf } from '../../kubernetes/platforms/names.js';
 import { contradiction, same } from '../merge.js';
 import type { Given } from '../fragment.js';
 import { imageOf } from '../kubectl/image.js';
@@ -71,7 +72,8 @@ function withProcessSettings(
 /** kube-proxy has the kubelet's version if they are one binary. */
 function inOneBinary(node: Node): Given<string> | undefined {
   const { kubeletVersion, kubeProxyVersion, kubeProxyMode } = node;
-  if (kubeProxyVersion !== undefined || kubeProxyMode === 'none' || !platformOfVersion(kubeletVersion)?.bundlesKubeProxy) return undefined;
+  if (kubeProxyVersion !== undefined || kubeProxyMode === 'none') return undefined;
+  if (!unitsOf(platformOfVersion(kubeletVersion))?.embedsControlPlane) return undefined;
   return { value: kubeletVersion!, place: placeOf(node, 'kubeletVersion') };
 }
 

@@ -68,8 +68,8 @@ export function updateSteps(step: ActionStep, platform: PoolTraits, group: NodeG
   const stop: ActionStep = { ...action, gates: [], unwritten: true, pool, ...(!waitsForNodes && { async: true }) };
   const inPlace = step.action === 'reboot' || (platform.inPlace && step.action === 'upgrade');
   const steps = [...drain, ...(inPlace ? inPlaceSteps(stop, drain.length > 0) : replacementSteps(stop))];
-  const own = (group.nodes.some(isControlPlane) && platform.controlPlaneGates) || platform.gates;
-  const allGates = [...new Set([...((waitsForNodes && own) || []), ...gates])];
+  const platformGates = (waitsForNodes && platform.gates?.(group.nodes.some(isControlPlane))) || [];
+  const allGates = [...new Set([...platformGates, ...gates])];
   return steps.with(-1, { ...steps.at(-1)!, gates: allGates, ...(wait ? { wait } : pause(options.interval)) });
 }
 

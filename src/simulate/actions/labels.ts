@@ -2,7 +2,7 @@ import { selectedLabelKeys } from '../../kubernetes/scheduler/filters/node-affin
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
-import { removedBetween } from '../../kubernetes/platforms/node-role-changes.js';
+import { roleRenamesBetween } from '../../kubernetes/platforms/node-role-changes.js';
 import type { World } from '../engine/world.js';
 import type { ActionHandler } from './handler.js';
 
@@ -36,7 +36,7 @@ function textsOf({ operation }: ActionStep): readonly string[] {
 export function removeLabelsOnUpgrade(world: World, step: ActionStep): void {
   const { kubernetesVersion, controlPlane, networking } = world.inventory();
   const selector = networking?.routeReflectors?.nodeSelector;
-  for (const { label: key, by, version } of removedBetween(kubernetesVersion, step.to) ?? []) {
+  for (const { former: key, by, version } of roleRenamesBetween(kubernetesVersion, step.to) ?? []) {
     if (!(key in (selector ?? {})) && !world.workloads.sets.some(({ facts }) => selectedLabelKeys(facts).includes(key))) continue;
     const installer = platformOf(world.inventory())?.name ?? (step.command?.split(/\s+/).includes(by) ? by : undefined);
     const removes =
