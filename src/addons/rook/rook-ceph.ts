@@ -39,6 +39,7 @@ export const rookCeph: Addon = {
   apiClient: { image: /rook\/ceph$/, role: 'storage' },
   clients: ['ceph'],
   toolbox: { program: 'ceph', plugin: 'rook-ceph' },
+  csiDriverPrefix: 'rook-ceph',
   hostDirectories: monitorDirectories,
   // When an OSD is down, Rook replaces its budget for all OSDs by one for each other failure domain, by default a node
   // (https://github.com/rook/rook/blob/master/design/ceph/ceph-managed-disruptionbudgets.md).

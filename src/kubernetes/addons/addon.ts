@@ -33,6 +33,8 @@ export interface Addon {
   readonly seal?: { readonly unsealedBy: (spec: Cursor) => Workload['unsealedBy']; readonly statusCommand: string };
   /** A PodDisruptionBudget that counts failure domains instead of pods. */
   readonly perNodeBudget?: { readonly name: string; readonly ownerKind: string };
+  /** The first label in the names of all CSI drivers of the add-on. */
+  readonly csiDriverPrefix?: string;
   readonly provisioner?: Provisioner;
   /** The directories in which the add-on keeps data on nodes. */
   readonly hostDirectories?: (inventory: Inventory) => HostDirectory[];

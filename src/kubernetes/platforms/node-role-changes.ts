@@ -1,4 +1,4 @@
-import { parseVersion } from '../versions.js';
+import { parseVersion, reachesVersion } from '../versions.js';
 import type { RoleRename } from './platform.js';
 import { PLATFORMS } from '../../registry/platforms.js';
 
@@ -6,5 +6,8 @@ import { PLATFORMS } from '../../registry/platforms.js';
 export function roleRenamesBetween(from = '', to = ''): (RoleRename & { readonly by: string })[] | undefined {
   const [before, after] = [parseVersion(from), parseVersion(to)];
   if (!before || !after) return undefined;
-  return PLATFORMS.flatMap(({ name, roleRenames }) => roleRenames?.(before, after).map((rename) => ({ ...rename, by: name })) ?? []);
+  return PLATFORMS.flatMap(({ name, roleRename }) => {
+    const since = roleRename && parseVersion(roleRename.version);
+    return since && !reachesVersion(before, since) && reachesVersion(after, since) ? { ...roleRename, by: name } : [];
+  });
 }

@@ -1,10 +1,10 @@
 /** What each platform declares in its `platform.ts`. Other code asks for a trait, never for a name. An absent trait does not apply. */
+import type { DefectId } from '../../generated/versions.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import type { Gate } from '../../model/plan.js';
 import type { ResourceRequest } from '../../model/resource.js';
 import type { RolloutOptions } from '../../model/rollout.js';
 import type { Json } from '../../model/values.js';
-import type { Version } from '../versions.js';
 import type { PlatformCommands } from './commands.js';
 
 export interface Platform extends HostTraits, RunbookTraits {
@@ -57,8 +57,7 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly upgradesAddonsLastSince?: string;
   /** No upgrade of the control plane or of a node changes kube-proxy. */
   readonly leavesKubeProxy?: true;
-  /** The node roles that an upgrade between two versions renames. */
-  readonly roleRenames?: (from: Version, to: Version) => readonly RoleRename[];
+  readonly roleRename?: RoleRename;
   /** Whether the platform removes a kubelet flag, given as name=value, during an upgrade. */
   readonly removesKubeletFlag?: (flag: string) => boolean;
 
@@ -111,6 +110,8 @@ interface SetupTool {
   /** The commands that upgrade the first control-plane node, and every other node. */
   readonly upgradeFirst: string;
   readonly upgradeOthers: string;
+  /** The clause to report if the program, given its defects, joins no control-plane node while an etcd member is down. */
+  readonly joinRefusal: (hasDefect: (id: DefectId) => boolean) => string | undefined;
   /** The file in which the program sets kubelet flags. Its name stands for the redacted value of a flag that only this file sets. */
   readonly flagsFile: string;
   /** Matches the header of a table that the program prints and that the platform's reader understands. */

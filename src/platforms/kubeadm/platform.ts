@@ -1,5 +1,4 @@
 import { CONTROL_PLANE_LABEL, MASTER_LABEL } from '../../model/inventory.js';
-import { parseVersion, reachesVersion } from '../../kubernetes/versions.js';
 import type { Platform } from '../../kubernetes/platforms/platform.js';
 import { KUBEADM_APPLY, KUBEADM_NODE, kubeadmCommands } from './commands.js';
 
@@ -15,11 +14,7 @@ export const CERTIFICATES_HEADER = /^CERTIFICATE\s+EXPIRES\s+RESIDUAL TIME\s/;
  * https://github.com/kubernetes/enhancements/tree/master/keps/sig-cluster-lifecycle/kubeadm/2067-rename-master-label-taint).
  * From 1.24.1 on, only nodes with the master taint get the new taint (https://github.com/kubernetes/kubernetes/pull/109840).
  */
-const roleRenames: Platform['roleRenames'] = (from, to) => {
-  const rename = { former: MASTER_LABEL, current: CONTROL_PLANE_LABEL, version: '1.24.0' };
-  const since = parseVersion(rename.version)!;
-  return !reachesVersion(from, since) && reachesVersion(to, since) ? [rename] : [];
-};
+const MASTER_RENAME = { former: MASTER_LABEL, current: CONTROL_PLANE_LABEL, version: '1.24.0' };
 
 export const kubeadm: Platform = {
   name: 'kubeadm',
@@ -31,7 +26,7 @@ export const kubeadm: Platform = {
   localKubeletSince: '1.33.0',
   // kubernetes#117660, kubernetes#116570
   upgradesAddonsLastSince: '1.28.0',
-  roleRenames,
+  roleRename: MASTER_RENAME,
   // https://github.com/kubernetes/kubernetes/pull/133778
   removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${FLAGS_FILE}`,
   configMap: KUBEADM_CONFIG_MAP,
@@ -40,6 +35,7 @@ export const kubeadm: Platform = {
     group: KUBEADM_GROUP,
     upgradeFirst: KUBEADM_APPLY,
     upgradeOthers: KUBEADM_NODE,
+    joinRefusal: (hasDefect) => (hasDefect('joinAsksEveryMember') ? 'kubeadm rejects control-plane joins' : undefined),
     flagsFile: FLAGS_FILE,
     tableHeader: CERTIFICATES_HEADER,
   },

@@ -10,6 +10,7 @@ import { hasUnknownMembers } from '../../model/unknown-members.js';
 import { compareVersions, parseVersion, defectStatus } from '../../kubernetes/versions.js';
 import { FIXES } from '../../kubernetes/versions/defects.js';
 import { identified, type Worded } from '../../model/wording.js';
+import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { isDirectApiPath } from '../nodes/population.js';
 import type { Batch } from '../plan/batches.js';
 import type { World } from '../engine/world.js';
@@ -44,11 +45,10 @@ export function joinFailureReason(world: World, step: ActionStep, batch: Batch):
   const down = world.etcd.out().filter((host) => !hosts.includes(host));
   if (down.length === 0) return undefined;
   const refuses =
-    defectStatus(FIXES.joinAsksEveryMember, inventory.kubernetesVersion) === 'affected'
-      ? 'kubeadm rejects control-plane joins'
-      : defectStatus(FIXES.etcdAddRefused, inventory.etcd?.version) === 'affected'
-        ? `etcd ${inventory.etcd!.version} rejects new members`
-        : undefined;
+    DEFAULT_PLATFORM.setupTool!.joinRefusal((id) => defectStatus(FIXES[id], inventory.kubernetesVersion) === 'affected') ??
+    (defectStatus(FIXES.etcdAddRefused, inventory.etcd?.version) === 'affected'
+      ? `etcd ${inventory.etcd!.version} rejects new members`
+      : undefined);
   if (refuses === undefined) return undefined;
   return identified(
     `${refuses} while ${list(down)} ${down.length === 1 ? 'is an etcd member and does' : 'are etcd members and do'} not respond`,

@@ -4,6 +4,7 @@ import type { Inventory, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { qualifiedName, type ResourceRequest, resourcesOf } from '../../../model/resource.js';
 import { textAt } from '../../../model/values.js';
+import { fromAddons } from '../../addons/installations.js';
 import { isSystemNamespace } from '../../platforms/detect.js';
 import { claimOf } from '../../host-directories.js';
 import { runsImage } from '../../pod-templates.js';
@@ -15,11 +16,11 @@ const driverOf = (volume: unknown): string => textAt(volume, 'spec.csi.driver') 
 export const CSI_VOLUMES: ResourceRequest = { group: '', kind: 'PersistentVolume', paths: [], when: (volume) => driverOf(volume) !== '' };
 
 const ATTACHER = /csi-attacher|external-attacher/;
-const GENERIC_LABEL = /^(?:csi|driver|rook-ceph)$/;
+const GENERIC_LABELS = new Set(['csi', 'driver', ...fromAddons(({ csiDriverPrefix }) => csiDriverPrefix)]);
 
 /** No field links a driver to its controller. Its first specific label does, such as `ebs` in `ebs.csi.aws.com`. */
 function serves(controller: Workload, driver: string): boolean {
-  const word = driver.split('.').find((label) => !GENERIC_LABEL.test(label) && !isSystemNamespace(label));
+  const word = driver.split('.').find((label) => !GENERIC_LABELS.has(label) && !isSystemNamespace(label));
   return !!word && [qualifiedName(controller), ...(controller.images ?? [])].some((text) => text.includes(word));
 }
 
