@@ -9,13 +9,9 @@ import { targetMatchesNode } from '../../model/targets.js';
  */
 export function withBatchSizes(plan: Plan, inventory: Inventory): Plan {
   const withBatchSize = (step: Step): Step => {
-    const resized = step.kind === 'action' ? step : { ...step, steps: step.steps.map(withBatchSize) };
-    if (resized.kind === 'parallel' || resized.kind === 'sequence' || resized.nodes === undefined || resized.maxUnavailable === undefined)
-      return resized;
-    return {
-      ...resized,
-      batch: Math.min(resized.batch ?? Number.POSITIVE_INFINITY, unavailableCount(resized.maxUnavailable, resized.nodes, inventory)),
-    };
+    const copy = step.kind === 'action' ? step : { ...step, steps: step.steps.map(withBatchSize) };
+    if (copy.kind === 'parallel' || copy.kind === 'sequence' || !copy.nodes || copy.maxUnavailable === undefined) return copy;
+    return { ...copy, batch: Math.min(copy.batch ?? Infinity, unavailableCount(copy.maxUnavailable, copy.nodes, inventory)) };
   };
   const hasMaxUnavailable = (step: Step): boolean =>
     ('maxUnavailable' in step && step.maxUnavailable !== undefined) || (step.kind !== 'action' && step.steps.some(hasMaxUnavailable));

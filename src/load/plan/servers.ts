@@ -9,13 +9,10 @@ import { isControlRole } from '../../model/targets.js';
 export function withJoiningServers(plan: Plan, inventory: Inventory): Plan {
   const actions = actionsOf(plan.steps);
   if (!actions.some(({ action }) => action === 'add')) return plan;
-  const apiBalancers = new Set(inventory.loadBalancers.flatMap(({ name, fronts }) => (fronts === 'kube-apiserver' ? [name] : [])));
+  const apiLbs = new Set(inventory.loadBalancers.flatMap(({ name, fronts }) => (fronts === 'kube-apiserver' ? [name] : [])));
   const members = new Set(
     actions.flatMap(({ action, operation, loadBalancer, member }) =>
-      action === 'lb-member' &&
-      operation === 'enable' &&
-      member !== undefined &&
-      (loadBalancer === undefined || apiBalancers.has(loadBalancer))
+      action === 'lb-member' && operation === 'enable' && member !== undefined && (loadBalancer === undefined || apiLbs.has(loadBalancer))
         ? [member]
         : [],
     ),

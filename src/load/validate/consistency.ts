@@ -73,7 +73,7 @@ const lowercaseAliases = memoize(
   (workloads: Inventory['workloads']): ReadonlySet<string> => new Set(workloads.flatMap(workloadAliases).map((name) => name.toLowerCase())),
 );
 
-/** Reports an unknown workload or pod. DNS also matches its provider's name. Without workloads, only `removesPods` is reported. */
+/** Reports an unknown workload or pod. If the input lists no workloads, only a step that removes pods is reported. */
 function workloadProblem(given: string, place: Place, { workloads, dns, unsaid }: Inventory, removesPods: boolean): Finding[] {
   if (lowercaseAliases(workloads).has(given.toLowerCase())) return [];
   if (dns && refersToDns(given, [dns.provider, dns.workload])) return [];

@@ -34,25 +34,15 @@ function resolveActions(steps: readonly Step[], inherited: NodeTarget | undefine
 /** Reports an uncordon of nodes that are cordoned neither by an earlier step nor in the inventory. */
 function needlessUncordon(one: ResolvedAction, before: readonly ResolvedAction[]): Finding[] {
   if (one.reached.some(({ entry }) => entry.unschedulable === true)) return [];
-  return nothingToUndo(
-    one,
-    before,
-    CORDONS,
-    `uncordons ${describeTarget(one)}, which no step before it has cordoned or drained`,
-    'not cordoned before',
-  );
+  const message = `uncordons ${describeTarget(one)}, which no step before it has cordoned or drained`;
+  return nothingToUndo(one, before, CORDONS, message, 'not cordoned before');
 }
 
 /** Reports a start of hosts that are not down. */
 function needlessStart(one: ResolvedAction, before: readonly ResolvedAction[]): Finding[] {
   if (one.reached.some(({ entry }) => entry.ready === false)) return [];
-  return nothingToUndo(
-    one,
-    before,
-    MAY_STOP_HOST,
-    `starts ${describeTarget(one)}, which no step before it has shut down`,
-    'not shut down before',
-  );
+  const message = `starts ${describeTarget(one)}, which no step before it has shut down`;
+  return nothingToUndo(one, before, MAY_STOP_HOST, message, 'not shut down before');
 }
 
 const targetPlace = (step: ActionStep) => placeOf(step, step.nodes ? 'nodes' : 'action');

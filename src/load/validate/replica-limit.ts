@@ -8,22 +8,18 @@ import { problem } from '../../read/explain/problem.js';
 /** The most pods that a cluster supports (https://kubernetes.io/docs/setup/best-practices/cluster-large/). */
 export const MAX_REPLICAS = 150_000;
 
-function checkReplicas(rule: string, owner: string, replicas: number | undefined, place: () => Place): Finding[] {
+function checkReplicas(owner: string, replicas: number | undefined, place: () => Place): Finding[] {
   if (replicas === undefined || replicas <= MAX_REPLICAS) return [];
   const [count, limit] = [replicas, MAX_REPLICAS].map((number) => number.toLocaleString('en-US'));
   const message = `${owner} cannot be simulated with ${count} replicas: the limit is ${limit}`;
-  return [problem(rule, place(), identified(message, 'too-many-replicas', owner), 'too many replicas')];
+  return [problem('input/schema', place(), identified(message, 'too-many-replicas', owner), 'too many replicas')];
 }
 
 /** Errors for replica counts above the limit. Each pod is simulated, so such a plan must not run. DaemonSets only count nodes. */
 export const replicaLimitProblems = (plan: Plan, { dns, workloads }: Inventory): Finding[] => [
-  ...workloads.flatMap((one) =>
-    one.kind === 'DaemonSet' ? [] : checkReplicas('input/schema', one.name, one.replicas, () => placeOf(one, 'replicas')),
-  ),
+  ...workloads.flatMap((one) => (one.kind === 'DaemonSet' ? [] : checkReplicas(one.name, one.replicas, () => placeOf(one, 'replicas')))),
   ...(dns?.workload === undefined || !workloads.some(({ replicas }) => replicas === dns.replicas)
-    ? checkReplicas('input/schema', 'cluster DNS', dns?.replicas, () => placeOf(dns!, 'replicas'))
+    ? checkReplicas('cluster DNS', dns?.replicas, () => placeOf(dns!, 'replicas'))
     : []),
-  ...actionsOf(plan.steps).flatMap((step) =>
-    checkReplicas('input/schema', step.workload ?? step.id, step.replicas, () => placeOf(step, 'replicas')),
-  ),
+  ...actionsOf(plan.steps).flatMap((step) => checkReplicas(step.workload ?? step.id, step.replicas, () => placeOf(step, 'replicas'))),
 ];

@@ -31,19 +31,15 @@ export function staleFacts({ file, documents }: Pick<Parsed, 'file' | 'documents
       const mismatch = unmatchedPointerReason(pointer, spec as Readonly<Record<string, unknown>>);
       const pointerProblems = mismatch === undefined ? [] : [invalid(mismatch, { file, pointer: at, key: true })];
       if (typeof observed !== 'string') return pointerProblems;
-      const day = /^\d{4}-\d{2}-\d{2}/.test(observed) ? Date.parse(`${observed.slice(0, 10)}T00:00:00Z`) : Number.NaN;
+      const date = observed.slice(0, 10);
+      const day = /^\d{4}-\d{2}-\d{2}/.test(observed) ? Date.parse(`${date}T00:00:00Z`) : Number.NaN;
       const days = Math.round((Date.parse(`${today}T00:00:00Z`) - day) / DAY);
       const datePlace = { file, pointer: `${at}/observed` };
       if (Number.isNaN(days))
         return [...pointerProblems, invalid(`"${observed}" is not a date such as ${today}: the age of ${pointer} is unknown`, datePlace)];
-      if (days < 0)
-        return [
-          ...pointerProblems,
-          invalid(`${pointer} was observed on ${observed.slice(0, 10)}, which is after today, ${today}`, datePlace),
-        ];
+      if (days < 0) return [...pointerProblems, invalid(`${pointer} was observed on ${date}, which is after today, ${today}`, datePlace)];
       if (after === 0 || days <= after) return pointerProblems;
       const by = typeof source === 'string' ? ` (${source})` : '';
-      const date = observed.slice(0, 10);
       const text = `${pointer} was observed ${days} days ago, on ${date}${by}: it may have changed since`;
       const message = identified(text, 'stale-fact', pointer, days, date, by);
       return [...pointerProblems, { ...problem('input/stale', datePlace, message, 'verify it again', 'info'), ...cluster }];

@@ -2,7 +2,7 @@ import { actionsWith, hasTrait } from '../../model/actions.js';
 import { type Range, range } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
 import type { Origin, Place } from '../../model/place.js';
-import type { Action, ActionStep, EachStep, Gate, NodeTarget, Step, WrittenCommand } from '../../model/plan.js';
+import type { Action, ActionStep, Gate, NodeTarget, Step, WrittenCommand } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
 import { below, problem } from '../../read/explain/problem.js';
 import { commandCaveats } from '../commands/caveats.js';
@@ -89,20 +89,16 @@ export function stepsOf(
     }
     if ('each' in document) {
       const each = document['each'] as Fields;
-      const step: EachStep = {
+      const fields = { nodes: each['nodes'] === undefined ? 'each' : 'each/nodes', batch: 'each/batch' };
+      return {
         kind: 'each',
-        ...commonFields(
-          document,
-          { ...origin, fields: { nodes: each['nodes'] === undefined ? 'each' : 'each/nodes', batch: 'each/batch' } },
-          id,
-        ),
+        ...commonFields(document, { ...origin, fields }, id),
         nodes: targetOf(each) ?? { names: [], labels: {} },
         // `withBatchSizes` applies `maxUnavailable` once the inventory is known.
         batch: typeof each['batch'] === 'number' ? each['batch'] : each['maxUnavailable'] === undefined ? 1 : Number.POSITIVE_INFINITY,
         ...(each['maxUnavailable'] !== undefined && { maxUnavailable: each['maxUnavailable'] as number | string }),
         steps: readSteps(document['steps'] as unknown[], { file: origin.file, pointer: `${origin.pointer}/steps` }, `${id}/`, true),
       };
-      return step;
     }
     return readAction(document, origin, id, inEach);
   }
