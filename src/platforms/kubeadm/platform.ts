@@ -8,6 +8,14 @@ const FLAGS_FILE = 'kubeadm-flags.env';
 /** kubeadm `cmd/kubeadm/app/cmd/certs.go` */
 export const CERTIFICATES_HEADER = /^CERTIFICATE\s+EXPIRES\s+RESIDUAL TIME\s/;
 
+/**
+ * `kubeadm upgrade apply` removes the master label from all nodes once the first control-plane node is upgraded (kubernetes v1.24
+ * `cmd/kubeadm/app/cmd/upgrade/apply.go`, RemoveOldControlPlaneLabel; https://github.com/kubernetes/kubernetes/pull/107533;
+ * https://github.com/kubernetes/enhancements/tree/master/keps/sig-cluster-lifecycle/kubeadm/2067-rename-master-label-taint).
+ * From 1.24.1 on, only nodes with the master taint get the new taint (https://github.com/kubernetes/kubernetes/pull/109840).
+ */
+const MASTER_RENAME = { former: MASTER_LABEL, current: CONTROL_PLANE_LABEL, version: '1.24.0' };
+
 export const kubeadm: Platform = {
   name: 'kubeadm',
   title: 'kubeadm',
@@ -18,28 +26,7 @@ export const kubeadm: Platform = {
   localKubeletSince: '1.33.0',
   // kubernetes#117660, kubernetes#116570
   upgradesAddonsLastSince: '1.28.0',
-  // `kubeadm upgrade apply` removes the label from all nodes once the first control-plane node is upgraded (kubernetes v1.24
-  // `cmd/kubeadm/app/cmd/upgrade/apply.go`, RemoveOldControlPlaneLabel).
-  removedLabels: [
-    {
-      label: MASTER_LABEL,
-      version: '1.24.0',
-      instead: CONTROL_PLANE_LABEL,
-      sources: [
-        'https://github.com/kubernetes/kubernetes/pull/107533',
-        'https://github.com/kubernetes/enhancements/tree/master/keps/sig-cluster-lifecycle/kubeadm/2067-rename-master-label-taint',
-      ],
-    },
-  ],
-  // From 1.24.1 on, only nodes with the older taint get it.
-  addedTaints: [
-    {
-      taint: CONTROL_PLANE_LABEL,
-      former: MASTER_LABEL,
-      version: '1.24.0',
-      sources: ['https://github.com/kubernetes/kubernetes/pull/107533', 'https://github.com/kubernetes/kubernetes/pull/109840'],
-    },
-  ],
+  roleRename: MASTER_RENAME,
   // https://github.com/kubernetes/kubernetes/pull/133778
   removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${FLAGS_FILE}`,
   configMap: KUBEADM_CONFIG_MAP,
@@ -48,6 +35,7 @@ export const kubeadm: Platform = {
     group: KUBEADM_GROUP,
     upgradeFirst: KUBEADM_APPLY,
     upgradeOthers: KUBEADM_NODE,
+    joinRefusal: (hasDefect) => (hasDefect('joinAsksEveryMember') ? 'kubeadm rejects control-plane joins' : undefined),
     flagsFile: FLAGS_FILE,
     tableHeader: CERTIFICATES_HEADER,
   },
