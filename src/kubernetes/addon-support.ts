@@ -101,8 +101,10 @@ function releaseOfTag({ tables }: AddonSupport, tag: string): Version | undefine
 }
 
 const NO_FAILURE = { failure: '', failsAfter: '', partial: false };
-const failureOf = ({ failure, maxKubernetes, partial = false }: Releases): typeof NO_FAILURE =>
-  failure ? { failure, failsAfter: maxKubernetes!, partial } : NO_FAILURE;
+const failureOf = (
+  { failure, maxKubernetes, failsAfter = maxKubernetes!, partial = false }: Releases,
+  kubernetes: string,
+): typeof NO_FAILURE => (failure && isBefore(failsAfter, kubernetes) ? { failure, failsAfter, partial } : NO_FAILURE);
 
 /** What is too old stays so for later Kubernetes versions and for older releases, and likewise what is too new. The rest is unknown. */
 export function supportOf(addon: AddonSupport, tag: string, kubernetesVersion: string): Support {
@@ -122,6 +124,6 @@ export function supportOf(addon: AddonSupport, tag: string, kubernetesVersion: s
   const suitable =
     verdict.status === 'supported' ? '' : suitableRelease(rows, release, kubernetes, verdict.mismatch === 'too-new' ? -1 : 1);
   const inferredFrom = row && row !== rowAt(rows, release) ? row.from : '';
-  const failure = verdict.mismatch === 'too-old' ? failureOf(row!) : NO_FAILURE;
+  const failure = verdict.mismatch === 'too-old' ? failureOf(row!, kubernetes) : NO_FAILURE;
   return { ...verdict, suitable, inferredFrom, ...failure, ...about(row?.table ?? last) };
 }

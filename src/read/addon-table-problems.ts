@@ -11,6 +11,7 @@ const ORDERED: readonly (readonly [Field, Field])[] = [
   ['checkedFrom', 'checkedUpTo'],
   ['checkedFrom', 'maxKubernetes'],
   ['checkedUpTo', 'maxKubernetes'],
+  ['maxKubernetes', 'failsAfter'],
 ];
 
 const isMinorBefore = (a: string | undefined, b: string | undefined): boolean =>

@@ -134,7 +134,9 @@ test('the only minors between two rows are those that were never released', () =
     rows.slice(1).flatMap(({ first }, index) => {
       const { major, minor } = rows[index].last;
       const isNext = first.major === major ? first.minor <= minor + 1 : first.major === major + 1 && first.minor === 0;
-      return isNext ? [] : `${name} ${major}.${minor + 1}`;
+      // A first row may record only the failure of a release that is older than the published ranges.
+      const isLoneFailure = index === 0 && rows[0].failure && rows[0].checkedFrom;
+      return isNext || isLoneFailure ? [] : `${name} ${major}.${minor + 1}`;
     }),
   );
   assert.equal(gaps, ['kured 1.18', 'OpenTelemetry Operator 0.128', 'OpenTelemetry Operator 0.130']);

@@ -6,6 +6,7 @@ spec:
   date: "2026-08-17"
   sources:
     - https://github.com/kubernetes-sigs/aws-load-balancer-controller/blob/main/docs/deploy/installation.md#supported-kubernetes-versions
+    - https://github.com/kubernetes-sigs/aws-load-balancer-controller/issues/2495
   name: AWS Load Balancer Controller
   components: [aws-load-balancer-controller]
   apiGroups: [elbv2.k8s.aws]
@@ -19,7 +20,15 @@ spec:
     - { chart: "3.5", release: "3.5" }
   newestKubernetes: "1.36"
   releases:
-    - { from: "2.0", to: "2.1", minKubernetes: "1.15", maxKubernetes: "1.21" }
-    - { from: "2.2", to: "2.3", minKubernetes: "1.16", maxKubernetes: "1.21" }
+    - from: "2.0"
+      to: "2.1"
+      minKubernetes: "1.15"
+      maxKubernetes: "1.21"
+      failure: the controller needs the removed Ingress API v1beta1
+    - from: "2.2"
+      to: "2.3"
+      minKubernetes: "1.16"
+      maxKubernetes: "1.21"
+      failure: the controller needs the removed Ingress API v1beta1
     - { from: "2.4", minKubernetes: "1.19" }
     - { from: "2.5", to: "3.5", minKubernetes: "1.22" }

@@ -12,6 +12,7 @@ spec:
     - https://github.com/tigera/docs/tree/archive-os-3.27/calico_versioned_docs
     - https://github.com/tigera/docs/tree/archive-os-3.28/calico_versioned_docs
     - https://github.com/rancher/rke2/blob/master/scripts/build-images
+    - https://github.com/projectcalico/calico/issues/6990
   name: Calico
   components: [calico, calico-node, tigera-operator]
   apiGroups: [projectcalico.org, operator.tigera.io]
@@ -21,6 +22,7 @@ spec:
   tested: true
   newestKubernetes: "1.36"
   releases:
+    - { from: "3.21", to: "3.22", checkedFrom: "1.24", maxKubernetes: "1.24", failure: Typha needs the removed EndpointSlice API v1beta1 }
     - { from: "3.24", minKubernetes: "1.22", maxKubernetes: "1.25" }
     - { from: "3.25", minKubernetes: "1.23", maxKubernetes: "1.28" }
     - { from: "3.26", minKubernetes: "1.24", maxKubernetes: "1.28" }

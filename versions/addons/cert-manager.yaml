@@ -7,6 +7,9 @@ spec:
   date: "2026-08-22"
   sources:
     - https://github.com/cert-manager/website/blob/master/content/docs/releases/README.md
+    - https://github.com/cert-manager/cert-manager/issues/5167
+    - https://github.com/cert-manager/cert-manager/issues/3726
+    - https://github.com/cert-manager/cert-manager/issues/3390
   name: cert-manager
   components: [cert-manager]
   apiGroups: [cert-manager.io]
@@ -15,9 +18,17 @@ spec:
   sameChartVersion: true
   newestKubernetes: "1.36"
   releases:
-    - { from: "0.11", minKubernetes: "1.9", maxKubernetes: "1.21" }
-    - { from: "0.12", to: "1.1", minKubernetes: "1.11", maxKubernetes: "1.21" }
-    - { from: "1.2", to: "1.4", minKubernetes: "1.16", maxKubernetes: "1.21" }
+    - { from: "0.11", minKubernetes: "1.9", maxKubernetes: "1.21", failure: the controller needs the removed Ingress API v1beta1 }
+    - from: "0.12"
+      to: "1.1"
+      minKubernetes: "1.11"
+      maxKubernetes: "1.21"
+      failure: the controller needs the removed Ingress API v1beta1
+    - from: "1.2"
+      to: "1.4"
+      minKubernetes: "1.16"
+      maxKubernetes: "1.21"
+      failure: the controller needs the removed Ingress API v1beta1
     - { from: "1.5", minKubernetes: "1.16", maxKubernetes: "1.22" }
     - { from: "1.6", minKubernetes: "1.17", maxKubernetes: "1.22" }
     - { from: "1.7", minKubernetes: "1.18", maxKubernetes: "1.23" }

@@ -7,6 +7,7 @@ spec:
   date: "2026-08-21"
   sources:
     - https://github.com/elastic/cloud-on-k8s/blob/v3.5.0/README.md
+    - https://github.com/elastic/cloud-on-k8s/issues/4565
   name: ECK
   components: [eck, eck-operator]
   apiGroups: [k8s.elastic.co]
@@ -14,8 +15,17 @@ spec:
   sameChartVersion: true
   newestKubernetes: "1.36"
   releases:
-    - { from: "1.9", minKubernetes: "1.18", maxKubernetes: "1.22" }
-    - { from: "2.0", to: "2.2", minKubernetes: "1.19", maxKubernetes: "1.23" }
+    - from: "1.9"
+      minKubernetes: "1.18"
+      maxKubernetes: "1.22"
+      failsAfter: "1.24"
+      failure: the operator needs the removed API policy/v1beta1
+    - from: "2.0"
+      to: "2.2"
+      minKubernetes: "1.19"
+      maxKubernetes: "1.23"
+      failsAfter: "1.24"
+      failure: the operator needs the removed API policy/v1beta1
     - { from: "2.3", to: "2.4", minKubernetes: "1.20", maxKubernetes: "1.24" }
     - { from: "2.5", to: "2.6", minKubernetes: "1.21", maxKubernetes: "1.25" }
     - { from: "2.7", minKubernetes: "1.22", maxKubernetes: "1.26" }

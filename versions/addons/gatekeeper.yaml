@@ -9,6 +9,8 @@ spec:
   sources:
     - https://github.com/open-policy-agent/gatekeeper/blob/master/docs/Release_Management.md#supported-kubernetes-versions
     - https://github.com/open-policy-agent/gatekeeper/blob/master/website/docs/install.md
+    - https://github.com/open-policy-agent/gatekeeper/pull/1327
+    - https://github.com/open-policy-agent/gatekeeper/blob/v3.4.1/pkg/controller/constrainttemplate/constrainttemplate_controller.go
   name: Gatekeeper
   components: [gatekeeper]
   apiGroups: [gatekeeper.sh]
@@ -16,6 +18,10 @@ spec:
   sameChartVersion: true
   newestKubernetes: "1.36"
   releases:
+    - from: "3.4"
+      checkedFrom: "1.21"
+      maxKubernetes: "1.21"
+      failure: the controller needs the removed API apiextensions.k8s.io/v1beta1
     - { from: "3.12", minKubernetes: "1.16", checkedFrom: "1.25", checkedUpTo: "1.27" }
     - { from: "3.13", minKubernetes: "1.16", checkedFrom: "1.25", checkedUpTo: "1.28" }
     - { from: "3.14", minKubernetes: "1.16", checkedFrom: "1.26", checkedUpTo: "1.29" }

@@ -8,6 +8,7 @@ spec:
   sources:
     - https://github.com/istio/istio.io/blob/master/data/compatibility/supportStatus.yml
     - https://github.com/endoflife-date/endoflife.date/blob/master/products/istio.md
+    - https://github.com/istio/istio/issues/34665
   name: Istio
   components: [istio, istiod]
   apiGroups: [istio.io]
@@ -17,9 +18,9 @@ spec:
   sameChartVersion: true
   newestKubernetes: "1.36"
   releases:
-    - { from: "1.7", minKubernetes: "1.16", maxKubernetes: "1.18" }
-    - { from: "1.8", minKubernetes: "1.16", maxKubernetes: "1.19" }
-    - { from: "1.9", minKubernetes: "1.17", maxKubernetes: "1.20" }
+    - { from: "1.7", minKubernetes: "1.16", maxKubernetes: "1.18", failsAfter: "1.21", failure: istiod needs removed v1beta1 APIs to start }
+    - { from: "1.8", minKubernetes: "1.16", maxKubernetes: "1.19", failsAfter: "1.21", failure: istiod needs removed v1beta1 APIs to start }
+    - { from: "1.9", minKubernetes: "1.17", maxKubernetes: "1.20", failsAfter: "1.21", failure: istiod needs removed v1beta1 APIs to start }
     - { from: "1.10", minKubernetes: "1.18", maxKubernetes: "1.21" }
     - { from: "1.11", minKubernetes: "1.18", maxKubernetes: "1.22" }
     - { from: "1.12", minKubernetes: "1.19", maxKubernetes: "1.22" }

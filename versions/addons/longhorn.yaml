@@ -8,6 +8,7 @@ spec:
   date: "2026-08-19"
   sources:
     - https://github.com/longhorn/website/tree/master/content/docs
+    - https://github.com/longhorn/longhorn/issues/5033
   name: Longhorn
   components: [longhorn]
   apiGroups: [longhorn.io]
@@ -15,7 +16,7 @@ spec:
   sameChartVersion: true
   newestKubernetes: "1.36"
   releases:
-    - { from: "1.2", to: "1.3", minKubernetes: "1.18", maxKubernetes: "1.24" }
+    - { from: "1.2", to: "1.3", minKubernetes: "1.18", maxKubernetes: "1.24", failure: the manager needs the removed API policy/v1beta1 }
     - { from: "1.4", minKubernetes: "1.21", checkedUpTo: "1.28" }
     - { from: "1.5", minKubernetes: "1.21", checkedUpTo: "1.30" }
     - { from: "1.6", to: "1.7", minKubernetes: "1.21", checkedUpTo: "1.32" }

@@ -8,12 +8,19 @@ spec:
   date: "2026-08-08"
   sources:
     - https://github.com/prometheus-operator/prometheus-operator/blob/main/Documentation/getting-started/compatibility.md
+    - https://github.com/prometheus-operator/prometheus-operator/issues/4992
+    - https://github.com/prometheus-operator/prometheus-operator/blob/v0.38.3/pkg/prometheus/operator.go
   name: Prometheus Operator
   components: [prometheus-operator, kube-prometheus-stack]
   apiGroups: [monitoring.coreos.com]
   images: [prometheus-operator]
   newestKubernetes: "1.36"
   releases:
+    - from: "0.37"
+      to: "0.38"
+      checkedFrom: "1.21"
+      maxKubernetes: "1.21"
+      failure: the operator needs the removed API apiextensions.k8s.io/v1beta1
     - { from: "0.50", to: "0.52", minKubernetes: "1.16", checkedUpTo: "1.22" }
     - { from: "0.53", to: "0.55", minKubernetes: "1.16", checkedUpTo: "1.23" }
     - { from: "0.56", to: "0.58", minKubernetes: "1.16", checkedUpTo: "1.24" }

@@ -8,12 +8,15 @@ spec:
   sources:
     - https://github.com/traefik/traefik-helm-chart/blob/master/traefik/Chart.yaml
     - https://github.com/rancher/rke2/blob/master/scripts/build-images
+    - https://github.com/traefik/traefik/issues/8342
+    - https://github.com/nebari-dev/nebari/issues/1488
   name: Traefik
   components: [traefik]
   apiGroups: [traefik.io]
   images: [traefik, rancher/hardened-traefik]
   newestKubernetes: "1.36"
   releases:
+    - { from: "2.4", checkedFrom: "1.21", maxKubernetes: "1.21", failure: the Ingress provider needs the removed Ingress API v1beta1 }
     - { from: "2.9", minKubernetes: "1.16", checkedUpTo: "1.27" }
     - { from: "2.10", minKubernetes: "1.16", checkedUpTo: "1.28" }
     - { from: "2.11", minKubernetes: "1.16", checkedUpTo: "1.29" }

@@ -7,12 +7,18 @@ spec:
   date: "2026-08-13"
   sources:
     - https://github.com/hashicorp/vault-helm/blob/main/Chart.yaml
+    - https://github.com/hashicorp/vault/issues/11953
   name: Vault
   components: [vault]
   images: [hashicorp/vault, hashicorp/vault-enterprise]
   otherImages: [hashicorp/vault-k8s, hashicorp/vault-csi-provider]
   newestKubernetes: "1.36"
   releases:
+    - from: "1.8"
+      checkedFrom: "1.20"
+      maxKubernetes: "1.20"
+      failure: Kubernetes authentication rejects the new token issuer by default
+      partial: true
     - { from: "1.14", minKubernetes: "1.20", checkedUpTo: "1.27" }
     - { from: "1.15", minKubernetes: "1.20", checkedUpTo: "1.28" }
     - { from: "1.16", minKubernetes: "1.20", checkedUpTo: "1.29" }

@@ -8,6 +8,8 @@ spec:
   date: "2026-05-20"
   sources:
     - https://github.com/vmware-tanzu/velero/blob/main/README.md#velero-compatibility-matrix
+    - https://github.com/velero-io/velero/issues/4080
+    - https://github.com/vmware-tanzu/velero/blob/v1.8.1/changelogs/CHANGELOG-1.8.md
   name: Velero
   components: [velero]
   apiGroups: [velero.io]
@@ -16,8 +18,18 @@ spec:
   releases:
     - { from: "1.4", minKubernetes: "1.10", maxKubernetes: "1.21" }
     - { from: "1.5", to: "1.6", minKubernetes: "1.12", maxKubernetes: "1.21" }
-    - { from: "1.6.3", to: "1.7", minKubernetes: "1.12", checkedUpTo: "1.22" }
-    - { from: "1.8", minKubernetes: "1.18", checkedUpTo: "1.23" }
+    - from: "1.6.3"
+      to: "1.7"
+      minKubernetes: "1.12"
+      maxKubernetes: "1.21"
+      failure: the backup of some CRDs needs the removed API apiextensions.k8s.io/v1beta1
+      partial: true
+    - from: "1.8"
+      minKubernetes: "1.18"
+      maxKubernetes: "1.21"
+      failure: the backup of some CRDs needs the removed API apiextensions.k8s.io/v1beta1
+      partial: true
+    - { from: "1.8.1", minKubernetes: "1.18", checkedUpTo: "1.23" }
     - { from: "1.9", minKubernetes: "1.18", checkedUpTo: "1.24" }
     - { from: "1.10", minKubernetes: "1.18", checkedUpTo: "1.25" }
     - { from: "1.11", minKubernetes: "1.18", checkedUpTo: "1.26" }
