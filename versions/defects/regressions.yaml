@@ -451,3 +451,29 @@ spec:
       sources:
         - https://github.com/kubernetes/kubernetes/pull/139287
         - https://github.com/kubernetes/kubernetes/pull/139329
+    - id: kubeletConfigurationReset
+      in: [kubeadm]
+      what: kubeadm upgrade resets the kubelet configuration to its defaults
+      since: 1.30.0
+      fixed: { "1.30": 1 }
+      from: "1.31"
+      sources:
+        - https://github.com/kubernetes/kubeadm/issues/3049
+        - https://github.com/kubernetes/kubernetes/pull/124480
+        - https://github.com/kubernetes/kubernetes/pull/124497
+    - id: initContainerOrder
+      in: [kubelet]
+      what: init containers may be restarted out of order with the regular containers
+      since: 1.28.0
+      fixed: { "1.28": 2 }
+      from: "1.29"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/120440
+    - id: unschedulableQueue
+      in: [kube-scheduler]
+      what: a schedulable pod can stay pending for five minutes
+      since: 1.28.0
+      fixed: { "1.28": 2 }
+      from: "1.29"
+      sources:
+        - https://github.com/kubernetes/kubernetes/pull/120445
