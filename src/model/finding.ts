@@ -115,3 +115,6 @@ export interface Finding {
 
 /** The rule of findings about an upgrade that the version tables do not fully cover. */
 export const VERSION_DATA = 'input/version-data';
+
+/** The rule that accepts the row of `upgradable` about a new node image. */
+export const NODE_IMAGE = 'input/node-image';

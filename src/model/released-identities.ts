@@ -342,3 +342,6 @@ export const OTHER_RELEASED_DEFECTS: readonly string[] = `conntrackNodePort node
   postStartHooks mountBecomesLocal sidecarStopsRestarts zfsHosts kubeletMemoryLeak parallelStatefulSetCrash parallelStatefulSet
   serviceControllerCrash endpointsPanic pagesFromEtcd aggregatedApiPanic watchFromEtcd etcdInconsistentRevision etcdDefragCrash
   etcdDefragSnapshot etcdLearnerReplay etcdAddRefused etcdWatchEventLost`.split(/\s+/);
+
+/** The defects that were released as regressions without a part in identities. */
+export const UNLISTED_RELEASED_DEFECTS: readonly string[] = ['schedulerThrottled', 'winkernelNotRechecked'];

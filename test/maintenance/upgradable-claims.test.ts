@@ -8,6 +8,7 @@ import { clusterIn } from '../../src/project/maintenance/cluster.js';
 import { withCurrentVersion } from '../../src/project/maintenance/current-version.js';
 import { checkUpgrade } from '../../src/project/maintenance/upgradable.js';
 import { TOPICS } from '../../src/project/maintenance/version-topics.js';
+import { fingerprints } from '../../src/report/fingerprint.js';
 import { standingOf } from '../../src/report/sections/readiness.js';
 import { catalogueRules } from '../judge/rules.js';
 import { propertyTests } from '../property.js';
@@ -66,6 +67,47 @@ test('a topic is not ok without its facts, with a new runtime, or if one of its 
     ['volume types'],
   );
   assert.not.ok(checked.includes('etcd'));
+});
+
+test('regressions keep their released fingerprints where kube-proxy has its own step', () => {
+  for (const [minor, build, lag, released] of [
+    [28, EKS, 0, { cluster: '72c5a305fb0037d5', kubelet: 'f9273c2847fa2a11' }],
+    [28, '', 1, { cluster: '72c5a305fb0037d5', kubelet: 'f9273c2847fa2a11' }],
+    [31, EKS, 2, { cluster: '72c5a305fb0037d5', kubelet: 'f9273c2847fa2a11' }],
+    [30, '', 0, { cluster: 'f9273c2847fa2a11' }],
+  ] as const) {
+    const { findings } = upgradable(clusterOf(minor, { build, node: { kubeProxyVersion: `v1.${minor - lag}.2` } }), `1.${minor + 1}.0`);
+    for (const [component, fingerprint] of Object.entries(released))
+      assert.is(fingerprints(findings)[findings.findIndex(({ message }) => message.startsWith(`upgrading ${component} `))], fingerprint);
+  }
+});
+
+test('a bug that is new only to a lagging kube-proxy is reported, and a finding of later rows has its own identity', () => {
+  const rowsFor = (kubeProxyVersion) =>
+    upgradable(clusterOf(29, { build: EKS, node: { kubeProxyVersion } }), '1.30.5').rowsOf('upgrade/regression');
+  assert.match(rowsFor('v1.28.15').join(), /upgrading kube-proxy .* deleted pods/);
+  assert.not.match(rowsFor('v1.29.2').join(), /upgrading kube-proxy/);
+  assert.match(
+    upgradable(clusterOf(29), '1.30.0').findings.find(({ message }) => message.includes('kubeadm upgrade'))!.identity!,
+    'defects/later',
+  );
+});
+
+test('a defect of kubeadm is reported unless something else upgrades the cluster', () => {
+  const resets = (target, more = {}) =>
+    /resets the kubelet/.test(upgradable(clusterOf(29, more), target).rowsOf('upgrade/regression').join());
+  assert.equal([resets('1.30.0'), resets('1.30.1')], [true, false]);
+  for (const more of [{ build: EKS }, { build: '+k3s1' }, { controlPlane: { installer: 'talos' } }]) assert.not.ok(resets('1.30.0', more));
+});
+
+test('a regression that no patch fixes is a note, and the topic is not ok', () => {
+  const to132 = (kubeProxyMode) =>
+    upgradable(cluster('v1.31.14', { workloads: [], nodes: [{ name: 'w', kubeletVersion: 'v1.31.14', kubeProxyMode }] }));
+  assert.match(to132('iptables').rowsOf('upgrade/unfixed-regression').join(), /^note .*target port changes \(fixed in 1.34\)/);
+  assert.equal(
+    ['iptables', 'none'].map((mode) => to132(mode).checked.includes('known regressions')),
+    [false, true],
+  );
 });
 
 test('the severity of an add-on follows the harm', () => {

@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { FORMATS } from '../../src/report/reporters.js';
+import { upgrade as upgradePlan } from '../versions/case.js';
 import { inventoryText } from './clusters.js';
 import { ask, onCluster, onFiles, shop, workload } from './shop.js';
 
@@ -73,12 +74,30 @@ test('a topic whose facts are missing is unknown instead of ok, and fails only w
   assert.equal([status, upgradable(text, '--fail-on-unknown').status], [0, 1]);
 });
 
+test('an ignore accepts the new node image and no other unknown, and lint does not call it unused', () => {
+  const config = { 'premortem.yaml': 'ignores: [{ rule: input/node-image, reason: tried in staging }]' };
+  const node = { kubelet: flags(), kubeProxy: flags(), kubeProxyMode: 'iptables', osImage: 'Ubuntu 24.04', cgroupVersion: 'v2' };
+  const controlPlane = { managed: true, apiserver: flags(), controllerManager: flags(), scheduler: flags() };
+  const managed = (more = {}) => ({ 'cluster.json': cluster('v1.33.12', { node, controlPlane, workloads: [], webhooks: [], ...more }) });
+  const run = (files) => {
+    const { status, stdout } = onFiles(files, 'upgradable', '1.33.13', 'cluster.json', '--fail-on-unknown', '-f', 'json', ...TODAY);
+    const { upgrade, findings, suppressed } = JSON.parse(stdout);
+    assert.not.ok(upgrade.checked.includes('container runtimes'));
+    return [status, upgrade.unchecked.length, suppressed.length, findings.map(({ message }) => message)];
+  };
+  assert.equal(run(managed()), [1, 1, 0, []]);
+  assert.equal(run({ ...managed(), ...config }), [0, 0, 1, []]);
+  assert.equal(run({ ...managed({ node: { ...node, kubeProxyVersion: undefined } }), ...config }).slice(0, 3), [1, 1, 1]);
+  const linted = onFiles({ ...managed(), ...config, 'plan.yaml': upgradePlan('v1.33.13') }, 'lint', '-f', 'json', ...TODAY);
+  assert.not.ok(JSON.parse(linted.stdout).findings.some(({ rule }) => rule === 'suppression/unused'));
+});
+
 test('rows of every kind are followed by a remedy', () => {
   const workloads = [{ name: 'acme', namespace: 'db', kind: 'Deployment', images: ['acme/db-operator:1.0.0'] }];
   const rows = upgradable(cluster('v1.31.2', { controlPlane: { managed: true }, workloads })).stdout.match(
     /^(?:unknown|note) .*(?:\n .*)*/gm,
   )!;
-  assert.equal([rows.length, rows.filter((row) => !row.includes('Fix: '))], [5, []]);
+  assert.equal([rows.length, rows.filter((row) => !row.includes('Fix: '))], [6, []]);
 });
 
 test('a target beyond the version data, and data that is too old, are never clean', () => {

@@ -2,13 +2,12 @@ severity: warning
 confidence: high
 for: { upgrade: upgrade }
 when: >-
-  (size(upgrade.reaches) > 0 || upgrade.component == "etcd") && size(regressions(upgrade.component == "etcd" ? ["etcd"] : upgrade.reaches, upgrade.from, upgrade.to)) > 0
+  size(upgrade.programs) > 0 && size(regressions(upgrade.programs, upgrade.from, upgrade.to)) > 0
 say: >-
   upgrading {{upgrade.component}} from {{upgrade.from}} to {{upgrade.to}} introduces a known bug:
-  {{regressions(upgrade.component == "etcd" ? ["etcd"] : upgrade.reaches, upgrade.from, upgrade.to).join("; ")}}
+  {{regressions(upgrade.programs, upgrade.from, upgrade.to).join("; ")}}
 identity: >-
-  {{upgrade.component}} {{upgrade.to}} {{upgrade.from}} {{regressions(upgrade.component == "etcd" ? ["etcd"] : upgrade.reaches,
-  upgrade.from, upgrade.to).join("; ")}}
+  {{upgrade.component}} {{upgrade.to}} {{upgrade.from}} {{regressions(upgrade.programs, upgrade.from, upgrade.to).join("; ")}}
 blame:
   upgrade: 'has a known regression'
 why: |

@@ -1,6 +1,6 @@
 /** The functions of the rule language that read the version tables. */
 import type { Inventory } from '../../model/inventory.js';
-import { DEFECT_IDENTITIES, OTHER_RELEASED_DEFECTS } from '../../model/released-identities.js';
+import { DEFECT_IDENTITIES, OTHER_RELEASED_DEFECTS, UNLISTED_RELEASED_DEFECTS } from '../../model/released-identities.js';
 import { identified } from '../../model/wording.js';
 import { compareMinors, defectStatus, dependsOnPatch, parseVersion, type Version } from '../../kubernetes/versions.js';
 import { defectsOf, type Fix, FIXES } from '../../kubernetes/versions/defects.js';
@@ -71,13 +71,35 @@ const isReportedElsewhere = ({ residual, reportedBy }: Fix): boolean => residual
 const isInIdentities = ({ id, mode }: Fix): boolean =>
   mode === undefined && (Object.hasOwn(DEFECT_IDENTITIES, id) || OTHER_RELEASED_DEFECTS.includes(id));
 
+/**
+ * The identities of regressions as they were released. A finding that only later rows cause gets a name of its own, because it would otherwise
+ * be numbered among the released findings and could take the fingerprint of one.
+ */
+function identitiesOf(introduced: readonly Fix[], programs: readonly Value[], fixedIn: (fix: Fix) => string): string[] {
+  const listed = introduced.filter((fix) => isInIdentities(fix) && (programs.length === 1 || !fix.in.includes('kubeadm')));
+  const isLater = ({ id }: Fix): boolean => Object.hasOwn(FIXES, id) && !UNLISTED_RELEASED_DEFECTS.includes(id);
+  if (listed.length === 0 && introduced.length > 0 && introduced.every(isLater)) return ['defects/later'];
+  return listed.map((fix) => `${DEFECT_IDENTITIES[fix.id] ?? ''} (${fixedIn(fix)})`);
+}
+
 /** Whether the cluster uses what a defect breaks. Undefined if the input cannot tell. */
 function applies(fix: Fix, inventory: Inventory | undefined): boolean | undefined {
+  const lacksProxy = !!inventory?.nodes.length && inventory.nodes.every(({ kubeProxyMode }) => kubeProxyMode === 'none');
+  if (lacksProxy && fix.in.every((program) => program === 'kube-proxy')) return false;
   const feature = featureOf(fix);
   return feature === undefined || (inventory && feature.isUsed(inventory));
 }
 
-function regressions([components, given, target]: readonly Value[], context: CallContext): Value | Unknown {
+/** The first release with the fix, in the minor of `version` or a later one. */
+function firstFixedRelease({ fixed, from }: Fix, version: Version): string {
+  const patches = Object.entries(fixed).flatMap(([minor, patch]) => (patch === 'never' ? [] : (parseVersion(`${minor}.${patch}`) ?? [])));
+  return patches.sort(compareMinors).find((patch) => compareMinors(patch, version) >= 0)?.text ?? from;
+}
+
+const PROGRAMS = ['kubelet', 'kube-proxy', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubeadm', 'etcd'];
+
+/** `isPatched` selects the bugs that a patch of the target's minor fixes, or else the others. */
+function regressions([components, given, target]: readonly Value[], context: CallContext, isPatched: boolean): Value | Unknown {
   const { inventory, forIdentity } = context;
   const [tables, from, to] = [tablesOf(context), text(given), text(target)];
   const defects = [...defectsOf(tables).values()].filter((fix) => fix.in.some((one) => [components].flat().includes(one)));
@@ -90,12 +112,12 @@ function regressions([components, given, target]: readonly Value[], context: Cal
   const introduced = defects.filter(
     (fix) =>
       !isReportedElsewhere(fix) &&
-      typeof fix.fixed[minor] === 'number' &&
+      (typeof fix.fixed[minor] === 'number') === isPatched &&
       defectStatus(fix, to) === 'affected' &&
       defectStatus(fix, from) === 'fixed',
   );
-  const fixedIn = (fix: Fix): string => `${minor}.${fix.fixed[minor]}`;
-  if (forIdentity) return introduced.filter(isInIdentities).map((fix) => `${DEFECT_IDENTITIES[fix.id] ?? ''} (${fixedIn(fix)})`);
+  const fixedIn = (fix: Fix): string => firstFixedRelease(fix, after);
+  if (forIdentity) return isPatched ? identitiesOf(introduced, [components!].flat(), fixedIn) : introduced.map(({ id }) => `defects/${id}`);
   const possible = introduced.filter((fix) => applies(fix, inventory) !== false);
   if (possible.some((fix) => dependsOnPatch(fix, to))) return patchNotSpecified(program, to);
   const descriptions = possible.map((fix) => {
@@ -184,7 +206,14 @@ export const VERSION_FUNCTIONS: readonly Callable[] = [
     name: 'regressions',
     signatures: ['regressions(string, string, string): list<string>', 'regressions(list<string>, string, string): list<string>'],
     what: 'descriptions of bugs that an upgrade introduces in the given components and that a later patch fixes, except in features that the cluster does not use',
-    words: ['kubelet', 'kube-proxy', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubeadm', 'etcd'],
-    call: regressions,
+    words: PROGRAMS,
+    call: (args, context) => regressions(args, context, true),
+  },
+  {
+    name: 'unfixedRegressions',
+    signatures: ['unfixedRegressions(list<string>, string, string): list<string>'],
+    what: 'like regressions, for the bugs that no known patch of the target minor version fixes',
+    words: PROGRAMS,
+    call: (args, context) => regressions(args, context, false),
   },
 ];

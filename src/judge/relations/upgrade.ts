@@ -1,4 +1,5 @@
 import { isAllOfKubernetes } from '../../platforms/components.js';
+import { platformInPlan } from '../../platforms/detect.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { TimelineStep } from '../../model/timeline.js';
@@ -29,6 +30,10 @@ export const upgrade = relation({
       type: 'list<string>',
       what: 'the components that it changes; for cluster, all except kubelets that other steps upgrade',
     },
+    programs: {
+      type: 'list<string>',
+      what: 'the programs whose defects it can bring: reaches, etcd, and kubeadm unless another installer is known',
+    },
     from: {
       type: 'string',
       what: 'the oldest version being replaced, or that of kube-apiserver if it is included',
@@ -51,6 +56,8 @@ export const upgrade = relation({
     const here = new Set(own.timeline.steps);
     const reached = reachesOf(timeline.steps, inventory);
     const all = versionSnapshots(inventory, timeline.steps);
+    const installer = platformInPlan(inventory, timeline.steps)?.name ?? inventory.controlPlane?.installer ?? 'kubeadm';
+    const tools = installer === 'kubeadm' && !inventory.controlPlane?.managed ? [installer] : [];
     const drained = new NodeSet();
     const switched = new NodeSet();
     const otherVersions = versionTracker(inventory);
@@ -90,6 +97,7 @@ export const upgrade = relation({
             planStep: step.id,
             component,
             reaches: reached(execution),
+            programs: component === 'etcd' ? [component] : [...reached(execution), ...(component === 'cluster' ? tools : [])],
             from,
             to: step.to,
             minors: a && b ? compareMinors(b, a) : undefined,

@@ -1,4 +1,4 @@
-import { ALREADY_BROKEN, VERSION_DATA } from '../../model/finding.js';
+import { ALREADY_BROKEN, NODE_IMAGE, VERSION_DATA } from '../../model/finding.js';
 import type { Description } from './describe.js';
 import { MANIFEST_RULES } from './manifest-rules.js';
 
@@ -169,6 +169,13 @@ export const INPUT_RULES: readonly Description[] = [
     'The version data does not cover an upgrade',
     'The target is newer than the version tables, so its removals and defects were not checked. It is a note if the tables cover only a pre-release of the target, or are older than two release cycles.',
     'Read the release notes, and update premortem or add version tables of your own.',
+  ),
+  rule(
+    NODE_IMAGE,
+    'info',
+    'The contents of the new node image are unknown',
+    'The upgrade replaces the node image or the distribution, and with it the container runtime. Only upgradable reports this, as an unknown row.',
+    'Read its release notes, and try your workloads on one upgraded node. Then ignore this rule with a reason.',
   ),
   rule(
     'input/drill',

@@ -24,7 +24,7 @@ import { plural } from '../../report/text/phrases.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
 import { simulationWork } from '../../simulate/simulate.js';
 import { normalizePath } from '../discovery/files.js';
-import { applyPolicy } from '../policy/apply-policy.js';
+import { applyPolicy, withFindings } from '../policy/apply-policy.js';
 import { type FinalReport, finalReport } from '../policy/final-report.js';
 import { withPlan } from './cluster.js';
 import type { CurrentVersion, VersionedCluster } from './current-version.js';
@@ -65,17 +65,35 @@ function decideUpgrade(
   return decide({ findings, suppressed: [] }, timeline);
 }
 
-/** Where the platform leaves kube-proxy to the user, its skew is judged as if the user left it too. */
+const PROXY_SKEW = 'kube-proxy/outside-skew';
+const REGRESSION = 'upgrade/regression';
+
+/** The bugs that a finding of `upgrade/regression` lists. */
+const bugsOf = ({ message }: Finding): string[] => message.slice(message.indexOf(': ') + 2).split('; ');
+
+/**
+ * Where the platform leaves kube-proxy to the user, its skew is judged as if the user left it too. Its regressions are always listed with those
+ * of the control plane, as their fingerprints require. The step of kube-proxy keeps its finding only if its older version adds a bug.
+ */
 function judgePath(rules: readonly Rule[], world: World): Judgement {
   const judged = judge(rules, world);
-  if (!leavesKubeProxy(world.inventory)) return judged;
-  const isSkew = (id: string): boolean => id === 'kube-proxy/outside-skew';
-  const timeline = { ...world.timeline, steps: world.timeline.steps.filter(({ step }) => step.component === 'control-plane') };
-  const left = judge(
-    rules.filter(({ id }) => isSkew(id)),
-    { ...world, timeline },
-  ).findings.filter(({ rule }) => isSkew(rule));
-  return { ...judged, findings: [...judged.findings.filter(({ rule }) => !isSkew(rule)), ...left] };
+  const withoutProxy = world.timeline.steps.filter(({ step }) => step.component !== 'kube-proxy');
+  if (withoutProxy.length === world.timeline.steps.length) return judged;
+  const findingsOf = (id: string, steps: Timeline['steps']): Finding[] =>
+    judge(
+      rules.filter((rule) => rule.id === id),
+      { ...world, timeline: { ...world.timeline, steps } },
+    ).findings.filter(({ rule }) => rule === id);
+  const regressions = findingsOf(
+    REGRESSION,
+    withoutProxy.map((one) => (one.step.component === 'control-plane' ? { ...one, step: { ...one.step, component: 'cluster' } } : one)),
+  );
+  const listed = new Set(regressions.flatMap(bugsOf));
+  const isLeft = leavesKubeProxy(world.inventory);
+  const isReplaced = (finding: Finding): boolean =>
+    finding.rule === REGRESSION ? bugsOf(finding).every((bug) => listed.has(bug)) : isLeft && finding.rule === PROXY_SKEW;
+  const others = judged.findings.filter((finding) => !isReplaced(finding));
+  return { ...judged, findings: [...regressions, ...others, ...(isLeft ? findingsOf(PROXY_SKEW, withoutProxy) : [])] };
 }
 
 export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefined): FinalReport {
@@ -93,9 +111,13 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
   const supported = addons.filter(({ status }) => status === 'supported').length;
   const planFile = generated.parsed.file;
   const findings = onceEach(judged.findings, planFile).map((one) => withoutPlan(asBlocker(one, addons), inventory, planFile, path));
+  const gaps = findGaps(inventory);
   const files = withPlan(cluster, generated, [
     ...cluster.files.read.findings.filter(({ severity }) => severity === 'warning'),
     ...sourceFindings(current),
+    ...gaps.flatMap(({ rule, text, remedy }) =>
+      rule ? problem(rule, placeOf(inventory), identified(text, 'upgrade/gap'), remedy, 'info') : [],
+    ),
   ]);
   const checked = buildReport(
     { ...files.read, pairs: [{ plan, inventory }] },
@@ -108,10 +130,13 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
   const lastRead = notesUpTo(tables, 'kubernetes', target);
   const dataProblem = isBeyond ? 'beyond' : lastRead ? 'incomplete' : isDataStale(tables, today) ? 'stale' : undefined;
   const final = finalReport({ ...checked, report: { ...checked.report, timelines: [] } }, context);
-  const gaps = findGaps(inventory);
   const passed = [...deriveCheckedTopics(inventory, rules, judged.findings, gaps), ...(supported > 0 ? [plural(supported, 'add-on')] : [])];
   const unread = { text: `the changes after ${lastRead}, where the version data ends`, remedy: `Read the release notes of ${target}.` };
-  const unchecked = [...gaps, ...(lastRead ? [unread] : [])];
+  const { suppressed } = final.report;
+  const open = gaps.filter(({ rule }) => !suppressed.some(({ finding }) => finding.rule === rule));
+  // An open gap is listed in `unchecked`, so its note would repeat it.
+  const shown = final.report.findings.filter(({ rule, severity }) => severity !== 'info' || !open.some((gap) => gap.rule === rule));
+  const unchecked = [...open, ...(lastRead ? [unread] : [])];
   const ended = { text: `upstream stopped maintaining the minor version of ${target} on ${end}`, remedy: 'Plan the next upgrade.' };
   const notes = end !== undefined && end < today ? [ended] : [];
   const readiness: Readiness = {
@@ -128,5 +153,5 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
     dataDate: oldestTableDate(inventory, addons),
     dataProblem,
   };
-  return { ...final, report: { ...final.report, readiness } };
+  return { ...final, report: { ...withFindings(final.report, { findings: shown, suppressed }), readiness } };
 }

@@ -3,7 +3,7 @@ import type { Rule } from '../../judge/rule/rule.js';
 import { parseVersion } from '../../kubernetes/versions.js';
 import { isManaged, replacesRuntime } from '../../maintenance/upgrade-path.js';
 import type { ClusterObject } from '../../model/cluster-object.js';
-import type { Finding } from '../../model/finding.js';
+import { type Finding, NODE_IMAGE } from '../../model/finding.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { matches } from '../../model/suppression.js';
@@ -19,7 +19,13 @@ export const TOPICS = {
   'container runtimes': ['upgrade/dockershim-gone', 'upgrade/runtime-too-old', 'kubelet/cgroup-v1-refused'],
   'volume types': ['upgrade/volume-type-gone'],
   'node labels and taints': ['upgrade/removed-label', 'upgrade/taint-added'],
-  'known regressions': ['upgrade/regression', 'upgrade/statefulsets-rolled', 'kube-proxy/host-nftables-newer', 'dns/corefile-replaced'],
+  'known regressions': [
+    'upgrade/regression',
+    'upgrade/unfixed-regression',
+    'upgrade/statefulsets-rolled',
+    'kube-proxy/host-nftables-newer',
+    'dns/corefile-replaced',
+  ],
   webhooks: ['upgrade/webhook-sees-evictions', 'upgrade/webhook-sees-startup'],
 } satisfies Record<string, readonly string[]>;
 
@@ -30,12 +36,15 @@ export interface Gap {
   readonly text: string;
   readonly remedy: string;
   readonly topics: readonly Topic[];
+  /** The rule under which the configuration can accept the gap. */
+  readonly rule?: string;
 }
 
 const NEW_RUNTIME: Gap = {
   text: 'the container runtime and whatever else the new node image or distribution brings',
-  remedy: 'Read its release notes, and try your workloads on one upgraded node first.',
+  remedy: `Read its release notes, and try your workloads on one upgraded node first. To accept this row, ignore ${NODE_IMAGE}.`,
   topics: ['container runtimes'],
+  rule: NODE_IMAGE,
 };
 
 const NO_WORKLOADS: Gap = {

@@ -4,7 +4,7 @@ import { grownTolerations } from '../../compare/toleration-growth.js';
 import { parseTolerateOption } from '../../model/toleration.js';
 import { expiredTolerations, tolerationsBefore, tolerationsOfFiles } from '../config/tolerations.js';
 import { isNeverHidden } from './suppress.js';
-import type { Finding } from '../../model/finding.js';
+import { type Finding, NODE_IMAGE } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import { staleFacts } from '../../read/validate/stale.js';
 import { relocateDrillFinding } from '../discovery/drills.js';
@@ -131,7 +131,7 @@ export function coversSuppression(
   { only, inventory, config, run, drill, changedSince: since }: RunOptions,
 ): boolean {
   if (hasAdHocPlans({ run, drill }) || only !== undefined || inventory !== undefined) return false;
-  if (suppression.rules.some(isNeverHidden)) return false;
+  if (suppression.rules.some((rule) => isNeverHidden(rule) || rule === NODE_IMAGE)) return false;
   if (suppression.by === 'comment') return asked.has(suppression.place.file);
   if (since !== undefined) return false;
   const folder = folderOf(suppression.place.file);
