@@ -20,6 +20,6 @@ metadata: { name: patch }
 spec:
   steps:
     - { id: backup, action: backup, duration: 1m }
-    - { id: host-1, action: upgrade, component: control-plane, node: cp-1, to: v1.31.4, duration: 5m, gate: [apiserver-ready, etcd-healthy], rollback: restore the backup }
-    - { id: host-2, action: upgrade, component: control-plane, node: cp-2, to: v1.31.4, duration: 5m, gate: [apiserver-ready, etcd-healthy], rollback: restore the backup }
-    - { id: host-3, action: upgrade, component: control-plane, node: cp-3, to: v1.31.4, duration: 5m, gate: [apiserver-ready, etcd-healthy], rollback: restore the backup }
+    - { id: host-1, action: upgrade, component: control-plane, node: cp-1, to: v1.31.12, duration: 5m, gate: [apiserver-ready, etcd-healthy], rollback: restore the backup }
+    - { id: host-2, action: upgrade, component: control-plane, node: cp-2, to: v1.31.12, duration: 5m, gate: [apiserver-ready, etcd-healthy], rollback: restore the backup }
+    - { id: host-3, action: upgrade, component: control-plane, node: cp-3, to: v1.31.12, duration: 5m, gate: [apiserver-ready, etcd-healthy], rollback: restore the backup }

@@ -19,5 +19,5 @@ metadata: { name: patch }
 spec:
   steps:
     - { id: backup, action: backup, duration: 1m }
-    - { id: apiservers, action: upgrade, component: kube-apiserver, to: v1.31.4, duration: 10m, rollback: restore the backup }
-    - { id: controllers, action: upgrade, component: kube-controller-manager, to: v1.31.4, duration: 5m }
+    - { id: apiservers, action: upgrade, component: kube-apiserver, to: v1.31.12, duration: 10m, rollback: restore the backup }
+    - { id: controllers, action: upgrade, component: kube-controller-manager, to: v1.31.12, duration: 5m }

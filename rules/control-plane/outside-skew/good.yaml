@@ -20,5 +20,5 @@ metadata: { name: patch }
 spec:
   steps:
     - { id: backup, action: backup, duration: 1m }
-    - { id: api-1, action: upgrade, component: kube-apiserver, node: cp-1, to: v1.31.4, duration: 5m, gate: apiserver-ready, rollback: restore the backup }
-    - { id: api-2, action: upgrade, component: kube-apiserver, node: cp-2, to: v1.31.4, duration: 5m, gate: apiserver-ready, rollback: restore the backup }
+    - { id: api-1, action: upgrade, component: kube-apiserver, node: cp-1, to: v1.31.12, duration: 5m, gate: apiserver-ready, rollback: restore the backup }
+    - { id: api-2, action: upgrade, component: kube-apiserver, node: cp-2, to: v1.31.12, duration: 5m, gate: apiserver-ready, rollback: restore the backup }

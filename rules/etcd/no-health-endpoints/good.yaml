@@ -20,4 +20,4 @@ metadata: { name: patch }
 spec:
   steps:
     - { id: backup, action: backup, duration: 1m }
-    - { id: upgrade, action: upgrade, component: control-plane, to: v1.31.4, duration: 20m, rollback: restore the backup }
+    - { id: upgrade, action: upgrade, component: control-plane, to: v1.31.12, duration: 20m, rollback: restore the backup }

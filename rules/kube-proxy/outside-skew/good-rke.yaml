@@ -18,4 +18,4 @@ spec:
     - id: servers
       each: { role: control-plane, batch: 1 }
       steps:
-        - { id: server, action: upgrade, component: cluster, to: v1.31.6+rke2r1, duration: 5m, gate: [apiserver-ready, etcd-healthy], rollback: restore the backup }
+        - { id: server, action: upgrade, component: cluster, to: v1.31.12+rke2r1, duration: 5m, gate: [apiserver-ready, etcd-healthy], rollback: restore the backup }

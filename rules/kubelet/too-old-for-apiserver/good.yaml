@@ -19,4 +19,4 @@ metadata: { name: patch }
 spec:
   steps:
     - { id: backup, action: backup, duration: 1m }
-    - { id: upgrade, action: upgrade, component: control-plane, to: v1.32.1, duration: 20m, rollback: restore the backup }
+    - { id: upgrade, action: upgrade, component: control-plane, to: v1.32.9, duration: 20m, rollback: restore the backup }

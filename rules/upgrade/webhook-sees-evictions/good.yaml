@@ -9,7 +9,7 @@ spec:
   webhooks:
     - name: policy.example.com
       failurePolicy: Fail
-      rules: [{ operations: [CREATE], apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] }]
+      rules: [{ operations: [CREATE], apiGroups: [''], apiVersions: ['*'], resources: ['*'] }]
 ---
 apiVersion: premortem.dev/v1alpha1
 kind: ChangePlan
