@@ -117,3 +117,6 @@ export interface Finding {
 export const VERSION_DATA = 'input/version-data';
 
 export const placesOf = ({ alike, evidence }: Finding): readonly Place[] => alike?.map(({ place }) => place) ?? [evidence[0].place];
+
+/** The rule that accepts the row of `upgradable` about a new node image. */
+export const NODE_IMAGE = 'input/node-image';
