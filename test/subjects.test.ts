@@ -48,8 +48,6 @@ const SUBJECTS = [
       'model/released-identities.ts': ['haproxy nginx', 'phrases that are parts of fingerprints'],
       'source/pasted.ts': ['nginx', 'the preamble of a pasted command, and source/ may not import balancers'],
       'judge/findings/fact-commands.ts': ['tmsh', 'hints on collecting a fact, which name several products'],
-      'simulate/balancer/virtual-ip.ts': ['keepalived', 'a hint on collecting a fact'],
-      'simulate/balancer/vrrp.ts': ['keepalived', 'the text of an event'],
       'gitops/desired/known-charts.ts': ['nginx', 'an ingress controller'],
       'kubernetes/dependencies/extractors/selection.ts': ['haproxy nginx', 'ingress controllers'],
       'platforms/aks/changes.ts': ['nginx', 'an ingress controller'],

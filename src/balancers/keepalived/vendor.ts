@@ -13,4 +13,9 @@ export const ipvs: BalancerVendor = {
   traits: (balancer) => ({ ...ipvsTraits(balancer), ...periodicCheck(balancer, { interval: 6000, fall: 1 }) }),
 };
 
-export const keepalived: BalancerVendor = { ...ipvs, name: 'keepalived', runsAs: 'vrrp' };
+export const keepalived: BalancerVendor = {
+  ...ipvs,
+  name: 'keepalived',
+  runsAs: 'vrrp',
+  preemptionCommand: 'grep nopreempt /etc/keepalived/keepalived.conf',
+};

@@ -88,15 +88,15 @@ const MANUAL_FIELDS: Readonly<Record<string, string>> = {
 
 /** The field to set by hand for a missing fact. Undefined if the command's output can be read, or if no field is known. */
 export function fieldForFact(fact: string, platform?: Platform): string | undefined {
-  if (Object.hasOwn(HOST_FACTS, fact)) return platform?.hasImmutableHosts ? HOST_FACTS[fact] : undefined;
+  if (Object.hasOwn(HOST_FACTS, fact)) return platform?.commands?.nodeApi ? HOST_FACTS[fact] : undefined;
   const name = nameIn(COMMANDS, fact) ?? fact;
   return lookUp(MANUAL_FIELDS, name);
 }
 
 export function commandForFact(fact: string, platform?: Platform): string | undefined {
   if (Object.hasOwn(HOST_FACTS, fact))
-    return platform?.hasImmutableHosts
-      ? `# Look up the host settings and certificates with ${platform.commands?.nodeApi?.program}.`
+    return platform?.commands?.nodeApi
+      ? `# Look up the host settings and certificates with ${platform.commands.nodeApi.program}.`
       : HOST_SCRIPT;
   const name = nameIn(COMMANDS, fact);
   return name === undefined ? (NODE_FIELDS.includes(fact) ? 'kubectl get nodes -o json' : undefined) : COMMANDS[name];

@@ -16,7 +16,7 @@ import { partsOf } from '../facts/targets.js';
 /** An image-based system has no package manager, and no editable /etc/fstab that could enable swap again (https://bottlerocket.dev/). */
 function withOsDefaults(node: Node, inventory: Inventory): Node {
   const platform = node.osImage === undefined ? platformOf(inventory) : platformOfOs(node);
-  const isImmutable = platform?.hasImmutableHosts ?? node.osImage?.startsWith('Bottlerocket');
+  const isImmutable = platform?.commands?.nodeApi !== undefined || node.osImage?.startsWith('Bottlerocket');
   return isImmutable ? { unattendedUpgrades: false, swapAtBoot: false, ...node } : node;
 }
 

@@ -28,6 +28,8 @@ export interface BalancerVendor {
   /** The default of `redispatch`, if the balancer can retry a connection on another member. */
   readonly redispatch?: boolean;
   readonly usesFirstBackupOnly?: true;
+  /** A command that shows whether a returning host reclaims the virtual IP. */
+  readonly preemptionCommand?: string;
   readonly appliance?: Appliance;
   /** Instructions for changing a member or a setting by hand, where `fix` has no command to print. */
   readonly memberHint?: (pool: string, member: string, operation: string) => string;

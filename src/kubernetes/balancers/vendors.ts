@@ -18,6 +18,7 @@ export const balancersRunAs = (...ways: readonly BalancerVendor['runsAs'][]): st
   BALANCERS.filter((vendor) => ways.includes(vendor.runsAs)).map(({ name }) => name);
 
 export const APPLIANCES = BALANCERS.flatMap(({ appliance }) => appliance ?? []);
+export const VRRP_VENDOR = BALANCERS.find((vendor) => vendor.runsAs === 'vrrp')!;
 export const POD_VENDORS = balancersRunAs('pod');
 export const BALANCER_SERVICES = balancersRunAs('proxy', 'vrrp');
 export const DEDICATED_SERVICES = BALANCER_SERVICES.filter((name) => !BY_NAME.get(name)!.hasOtherUses);

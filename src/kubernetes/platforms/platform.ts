@@ -37,8 +37,6 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly hasUntaintedServers?: true;
   /** A node renews its expiring certificates, except authorities, whenever it starts. */
   readonly renewsCertificatesOnStart?: true;
-  /** Nodes have neither a shell nor a package manager. */
-  readonly hasImmutableHosts?: true;
 
   /** etcd runs on every control-plane node without a Pod, and is upgraded with the operating system instead of with Kubernetes. */
   readonly hasEtcdInOs?: true;
@@ -201,8 +199,8 @@ export interface PoolTraits {
   readonly roundsUnavailableUp?: true;
   /** A machine that is terminated through its cloud is replaced by a new one. */
   readonly replacesTerminatedMachines?: true;
-  /** Whether a node surges by default. */
-  readonly surgesByDefault?: (node: Node) => boolean;
+  /** The defaults that depend on the nodes of a pool. They override `update`. */
+  readonly defaultsFor?: (nodes: readonly Node[]) => RolloutOptions;
   /** Nodes with this label do not wait for surge nodes, and `update` overrides their settings. */
   readonly spot?: { readonly label: string; readonly value: string; readonly update?: RolloutOptions };
   /** The settings of a pool that affect its rollout. The strategy precedes the settings that depend on the strategy. */
@@ -213,14 +211,14 @@ export interface PoolTraits {
   /** The arguments of the provider's CLI that make a pool update `batch` nodes at once, with surge nodes or without. */
   readonly batchArguments?: (batch: number, surges: boolean, current: RolloutOptions) => string;
   readonly surgesControlPlane?: true;
-  readonly oneZoneAtATime?: true;
   /** What must hold before the next batch of a group of nodes. */
   readonly gates?: (hasControlPlane: boolean) => readonly Gate[];
   readonly update: RolloutOptions;
   readonly deletion?: RolloutOptions;
   /** How scaling down differs from deletion. */
   readonly scaleDown?: RolloutOptions;
-  readonly sizeIsPerZone?: true;
+  /** The size of a pool counts the nodes in each zone, and the zones are updated one at a time. */
+  readonly isPerZone?: true;
   /** Another label that may name the pool. */
   readonly poolLabelAlias?: string;
   /** The settings of a pool in the platform's configuration files. */

@@ -8,8 +8,7 @@ import { SETTINGS } from './settings.js';
 export const NODE_POOLS = {
   title: 'GKE',
   poolLabel: 'cloud.google.com/gke-nodepool',
-  oneZoneAtATime: true,
-  sizeIsPerZone: true,
+  isPerZone: true,
   spot: { label: 'cloud.google.com/gke-spot', value: 'true' },
   settings: SETTINGS,
   // The prefix is from https://ahmet.im/blog/gke-autopilot, and the API's error from https://github.com/turbot/steampipe-plugin-gcp/pull/591.

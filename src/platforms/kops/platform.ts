@@ -12,7 +12,7 @@ const runsOnAws = ({ name, zone = '' }: Node): boolean =>
 export const INSTANCE_GROUPS = {
   title: 'kops',
   poolLabel: 'kops.k8s.io/instancegroup',
-  surgesByDefault: runsOnAws,
+  defaultsFor: (nodes) => (nodes.some(runsOnAws) ? {} : { maxSurge: 0 }),
   replacesTerminatedMachines: true,
   // Validation waits for every critical pod of the control plane. That this covers the etcd member is an assumption.
   gates: () => ['node-ready', 'apiserver-ready', 'etcd-healthy'],

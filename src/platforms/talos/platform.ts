@@ -9,7 +9,6 @@ export const talos: Platform = {
   name: 'talos',
   title: 'Talos',
   signs: { osImage: 'Talos' },
-  hasImmutableHosts: true,
   // siderolabs/talos `internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go`, StartAllServices;
   // `pkg/machinery/constants`, DefaultEtcdVersion
   hasEtcdInOs: true,

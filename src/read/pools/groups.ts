@@ -36,14 +36,13 @@ export const scaled = (amount: NodeAmount, size: number, round: (value: number) 
 
 /** `batch` overrides the size that follows from the settings. */
 export function sizedGroup(platform: PoolTraits, nodes: readonly Node[], given: RolloutOptions, batch?: number): NodeGroup {
-  const lacksDefaultSurge = platform.surgesByDefault && !nodes.some(platform.surgesByDefault);
   const hasControlPlane = nodes.some(isControlPlane);
   const interval = hasControlPlane ? given.controlPlaneInterval : given.workerInterval;
   const { spot } = platform;
   const isSpot = spot && nodes.some((node) => labelOf(node, spot.label) === spot.value);
   const options = {
     ...platform.update,
-    ...(lacksDefaultSurge && { maxSurge: 0 }),
+    ...platform.defaultsFor?.(nodes),
     ...given,
     ...(interval && { interval }),
     ...(isSpot && spot.update),
@@ -72,7 +71,7 @@ export function groupsOf(platform: PoolTraits, nodes: readonly Node[], optionsOf
   const pools = groupBy(ordered, (node) => (platform.inPlace ? '' : (poolOf(platform, node) ?? String(isControlPlane(node)))));
   const groups = [...pools.values()].map((members) => sizedGroup(platform, members, optionsOf(members[0]!)));
   if (groups.length > 1 && groups.every((group) => canMerge(group, groups[0]!))) return [{ ...groups[0]!, nodes: ordered }];
-  return platform.oneZoneAtATime ? groups.flatMap(byZone) : groups;
+  return platform.isPerZone ? groups.flatMap(byZone) : groups;
 }
 
 /** Pools that are updated node by node with the same settings behave like one pool. */

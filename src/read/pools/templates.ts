@@ -16,7 +16,7 @@ export function templateOfNewPool(platform: string, name: string, pool: NewPool,
   const { size, maxSize = 0, instanceType, taints = [], hasOtherLabels = false } = pool;
   const known = zonesOf(nodes);
   const zones = pool.zones && zonesNamed(pool.zones, known);
-  const count = Math.max(size, maxSize) * (poolTraitsOf(platform).sizeIsPerZone ? Math.max(1, (zones ?? known).length) : 1);
+  const count = Math.max(size, maxSize) * (poolTraitsOf(platform).isPerZone ? Math.max(1, (zones ?? known).length) : 1);
   const sameType = instanceType && nodes.find((node) => labelOf(node, INSTANCE_TYPE)?.toLowerCase() === instanceType.toLowerCase());
   const labels = {
     ...Object.fromEntries(poolLabelsOf(poolTraitsOf(platform)).map((label) => [label, name])),

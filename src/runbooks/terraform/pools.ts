@@ -34,7 +34,7 @@ export function readPool(
   const name = scalarAt(before, schema.name);
   const members = name === undefined ? [] : membersOf(name, platform, inventory, isOnly);
   const nodes = members.map((node) => node.name);
-  const count = sumOf(members, countOf) / (poolTraitsOf(platform).sizeIsPerZone ? Math.max(1, zonesOf(members).length) : 1);
+  const count = sumOf(members, countOf) / (poolTraitsOf(platform).isPerZone ? Math.max(1, zonesOf(members).length) : 1);
   const creates = newPool(change, schema, Math.ceil(count) || 1, () => after);
   const template = templateOf(creates);
   const newName = scalarAt(after, schema.name) || `${name ?? 'pool'}-new`;

@@ -1,7 +1,7 @@
 import { range } from '../../model/duration.js';
 import type { LoadBalancer } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { BALANCER_SERVICES, balancerTraitsOf, runsAs } from '../../kubernetes/balancers/vendors.js';
+import { BALANCER_SERVICES, balancerTraitsOf, runsAs, VRRP_VENDOR } from '../../kubernetes/balancers/vendors.js';
 import type { Choices } from '../engine/choices.js';
 import type { HostStop } from '../nodes/machines.js';
 import { TRACK_SCRIPT_FAILOVER, STANDBY_TAKEOVER } from '../engine/timing.js';
@@ -29,7 +29,7 @@ export const reclaimsAddress = ({ name, takesBack: given, hosts, vendor, at }: L
         `${hosts[0]} does not reclaim the virtual IP of ${name} when it returns`,
       ],
       place: placeOf({ at }, 'hosts'),
-      collect: 'grep nopreempt /etc/keepalived/keepalived.conf',
+      collect: VRRP_VENDOR.preemptionCommand!,
     }) === 0);
 
 /** The index of the host that holds the virtual IP at the start of the plan. */

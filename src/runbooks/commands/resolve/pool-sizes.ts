@@ -91,7 +91,7 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
     const known = pools.get(pool);
     if (!known && nodes.length === 0) return undefined;
     const { names, template } = known ?? { names: nodes.flatMap(namesOfNode), template: templateOfExistingPool(nodes, 0) };
-    const zones = platform.sizeIsPerZone ? Math.max(1, (template.zones ?? zonesOf(nodes.length > 0 ? nodes : inventory.nodes)).length) : 1;
+    const zones = platform.isPerZone ? Math.max(1, (template.zones ?? zonesOf(nodes.length > 0 ? nodes : inventory.nodes)).length) : 1;
     const growth = size * zones - names.length;
     pools.set(pool, { names, template });
     if (growth >= 0) return [add(step, rollout, pool, { ...template, count: growth, maxZones: growth }, growth)];
