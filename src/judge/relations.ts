@@ -1,4 +1,9 @@
-import { MANIFEST_RELATIONS } from './manifests/relations.js';
+import { manifestApi } from './manifests/api.js';
+import { manifestBudget } from './manifests/budget.js';
+import { manifestDns } from './manifests/dns.js';
+import { manifestService } from './manifests/service.js';
+import { manifestWebhook } from './manifests/webhook.js';
+import { manifestWorkload } from './manifests/workload.js';
 import type { Relation } from './relation.js';
 import { apiUse } from './relations/api-use.js';
 import { balancer } from './relations/balancer.js';
@@ -57,6 +62,16 @@ import { upgradeWebhook } from './relations/upgrade-webhook.js';
 import { unlistedControllers } from './relations/unlisted-controllers.js';
 import { platformChange } from './relations/platform-change.js';
 import { unmanagedPods } from './relations/unmanaged-pods.js';
+
+/** The relations over manifests. A rule that binds only these needs no plan. */
+const MANIFEST_RELATIONS: readonly Relation[] = [
+  manifestApi,
+  manifestBudget,
+  manifestDns,
+  manifestService,
+  manifestWebhook,
+  manifestWorkload,
+];
 
 /** Every relation that rules may bind, one file each below `relations/`. */
 export const RELATIONS: readonly Relation[] = [

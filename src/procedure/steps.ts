@@ -1,4 +1,5 @@
 /** The one table from the actions of a plan to commands. */
+import { isAllOfKubernetes } from '../kubernetes/platforms/components.js';
 import type { Action, ActionStep, WrittenCommand } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { isApiServerStop, stopApiServer } from './api-server.js';
@@ -8,9 +9,8 @@ import { backup, defrag, etcdMember } from './etcd.js';
 import { removePods, surge } from './evictions.js';
 import { add, reboot, remove, replace, shutdown, start } from './hosts.js';
 import { apply, cordon, drain, mark, rollout, scale, uncordon } from './kubectl.js';
-import { platformCommands } from './platform.js';
+import { isManaged, platformCommands } from './platform.js';
 import { restart } from './services.js';
-import { upgrade } from './upgrades.js';
 import { asWritten } from './user-commands.js';
 
 /** `node` is one of the step's nodes, or empty if it has none. */
@@ -23,6 +23,16 @@ const settings = ({ set = {} }: ActionStep): string =>
   Object.entries(set)
     .map(([path, value]) => `${path} to ${JSON.stringify(value)}`)
     .join(', and ');
+
+/** An upgrade with the platform's own commands, or else by the operator. */
+function upgrade(step: ActionStep, site: Site, node: string): Command[] {
+  const { component, to = 'the new version' } = step;
+  const title = `Upgrade ${isAllOfKubernetes(component) ? 'Kubernetes' : component} to ${to}${node === '' ? '' : ` on ${NODE}`}`;
+  const [, version, build = ''] = /^v?(\d+\.\d+\.\d+)(\+\w+)?$/.exec(to) ?? [];
+  const target = isAllOfKubernetes(component) ? 'kubernetes' : component!;
+  const own = version === undefined ? undefined : platformCommands(site).upgrade?.({ step, node, title, target, version, build }, site);
+  return own ?? [byHand(step, isManaged(site) ? `${title} with your provider, and wait until it has finished` : title)];
+}
 
 /** Exhaustive: a new action does not compile until it has a row. */
 const RENDERERS: Readonly<Record<Action, Renderer>> = {

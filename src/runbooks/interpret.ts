@@ -1,11 +1,14 @@
 /** Runs a runbook's reader for one cluster, within the limits and with the user's answers to its guesses. */
+import { parseAnswer } from '../model/answer.js';
 import type { Call } from '../model/effects.js';
 import type { Inventory } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import type { RunbookReading } from '../model/reading.js';
+import { token } from '../model/place.js';
+import type { Answer, RunbookReading } from '../model/reading.js';
 import { excerptUpTo, runbookTooLarge } from '../source/limits.js';
 import { firstLine } from '../source/lines.js';
 import { locationOf } from '../source/location.js';
+import { parseYaml } from '../source/yaml/parse.js';
 import { parseCommand } from './commands/parse.js';
 import type { Parsed } from '../read/fragment.js';
 import { createContext, LIMITS, unlessRefused } from './context.js';
@@ -14,7 +17,6 @@ import { leavesOf, onlyWaits } from './groups.js';
 import { caveatsOf, withAllVariables } from './missing-variables.js';
 import { type Runbook, runbookText } from './open.js';
 import { placeAt } from './problems.js';
-import { answersFileOf, readAnswers } from './readings/answers.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
 import { lineStatuses } from './readings/lines.js';
@@ -47,6 +49,29 @@ function changesNothing(step: RunbookStep): boolean {
   if (action !== 'run') return onlyWaits(step);
   const isHousekeeping = ({ effect, tags, description }: Call): boolean => effect.kind === 'inert' && !tags?.length && !description;
   return parseCommand(String(command)).calls.every(isHousekeeping);
+}
+
+const answersFileOf = (runbook: string): string => `${runbook}.answers.yaml`;
+
+/**
+ * Reads the file beside a runbook that holds the user's answers to its guesses.
+ * The answers by key. Throws a RunbookError for an invalid file.
+ */
+function readAnswers(file: string, text: string): ReadonlyMap<string, Answer> {
+  if (!/^\s*[^\s#]/m.test(text)) return new Map();
+  const { source, documents, problems } = parseYaml(file, text);
+  const [problem] = problems;
+  if (problem) throw new RunbookError({ file, ...problem.span }, problem.message);
+  const document = documents[0] ?? {};
+  if (documents.length > 1 || typeof document !== 'object' || Array.isArray(document))
+    throw new RunbookError({ file, ...source.locate('/0') }, 'expected one mapping from the keys of guesses to answers');
+  return new Map(
+    Object.entries(document).map(([key, value]: [string, unknown]) => {
+      const answer = parseAnswer(value);
+      if ('problem' in answer) throw new RunbookError({ file, ...source.locate(`/0/${token(key)}`) }, answer.problem);
+      return [key, answer];
+    }),
+  );
 }
 
 function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Inventory): Interpreted {

@@ -5,7 +5,7 @@ import { addressEdges } from '../../src/kubernetes/dependencies/extractors/addre
 import { workloadsOwnedBy } from '../../src/kubernetes/dependencies/extractors/ownership.js';
 import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import { allowsAddress } from '../../src/kubernetes/dependencies/network-policies.js';
-import { differenceAfterRestart } from '../../src/kubernetes/dependencies/recreation.js';
+import { differenceAfterRestart } from '../../src/judge/relations/recreation.js';
 import { inventoryOfManifests } from '../../src/gitops/desired/graph.js';
 import { objectsIn } from '../../src/read/desired-object.js';
 import { hostsIn } from '../../src/read/kubectl/references/hosts.js';

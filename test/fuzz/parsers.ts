@@ -6,7 +6,7 @@ import { parseSync } from 'oxc-parser';
 import { groupBy } from '../../src/model/group-by.js';
 import { parseInput } from '../../src/read/parse.js';
 import { read } from '../../src/load/read.js';
-import { readerFor } from '../../src/runbooks/readers.js';
+import { readerFor } from '../../src/project/discovery/runbooks.js';
 import { root } from '../cli/premortem.js';
 import { cluster, runbook } from '../runbooks/helpers.js';
 

@@ -7,7 +7,7 @@ import { meaningOf } from '../../src/gate/recovery/condition-meaning.js';
 import { conditionDifferences } from '../../src/gate/recovery/conditions.js';
 import { eventDifferences, withExplanations } from '../../src/gate/recovery/events.js';
 import { otherChanges } from '../../src/gate/recovery/other-changes.js';
-import { quotaDifferences } from '../../src/gate/recovery/quotas.js';
+import { quotaDifferences } from '../../src/gate/recovery/recovery.js';
 import { checkedDifferences } from '../../src/gate/recovery/recovery.js';
 import { deletedButNeeded, webhookDifferences } from '../../src/gate/recovery/references.js';
 import { at } from './cluster.js';

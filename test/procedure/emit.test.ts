@@ -8,7 +8,7 @@ import { actionsOf, type Gate } from '../../src/model/plan.js';
 import { stagesOf } from '../../src/procedure/stages.js';
 import { parseInput } from '../../src/read/parse.js';
 import { openRunbook } from '../../src/runbooks/open.js';
-import { readerFor } from '../../src/runbooks/readers.js';
+import { readerFor } from '../../src/project/discovery/runbooks.js';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { fix } from '../repair/fix-project.js';
 import { clusterOf, generated, planOf, PLATFORMS } from './sites.js';

@@ -4,7 +4,7 @@ import { parseInput } from '../../src/read/parse.js';
 import { documentsOf } from '../../src/runbooks/documents.js';
 import { runbookSteps } from '../../src/runbooks/interpret.js';
 import { openRunbook } from '../../src/runbooks/open.js';
-import { readerFor } from '../../src/runbooks/readers.js';
+import { readerFor } from '../../src/project/discovery/runbooks.js';
 import { catalogueRules } from '../judge/rules.js';
 
 export const CLUSTER = `apiVersion: premortem.dev/v1alpha1

@@ -1,11 +1,11 @@
 /** The requests that make up a snapshot. */
+import { fromAddons } from '../../kubernetes/addons/installations.js';
 import { configMapsFor } from '../../read/kubectl/allow-lists/config-maps.js';
 import { customResourcesOf, DEFINITIONS } from '../../collect/health.js';
-import type { Json } from '../../model/values.js';
+import { type Json, recordOf, textAt } from '../../model/values.js';
 import { withReferences } from '../../collect/references.js';
 import type { Resource } from '../../collect/resources.js';
 import type { Snapshot, Source } from '../../collect/snapshot.js';
-import { addonConfigMaps } from '../../collect/addon-config-maps.js';
 import type { Progress } from '../../project/progress.js';
 import { CommandError } from '../command.js';
 import { getKubelets, getPathPrefix, getRequestedApis } from './endpoints.js';
@@ -45,6 +45,16 @@ async function listResources(kubectl: Kubectl, resources: readonly Resource[], p
     progress.stage(`collecting ${resource.name} (${resources.indexOf(resource) + 1}/${resources.length})`);
     if (source && resource === services) return source;
     return isAbsent(resource) ? notServed(resource) : listResource(kubectl, resource);
+  });
+}
+
+/** The ConfigMaps that configure the collected StatefulSets of add-ons. */
+function addonConfigMaps(lists: readonly Source[]): { readonly namespace: string; readonly name: string }[] {
+  const statefulSets = lists.find(({ name }) => name === 'statefulsets.apps')?.items ?? [];
+  return statefulSets.flatMap(({ name, json }) => {
+    const object = recordOf(JSON.parse(json));
+    const namespace = textAt(object, 'metadata.namespace') ?? 'default';
+    return fromAddons(({ configMap }) => configMap?.nameFor(name, object)).map((found) => ({ namespace, name: found }));
   });
 }
 

@@ -2,9 +2,9 @@
 import { KUBELET } from '../../read/kubectl/allow-lists/config-maps.js';
 import { pickFields } from '../../kubernetes/kept-fields.js';
 import { isRecord, type Json, recordOf } from '../../model/values.js';
-import { deprecatedApiOf } from '../../collect/metrics.js';
 import type { KubeletGroup } from '../../collect/snapshot.js';
 import type { SourceStatus } from '../../read/kubectl/snapshot.js';
+import { requestedApiOf } from '../../read/metrics.js';
 import { openText } from '../../source/open.js';
 import type { Progress } from '../../project/progress.js';
 import { type Kubectl, mapConcurrently, outputOf } from './kubectl.js';
@@ -24,6 +24,13 @@ export async function getPathPrefix(kubectl: Kubectl): Promise<string> {
   if (!prefix) return '';
   const version = await outputOf(kubectl, ['get', '--raw', `${prefix}/version`]);
   return typeof version === 'string' && version.includes('gitVersion') ? prefix : '';
+}
+
+/** The deprecated API that a line of `/metrics` reports as requested by a client other than `collect`. */
+function deprecatedApiOf(line: string): string | undefined {
+  const api = requestedApiOf(line);
+  // `collect` requests this API itself. The collected policies show whether it is in use.
+  return api?.endsWith('/podsecuritypolicies') ? undefined : api;
 }
 
 /** The deprecated APIs that were requested from the API server that responds. */

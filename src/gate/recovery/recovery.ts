@@ -1,5 +1,8 @@
 import { HEALTH_REPORTS } from '../../kubernetes/addons/health.js';
+import { amountOf } from '../../kubernetes/quantity.js';
 import { qualifiedKind } from '../../model/resource.js';
+import { recordAt, recordOf } from '../../model/values.js';
+import type { ListedObject } from '../state.js';
 import { addressDifferences } from './addresses.js';
 import { conditionDifferences } from './conditions.js';
 import { failedPods, restartDifferences, stuckTerminating } from './containers.js';
@@ -10,11 +13,29 @@ import { lostSources } from '../sources.js';
 import { clockDifferences, leaderChanges, leaseDifferences } from './leases.js';
 import { controlPlaneDifferences, drainedWithoutRestart, flappingNodes, missingNodes, nodeDifferences } from './nodes.js';
 import { otherChanges } from './other-changes.js';
-import { quotaDifferences } from './quotas.js';
 import { deletedButNeeded, webhookDifferences } from './references.js';
 import { deletedServices, stoppedWorkloads } from './stopped-workloads.js';
 import { attachmentDifferences, driverDifferences } from './storage.js';
 import { missingPods, workloadDifferences } from './workloads.js';
+
+function usageOf(quota: ListedObject | undefined, resource: string): { used: number; hard: number } {
+  const amount = (mapping: unknown): number | undefined =>
+    amountOf(resource.replace(/^(?:requests|limits)\./, ''), recordOf(mapping)[resource]);
+  return { used: amount(quota?.status.used) ?? 0, hard: amount(quota?.spec.hard ?? quota?.status.hard) ?? Number.POSITIVE_INFINITY };
+}
+
+/** A quota that is lowered stops nothing that runs, but it refuses the pods that replace evicted ones. */
+export const quotaDifferences = ({ before, now }: Comparison): Difference[] =>
+  now.objects('ResourceQuota').flatMap((quota) =>
+    Object.entries(recordOf(quota.spec.hard ?? quota.status.hard)).flatMap(([resource, limit]) => {
+      const [current, earlier] = [usageOf(quota, resource), usageOf(before.find(quota), resource)];
+      const isLowered = before.lists(quota.kind) && current.hard < earlier.hard;
+      if (current.used === 0 || current.used < current.hard || (current.used === current.hard && !isLowered)) return [];
+      const predicate = `refuses new objects: ${String(recordAt(quota.status, 'used')[resource])} of ${resource} are used, and the limit is ${String(limit)}`;
+      const outcome = !before.lists(quota.kind) ? 'listed' : earlier.used > earlier.hard ? 'there-before' : 'blocks';
+      return differenceOf('quota', quota, resource, predicate, outcome);
+    }),
+  );
 
 /** From the likeliest cause to its effects. */
 const CHECKS: readonly ((comparison: Comparison) => Difference[])[] = [

@@ -1,11 +1,15 @@
 /** What merging a change does to one cluster: the summary, the findings, and what was not judged. */
+import { PROVISIONERS } from '../../kubernetes/addons/installations.js';
 import type { Finding } from '../../model/finding.js';
+import { uniqueBy } from '../../model/group-by.js';
 import { firstOf } from '../../model/list.js';
 import { memoize } from '../../model/memoize.js';
 import { MERGE_ACTIONS, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../../model/merge.js';
+import type { Json } from '../../model/values.js';
+import { plural } from '../../report/text/phrases.js';
 import { fieldNames } from '../desired/changed-fields.js';
 import { isJudgedAsWhole, unjudgedFields } from '../desired/judged-fields.js';
-import { type DesiredObject, isWorkload, kindOf } from '../../read/desired-object.js';
+import { type DesiredObject, isWorkload, kindOf, nameOf } from '../../read/desired-object.js';
 import type { ClusterChange } from '../clusters.js';
 import { brokenDependencies } from './broken-dependencies.js';
 import { forcedKeys } from './forced-syncs.js';
@@ -21,13 +25,30 @@ import { unknownEffects } from './unknown-effects.js';
 import { opaqueDeployers } from './unknown-sources.js';
 import { unmetNeedsOf } from './unmet-needs.js';
 import { type Update, updateOutcome } from './updates.js';
-import { nodeReplacements } from './node-replacements.js';
 
 export interface Merge extends MergeEffect {
   readonly unknown: readonly UnknownEffect[];
   readonly findings: readonly Finding[];
   /** The rollouts that the merge starts. */
   readonly restarts: readonly Restart[];
+}
+
+/** The nodes that a provisioner replaces because of a changed object. */
+function nodeReplacements({ base, head, snapshot }: ClusterChange, key: string): Outcome[] {
+  const [old, now] = [base.get(key), head.get(key)];
+  if (!old || !now || now.delivery.update === 'never') return [];
+  const objects = (): Json[] =>
+    uniqueBy([...head.values(), ...(snapshot?.objects ?? [])], (one) => `${kindOf(one)} ${nameOf(one)}`).map(({ value }) => value);
+  const replacements = PROVISIONERS.flatMap(({ replacementsAfter }) =>
+    replacementsAfter({ before: old.value, after: now.value }, objects, snapshot?.inventory.nodes),
+  );
+  return replacements.map(({ pool, fields, nodes, atOnce, isCertain }) => {
+    const subject = nodes === undefined ? 'its nodes' : plural(nodes, 'node');
+    const cause = `${subject} ${isCertain ? 'will' : 'may'} drift, because ${kindOf(now)} ${nameOf(now)} changes ${firstOf(fields, LISTED)}`;
+    const pace = atOnce === undefined ? [] : [atOnce === 0 ? 'its disruption budget allows no replacement' : `${atOnce} at a time`];
+    const effect: ObjectEffect = { action: atOnce === 0 ? 'skip' : 'replace', object: `Nodes of ${pool}`, details: [cause, ...pace] };
+    return { effect: isCertain || atOnce === 0 ? effect : { ...effect, uncertain: true }, findings: [] };
+  });
 }
 
 export const mergeOf = memoize((cluster: ClusterChange): Merge => {

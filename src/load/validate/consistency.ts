@@ -4,7 +4,7 @@ import { hasTrait } from '../../model/actions.js';
 import { applySet } from '../../model/configure.js';
 import { refersToDns } from '../../kubernetes/platforms/cluster-dns.js';
 import { asUnread, type Finding } from '../../model/finding.js';
-import { type Inventory, workloadAliases } from '../../model/inventory.js';
+import { type Inventory, isControlPlane, workloadAliases } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
@@ -16,12 +16,22 @@ import { componentProblems } from './components.js';
 import { emptyEvictionProblems } from './empty-evictions.js';
 import { memberProblems } from './members.js';
 import { nodeProblems } from './nodes.js';
-import { stackedEtcdProblems } from './stacked-etcd.js';
 import { addonFieldProblems } from './addon-fields.js';
 import { opaqueProblems } from './opaque.js';
 import { orderProblems } from './order.js';
 import { versionDataProblems } from './version-data.js';
 import { pastWindow } from './window.js';
+
+/** Warns of stacked etcd without control-plane nodes, because steps on them would be treated as steps on workers. */
+function stackedEtcdProblems({ etcd, nodes, loadBalancers }: Inventory): Finding[] {
+  if (etcd?.topology !== 'stacked' || (etcd.members?.length ?? 0) > 0 || nodes.length === 0 || nodes.some(isControlPlane)) return [];
+  if (loadBalancers.some(({ fronts, members }) => fronts === 'kube-apiserver' && (members?.length ?? 0) > 0)) return [];
+  const message = identified(
+    'etcd is stacked, but no node has the control-plane role, so all are treated as workers: set roles: [control-plane]',
+    'no-control-plane-role',
+  );
+  return [problem('input/contradiction', placeOf(etcd, 'topology'), message, 'no control-plane nodes', 'warning')];
+}
 
 /** Problems that the schema cannot detect, such as references to missing objects, or an uncordon without a cordon. */
 export function consistencyProblems(plan: Plan, inventory: Inventory, today: string | undefined): Finding[] {

@@ -1,6 +1,8 @@
 /** siderolabs/talos `cmd/talosctl/cmd/talos`, 1.7 to 1.14. The resulting steps depend on the cluster: see `steps.ts`. */
 import type { NodeApiCall } from '../../model/effects.js';
-import { hasUnknown } from '../../source/shell.js';
+import { parseArguments } from '../../runbooks/commands/flags.js';
+import { baseName } from '../../source/paths.js';
+import { hasUnknown, showUnknown, type SimpleCommand, simpleCommands } from '../../source/shell.js';
 import {
   aliases,
   defineProgram,
@@ -13,7 +15,6 @@ import {
   type Subcommand,
   tagged,
 } from '../../runbooks/commands/program.js';
-import { generatedCommand } from './talhelper.js';
 
 /** As `steps.ts` simulates them. */
 const DISRUPTIONS: Readonly<Record<string, NodeApiCall['disruptions']>> = {
@@ -102,6 +103,29 @@ const talosctl: Program = defineProgram({
     'etcd remove-member': removeMember,
   },
 });
+
+/** These print one command. The others print one for each node, in the order of a file that is not read. */
+const FOR_CLUSTER = /^(?:upgrade-k8s|health|kubeconfig)$/;
+
+/**
+ * `talhelper gencommand` prints talosctl commands for a shell to run (budimanjojo/talhelper#211, #214).
+ * The talosctl command that a call prints; undefined if it is another call, or may print several.
+ */
+function generatedCommand({ words: [program = '', ...args] }: SimpleCommand): SimpleCommand | undefined {
+  if (baseName(program) !== 'talhelper') return undefined;
+  const { operands, all, unknown, value } = parseArguments(args, 'n|node= extra-flags= c|config-file= o|out-dir= e|env-file=');
+  const [subcommand, verb = '', ...others] = operands;
+  const node = value('node');
+  if (subcommand !== 'gencommand' || unknown.length + others.length > 0 || (node === undefined && !FOR_CLUSTER.test(verb)))
+    return undefined;
+  const [extra, ...more] = simpleCommands(`talosctl ${showUnknown(all('extra-flags').join(' '))}`);
+  if (!extra || more.length > 0) return undefined;
+  return {
+    words: ['talosctl', verb, ...(node === undefined ? [] : ['--nodes', node]), ...extra.words.slice(1)],
+    environment: {},
+    writes: [],
+  };
+}
 
 export const programs: readonly ProgramGroup[] = [
   {

@@ -1,11 +1,20 @@
 /** talhelper's talconfig.yaml and talenv.yaml, and Talos machine configuration. */
-import type { Declaration, ObservedCluster, SourceDocument, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
-import { textAt } from '../../model/values.js';
+import type {
+  Declaration,
+  ObservedCluster,
+  Rollout,
+  SourceDocument,
+  VersionSource,
+  VersionSources,
+} from '../../gitops/versions/declaration.js';
+import { selectedNodes } from '../../gitops/versions/node-selector.js';
+import { type Inventory, nodesIn } from '../../model/inventory.js';
+import { type Json, numberAt, recordAt, textAt, valueAt } from '../../model/values.js';
+import { apiGroupOf, kindOf, nameOf } from '../../read/desired-object.js';
 import { imageOf } from '../../read/kubectl/image.js';
 import { platformOfOs } from '../../kubernetes/platforms/detect.js';
 import { planSource } from '../system-upgrade-controller/versions.js';
-import { talos } from './platform.js';
-import { tuppr } from './tuppr.js';
+import { talos, TUPPR_GROUP } from './platform.js';
 import { OS_VERSION, talosPlan, upgradeKubernetes, upgradeTalos } from './upgrades.js';
 import { dirName } from '../../source/paths.js';
 
@@ -42,5 +51,29 @@ const machineConfig: VersionSource = ({ value }) => {
       : [{ ...details, tool: 'Talos', subject: field, field, version, cluster: textAt(value, 'cluster.clusterName') }];
   });
 };
+
+/** home-operations/tuppr `docs/talos-upgrades.md`. Health checks and maintenance windows only delay an upgrade, and are not simulated. */
+const tuppr: VersionSource = (document) => {
+  if (apiGroupOf(document) !== TUPPR_GROUP) return [];
+  const spec = recordAt(document.value, 'spec');
+  const common = { tool: 'tuppr', subject: `${kindOf(document)} ${nameOf(document)}`, startsWhenAdded: true };
+  return [
+    { ...common, scope: 'cluster', field: 'spec.kubernetes.version', rollout: upgradeKubernetes },
+    { ...common, ...OS_VERSION, field: 'spec.talos.version', rollout: (_, { inventory }) => upgradeNodes(spec, inventory) },
+  ];
+};
+
+function upgradeNodes(spec: Json, inventory: Inventory): Rollout {
+  const nodes = selectedNodes(inventory, recordAt(spec, 'nodeSelector'));
+  if (nodesIn(inventory) === 1) return upgradeTalos(nodes, 1, [], 'talosctl upgrade --drain=false');
+  const drains = valueAt(spec, 'drain') !== undefined && valueAt(spec, 'drain.enabled') !== false;
+  const flags = {
+    ignoreDaemonsets: true,
+    deleteEmptydirData: true,
+    force: true,
+    disableEviction: valueAt(spec, 'drain.disableEviction') === true,
+  };
+  return upgradeTalos(nodes, numberAt(spec, 'parallelism'), drains ? [{ id: 'drain', action: 'drain', flags }] : []);
+}
 
 export const versions: VersionSources = { objects: [planSource(talosPlan), tuppr], files: [talconfig, machineConfig] };

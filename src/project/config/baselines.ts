@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Baseline } from '../../compare/baseline.js';
+import type { BaselineDocument } from '../../generated/documents.js';
 import type { Finding } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
-import { readBaseline } from '../../read/baseline.js';
+import { mismatches } from '../../read/explain/mismatch.js';
 import type { Parsed } from '../../read/fragment.js';
 import { parseInput } from '../../read/parse.js';
 import { readTextFile, normalizePath } from '../discovery/files.js';
@@ -24,6 +25,14 @@ const NAME = 'premortem-baseline.json';
 /** The path of the baseline for some settings, whether or not it exists. */
 export const baselinePath = ({ baseline, file }: Settings): string =>
   baseline?.value ?? normalizePath(join(file === undefined ? '.' : dirname(file), NAME));
+
+/** Reads a baseline. An invalid one accepts nothing. */
+function readBaseline(parsed: Parsed): { readonly findings: BaselineDocument['findings']; readonly problems: readonly Finding[] } {
+  if (parsed.problems.length > 0) return { findings: [], problems: parsed.problems };
+  const [document] = parsed.documents;
+  const problems = mismatches('BaselineDocument', document, 0, parsed);
+  return { findings: problems.length > 0 ? [] : (document as BaselineDocument).findings, problems };
+}
 
 export function loadBaselines(all: readonly Settings[]): Baselines {
   const by = new Map<string, Baseline>();

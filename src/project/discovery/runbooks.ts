@@ -8,10 +8,16 @@ import { regexWith } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
 import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import { isPlan } from '../../load/documents.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Input, Parsed } from '../../read/fragment.js';
+import { ansibleReader } from '../../runbooks/ansible/reader.js';
 import { LIMITS } from '../../runbooks/context.js';
+import { markdownReader } from '../../runbooks/markdown/reader.js';
 import { openRunbook } from '../../runbooks/open.js';
-import { readerFor, READERS } from '../../runbooks/readers.js';
+import type { RunbookReader } from '../../runbooks/runbook.js';
+import { shellReader } from '../../runbooks/shell/reader.js';
+import { tableReader } from '../../runbooks/tables/reader.js';
+import { workbookReader } from '../../runbooks/tables/workbook/reader.js';
+import { terraformReader } from '../../runbooks/terraform/reader.js';
 import { matchesPath } from '../../source/paths.js';
 import { isTerraformJson } from '../../source/terraform.js';
 import type { ConfiguredPlan } from '../config/plans.js';
@@ -49,6 +55,11 @@ export function configuredPlans(folder: string, configs: readonly string[], conf
   // A plan finds the files beside it only if their paths are spelled alike.
   return isAbsolute(folder) ? below.map((plan) => ({ ...plan, path: normalizePath(resolve(plan.path)) })) : below;
 }
+
+/** Every runbook format, in the order in which they are asked whether a file is theirs. */
+export const READERS: readonly RunbookReader[] = [terraformReader, markdownReader, tableReader, workbookReader, ansibleReader, shellReader];
+
+export const readerFor = (input: Input): RunbookReader | undefined => READERS.find((reader) => reader.accepts(input));
 
 function decoded(file: string): string | undefined {
   const bytes = readFileSync(file);

@@ -3,11 +3,14 @@ import { groupBy } from '../../model/group-by.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Change } from '../../repair/change.js';
-import type { Pair } from '../../repair/fix/assessment.js';
+import { compareSafety, type Pair, regresses } from '../../repair/fix/assessment.js';
+import { keepsMaintenance } from '../../repair/fix/maintenance.js';
 import type { PlanFix } from '../../repair/fix/result.js';
 import { type Linter, searchFix } from '../../repair/fix/search.js';
 import { planChange } from '../../repair/plan-edits.js';
+import { suggest, type Suggestions } from '../../repair/runbook/suggestions.js';
 import type { Sources } from '../../report/reporter.js';
+import type { Runbook } from '../../runbooks/open.js';
 import type { Work } from '../../simulate/explore/work.js';
 import { hasAdHocPlans } from '../discovery/ad-hoc-plans.js';
 import { isUserFile } from '../discovery/drills.js';
@@ -16,7 +19,6 @@ import { failureReason, thresholdOf } from '../policy/fail-on.js';
 import { maskerFor, maskReport } from '../reporting/secrets.js';
 import { type Emitted, emitPlan, type Language } from './emit.js';
 import { type Files, type FixContext, lintChanges, type LintedVersion, lintPairs, readFiles, reportOf } from './linter.js';
-import { runbookFix } from './runbook.js';
 
 export interface ProjectFix {
   readonly plans: readonly PlanFix[];
@@ -47,6 +49,29 @@ function linterOf(context: FixContext): Linter<LintedVersion> {
       return 'trouble' in change ? change : yield* lintChanges(context, version, [change]);
     },
   };
+}
+
+/** A diff of the runbook if linting the edited text confirms it, and otherwise instructions at its lines. */
+function* runbookFix(
+  context: FixContext,
+  { reader: { format }, aliases }: Runbook,
+  original: LintedVersion,
+  fixed: LintedVersion,
+): Work<Pick<PlanFix, 'runbook' | 'after'>> {
+  const pair = original.pairs[0]!;
+  const suggestions = (asDiff: boolean): Suggestions =>
+    suggest(pair, fixed.pairs[0]!.plan, original.files.read.sources, { format, aliases }, asDiff);
+  const { changes } = suggestions(true);
+  const edited = changes.length > 0 ? yield* lintChanges(context, original, changes, false) : undefined;
+  const isVerified =
+    edited &&
+    !('trouble' in edited) &&
+    keepsMaintenance(pair, edited.pairs[0]!) &&
+    !regresses(edited.assessment, original.assessment) &&
+    compareSafety(edited.assessment, fixed.assessment) <= 0;
+  return isVerified
+    ? { runbook: { changes, instructions: [] }, after: edited.assessment }
+    : { runbook: suggestions(false), after: fixed.assessment };
 }
 
 /** `version` is what the files say afterwards, and `best` has all edits. They differ for a runbook. */

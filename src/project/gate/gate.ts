@@ -2,12 +2,14 @@
 import { withHealthFields } from '../../collect/health.js';
 import { withRequests } from '../../collect/requests.js';
 import { type Resource, RESOURCES } from '../../collect/resources.js';
+import { toleratesAnyDowntime } from '../../decision/tolerate.js';
 import type { PastRestart } from '../../gate/next-step.js';
 import { withAccepted } from '../../gate/accept.js';
 import { proofsOf } from '../../gate/proof.js';
 import { withAttribution } from '../../gate/reach/attribution.js';
 import { withCauses } from '../../gate/reach/causes.js';
 import { maintainedNodes } from '../../gate/reach/maintained-nodes.js';
+import type { Tolerates } from '../../gate/reach/tolerated.js';
 import { type Comparison, type Difference, isSetAside } from '../../gate/recovery/difference.js';
 import { startingPods } from '../../gate/recovery/pod-groups.js';
 import { differencesOf } from '../../gate/recovery/recovery.js';
@@ -20,16 +22,18 @@ import { hasNextStep, type Question, unreadableAt, type Verdict } from '../../ga
 import { resourceRequestsOf } from '../../judge/rule/requests.js';
 import type { RuleProblem } from '../../judge/rule/rule.js';
 import { firstOf } from '../../model/list.js';
+import { parseTolerateOption, type Toleration } from '../../model/toleration.js';
 import { didYouMean } from '../../source/nearest.js';
 import { loadConfiguration, relativeToCwd } from '../config/settings.js';
 import { inputPaths } from '../discovery/discover.js';
 import { CommandError, quoted } from '../errors.js';
 import type { RunOptions } from '../options.js';
+import { tolerationsFor } from '../policy/apply-policy.js';
 import type { Progress } from '../progress.js';
 import { loadRuleset } from '../rules/ruleset.js';
+import { today } from '../system/today.js';
 import { discoverFacts, loadSnapshot, NO_FACTS, type Observation } from './inputs.js';
 import { checkCommands, checkNextStep, type StepContext } from './step.js';
-import { toleratesIn } from './tolerations.js';
 
 interface GateOptions extends RunOptions {
   readonly node: string | undefined;
@@ -86,6 +90,22 @@ export async function openGate(paths: readonly string[], options: GateOptions, p
     files: [...snapshots, ...inputPaths(facts.parsed, config)],
   };
 }
+
+/** A toleration for the whole cluster would leave the comparison nothing to find, so it applies only to the next step. */
+const isScoped = ({ namespaces, selector, workloads }: Toleration): boolean => (namespaces ?? selector ?? workloads) !== undefined;
+
+/**
+ * What the user tolerates, for the faults that the gate finds.
+ * Applies the configuration of the snapshot `file`, `--tolerate` and the annotations of owners.
+ */
+const toleratesIn =
+  ({ options, config }: StepContext, file: string): Tolerates =>
+  (workload, inventory) => {
+    const tolerations = options.tolerate?.flatMap((text) => parseTolerateOption(text) ?? []) ?? [];
+    const policy = { tolerations, ignores: !options.noIgnores, today: options.today ?? today() };
+    const all = tolerationsFor(inventory, config.of(relativeToCwd(file)), policy);
+    return toleratesAnyDowntime(workload, { ...all, listed: all.listed.filter(isScoped) });
+  };
 
 export function createGate(context: StepContext, before: ClusterState | undefined): Gate {
   const { question, ruleset } = context;

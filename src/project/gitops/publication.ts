@@ -1,7 +1,9 @@
 /** Applies a disclosure to the results of `diff` and `lint --gitops`. */
 import type { RenderedRepository, RepositoryChange } from '../../gitops/change.js';
-import { disclose, unstoredFiles } from '../../gitops/disclosure/disclosure.js';
-import { mergeEffects } from '../../gitops/merge/effects.js';
+import type { ClusterChange } from '../../gitops/clusters.js';
+import { renderedDiff } from '../../gitops/diff/rendered-diff.js';
+import { disclose, type Disclosure, unstoredFiles } from '../../gitops/disclosure/disclosure.js';
+import { mergeOf } from '../../gitops/merge/merge.js';
 import { firstOf } from '../../model/list.js';
 import { MERGE_ACTIONS, type MergeEffect } from '../../model/merge.js';
 import type { Sources } from '../../report/reporter.js';
@@ -32,6 +34,15 @@ function unstoredLines({ tree }: RenderedRepository, file: string): Set<number> 
   const lines = tree.text(file)!.split(/\r?\n/);
   return new Set(lines.flatMap((line, index) => (stored.has(line) ? [] : index + 1)));
 }
+
+/** The effect on each cluster that a merge reaches or may reach, with its rendered diff. */
+const mergeEffects = (clusters: readonly ClusterChange[], disclosure: Disclosure): MergeEffect[] =>
+  clusters.flatMap((change) => {
+    const { cluster, objects, unknown } = mergeOf(change);
+    if (objects.length + unknown.length === 0) return [];
+    const diff = renderedDiff(change, disclosure);
+    return [{ cluster, objects, ...(unknown.length > 0 && { unknown }), ...(diff.length > 0 && { diff }) }];
+  });
 
 function createView(change: RepositoryChange, unstored: readonly string[]): View {
   const disclosure = disclose(change, unstored.length > 0 ? 'unstored' : 'credentials', [report, difference, MERGE_ACTIONS]);

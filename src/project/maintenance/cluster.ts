@@ -1,6 +1,7 @@
 /** The one cluster that `drainable`, `waves` and `upgradable` answer for, and the nodes that were asked about. */
 import { alreadyBroken } from '../../kubernetes/already-broken.js';
 import { matchesSelectorString } from '../../kubernetes/selector.js';
+import { readFile } from '../../load/documents.js';
 import { requestNotes } from '../../maintenance/request-notes.js';
 import type { Finding } from '../../model/finding.js';
 import { findNode, type Inventory, labelOf, namesOfNode } from '../../model/inventory.js';
@@ -15,7 +16,6 @@ import { loadConfiguration, relativeToCwd } from '../config/settings.js';
 import { configuredInventories } from '../discovery/ad-hoc-inputs.js';
 import { type DiscoveredInputs, discoverInputs } from '../discovery/discover.js';
 import { describesCluster } from '../discovery/drills.js';
-import { noNodesError } from '../discovery/no-nodes.js';
 import { CommandError, quoted } from '../errors.js';
 import { type Files, type FixContext, readFiles, reportOf } from '../fix/linter.js';
 import { discoverFacts, errorWith, severalClusters } from '../gate/inputs.js';
@@ -59,6 +59,17 @@ export async function openCluster(
   const ruleset = await loadRuleset(parsed.flatMap(({ file }) => config.of(relativeToCwd(file)).rules));
   const inputs = { ...found, parsed, inventory: undefined };
   return clusterIn({ paths, options: { ...options, today: options.today ?? today() }, config, ruleset, inputs }, undefined);
+}
+
+/** The error for an input without nodes. A dump of `kubectl get all` has pods that name their nodes, and lacks only the Node objects. */
+function noNodesError(parsed: readonly Parsed[]): CommandError {
+  const pods = parsed.flatMap((file) => readFile(file).fragments).flatMap((fragment) => fragment.pods ?? []);
+  const names = [...new Set(pods.flatMap(({ node }) => node ?? []))].sort();
+  if (names.length === 0) return new CommandError('the input has no nodes', 'run premortem collect first, or add --live');
+  return new CommandError(
+    `the input has pods on ${firstOf(names, 3)}, but no Node objects`,
+    'save the nodes, and add nodes.json to the paths: kubectl get nodes -o json > nodes.json',
+  );
 }
 
 /** The cluster of this name in the inputs, or else their only one. Throws a CommandError if there is none, or if the input is invalid. */

@@ -1,3 +1,5 @@
+import { placeOf } from '../../model/place.js';
+import { qualifiedKind, qualifiedName, type Resource } from '../../model/resource.js';
 import { BALANCER_READER } from '../../registry/balancers/reader.js';
 import type { Finding } from '../../model/finding.js';
 import type { ApiUse, Certificate, InferredFact, Inventory } from '../../model/inventory.js';
@@ -36,9 +38,7 @@ import { joinWorkloads } from './workloads.js';
 import { joinClusterObjects, withWorkloadState } from './cluster-objects.js';
 import { withFinishedPods } from './pods.js';
 import { joinPools } from './pools.js';
-import { joinResources } from './resources.js';
 import { withAddonFacts } from '../../kubernetes/addons/installations.js';
-import { joinRequestedApis } from './requested-apis.js';
 
 /** One inventory for each cluster that the fragments speak of. Never throws. */
 export function joinFragments(fragments: readonly Fragment[]): { readonly inventories: Inventory[]; readonly findings: Finding[] } {
@@ -50,6 +50,33 @@ export function joinFragments(fragments: readonly Fragment[]): { readonly invent
 function withOverlay(unit: Unit): Unit {
   const overlay = unit.fragments.find((fragment) => fragment.overlay)?.overlay;
   return overlay ? { ...unit, fragments: overlay(unit.fragments.map(({ overlay: _, ...fragment }) => fragment)) } : unit;
+}
+
+/** The requested objects of all documents. If an object appears twice, the later one wins, but a manifest keeps the observed status. */
+function joinResources(fragments: readonly Fragment[]): Pick<Inventory, 'resources' | 'emptySources'> {
+  const all = fragments.flatMap(({ resources }) => resources ?? []);
+  const distinct = new Map<string, Resource>();
+  for (const resource of all) {
+    const key = `${qualifiedKind(resource)} ${qualifiedName(resource)}`;
+    const status = distinct.get(key)?.content['status'];
+    distinct.set(key, status ? { ...resource, content: { status, ...resource.content } } : resource);
+  }
+  const emptySources = fragments.flatMap((fragment) => fragment.emptySources ?? []);
+  return { ...(all.length > 0 && { resources: [...distinct.values()] }), ...(emptySources.length > 0 && { emptySources }) };
+}
+
+/** Each API server counts its own requests, so their lists add up. A list in a ClusterInventory replaces them. */
+function joinRequestedApis(fragments: readonly Fragment[], at: Inventory['at']): Pick<Inventory, 'requestedApis' | 'at'> {
+  const all = fragments.filter(({ requestedApis }) => requestedApis !== undefined);
+  if (all.length === 0) return { at };
+  const written = all.find(({ authority }) => authority === 'written');
+  if (written?.at === at) return { at, requestedApis: written.requestedApis! };
+  const field = (index: number): string => `spec/requestedApis/${index}`;
+  const places = new Map(
+    (written ? [written] : all).flatMap((fragment) => fragment.requestedApis!.map((api, index) => [api, placeOf(fragment, field(index))])),
+  );
+  const fields = Object.fromEntries([...places.values()].map((place, index) => [field(index), place]));
+  return { at: { ...at, fields: { ...at.fields, ...fields } }, requestedApis: [...places.keys()] };
 }
 
 /** `observed` are the fragments before a repository's manifests were applied. */

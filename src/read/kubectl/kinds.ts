@@ -1,11 +1,16 @@
+import type { LabelMap } from '../../kubernetes/selector.js';
+import { child, placeAt, strings, text } from '../../model/cursor.js';
+import { recordAt } from '../../model/values.js';
 import { PLATFORM_READER } from '../../registry/platforms/reader.js';
 import { BUDGETS } from './budgets.js';
 import { CONFIG_MAP } from './configmaps.js';
+import { type Draft, given } from './draft.js';
 import { HEALTH_CHECKS } from './health-checks.js';
 import { readKubeconfig } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';
 import { readKubeProxyConfiguration } from './kube-proxy-config.js';
 import { NODES } from './nodes.js';
+import type { KubeObject } from './objects.js';
 import { PODS } from './pods.js';
 import { ENDPOINT_SLICES, ENDPOINTS, SERVICES } from './services.js';
 import { CLAIMS, VOLUMES } from './volumes.js';
@@ -14,7 +19,6 @@ import { CRON_JOBS, JOBS, WORKLOADS } from './workloads.js';
 import type { Kind } from './kind.js';
 import { whole } from '../../kubernetes/kept-fields.js';
 import { nameOnly } from './references/details.js';
-import { NAMESPACES } from './namespaces.js';
 import { GATEWAYS, INGRESSES, ROUTES } from './references/routes.js';
 import { NETWORK_POLICIES } from './references/network-policy.js';
 import { API_SERVICES, DEFINITIONS } from './references/api-extensions.js';
@@ -24,6 +28,26 @@ import { qualifiedKind } from '../../model/resource.js';
 /** A kind that pods refer to by name, and that only has to exist. */
 const REFERENCED = { fields: {}, details: nameOnly, provesAbsence: true } as const;
 const CLASS = { ...REFERENCED, clusterScoped: true } as const;
+
+/** The kube-system namespace is never recreated, so its uid identifies the cluster. */
+function readNamespace(object: KubeObject, draft: Draft): void {
+  const metadata = child(object.cursor, 'metadata');
+  const name = text(metadata, 'name');
+  if (name !== undefined) draft.namespaceLabels.set(name, strings(metadata, 'labels') ?? {});
+  const uid = text(metadata, 'uid');
+  if (uid !== undefined && metadata!.value.name === 'kube-system') draft.once.systemUid.push(given(uid, placeAt(metadata!, 'uid')));
+}
+
+const NAMESPACES: Kind = {
+  group: '',
+  kind: 'Namespace',
+  plural: 'namespaces',
+  fields: {},
+  read: readNamespace,
+  details: ({ value }) => ({ labels: recordAt(value, 'metadata.labels') as LabelMap }),
+  clusterScoped: true,
+  provesAbsence: true,
+};
 
 /** Every kind that is collected or read, in the order of a snapshot. */
 export const KINDS: readonly Kind[] = [

@@ -11,9 +11,10 @@ import { isMemberList, readMemberList } from './etcd-members.js';
 import { KINDS } from './kinds.js';
 import { isConfigz, readConfigz } from './kubelet-config.js';
 import { groupOf, type KubeObject, looksLikeObject, objectsOf } from './objects.js';
+import { reportInvalidTolerance } from './owner-annotations.js';
+import { clusterObjectOf, hasDetails, podObjectOf } from './references/object.js';
 import { isSnapshot, readSnapshot, snapshotErrors } from './snapshot.js';
 import { isVersion, readVersion } from './version.js';
-import { keepClusterObject, keepOwnersOfPods } from './cluster-objects.js';
 import { keepResource, withWholeResources } from './resources.js';
 import { groupBy } from '../../model/group-by.js';
 
@@ -43,6 +44,27 @@ export const kubectl: Adapter = {
   read: (document, index, parsed) =>
     withWholeResources(readDocument(document, { file: parsed.file, pointer: `/${index}` }, parsed), parsed),
 };
+
+/** Returns whether more than the object's name was read. */
+function keepClusterObject({ kind, apiVersion = 'v1', cursor }: KubeObject, draft: Draft): boolean {
+  if (kind === 'Pod') return false;
+  const group = groupOf(apiVersion);
+  const object = clusterObjectOf(cursor.value, group, kind, () => placeAt(cursor));
+  if (object) draft.objects.push(object);
+  if (object) reportInvalidTolerance(object, cursor);
+  return hasDetails(group, kind);
+}
+
+/** Collects the objects of a document for the dependency graph. Lets pods stand for the owners that the document lacks. */
+function keepOwnersOfPods({ objects, firstPods }: Draft): void {
+  if (firstPods.size === 0) return;
+  for (const { id } of objects) firstPods.delete(id);
+  for (const { owner, cursor } of firstPods.values()) {
+    const object = podObjectOf(cursor.value, owner, placeAt(cursor));
+    objects.push(object);
+    reportInvalidTolerance(object, cursor);
+  }
+}
 
 export function readDocument(document: unknown, at: Place, wanted?: Pick<Parsed, 'ruleKinds' | 'versionTables'>): Reading {
   const draft = newDraft(new Remarks(), wanted);

@@ -2,10 +2,14 @@
 
 import { lookUp } from '../../model/values.js';
 import { PLATFORM_ANSIBLE } from '../../registry/platforms/ansible.js';
+import { isOrdinary } from '../../source/secrets/values.js';
+import { simpleCommands } from '../../source/shell.js';
+import { isKnownCommand } from '../commands/steps.js';
 import { detached } from '../delays.js';
 import { directiveSteps } from '../directive.js';
 import { leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
+import { markSecret, markVariable } from '../secrets.js';
 import { assume } from './assumptions.js';
 import { noteFailingCheck, requireTaskOperands } from './checks.js';
 import { cached } from './documents.js';
@@ -19,7 +23,6 @@ import { identifiesHost } from './modules/own-node.js';
 import { isRetried } from './modules/shell.js';
 import { namesRepository, noteRepository } from './modules/versions.js';
 import { withoutOtherHosts } from './other-hosts.js';
-import { markCredentials } from './secrets.js';
 import { noteTaskRun } from './skipped.js';
 import { type HostState, report, type Scope, type Target } from './state.js';
 import { argumentsOf, type Task } from './task.js';
@@ -64,6 +67,27 @@ function expandDirective({ task, scope, target, environment }: Call): string | u
       const value = environment.variable(name);
       return value instanceof Missing ? written : JSON.stringify(listOf(value).map(textOf).join(' '));
     });
+}
+
+/** `no_log` does not say which argument is secret. Those of commands that premortem understands are known by their options. */
+function hiddenArguments({ task }: Call, { steps }: Outcome): string[] {
+  const written = JSON.stringify(task.args ?? '');
+  return leavesOf(steps)
+    .filter(({ document }) => document['action'] === 'run' && !isKnownCommand(document, true))
+    .flatMap(({ document }) => simpleCommands(textOf(document['command'])))
+    .flatMap(({ words, environment }) => [...words.slice(1), ...Object.values(environment)])
+    .map((word) => word.replace(/^[\w.-]+=(?=[^=])/, ''))
+    .filter((word) => !/^-|:\/\//.test(word) && !(isOrdinary(word) && written.includes(word)));
+}
+
+/** Marks the credentials of a task: the facts that it sets, and what `no_log` hides. */
+function markCredentials(call: Call, outcome: Outcome): void {
+  const { context } = call.run;
+  const facts = outcome.facts ?? {};
+  for (const [name, value] of Object.entries(facts)) markVariable(context, name, value, textOf(mappingOf(call.task.args)[name] ?? ''));
+  if (!isYes(keywordOf(call, 'no_log'))) return;
+  markSecret(context, hiddenArguments(call, outcome));
+  if (call.task.module === 'set_fact') markSecret(context, facts);
 }
 
 function perform(call: Call): Outcome {

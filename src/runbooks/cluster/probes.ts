@@ -8,11 +8,12 @@ import { distributionOf } from '../../kubernetes/platforms/detect.js';
 import { kubectlSubcommandsOf } from '../../kubernetes/platforms/names.js';
 import { traitsOf } from '../commands/programs.js';
 import { nodesOf, resolveHost } from '../hosts.js';
-import { attempt, type Output } from '../text/evaluation.js';
+import { attempt, giveUp, joinLines, type Output } from '../text/evaluation.js';
 import { parseArguments } from '../commands/flags.js';
-import { describeNodes } from './describe.js';
+import { OMITTED_LINES } from '../text/fields.js';
 import { probeHost } from './host.js';
 import { kubectlGet, kubectlOptions } from './kubectl-get.js';
+import { type Listed, listNodes } from './objects.js';
 import { outcome } from './outcome.js';
 import { etcdMember } from './etcd-member.js';
 import type { ClusterView } from './view.js';
@@ -28,6 +29,26 @@ function soleApiServer({ inventory, changes }: ClusterView, host: string | undef
   const isLocal = host !== undefined && servers.includes(host) && distributionOf(inventory)?.localKubeconfigFolder !== undefined;
   const server = isLocal ? host : servers.length === 1 ? servers[0]! : '';
   return changes.get(server)?.upgrades ? server : undefined;
+}
+
+function describe({ name, labels = {}, details }: Listed): string {
+  const { columns, wide } = details();
+  return joinLines([
+    `Name:               ${name}`,
+    `Roles:              ${columns['ROLES']}`,
+    ...Object.entries(labels).map((label, index) => (index === 0 ? 'Labels:' : '').padEnd(20) + label.join('=')),
+    `Unschedulable:      ${columns['STATUS']!.includes('SchedulingDisabled')}`,
+    `  InternalIP:  ${wide!['INTERNAL-IP']}`,
+    `  Hostname:    ${name}`,
+  ]);
+}
+
+/** The lines of `kubectl describe node` that give names, roles and addresses. */
+function describeNodes([, kind = '', ...names]: readonly string[], view: ClusterView): string {
+  if (!/^(?:no|nodes?)$/.test(kind)) giveUp();
+  return listNodes(view, names)
+    .map((node) => describe(node) + OMITTED_LINES)
+    .join('');
 }
 
 function kubectl(args: readonly string[], view: ClusterView, host: string | undefined): Output | undefined {

@@ -8,14 +8,14 @@ import { remediesIn } from '../../kubernetes/versions/remedies.js';
 import { type Call, isReadOnlyCall } from '../../model/effects.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import { editOfCall } from '../edits/commands.js';
+import { matcherOf } from './argument-patterns.js';
 import { binariesOf } from './binaries.js';
 import { isBackupName, isPassive, suggestsDisruption } from './disruptive.js';
 import { hostChangeOf } from './host-changes.js';
-import { isHousekeeping } from './housekeeping.js';
 import { isNodePath, isSystemPath } from './node-paths.js';
 import { outputsOf } from './outputs.js';
 import { INERT, READ_ONLY, type Reading, tagged, UNKNOWN } from './program.js';
-import { programOf, PROGRAMS, traitsOf } from './programs.js';
+import { platformPatterns, programOf, PROGRAMS, traitsOf } from './programs.js';
 import { absolutePath, changesFiles } from './programs/files.js';
 import { containerCommand } from './programs/kubectl/containers.js';
 import { isQuery } from './queries.js';
@@ -54,6 +54,37 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
       isDisruptive(reading) ?? suggestsDisruption(command.words, (text) => readNested(text).some(({ looksDisruptive }) => looksDisruptive)),
   };
 }
+
+/**
+ * Calls that change the operator's files and credentials, caches, free space, or what the next boot uses, but nothing that is running.
+ * Whether a call is known to change nothing that is running.
+ */
+const isHousekeeping = matcherOf({
+  ...platformPatterns('housekeeping'),
+  'mktemp ssh-add ssh-copy-id ssh-keygen kubectx kubens fstrim update-grub update-grub2 grub-mkconfig grub2-mkconfig': /^/,
+  'mkinitcpio dracut depmod apt-key add-apt-repository apt-add-repository yum-config-manager ansible-galaxy ansible-lint': /^/,
+  // ssh-agent(1) runs its operands as a command.
+  'ssh-agent': /^(?:(?:-[aEPt] \S+|-\w+)(?: |$))*$/,
+  // With -d, it deletes what the next boot needs.
+  'update-initramfs': /^(?!(?:.* )?-[a-z]*d)/,
+  // A push can start a deployment, and `submodule foreach` runs any command (git-submodule(1)).
+  git: /^(?:-C \S+ )?(?:add|branch|checkout|clone|commit|config|fetch|pull|stash|submodule(?!.* foreach )|switch|tag)(?: |$)/,
+  'terraform tofu terragrunt': /^(?:-chdir=\S+ )?(?:init|fmt|get|workspace)(?: |$)/,
+  'pip pip3 pipx brew': /^(?:install|update|upgrade|cleanup|autoremove|tap)(?: |$)/,
+  'python python3': /^-m (?:venv|pip install) /,
+  gpg: /(?:^| )--dearmor(?: |$)/,
+  openssl: /^(?:rand|genrsa)(?: |$)/,
+  // Without a size, these only grow a volume.
+  'growpart xfs_growfs': /^/,
+  'resize2fs pvresize': /^\S+$/,
+  swapoff: /^/,
+  modprobe: /^(?!(?:.* )?(?:-[a-z]*r|--remove))\w/,
+  ctr: /^(?:(?:-n|--namespace) \S+ )?(?:i|images?) (?:pull|import)(?: |$)/,
+  direnv: /^(?:allow|export)(?: |$)/,
+  'proxmox-boot-tool': /^refresh$/,
+  fwupdmgr: /^refresh(?: |$)/,
+  'resolvectl systemd-resolve': /^(?:--)?flush-caches$/,
+});
 
 function readingOf(program: string, command: SimpleCommand, readNested: NestedReader): Reading {
   const args = command.words.slice(1);

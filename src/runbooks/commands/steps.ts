@@ -1,4 +1,5 @@
 /** The interface of this folder for runbook readers. */
+import { broadestComponent, distributionOn, SIMULATED_COMPONENTS } from '../../kubernetes/platforms/components.js';
 import { isReadOnly, isReadOnlyCall } from '../../model/effects.js';
 import type { Inventory } from '../../model/inventory.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
@@ -12,7 +13,6 @@ import { powerStep } from './resolve/power.js';
 import { manifestsOperation } from './resolve/static-pods.js';
 import { selectWorkloads } from './resolve/workloads.js';
 import { plainCommand, soleEffect } from './run-step.js';
-import { commandsByUnit } from './several-units.js';
 
 export { plainCommand };
 
@@ -40,6 +40,20 @@ export interface CommandContext {
   readonly isTyped?: boolean;
   /** The script continues if the command fails. */
   readonly ignoresFailure?: boolean;
+}
+
+/**
+ * `systemctl` with several components, which a runbook may later start one by one.
+ * One command for each unit. Undefined if a single step stands for all of them, or if one is no component.
+ */
+function commandsByUnit(command: SimpleCommand): SimpleCommand[] | undefined {
+  const [program = '', verb = '', ...operands] = command.words;
+  if (program !== 'systemctl' || !/^(?:stop|start|restart)$/.test(verb)) return undefined;
+  const units = [...new Set(operands.map((unit) => unit.replace(/\.service$/, '')))];
+  if (units.length < 2 || !units.every((unit) => SIMULATED_COMPONENTS.has(unit))) return undefined;
+  const broadest = broadestComponent(units);
+  if (broadest !== undefined && (verb === 'restart' || distributionOn(broadest) !== undefined)) return undefined;
+  return units.map((unit) => ({ ...command, words: [program, verb, unit] }));
 }
 
 /** The steps of one program call: none if it is read-only, and a `run` step if no other step is equivalent. */

@@ -1,11 +1,12 @@
 /** Decides what an expanded command is: a function, a builtin, a wrapper, another script, a query or a program with effects. */
 import { lookUp } from '../../model/values.js';
 import { PLATFORM_SHELL } from '../../registry/platforms/shell.js';
+import { baseName } from '../../source/paths.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { hasSideEffect } from '../commands/call.js';
 import { hostChangeOf } from '../commands/host-changes.js';
 import { isNodePath } from '../commands/node-paths.js';
-import { programOf, traitsOf, unwrapLocally } from '../commands/programs.js';
+import { isKnownProgram, isTool, programOf, traitsOf, unwrapLocally } from '../commands/programs.js';
 import { endangersNode } from '../commands/steps.js';
 import { listInventory } from '../ansible/command.js';
 import { runRecipes } from '../recipes/call.js';
@@ -24,8 +25,7 @@ import { runText } from './processes.js';
 import { query } from './queries.js';
 import { RUNNERS } from './runners.js';
 import { folderInRepository, pathIn, relativeTo, repositoryRoot } from './script.js';
-import { withUsualName } from './spellings.js';
-import { print, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { print, report, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { addSteps } from './steps.js';
 import { withTimeLimit } from './time-limits.js';
 import { traceCommand } from './trace.js';
@@ -105,6 +105,20 @@ function withGivenOutput(state: State, command: SimpleCommand): SimpleCommand {
   const input = command.words[0] === 'xargs' && inputOf(state);
   if (input) leaveInput(state, givenOutput(state, input)?.replaceAll(' ', '\n') ?? input);
   return { ...command, words: command.words.map((word) => givenOutput(state, word) ?? word) };
+}
+
+/** Other ways in which scripts name a known program. The words with the usual name of their program. Undefined if they have it already. */
+function withUsualName(state: State, { words }: SimpleCommand): string[] | undefined {
+  const [name = '', ...args] = words;
+  if (hasUnknown(name) && name.includes('/') && isTool(baseName(name))) return [baseName(name), ...args];
+  if (name.endsWith('.exe') && isKnownProgram(programOf({ words }))) return [programOf({ words }), ...args];
+  if (name === 'mosh') return ['ssh', ...args];
+  // A prompt that was copied with the command.
+  if (name === '$' && state.session.scripts.size > 0) return args;
+  const isAlias = /^(?:k|kc|kb|kube)$/.test(name) || /^\uFDD0(?:K|KC|KUBE\w*)\uFDD1$/i.test(name);
+  if (!isAlias || !/^(?:get|drain|cordon|uncordon|wait|label|taint|delete|scale|rollout)$/.test(args[0] ?? '')) return undefined;
+  report(state, 'info', `${name} is assumed to stand for kubectl`, 'otherwise describe the line in a premortem: comment');
+  return ['kubectl', ...args];
 }
 
 export function dispatch(state: State, called: SimpleCommand, findsFunctions = true): Status {

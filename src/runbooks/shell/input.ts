@@ -1,13 +1,14 @@
 /** Builtins that read input into variables. */
 import { hasUnknown } from '../../source/shell.js';
+import { namedNodes } from '../groups.js';
 import { resolveHost } from '../hosts.js';
 import { joinLines, splitLines } from '../text/evaluation.js';
 import { UNKNOWN_FIELD } from '../text/fields.js';
 import { parseArguments } from '../commands/flags.js';
 import { givenNodeList, inputName } from './input-names.js';
 import { valueForNode } from './lookups.js';
-import { prompt } from './prompts.js';
-import { type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { report, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { addSteps } from './steps.js';
 import { setItem } from './unknowns.js';
 import { arrayOf, entriesOf, givenValue, scalarOf, setVariable, splitFields } from './variables.js';
 import { inputOf, leaveInput } from './streams.js';
@@ -29,6 +30,29 @@ function setFields(state: State, names: readonly string[], values: readonly stri
     const isOfNode = known >= 0 && known < index && value === UNKNOWN_FIELD;
     set(state, name, (isOfNode ? valueForNode(state, name, { node: nodes[known]!, variable: names[known]! }) : undefined) ?? value);
   }
+}
+
+const PAUSES = /\b(?:press|hit)\b/i;
+const AWAITS_RETURN = /\b(?:when|once|after|until)\b.{0,60}\b(?:back|online|ready|up|(?:re)?booted|restarted)\b/i;
+const ASKS_FOR_STOP = /(?:^|\b(?:please|manually|now|then)\s+|[:.)] +)(?:reboot|restart|shut ?down|power[ -]?(?:off|cycle))\s/im;
+const ADVICE = 'describe it in a premortem: comment';
+
+/** What the operator does while a script waits for input. `text` is the prompt itself. The lines printed last belong to it. */
+function prompt(state: State, text = ''): void {
+  const shown = `${state.stdout.slice(-400).split('\n').slice(-4).join('\n')}${text}`;
+  const last = state.steps.findLast(({ document }) => document['action'] !== 'wait')?.document ?? {};
+  const isPending = last['async'] === true;
+  if (isPending && last['action'] === 'reboot' && AWAITS_RETURN.test(shown)) {
+    const gates = ['node-rebooted', 'node-ready'].map((gate) => ({ action: 'gate', gate, nodes: namedNodes(last) }));
+    addSteps(
+      state,
+      gates.map((document) => ({ at: state.at, document })),
+    );
+    report(state, 'info', 'the operator is assumed to wait here until the node is back and Ready', `otherwise ${ADVICE}`);
+  } else if (isPending)
+    report(state, 'info', 'how long the operator waits here is unknown: it is simulated as no wait', `${ADVICE} with a gate or a wait`);
+  else if (PAUSES.test(shown) && AWAITS_RETURN.test(shown) && ASKS_FOR_STOP.test(shown))
+    report(state, 'error', 'the operator seems to stop a host here, which is not simulated', ADVICE);
 }
 
 export function read(state: State, args: readonly string[]): Status {

@@ -1,12 +1,11 @@
 /** Parses scripts, finds those that a script refers to, and attaches `premortem:` comments to statements. */
 import { resolve, folderOf } from '../../source/paths.js';
-import { hasUnknown, parseShell, shellComments, type Syntax, visitShell } from '../../source/shell.js';
-import type { Comment } from '../../source/source.js';
+import { hasUnknown, parseShell, shellComments, type ShellScript, type Syntax, visitShell } from '../../source/shell.js';
+import type { Comment, SyntaxProblem } from '../../source/source.js';
 import { procFile } from '../cluster/host.js';
 import { isDirective } from '../directive.js';
 import { RunbookError } from '../runbook.js';
 import { type Script, type State, hostName, report, viewOf } from './state.js';
-import { syntaxErrorOf, validLength } from './syntax-errors.js';
 
 /** Scripts see relative paths below this folder, so that `$(pwd)` and `$0` stay valid after `cd`. */
 const WORKING_DIRECTORY = '/proc/self/cwd/';
@@ -18,6 +17,40 @@ export const pathIn = (folder: string, path: string): string =>
   `${path}/`.startsWith(WORKING_DIRECTORY) ? resolve('', path.slice(WORKING_DIRECTORY.length)) : resolve(folder, path);
 
 export class ShellSyntaxError extends RunbookError {}
+
+const ESCAPE = '\u001B';
+/** How many places are tried as the end of the valid part. */
+const MAX_CUTS = 4;
+
+/** The first word of a command that has a color code outside quotes, as in a script that was copied from a terminal. */
+function coloredWord(statements: readonly Syntax.Statement[]): number | undefined {
+  let found: number | undefined;
+  for (const statement of statements)
+    visitShell(statement, (node) => {
+      if (node.type !== 'Command' || !node.name || /^(?:echo|printf)$/.test(node.name.value)) return;
+      found ??= [node.name, ...node.args].find(({ type, text }) => type === 'Word' && text.split(/["']/, 1)[0]!.includes(ESCAPE))?.pos;
+    });
+  return found;
+}
+
+/** The first reason why a text is no valid script. */
+function syntaxErrorOf(text: string, { statements, problems: [problem] }: ShellScript): SyntaxProblem | undefined {
+  const at = (start: number, message: string): SyntaxProblem => ({ message, span: { start, end: start + 1 } });
+  if (text.startsWith('#') && text.includes('\r') && !text.includes('\n')) return at(0, 'the lines end with CR alone: convert them to LF');
+  const colored = text.includes(ESCAPE) ? coloredWord(statements) : undefined;
+  if (colored !== undefined) return at(colored, 'this command contains terminal color codes: remove them');
+  return problem && { ...problem, message: `invalid shell syntax: ${problem.message}` };
+}
+
+/**
+ * Scripts that a shell cannot read to their end.
+ * A shell reads and runs one complete command at a time. This is the length of what it has run when it meets an error.
+ */
+function validLength(text: string, { statements }: ShellScript, { span }: SyntaxProblem): number {
+  const starts = [...statements.map(({ pos }) => pos).filter((pos) => pos < span.start), span.start];
+  const cuts = starts.slice(-MAX_CUTS).map((start) => text.slice(0, start).lastIndexOf('\n') + 1);
+  return cuts.findLast((cut) => parseShell(text.slice(0, cut)).problems.length === 0) ?? 0;
+}
 
 /** Throws for invalid syntax, unless `isLenient`: then the script ends before the error. */
 export function loadScript(text: string, locate: Script['locate'], isLenient = false): Script {

@@ -1,13 +1,13 @@
 /** Decides which rows of a table are steps. */
-import { firstOf } from '../../model/list.js';
+import { firstOf, list } from '../../model/list.js';
 import { addInstruction, frameOf, type Outline } from '../markdown/outline.js';
 import { namedTarget, targetOf, withoutPace } from '../markdown/prose/targets.js';
 import { DISRUPTION, isRollback, PROHIBITION } from '../markdown/prose/vocabulary.js';
 import { doNotAwait, NO_WAIT } from '../markdown/reboots.js';
 import { applyRepeat, isRepeat } from '../markdown/repeat.js';
 import { DESCRIBE, spendOnPhrase } from '../markdown/session.js';
+import type { RunbookContext } from '../runbook.js';
 import { mentionsDisruption } from './cells.js';
-import { reportColumns } from './column-notes.js';
 import { filledCells, headerWidth, type Row, textOfRow } from './columns.js';
 import { type Fields, fieldsOf } from './fields.js';
 import { findLayout, type Layout, layoutBelow } from './layout.js';
@@ -80,6 +80,34 @@ function readRepetition(outline: Outline, { at }: Row, { action, target, pace }:
   const words =
     batch === undefined ? `${request} ${pace}` : `${withoutPace(request)} ${batch === 'all' ? 'all at once' : `${batch} at a time`}`;
   applyRepeat(outline, { words, at });
+}
+
+/**
+ * Tells the user how the columns of a table were read.
+ * Names each column that was identified by its cells, and each one that is not used.
+ */
+function reportColumns(context: RunbookContext, { header, columns, inferred }: Layout, body: readonly Row[]): void {
+  const { at, cells } = header ?? body[0]!;
+  const nameOf = (index: number): string =>
+    header?.cells[index]?.text ? `"${cells[index]!.text.replaceAll(/\s+/g, ' ')}"` : `${index + 1}`;
+  if (inferred.length > 0)
+    context.report({
+      at,
+      severity: 'info',
+      message: `identified by their cells: ${list(inferred.map((column) => `column ${nameOf(columns[column]!)} as ${column}`))}`,
+      advice: 'if that is wrong, use the column titles in docs/step-tables.md',
+    });
+  const { description: _description, step: _step, ...used } = columns;
+  const indices = new Set(Object.values(used));
+  const hasContent = (index: number): boolean => body.some((row) => row.cells[index]?.text);
+  const unused = [...cells.keys()].filter((index) => !indices.has(index) && (cells[index]!.text || hasContent(index)));
+  if (unused.length > 0)
+    context.report({
+      at,
+      severity: 'info',
+      message: `${unused.length === 1 ? 'column' : 'columns'} ${list(unused.map(nameOf))} ${unused.length === 1 ? 'is' : 'are'} not used`,
+      advice: 'only a pace, an overlap or a disruption is noticed there; see the column titles in docs/step-tables.md',
+    });
 }
 
 /** Reads the rows below one header. Returns whether they end within a rollback. */

@@ -1,9 +1,8 @@
 /** Text filters, evaluated on known input. Any option that is not listed makes the output unknown. */
-import { encodeBase64 } from '../../model/base64.js';
+import { encodeBase64, parseBase64 } from '../../model/base64.js';
 import { lookUp } from '../../model/values.js';
 import { awk } from './awk/program.js';
 import { type Filter, giveUp, joinLines, known, splitLines, splitWords, unescape, knownArguments } from './evaluation.js';
-import { decodeBase64 } from './base64.js';
 import { grep } from './grep.js';
 import { jq, yq } from './jq/programs.js';
 import { type Arguments } from '../commands/flags.js';
@@ -87,6 +86,15 @@ const onLines =
   (transform: (lines: string[]) => string[]): Filter =>
   (args, input) =>
     args.length > 0 ? giveUp() : joinLines(transform(splitLines(input)));
+
+/** Scripts encode JSON objects to pass them through a `for` loop. Unknown values survive the round trip. */
+function decodeBase64(text: string): string {
+  try {
+    return parseBase64(text);
+  } catch {
+    return giveUp();
+  }
+}
 
 export const FILTERS: Readonly<Record<string, Filter>> = {
   awk,

@@ -1,6 +1,5 @@
 import { EVENT_ID } from 'js-yaml';
 import { tokens } from '../../model/place.js';
-import { commentsOf } from './comments.js';
 import { firstLine } from '../lines.js';
 import { after, entries, isMergeKey, keyName, type Outline } from './outline.js';
 import type { Comment, Source, Span } from '../source.js';
@@ -15,6 +14,32 @@ interface Step {
 
 /** Limits the depth of nested merges. */
 const MOST_MERGES = 100;
+
+/** The comments before `readTo`: each `#` outside a scalar that follows whitespace or starts a line. Takes linear time. */
+function commentsOf(outline: Outline, readTo: number): Comment[] {
+  const { text, type, start, end } = outline;
+  const found: Comment[] = [];
+  let event = 0;
+  for (let i = text.indexOf('#'); i >= 0 && i < readTo; i = text.indexOf('#', i + 1)) {
+    if (i > 0 && !isBlank(text.charCodeAt(i - 1))) continue;
+    // Scalars are in source order, so this search never has to go back.
+    while (event < type.length && (type[event] !== EVENT_ID.SCALAR || start[event]! < 0 || end[event]! <= i)) event++;
+    if (event < type.length && start[event]! <= i) {
+      i = end[event]! - 1;
+      continue;
+    }
+    const lineStart = text.lastIndexOf('\n', i) + 1;
+    const newline = text.indexOf('\n', i);
+    let stop = newline < 0 ? text.length : newline;
+    if (text.charCodeAt(stop - 1) === 13) stop--;
+    const before = text.slice(lineStart, i);
+    found.push({ span: { start: i, end: stop }, text: text.slice(i + 1, stop).trimEnd(), ownLine: before.trim() === '' });
+    i = stop - 1;
+  }
+  return found;
+}
+
+const isBlank = (c: number): boolean => c === 32 || c === 10 || c === 9 || c === 13 || c === 0xfeff;
 
 /**
  * Locates pointers in YAML. `documents` are the events of the documents that the caller received. Pointers follow aliases and merge keys to

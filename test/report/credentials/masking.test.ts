@@ -7,7 +7,7 @@ import { maskedCheck } from '../../../src/project/reporting/masked-check.js';
 import { maskReport } from '../../../src/project/reporting/secrets.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { openRunbook } from '../../../src/runbooks/open.js';
-import { readerFor } from '../../../src/runbooks/readers.js';
+import { readerFor } from '../../../src/project/discovery/runbooks.js';
 import { fingerprintsOf } from '../../../src/report/fingerprint.js';
 import { withoutSecrets } from '../../../src/source/secrets/find.js';
 import { createMasker } from '../../../src/source/secrets/masker.js';

@@ -1,10 +1,11 @@
+import type { Finding } from '../../../model/finding.js';
 import { isRecord } from '../../../model/values.js';
 import { below, type Place } from '../../../model/place.js';
+import { problem } from '../../../read/explain/problem.js';
 import { fragmentOf } from '../bigip/fragment.js';
 import { Notes } from '../../../read/notes.js';
 import type { F5Objects, Monitor, Pool, Profile, Virtual } from '../bigip/objects.js';
 import type { Adapter } from '../../../read/fragment.js';
-import { customResource, isCustomResource } from './custom-resource.js';
 import { type Application, pathIn } from './pointer.js';
 import { monitorOf, poolOf, profileOf } from './pool.js';
 import { virtualsOf } from './service.js';
@@ -13,6 +14,19 @@ import { readingOf } from '../../../read/balancers/reading.js';
 /** Classes that do not affect routing, connection lifetime or health checks. */
 const HARMLESS =
   /^(?:Constants|Controls|iRule|Endpoint_Policy|Service_Address|Certificate\S*|CA_Bundle|TLS_\S+|Persist|SNAT_\S+|HTTP_\S*|HTTP2_\S*|\S+_Profile\S*|Data_Group|Cipher_\S+|Address_Discovery|Log_\S+|Security_\S+|WAF_\S+|Address_List|Firewall_\S+|iFile|Enforcement_\S+|DOS_\S+|Analytics_\S+|Label|Traffic_Log_Profile|Access_\S+|Per_Request_\S+|NAT_\S+|Verified_\S+|Net_\S+)$/;
+
+/** Whether a document is a custom resource of F5's Container Ingress Services (`apiVersion: cis.f5.com/v1`). */
+const isCustomResource = (document: unknown): document is Record<string, unknown> =>
+  isRecord(document) && typeof document['apiVersion'] === 'string' && document['apiVersion'].startsWith('cis.f5.com/');
+
+/** Reports a custom resource as not read: its members are pods that the controller discovers. */
+function customResource(document: Record<string, unknown>, place: Place): Finding {
+  const kind = typeof document['kind'] === 'string' ? document['kind'] : 'object';
+  const name = isRecord(document['metadata']) && typeof document['metadata']['name'] === 'string' ? ` ${document['metadata']['name']}` : '';
+  const message = `${kind}${name} of F5's ingress controller is not read: the load balancer that it creates is not simulated`;
+  const remediation = 'add the objects that the controller created on the device: tmsh list ltm virtual; tmsh list ltm pool';
+  return { ...problem('input/ignored', below(place, 'kind'), message, 'not read', 'info'), remediation };
+}
 
 /**
  * Reads AS3 declarations: an ADC, a request or response that contains one, lists of these, and per-application declarations. Custom

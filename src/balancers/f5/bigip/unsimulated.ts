@@ -1,10 +1,9 @@
 import { uniqueBy } from '../../../model/group-by.js';
 import { below } from '../../../model/place.js';
 import type { ApiObject } from '../../../read/balancers/api-fields.js';
-import { EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../../read/balancers/unsimulated.js';
+import { anyOf, EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../../read/balancers/unsimulated.js';
 import { chain, type Lookup } from './lookup.js';
 import type { Pool, Virtual } from './objects.js';
-import { RECOGNIZED } from './recognized.js';
 
 const LIMITS = { connectionlimit: EFFECT.refuses, ratelimit: EFFECT.refuses };
 const MIRRORS = 'connections can survive a failover';
@@ -45,6 +44,33 @@ export interface Property extends Unsimulated {
   readonly name: string;
   readonly value: string;
 }
+
+const METADATA = `appservice class creationtime description fullpath generation kind label lastmodifiedtime metadata name partition remark
+  selflink subpath *reference`;
+
+/**
+ * Properties that are simulated or irrelevant to maintenance (metadata, address translation, QoS, TLS, throughput), in lower case and
+ * without hyphens. Any other property is reported unless it is off.
+ */
+const RECOGNIZED = {
+  virtual: anyOf(`${METADATA} addressstatus adminstate allowvlans autolasthop clienttls cmpenabled destination disabled enable enabled
+    fallbackpersistence* gtmscore ipprotocol irules lasthop layer4 mask persist persistencemethods policies policyendpoint pool profiles
+    profilehttp profilel4 profiletcp profileudp ratelimitmode ratelimit*mask redirect80 rejectvlans rules securitylogprofiles serversslusesni servertls
+    shareaddresses snat source sourceaddresstranslation sourceport syncookiestatus translate* virtualaddresses virtualport virtualtype vlans* vsindex`),
+  pool: anyOf(`${METADATA} allownat* allowsnat* ignorepersistedweight iptosto* linkqosto* loadbalancingmode members minactivemembers
+    minimummembersactive minimummonitors minupmembers minupmembersaction monitor monitors queue* reselecttries servicedownaction slowramptime`),
+  member:
+    anyOf(`${METADATA} address addressdiscovery addressfamily adminstate autopopulate bigip down dynamicratio enable ephemeral fqdn hostname
+    inheritprofile logging minimummonitors monitor monitors ratio routedomain serveraddresses servers serviceport session sharenodes state userdown`),
+  monitor:
+    anyOf(`${METADATA} adaptive* cert cipherlist ciphers clientcertificate clienttls compatibility debug defaultsfrom dscp interval ipdscp
+    key monitortype passphrase password receive recv send sslprofile timeout timeuntilup username`),
+  profile: anyOf(`${METADATA} defaultsfrom idletimeout keepaliveinterval maxretrans resetontimeout abc ackonpush auto* *buffer* closewait*
+    cmetrics* congestion* delayedacks delaywindowcontrol dsack earlyretransmit ecn enhancedlossrecovery fastopen* finwait* *syncookie* initcwnd
+    initrwnd ipdfmode iptos* ipttl* limitedtransmit linkqos* maxsegmentsize mptcp* mssoverride nagle pktloss* proxymss proxyoptions pushflag
+    pva* ratepace* receivewindowsize rexmtthresh selective* slowstart taillossprobe timestamps timewait* zerowindowtimeout looseclose
+    tcpclosetimeout tcptimestampmode tcpwscalemode`),
+} as const;
 
 /** The unsimulated properties of an object in any F5 format. Those that are off are kept, because they override a parent's. */
 export function propertiesOf(kind: keyof typeof PROPERTIES, json: ApiObject): Property[] {

@@ -3,7 +3,8 @@ import { PLATFORM_ANSIBLE } from '../../../registry/platforms/ansible.js';
 import { findResult } from '../../../model/group-by.js';
 import { hasUnknown, simpleCommands } from '../../../source/shell.js';
 import { isTool } from '../../commands/programs.js';
-import { inParallel } from '../../groups.js';
+import { gatesOf, inParallel, onlyWaits } from '../../groups.js';
+import type { RunbookStep } from '../../runbook.js';
 import { runtimeOf } from '../facts.js';
 import { quote } from '../jinja/filters.js';
 import { isWhollyUnknown, textOf } from '../jinja/values.js';
@@ -13,11 +14,19 @@ import { findFiles } from '../search.js';
 import { report } from '../state.js';
 import { traceCommandTask } from '../trace.js';
 import { movedBinaries } from './binaries.js';
-import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './call.js';
+import { adviceFor, type Call, gateSteps, holdsFor, NOTHING, notSimulated, type Outcome } from './call.js';
 import { commandTextOf } from './command-text.js';
 import { applyWrittenManifest } from './manifests.js';
-import { impliedGates } from './polls.js';
-import { isKnownToExist, kubeletProbe, memberOf, programProbe, pythonProbe } from './probes.js';
+import {
+  asksOwnApiServer,
+  isKnownToExist,
+  kubeletProbe,
+  LOCAL_KUBECONFIGS,
+  memberOf,
+  ownApiServerGates,
+  programProbe,
+  pythonProbe,
+} from './probes.js';
 import { noteUnrecognized, runShell, variablesOf } from './shell.js';
 import { etcdVersionProbe, versionProbe } from './versions.js';
 
@@ -78,6 +87,33 @@ function inFolder({ run, host }: Call, line: string, folder: unknown): string {
   const [call = '', before, name = ''] = /^((?:\w+=\S* +)*(?:(?:ba)?sh )?)(?:\.\/)?([\w.-]+)(?=\s|$)/.exec(line) ?? [];
   const path = joinPath(textOf(folder), name);
   return folder !== undefined && run.host(host).scripts.has(path) ? before + path + line.slice(call.length) : line;
+}
+
+/** A server that polls its own API. After delegation, the answer says nothing about the host of the play. */
+function pollsOwnApiServer(call: Call, text: string): boolean {
+  const file = variablesOf(call).get('KUBECONFIG');
+  const isOwnConfiguration = !file || LOCAL_KUBECONFIGS.some((folder) => file.startsWith(folder));
+  return call.host === call.target.host && isOwnConfiguration && asksOwnApiServer(call, text);
+}
+
+/** The script succeeds only if its last command does, which checks all members. */
+function endsWithEtcdCheck(text: string): boolean {
+  const last = simpleCommands(text).at(-1)?.words.join(' ') ?? '';
+  const lastLine = text.replaceAll('\\\n', ' ').trimEnd().split('\n').at(-1)!;
+  const maySucceedOtherwise = lastLine.includes('||') || /\bexit(?! [1-9])/.test(text);
+  return /\betcdctl\b(?=.* --cluster\b).* endpoint health\b/.test(last) && !maySucceedOtherwise;
+}
+
+/**
+ * Gates that a retried command implies, beyond those that the shell interpreter finds.
+ * `steps`: what the interpreter has made of the command.
+ */
+function impliedGates(call: Call, text: string, steps: readonly RunbookStep[]): RunbookStep[] {
+  if (!('until' in call.task.fields) || !steps.every(onlyWaits)) return [];
+  if (holdsFor(call, 'until', { rc: 1, failed: true, stdout: '', stdout_lines: [] }) !== false) return [];
+  if (call.node !== undefined && pollsOwnApiServer(call, text)) return ownApiServerGates(call, call.node);
+  const isFound = steps.some(({ document }) => gatesOf(document).includes('etcd-healthy'));
+  return !isFound && endsWithEtcdCheck(text) ? gateSteps(call, 'etcd-healthy') : [];
 }
 
 export function command(call: Call): Outcome {

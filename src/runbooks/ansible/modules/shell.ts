@@ -14,15 +14,15 @@ import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../../groups.js';
 import { resolveHost } from '../../hosts.js';
 import type { RunbookStep } from '../../runbook.js';
 import type { ShellResult } from '../../shell/shell.js';
+import { conjunctsOf } from '../claims.js';
 import { merge } from '../documents.js';
 import { render } from '../jinja/evaluate.js';
 import { quote } from '../jinja/filters.js';
-import { isMapping, isWhollyUnknown, type Mapping, mappingOf, textOf } from '../jinja/values.js';
+import { isMapping, isWhollyUnknown, listOf, type Mapping, mappingOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
-import { adviceFor, type Call, NOTHING, type Outcome, withNamedExpressions } from './call.js';
+import { adviceFor, type Call, holdsFor, NOTHING, type Outcome, withNamedExpressions } from './call.js';
 import { reliableOutput } from './outputs.js';
 import { withOwnNode } from './own-node.js';
-import { isLastAttempt, withoutVersionFilters } from './retries.js';
 
 /** Package commands stay in the plan: rules judge them, and they decide which version a restart starts. */
 const NODE_PACKAGES =
@@ -105,6 +105,27 @@ const isIgnoredCheck = (call: Call, { document }: RunbookStep): boolean =>
 export function variablesOf({ scope, environment }: Call): Map<string, string> {
   const variables = merge(scope.environments.map((layer) => mappingOf(render(layer, environment))));
   return new Map(Object.entries(variables).map(([name, value]) => [name, textOf(value)]));
+}
+
+const isAboutVersion = (text: string): boolean =>
+  /version(?!\w*\.(?:stdout|resources))|(?<![\d.])1\.\d+\.\d/i.test(text) && !/ready|\.rc\b|succe|failed/i.test(text);
+const VERSION_FILTER = /\|\s*grep (?:-[qFwE]+ )*['"]?v?1\.\d+[\w.+-]*['"]?(?=\s*(?:\||$))/g;
+
+const conditionsOf = ({ task }: Call): string[] => listOf(task.fields['until']).map(textOf).flatMap(conjunctsOf);
+
+/** The version that a node reports after an upgrade is not simulated, so it is assumed to be the one that a task waits for. */
+const withoutVersionFilters = (command: string): string => command.replaceAll(VERSION_FILTER, '');
+
+/**
+ * Decides which attempt of a retried task is the last.
+ * Without `until`, a task is retried until it succeeds (ansible-core's executor/task_executor.py).
+ */
+function isLastAttempt(call: Call, attempt: Mapping): boolean | undefined {
+  const { task } = call;
+  const result = 'failed_when' in task.fields ? { ...attempt, failed: holdsFor(call, 'failed_when', attempt) } : attempt;
+  if (!('until' in task.fields)) return typeof result['failed'] === 'boolean' ? !result['failed'] : undefined;
+  const until = conditionsOf(call).filter((condition) => !isAboutVersion(condition));
+  return until.length === 0 ? undefined : holdsFor({ ...call, task: { ...task, fields: { ...task.fields, until } } }, 'until', result);
 }
 
 /** `toResult` gives the module's result for an attempt, which `until` is evaluated on. */

@@ -1,9 +1,12 @@
+import { installationsOf } from '../../../kubernetes/addons/installations.js';
+import { callsOf } from '../../../model/effects.js';
+import { qualifiedName } from '../../../model/resource.js';
 import { ADDON_STEPS } from '../../../registry/addons/steps.js';
 import { PLATFORM_STEPS } from '../../../registry/platforms/steps.js';
 import type { Inventory } from '../../../model/inventory.js';
-import type { Plan } from '../../../model/plan.js';
+import { everyStep, type Plan, type Step } from '../../../model/plan.js';
 import { withEdits } from '../../edits/resolve.js';
-import { withAddonSettings } from './addon-commands.js';
+import { significantCalls } from '../parse.js';
 import { withClusterUpgrades } from './cluster-upgrades.js';
 import { withReleases } from './helm.js';
 import { withDistributions } from './distributions.js';
@@ -12,13 +15,43 @@ import { withKubeletPackages } from './package-upgrades.js';
 import { withRemovedNodes } from './node-removal.js';
 import { withPoolSizes } from './pool-sizes.js';
 import { withPowerCommands } from './power.js';
-import { withScriptedReboots } from './reboots.js';
+import { rewriteActions } from './rewrite.js';
 import { withManifests, withUnsupervisedPods } from './static-pods.js';
 import { withSelectedWorkloads } from './workloads.js';
 import { withRecoveryGates } from './recovery.js';
 import { withRolloutTargets } from './rollout-targets.js';
 import { withRollouts } from './rollouts.js';
 import { withUnknownUpgrades } from './unknown-upgrades.js';
+
+/** Finds the installations whose setting a command changes. */
+const withAddonSettings = (plan: Plan, inventory: Inventory): Plan =>
+  rewriteActions(plan, (step) => {
+    const [call, ...others] = step.effects?.flow === 'sequential' ? significantCalls(callsOf(step)) : [];
+    if (!call?.addonSetting || others.length > 0) return undefined;
+    const { addon, value, namespace, names } = call.addonSetting;
+    const addonSettings = installationsOf(inventory)
+      .filter((one) => one.settings === addon && (namespace ?? one.namespace) === one.namespace && (names?.includes(one.name) ?? true))
+      .map((installation) => ({ installation: qualifiedName(installation), value }));
+    return addonSettings.length === 0 ? undefined : [{ ...step, addonSettings, affects: step.affects ?? {} }];
+  });
+
+/** `sleep`, or `kubectl wait` for a node. */
+function isWaitingCommand(step: Step | undefined): boolean {
+  if (step?.kind !== 'action' || step.at.fields?.['action'] !== 'command') return false;
+  return step.action === 'wait' || (step.action === 'gate' && (step.gates[0] === 'node-ready' || step.gates[0] === 'node-not-ready'));
+}
+
+/** A reboot command returns at once. If the next command waits, that is all the waiting that the plan does. */
+function withScriptedReboots(plan: Plan): Plan {
+  const groups = everyStep(plan.steps).filter((step) => step.kind === 'each' || step.kind === 'sequence');
+  const scripted = new Set([plan, ...groups].flatMap(({ steps }) => steps.filter((_, index) => isWaitingCommand(steps[index + 1]))));
+  return rewriteActions(plan, (step) => {
+    const { unawaited, ...rest } = step;
+    // The next command does not run between the batches of a step.
+    const hasBatches = step.batch !== undefined || step.maxUnavailable !== undefined;
+    return unawaited && scripted.has(step) && !hasBatches ? [{ ...rest, async: true }] : undefined;
+  });
+}
 
 const PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
   ...PLATFORM_STEPS,
