@@ -1,5 +1,5 @@
 /** Reduces a value without a known schema to what can be compared and is no credential. Strings are kept by allow-list. */
-import { isRecord, type Json, stringOf } from '../model/values.js';
+import { isRecord, type Json, stringOf, unlessThrows } from '../model/values.js';
 import { REDACTED } from '../kubernetes/kept-fields.js';
 import { maskedMessage } from '../read/kubectl/allow-lists/messages.js';
 import { withoutSecrets } from '../source/secrets/find.js';
@@ -40,11 +40,7 @@ const plainCondition = (condition: Json): Json =>
 
 function plainText(text: string, key: string, depth: number): string {
   if (/^[[{]/.test(text) && text.length <= MAX_JSON_LENGTH) {
-    try {
-      return JSON.stringify(plainValue(JSON.parse(text), key, depth + 1));
-    } catch {
-      return REDACTED;
-    }
+    return unlessThrows(() => JSON.stringify(plainValue(JSON.parse(text), key, depth + 1))) ?? REDACTED;
   }
   const isPlain = SWITCH_OR_VERSION.test(text) || addressesIn(text).length > 0 || (STATE_KEY.test(key) && STATE.test(text));
   return isPlain ? text : REDACTED;

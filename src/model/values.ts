@@ -94,9 +94,12 @@ export function numericAt(root: unknown, path: string): number | undefined {
 
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-export function jsonOrUndefined(text: string): unknown {
+export const jsonOrUndefined = (text: string): unknown => unlessThrows(() => JSON.parse(text));
+
+/** The result of a parser or a system call, or undefined if that call throws. */
+export function unlessThrows<T>(call: () => T): T | undefined {
   try {
-    return JSON.parse(text);
+    return call();
   } catch {
     return undefined;
   }

@@ -7,8 +7,6 @@ export interface TrackedCheck {
   readonly after: string;
   /** Added to the priority while it succeeds, or subtracted while it fails if negative. With 0, a failure releases the address. */
   readonly weight: number;
-  /** `init_fail`: it counts as failed from keepalived's start until it succeeds. */
-  readonly failsAtStart?: true;
   /** The port on the host itself that it connects to, if its command shows one. */
   readonly port?: number;
   readonly place: Place;
@@ -20,8 +18,6 @@ export interface VrrpInstance extends Located {
   /** Set if the host is a node of the cluster. */
   readonly node?: string;
   readonly priority?: number;
-  /** `state MASTER`; undefined if the state is not set. */
-  readonly startsAsMaster: boolean | undefined;
   /** False with `nopreempt`. */
   readonly preempts: boolean;
   readonly takeover?: string;

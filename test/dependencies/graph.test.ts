@@ -1,3 +1,4 @@
+import { joinFragments } from '../../src/read/join/join.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { apiEndpointsOf } from '../../src/kubernetes/dependencies/api-endpoints.js';
@@ -6,11 +7,13 @@ import { workloadsOwnedBy } from '../../src/kubernetes/dependencies/extractors/o
 import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import { allowsAddress } from '../../src/kubernetes/dependencies/network-policies.js';
 import { differenceAfterRestart } from '../../src/judge/relations/recreation.js';
-import { inventoryOfManifests } from '../../src/gitops/desired/graph.js';
+import { applyAlone } from '../../src/gitops/desired/graph.js';
 import { objectsIn } from '../../src/read/desired-object.js';
 import { hostsIn } from '../../src/read/kubectl/references/hosts.js';
 import { parseInput } from '../../src/read/parse.js';
 import { deployment, dump, edgesOf, env, inventoryOf, NODES, object, pod, readAll, service, template } from './objects.js';
+
+const inventoryOfManifests = (objects) => joinFragments(applyAlone(objects).fragments).inventories[0];
 
 const test = suite('dependency graph');
 const HEAD = 'apiVersion: premortem.dev/v1alpha1\nkind: ClusterInventory\nmetadata: { name: a }\n';

@@ -60,7 +60,7 @@ export function watchedBy(instance: Entry, entries: readonly Entry[]): FloatingA
     const fall = amount('fall', script.body)?.value ?? SCRIPT.fall;
     const place = weight?.place ?? { ...script.place, key: true as const };
     const port = /(?:localhost|127\.0\.0\.1|\[::1\])[: /](\d{2,5})\b/.exec(entry('script', script.body)?.words.join(' ') ?? '')?.[1];
-    const details = { ...(entry('init_fail', script.body) && { failsAtStart: true as const }), ...(port && { port: Number(port) }) };
+    const details = port && { port: Number(port) };
     return [{ name, after: formatDuration(Math.round(interval * fall * 1000)), weight: weight?.value ?? 0, ...details, place }];
   });
 }

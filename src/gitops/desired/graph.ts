@@ -1,5 +1,3 @@
-import type { Inventory } from '../../model/inventory.js';
-import { joinFragments } from '../../read/join/join.js';
 import { readDocument } from '../../read/kubectl/kubectl.js';
 import { type Applied, applyManifests } from './apply.js';
 import { type DesiredObject, keyOf, kindOf } from '../../read/desired-object.js';
@@ -18,7 +16,3 @@ export function applyAlone(all: readonly DesiredObject[]): Applied {
   const replaced = declared.filter((object) => objects.get(keyOf(object)) !== object);
   return applyManifests(observed, { objects, previous: byKey(replaced), replaced, autoscalers: [] });
 }
-
-/** The inventory of rendered manifests without a snapshot, for `graphOf`. Undefined if they state nothing. */
-export const inventoryOfManifests = (objects: readonly DesiredObject[]): Inventory | undefined =>
-  joinFragments(applyAlone(objects.filter((object) => !isObserved(object))).fragments).inventories[0];

@@ -1,7 +1,7 @@
 /** Masks the credentials in the values of a rendered diff. */
 import { parseBase64 } from '../../model/base64.js';
 import { memoizeRecent } from '../../model/memoize.js';
-import { isRecord, type Json, recordAt } from '../../model/values.js';
+import { isRecord, type Json, recordAt, unlessThrows } from '../../model/values.js';
 import { findSecrets, maskSpans, TEXT } from '../../source/secrets/find.js';
 import { createMasker } from '../../source/secrets/masker.js';
 import { isSecretVariable } from '../../source/secrets/names.js';
@@ -63,11 +63,7 @@ function maskArguments(items: readonly string[]): string[] {
 }
 
 function decoded(text: unknown): string[] {
-  try {
-    return [parseBase64(String(text)).trim()];
-  } catch {
-    return [];
-  }
+  return unlessThrows(() => [parseBase64(String(text)).trim()]) ?? [];
 }
 
 /** The credentials in `objects` are also masked where a template has copied them to. `names` are those of objects and namespaces. */

@@ -6,7 +6,7 @@ import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
 import { RE2JS } from 're2js';
 import { firstOf } from '../../model/list.js';
 import { lazy, memoize, memoizeRecent } from '../../model/memoize.js';
-import { fieldOf, isRecord, recordOf } from '../../model/values.js';
+import { fieldOf, isRecord, recordOf, unlessThrows } from '../../model/values.js';
 import { pick } from '../desired/values.js';
 import { SCHEMA_FORMATS } from './formats.js';
 import { containsUnknown } from './placeholders.js';
@@ -36,13 +36,7 @@ const ajv = lazy(
 );
 
 /** False if the schema is invalid, in which case the API server would not have taken its definition. */
-const compile = memoizeRecent((text): ValidateFunction | false => {
-  try {
-    return ajv().compile(JSON.parse(text));
-  } catch {
-    return false;
-  }
-}, MAX_CACHED);
+const compile = memoizeRecent((text): ValidateFunction | false => unlessThrows(() => ajv().compile(JSON.parse(text))) ?? false, MAX_CACHED);
 
 const SIZES = ['minLength', 'maxLength', 'minItems', 'maxItems', 'minProperties', 'maxProperties'];
 const INT32 = { minimum: -(2 ** 31), maximum: 2 ** 31 - 1 };

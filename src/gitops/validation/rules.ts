@@ -5,7 +5,7 @@
 import { type ASTNode, Environment } from '@marcbachmann/cel-js';
 import { isEqual } from '../../model/equal.js';
 import { lazy, memoizeRecent } from '../../model/memoize.js';
-import { fieldOf, isRecord, recordsOf, textAt } from '../../model/values.js';
+import { fieldOf, isRecord, recordsOf, textAt, unlessThrows } from '../../model/values.js';
 import { goPattern } from './constraints.js';
 import { containsUnknown, UNKNOWN } from './placeholders.js';
 import type { Schema } from './schema.js';
@@ -20,13 +20,7 @@ interface Scope {
 
 const environment = lazy(() => new Environment({ unlistedVariablesAreDyn: true, enableOptionalTypes: true }));
 
-const parse = memoizeRecent((rule): ASTNode | false => {
-  try {
-    return environment().parse(rule).ast;
-  } catch {
-    return false;
-  }
-}, 5000);
+const parse = memoizeRecent((rule): ASTNode | false => unlessThrows(() => environment().parse(rule).ast) ?? false, 5000);
 
 /** The messages of the rules that are false. A rule about `oldSelf` applies only to an update. */
 export function violatedRules(self: unknown, oldSelf: unknown, schema: Schema): string[] {
@@ -135,11 +129,7 @@ function call(name: string, [first, ...others]: readonly ASTNode[], scope: Scope
   if (typeof subject !== 'string' || typeof argument !== 'string') return UNKNOWN;
   if (name === 'startsWith' || name === 'endsWith') return subject[name](argument);
   if (name === 'contains') return subject.includes(argument);
-  try {
-    return name === 'matches' ? goPattern(argument).test(subject) : UNKNOWN;
-  } catch {
-    return UNKNOWN;
-  }
+  return unlessThrows(() => (name === 'matches' ? goPattern(argument).test(subject) : UNKNOWN)) ?? UNKNOWN;
 }
 
 function comprehend(name: string, items: readonly unknown[], variable: string, body: ASTNode, { variables, budget }: Scope): unknown {

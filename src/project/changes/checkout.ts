@@ -1,5 +1,6 @@
 import { existsSync, type Dirent, mkdirSync, readdirSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, parse, relative, resolve, sep } from 'node:path';
+import { unlessThrows } from '../../model/values.js';
 import { plural } from '../../report/text/phrases.js';
 import { CommandError } from '../errors.js';
 import { isInputOrConfigName } from '../discovery/files.js';
@@ -147,11 +148,7 @@ function placeLink({ top, home }: Repository, path: string, target: string): boo
 }
 
 function linkAt(file: string): string | undefined {
-  try {
-    return readlinkSync(file);
-  } catch {
-    return undefined;
-  }
+  return unlessThrows(() => readlinkSync(file));
 }
 
 /** Creates a symlink if possible. If not (Windows needs a privilege), a reference to the file reports it as missing. */
@@ -221,9 +218,8 @@ function surround(top: string, root: string): void {
 
 /** Lists a folder. If it can be entered but not listed, returns only its configuration file. */
 function entriesOf(folder: string): readonly Pick<Dirent, 'name' | 'isFile'>[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true });
-  } catch {
-    return [{ name: 'premortem.yaml', isFile: () => true }].filter(({ name }) => existsSync(join(folder, name)));
-  }
+  return (
+    unlessThrows(() => readdirSync(folder, { withFileTypes: true })) ??
+    [{ name: 'premortem.yaml', isFile: () => true }].filter(({ name }) => existsSync(join(folder, name)))
+  );
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { unlessThrows } from '../../model/values.js';
 import { CommandError, quoted } from '../errors.js';
 import { normalizePath } from '../discovery/files.js';
 
@@ -141,9 +142,5 @@ export function repositoryOf(folder: string): string | undefined {
 
 /** The output of git. Undefined if it fails. */
 function tryGit(args: readonly string[]): string | undefined {
-  try {
-    return git(args).toString('utf8');
-  } catch {
-    return undefined;
-  }
+  return unlessThrows(() => git(args).toString('utf8'));
 }

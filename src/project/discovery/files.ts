@@ -1,6 +1,7 @@
 import { closeSync, type Dirent, fstatSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import { isUtf8 } from 'node:buffer';
 import { isAbsolute, join, normalize, resolve, sep } from 'node:path';
+import { unlessThrows } from '../../model/values.js';
 import { isDocument } from '../../source/file-names.js';
 import { bundleOf } from './bundles.js';
 import { isOnlyInLogs } from '../../source/dump-logs.js';
@@ -233,11 +234,10 @@ export function normalizePath(path: string): string {
 
 /** The same value for all spellings of one file's path. */
 export function canonicalPath(file: string): string {
-  try {
-    return file === STDIN ? file : normalizePath(realpathSync(file));
-  } catch {
-    return normalizePath(isAbsolute(file) ? file : join(process.cwd(), file));
-  }
+  return (
+    unlessThrows(() => (file === STDIN ? file : normalizePath(realpathSync(file)))) ??
+    normalizePath(isAbsolute(file) ? file : join(process.cwd(), file))
+  );
 }
 
 /** Throws if more than one argument is standard input. */

@@ -1,5 +1,6 @@
 import { type Dirent, readdirSync, readlinkSync } from 'node:fs';
 import { isAbsolute, resolve } from 'node:path';
+import { unlessThrows } from '../../model/values.js';
 import { matchesGlob } from '../../source/paths.js';
 import { isSkippedName, normalizePath } from './files.js';
 import { isCheckoutRoot } from '../changes/checkout-root.js';
@@ -53,11 +54,7 @@ function isStandIn(path: string): boolean {
 }
 
 function entries(folder: string) {
-  try {
-    return readdirSync(folder === '' ? '.' : folder, { withFileTypes: true });
-  } catch {
-    return [];
-  }
+  return unlessThrows(() => readdirSync(folder === '' ? '.' : folder, { withFileTypes: true })) ?? [];
 }
 
 const matchesSegment = (name: string, part: string): boolean =>

@@ -6,7 +6,7 @@ import { delimiter, isAbsolute, join } from 'node:path';
 import { pick } from '../../gitops/desired/values.js';
 import { RenderError } from '../../gitops/render/tools.js';
 import { cached } from '../../model/cached.js';
-import { fieldOf, hasContent, type Json, recordAt, recordOf, recordsOf, stringOf, textAt } from '../../model/values.js';
+import { fieldOf, hasContent, type Json, recordAt, recordOf, recordsOf, stringOf, textAt, unlessThrows } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 
 /** `Entry` in helm/helm `pkg/repo/v1/chartrepo.go`, without `pass_credentials_all`, which sends them to any host that an index names. */
@@ -16,11 +16,7 @@ const DOCKER_HUB = { hosts: /^(?:registry-1\.)?docker\.io$/, address: 'https://i
 
 /** A relative path is not read: it would lie in the pull request. */
 function readConfiguration(file: string): Json {
-  try {
-    return isAbsolute(file) ? recordOf(parseYaml(file, readFileSync(file, 'utf8')).documents[0]) : {};
-  } catch {
-    return {};
-  }
+  return unlessThrows(() => (isAbsolute(file) ? recordOf(parseYaml(file, readFileSync(file, 'utf8')).documents[0]) : {})) ?? {};
 }
 
 const urlOf = (text: string): URL | undefined => (URL.canParse(text) ? new URL(text) : undefined);

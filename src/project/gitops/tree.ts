@@ -2,6 +2,7 @@ import { type Dirent, existsSync, readdirSync, readFileSync, readlinkSync, realp
 import { dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { type FileRole, onlyDeclaresObjects, roleOf } from '../../gitops/desired/classify.js';
 import { isEqual } from '../../model/equal.js';
+import { unlessThrows } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { bundleOf } from '../discovery/bundles.js';
 import { isSkippedName, normalizePath, readTextFile } from '../discovery/files.js';
@@ -221,9 +222,5 @@ function repositoryRoot(folder: string): string {
 
 /** Input discovery reports folders that cannot be listed. */
 function entriesOf(folder: string): Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true });
-  } catch {
-    return [];
-  }
+  return unlessThrows(() => readdirSync(folder, { withFileTypes: true })) ?? [];
 }

@@ -62,7 +62,6 @@ export function joinVirtualIps(cluster: Cluster, nodes: readonly Node[]): Pick<I
       const node = host === undefined ? undefined : findMember(host, index)?.name;
       return {
         ...known<Partial<VrrpInstance>>({ host, node, priority, takeover }),
-        startsAsMaster: first,
         preempts: returns,
         checks: watched,
         at,

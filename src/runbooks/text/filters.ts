@@ -1,6 +1,6 @@
 /** Text filters, evaluated on known input. Any option that is not listed makes the output unknown. */
 import { encodeBase64, parseBase64 } from '../../model/base64.js';
-import { lookUp } from '../../model/values.js';
+import { lookUp, unlessThrows } from '../../model/values.js';
 import { awk } from './awk/program.js';
 import { type Filter, giveUp, joinLines, known, splitLines, splitWords, unescape, knownArguments } from './evaluation.js';
 import { grep } from './grep.js';
@@ -89,11 +89,7 @@ const onLines =
 
 /** Scripts encode JSON objects to pass them through a `for` loop. Unknown values survive the round trip. */
 function decodeBase64(text: string): string {
-  try {
-    return parseBase64(text);
-  } catch {
-    return giveUp();
-  }
+  return unlessThrows(() => parseBase64(text)) ?? giveUp();
 }
 
 export const FILTERS: Readonly<Record<string, Filter>> = {

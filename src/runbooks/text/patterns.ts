@@ -1,6 +1,6 @@
 /** Globs and regular expressions from a runbook. One that could backtrack for long is not evaluated. */
 import { escapeRegex } from '../../model/regex.js';
-import { lookUp } from '../../model/values.js';
+import { lookUp, unlessThrows } from '../../model/values.js';
 import { giveUp, known, type Spend } from './evaluation.js';
 
 const MAX_BACKTRACKING = 20_000_000;
@@ -50,11 +50,7 @@ export function regexFor(pattern: string, subject: string, spend: Spend, flags =
   const cost = backtracking(source, subject.length);
   if (cost > MAX_BACKTRACKING) giveUp();
   spend(0.1 + pattern.length / 100 + cost / BACKTRACKING_PER_OPERATION);
-  try {
-    return new RegExp(source, `s${flags}`);
-  } catch {
-    return giveUp();
-  }
+  return unlessThrows(() => new RegExp(source, `s${flags}`)) ?? giveUp();
 }
 
 export const matchesShellGlob = (subject: string, glob: string, spend: Spend): boolean =>

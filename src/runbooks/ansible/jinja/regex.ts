@@ -1,3 +1,5 @@
+import { unlessThrows } from '../../../model/values.js';
+
 const MAX_BACKTRACKING = 5_000_000;
 
 /** Compiles a Python regular expression. Undefined if it is invalid, or if matching `subject` could take long. */
@@ -10,9 +12,5 @@ export function boundedRegex(pattern: string, subject: string, flags = ''): RegE
   let attempts = 2 ** count(/\?/g) * (count(/\(/g) > 1 ? 2 ** count(/\|/g) : 1 + count(/\|/g));
   for (let repetition = count(/[*+{]/g) + 1; repetition > 0; repetition--) attempts *= (subject.length + repetition) / repetition;
   if (attempts > MAX_BACKTRACKING) return undefined;
-  try {
-    return new RegExp(pattern.replaceAll('(?P<', '(?<'), flags);
-  } catch {
-    return undefined;
-  }
+  return unlessThrows(() => new RegExp(pattern.replaceAll('(?P<', '(?<'), flags));
 }

@@ -1,5 +1,5 @@
 /** The command lines of jq and of yq (https://mikefarah.gitbook.io/yq), whose language is nearly the same. */
-import { isRecord } from '../../../model/values.js';
+import { isRecord, unlessThrows } from '../../../model/values.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { type Filter, giveUp, joinLines, type Output, type Spend, knownArguments } from '../evaluation.js';
 import { asText, fieldOf } from '../fields.js';
@@ -9,13 +9,8 @@ import { compile } from './parse.js';
 
 /** Documents follow each other, and each starts a line. */
 function parseJson(input: string): unknown[] {
-  const parse = (texts: readonly string[]): unknown[] | undefined => {
-    try {
-      return texts.filter((text) => text.trim() !== '').map((text) => JSON.parse(text));
-    } catch {
-      return undefined;
-    }
-  };
+  const parse = (texts: readonly string[]): unknown[] | undefined =>
+    unlessThrows(() => texts.filter((text) => text.trim() !== '').map((text) => JSON.parse(text)));
   return parse([input]) ?? parse(input.split(/\n(?=[^\s\]}])/)) ?? giveUp();
 }
 
