@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ACTIONS, GATES } from '../src/model/plan.js';
-import { inventoryReference, planReference } from '../src/tooling/reference.js';
+import { inventoryReference, planReference } from './reference-pages.js';
 
 const test = suite('reference pages');
 const pages = { plan: planReference(), inventory: inventoryReference() };

@@ -51,15 +51,14 @@ import { skew } from './relations/skew.js';
 import { staleReference } from './relations/stale-reference.js';
 import { step } from './relations/step.js';
 import { stop } from './relations/stop.js';
+import { retiredAddon, unlistedControllers } from './relations/uncovered-addons.js';
 import { upgrade } from './relations/upgrade.js';
 import { webhook } from './relations/webhook.js';
 import { workload } from './relations/workload.js';
 import { zone } from './relations/zone.js';
 import { operatorBudget } from './relations/operator-budget.js';
 import { addonVersion } from './relations/addon-version.js';
-import { retiredAddon } from './relations/retired-addon.js';
 import { upgradeWebhook } from './relations/upgrade-webhook.js';
-import { unlistedControllers } from './relations/unlisted-controllers.js';
 import { platformChange } from './relations/platform-change.js';
 import { unmanagedPods } from './relations/unmanaged-pods.js';
 

@@ -2,7 +2,7 @@ import { PLATFORM_MANIFESTS } from '../registry/platforms/manifests.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import { samePlace } from '../model/place.js';
-import type { Plan } from '../model/plan.js';
+import type { ActionStep, Plan, Step } from '../model/plan.js';
 import type { RunbookReading } from '../model/reading.js';
 import { locator } from '../source/location.js';
 import type { Source } from '../source/source.js';
@@ -14,7 +14,6 @@ import type { Parsed } from '../read/fragment.js';
 import { withExpandedPatterns } from '../runbooks/plan/patterns.js';
 import { withAppliedObjects } from '../runbooks/commands/resolve/applied-objects.js';
 import { withSetupToolUpgrades } from '../runbooks/commands/resolve/package-upgrades.js';
-import { withSequentialDrains } from './plan/drains.js';
 import { withReplacementDrains } from './plan/machines.js';
 import { withNewNodes } from './plan/new-nodes.js';
 import { withPoolRollouts } from './plan/node-pools.js';
@@ -101,6 +100,33 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
     invalid:
       readings.some(isInvalid) || pairing.isIncomplete || runbooks.pairs.length < pairing.pairs.length || valid.length < named.pairs.length,
   };
+}
+
+/** Whether a step is a `kubectl drain` command that may select several nodes. */
+const isMultiNodeDrain = ({ action, at, nodes, batch, unwritten }: ActionStep): boolean =>
+  action === 'drain' &&
+  at.fields?.['action'] === 'command' &&
+  unwritten !== true &&
+  batch === undefined &&
+  nodes !== undefined &&
+  (nodes.names.length > 1 || nodes.labels !== undefined || nodes.role !== undefined);
+
+/**
+ * Expands `kubectl drain` of several nodes as kubectl runs it: it cordons all of them, then drains them one by one (kubernetes/kubectl
+ * `pkg/cmd/drain/drain.go`, RunDrain).
+ */
+function withSequentialDrains(plan: Plan): Plan {
+  const expand = (step: Step): Step[] => {
+    if (step.kind !== 'action') return [{ ...step, steps: step.steps.flatMap(expand) }];
+    if (!isMultiNodeDrain(step)) return [step];
+    const { id, at, nodes } = step;
+    return [
+      { kind: 'action', id: `${id}/cordon`, at, action: 'cordon', ...(nodes && { nodes }), gates: [], unwritten: true },
+      { ...step, batch: 1 },
+    ];
+  };
+  const steps = plan.steps.flatMap(expand);
+  return steps.length === plan.steps.length && plan.steps.every(({ kind }) => kind === 'action') ? plan : { ...plan, steps };
 }
 
 /** The passes that resolve node names and batch sizes, and add the steps that the cluster's installer and provider perform. */

@@ -14,7 +14,6 @@ import { joinControlPlane, joinEndpoint, joinRoles, joinVersion, withManaged, wi
 import { joinEtcd } from './etcd.js';
 import { resolveGroupReferences } from './groups.js';
 import { joinDns } from './dns.js';
-import { joinCgroups } from './cgroups.js';
 import { type Unit, clustersOf } from './clusters.js';
 import { joinConnections } from './connections.js';
 import { type Cluster, withInferred } from './facts.js';
@@ -23,8 +22,8 @@ import { withHostLists } from './host-lists.js';
 import { matchHostReports, withHostFacts } from './host-reports.js';
 import { resolveNodeNames, withoutUnknownNodes } from './hosts.js';
 import { joinNamed, joinServices, joinWebhooks } from './named.js';
+import { joinCgroups, joinPools, withSchedulableServers } from './node-facts.js';
 import { joinNodes } from './nodes.js';
-import { withSchedulableServers } from './schedulable-servers.js';
 import { oneCluster } from './one-cluster.js';
 import { referenceProblems, reportDeclarations } from './references.js';
 import { withRequested } from './requested.js';
@@ -37,7 +36,6 @@ import { withAttachedVolumes } from './volumes.js';
 import { joinWorkloads } from './workloads.js';
 import { joinClusterObjects, withWorkloadState } from './cluster-objects.js';
 import { withFinishedPods } from './pods.js';
-import { joinPools } from './pools.js';
 import { withAddonFacts } from '../../kubernetes/addons/installations.js';
 
 /** One inventory for each cluster that the fragments speak of. Never throws. */

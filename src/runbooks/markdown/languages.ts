@@ -5,15 +5,8 @@
 import { lazy } from '../../model/memoize.js';
 import { type Kind, WORDS } from './disruptions.js';
 import { namesSoftware } from './prose/vocabulary.js';
-import { de } from './words/de.js';
 import { synonyms } from './words/en.js';
-import { es } from './words/es.js';
-import { fr } from './words/fr.js';
-import { it } from './words/it.js';
-import { ja } from './words/ja.js';
-import { ko } from './words/ko.js';
-import { pt } from './words/pt.js';
-import { ru } from './words/ru.js';
+import { de, es, fr, it, ja, ko, pt, ru } from './words/others.js';
 import { says } from './words/words.js';
 
 const ENTRIES = [synonyms, de, es, fr, it, ja, ko, pt, ru]

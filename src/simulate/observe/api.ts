@@ -1,14 +1,15 @@
+/** Detects outages of the API and of etcd. */
 import { list } from '../../model/list.js';
 import type { Cause, ClassKey } from '../../model/timeline.js';
-import type { LedgerEntry } from '../engine/ledger.js';
-import { type Machine, type Machines, stopCause } from '../nodes/machines.js';
-import { KUBERNETES_SERVICE_PATH } from '../connections/clients/watcher.js';
 import type { Balancer } from '../balancer/balancers.js';
 import { trackDisconnectedClients } from '../balancer/disconnected-clients.js';
 import { ENDPOINT_HAZARD } from '../balancer/own-endpoints.js';
-import { TLS_HANDSHAKE_TIMEOUT } from '../engine/timing.js';
-import type { Observer } from './observer.js';
+import { KUBERNETES_SERVICE_PATH } from '../connections/clients/watcher.js';
+import type { LedgerEntry } from '../engine/ledger.js';
+import { BRIEF_IMPACT_THRESHOLD, TLS_HANDSHAKE_TIMEOUT } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
+import { type Machine, type Machines, stopCause } from '../nodes/machines.js';
+import type { Observer } from './observer.js';
 
 const noMemberCause = (balancer: Balancer, at: number): Cause => ({
   at,
@@ -161,5 +162,23 @@ export function observeApi({ population, machines, rotation, etcd, clock, ledger
           : null,
       );
     }
+  };
+}
+
+/** Loss of quorum, and leader elections. The leader is unknown, so an election is only a possible impact. Brief ones are not reported. */
+export function observeEtcd({ population, etcd, clock, ledger }: World): Observer {
+  let awaited = 0;
+  const harm = (exposure: boolean, causes: readonly Cause[]): LedgerEntry => ({ nodes: population.total, exposure, causes });
+  return () => {
+    const quorum = etcd?.quorum();
+    const lost = quorum !== undefined && !quorum.has;
+    ledger.state('etcd-no-quorum', 'etcd', lost ? harm(false, quorum.causes) : null);
+    const election = etcd?.election();
+    if (!election || election.until - election.from < BRIEF_IMPACT_THRESHOLD) return;
+    const electing = !lost && clock.now < election.until;
+    ledger.state('etcd-no-quorum', 'election', electing ? harm(true, [election.cause]) : null);
+    if (!electing || awaited === election.until) return;
+    awaited = election.until;
+    clock.wake(election.until);
   };
 }

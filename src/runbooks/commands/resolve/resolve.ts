@@ -1,5 +1,6 @@
-import { installationsOf } from '../../../kubernetes/addons/installations.js';
-import { callsOf } from '../../../model/effects.js';
+import { fromAddons, installationsOf } from '../../../kubernetes/addons/installations.js';
+import { installationsCheckedBy } from '../../../kubernetes/addons/recovery.js';
+import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { ADDON_STEPS } from '../../../registry/addons/steps.js';
 import { PLATFORM_STEPS } from '../../../registry/platforms/steps.js';
@@ -8,17 +9,15 @@ import { everyStep, type Plan, type Step } from '../../../model/plan.js';
 import { withEdits } from '../../edits/resolve.js';
 import { significantCalls } from '../parse.js';
 import { withClusterUpgrades } from './cluster-upgrades.js';
-import { withReleases } from './helm.js';
 import { withDistributions } from './distributions.js';
 import { withReplacedBinaries, withRuntimePackages } from './installations.js';
 import { withKubeletPackages } from './package-upgrades.js';
 import { withRemovedNodes } from './node-removal.js';
 import { withPoolSizes } from './pool-sizes.js';
 import { withPowerCommands } from './power.js';
-import { rewriteActions } from './rewrite.js';
+import { rewriteActions, simulatedAs } from './rewrite.js';
 import { withManifests, withUnsupervisedPods } from './static-pods.js';
-import { withSelectedWorkloads } from './workloads.js';
-import { withRecoveryGates } from './recovery.js';
+import { withReleases, withSelectedWorkloads } from './workloads.js';
 import { withRolloutTargets } from './rollout-targets.js';
 import { withRollouts } from './rollouts.js';
 import { withUnknownUpgrades } from './unknown-upgrades.js';
@@ -50,6 +49,25 @@ function withScriptedReboots(plan: Plan): Plan {
     // The next command does not run between the batches of a step.
     const hasBatches = step.batch !== undefined || step.maxUnavailable !== undefined;
     return unawaited && scripted.has(step) && !hasBatches ? [{ ...rest, async: true }] : undefined;
+  });
+}
+
+const CLIENTS = new Set(['kubectl', 'oc', 'curl', ...fromAddons(({ clients }) => clients)]);
+
+/** Turns commands that wait for the recovery of an add-on into gates. */
+function withRecoveryGates(plan: Plan, inventory: Inventory): Plan {
+  return rewriteActions(plan, (step) => {
+    const { action, command, affects, effects } = step;
+    if (action !== 'run' || command === undefined || affects || effects?.flow === 'unchecked') return undefined;
+    // A check that runs once only prints a state.
+    if (!callsOf(step).some(({ waits }) => waits)) return undefined;
+    // Only the check itself may be unrecognized, so that no other command is hidden.
+    const [check, ...others] = callsOf(step).filter((call) => !isReadOnlyCall(call));
+    const onlyChecks =
+      !check ||
+      (others.length === 0 && check.effect.kind === 'unknown' && !check.looksDisruptive && !check.manifest && CLIENTS.has(check.program));
+    if (!onlyChecks || installationsCheckedBy(inventory, { command }).length === 0) return undefined;
+    return [simulatedAs(step, { action: 'gate', gates: [{ command }, ...step.gates] })];
   });
 }
 

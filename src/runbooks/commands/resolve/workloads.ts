@@ -1,14 +1,15 @@
-/** kubectl commands on several workloads, or on those that a selector matches. */
+/** Resolves the workloads that a command reaches through a selector or a Helm release. */
 import { matchesSelectorString } from '../../../kubernetes/selector.js';
-import { normalizeReference } from '../../../model/workload-ref.js';
 import type { Effect, WorkloadQuery } from '../../../model/effects.js';
-import { type Inventory, type Workload, workloadAliases } from '../../../model/inventory.js';
+import { type Inventory, type Workload, workloadAliases, workloadPath } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import type { ActionStep, Caveat, Plan, Step } from '../../../model/plan.js';
+import { normalizeReference } from '../../../model/workload-ref.js';
 import { asKubeProxyRestart } from '../../plan/kube-proxy.js';
 import { soleEffect } from '../run-step.js';
 import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 
+/** kubectl commands on several workloads, or on those that a selector matches. */
 interface Selection {
   readonly references: readonly string[];
   readonly caveats: readonly Caveat[];
@@ -88,4 +89,27 @@ function onWorkloads(
   const { wait, caveats = [], ...shared } = step;
   const steps = references.map((workload, index) => on({ ...shared, id: `${step.id}/${index + 1}`, gates: [], unwritten: true }, workload));
   return { kind: 'parallel', id: step.id, at: step.at, gates: step.gates, ...(wait && { wait }), caveats, unwritten: true, steps };
+}
+
+/** Lists the workloads of uninstalled releases under `affects`. */
+export const withReleases = (plan: Plan, inventory: Inventory): Plan =>
+  rewriteActions(plan, (step) => {
+    const uninstalls = inferredEffects(step).calls.flatMap(({ effect }) => (effect.kind === 'uninstall' ? [effect] : []));
+    if (uninstalls.length === 0) return undefined;
+    const workloads = inventory.workloads
+      .filter((workload) =>
+        uninstalls.some(({ releases, namespace }) => releases.some((release) => belongsTo(workload, release, namespace))),
+      )
+      .map(workloadPath);
+    if (workloads.length === 0) return undefined;
+    return [{ ...step, affects: { workloads }, at: { ...step.at, fields: { ...step.at.fields, affects: 'command' } } }];
+  });
+
+/**
+ * Charts label and name their objects after the release (https://helm.sh/docs/chart_best_practices/labels/, `fullname` in `helm create`).
+ */
+function belongsTo({ name, namespace, labels }: Workload, release: string, releaseNamespace: string | undefined): boolean {
+  if (releaseNamespace !== undefined && namespace !== undefined && releaseNamespace !== namespace) return false;
+  const instance = labels?.['app.kubernetes.io/instance'];
+  return instance === undefined ? name === release || name.startsWith(`${release}-`) : instance === release;
 }

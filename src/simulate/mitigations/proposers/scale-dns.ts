@@ -1,7 +1,17 @@
+/** Proposes more pods for cluster DNS. */
 import { exactDuration } from '../../../model/duration.js';
 import { placeOf, samePlace } from '../../../model/place.js';
-import type { ActionStep } from '../../../model/plan.js';
-import { type MitigationCandidate, insertedStep, type Proposer, type MitigationContext } from '../mitigation.js';
+import type { Action, ActionStep } from '../../../model/plan.js';
+import {
+  formatStepIds,
+  insertedStep,
+  type MitigationCandidate,
+  type MitigationContext,
+  propose,
+  type Proposer,
+  replaceSteps,
+  stepsCausing,
+} from '../mitigation.js';
 import { isDnsDaemonSet } from './move-dns.js';
 
 /** Adds as many DNS pods as were missing at the worst point of an overload. */
@@ -53,3 +63,18 @@ function scaled(
     cost,
   };
 }
+
+const SCALES: ReadonlySet<Action> = new Set<Action>(['scale']);
+/** With two replicas, DNS survives the loss of one. */
+const MIN_REPLICAS = 2;
+
+/** Keeps two DNS pods in steps that scale to fewer. */
+export const keepDns: Proposer = (situation) => {
+  const steps = stepsCausing(situation, ['dns-resolution'], SCALES).filter(({ replicas = MIN_REPLICAS }) => replicas < MIN_REPLICAS);
+  if (steps.length === 0) return [];
+  return propose(situation, {
+    change: `keep two DNS pods in ${formatStepIds(steps.map(({ id }) => id))}`,
+    kind: 'step',
+    plan: replaceSteps(situation.plan, steps, (step) => [{ ...step, replicas: MIN_REPLICAS }]),
+  });
+};

@@ -1,6 +1,6 @@
 /** Renders the reference pages of the manual from the JSON Schemas. */
-import { SCHEMAS, standalone, STEPS } from '../read/schema/schemas.js';
-import { baseName } from '../source/paths.js';
+import { SCHEMAS, standalone, STEPS } from '../src/read/schema/schemas.js';
+import { baseName } from '../src/source/paths.js';
 
 interface Definition {
   readonly $ref?: string;

@@ -1,0 +1,84 @@
+/** Proposes to wait for the members of a load balancer, or to change how the balancer checks and drops them. */
+import { balancerTraitsOf } from '../../../kubernetes/balancers/vendors.js';
+import { describeDuration, exactDuration } from '../../../model/duration.js';
+import { apiBalancer } from '../../../model/inventory.js';
+import type { ActionStep, Step } from '../../../model/plan.js';
+import {
+  formatStepIds,
+  insertedStep,
+  perMember,
+  propose,
+  type Proposer,
+  replaceSteps,
+  stepsCausing,
+  stepsCausingStaleWatches,
+} from '../mitigation.js';
+
+/** Enables a member again before the next one is disabled, if the plan does so only later. */
+export const enableMemberFirst: Proposer = ({ inventory, plan, impacts }) => {
+  if (!impacts.some(({ kind, covered }) => kind === 'api-unavailable' && !covered)) return [];
+  const { steps } = plan;
+  for (const [index, step] of steps.entries()) {
+    if (!takesOut(step)) continue;
+    const back = steps.findIndex((other, at) => at > index && putsBack(other, step));
+    const next = steps.findIndex((other, at) => at > index && takesOut(other) && other.member !== step.member);
+    if (back < 0 || next < 0 || back < next) continue;
+    const enable = steps[back]!;
+    const reordered = steps.toSpliced(back, 1).toSpliced(next, 0, enable);
+    return [{ change: `run ${enable.id} before ${steps[next]!.id}`, kind: 'order', inventory, plan: { ...plan, steps: reordered } }];
+  }
+  return [];
+};
+
+const isMember = (step: Step): step is ActionStep => step.kind === 'action' && step.action === 'lb-member' && step.member !== undefined;
+const takesOut = (step: Step): step is ActionStep => isMember(step) && step.operation !== 'enable';
+const putsBack = (step: Step, out: ActionStep): boolean =>
+  isMember(step) && step.operation === 'enable' && step.member === out.member && step.loadBalancer === out.loadBalancer;
+
+const TAKES_OUT: ReadonlySet<ActionStep['action']> = new Set<ActionStep['action']>(['lb-member']);
+
+/** Waits until the load balancer has stopped sending new connections to a disabled member. */
+export const waitForDeregistration: Proposer = (situation) => {
+  const { inventory, plan } = situation;
+  const steps = stepsCausing(situation, ['api-unavailable'], TAKES_OUT).filter(({ operation }) => operation !== 'enable');
+  const lingers = Math.max(
+    0,
+    ...inventory.loadBalancers
+      .filter(({ name, fronts }) => fronts === 'kube-apiserver' && steps.some(({ loadBalancer = name }) => loadBalancer === name))
+      .map((balancer) => balancerTraitsOf(balancer).disableDelay?.most ?? 0),
+  );
+  if (steps.length === 0 || lingers === 0) return [];
+  return propose(situation, {
+    change: `wait ${describeDuration(lingers)} after ${formatStepIds(steps.map(({ id }) => id))}`,
+    kind: 'wait',
+    plan: replaceSteps(plan, steps, (step) => [{ ...step, wait: exactDuration(Math.max(lingers, step.wait?.most ?? 0)) }]),
+  });
+};
+
+/** After a connection is deleted, the load balancer answers the client's next packet with an RST. */
+export const deleteConnections: Proposer = (situation) => {
+  const { inventory } = situation;
+  const balancer = apiBalancer(inventory);
+  const members = new Set(balancer?.members?.map(({ node }) => node));
+  const steps = stepsCausingStaleWatches(situation).filter((step) =>
+    situation.steps.some((entry) => entry.step === step && entry.nodes.some((node) => members.has(node))),
+  );
+  if (steps.length === 0 || balancer === undefined || balancer.mode === 'pass-through') return [];
+  const deletion = (step: ActionStep, member: string | undefined): ActionStep =>
+    insertedStep(step, {
+      id: `delete-connections-after-${step.id}`,
+      action: 'lb-connections',
+      loadBalancer: balancer.name,
+      ...(member !== undefined && { member }),
+      duration: exactDuration(30_000),
+    });
+  const withDeletion = (step: ActionStep): Step[] =>
+    perMember(inventory, step, `forgotten-${step.id}`, (own, member) => [own, deletion(own, member)]);
+  return propose(situation, {
+    change: `delete the member's connections on ${balancer.name} after ${formatStepIds(steps.map((step) => step.id))}`,
+    now: `delete the member's connections on ${balancer.name}`,
+    kind: 'step',
+    who: 'network',
+    plan: replaceSteps(situation.plan, steps, withDeletion),
+  });
+};
