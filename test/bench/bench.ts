@@ -18,7 +18,7 @@ import { changeInFleet, changeInOne, gitopsRuns } from './gitops.js';
 import type * as Gate from './gate.js';
 import { judging } from './judge.js';
 import type * as NextWave from './next-wave.js';
-import { answers, largeDump, production } from './production.js';
+import { answers, largeDump, production, smallCluster } from './production.js';
 import type { inProcess as InProcess } from './simulate.js';
 import { longScript } from './runbook.js';
 
@@ -152,6 +152,7 @@ if (process.argv[2] === 'checks') {
 const SCALE_BENCHMARKS: Record<string, (size?: number) => unknown> = {
   production: (workers = 5000) => production(cli, folder, workers, 'batches'),
   answers: (workers = 500) => answers(cli, folder, workers, workers > 1000 ? 1 : 3),
+  small: () => smallCluster(cli, folder),
   serial: (workers = 5000) => production(cli, folder, workers, 'serial'),
   node: (workers = 5000) => production(cli, folder, workers, 'node'),
   dump: (workers = 5000) => largeDump(cli, folder, workers),

@@ -1,7 +1,7 @@
 /** `lint` on production-shaped clusters, against a process that only parses the same dump. Medians of three runs. */
 import { spawnSync } from 'node:child_process';
 import { statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { planOf, rollingPatch, writeDump } from './production-cluster.js';
 
 const METER = "process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())));";
@@ -81,4 +81,13 @@ export function largeDump(cli: string, folder: string, workers: number): void {
   const name = generate(folder, workers, 1, true);
   writeFileSync(join(folder, 'plan.json'), ONE_NODE);
   console.log(`${name}: lint ${describe(measure(folder, [cli, 'lint', 'cluster.json', 'plan.json']))}`);
+}
+
+/** `drainable` against `upgradable` on the typical cluster of the corpus, or else on examples/shop. Medians of nine alternating runs. */
+export function smallCluster(cli: string, folder: string): void {
+  const corpus = process.env.PREMORTEM_CORPUS;
+  const path = corpus ? resolve(corpus, 'typical-cluster') : resolve('examples/shop');
+  const rounds = Array.from({ length: 9 }, () => ['drainable', 'upgradable'].map((command) => measure(folder, [cli, command, path])));
+  const [drainable, upgradable] = [0, 1].map((index) => typical(rounds.map((round) => round[index])));
+  console.log(`${path}: drainable ${describe(drainable)}; upgradable ${describe(upgradable)}\n  ${ratio(drainable, upgradable, 2.5)}`);
 }

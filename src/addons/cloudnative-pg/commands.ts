@@ -36,7 +36,7 @@ const promote: Subcommand = {
 };
 
 export const commands: AddonCommands = {
-  kubectlPlugin: {
+  subcommands: {
     'cnpg maintenance set': maintenance(true),
     'cnpg maintenance unset': maintenance(false),
     'cnpg promote': promote,

@@ -5,9 +5,10 @@ import { machinesOf } from '../../model/machines.js';
 import { isPattern } from '../../model/pattern.js';
 import { token } from '../../model/place.js';
 import { type ActionStep, actionsOf, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
+import { valueAtKeys } from '../../model/values.js';
 import type { Source } from '../../source/source.js';
 import { inventoryWith } from '../validate/settings.js';
-import { normalize, valueAt } from '../../read/native/normalize.js';
+import { normalize } from '../../read/native/normalize.js';
 import { canonicalComponent } from '../../read/native/spellings.js';
 import { namesMatching } from '../../runbooks/plan/patterns.js';
 
@@ -29,7 +30,7 @@ export function canonicalPlan(plan: Plan, inventory: Inventory, sources: Readonl
       pointer: `${at.pointer}/set/${token(path)}${pointer.slice(prefix.length)}`,
     }));
     notes.push(...result.notes.map((note) => ({ ...note, plan: plan.name, cluster: inventory.name })));
-    return valueAt(result.document, ['spec', ...parts]);
+    return valueAtKeys(result.document, ['spec', ...parts]);
   }
 
   function resolve(step: Step): Step {

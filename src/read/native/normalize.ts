@@ -1,5 +1,6 @@
 import type { Finding } from '../../model/finding.js';
 import { type Place, tokens } from '../../model/place.js';
+import { valueAtKeys } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import type { Source } from '../../source/source.js';
 import { mismatches } from '../explain/mismatch.js';
@@ -44,7 +45,7 @@ export function normalize(title: string, written: unknown, source: Source | unde
       if (value === undefined || (Array.isArray(value) && alternatives.has(error.instancePath))) continue;
       if (document === written) document = structuredClone(written);
       const path = tokens(error.instancePath);
-      (valueAt(document, path.slice(0, -1)) as Record<string, unknown>)[path.at(-1)!] = value;
+      (valueAtKeys(document, path.slice(0, -1)) as Record<string, unknown>)[path.at(-1)!] = value;
       if (isNodeForNone(error)) notes.push(nodeNote(place, String(error.data)));
       isChanged = true;
     }
@@ -52,10 +53,6 @@ export function normalize(title: string, written: unknown, source: Source | unde
   }
   return { document, notes, isValid: false };
 }
-
-/** The value at a path that is known to exist. */
-export const valueAt = (document: unknown, path: readonly string[]): unknown =>
-  path.reduce((parent, key) => (parent as Record<string, unknown>)[key], document);
 
 function nodeNote(place: Place, text: string): Finding {
   const message = identified(

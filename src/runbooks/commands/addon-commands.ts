@@ -1,15 +1,12 @@
 import type { AddonSetting } from '../../model/effects.js';
-import type { Arguments } from './flags.js';
-import { INERT, type Program, type Reading, type Subcommand } from './program.js';
+import type { KubectlPart } from '../platform-parts.js';
+import { INERT, type Program, type Reading } from './program.js';
 import type { Objects } from './programs/kubectl/objects.js';
 
 /** What the `commands.ts` of an add-on exports. Each function returns undefined for objects that are not the add-on's. */
-export interface AddonCommands {
+export interface AddonCommands extends Partial<KubectlPart> {
   /** The add-on's programs. A key may list several names, separated by spaces. */
   readonly programs?: Readonly<Record<string, Program>>;
-  readonly kubectlPlugin?: Readonly<Record<string, Subcommand>>;
-  /** Reads `kubectl patch`. The body has neither double quotes nor spaces. */
-  readonly patch?: (body: string, args: Arguments) => Reading | undefined;
   readonly delete?: (objects: Objects) => Reading | undefined;
 }
 

@@ -1,3 +1,4 @@
+import { cached } from '../../model/cached.js';
 import { uniqueBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
@@ -56,9 +57,8 @@ interface Search extends Pick<Exploration, 'likely' | 'runs' | 'dimensions'> {
   readonly simulate: (scenarios: readonly Scenario[]) => Work<readonly Run[]>;
 }
 
-function startSearch(inventory: Inventory, plan: Plan, likely: Run): Search {
-  const dimensions = new Map(likely.asked.map((dimension) => [dimension.key, dimension]));
-  const runs = [likely];
+export function continueSearch(inventory: Inventory, plan: Plan, earlier: Omit<Search, 'simulate'>): Search {
+  const [{ likely }, runs, dimensions] = [earlier, [...earlier.runs], new Map(earlier.dimensions)];
   function* simulate(scenarios: readonly Scenario[]): Work<readonly Run[]> {
     const made = yield scenarios.map((scenario) => ({ inventory, plan, scenario }));
     for (const run of made) {
@@ -77,10 +77,16 @@ function startSearch(inventory: Inventory, plan: Plan, likely: Run): Search {
 export function* explore(inventory: Inventory, plan: Plan, limit: number, { seed, always }: ExploreOptions = {}): Work<Exploration> {
   const likely = (yield [{ inventory, plan, scenario: LIKELY_SCENARIO }])[0]!;
   const product = countCombinations(likely.asked);
-  const search = startSearch(inventory, plan, likely);
+  const start = { likely, runs: [likely], dimensions: new Map(likely.asked.map((dimension) => [dimension.key, dimension])) };
+  const search = continueSearch(inventory, plan, start);
   if (always !== 'factorised' && product <= limit) {
     if (always !== 'product' && product > SMALL_PRODUCT) {
-      const shorter = yield* factorise(startSearch(inventory, plan, likely), product >> 1, createInfluence({ tracksEnd: true }), undefined);
+      const shorter = yield* factorise(
+        continueSearch(inventory, plan, start),
+        product >> 1,
+        createInfluence({ tracksEnd: true }),
+        undefined,
+      );
       if (shorter.exhaustive) return shorter;
     }
     const { runs, dimensions } = search;
@@ -207,6 +213,7 @@ function* factorise(
   const covered = new Map(
     influence.lanes().map((lane) => [lane, arePairsCovered && buildLaneTargets(lane).every((target) => isTargetCovered(target, made))]),
   );
+  const dependencies = new Map<string, ReadonlySet<string>>();
   const exhaustive = arePairsCovered && [...covered.values()].every(Boolean);
   return {
     likely,
@@ -215,7 +222,7 @@ function* factorise(
     exhaustive,
     factorised: true,
     covers: (lane) => covered.get(lane) ?? false,
-    depends: influence.of,
+    depends: (lane) => cached(dependencies, lane, () => influence.closure(influence.of(lane))),
     extremes,
     ...(!exhaustive && usedSeed !== undefined && { seed: usedSeed }),
   };

@@ -3,7 +3,7 @@ import { IMPACT_KINDS, type ImpactKind } from '../../model/timeline.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import type { Scenario } from '../engine/choices.js';
-import { type Exploration, extraRunLimit } from './explore.js';
+import { continueSearch, type Exploration, extraRunLimit } from './explore.js';
 import { impactTotalsOf } from '../results/impact-totals.js';
 import type { Run } from '../engine/run.js';
 import type { Work } from './work.js';
@@ -15,8 +15,7 @@ import type { Work } from './work.js';
 export function* searchAroundWorst<T extends Exploration>(base: T, inventory: Inventory, plan: Plan, limit: number): Work<T> {
   let runsLeft = extraRunLimit(limit);
   if (base.exhaustive || base.runs.every((run) => countNeighbours(run) > runsLeft)) return base;
-  const runs = [...base.runs];
-  const dimensions = new Map(base.dimensions);
+  const { runs, dimensions, simulate } = continueSearch(inventory, plan, base);
   const outageDuration = (run: Run, kind: ImpactKind): number => measureLongestOutages(run).get(kind) ?? 0;
   const findWorstRun = (among: readonly Run[], kind: ImpactKind) =>
     among.reduce((worst, run) => (outageDuration(run, kind) > outageDuration(worst, kind) ? run : worst));
@@ -28,12 +27,7 @@ export function* searchAroundWorst<T extends Exploration>(base: T, inventory: In
       if (countNeighbours(worst) > runsLeft) break;
       const near = listNeighbours(worst);
       runsLeft -= near.length;
-      const made = yield near.map((scenario) => ({ inventory, plan, scenario }));
-      for (const run of made) {
-        runs.push(run);
-        for (const dimension of run.asked) if (!dimensions.has(dimension.key)) dimensions.set(dimension.key, dimension);
-      }
-      const next = findWorstRun([worst, ...made], kind);
+      const next = findWorstRun([worst, ...(yield* simulate(near))], kind);
       if (next === worst) break;
       worst = next;
     }

@@ -9,7 +9,6 @@ import { asKubeProxyRestart } from '../../plan/kube-proxy.js';
 import { soleEffect } from '../run-step.js';
 import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 
-/** kubectl commands on several workloads, or on those that a selector matches. */
 interface Selection {
   readonly references: readonly string[];
   readonly caveats: readonly Caveat[];

@@ -1,4 +1,4 @@
-/** Proposes changes of health checks and probes. */
+/** Proposes the health checks with which clients and load balancers notice a failed API server. */
 import { HEALTH_CHECK_SWITCHES } from '../../../kubernetes/client-go-environment.js';
 import { readyzPanics } from '../../../kubernetes/versions.js';
 import type { LoadBalancer, Node } from '../../../model/inventory.js';

@@ -25,6 +25,8 @@ import { rolloutStatus, wait } from './wait.js';
 import { changeTemplate, rollout, scale, setImage, setTemplate, undo } from './workloads.js';
 import { refuseSelector } from './selectors.js';
 
+const EXTENSIONS = [...ADDON_COMMANDS, ...PLATFORM_KUBECTL];
+
 export const KUBECTL_FLAGS: DeclaredFlags = {
   modelled: 'n|namespace= dry-run h|help',
   // Objects without a namespace ignore that flag.
@@ -69,8 +71,7 @@ const patch: Subcommand = {
   read(args) {
     const { operands, value } = args;
     const body = (value('patch') ?? '').replaceAll(/["\s]/g, '');
-    const equivalent =
-      patchAsCommand(body, args) ?? findResult([...ADDON_COMMANDS, ...PLATFORM_KUBECTL], (part) => part.patch?.(body, args));
+    const equivalent = patchAsCommand(body, args) ?? findResult(EXTENSIONS, (part) => part.patch?.(body, args));
     if (equivalent) return equivalent;
     const sets = (field: RegExp): boolean => field.test(body) && !body.includes('op:remove');
     if (/^(?:cj|cronjobs?)\b/.test(operands[0] ?? '') && body === '{spec:{suspend:true}}') return INERT;
@@ -80,7 +81,7 @@ const patch: Subcommand = {
         ...(/^\{spec:\{template:|path:\/spec\/template\//.test(body) ? changeTemplate(operands, args, false) : QUICK_CHANGE),
       },
       {
-        'pauses-remediation': PLATFORM_KUBECTL.some((part) => part.pausesRemediation?.(operands[0] ?? '', sets)),
+        'pauses-remediation': EXTENSIONS.some((part) => part.pausesRemediation?.(operands[0] ?? '', sets)),
         'pauses-kured': operands.some((operand) => operand.endsWith('kured')) && sets(/nodeSelector(?!:null)/),
       },
     );
@@ -92,9 +93,7 @@ const apply: Subcommand = {
   read: ({ has, all }) => ({
     ...described(
       'applies a manifest',
-      has('filename') && all('filename').every((file) => PLATFORM_KUBECTL.some((part) => part.harmlessManifest?.test(file)))
-        ? false
-        : undefined,
+      has('filename') && all('filename').every((file) => EXTENSIONS.some((part) => part.harmlessManifest?.test(file))) ? false : undefined,
     ),
     immediate: !has('wait'),
     manifest: all('filename')[0],
@@ -125,7 +124,6 @@ const read = defineProgram({
   subcommands: {
     ...NODE_COMMANDS,
     ...Object.fromEntries(Object.entries(NODE_COMMANDS).map(([name, subcommand]) => [`adm ${name}`, subcommand])),
-    ...Object.assign({}, ...PLATFORM_KUBECTL.map(({ subcommands }) => subcommands)),
     label: labelOrTaint('label'),
     delete: deleteObjects,
     scale,
@@ -137,7 +135,7 @@ const read = defineProgram({
     'rollout pause': pauseOrResume,
     'rollout resume': pauseOrResume,
     wait,
-    ...Object.assign({}, ...ADDON_COMMANDS.map(({ kubectlPlugin }) => kubectlPlugin)),
+    ...Object.assign({}, ...EXTENSIONS.map(({ subcommands }) => subcommands)),
     annotate,
     patch,
     apply,
