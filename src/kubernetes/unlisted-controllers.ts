@@ -1,5 +1,6 @@
 /** Finds the controllers that no AddonSupport table covers. A dump does not say who uses the API, so this goes by conventions. */
 import type { Inventory, Workload } from '../model/inventory.js';
+import { regex } from '../model/regex.js';
 import { qualifiedName } from '../model/resource.js';
 import { isRepository } from './addon-images.js';
 import { applicationOf } from './application-labels.js';
@@ -47,11 +48,8 @@ const isMarkedAsController = (inventory: Inventory, workload: Workload): boolean
 function matchMissingAddons(inventory: Inventory): (workload: Workload) => boolean {
   const found = new Set(runningAddons(inventory).map(({ addon }) => addon));
   const missing = addonsIn(versionTablesOf(inventory)).filter((addon) => !found.has(addon));
-  const names = missing.flatMap(({ tables }) => tables.flatMap(({ components = [] }) => components.map((name) => `-${name}-`)));
-  return (workload) => {
-    const words = `-${workload.name}- -${repositoriesOf(workload)[0]?.split('/').at(-1)}-`;
-    return names.some((name) => words.includes(name));
-  };
+  const name = regex`-${missing.flatMap(({ tables }) => tables.flatMap(({ components = [] }) => components))}-`;
+  return (workload) => name.test(`-${workload.name}- -${repositoriesOf(workload)[0]?.split('/').at(-1)}-`);
 }
 
 /** The workloads behind admission webhooks, conversion webhooks and aggregated APIs. */

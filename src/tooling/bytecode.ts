@@ -13,6 +13,8 @@ import { BUG, type run as Run } from '../cli/run.js';
 const COMMANDS = [
   ['lint', 'examples/master-reboot'],
   ['simulate', 'examples/master-reboot/plan.yaml'],
+  ['drainable', 'examples/shop'],
+  ['upgradable', 'examples/shop'],
   ['explain', 'kube-proxy/dead-watch'],
   ['import', 'examples/runbooks/shell/reboot-control-plane.sh', 'examples/runbooks/shell/cluster.yaml'],
 ];

@@ -55,11 +55,16 @@ async function buildSelfContained(options: BuildOptions): Promise<void> {
   for (const { path, text } of outputFiles) writeFileSync(path, path.endsWith('.cjs') ? toAscii(text) : text);
 }
 
+/** The conversion puts two getters before each export. No export is ever reassigned, so one that has its value needs none. */
+const PLAIN_EXPORTS = ';module.exports={__proto__:module.exports,...Object.fromEntries(Object.entries(module.exports).filter(([,v])=>v))};';
+
 /** esbuild can only split ES modules, and only scripts have a bytecode cache, so the output is converted. */
 async function buildShared(options: BuildOptions): Promise<void> {
   const { outputFiles } = await build({ ...options, write: false, splitting: true, chunkNames: '[name]-[hash]' });
   await Promise.all(
-    outputFiles.map(async ({ path, text }) => writeFileSync(path, path.endsWith('.cjs') ? (await transform(text, COMMON_JS)).code : text)),
+    outputFiles.map(async ({ path, text }) =>
+      writeFileSync(path, path.endsWith('.cjs') ? (await transform(text, COMMON_JS)).code + PLAIN_EXPORTS : text),
+    ),
   );
 }
 

@@ -23,7 +23,9 @@ export const reachedWorkload = relation({
       return rows.flatMap((row) => {
         const nodes = row.values.nodes as readonly string[] | undefined;
         if (nodes !== undefined && !nodes.some((name) => one.reach.has(name) || moved.hasName(inventory, name))) return [];
-        return [{ ...row, values: { ...row.values, ...own.values }, lacking: own.lacking }];
+        // Spreading the row would look up all of its places.
+        const copy = Object.defineProperties({}, Object.getOwnPropertyDescriptors(row)) as typeof row;
+        return Object.assign(copy, { values: { ...row.values, ...own.values }, lacking: own.lacking });
       });
     });
   },
