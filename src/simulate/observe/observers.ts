@@ -5,7 +5,7 @@ import { observeDependencies } from './dependencies.js';
 import { observeApi, observeEtcd } from './api.js';
 import { observeDownNodes } from './down-nodes.js';
 import { observeBudgets } from './budgets.js';
-import type { StaleClients } from './stale-clients.js';
+import { observeWatchers, type StaleClients } from './stale-clients.js';
 import { observeDns } from './dns.js';
 import { observeExternalTraffic } from './external-traffic.js';
 import { observeHosts } from './hosts.js';
@@ -18,7 +18,6 @@ import { observeInsufficientResources } from './insufficient-resources.js';
 import { observeRoutes } from './routes.js';
 import { observeServices } from './services.js';
 import { observeStoppedKubelets } from './stopped-kubelets.js';
-import { observeWatchers } from './watchers.js';
 import { operatorsOf } from '../addons/operators.js';
 
 /** All observers, in the order in which they run. */

@@ -1,14 +1,16 @@
+/** Detects clients whose watches are stale. */
 import type { Inventory } from '../../model/inventory.js';
 import type { Cause, ImpactKind } from '../../model/timeline.js';
-import type { Population } from '../nodes/population.js';
 import type { Component } from '../connections/clients/traits.js';
 import type { Connections } from '../connections/connections.js';
 import type { StaleEpisode } from '../connections/stale-episodes.js';
+import { usesLocalApiserver } from '../control-plane/local-apiserver.js';
 import type { World } from '../engine/world.js';
-import { type StaleWatchClass, staleWatchClass } from './stale-watch-class.js';
+import type { Population } from '../nodes/population.js';
+import type { Observer } from './observer.js';
 import { type StaleKubelets, watchStaleKubelets } from './stale-kubelets.js';
 import { type StaleServiceRules, watchStaleServiceRules } from './stale-service-rules.js';
-import { usesLocalApiserver } from '../control-plane/local-apiserver.js';
+import { type StaleWatchClass, staleWatchClass } from './stale-watch-class.js';
 
 /** The impacts of clients on a dead connection, from the start of an episode to its end. */
 export interface StaleClients {
@@ -73,4 +75,22 @@ function assumeThroughBalancer(inventory: Inventory, { hosts }: Population, bala
     why: 'ControlPlaneKubeletLocalMode is not specified; kubeadm enables it since 1.33, and such nodes stay Ready without the load balancer',
     place: { file: inventory.at.file, pointer: `${inventory.at.pointer}/spec/controlPlane` },
   });
+}
+
+/** The inventory's other API clients that are on a stale watch. */
+export function observeWatchers({ population, connections, ledger }: World, of: StaleWatchClass): Observer | undefined {
+  if (population.classes.every(({ others }) => others.length === 0)) return undefined;
+  return () => {
+    for (const episode of connections.episodes()) {
+      if (!episode.component.startsWith('client/')) continue;
+      ledger.state('client-stale', of.keyOf(episode), {
+        class: of.classOf(episode),
+        nodes: episode.weight,
+        exact: episode.exact,
+        exposure: episode.client.guessed,
+        target: episode.client.name,
+        causes: episode.causes,
+      });
+    }
+  };
 }

@@ -8,7 +8,6 @@ import type { Inventory } from '../../../model/inventory.js';
 import { everyStep, type Plan, type Step } from '../../../model/plan.js';
 import { withEdits } from '../../edits/resolve.js';
 import { significantCalls } from '../parse.js';
-import { withClusterUpgrades } from './cluster-upgrades.js';
 import { withDistributions } from './distributions.js';
 import { withReplacedBinaries, withRuntimePackages } from './installations.js';
 import { withKubeletPackages } from './package-upgrades.js';
@@ -18,7 +17,7 @@ import { withPowerCommands } from './power.js';
 import { rewriteActions, simulatedAs } from './rewrite.js';
 import { withManifests, withUnsupervisedPods } from './static-pods.js';
 import { withReleases, withSelectedWorkloads } from './workloads.js';
-import { withRolloutTargets } from './rollout-targets.js';
+import { withClusterUpgrades, withRolloutTargets } from './rollout-targets.js';
 import { withRollouts } from './rollouts.js';
 import { withUnknownUpgrades } from './unknown-upgrades.js';
 

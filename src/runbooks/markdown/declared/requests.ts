@@ -2,7 +2,7 @@
 import { memoize } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
 import { PROVIDER_NAMES, SETUP_GROUPS } from '../../../kubernetes/platforms/names.js';
-import { BY_PROVIDER } from '../../commands/resolve/cluster-upgrades.js';
+import { BY_PROVIDER } from '../../commands/resolve/rollout-targets.js';
 import { leavesOf } from '../../groups.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
 import { isDisruptive } from '../../shell/steps.js';

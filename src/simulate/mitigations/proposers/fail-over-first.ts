@@ -1,16 +1,22 @@
+/** Proposes to keep a load balancer serving while one of its instances stops. */
+import { endpointNode } from '../../../kubernetes/api-endpoint.js';
 import { balancersBy, isBalancer, runsAs } from '../../../kubernetes/balancers/vendors.js';
 import { actionsWith } from '../../../model/actions.js';
 import { exactDuration } from '../../../model/duration.js';
+import type { LoadBalancer } from '../../../model/inventory.js';
 import type { ActionStep } from '../../../model/plan.js';
 import {
-  stepsCausing,
-  insertedStep,
   formatNames,
   formatStepIds,
-  type Proposer,
   HOST_STOPPING_ACTIONS,
-  replaceSteps,
+  insertedStep,
+  type MitigationContext,
+  predicts,
   propose,
+  type Proposer,
+  replaceSteps,
+  stepsCausing,
+  withBalancer,
 } from '../mitigation.js';
 
 const TAKES_AWAY = actionsWith('stopsHost', 'restartsProcess');
@@ -54,5 +60,38 @@ export const failOverFirst: Proposer = (situation) => {
     who: 'network',
     plan: replaceSteps(plan, steps, (step) => [...before(step), step]),
     cost: 'its connections are interrupted once',
+  });
+};
+
+/** The load balancers whose only instance the plan stops. */
+function singleInstances({ inventory, impacts }: MitigationContext): LoadBalancer[] {
+  const silent = impacts.some(({ cause }) => cause.some(({ hazard }) => hazard === 'balancer/only-instance-stopped'));
+  return silent ? inventory.loadBalancers.filter(({ fronts, hosts }) => fronts === 'kube-apiserver' && hosts?.length === 1) : [];
+}
+
+export const secondInstance: Proposer = (situation) =>
+  singleInstances(situation).map((balancer) => ({
+    change: `add a standby instance of ${balancer.name} on another machine to take over its address`,
+    kind: 'setting' as const,
+    who: 'network',
+    inventory: withBalancer(situation.inventory, balancer, { hosts: [...balancer.hosts!, `${balancer.hosts![0]!}-standby`] }),
+    plan: situation.plan,
+    isSeparateChange: true,
+    cost: 'needs a separate machine and a virtual IP (keepalived, kube-vip, or an active/standby pair)',
+  }));
+
+/** Replaces an endpoint that is one API server's own address. */
+export const sharedEndpoint: Proposer = (situation) => {
+  const { inventory } = situation;
+  const one = endpointNode(inventory);
+  if (one === undefined || !predicts(situation, 'api-unavailable')) return [];
+  const { endpoint: _, ...rest } = inventory.controlPlane!;
+  return propose(situation, {
+    change: `give all nodes an endpoint that routes to every API server, not only to ${one.name}`,
+    kind: 'setting',
+    who: 'platform',
+    inventory: { ...inventory, controlPlane: rest },
+    isSeparateChange: true,
+    cost: 'needs a load balancer or virtual IP, named in the API server certificates and in the kubeconfig of each kubelet and kube-proxy',
   });
 };

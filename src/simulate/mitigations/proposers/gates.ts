@@ -1,11 +1,14 @@
-/** Gates that make the next step wait. */
+/** Proposes gates that make the next step wait. */
+import { installationsOf } from '../../../kubernetes/addons/installations.js';
 import { actionsWith } from '../../../model/actions.js';
-import { kindsWith } from '../../../model/impacts/kinds.js';
 import { isOfOnePod } from '../../../model/impacts/intervals.js';
-import { ACTIONS, actionsOf, everyStep, type GATES, type Step } from '../../../model/plan.js';
+import { kindsWith } from '../../../model/impacts/kinds.js';
+import { samePlace } from '../../../model/place.js';
+import { type Action, ACTIONS, actionsOf, everyStep, type GATES, type Step } from '../../../model/plan.js';
 import type { ImpactKind } from '../../../model/timeline.js';
 import {
   formatStepIds,
+  HOST_STOPPING_ACTIONS,
   type MitigationCandidate,
   type MitigationContext,
   predicts,
@@ -80,4 +83,25 @@ export const endpointsGate: Proposer = (situation) => {
     steps: rewriteSteps(situation.plan.steps, (step) => [{ ...step, gates: [...new Set([...step.gates, 'endpoints-in-api' as const])] }]),
   };
   return propose(situation, { change: 'waiting after every step until the Endpoints in the API are up to date', kind: 'step', plan });
+};
+
+const NEEDS_RECOVERY: ReadonlySet<Action> = new Set<Action>([...HOST_STOPPING_ACTIONS, 'drain']);
+
+/** Waits after each batch until the add-ons whose data becomes unavailable have recovered. */
+export const recoveryGate: Proposer = (context) => {
+  const { inventory, plan, impacts } = context;
+  const causes = impacts.flatMap(({ kind, cause }) => (kind === 'data-unavailable' ? cause : []));
+  if (causes.length === 0) return [];
+  const affected = installationsOf(inventory).filter((installation) => causes.some(({ place }) => samePlace(place, installation.place)));
+  const gates = affected.map(({ recovery }) => ({ command: recovery.command }));
+  const blamed = stepsCausing(context, ['data-unavailable'], NEEDS_RECOVERY);
+  const isBlamed = (step: Step): boolean => (step.kind === 'action' ? blamed.includes(step) : step.steps.some(isBlamed));
+  // A provider's rollout has no place for a gate.
+  const gated = plan.steps.filter((step) => !step.unwritten && isBlamed(step) && !(step.kind === 'action' && step.action === 'drain'));
+  if (gated.length === 0) return [];
+  const steps = plan.steps.map((step) => (gated.includes(step) ? { ...step, gates: [...step.gates, ...gates] } : step));
+  const names = [...new Set(affected.map(({ addon }) => addon))].join(' and ');
+  const commands = gates.map(({ command }) => `\`${command}\``).join(' and ');
+  const change = `add a gate on the recovery of ${names} after each batch of ${formatStepIds(gated.map(({ id }) => id))}: ${commands}`;
+  return [{ change, kind: 'step', inventory, plan: { ...plan, steps } }];
 };
