@@ -30,7 +30,7 @@ test.before(() => {
   for (const name of ['src', 'rules', 'package.json', 'tsconfig.json']) cpSync(join(root, name), join(copy, name), { recursive: true });
   for (const [, file, code] of textOf('docs/recipes.md').matchAll(/^\/\/ (src\/\S+)\n([^]*?)^```/gm)) write(file, code);
   for (const [registry, list, name, module] of [
-    ['read/kubectl/kinds.ts', 'KINDS', 'LIMIT_RANGES', 'limit-ranges'],
+    ['read/kubectl/kinds.ts', 'KINDS', 'LIMIT_RANGES', 'kubectl/limit-ranges'],
     ['registry/platforms.ts', 'PLATFORMS', 'acme', 'platforms/acme/platform'],
     ['registry/addons.ts', 'REGISTERED_ADDONS', 'acmeDb', 'addons/acmedb/acmedb'],
     ['registry/balancers.ts', 'REGISTERED_BALANCERS', 'acmeLb', 'balancers/acme-lb/vendor'],
