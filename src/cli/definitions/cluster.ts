@@ -48,7 +48,7 @@ export const GATE: Definition = {
   usage: 'gate [NODE [PATH ...]]',
   summary: 'check that the live cluster has recovered and that the next node is safe',
   details: `Only reads, using your kubectl. Passes if the maintenance has made nothing worse than in --since,
-and draining and rebooting NODE has no error. Without NODE, it is the check after the last node.
+and draining and rebooting NODE is safe. Without NODE, it is the check after the last node.
 PATH holds load balancer files and inventories (default: as for lint --run).
 
   premortem collect -o before.json

@@ -59,7 +59,7 @@ function findVersionGaps({ nodes }: Inventory): Gap[] {
       lacking.map(({ name }) => name),
       3,
     )}`;
-    return lacking.length > 0 ? [{ text, remedy, topics: ['version skew'] }] : [];
+    return lacking.length > 0 ? [{ text, remedy, topics: ['version skew', 'known regressions'] }] : [];
   };
   return [
     ...gapOn(
