@@ -58,7 +58,7 @@ function excludesNode({ result, accepted, lasts, isPossible, kind }: Harm): bool
   return isEndless || result === 'data loss' || (accepted?.result ?? result) === 'blocked';
 }
 
-/** The drains of a serial run, each with the harms that begin before the next. */
+/** The drains of a run with one node at a time, each with the downtime, data loss or blocks that begin before the next drain. */
 function harmsByDrain({ run, decide }: Trial): { readonly drain: TimelineStep; readonly harms: readonly Harm[] }[] {
   const drains = run.steps.filter(({ action }) => action === 'drain');
   return drains.map((drain, index) => ({ drain, harms: decide(drain.from, drains[index + 1]?.from).harms }));

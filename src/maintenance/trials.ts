@@ -61,11 +61,11 @@ export const runSerialTrial = (assessor: Assessor, work: NodeWork, nodes: readon
 
 /** A harm or a blocked step that occurs with waves, but not with one node at a time. */
 export interface Regression {
-  /** The index of the wave in which the regression begins. */
+  /** The index of the wave of nodes during which the added harm or the blocked step begins. */
   readonly wave: number;
   /** What limits the wave, as a noun phrase such as "the availability of shop/web". */
   readonly obstacle: string;
-  /** The other nodes cannot take the pods, whichever nodes share the wave. */
+  /** Pods stay Pending or a step is blocked. The search takes this for a lack of room on the remaining nodes. */
   readonly isCapacity: boolean;
 }
 

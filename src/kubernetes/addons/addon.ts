@@ -102,13 +102,13 @@ export interface Installation {
   readonly members: readonly Member[];
   /** Workloads besides the members whose changes trigger `Operator.update`. */
   readonly consumers?: readonly Workload[];
-  /** Set if a member that is Ready still has to catch up. */
+  /** Set if a restarted pod of the add-on can be Ready before its data is in sync with the other replicas. */
   readonly resyncs?: true;
   /** Set if the installation's PodDisruptionBudgets only delay drains, and state no availability requirement. */
   readonly budgetsOnlyHoldDrains?: boolean;
   /** The members whose budget allows no disruption until their node is cordoned. Karpenter replaces no drifted node that has one. */
   readonly awaitingCordon?: readonly Member[];
-  /** The `AddonSetting.addon` of the commands that configure the installation. */
+  /** The key by which a plan's commands change a setting of this installation. It is compared with `AddonSetting.addon`. */
   readonly settings?: string;
   /** The installation announces the addresses of LoadBalancer Services, in place of a cloud load balancer. */
   readonly announcesServices?: true;

@@ -24,7 +24,7 @@ export interface BalancerTraits {
   readonly detection: Range | undefined;
   /** The time to mark down a member that refuses connections or returns errors, so that checks fail without timing out. */
   readonly refusal: Range | undefined;
-  /** The field that determines `detection`. */
+  /** The inventory field that sets how soon an unresponsive member is marked down. Findings point at this field. */
   readonly detectionField: string;
   /** Whether a mark-down closes the member's established connections. */
   readonly closes: BalancerSetting<boolean>;

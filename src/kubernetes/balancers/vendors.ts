@@ -26,7 +26,7 @@ export const DEDICATED_SERVICES = BALANCER_SERVICES.filter((name) => !BY_NAME.ge
 export const BALANCER_PROCESSES = [...BALANCER_SERVICES, ...POD_VENDORS];
 export const isBalancer = (component: string | undefined): boolean => BALANCER_PROCESSES.includes(component ?? '');
 
-/** The API balancers that a process runs. VRRP is assumed to hold the address of any balancer with several hosts. */
+/** The API load balancers that rely on a host service. Any balancer with several hosts is assumed to rely on the VRRP daemon. */
 export const balancersBy = (component: string, balancers: readonly LoadBalancer[]): readonly LoadBalancer[] =>
   balancers.filter(
     ({ fronts, vendor, hosts = [] }) =>

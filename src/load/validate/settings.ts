@@ -39,7 +39,7 @@ export function settingProblems(plan: Plan, inventory: Inventory, sources: Reado
   );
 }
 
-/** An inventory document that holds only this value. */
+/** A minimal ClusterInventory document with `value` at the field path `parts` below `spec`. */
 export const inventoryWith = (parts: readonly string[], value: unknown): unknown => ({
   apiVersion: 'premortem.dev/v1alpha1',
   kind: 'ClusterInventory',

@@ -23,7 +23,7 @@ export interface Choices {
   readonly pick: (dimension: Dimension) => number;
   /** Chooses the value of an unknown fact. The first option is the likely one. */
   readonly fact: (fact: Omit<Dimension, 'kind' | 'likely'>) => number;
-  /** Picks a value from a range. A single value is not explored. `longest` labels a maximum that differs between callers. */
+  /** This run's value of an uncertain duration: its minimum, likely value or maximum. `longest` replaces the label of the maximum. */
   readonly range: (key: string, range: Range, question: Question, place: Place, longest?: string) => number;
   /** The unknowns that have arisen in the run, in order. */
   readonly asked: readonly Dimension[];

@@ -99,7 +99,7 @@ const summarizeOutcome = memoize((run: Run): string =>
     .join('\n\n'),
 );
 
-/** Adds the runs next to the thresholds, each time as a new option. `lanes`: the ranges whose thresholds change each lane. */
+/** Adds the runs on both sides of each duration at which an outage changes. `lanes` maps each outage to the durations that change it. */
 function addThresholdRuns(
   base: Exploration,
   thresholds: ReadonlyMap<Dimension, readonly DurationSample[]>,

@@ -98,7 +98,7 @@ function varyWorkloadFacts(runs: readonly Run[], core: Run): Variation[] {
   return variations;
 }
 
-/** The unknowns of the full runs; time ranges keep the values that bisection added. */
+/** The unknown facts and durations of the runs with all workloads. A duration keeps the values that were tried on the workload sample. */
 function collectDimensions(runs: readonly Run[], sample: Exploration): ReadonlyMap<string, Dimension> {
   const dimensions = new Map<string, Dimension>();
   for (const dimension of runs.flatMap(({ asked }) => asked))

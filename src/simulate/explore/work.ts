@@ -11,7 +11,7 @@ export interface Job {
   readonly inventory: Inventory;
   readonly plan: Plan;
   readonly scenario: Scenario;
-  /** Also tracks redundancy and the state that the plan leaves behind. */
+  /** The run also records lost redundancy, and the state of the cluster at the end of the plan. */
   readonly watch?: true;
   /** Simulates only these workloads. */
   readonly subset?: WorkloadSubset;
