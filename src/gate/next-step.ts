@@ -1,5 +1,5 @@
 /** The next step as a plan, and its simulation after the restarts that have already happened. */
-import { RESYNC } from '../kubernetes/addons/members.js';
+import { RESYNC_TIME } from '../kubernetes/addons/members.js';
 import { type JudgedPair, judgePair, type Options } from '../check.js';
 import { judge } from '../judge/judge.js';
 import type { Rule } from '../judge/rule/rule.js';
@@ -52,7 +52,7 @@ export function hasAftereffects(
   isServer: boolean,
 ): boolean {
   const { what, node } = restart;
-  if (what === 'pod') return time - restart.time <= RESYNC.most;
+  if (what === 'pod') return time - restart.time <= RESYNC_TIME.most;
   const hosts = [
     ...(etcd?.members ?? []).map((member) => member.node),
     ...loadBalancers.flatMap((one) => one.hosts ?? []),
@@ -162,7 +162,7 @@ const PRECISION = 15_000;
 
 /** When the errors of a plan that starts at `now` may have ended: with their last impact, or once a restarted member has caught up. */
 export function likelySafeTime(now: number, impacts: readonly Impact[], past: readonly PastRestart[]): number {
-  const ends = past.filter(({ what }) => what === 'pod').map(({ time }) => time + RESYNC.most);
+  const ends = past.filter(({ what }) => what === 'pod').map(({ time }) => time + RESYNC_TIME.most);
   return Math.max(now, ...ends, ...impacts.map(({ worst }) => now + (worst.to ?? 0)));
 }
 

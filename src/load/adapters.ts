@@ -12,8 +12,8 @@ import { kubectlText } from '../read/tables/tables.js';
 import { metrics } from '../read/metrics.js';
 import { versionTables } from '../read/version-tables.js';
 
-/** The output of `premortem collect --host-script`, from one node or many. */
-const hostScript: Adapter = {
+/** Reads the output of `premortem collect --host-script`, from one node or many. */
+const hostScriptOutputAdapter: Adapter = {
   accepts: (_document, { syntax, source }) => syntax === 'lines' && isHostOutput(source.text),
   read(_document, index, { file, source }) {
     const { reports, problems } = readReports(file, source.text);
@@ -33,7 +33,7 @@ export const ADAPTERS: readonly Adapter[] = [
   drill,
   versionTables,
   kubectlText,
-  hostScript,
+  hostScriptOutputAdapter,
   ...PLATFORM_READER.flatMap(({ adapters = [] }) => adapters),
   metrics,
   connections,

@@ -27,14 +27,16 @@ const adapterFor = (document: unknown, parsed: Parsed): Adapter | undefined =>
 export const isRecognized = (parsed: Parsed): boolean =>
   !isObservation(parsed) && parsed.documents.some((document) => claimsToBeNative(document) || adapterFor(document, parsed));
 
-/** Whether a file describes a cluster. */
-export const holdsFacts = (parsed: Parsed): boolean =>
+export const hasClusterData = (parsed: Parsed): boolean =>
   parsed.documents.some((document) => !isPlan(document) && !isVersionTable(document) && adapterFor(document, parsed));
 
-const OWN_KIND = `kind["']?\\s*:\\s*["']?(?:${KINDS.join('|')})\\b`;
-const MENTIONS_OWN_FORMAT = new RegExp(`premortem\\.dev/|\\b${OWN_KIND}`);
+const PREMORTEM_KIND_PATTERN = `kind["']?\\s*:\\s*["']?(?:${KINDS.join('|')})\\b`;
+const MENTIONS_OWN_FORMAT = new RegExp(`premortem\\.dev/|\\b${PREMORTEM_KIND_PATTERN}`);
 /** Matches our `apiVersion` or `kind` as a real key: at the start of a line or after a brace or comma, not in a numbered excerpt. */
-const DECLARES_OWN_FORMAT = new RegExp(`(?:^|[{,])[ \\t"'-]{0,40}(?:apiVersion["']?\\s*:\\s*["']?premortem\\.dev/|${OWN_KIND})`, 'm');
+const DECLARES_OWN_FORMAT = new RegExp(
+  `(?:^|[{,])[ \\t"'-]{0,40}(?:apiVersion["']?\\s*:\\s*["']?premortem\\.dev/|${PREMORTEM_KIND_PATTERN})`,
+  'm',
+);
 
 /**
  * Whether an unparsable file was meant as input: it names one of premortem's kinds or a kubectl list. Other files in a folder, such as
@@ -45,12 +47,12 @@ export const looksLikeInput = ({ file, source: { text }, syntax, problems }: Par
   ((isDocument(file) ? MENTIONS_OWN_FORMAT : DECLARES_OWN_FORMAT).test(text) ||
     ((syntax === 'json' || KUBECTL_ERROR.test(text)) && /"kind"\s*:\s*"(?:\w*List|Node|Pod|Deployment|DaemonSet|ConfigMap)"/.test(text)));
 
-/** The facts and plans of one file, before they are joined with others. */
+/** Reads the cluster data and the plans of one parsed file, before they are merged with those of other files. */
 export function readFile(parsed: Parsed): Reading {
   if (parsed.runbook) return pendingPlan(parsed);
   const readings = parsed.documents.map((document, index): Reading => {
     // kubectl skips the null documents that templates leave between manifests.
-    if ((document === null && holdsFacts(parsed)) || (parsed.factsOnly && isPlan(document)))
+    if ((document === null && hasClusterData(parsed)) || (parsed.factsOnly && isPlan(document)))
       return { fragments: [], plans: [], problems: [], invalid: false };
     return adapterFor(document, parsed)?.read(document, index, parsed) ?? unsupportedDocument(document, index, parsed);
   });
@@ -64,7 +66,6 @@ export function readFile(parsed: Parsed): Reading {
   };
 }
 
-/** Reports a document that no adapter accepts. */
 function unsupportedDocument(document: unknown, index: number, parsed: Parsed): Reading {
   const { kind } = recordOf(document);
   const pointer = `/${index}`;

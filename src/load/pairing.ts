@@ -19,7 +19,6 @@ export interface Pair {
   readonly inventory: Inventory;
 }
 
-/** A parsed file with the facts and plans that were read from it. */
 export type FileReading = Reading & { readonly parsed: Parsed };
 
 export interface Pairing {
@@ -36,7 +35,7 @@ export const isInvalid = ({ invalid, parsed }: FileReading): boolean => invalid 
 const isSelfContained = ({ parsed: { documents } }: FileReading): boolean =>
   documents.some(isPlan) && documents.some((document) => isNative(document, 'ClusterInventory'));
 
-/** `override`: the files that every plan is checked against, instead of those that it names. */
+/** Pairs each plan with the cluster inventories to check it against. `override` replaces the inventory files that the plans name. */
 export function pairPlans(readings: readonly FileReading[], override: readonly string[] | undefined): Pairing {
   const findings = new Set<Finding>();
   const joined = new Map<string, Inventory[]>();
@@ -65,7 +64,7 @@ export function pairPlans(readings: readonly FileReading[], override: readonly s
     const standsAlone = given === undefined && plan.inventory.length === 0 && selfContained.has(planFile);
     const inventories = join(standsAlone ? files.filter((file) => file === planFile || !selfContained.has(file)) : files);
     if (inventories.length === 0) isIncomplete = true;
-    // An invalid inventory is reported at its own lines.
+    // If an inventory file is invalid, its own errors are reported instead of a missing inventory.
     if (inventories.length === 0 && !files.some(isInvalid)) findings.add(missingInventory(plan, readings, override !== undefined));
     const intended = inventories.filter(({ name }) => name === planFile.parsed.cluster);
     return (intended.length > 0 ? intended : inventories).map((inventory) => ({ plan, inventory }));
@@ -106,7 +105,7 @@ function unlistedInventories(plans: readonly Plan[], readings: readonly FileRead
   });
 }
 
-/** Reports which of the other self-contained files lie beside a self-contained plan, and are therefore not used. */
+/** Reports the files beside a plan that are ignored because they, like the plan's file, hold both a plan and an inventory. */
 function selfContainedNeighbors(plan: Plan, others: readonly string[]): Finding[] {
   const siblings = plan.inventory.length === 0 ? others.filter((file) => isInventoryOf(file, plan)) : [];
   if (siblings.length === 0) return [];

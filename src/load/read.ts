@@ -15,7 +15,7 @@ import { withExpandedPatterns } from '../runbooks/plan/patterns.js';
 import { withAppliedObjects } from '../runbooks/commands/resolve/applied-objects.js';
 import { withSetupToolUpgrades } from '../runbooks/commands/resolve/package-upgrades.js';
 import { withReplacementDrains } from './plan/machines.js';
-import { withNewNodes } from './plan/new-nodes.js';
+import { unrollNewNodeLoops } from './plan/new-nodes.js';
 import { withPoolRollouts } from './plan/node-pools.js';
 import { withJoiningServers } from './plan/servers.js';
 import { withBatchSizes } from './plan/batch-sizes.js';
@@ -43,7 +43,7 @@ export interface Read {
 export interface ReadOptions {
   /** Inventories (paths as in `Parsed.file`) that every plan is checked against, instead of those it names. */
   readonly inventory?: readonly string[] | undefined;
-  /** Today, as `2026-11-24`. Without it, no window is reported as past. */
+  /** Today's date, such as `2026-11-24`. If absent, no maintenance window is reported as being in the past. */
   readonly today?: string | undefined;
 }
 
@@ -132,7 +132,7 @@ function withSequentialDrains(plan: Plan): Plan {
 /** The passes that resolve node names and batch sizes, and add the steps that the cluster's installer and provider perform. */
 const PLAN_PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
   withSequentialDrains,
-  withNewNodes,
+  unrollNewNodeLoops,
   withExpandedPatterns,
   withJoiningServers,
   withSetupToolUpgrades,
@@ -141,7 +141,7 @@ const PLAN_PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
   withReplacementDrains,
 ];
 
-/** Applies all passes to a plan whose commands are already resolved. */
+/** Resolves a plan's node names and batch sizes, and adds the platform's implicit steps. Its commands must be resolved already. */
 export const expandPlan = (plan: Plan, inventory: Inventory): Plan => PLAN_PASSES.reduce((current, pass) => pass(current, inventory), plan);
 
 const isSameProblem = (one: Finding, other: Finding): boolean =>

@@ -30,7 +30,7 @@ export function withUniqueNames(pairs: readonly Pair[]): {
   return { pairs: named.map(({ plan, inventory }) => ({ plan: plans.get(plan) ?? plan, inventory })), clusters };
 }
 
-/** The groups of pairs that share both names. */
+/** The groups of plan and cluster pairs that have the same plan name and the same cluster name. */
 function duplicates(pairs: readonly Pair[]): Pair[][] {
   const groups = groupBy(pairs, ({ plan, inventory }) => JSON.stringify([plan.name, inventory.name]));
   return [...groups.values()].filter(({ length }) => length > 1);

@@ -6,7 +6,7 @@ import type { Timeline } from '../model/timeline.js';
 /** A cluster with the user's policy, against which `drainable` and `waves` judge their generated plans. */
 export interface Assessor {
   readonly inventory: Inventory;
-  /** Applies the rules about outages, and then the policy. The findings include those about gaps in the input. */
+  /** Returns the findings of a simulated plan, about outages and missing input, with the user's policy applied. */
   readonly findingsOf: (plan: Plan, timeline: Timeline) => Findings;
   readonly toleratesAnyDowntime: (workload: Workload) => boolean;
 }

@@ -12,18 +12,18 @@ import type { EndedJob, NodeResult } from '../model/maintenance.js';
 import { memoize } from '../model/memoize.js';
 import type { ActionStep, Plan } from '../model/plan.js';
 import type { Timeline } from '../model/timeline.js';
-import { singleFactPicks } from '../simulate/engine/choices.js';
+import { varyOneFactAtATime } from '../simulate/engine/choices.js';
 import { simulateRun } from '../simulate/engine/run.js';
 import { likelyTimeline } from '../simulate/likely-timeline.js';
 import { buildDrainPopulation } from '../simulate/nodes/build-population.js';
 import { simulateWithPods } from '../simulate/pods/step-pods.js';
 import type { Assessor } from './assessor.js';
-import { DRAIN, drainsFile, planOn, planText } from './plans.js';
+import { DRAIN, drainsFile, loadPlan, planText } from './plans.js';
 
 /** A plan with one drain step, which is parsed once and reused for every node. */
 const readDrainTemplate = memoize((inventory: Inventory): Plan => {
   const text = planText('drain', [{ id: 'drain', ...DRAIN, nodes: { labels: {} } }]);
-  return planOn(inventory, text, drainsFile(inventory)).plan;
+  return loadPlan(inventory, text, drainsFile(inventory)).plan;
 });
 
 /** A plan that drains these nodes at once. */
@@ -34,11 +34,11 @@ export function planDrain(inventory: Inventory, names: readonly string[]): Plan 
 
 export interface JudgedPlan {
   readonly timeline: Timeline;
-  /** The findings with the policy applied. */
+  /** The findings of the simulated plan, after the user's policy has been applied. */
   readonly findings: Findings;
 }
 
-/** The harms of a plan, with a separate harm for each workload that blocks a drain. The timeline must include pods. */
+/** The downtime, data loss and blocked drains of a plan, with one entry for each workload that blocks a drain. Needs `timeline.pods`. */
 export const harmsByWorkload = ({ timeline, findings }: JudgedPlan): Harm[] =>
   withBlockedWorkloads(decide(findings, timeline).harms, timeline);
 
@@ -73,7 +73,7 @@ export function simulateQuickDrain({ inventory, findingsOf }: Assessor, name: st
   const plan = planDrain(inventory, [name]);
   const population = buildDrainPopulation(inventory, plan, name);
   const watched = simulateWithPods(inventory, plan, population);
-  const others = singleFactPicks(watched.run.asked).map((picks) => simulateRun(inventory, plan, { picks, bias: 'likely' }, population));
+  const others = varyOneFactAtATime(watched.run.asked).map((picks) => simulateRun(inventory, plan, { picks, bias: 'likely' }, population));
   const timeline = likelyTimeline(plan, watched, others);
   return { timeline, findings: findingsOf(plan, timeline) };
 }
@@ -85,7 +85,7 @@ export function summarizeQuickDrain(assessor: Assessor, name: string): NodeResul
 
 const worstDowntime = ({ harms: [worst] }: NodeResult): number =>
   worst?.result === 'downtime' ? (worst.lasts ?? Number.MAX_SAFE_INTEGER) : 0;
-const hasNote = ({ harms }: NodeResult): number => Number(harms.length > 0);
+const rankByAnyHarm = ({ harms }: NodeResult): number => Number(harms.length > 0);
 
 export const worstNodeFirst = (a: NodeResult, b: NodeResult): number =>
-  rankOf(a) - rankOf(b) || worstDowntime(b) - worstDowntime(a) || hasNote(b) - hasNote(a) || compareNames(a.name, b.name);
+  rankOf(a) - rankOf(b) || worstDowntime(b) - worstDowntime(a) || rankByAnyHarm(b) - rankByAnyHarm(a) || compareNames(a.name, b.name);

@@ -1,9 +1,9 @@
-/** Chooses the nodes to maintain next. Budgets, quorums and replicas propose a wave, and the simulation of that wave alone decides. */
+/** Chooses the next nodes to maintain together: picks nodes within disruption budgets, quorums and replica counts, then simulates them. */
 import { compareNames } from '../model/compare-text.js';
 import type { Harm } from '../model/decision.js';
 import { createUsage, type Members } from '../simulate/plan/disruption-limits.js';
 
-/** Returns the harms that forbid maintaining `nodes` in one wave. */
+/** Returns the downtime, data loss or blocked drains that forbid maintaining `nodes` at the same time. */
 export type WaveCheck = (nodes: readonly string[]) => readonly Harm[];
 
 export interface WaveChoice {
@@ -11,13 +11,13 @@ export interface WaveChoice {
   readonly candidates: readonly string[];
   readonly members: Members;
   readonly maxWave: number;
-  /** Each check is only asked about nodes that have passed the earlier, cheaper ones. */
+  /** The checks that a wave of nodes must pass, cheapest first. Each check gets only the nodes that passed the earlier ones. */
   readonly checks: readonly WaveCheck[];
 }
 
 export interface ChosenWave {
   readonly nodes: readonly string[];
-  /** The nodes that fail a check even alone, with their harms. If the wave is empty, these are all candidates. */
+  /** The nodes that are unsafe to maintain even alone, each with the reasons. If no node was chosen, every candidate is listed. */
   readonly refused: ReadonlyMap<string, readonly Harm[]>;
 }
 
@@ -39,7 +39,7 @@ function proposeWave({ members, maxWave }: WaveChoice, candidates: readonly stri
 export function chooseWave(choice: WaveChoice): ChosenWave {
   const refused = new Map<string, readonly Harm[]>();
 
-  /** As many of the proposed nodes as pass together. A group that fails is halved. */
+  /** Returns as many of the proposed nodes as pass `check` together. A group that fails is split in half, and each half is tried. */
   function admitNodes(proposed: readonly string[], check: WaveCheck): readonly string[] {
     let kept: readonly string[] = [];
     const groups = proposed.length > 0 ? [proposed] : [];

@@ -33,7 +33,7 @@ export function excludeIfOutOfService(inventory: Inventory, name: string): LeftO
   return isCordoned(node) ? [{ node: name, reason: 'it is cordoned already', remedy: 'Uncordon it if it should take part.' }] : [];
 }
 
-const ASK_OWNER = 'Ask the owner of the workload';
+const ASK_OWNER_ADVICE = 'Ask the owner of the workload';
 
 function suggestRemedy(harm: Harm): string {
   const { kind, result, message, heldBy } = harm;
@@ -41,18 +41,18 @@ function suggestRemedy(harm: Harm): string {
   const accept = tolerateOptions([harm]).map((option) => ` To accept the loss, add ${option}`);
   if (result === 'data loss')
     return `Wait until the Job has finished, as --prepare does, or move the data, before the node is drained.${accept.join('')}`;
-  if (kind === 'drain-blocked') return `${ASK_OWNER} to relax the budget, or to bring up another Ready replica on another node.`;
-  if (message.includes('--force')) return `${ASK_OWNER} to delete the pod, or to put it under a controller.`;
+  if (kind === 'drain-blocked') return `${ASK_OWNER_ADVICE} to relax the budget, or to bring up another Ready replica on another node.`;
+  if (message.includes('--force')) return `${ASK_OWNER_ADVICE} to delete the pod, or to put it under a controller.`;
   return kind === 'drain-failed'
-    ? `${ASK_OWNER} to move its pods off the node.`
+    ? `${ASK_OWNER_ADVICE} to move its pods off the node.`
     : 'Check that the work does not cause this, and that the pods can start on another node.';
 }
 
 /**
- * Whether a harm keeps a node out of the plan: it never ends, or loses data. The loss of an emptyDir is only possible, since it
- * may be a cache. Ignoring a blocked drain does not end it, and a rule's error is no fault of one node.
+ * Whether an effect of a node's drain keeps the node out of the plan: certain data loss, endless downtime, or a blocked drain, even an
+ * ignored one. The loss of an emptyDir, which may be a cache, does not. Nor does a rule's error, which is no fault of one node.
  */
-function excludesNode({ result, accepted, lasts, isPossible, kind }: Harm): boolean {
+function preventsNodeMaintenance({ result, accepted, lasts, isPossible, kind }: Harm): boolean {
   if (isPossible || kind === 'rule') return false;
   const isEndless = result === 'downtime' && lasts === null && kind !== 'protected-pod';
   return isEndless || result === 'data loss' || (accepted?.result ?? result) === 'blocked';
@@ -71,7 +71,7 @@ interface SerialBaseline {
   readonly byNode: ReadonlyMap<string, readonly Harm[]>;
 }
 
-/** The serial order of the nodes that can be maintained at all. */
+/** Simulates maintaining one node at a time, as the baseline for larger waves. Leaves out the nodes that cannot be maintained. */
 function simulateSerialOrder(assessor: Assessor, { nodes: selected, work, onProgress }: OrderRequest): SerialBaseline {
   const { inventory } = assessor;
   const leftOut = selected.flatMap((name) => excludeIfOutOfService(inventory, name));
@@ -84,7 +84,7 @@ function simulateSerialOrder(assessor: Assessor, { nodes: selected, work, onProg
     const drains = harmsByDrain(trial);
     const { stuck, end } = trial.run;
     const exclusions = drains.flatMap(({ drain, harms }, index): LeftOut[] => {
-      const [node, harm] = [drain.nodes[0]!, harms.find(excludesNode)];
+      const [node, harm] = [drain.nodes[0]!, harms.find(preventsNodeMaintenance)];
       if (harm) return [{ node, reason: harm.message, remedy: suggestRemedy(harm) }];
       const isStuck = stuck && index === drains.length - 1;
       return isStuck ? [{ node, reason: `afterwards, ${worded(stuck.why).message}`, remedy: `See premortem drainable ${node}.` }] : [];
@@ -95,13 +95,13 @@ function simulateSerialOrder(assessor: Assessor, { nodes: selected, work, onProg
   }
 }
 
-/** Up to this many nodes, each is also drained on its own. The serial order blames a node for the pods that have moved there. */
-const MAX_DRAINED_ALONE = 10;
+/** Up to this many nodes, each drain is also simulated separately, so that pods from earlier drains do not affect a node's rank. */
+const MAX_NODES_SIMULATED_SEPARATELY = 10;
 
-/** Sorts nodes for the first wave. Its node should run pods, so that it proves the patch, but few that users would miss. */
+/** Sorts nodes to choose the one to maintain first. That node should run pods, to test the patch, but few that users would miss. */
 function rankForFirstWave(assessor: Assessor, nodes: readonly string[], { byNode }: SerialBaseline, members: Members): string[] {
   const harmsOf = (node: string): readonly Harm[] =>
-    nodes.length > MAX_DRAINED_ALONE ? (byNode.get(node) ?? []) : summarizeQuickDrain(assessor, node).harms;
+    nodes.length > MAX_NODES_SIMULATED_SEPARATELY ? (byNode.get(node) ?? []) : summarizeQuickDrain(assessor, node).harms;
   const harms = new Map(nodes.map((node) => [node, harmsOf(node)]));
   const compareHarmCounts = (a: string, b: string, result: Harm['result']): number =>
     sumOf(harms.get(a)!, (harm) => Number(harm.result === result)) - sumOf(harms.get(b)!, (harm) => Number(harm.result === result));
@@ -114,11 +114,11 @@ function rankForFirstWave(assessor: Assessor, nodes: readonly string[], { byNode
   );
 }
 
-/** What the search for the waves of the workers needs. */
+/** The inputs of the search that groups worker nodes into waves, with the result of maintaining one node at a time as a baseline. */
 interface PreparedSearch extends Omit<Search, 'onObstacle'> {
   readonly baseline: SerialBaseline;
   readonly isNew: (harm: Harm) => boolean;
-  /** Unlike `Search.simulate`, accepts waves of control-plane nodes and returns the whole trial. */
+  /** Simulates maintaining the given waves of nodes. Unlike `Search.simulate`, accepts control-plane nodes and returns the full result. */
   readonly simulate: (layout: WaveLayout) => WavesTrial;
 }
 
@@ -139,7 +139,7 @@ export function prepareSearch(assessor: Assessor, request: OrderRequest): Prepar
   };
 }
 
-/** The plan of the whole order with its likely run, which `lint` need not repeat. */
+/** The generated plan for all waves, with its simulation in the most likely scenario, which `lint` reuses. */
 export interface SimulatedPlan {
   readonly generated: GeneratedPlan;
   readonly run: Run;
@@ -158,9 +158,9 @@ export function findOrder(assessor: Assessor, request: OrderRequest): Order & { 
     onObstacle: (name) => void obstacles.set(name, (obstacles.get(name) ?? 0) + 1),
     simulate(layout) {
       request.onProgress(`trying order ${++tried}: ${layout.length} waves`);
-      // The complete order is simulated with its control plane, so that the run can be used for the result.
+      // Once all workers have a wave, the control-plane nodes are simulated too, so that the run can be reused as the final result.
       const isComplete = layout.flat().length === prepared.nodes.length;
-      // The world of the previous run is large, and must be collected during this one.
+      // Releases the previous simulation, which is large, so that it can be garbage-collected during the next one.
       last = undefined;
       last = { layout, trial: prepared.simulate(isComplete ? [...layout, ...servers] : layout) };
       return last.trial;

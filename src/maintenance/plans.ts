@@ -46,8 +46,8 @@ export interface GeneratedPlan {
 export const wavesFile = ({ at }: Inventory): string => at.file.replace(/[^/]*$/, '<waves>');
 export const drainsFile = ({ at }: Inventory): string => at.file.replace(/[^/]*$/, COMMANDS_FILE);
 
-/** Reads a plan without reading the cluster again. */
-export function planOn(inventory: Inventory, text: string, file = wavesFile(inventory)): GeneratedPlan {
+/** Parses and expands the YAML text of a generated plan against an inventory that is already loaded. */
+export function loadPlan(inventory: Inventory, text: string, file = wavesFile(inventory)): GeneratedPlan {
   const parsed = { ...parseInput({ file, text }), inventory: [...inventory.files] };
   const { plans, problems } = readPlan('ChangePlan', parsed.documents[0], 0, parsed, inventory);
   if (!plans[0]) throw new Error(`a generated plan is invalid: ${problems[0]?.message}`);

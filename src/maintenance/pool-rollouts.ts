@@ -8,7 +8,7 @@ import type { StepDocument } from './plans.js';
 
 /** The rollout of a pool with one batch size, and the provider's arguments that set it. */
 export interface RolloutOffer {
-  /** The rollout with the offered setting, or without that setting if it is refused. */
+  /** The plan step that rolls out the node pool with this batch size, or with its current settings if the provider refuses the size. */
   readonly step: StepDocument;
   readonly arguments?: string;
   /** Why the pool does not accept the setting, as a clause. */
@@ -30,7 +30,7 @@ function groupByPoolLabel(inventory: Inventory, selected: readonly string[], lab
   return [...groups].filter(([name, nodes]) => name !== '' && nodes.some((node) => entries.has(node)));
 }
 
-/** The managed pools that have a selected node. The arguments of an offer are read like those of the provider's command. */
+/** The provider-managed node pools that contain a selected node. Proposed batch sizes are parsed as flags of the provider's CLI. */
 export const findManagedPools = (inventory: Inventory, selected: readonly string[]): Pool[] =>
   MANAGED_POOLS.flatMap((traits) =>
     groupByPoolLabel(inventory, selected, traits.poolLabel!).map(([name, nodes]) => {
@@ -48,7 +48,7 @@ export const findManagedPools = (inventory: Inventory, selected: readonly string
     }),
   );
 
-/** The rollout of a provisioner is simulated only for nodes that are listed one by one. */
+/** The pools of provisioners such as Karpenter that contain a selected node. Skips pools whose nodes are not listed individually. */
 const findProvisionedPools = (inventory: Inventory, selected: readonly string[]): Pool[] =>
   PROVISIONERS.flatMap(({ title, poolLabel, rolloutWith }) =>
     groupByPoolLabel(inventory, selected, poolLabel)

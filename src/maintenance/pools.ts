@@ -3,7 +3,7 @@ import { groupBy } from '../model/group-by.js';
 import type { PoolBatch, PoolSettings } from '../model/maintenance.js';
 import { everyStep, type Plan } from '../model/plan.js';
 import type { Assessor } from './assessor.js';
-import { planOn, planText } from './plans.js';
+import { loadPlan, planText } from './plans.js';
 import type { RolloutOffer, Pool } from './pool-rollouts.js';
 import { createNewHarmTest, limitsUnderPolicy, describeObstacle, runTrial } from './trials.js';
 import { splitSerialHarms } from './unavoidable.js';
@@ -27,9 +27,9 @@ function boundBatchSize(assessor: Assessor, { nodes, maxBatch }: Pool): { readon
 }
 
 const planRollout = ({ inventory }: Assessor, { step }: RolloutOffer): Plan =>
-  planOn(inventory, planText('pool', [{ id: 'update', ...step }])).plan;
+  loadPlan(inventory, planText('pool', [{ id: 'update', ...step }])).plan;
 
-/** Bisects for the largest batches, with and without surge, that add no harm to a rollout with one surge node. */
+/** Finds a node pool's largest batch sizes, with and without surge, that disrupt no more than a rollout with one surge node does. */
 export function findPoolSettings(assessor: Assessor, pool: Pool): PoolSettings {
   const plan = planRollout(assessor, pool.offer(1, true));
   const singleSurgeTrial = runTrial(assessor, plan);

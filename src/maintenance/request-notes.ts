@@ -6,7 +6,7 @@ import type { Inventory, Workload } from '../model/inventory.js';
 import type { ClusterNote } from '../model/maintenance.js';
 import { qualifiedName } from '../model/resource.js';
 
-/** The notes on the workloads that a drain of `nodes` evicts. */
+/** Lists the workloads on `nodes` that lack a readiness probe or a preStop sleep, or whose eviction a webhook can block. */
 export function requestNotes(inventory: Inventory, nodes: readonly string[]): ClusterNote[] {
   const selected = new Set<string | undefined>(nodes);
   const evicted = inventory.workloads.filter(({ kind, pods }) => kind !== 'DaemonSet' && pods?.some(({ node }) => selected.has(node)));

@@ -14,12 +14,12 @@ import type { Population } from '../simulate/nodes/population.js';
 import { type Limit, limitsOf, type Members, membersByNode, type MovedPods } from '../simulate/plan/disruption-limits.js';
 import { simulateWithPods, type WatchedRun } from '../simulate/pods/step-pods.js';
 import type { Assessor } from './assessor.js';
-import { type GeneratedPlan, planOn, planText } from './plans.js';
+import { type GeneratedPlan, loadPlan, planText } from './plans.js';
 import { isControlPlaneNode, type WaveLayout, buildWaveSteps, parseWaveIndex, type NodeWork } from './wave-steps.js';
 
-/** A run of the likely scenario. */
+/** One simulation of a maintenance plan, with the most likely value for every unknown fact and duration. */
 export interface Trial extends WatchedRun {
-  /** Decides the harms that begin in a period of the run, by default in all of it. */
+  /** The verdict on the downtime, data loss and blocked drains that begin between two times, by default in the whole simulation. */
   readonly decide: (from?: number, to?: number) => Decision;
 }
 
@@ -33,7 +33,7 @@ export function runTrial({ inventory, findingsOf }: Assessor, plan: Plan, popula
   };
 }
 
-/** A workload whose downtime is tolerated, however long, limits no wave. Its budget still does, since the API server enforces that. */
+/** How many pods may be down at once. A workload whose downtime the user tolerates is limited only by its disruption budget. */
 export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: Assessor, moved?: MovedPods): Limit[] =>
   limitsOf(inventory, moved).filter(({ isBudget, workload }) => {
     const own = isBudget || !workload ? [] : workloadsNamed(inventory, workload.label);
@@ -45,10 +45,10 @@ export function serialPlan(inventory: Inventory, work: NodeWork, nodes: readonly
   const layout = [false, true].flatMap((isControlPlane) =>
     nodes.flatMap((name) => (isControlPlaneNode(inventory, name) === isControlPlane ? [[name]] : [])),
   );
-  return planOn(inventory, planText('waves', buildWaveSteps(inventory, work, layout))).plan;
+  return loadPlan(inventory, planText('waves', buildWaveSteps(inventory, work, layout))).plan;
 }
 
-/** Every drain gives up after an hour and the plan goes on, so that one run finds all nodes that are blocked. */
+/** Makes every drain of a plan give up after an hour and continue, so that one simulation finds all nodes whose drain is blocked. */
 const withDrainTimeouts = (plan: Plan): Plan => ({
   ...plan,
   steps: mapSteps(plan.steps, (step) =>
@@ -59,7 +59,7 @@ const withDrainTimeouts = (plan: Plan): Plan => ({
 export const runSerialTrial = (assessor: Assessor, work: NodeWork, nodes: readonly string[]): Trial =>
   runTrial(assessor, withDrainTimeouts(serialPlan(assessor.inventory, work, nodes)));
 
-/** A harm or a blocked step that occurs with waves, but not with one node at a time. */
+/** A disruption or a blocked step that occurs when nodes are maintained together, but not with one node at a time. */
 export interface Regression {
   /** The index of the wave of nodes during which the added harm or the blocked step begins. */
   readonly wave: number;
@@ -74,15 +74,15 @@ export interface WavesTrial extends Trial {
   /** When each wave starts, followed by the end of the last wave. */
   readonly starts: readonly number[];
   readonly regressions: readonly Regression[];
-  /** The members of each limit on each node after the last wave. */
+  /** How many pods or members of each disruption budget, quorum or workload are on each node after the last wave. */
   readonly membersAfter: () => Members;
 }
 
 const harmKey = (harm: Harm): string => `${harm.kind} ${harm.target} ${(harm.accepted ?? harm).result} ${harm.lasts === null}`;
 
 /**
- * Whether a harm has another kind or target than all the `known` ones, or lasts longer. How often it occurs does not count. A tolerated
- * harm is never new, but one that is merely ignored can be: an ignore hides a finding, and does not ask for more of it.
+ * Returns a test for whether a disruption differs in kind or target from all `known` ones, or lasts longer. Frequency does not count. A
+ * tolerated disruption is never new. An ignored one can be, since an ignore entry only hides a finding.
  */
 export function createNewHarmTest(known: readonly Harm[]): (harm: Harm) => boolean {
   const longest = new Map<string, number>();
@@ -104,7 +104,7 @@ function findWaveStarts({ run: { steps, end } }: Trial, count: number): number[]
   return Array.from({ length: count + 1 }, (_, index) => starts.get(index) ?? end);
 }
 
-/** Returns a function that simulates waves and finds their regressions. `isNew` compares a harm with those of the serial order. */
+/** Returns a function that simulates waves of nodes, and finds the disruptions that one node at a time would not cause (`isNew`). */
 export function createWavesSimulator(
   assessor: Assessor,
   work: NodeWork,
@@ -112,16 +112,16 @@ export function createWavesSimulator(
   isNew: (harm: Harm) => boolean,
 ): (layout: WaveLayout) => WavesTrial {
   const { inventory } = assessor;
-  // With the population of the whole maintenance, its first waves place pods as they would in the complete plan.
+  // A partial plan uses the simulated nodes and workloads of the complete plan, so that pods are placed the same way in both.
   const population = lazy(() => buildPopulation(inventory, serialPlan(inventory, work, nodes)));
   return (layout) => {
-    const generated = planOn(inventory, planText('waves', buildWaveSteps(inventory, work, layout)));
+    const generated = loadPlan(inventory, planText('waves', buildWaveSteps(inventory, work, layout)));
     const trial = runTrial(assessor, generated.plan, layout.flat().length === nodes.length ? undefined : population());
     const starts = findWaveStarts(trial, layout.length);
     const { stuck } = trial.run;
     const firstParallel = layout.findIndex((wave) => wave.length > 1);
     const regressions = layout.flatMap((_, index): Regression[] => {
-      // Until a wave has several nodes, the order is a serial one.
+      // Waves before the first with several nodes cannot be worse than maintaining one node at a time.
       const harms =
         firstParallel < 0 || index < firstParallel
           ? []

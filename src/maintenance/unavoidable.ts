@@ -1,4 +1,4 @@
-/** Separates the harms that the drain of a node causes on its own from those that the work, or the pods that have moved, add. */
+/** Separates the disruptions that a single drain causes from those that the work on the node, or earlier drains, add. */
 import { topicOf } from '../decision/decide.js';
 import { subjectOf } from '../decision/subjects.js';
 import { cached } from '../model/cached.js';
@@ -10,7 +10,7 @@ import { createNewHarmTest } from './trials.js';
 
 const isLonger = (one: Harm, other: Harm): boolean => other.lasts !== null && (one.lasts === null || one.lasts > other.lasts);
 
-/** Splits the harms of maintaining `nodes` one at a time. An unavoidable harm is never worse than `drainable` reports for a node. */
+/** Splits the disruptions of maintaining one node at a time into those that a single drain causes too (unavoidable), and the rest. */
 export function splitSerialHarms(assessor: Assessor, nodes: readonly string[], harms: readonly Harm[]): SerialHarms {
   const selected = new Set(nodes);
   const drained = new Map<string, readonly Harm[]>();

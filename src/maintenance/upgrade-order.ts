@@ -1,24 +1,24 @@
-/** An upgrade begins with the control plane (https://kubernetes.io/releases/version-skew-policy/#supported-component-upgrade-order). */
+/** Plans an upgrade, control plane first (https://kubernetes.io/releases/version-skew-policy/#supported-component-upgrade-order). */
 import { isSince } from '../kubernetes/versions.js';
 import { findNode, type Inventory, isControlPlane, namesOfNode } from '../model/inventory.js';
 import type { ControlPlaneUpgrade } from '../model/maintenance.js';
 import { platformOf } from '../kubernetes/platforms/detect.js';
 import type { Assessor } from './assessor.js';
-import { planOn, planText, type StepDocument } from './plans.js';
+import { loadPlan, planText, type StepDocument } from './plans.js';
 import { runTrial } from './trials.js';
 import { clusterVersion, isManaged } from './upgrade-path.js';
 import { batchSteps, isControlPlaneNode, type NodeWork } from './wave-steps.js';
 
 export interface UpgradeOrder {
-  /** The steps before the first wave. */
+  /** The steps that upgrade the control plane, before the first wave of nodes. */
   readonly steps: readonly StepDocument[];
-  /** Absent if the control plane has the version, or none of its nodes is selected. */
+  /** The simulated upgrade of the control plane. Undefined if it already has the target version, or none of its nodes is selected. */
   readonly controlPlane: ControlPlaneUpgrade | undefined;
-  /** The nodes that are left for the waves. */
+  /** The nodes whose kubelet still needs the upgrade once the control plane has been upgraded. */
   readonly nodes: readonly string[];
 }
 
-function firstSteps(inventory: Inventory, work: NodeWork, to: string, servers: readonly string[]): StepDocument[] {
+function controlPlaneUpgradeSteps(inventory: Inventory, work: NodeWork, to: string, servers: readonly string[]): StepDocument[] {
   const upgrade = { id: 'upgrade-control-plane', action: 'upgrade', component: 'control-plane', to };
   if (isManaged(inventory)) return [upgrade];
   const inTurn = platformOf(inventory)?.bundlesKubelet
@@ -27,7 +27,7 @@ function firstSteps(inventory: Inventory, work: NodeWork, to: string, servers: r
   return [{ id: 'backup', action: 'backup' }, ...inTurn];
 }
 
-/** Nodes that have the version are skipped, so that an interrupted upgrade can go on. */
+/** Plans the control plane's upgrade and lists the nodes to upgrade next. Skips up-to-date nodes, so that an upgrade can be resumed. */
 export function upgradeOrder(assessor: Assessor, work: NodeWork, to: string, selected: readonly string[]): UpgradeOrder {
   const { inventory } = assessor;
   const outdated = selected.filter((name) => !isSince(findNode(inventory, name)!.kubeletVersion, to));
@@ -35,16 +35,16 @@ export function upgradeOrder(assessor: Assessor, work: NodeWork, to: string, sel
   const isBehind = !isSince(clusterVersion(inventory)?.text, to);
   const selectedServers = outdated.filter((name) => isControlPlaneNode(inventory, name));
   const allServers = isBehind && selectedServers.length > 0 ? inventory.nodes.filter(isControlPlane).flatMap(namesOfNode) : [];
-  // Where the kubelet is a part of the server, the node is done with it.
+  // If the distribution bundles the kubelet, upgrading the control plane also upgrades the kubelets of its nodes.
   const servers = isBundled ? selectedServers : allServers;
   const nodes = isBundled ? outdated.filter((name) => !servers.includes(name)) : outdated;
   if (isManaged(inventory) ? !isBehind : servers.length === 0) return { steps: [], controlPlane: undefined, nodes };
-  const steps = firstSteps(inventory, work, to, servers);
-  const { run, decide } = runTrial(assessor, planOn(inventory, planText('control-plane', steps)).plan);
+  const steps = controlPlaneUpgradeSteps(inventory, work, to, servers);
+  const { run, decide } = runTrial(assessor, loadPlan(inventory, planText('control-plane', steps)).plan);
   return { steps, controlPlane: { to, nodes: servers, takes: run.end, harms: decide().harms }, nodes };
 }
 
-/** The cluster as a later maintenance window finds it. */
+/** A copy of the inventory in which the control plane has been upgraded to `version`. */
 export function withControlPlaneAt(inventory: Inventory, version: string): Inventory {
   const { controlPlane } = inventory;
   const components = (['apiserver', 'controllerManager', 'scheduler'] as const).flatMap((name) =>

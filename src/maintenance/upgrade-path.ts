@@ -14,21 +14,21 @@ export const isManaged = (inventory: Inventory): boolean =>
 
 export const hasPatch = ({ text }: Version): boolean => /^v?\d+\.\d+\.\d/.test(text);
 
-/** The newest known patch of a minor. A provider chooses the patch itself. */
-const recommended = (inventory: Inventory, minor: string): string =>
+/** The version to install for a minor release: its newest known patch, or only the minor if a provider chooses the patch. */
+const recommendedPatch = (inventory: Inventory, minor: string): string =>
   (isManaged(inventory) ? undefined : newestPatch(versionTablesOf(inventory), 'kubernetes', minor)) ?? minor;
 
-/** One version for each minor after `from`. For a target of the same minor, only the target. */
+/** The Kubernetes versions to install in turn to reach `target`: one for each minor release after `from`, ending with the target. */
 export function upgradePath(inventory: Inventory, from: Version, target: Version): string[] {
   const between = Array.from({ length: Math.max(0, target.minor - from.minor - 1) }, (_, index) => from.minor + index + 1);
   return [
-    ...between.map((minor) => recommended(inventory, `${from.major}.${minor}`)),
-    hasPatch(target) ? target.text.replace(/^v/, '') : recommended(inventory, `${target.major}.${target.minor}`),
+    ...between.map((minor) => recommendedPatch(inventory, `${from.major}.${minor}`)),
+    hasPatch(target) ? target.text.replace(/^v/, '') : recommendedPatch(inventory, `${target.major}.${target.minor}`),
   ];
 }
 
-/** Matches a step of `pathSteps` in a message, and captures the index of its version. */
-export const PATH_STEP = /(?:step )?upgrade-(\d+)-(?:control-plane|kubelets|kube-proxy)(?:#\d+)?/g;
+/** Matches the id of a generated upgrade step in a message, and captures the index of its version in the upgrade path. */
+export const UPGRADE_STEP_ID = /(?:step )?upgrade-(\d+)-(?:control-plane|kubelets|kube-proxy)(?:#\d+)?/g;
 
 /** Whether the new kubelets come with a new node image, or with a distribution that has its own container runtime. */
 export function replacesRuntime(inventory: Inventory): boolean {
@@ -36,7 +36,6 @@ export function replacesRuntime(inventory: Inventory): boolean {
   return isManaged(inventory) || bundlesKubelet || Object.values(pools).some(({ inPlace }) => !inPlace);
 }
 
-/** Whether the platform leaves the upgrade of kube-proxy to the user. */
 export function leavesKubeProxy(inventory: Inventory): boolean {
   const { kubernetesVersion, nodes } = inventory;
   const platform = platformOf(inventory) ?? providerOfVersion(kubernetesVersion);
@@ -44,17 +43,17 @@ export function leavesKubeProxy(inventory: Inventory): boolean {
 }
 
 /** Whether kube-proxy gets a new version with the control plane. A kube-proxy that lags already does not. */
-export const kubeProxyFollows = (inventory: Inventory, from: Version): boolean =>
+export const autoUpgradesKubeProxy = (inventory: Inventory, from: Version): boolean =>
   !leavesKubeProxy(inventory) &&
   inventory.nodes.every(({ kubeProxyVersion = '' }) => compareMinors(parseVersion(kubeProxyVersion) ?? from, from) >= 0);
 
-/** The steps that only change versions: for each minor the control plane, then all kubelets, and then kube-proxy unless it has followed. */
-export const pathSteps = (path: readonly string[], hasProxyFollowed: boolean): StepDocument[] =>
+/** The upgrade steps for each version in `path`: the control plane, all kubelets, then kube-proxy unless the first step upgrades it. */
+export const upgradePathSteps = (path: readonly string[], hasProxyFollowed: boolean): StepDocument[] =>
   path.flatMap((to, index) => [
     { id: `upgrade-${index}-control-plane`, action: 'upgrade', component: hasProxyFollowed ? 'cluster' : 'control-plane', to },
     { id: `upgrade-${index}-kubelets`, action: 'upgrade', component: 'kubelet', to, nodes: { labels: {} } },
     ...(hasProxyFollowed ? [] : [{ id: `upgrade-${index}-kube-proxy`, action: 'upgrade', component: 'kube-proxy', to }]),
   ]);
 
-/** The index in the path of the version that a step of `pathSteps` installs. */
-export const pathIndexOf = (step: string): number => Number(step.replace(PATH_STEP, '$1'));
+/** Extracts from the id of a generated upgrade step the index of its version in the upgrade path. */
+export const pathIndexOf = (step: string): number => Number(step.replace(UPGRADE_STEP_ID, '$1'));

@@ -1,4 +1,4 @@
-/** Searches for the fewest waves. Budgets, quorums and replicas propose which nodes go together, and the simulation decides. */
+/** Groups nodes into the fewest waves that respect disruption budgets, quorums and replica counts, and verifies them by simulation. */
 import { compareNames } from '../model/compare-text.js';
 import { sumOf } from '../model/sum.js';
 import { createUsage, type Members, type Usage } from '../simulate/plan/disruption-limits.js';
@@ -12,20 +12,20 @@ export interface Search {
   readonly members: Members;
   readonly maxWave: number;
   readonly simulate: (layout: WaveLayout) => Pick<WavesTrial, 'regressions' | 'membersAfter'>;
-  /** Called with the name of each limit or harm that keeps nodes from sharing a wave. */
+  /** Called with the name of each disruption budget, quorum or outage that keeps nodes from being maintained together. */
   readonly onObstacle: (name: string) => void;
 }
 
-/** Up to this many nodes, all subsets are considered, within this many runs. The project's own limits. */
+/** The largest node count for which the search for waves considers every subset, and its maximum of simulations. Our own limits. */
 const MAX_SUBSET_NODES = 10;
 const MAX_RUNS = 400;
-/** How often the waves that fail are halved before all waves become smaller. */
+/** How many times the search halves unsafe waves of nodes before it lowers the maximum size of all waves. */
 const MAX_SPLITS = 3;
 
 export const searchWaves = (search: Search): WaveLayout =>
   search.nodes.length <= MAX_SUBSET_NODES ? searchSubsets(search) : searchSizes(search);
 
-/** The name of the first limit that the nodes exceed together. */
+/** The name of the first disruption budget, quorum or workload that would lose too many members if `nodes` were down together. */
 function exceededLimit(members: Members, nodes: readonly string[]): string | undefined {
   const usage = createUsage(members);
   for (const node of nodes) {
@@ -36,7 +36,7 @@ function exceededLimit(members: Members, nodes: readonly string[]): string | und
   return undefined;
 }
 
-/** Branch and bound over sets of nodes, which are bit masks. */
+/** Finds the fewest safe waves by branch and bound over all subsets of the nodes, which are represented as bit masks. */
 function searchSubsets({ nodes, members, maxWave, simulate, onObstacle }: Search): WaveLayout {
   const all = 2 ** nodes.length - 1;
   const namesBySet = Array.from({ length: all + 1 }, (_, set) => nodes.filter((_node, index) => set & (1 << index)).sort(compareNames));
@@ -47,14 +47,14 @@ function searchSubsets({ nodes, members, maxWave, simulate, onObstacle }: Search
     return limit === undefined;
   }
   const candidates = largestFirst.filter((set) => namesBySet[set]!.length <= maxWave && isWithinLimits(set, members));
-  // Pods stay on a node until its own wave, so the initial placement gives a lower bound.
+  // A lower bound on the waves that each set of nodes needs. It uses the initial placement, as pods stay until their node is drained.
   const minWaves = [0];
   for (let set = 1; set <= all; set++)
     minWaves[set] = 1 + Math.min(...candidates.flatMap((wave) => ((wave & set) === wave ? minWaves[set ^ wave]! : [])));
 
   let best: WaveLayout = nodes.map((node) => [node]);
   let runs = 0;
-  /** How often the simulation has rejected each set. One that fails twice is assumed to fail anywhere, and so are its supersets. */
+  /** How often each set of nodes was unsafe as a wave. After two failures, the set and its supersets are no longer tried. */
   const failures = new Map<number, number>();
   const containsFailedSet = (wave: number): boolean => [...failures].some(([set, count]) => count > 1 && (set & wave) === set);
   function extend(layout: WaveLayout, remaining: number, placement: Members): void {
@@ -99,10 +99,10 @@ function packWaves({ nodes: [first, ...others], members, onObstacle }: Search, s
   return [[first!], ...waves.map(({ nodes }) => nodes.sort(compareNames))];
 }
 
-/** Halves the waves that fail. Undefined if the other nodes lack room, or if waves still fail after `MAX_SPLITS` rounds. */
+/** Halves unsafe waves of nodes until the simulation passes. Undefined if evicted pods lack room, or after `MAX_SPLITS` rounds. */
 function splitFailingWaves({ simulate, onObstacle }: Search, proposed: WaveLayout): WaveLayout | undefined {
   for (let [layout, splits] = [proposed, 0]; splits <= MAX_SPLITS; splits++) {
-    // A wave of one node cannot be halved. Its harm is reported with it.
+    // A wave of one node cannot be halved, so its disruptions are left for the report, unless they show a lack of capacity.
     const regressions = simulate(layout).regressions.filter(({ wave, isCapacity }) => isCapacity || (layout[wave]?.length ?? 1) > 1);
     if (regressions.length === 0) return layout;
     for (const { obstacle } of regressions) onObstacle(obstacle);

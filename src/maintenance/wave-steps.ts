@@ -1,4 +1,3 @@
-/** The steps of a plan that maintains nodes in waves. */
 import { formatDuration } from '../model/duration.js';
 import { findNode, type Inventory, isControlPlane, type Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
@@ -42,11 +41,12 @@ const findUnprobedWorkloads = memoize((inventory: Inventory): readonly WorkloadF
   workloadFacts(inventory).filter((facts) => facts.replicas > 1 && isReadyBeforeServing(inventory, facts)),
 );
 
-/** How long a pod without a readiness probe gets to start before the next drain, since no gate can tell. */
-const UNPROBED_PAUSE = { wait: formatDuration(POD_START.most) };
+/** The pause before the next drain that lets pods without a readiness probe start, since their status does not show when they serve. */
+const POD_STARTUP_PAUSE = { wait: formatDuration(POD_START.most) };
 
-/** How a step names a workload. Cluster DNS may be known only by its provider. */
-const referenceOf = ({ dns, key, label, name, namespace }: WorkloadFacts): string => (dns ? (namespace === undefined ? name : label) : key);
+/** The name by which a generated plan step refers to a workload. Cluster DNS may have only a product name, without a namespace. */
+const workloadReference = ({ dns, key, label, name, namespace }: WorkloadFacts): string =>
+  dns ? (namespace === undefined ? name : label) : key;
 
 /**
  * For each wave, the workloads without a budget that could have too many pods on its nodes. Pods that earlier waves evicted may be on any
@@ -62,7 +62,7 @@ export function findWorkloadsAtRisk(inventory: Inventory, layout: WaveLayout): s
         ? []
         : [...moved].filter(([limit, count]) => Math.min(wave.length, countNodesInWave(limit) + count) > Math.max(1, limit.allowed));
     for (const node of wave) for (const [limit, count] of members.get(node) ?? []) moved.set(limit, (moved.get(limit) ?? 0) + count);
-    return exposed.map(([{ workload }]) => referenceOf(workload!));
+    return exposed.map(([{ workload }]) => workloadReference(workload!));
   });
 }
 
@@ -77,20 +77,20 @@ function workSteps(inventory: Inventory, work: NodeWork, suffix: string, isOnSer
     ...(to === undefined ? [] : [{ id: `upgrade-${suffix}`, action: 'upgrade', component, to }]),
     ...(reboots ? [{ id: `reboot-${suffix}`, action: 'reboot', mode: 'graceful' }] : []),
   ];
-  const uncordon = { id: `uncordon-${suffix}`, action: 'uncordon', gate: 'pods-ready', ...(pauses && UNPROBED_PAUSE) };
+  const uncordon = { id: `uncordon-${suffix}`, action: 'uncordon', gate: 'pods-ready', ...(pauses && POD_STARTUP_PAUSE) };
   return [...steps.slice(0, -1), { ...steps.at(-1)!, gate }, uncordon];
 }
 
-/** What a wave does for the workloads that may have a pod on its nodes by then. */
+/** The waits, rolling restarts and pauses that protect the workloads that may have a pod on the nodes of a wave. */
 interface WavePrecautions {
-  /** The nodes are drained in turn, with a wait for these workloads. That needs a single batch. */
+  /** The workloads that must be Ready after each drain. If any are given, the nodes must form one batch, and are drained in turn. */
   readonly waitsFor?: readonly string[];
   readonly surges?: readonly Workload[];
-  /** A pause follows the wave. */
+  /** Whether to pause after the nodes are uncordoned, so that pods without a readiness probe can start. */
   readonly pauses?: boolean;
 }
 
-/** Maintains `nodes` in batches. */
+/** The plan steps that drain, maintain and uncordon `nodes`, `batch` nodes at a time. */
 export function batchSteps(
   inventory: Inventory,
   work: NodeWork,
@@ -103,8 +103,8 @@ export function batchSteps(
   const rest = workSteps(inventory, work, suffix, isControlPlaneNode(inventory, nodes[0]!), pauses);
   if (waitsFor.length === 0)
     return [{ id: `wave-${suffix}`, each: { nodes, batch }, steps: [...surgeSteps(surges, suffix), drain, ...rest] }];
-  const isUnprobed = findUnprobedWorkloads(inventory).some((facts) => waitsFor.includes(referenceOf(facts)));
-  const wait = { id: `wait-${suffix}`, action: 'gate', gate: 'pods-ready', pods: waitsFor, ...(isUnprobed && UNPROBED_PAUSE) };
+  const isUnprobed = findUnprobedWorkloads(inventory).some((facts) => waitsFor.includes(workloadReference(facts)));
+  const wait = { id: `wait-${suffix}`, action: 'gate', gate: 'pods-ready', pods: waitsFor, ...(isUnprobed && POD_STARTUP_PAUSE) };
   return [
     ...(surges.length > 0 ? surgeSteps(surges, suffix, nodes) : [{ id: `cordon-${suffix}`, action: 'cordon', nodes }]),
     { id: `drains-${suffix}`, each: { nodes, batch: 1 }, steps: [drain, wait] },
@@ -112,7 +112,7 @@ export function batchSteps(
   ];
 }
 
-/** Consecutive waves of one size and role share a loop. The ids of the steps end in the numbers of their waves. */
+/** Builds the plan steps for waves of nodes. Consecutive waves of one size and role share a loop. Step ids end in their wave numbers. */
 export function buildWaveSteps(inventory: Inventory, work: NodeWork, layout: WaveLayout, from = 0, to = layout.length): StepDocument[] {
   const { remedies = [] } = work;
   const exposed = findWorkloadsAtRisk(inventory, layout);
@@ -122,7 +122,7 @@ export function buildWaveSteps(inventory: Inventory, work: NodeWork, layout: Wav
   const loopKey = (index: number): string =>
     needsOwnSteps(index) ? `${index}` : `${layout[index]!.length} ${isControlPlaneNode(inventory, layout[index]![0]!)}`;
   const waveByNode = new Map(layout.flatMap((nodes, index) => nodes.map((name): [string | undefined, number] => [name, index])));
-  /** Once a pod has been evicted, it may be on the nodes of any later wave. */
+  /** Whether a wave before index `end` evicts a pod of the workload. That pod may then be on the nodes of any later wave. */
   const isReachedBefore = (end: number, { pods = [] }: Pick<Workload, 'pods'> | WorkloadFacts): boolean =>
     pods.some(({ node }) => (waveByNode.get(node) ?? end) < end);
   const steps: StepDocument[] = [];

@@ -3,7 +3,7 @@ import type { Inventory } from '../model/inventory.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import type { PlatformCommands } from '../kubernetes/platforms/commands.js';
-import { addressWord, type Command, NODE, withLocalPath } from '../kubernetes/platforms/command.js';
+import { quotedAddress, type Command, NODE, withLocalPath } from '../kubernetes/platforms/command.js';
 import { platformCommands, platformCommandsFor } from './platform.js';
 import { exitOf, stopUnit, unitOf } from './services.js';
 
@@ -17,7 +17,7 @@ export function readyz(site: Site, host: string | undefined, check = ''): Pick<C
     return { text: `curl -fsk --max-time 10 https://localhost:${apiPort}/readyz`, host };
   if (localKubectl !== undefined) return { text: `${withLocalPath(localKubectl)} ${get} --server=https://127.0.0.1:${apiPort}`, host };
   // The serving certificate has this name for clients in pods, but not always the node's address.
-  return { text: `kubectl ${get} --server=https://${addressWord(site, host)}:${apiPort} --tls-server-name=kubernetes.default.svc` };
+  return { text: `kubectl ${get} --server=https://${quotedAddress(site, host)}:${apiPort} --tls-server-name=kubernetes.default.svc` };
 }
 
 /**

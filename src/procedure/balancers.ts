@@ -2,7 +2,7 @@
 import { vendorOf } from '../kubernetes/balancers/vendors.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteBalancer, SiteMember } from '../model/site.js';
-import { byHand, type Command } from '../kubernetes/platforms/command.js';
+import { manualStep, type Command } from '../kubernetes/platforms/command.js';
 import { shellWord } from '../model/shell-words.js';
 
 const nameOf = ({ node, name, address }: SiteMember): string => node ?? name ?? address ?? '';
@@ -34,7 +34,7 @@ function setMember(step: ActionStep, site: Site, balancer: SiteBalancer, member:
   const { appliance, memberHint } = vendorOf(balancer);
   if (appliance) return { title, text: appliance.setMember(balancer, member, operation, site.apiPort), appliance, declares };
   const hint = memberHint?.(balancer.pool ?? balancer.name, member.name ?? nameOf(member), operation);
-  return byHand(declares, hint ? `${title} (${hint})` : title);
+  return manualStep(declares, hint ? `${title} (${hint})` : title);
 }
 
 export function lbMember(step: ActionStep, site: Site, node: string): Command[] {
@@ -55,12 +55,12 @@ export function lbConnections(step: ActionStep, site: Site, node: string): Comma
     const declares = nameOf(member) === '' ? step : { ...step, member: nameOf(member) };
     const title = `Delete the connections of ${balancer.name} to ${nameOf(member) || 'its members'}`;
     const { appliance } = vendorOf(balancer);
-    if (!appliance) return byHand(declares, title);
+    if (!appliance) return manualStep(declares, title);
     const text = (address: string): string => appliance.deleteConnections(address, member.port ?? site.apiPort);
     // Without an address, the command would delete the connections of every member.
-    if (member.address === undefined) return byHand(declares, title, text('MEMBER_ADDRESS'));
+    if (member.address === undefined) return manualStep(declares, title, text('MEMBER_ADDRESS'));
     // No source shows that the filter takes a route domain, so the operator checks that command.
-    if (member.routeDomain !== undefined) return byHand(declares, title, text(shellWord(`${member.address}%${member.routeDomain}`)));
+    if (member.routeDomain !== undefined) return manualStep(declares, title, text(shellWord(`${member.address}%${member.routeDomain}`)));
     return { title, text: text(shellWord(member.address)), appliance, declares };
   });
 }
@@ -75,5 +75,5 @@ export function memberUp(step: ActionStep, site: Site, node: string): Command[] 
 }
 
 export const failover = (step: ActionStep, site: Site): Command[] => [
-  byHand(step, `Fail over ${balancerOf(step, site).name} to ${step.to ?? 'its standby'}`),
+  manualStep(step, `Fail over ${balancerOf(step, site).name} to ${step.to ?? 'its standby'}`),
 ];

@@ -4,7 +4,7 @@ import type { Site } from '../model/site.js';
 import type { NodeApi } from '../kubernetes/platforms/commands.js';
 import { DEFAULT_PLATFORM } from '../registry/platforms.js';
 import { readyz } from './api-server.js';
-import { addressWord, byHand, type Command, NODE, withLocalPath } from '../kubernetes/platforms/command.js';
+import { quotedAddress, manualStep, type Command, NODE, withLocalPath } from '../kubernetes/platforms/command.js';
 import { shellWord } from '../model/shell-words.js';
 import { platformCommands } from './platform.js';
 
@@ -29,7 +29,7 @@ function etcdctl(site: Site, host: string | undefined, args: string): Pick<Comma
 /** An etcd command of the platform's node API, if it has one. */
 function throughNodeApi(site: Site, host: string | undefined, command: keyof NodeApi['etcd']): Pick<Command, 'text'> | undefined {
   const { nodeApi } = platformCommands(site);
-  return nodeApi && host !== undefined ? { text: `${nodeApi.client(addressWord(site, host))} ${nodeApi.etcd[command]}` } : undefined;
+  return nodeApi && host !== undefined ? { text: `${nodeApi.client(quotedAddress(site, host))} ${nodeApi.etcd[command]}` } : undefined;
 }
 
 /** Without etcdctl, each member is checked by the service or API server beside it. `isGone`: the step has removed or stopped `node`. */
@@ -51,7 +51,7 @@ export function backup(step: ActionStep, site: Site, node: string): Command[] {
   const { etcdSnapshot } = platformCommands(site);
   const onServer = host !== undefined && etcdSnapshot !== undefined ? { text: withLocalPath(etcdSnapshot), host } : undefined;
   const save = throughNodeApi(site, host, 'snapshot') ?? onServer ?? etcdctl(site, host, 'snapshot save /var/lib/etcd/before-change.db');
-  return [save ? { title, ...save } : byHand(step, title)];
+  return [save ? { title, ...save } : manualStep(step, title)];
 }
 
 export function defrag(step: ActionStep, site: Site, node: string): Command[] {
@@ -60,7 +60,7 @@ export function defrag(step: ActionStep, site: Site, node: string): Command[] {
   const own = throughNodeApi(site, host, 'defrag');
   if (own) return [{ title, ...own }];
   const command = etcdctl(site, host ?? hostFor(site, ''), `--command-timeout=5m defrag${host === undefined ? ' --cluster' : ''}`);
-  return [command ? { title, ...command, declares: step } : byHand(step, title)];
+  return [command ? { title, ...command, declares: step } : manualStep(step, title)];
 }
 
 /** A member's ID is known only at run time, and a removal cannot be undone, so it is left to the operator. */
@@ -71,5 +71,5 @@ export function etcdMember(step: ActionStep, site: Site, node: string): Command[
   const leave = operation === 'remove' && site.servers.includes(step.member ?? node) && throughNodeApi(site, member, 'leave');
   if (leave) return [{ title, ...leave }];
   const list = etcdctl(site, hostFor(site, '', step.member ?? node), 'member list');
-  return [byHand(step, list ? `${title}; this lists the IDs` : title, list?.text)];
+  return [manualStep(step, list ? `${title}; this lists the IDs` : title, list?.text)];
 }

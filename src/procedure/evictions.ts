@@ -1,7 +1,7 @@
 /** Moving single pods off a node: by an eviction, a deletion or a rolling restart. */
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteWorkload } from '../model/site.js';
-import { byHand, type Command, NODE, timeoutFlag, timeoutOf } from '../kubernetes/platforms/command.js';
+import { manualStep, type Command, NODE, timeoutFlag, timeoutOf } from '../kubernetes/platforms/command.js';
 import { deletion, findWorkload, mark, rolloutStatus } from './kubectl.js';
 import { kubectlIn, shellWord } from '../model/shell-words.js';
 import { INTERVAL } from './shell.js';
@@ -41,7 +41,7 @@ export function removePods(step: ActionStep, site: Site, node: string): Command[
     const workload = findWorkload(site, reference);
     const declares = { ...step, pods: [reference] };
     const title = `${evicts ? 'Evict' : 'Delete'} the ${workload?.pod ? 'pod' : 'pods of'} ${reference}${isOnNode ? ` on ${NODE}` : ''}`;
-    if (!workload || !(workload.pod ?? workload.selector)) return [byHand(declares, title)];
+    if (!workload || !(workload.pod ?? workload.selector)) return [manualStep(declares, title)];
     const wait = /^(?:deployment|statefulset|daemonset)\//.test(workload.object) ? [rolloutStatus(step, workload)] : [];
     const own = evicts ? { text: eviction(step, site, workload, isOnNode), declares } : { text: deletion(step, workload, isOnNode) };
     return [{ title, ...own }, ...wait];
@@ -58,7 +58,7 @@ export function removePods(step: ActionStep, site: Site, node: string): Command[
 export function surge(step: ActionStep, site: Site): Command[] {
   const workloads = (step.pods ?? []).map((reference) => findWorkload(site, reference));
   const title = `Restart the Deployments that would lose their pods with ${NODE}`;
-  if (!workloads.every((one) => one?.object.startsWith('deployment/'))) return [byHand(step, `${title}: ${step.pods?.join(', ')}`)];
+  if (!workloads.every((one) => one?.object.startsWith('deployment/'))) return [manualStep(step, `${title}: ${step.pods?.join(', ')}`)];
   // The timestamp keeps a terminating pod from matching.
   const owners = '{range .items[*]}{.metadata.deletionTimestamp}{.metadata.namespace}/{.metadata.ownerReferences[0].name} {end}';
   const rollout = (verb: string): string => `kubectl -n "\${one%/*}" rollout ${verb} "deployment/\${one#*/}"`;

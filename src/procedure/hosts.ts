@@ -1,7 +1,7 @@
 /** Rebooting, shutting down and replacing hosts. */
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
-import { ADDRESS, byHand, type Command, NODE, timeoutFlag, timeoutOf } from '../kubernetes/platforms/command.js';
+import { ADDRESS, manualStep, type Command, NODE, timeoutFlag, timeoutOf } from '../kubernetes/platforms/command.js';
 import { NODE_BOOT_ID, nodeReady } from './node-commands.js';
 import { platformCommands } from './platform.js';
 
@@ -58,11 +58,11 @@ export function shutdown(step: ActionStep, site: Site, node: string): Command[] 
 }
 
 /** The input does not show how machines are powered on, created or destroyed. */
-export const start = (step: ActionStep): Command[] => [byHand(step, `Power on ${NODE}, and wait until it is Ready`)];
-export const add = (step: ActionStep): Command[] => [byHand(step, `Add ${NODE} to the cluster, and wait until it is Ready`)];
+export const start = (step: ActionStep): Command[] => [manualStep(step, `Power on ${NODE}, and wait until it is Ready`)];
+export const add = (step: ActionStep): Command[] => [manualStep(step, `Add ${NODE} to the cluster, and wait until it is Ready`)];
 export const replace = (step: ActionStep): Command[] => [
-  { ...byHand(step, `Replace ${NODE} with a new machine, and wait until that is Ready`), releases: '' },
+  { ...manualStep(step, `Replace ${NODE} with a new machine, and wait until that is Ready`), releases: '' },
 ];
 export const remove = (step: ActionStep): Command[] => [
-  { ...byHand(step, `Destroy the machine of ${NODE}, and delete its Node`, `kubectl delete node ${NODE}`), releases: '' },
+  { ...manualStep(step, `Destroy the machine of ${NODE}, and delete its Node`, `kubectl delete node ${NODE}`), releases: '' },
 ];

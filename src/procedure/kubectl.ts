@@ -2,7 +2,7 @@
 import { milliseconds } from '../model/duration.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteWorkload } from '../model/site.js';
-import { byHand, type Command, NODE, OLD_BOOT_IDS, timeoutFlag, timeoutOf } from '../kubernetes/platforms/command.js';
+import { manualStep, type Command, NODE, OLD_BOOT_IDS, timeoutFlag, timeoutOf } from '../kubernetes/platforms/command.js';
 import { NODE_BOOT_ID } from './node-commands.js';
 import { shellWord, kubectlIn } from '../model/shell-words.js';
 
@@ -90,14 +90,14 @@ export function rollOut(step: ActionStep, workload: Rolled): Command[] {
 export function rollout(step: ActionStep, site: Site): Command[] {
   const name = step.workload ?? step.component;
   const workload = findWorkload(site, name);
-  return workload ? rollOut(step, workload) : [byHand(step, `Restart ${name}`)];
+  return workload ? rollOut(step, workload) : [manualStep(step, `Restart ${name}`)];
 }
 
 /** An abort restores the replicas that were taken away, and keeps those that were added. */
 export function scale(step: ActionStep, site: Site): Command[] {
   const { replicas = 0 } = step;
   const workload = findWorkload(site, step.workload);
-  if (!workload) return [byHand(step, `Scale ${step.workload} to ${replicas}`)];
+  if (!workload) return [manualStep(step, `Scale ${step.workload} to ${replicas}`)];
   const { namespace, object, replicas: before } = workload;
   const to = (count: number): Command => ({
     title: `Scale ${object} to ${count}`,

@@ -4,7 +4,7 @@ import { distributionOn, SIMULATED_COMPONENTS } from '../kubernetes/platforms/co
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import type { PlatformCommands } from '../kubernetes/platforms/commands.js';
-import { ADDRESS, byHand, type Command, NODE } from '../kubernetes/platforms/command.js';
+import { ADDRESS, manualStep, type Command, NODE } from '../kubernetes/platforms/command.js';
 import { deletion, rollOut, rollout, rolloutStatus } from './kubectl.js';
 import { capitalized, operate, systemctl } from './node-commands.js';
 import { isManaged, platformCommands } from './platform.js';
@@ -64,7 +64,7 @@ export function restart(step: ActionStep, site: Site, node: string): Command[] {
   }
   const isAbsent = component === 'kube-proxy' && site.kubeProxyMode === 'none';
   const manual = [
-    byHand(step, `${capitalized(operation)} ${isAbsent ? 'the network agent' : component} on ${node === '' ? 'every node' : NODE}`),
+    manualStep(step, `${capitalized(operation)} ${isAbsent ? 'the network agent' : component} on ${node === '' ? 'every node' : NODE}`),
   ];
   if (node === '' || isAbsent || isManaged(site)) return manual;
   const { nodeApi } = platform;

@@ -1,7 +1,7 @@
 /** Extracts from an inventory what the commands of a plan depend on. */
 import { parseVersion } from '../kubernetes/versions.js';
 import { normalizeReference, podReferences, refersToWorkload } from '../model/workload-ref.js';
-import { changesStore } from '../kubernetes/platforms/components.js';
+import { upgradesEtcdData } from '../kubernetes/platforms/components.js';
 import {
   etcdHost,
   findNode,
@@ -121,7 +121,7 @@ function firstUpgraded(inventory: Inventory, steps: readonly Step[], batch: Node
   const { servers } = clusterFacts(inventory);
   for (const step of steps) {
     const target = ('nodes' in step && step.nodes) || batch;
-    const upgrades = step.kind === 'action' && step.action === 'upgrade' && changesStore(step.component);
+    const upgrades = step.kind === 'action' && step.action === 'upgrade' && upgradesEtcdData(step.component);
     const own = upgrades ? nodeNames(inventory, target).find((name) => servers.includes(name)) : undefined;
     const first = step.kind === 'action' ? own : firstUpgraded(inventory, step.steps, target);
     if (first !== undefined) return first;

@@ -4,7 +4,7 @@ import type { Action, ActionStep, WrittenCommand } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { isApiServerStop, stopApiServer } from './api-server.js';
 import { failover, lbConnections, lbMember } from './balancers.js';
-import { byHand, type Command, NODE } from '../kubernetes/platforms/command.js';
+import { manualStep, type Command, NODE } from '../kubernetes/platforms/command.js';
 import { backup, defrag, etcdMember } from './etcd.js';
 import { removePods, surge } from './evictions.js';
 import { add, reboot, remove, replace, shutdown, start } from './hosts.js';
@@ -31,7 +31,7 @@ function upgrade(step: ActionStep, site: Site, node: string): Command[] {
   const [, version, build = ''] = /^v?(\d+\.\d+\.\d+)(\+\w+)?$/.exec(to) ?? [];
   const target = isAllOfKubernetes(component) ? 'kubernetes' : component!;
   const own = version === undefined ? undefined : platformCommands(site).upgrade?.({ step, node, title, target, version, build }, site);
-  return own ?? [byHand(step, isManaged(site) ? `${title} with your provider, and wait until it has finished` : title)];
+  return own ?? [manualStep(step, isManaged(site) ? `${title} with your provider, and wait until it has finished` : title)];
 }
 
 /** Exhaustive: a new action does not compile until it has a row. */
@@ -55,13 +55,13 @@ const RENDERERS: Readonly<Record<Action, Renderer>> = {
   rollout,
   surge,
   apply,
-  configure: (step) => [byHand(step, `Set ${settings(step)}`)],
+  configure: (step) => [manualStep(step, `Set ${settings(step)}`)],
   'lb-member': lbMember,
   'lb-connections': lbConnections,
   failover,
   'etcd-member': etcdMember,
   backup,
-  restore: (step) => [byHand(step, 'Restore etcd from its backup')],
+  restore: (step) => [manualStep(step, 'Restore etcd from its backup')],
   defrag,
   wait: ({ duration }) => pause(duration?.likely),
   gate: () => [],
@@ -79,7 +79,7 @@ export function commandsOfAction(step: ActionStep, site: Site, node: string, wri
       : { text: step.command, isLocal: step.action === 'rollout' || site.localSteps.includes(step.id) });
   if (!own && step.pool)
     return [
-      byHand(
+      manualStep(
         step,
         `With your provider, ${step.action} ${NODE}${step.to === undefined ? '' : ` to ${step.to}`}, and wait until it has finished`,
       ),

@@ -2,7 +2,7 @@
 import type { ActionStep, WrittenCommand } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { workOf } from '../model/stand-ins.js';
-import { byHand, type Command, NODE } from '../kubernetes/platforms/command.js';
+import { manualStep, type Command, NODE } from '../kubernetes/platforms/command.js';
 import { awaitedReboot, hasSsh } from './hosts.js';
 
 const PLACEHOLDER = /\$NODE\b|\$\{NODE\}|\{\{\s*node\s*\}\}/g;
@@ -18,11 +18,11 @@ export function userCommand(text: string, node: string, isRemote = false): strin
 /** A step as its own command. */
 export function asWritten(step: ActionStep, site: Site, node: string, { text, isLocal, isDeclared }: WrittenCommand): Command[] {
   const work = workOf(text);
-  if (work !== undefined) return [byHand(step, `${node === '' ? 'Now' : `On ${NODE},`} ${work}`)];
+  if (work !== undefined) return [manualStep(step, `${node === '' ? 'Now' : `On ${NODE},`} ${work}`)];
   const isRemote = !isLocal && node !== '';
   const own = userCommand(text.trim(), node, isRemote);
   const title = `Run ${step.id}${isRemote ? ` on ${NODE}` : ''}`;
-  if (isRemote && !hasSsh(site)) return [byHand(step, title, own)];
+  if (isRemote && !hasSsh(site)) return [manualStep(step, title, own)];
   const stopsHost = step.action === 'reboot' || step.action === 'shutdown';
   const command: Command = {
     title,

@@ -8,9 +8,18 @@ import type { Inventory, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
 import { type Json, numberAt, scalarAt } from '../../model/values.js';
-import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage, Reason } from '../../kubernetes/addons/addon.js';
+import type {
+  Addon,
+  ClusterView,
+  EvictionVerdict,
+  Installation,
+  Member,
+  Operator,
+  Outage,
+  DisruptionReason,
+} from '../../kubernetes/addons/addon.js';
 import type { Symptom } from '../../kubernetes/addons/health.js';
-import { exactly, findResource, membersOf, quorumOutages, redundancyOutages } from '../../kubernetes/addons/members.js';
+import { fixedTime, findResource, membersOf, quorumOutages, redundancyOutages } from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 
 const WINDOW = 'spec.nodeMaintenanceWindow';
@@ -113,7 +122,7 @@ function installation(workload: Workload, inventory: Inventory): Installation {
   const members = membersOf([workload]);
   const primaryBudget = [budget, ...roleBudgets].find((candidate) => candidate?.name === `${name}-primary`);
   const primaryName = primaryBudget?.pods?.[0] ?? scalarAt(cluster?.content, 'status.currentPrimary');
-  const refusal = (text: string): Reason => ({ text, place });
+  const refusal = (text: string): DisruptionReason => ({ text, place });
 
   const field = (path: string): string | undefined => scalarAt(cluster?.content, path);
   const target = `PostgreSQL cluster ${qualifiedName(workload)}`;
@@ -140,7 +149,7 @@ function installation(workload: Workload, inventory: Inventory): Installation {
       return last === undefined ? undefined : last === on;
     };
 
-    function switchOver({ pod }: Member): Reason | undefined {
+    function switchOver({ pod }: Member): DisruptionReason | undefined {
       const lagging = awaited.find(isDown);
       if (lagging) return refusal(`CloudNativePG does not switch over from ${pod} while ${lagging.pod} is not Ready`);
       const successor = standbys().find((standby) => !view.isCordoned(view.nodeOf(standby)));
@@ -173,7 +182,7 @@ function installation(workload: Workload, inventory: Inventory): Installation {
     }
 
     function primaryOutages(lost: Member): Outage[] {
-      if (failoverDelay > 0 && !view.hasElapsed(lost, `the failover of ${name}`, exactly(failoverDelay))) {
+      if (failoverDelay > 0 && !view.hasElapsed(lost, `the failover of ${name}`, fixedTime(failoverDelay))) {
         const reason = refusal('the primary is down, and spec.failoverDelay postpones the failover');
         return [{ kind: 'data-unavailable', target, reason, members: [lost], isPossible: false }];
       }
@@ -187,7 +196,7 @@ function installation(workload: Workload, inventory: Inventory): Installation {
     function shutdownOutages(): Outage[] {
       if (!evicted || !isDown(evicted)) return [];
       const members = [evicted];
-      if (view.hasElapsed(evicted, `the shutdown of ${name}`, exactly(shutdownSecondsOf(cluster?.content) * 1000))) evicted = undefined;
+      if (view.hasElapsed(evicted, `the shutdown of ${name}`, fixedTime(shutdownSecondsOf(cluster?.content) * 1000))) evicted = undefined;
       const reason = refusal('no budget makes the drain wait for a switchover, and the evicted primary refuses new connections');
       return evicted ? [{ kind: 'data-unavailable', target, reason, members, isPossible: true }] : [];
     }

@@ -8,13 +8,13 @@ import { placeOfPath, qualifiedName, type ResourceRequest } from '../../model/re
 import { scalarAt, valuesAt } from '../../model/values.js';
 import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator } from '../../kubernetes/addons/addon.js';
 import {
-  copiedAfter,
+  resyncTimeAfterDelay,
   findResource,
-  gradedSymptom,
+  statusFieldSymptom,
   groupWorkloads,
   majorityOf,
   membersOf,
-  mostCertain,
+  mostCertainOutage,
   quorumOutages,
   type Redundancy,
   redundancyOutages,
@@ -41,7 +41,7 @@ const CLUSTER: ResourceRequest = {
   },
 };
 /** index.unassigned.node_left.delayed_timeout: https://www.elastic.co/guide/en/elasticsearch/reference/current/delayed-allocation.html */
-const REALLOCATION = copiedAfter(60_000);
+const REALLOCATION = resyncTimeAfterDelay(60_000);
 
 const hasRole = ({ workload }: Member, role: string): boolean => workload.labels?.[`${group}/node-${role}`] === 'true';
 
@@ -60,7 +60,7 @@ export const elasticsearch: Addon = {
     plural: 'elasticsearches',
     paths: ['status.health'],
     // ElasticsearchHealth in the API types of elastic/cloud-on-k8s.
-    symptoms: (cluster) => gradedSymptom(cluster, 'status.health', ['yellow', 'red', 'unknown'], 'has the health'),
+    symptoms: (cluster) => statusFieldSymptom(cluster, 'status.health', ['yellow', 'red', 'unknown'], 'has the health'),
   },
   waitingUrl: /[?&]wait_for_status=/,
   detect: (inventory) =>
@@ -124,7 +124,7 @@ function installation({ name, namespace, workloads }: WorkloadGroup, inventory: 
       update() {
         for (const member of reallocated) if (!view.outOfSync.has(member)) reallocated.delete(member);
         const quorum = quorumOutages(view, masters, majorityOf(masters.length), target, election);
-        return mostCertain([...quorum, ...redundancyOutages(view, { ...redundancy, domainOf })]);
+        return mostCertainOutage([...quorum, ...redundancyOutages(view, { ...redundancy, domainOf })]);
       },
       isRecovered() {
         const hasRoom = data.filter((member) => !view.outOfSync.has(member)).length >= 2;

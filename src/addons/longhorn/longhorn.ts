@@ -7,7 +7,7 @@ import { scalarAt } from '../../model/values.js';
 import type { Addon, Installation } from '../../kubernetes/addons/addon.js';
 import {
   findResource,
-  gradedSymptom,
+  statusFieldSymptom,
   groupWorkloads,
   membersOf,
   type Redundancy,
@@ -42,7 +42,7 @@ export const longhorn: Addon = {
     paths: ['status.robustness'],
     isStorage: true,
     // A detached volume is `unknown` (VolumeRobustness in the API types of longhorn/longhorn-manager).
-    symptoms: (volume) => gradedSymptom(volume, 'status.robustness', ['degraded', 'faulted'], 'is'),
+    symptoms: (volume) => statusFieldSymptom(volume, 'status.robustness', ['degraded', 'faulted'], 'is'),
   },
   apiClient: { image: /longhorn-manager$/, role: 'storage' },
   hostDirectories: replicaDirectories,

@@ -4,9 +4,9 @@
  */
 import { EXCLUDE_LABEL } from '../../kubernetes/external-load-balancers.js';
 import { placeOf } from '../../model/place.js';
-import type { ClusterView, EvictionVerdict, Member, Operator, Outage, Reason } from '../../kubernetes/addons/addon.js';
+import type { ClusterView, EvictionVerdict, Member, Operator, Outage, DisruptionReason } from '../../kubernetes/addons/addon.js';
 import { TERMINATING } from '../karpenter/karpenter.js';
-import { AWAITED_RESYNC, exactly } from '../../kubernetes/addons/members.js';
+import { ASSUMED_RESYNC_WAIT_MS, fixedTime } from '../../kubernetes/addons/members.js';
 import type { Storage, Volume } from './storage.js';
 
 /** Stands for the nodes that the plan adds. */
@@ -80,7 +80,7 @@ export function simulateReplicas(storage: Storage, view: ClusterView): Operator 
     return !hasCopyBeyond(node, volume) && (drainPolicy !== 'allow-if-replica-is-stopped' || isInUse(volume));
   }
 
-  function refusalFor(node: string, volume: Volume, drainPolicy: string, isCopying: boolean): Reason {
+  function refusalFor(node: string, volume: Volume, drainPolicy: string, isCopying: boolean): DisruptionReason {
     const others = replicasOf.get(volume)!.filter((other) => other.node !== node);
     const isLast = !hasCopyBeyond(node, volume);
     const which = !isLast
@@ -115,7 +115,7 @@ export function simulateReplicas(storage: Storage, view: ClusterView): Operator 
     const blocking = (): Replica[] =>
       [...onNode.get(node)!].filter(({ isErased, volume }) => !isErased && holdsDrain(node, volume, drainPolicy));
     const evictsReplicas = drainPolicy.startsWith('block-for-eviction');
-    const isCopying = evictsReplicas && !view.hasElapsed(manager, 'the eviction of Longhorn replicas', exactly(AWAITED_RESYNC));
+    const isCopying = evictsReplicas && !view.hasElapsed(manager, 'the eviction of Longhorn replicas', fixedTime(ASSUMED_RESYNC_WAIT_MS));
     if (evictsReplicas && !isCopying) blocking().forEach(rebuild);
     const [replica] = blocking();
     if (replica) return refusalFor(node, replica.volume, drainPolicy, isCopying);
@@ -144,7 +144,7 @@ export function simulateReplicas(storage: Storage, view: ClusterView): Operator 
   }
 
   function isRebuildDue(replica: Replica): boolean {
-    const delay = exactly(rebuildDelay + AWAITED_RESYNC);
+    const delay = fixedTime(rebuildDelay + ASSUMED_RESYNC_WAIT_MS);
     const isDue = isDown(replica) && view.hasElapsed(managersOn(replica.node)[0]!, 'the rebuild of Longhorn replicas', delay);
     return isDue && replica.volume.isAttached && replica.siblings.some((source) => !isDown(source));
   }

@@ -2,7 +2,7 @@ import type { Resource } from '../../model/resource.js';
 import { type Json, recordAt, recordOf, scalarAt } from '../../model/values.js';
 import { OTHER_FIELDS, pickFields } from '../../kubernetes/kept-fields.js';
 import type { HealthReport, Symptom } from '../../kubernetes/addons/health.js';
-import { gradedSymptom } from '../../kubernetes/addons/members.js';
+import { statusFieldSymptom } from '../../kubernetes/addons/members.js';
 import { FLAGS_POLICY, FLAGS_WARNING, HEALTH } from './resources.js';
 
 /**
@@ -46,7 +46,7 @@ function cephSymptoms(cluster: Json): Symptom[] {
       ...(!CEPH_FORMER_CHECKS.includes(key) && { formerKey: HEALTH }),
     }));
   const explained = Math.max(Number(details.length > 0), ...checks.map(({ degree }) => degree));
-  return [...checks, ...gradedSymptom(cluster, HEALTH, CEPH_GRADES, 'reports').filter(({ degree }) => degree > explained)];
+  return [...checks, ...statusFieldSymptom(cluster, HEALTH, CEPH_GRADES, 'reports').filter(({ degree }) => degree > explained)];
 }
 
 export const CEPH_HEALTH: HealthReport = {

@@ -7,7 +7,7 @@ import { placeOfPath, qualifiedName } from '../../model/resource.js';
 import { scalarAt } from '../../model/values.js';
 import type { ClusterView, Installation, Member, Operator } from '../../kubernetes/addons/addon.js';
 import {
-  exactly,
+  fixedTime,
   majorityOf,
   membersOf,
   type Redundancy,
@@ -41,8 +41,8 @@ export function monitors({ name, namespace, workloads }: WorkloadGroup, inventor
     /** A monitor that is not scheduled, as after a drain, gets a second timeout. */
     const isDue = (mon: Member): boolean =>
       view.isCordoned(mon.node)
-        ? view.hasElapsed(mon, 'the failover of a drained Ceph monitor', exactly(2 * timeout))
-        : view.hasElapsed(mon, 'the failover of a Ceph monitor', exactly(timeout));
+        ? view.hasElapsed(mon, 'the failover of a drained Ceph monitor', fixedTime(2 * timeout))
+        : view.hasElapsed(mon, 'the failover of a Ceph monitor', fixedTime(timeout));
     return {
       update() {
         for (const mon of replaced) if (!view.outOfSync.has(mon)) replaced.delete(mon);

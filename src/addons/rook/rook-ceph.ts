@@ -5,13 +5,13 @@ import { placeOfPath, qualifiedName } from '../../model/resource.js';
 import { numberAt, scalarAt } from '../../model/values.js';
 import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operator, Outage } from '../../kubernetes/addons/addon.js';
 import {
-  copiedAfter,
+  resyncTimeAfterDelay,
   groupWorkloads,
   hasImage,
   membersOf,
   redundancyOutages,
   resourcesIn,
-  mostCertain,
+  mostCertainOutage,
   type WorkloadGroup,
 } from '../../kubernetes/addons/members.js';
 import { kubectlIn } from '../../model/shell-words.js';
@@ -68,7 +68,7 @@ function installation({ name, namespace, workloads }: WorkloadGroup, inventory: 
     holds(osd, pool) ? domainOf(osd, pool.failureDomain ?? 'host', inventory) : undefined;
   const countDomains = (osds: readonly Member[], pool: Pool): number => new Set(osds.flatMap((osd) => domainIn(osd, pool) ?? [])).size;
   const spareDomains = new Map(pools.map((pool) => [pool, Math.max(0, countDomains(members, pool) - pool.size / pool.copiesPerDomain)]));
-  const backfill = copiedAfter((numberAt(cluster?.content, MAINTENANCE_TIMEOUT) || DEFAULT_MAINTENANCE_MINUTES) * 60_000);
+  const backfill = resyncTimeAfterDelay((numberAt(cluster?.content, MAINTENANCE_TIMEOUT) || DEFAULT_MAINTENANCE_MINUTES) * 60_000);
   const target = `Ceph cluster ${qualifiedName(cluster ?? { namespace, name })}`;
 
   function simulate(view: ClusterView): Operator {
@@ -112,7 +112,7 @@ function installation({ name, namespace, workloads }: WorkloadGroup, inventory: 
       },
       update() {
         for (const osd of backfilled) if (!view.outOfSync.has(osd)) backfilled.delete(osd);
-        const outages = mostCertain(pools.flatMap(outagesOf));
+        const outages = mostCertainOutage(pools.flatMap(outagesOf));
         if (outages.length > 0) return outages;
         const down = missing().filter((osd) => view.outOfSync.get(osd) === 'down');
         if (down.length > 0) backfillFrom(down);

@@ -13,7 +13,7 @@ import {
   quorumOutages,
   type Redundancy,
   redundancyOutages,
-  mostCertain,
+  mostCertainOutage,
   type WorkloadGroup,
 } from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
@@ -137,7 +137,7 @@ function installation(component: WorkloadGroup, inventory: Inventory): Installat
       mayEvict: (member) => mayEvict(member, view),
       denial: cleaner === 'denies' ? { text: 'Strimzi Drain Cleaner denies it with status 500', place } : undefined,
       update: () =>
-        mostCertain([
+        mostCertainOutage([
           ...topics.flatMap((topic) => redundancyOutages(view, topic)),
           ...quorumOutages(view, voters, majorityOf(voters.length), target, quorum),
         ]),

@@ -1,5 +1,5 @@
 import type { LoadBalancer } from '../../model/inventory.js';
-import { type CheckTimes, ms, NO_CHECK, upTo } from '../../kubernetes/balancers/health-checks.js';
+import { type CheckTimes, ms, NO_CHECK, detectionRange } from '../../kubernetes/balancers/health-checks.js';
 import { type BalancerTraits, DEFAULT_BALANCER_TRAITS, fixedSetting, PASS_THROUGH_TRAITS } from '../../kubernetes/balancers/traits.js';
 import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 import { BIG_IP } from './tmsh.js';
@@ -83,7 +83,7 @@ function fastL4Traits(balancer: LoadBalancer): BalancerTraits {
 function checkTimes({ monitor }: LoadBalancer): CheckTimes {
   if (monitor === 'none') return NO_CHECK;
   const interval = ms(monitor?.interval) ?? 5000;
-  const detection = upTo(ms(monitor?.timeout) ?? 16_000, interval);
+  const detection = detectionRange(ms(monitor?.timeout) ?? 16_000, interval);
   return { detection, refusal: detection, markUp: interval + (ms(monitor?.timeUntilUp) ?? 0) };
 }
 

@@ -1,6 +1,6 @@
 import type { LoadBalancer } from '../../model/inventory.js';
 import { retransmissionTimeoutAt, kernelKeepAlive, TCP_RETRIES2, sysctl } from '../../model/tcp-timers.js';
-import { CHECK_FIELDS, type CheckTimes, ms, NO_CHECK, upTo } from '../../kubernetes/balancers/health-checks.js';
+import { CHECK_FIELDS, type CheckTimes, ms, NO_CHECK, detectionRange } from '../../kubernetes/balancers/health-checks.js';
 import { DEFAULT_BALANCER_TRAITS, fixedSetting, type BalancerTraits } from '../../kubernetes/balancers/traits.js';
 import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 
@@ -76,7 +76,7 @@ function checkTimes({ monitor, timeouts }: LoadBalancer): CheckTimes {
   const fall = given?.fall || CHECK.fall;
   const limit = (timeouts?.check ?? given?.timeout) === undefined ? inter : Math.min(ms(timeouts?.connect) ?? inter, inter);
   const pauses = inter + (fall - 1) * fast;
-  return { detection: upTo(pauses + fall * limit, inter), refusal: upTo(pauses, inter), markUp };
+  return { detection: detectionRange(pauses + fall * limit, inter), refusal: detectionRange(pauses, inter), markUp };
 }
 
 /** With source hashing, a retry goes to the same member until it is marked down. */

@@ -1,6 +1,6 @@
 /** Lists the versions that one side of a change declares. */
 import type { Place } from '../../model/place.js';
-import { SETUP_GROUPS } from '../../kubernetes/platforms/names.js';
+import { SETUP_API_GROUPS } from '../../kubernetes/platforms/names.js';
 import type { Declaration, SourceDocument, VersionSource } from '../versions/declaration.js';
 import { FILE_SOURCES, mayBeFileSource, OBJECT_SOURCES } from '../versions/sources.js';
 import { apiGroupOf, isApiObject, keyOf } from '../../read/desired-object.js';
@@ -48,7 +48,7 @@ function declaredVersions(change: RepositoryChange, side: 'base' | 'head'): Decl
   const isDeclared = (file: string): boolean =>
     tree.role(file) === 'input'
       ? !observed.has(file) &&
-        tree.parsed(file).documents.some((value) => isApiObject(value) && SETUP_GROUPS.includes(apiGroupOf({ value })))
+        tree.parsed(file).documents.some((value) => isApiObject(value) && SETUP_API_GROUPS.includes(apiGroupOf({ value })))
       : !ownFiles.has(file) && tree.role(file) !== 'encrypted';
   const files = tree.files.filter(
     (file) =>

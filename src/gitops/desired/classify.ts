@@ -1,6 +1,6 @@
 import { BALANCER_READER } from '../../registry/balancers/reader.js';
 import { regex } from '../../model/regex.js';
-import { SETUP_GROUPS } from '../../kubernetes/platforms/names.js';
+import { SETUP_API_GROUPS } from '../../kubernetes/platforms/names.js';
 import { ADAPTERS } from '../../load/adapters.js';
 import type { Parsed } from '../../read/fragment.js';
 import { kubectl } from '../../read/kubectl/kubectl.js';
@@ -19,7 +19,7 @@ const MANIFEST_KEYS = [/(?:^|")apiVersion"?:/m, /(?:^|")kind"?:/m];
 const PLACEHOLDER = /\{\{|\{%|<%|^\s*(?:%\{|#@)/m;
 const WHOLLY_ENCRYPTED = /^(?:\$ANSIBLE_VAULT|.GITCRYPT|-----BEGIN (?:AGE|PGP))/;
 /** Component configuration, which describes the cluster and is not applied to it. */
-const CONFIGURATION_GROUP = regex`(?:${SETUP_GROUPS}|(?:kubelet|kubeproxy)\.config\.k8s\.io)$`;
+const CONFIGURATION_GROUP = regex`(?:${SETUP_API_GROUPS}|(?:kubelet|kubeproxy)\.config\.k8s\.io)$`;
 
 export function roleOf(parsed: Parsed): FileRole {
   const { text } = parsed.source;
@@ -40,7 +40,7 @@ export function roleOf(parsed: Parsed): FileRole {
 const OTHER_TOP_LEVEL =
   /^(?![ \r\n#]|$|- |---\s*$|(?:apiVersion|kind|metadata|spec|data|stringData|binaryData|type|immutable|rules|subjects|roleRef|webhooks):)/m;
 const BALANCER_GROUPS = BALANCER_READER.flatMap(({ apiGroup }) => apiGroup ?? []);
-const MAY_BE_OBSERVED = regex`(?:^|\n)kind\W+(?:Node|Config|\w*List)\b|premortem\.|${SETUP_GROUPS}|\.config\.k8s|${BALANCER_GROUPS}`;
+const MAY_BE_OBSERVED = regex`(?:^|\n)kind\W+(?:Node|Config|\w*List)\b|premortem\.|${SETUP_API_GROUPS}|\.config\.k8s|${BALANCER_GROUPS}`;
 const OBSERVED_FIELD = /\b(?:uid|resourceVersion|nodeName)\b/;
 
 /** Whether `metadata` or `spec` may have such a field itself. Dashboards and schemas have them further down. */

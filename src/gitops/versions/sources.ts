@@ -1,5 +1,5 @@
 import { PLATFORM_VERSIONS } from '../../registry/platforms/versions.js';
-import { PLAN_GROUPS } from '../../kubernetes/platforms/names.js';
+import { UPGRADE_PLAN_GROUPS } from '../../kubernetes/platforms/names.js';
 import { isKind, objectsIn } from '../../read/desired-object.js';
 import type { Tree } from '../tree.js';
 import type { VersionSource } from './declaration.js';
@@ -19,7 +19,7 @@ export const mayDeclareCluster = (text: string): boolean =>
   /(?:cluster|kubernetes)_version/.test(text) || SCHEMAS.some(({ cluster }) => text.includes(cluster.type.replace(/cluster$/, '')));
 
 export const holdsUpgradePlan = (tree: Tree, file: string): boolean =>
-  PLAN_GROUPS.some(
+  UPGRADE_PLAN_GROUPS.some(
     (group) =>
       tree.text(file)?.includes(group) &&
       tree.role(file) === 'manifest' &&

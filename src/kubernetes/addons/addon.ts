@@ -1,4 +1,4 @@
-/** What each add-on declares, and its interface to the simulation. Other code asks for a trait, never for a name. */
+/** The interface that each add-on (a database, storage or node operator) implements. Other code tests its fields, never its name. */
 import type { HostDirectory } from '../host-directories.js';
 import type { Range } from '../../model/duration.js';
 import type { Inventory, Node, Workload } from '../../model/inventory.js';
@@ -29,16 +29,15 @@ export interface Addon {
   readonly containerSettings?: (container: Json, image: string) => Json | undefined;
   /** The ConfigMap to collect for a StatefulSet, and what to keep of it. */
   readonly configMap?: { readonly nameFor: (name: string, statefulSet: Json) => string | undefined; readonly data: FieldMap };
-  /** Set if the add-on's pods start sealed. `unsealedBy` returns undefined for the spec of an unrelated pod. */
+  /** Set if the add-on's pods must be unsealed after each start, as in Vault. `unsealedBy` is undefined for an unrelated pod. */
   readonly seal?: { readonly unsealedBy: (spec: Cursor) => Workload['unsealedBy']; readonly statusCommand: string };
   /** A PodDisruptionBudget that counts failure domains instead of pods. */
   readonly perNodeBudget?: { readonly name: string; readonly ownerKind: string };
   /** The first label in the names of all CSI drivers of the add-on. */
   readonly csiDriverPrefix?: string;
   readonly provisioner?: Provisioner;
-  /** The directories in which the add-on keeps data on nodes. */
   readonly hostDirectories?: (inventory: Inventory) => HostDirectory[];
-  /** Facts about a workload that only knowledge of the add-on reveals. */
+  /** Returns extra facts about a workload of the add-on, which are merged into the workload's entry in the inventory. */
   readonly refine?: (workload: Workload, inventory: Inventory) => Partial<Workload> | undefined;
   readonly detect: (inventory: Inventory) => readonly Installation[];
 }
@@ -80,7 +79,7 @@ export interface NodeReplacement {
   readonly nodes: number | undefined;
   /** How many nodes are replaced at once. Undefined if that depends on the unknown size of the pool. */
   readonly atOnce: number | undefined;
-  /** False if the nodes may still fit the new settings. */
+  /** Whether the change is certain to replace the nodes. False if the existing nodes may still match the pool's new settings. */
   readonly isCertain: boolean;
 }
 
@@ -100,43 +99,43 @@ export interface Installation {
   readonly namespace: string | undefined;
   readonly place: Place;
   readonly members: readonly Member[];
-  /** Workloads besides the members whose changes trigger `Operator.update`. */
+  /** Workloads that use the add-on. A change to their pods triggers `Operator.update`, as a change to the add-on's own pods does. */
   readonly consumers?: readonly Workload[];
   /** Set if a restarted pod of the add-on can be Ready before its data is in sync with the other replicas. */
   readonly resyncs?: true;
   /** Set if the installation's PodDisruptionBudgets only delay drains, and state no availability requirement. */
   readonly budgetsOnlyHoldDrains?: boolean;
-  /** The members whose budget allows no disruption until their node is cordoned. Karpenter replaces no drifted node that has one. */
+  /** The pods whose PodDisruptionBudget allows no eviction until their node is cordoned. Karpenter replaces no drifted node with one. */
   readonly awaitingCordon?: readonly Member[];
   /** The key by which a plan's commands change a setting of this installation. It is compared with `AddonSetting.addon`. */
   readonly settings?: string;
   /** The installation announces the addresses of LoadBalancer Services, in place of a cloud load balancer. */
   readonly announcesServices?: true;
-  /** The simulated operator reacts to `ClusterView.upgradedTo`. */
+  /** Set if the effects of upgrading the add-on itself are simulated. Its operator reads the version from `ClusterView.upgradedTo`. */
   readonly simulatesUpgrade?: true;
   readonly remedy: string;
   /** For groups of nodes that are drained in turn: the commands that move the primary off each group beforehand. */
   readonly switchover?: (groups: readonly (readonly string[])[]) => string[][];
-  /** A command that succeeds only after recovery, and the patterns that equivalent commands all match. */
+  /** A command that succeeds only once the add-on has recovered, and the patterns that recognize such a check in a user's plan. */
   readonly recovery: { readonly command: string; readonly patterns: readonly RegExp[] };
   /** Creates the simulated operator, once for each scenario. */
   readonly simulate?: (view: ClusterView) => Operator;
 }
 
-export interface Reason {
+export interface DisruptionReason {
   readonly text: string;
   readonly place: Place;
   /** For a refused eviction: the operator will allow it once its current work is done. */
   readonly isTemporary?: boolean;
 }
 
-/** `allow` overrides the PodDisruptionBudget, `budget` defers to it, `unknown` explores both, and a reason refuses. */
-export type EvictionVerdict = 'allow' | 'budget' | 'unknown' | Reason;
+/** An operator's answer to an eviction: allow it, defer to the PodDisruptionBudget, simulate both (`unknown`), or refuse with a reason. */
+export type EvictionVerdict = 'allow' | 'budget' | 'unknown' | DisruptionReason;
 
 export interface Outage {
   readonly kind: 'data-unavailable' | 'service-unreachable';
   readonly target: string;
-  readonly reason: Reason;
+  readonly reason: DisruptionReason;
   /** The members whose absence causes the outage. */
   readonly members: readonly Member[];
   /** The outage is not certain: it depends on data placement or on how long members take to catch up. */
@@ -145,19 +144,17 @@ export interface Outage {
 
 export interface Operator {
   readonly mayEvict?: (member: Member) => EvictionVerdict;
-  /**
-   * Set if a webhook answers the eviction with an error that kubectl does not retry. The operator moves the pod once `mayEvict` allows it.
-   */
-  readonly denial?: Reason | undefined;
-  /** The member's pod was evicted, or went down with its node. */
+  /** Why a webhook denies evictions with an error that kubectl does not retry. The operator moves the pod once `mayEvict` allows it. */
+  readonly denial?: DisruptionReason | undefined;
+  /** Called when a pod of the add-on is evicted, or goes down with its node. */
   readonly onDown?: (member: Member) => void;
-  /** The member's node was removed or replaced, with its disks. */
+  /** Called when the node of an add-on's pod is removed or replaced, with its disks. */
   readonly onNodeRemoved?: (member: Member) => void;
-  /** Reacts to a change, and returns what is unavailable now. */
+  /** Lets the simulated operator react to a change in the cluster. Returns the add-on's current outages. */
   readonly update?: () => readonly Outage[];
   /** Whether the installation has recovered. By default, all members must be in sync. */
   readonly isRecovered?: () => boolean;
-  /** Why a recovery check with this text fails even after recovery. */
+  /** Why the health check command `check` would fail even after the add-on has recovered. Undefined if it would pass. */
   readonly obstacleTo?: (check: string) => string | undefined;
   /** Whether external traffic for a Service may enter through a node. Undefined if the add-on does not announce the Service. */
   readonly routesThrough?: (service: string, node: string) => boolean | undefined;
@@ -165,31 +162,30 @@ export interface Operator {
 
 export interface AddedNode {
   readonly name: string;
-  /** Undefined if the plan does not describe the node. */
+  /** The properties of the added node, such as its labels. Undefined if the plan does not describe the node. */
   readonly template: NodeTemplate | undefined;
 }
 
 /** What an operator sees of a running simulation. */
 export interface ClusterView {
-  /** Members that are absent from this map are in sync. */
+  /** The add-on's pods that are down or still copying data. All other pods are in sync. */
   readonly outOfSync: ReadonlyMap<Member, 'down' | 'syncing'>;
   readonly hasBudget: (member: Member) => boolean;
   /** The node of the member's current pod; undefined if it has none, or one that the inventory does not name. */
   readonly nodeOf: (member: Member) => string | undefined;
-  /** Includes the nodes that a platform has cordoned ahead of their drain. */
+  /** Whether a node is cordoned, either by the plan or by a platform ahead of the node's drain. */
   readonly isCordoned: (node: string | undefined) => boolean;
   /** Whether a platform has started a copy of the member's node, which runs until the member is Ready again. */
   readonly hasSurgeNode: (member: Member) => boolean;
-  /** Whether a workload has a scheduled pod of this name, or its replacement. */
+  /** Whether an add-on's pod, or the pod that replaces it, is scheduled to a node. */
   readonly isScheduled: (member: Member) => boolean;
   readonly isStarting: (member: Member) => boolean;
-  /** The nodes that the plan has added so far. */
   readonly addedNodes: () => readonly AddedNode[];
   readonly labelOf: (node: string, key: string) => string | undefined;
   /** The version that the plan has upgraded the add-on to. */
   readonly upgradedTo: () => string | undefined;
-  /** The values of each `AddonSetting` so far, in order. */
+  /** The values that the plan's commands have given to the add-on's settings so far, in order. */
   readonly settings: readonly string[];
-  /** Whether `duration` has passed since the first call for this member and `what`. The timer restarts when the member goes down. */
+  /** Whether `duration` has passed on a pod's timer named `what`. The first call starts the timer, and the pod going down resets it. */
   readonly hasElapsed: (member: Member, what: string, duration: Range) => boolean;
 }

@@ -9,7 +9,7 @@ import { fromAddons } from './installations.js';
 export interface Symptom {
   /** Identifies the symptom among those of its object. */
   readonly key: string;
-  /** A higher degree of the same symptom is worse. */
+  /** The severity of the symptom, for comparison with the same symptom at another time. Higher is worse. */
   readonly degree: number;
   /** The end of a sentence that begins with the object's name, such as `is degraded`. */
   readonly text: string;
@@ -21,11 +21,11 @@ export interface HealthReport extends ResourceRequest {
   readonly plural: string;
   /** The product's name, as in `Installation.addon`. */
   readonly addon: string;
-  /** Set if the status is healthy while members still catch up. Selects the pods of those members by label. */
+  /** Matches the labels of the add-on's pods that may still be copying data while the resource's status reports it healthy. */
   readonly omitsResync?: (labels: Readonly<Record<string, string>>) => boolean;
   /** Set if the objects are storage that workloads of any namespace may use. */
   readonly isStorage?: true;
-  /** What `collect` keeps besides `paths`. */
+  /** The fields of the resource that `premortem collect` keeps in a snapshot, in addition to those in `paths`. */
   readonly kept?: FieldMap;
   readonly symptoms: (object: Json) => readonly Symptom[];
 }
@@ -39,7 +39,7 @@ export interface ReportedHealth {
   readonly namespace: string | undefined;
 }
 
-/** The conditions of a custom resource whose names do not say what they mean. */
+/** How to interpret the status conditions of a custom resource whose condition types do not show whether True is healthy. */
 export interface ConditionReport {
   /** The custom resource, as `Kind.group`. */
   readonly kind: string;
@@ -53,10 +53,9 @@ export interface ConditionReport {
   readonly health?: { readonly paths: readonly string[]; readonly unhealthyState: (object: Json) => ReportedHealth | undefined };
 }
 
-/** The condition reports of all add-ons, by `Kind.group`. */
 export const CONDITION_REPORTS: ReadonlyMap<string, ConditionReport> = new Map(
   fromAddons(({ conditions }) => conditions).map((report) => [report.kind, report]),
 );
 
-/** An add-on without a report shows its health through the readiness of its pods. */
+/** How to read each add-on's health from its custom resources. For an add-on that is not listed, pod readiness shows its health. */
 export const HEALTH_REPORTS: readonly HealthReport[] = fromAddons(({ health }) => health);

@@ -5,12 +5,12 @@ import type { Addon, Installation } from './addon.js';
 
 export const ADDONS: readonly Addon[] = REGISTERED_ADDONS;
 
-/** The values of a trait on all add-ons. */
+/** Collects one property from the definitions of all add-ons into a flat list. */
 export const fromAddons = <T>(trait: (addon: Addon) => T | readonly T[] | undefined): T[] => ADDONS.flatMap((addon) => trait(addon) ?? []);
 
 export const PROVISIONERS = fromAddons(({ provisioner }) => provisioner);
-export const SEALS = fromAddons(({ seal }) => seal);
-export const TOOLBOXES = fromAddons(({ toolbox }) => toolbox);
+export const UNSEAL_METHODS = fromAddons(({ seal }) => seal);
+export const ADDON_ADMIN_TOOLS = fromAddons(({ toolbox }) => toolbox);
 
 export const installationsOf = memoize((inventory: Inventory): readonly Installation[] =>
   ADDONS.flatMap(({ detect }) => detect(inventory)),
@@ -26,7 +26,6 @@ export const installationsByWorkload = memoize(
     ),
 );
 
-/** The inventory with what add-ons know about their workloads. */
 export function withAddonFacts(inventory: Inventory): Inventory {
   const workloads = inventory.workloads.map((workload) =>
     ADDONS.reduce((known, { refine }) => {

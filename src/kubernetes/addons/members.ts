@@ -5,21 +5,21 @@ import type { Inventory, Pod, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type GroupKind, qualifiedName, type Resource, resourcesOf } from '../../model/resource.js';
 import { type Json, scalarAt, textAt, valuesAt } from '../../model/values.js';
-import type { ClusterView, Member, Outage, Reason } from './addon.js';
+import type { ClusterView, Member, Outage, DisruptionReason } from './addon.js';
 import type { Symptom } from './health.js';
 
-/** The time that a Ready member takes to catch up. It depends on the amount of data, so this is the project's own estimate. */
-export const RESYNC: Range = { least: 10_000, likely: 60_000, most: 30 * 60_000 };
+/** How long a restarted replica takes to sync its data once Ready. It depends on the amount of data, so this is our own estimate. */
+export const RESYNC_TIME: Range = { least: 10_000, likely: 60_000, most: 30 * 60_000 };
 /** How long a drain is assumed to wait for data to be copied. The report states this assumption. */
-export const AWAITED_RESYNC = 120_000;
+export const ASSUMED_RESYNC_WAIT_MS = 120_000;
 
-export const exactly = (time: number): Range => ({ least: time, likely: time, most: time });
+export const fixedTime = (time: number): Range => ({ least: time, likely: time, most: time });
 
-/** A delay, and then the time to copy the data of a member to others. */
-export const copiedAfter = (delay: number): Range => ({
-  least: delay + RESYNC.least,
-  likely: delay + RESYNC.likely,
-  most: delay + RESYNC.most,
+/** The time until a lost replica's data has been copied to other pods, if the copying starts after `delay`. */
+export const resyncTimeAfterDelay = (delay: number): Range => ({
+  least: delay + RESYNC_TIME.least,
+  likely: delay + RESYNC_TIME.likely,
+  most: delay + RESYNC_TIME.most,
 });
 
 export const membersOf = (workloads: readonly Workload[], includes: (pod: Pod) => boolean = () => true): Member[] =>
@@ -39,10 +39,12 @@ export function groupWorkloads(inventory: Inventory, nameOf: (workload: Workload
   return [...groups.values()].map((workloads) => ({ name: nameOf(workloads[0]!)!, namespace: workloads[0]!.namespace, workloads }));
 }
 
-const byName = memoize((resources: readonly Resource[]) => new Map(resources.map((resource) => [qualifiedName(resource), resource])));
+const indexResourcesByName = memoize(
+  (resources: readonly Resource[]) => new Map(resources.map((resource) => [qualifiedName(resource), resource])),
+);
 
 export const findResource = (inventory: Inventory, kind: GroupKind, namespace: string | undefined, name: string): Resource | undefined =>
-  byName(resourcesOf(inventory, kind)).get(qualifiedName({ namespace, name }));
+  indexResourcesByName(resourcesOf(inventory, kind)).get(qualifiedName({ namespace, name }));
 
 export const resourcesIn = (inventory: Inventory, kind: GroupKind, namespace: string | undefined): Resource[] =>
   resourcesOf(inventory, kind).filter((resource) => resource.namespace === namespace);
@@ -57,9 +59,9 @@ export const requirementOf = (term: unknown): Requirement => ({
 /** Data that is spread over failure domains. */
 export interface Redundancy {
   readonly target: string;
-  /** How many domains may be out of sync. */
+  /** How many failure domains may be down or out of sync while the data stays available. */
   readonly tolerates: number;
-  readonly reason: Reason;
+  readonly reason: DisruptionReason;
   /** The failure domain of a member. Undefined if the member holds none of the data. */
   readonly domainOf: (member: Member) => string | undefined;
   /** Set if the replication settings are defaults that the data may not follow. */
@@ -74,15 +76,14 @@ export function quorumOutages(
   voters: readonly Member[],
   needed: number,
   target: string,
-  reason: Reason,
+  reason: DisruptionReason,
 ): Outage[] {
   const members = voters.filter((voter) => outOfSync.get(voter) === 'down');
   const isLost = members.length > 0 && voters.length - members.length < needed;
   return isLost ? [{ kind: 'data-unavailable', target, reason, members, isPossible: false }] : [];
 }
 
-/** The first certain outage, or else the first possible one. */
-export const mostCertain = (outages: readonly Outage[]): Outage[] =>
+export const mostCertainOutage = (outages: readonly Outage[]): Outage[] =>
   outages.toSorted((a, b) => Number(a.isPossible) - Number(b.isPossible)).slice(0, 1);
 
 /** An outage if more domains are down or catching up than the data tolerates. */
@@ -93,8 +94,8 @@ export function redundancyOutages({ outOfSync }: ClusterView, { target, tolerate
   return [{ kind: 'data-unavailable', target, reason, members, isPossible: isAssumed === true || down <= tolerates }];
 }
 
-/** The symptom of a status field, if its value is among `bad`, which is ordered from the mildest to the worst. */
-export const gradedSymptom = (object: Json, path: string, bad: readonly string[], verb: string): Symptom[] => {
+/** Reports the status field at `path` as unhealthy if its value is in `bad`, which is ordered from the mildest to the worst. */
+export const statusFieldSymptom = (object: Json, path: string, bad: readonly string[], verb: string): Symptom[] => {
   const value = scalarAt(object, path) ?? '';
   return bad.includes(value) ? [{ key: path, degree: bad.indexOf(value) + 1, text: `${verb} ${value}` }] : [];
 };

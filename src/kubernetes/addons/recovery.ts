@@ -9,49 +9,50 @@ import { installationsOf } from './installations.js';
 
 const MAX_SCRIPT_DEPTH = 3;
 
-const cacheOf = memoize((_inventory: Inventory) => new Map<string, readonly Installation[]>());
+const checkedInstallationsCache = memoize((_inventory: Inventory) => new Map<string, readonly Installation[]>());
 
 /** The installations whose recovery a gate waits for. */
 export function installationsCheckedBy(inventory: Inventory, gate: Gate): readonly Installation[] {
   if (typeof gate === 'string') return [];
   const key = JSON.stringify([gate.command, gate.expect]);
-  const cache = cacheOf(inventory);
+  const cache = checkedInstallationsCache(inventory);
   if (!cache.has(key)) cache.set(key, canFail(gate.command) ? matchInstallations(installationsOf(inventory), gate) : []);
   return cache.get(key)!;
 }
 
-/** The settle time, if a gate's command is `premortem gate` waiting for the whole cluster to recover. */
+/** How long the cluster must stay healthy for a `premortem gate` command to pass. Undefined unless the command checks the whole cluster. */
 export const clusterGateSettleTime = memoizeRecent((command: string): number | undefined =>
   command.includes('premortem') && canFail(command)
-    ? callsIn(command)
+    ? parseShellCalls(command)
         .map(settleTimeOf)
         .find((time) => time !== undefined)
     : undefined,
 );
 
-/** Whether the simulation decides when a gate holds. Any other command is assumed to pass at once. */
+/** Whether the simulation models the condition that a step waits for. Any other check is assumed to pass at once. */
 export const isSimulatedGate = (inventory: Inventory, gate: Gate): boolean =>
   typeof gate === 'string' || clusterGateSettleTime(gate.command) !== undefined || installationsCheckedBy(inventory, gate).length > 0;
 
 /** Whether the status of an installation shows that its replicas have caught up. The status of a Kafka cluster does not. */
-const showsRecovery = ({ addon }: Installation): boolean => HEALTH_REPORTS.some((report) => report.addon === addon && !report.omitsResync);
+const statusShowsRecovery = ({ addon }: Installation): boolean =>
+  HEALTH_REPORTS.some((report) => report.addon === addon && !report.omitsResync);
 
 const alwaysSucceeds = (node: Syntax.SyntaxNode): boolean =>
   node.type === 'AndOr'
     ? node.operators.at(-1) === '||' && alwaysSucceeds(node.commands.at(-1)!)
     : node.type === 'Command' && /^(?:echo|printf|true|:)$/.test(node.name?.value ?? '');
 
-/** Whether a gate's command can block the plan. A polling loop can, even if a message follows the loop. */
+/** Whether the shell command of a health check can fail or keep waiting. A polling loop can, even if `echo` follows the loop. */
 const canFail = (text: string): boolean => {
   const commands = parseShell(text).statements.map(({ command }) => command);
   return !commands.every(alwaysSucceeds) && !(commands.at(-1)!.type === 'AndOr' && alwaysSucceeds(commands.at(-1)!));
 };
 
 /** The words of each command in a shell text, including commands in quoted scripts. */
-function callsIn(text: string, depth = 0): (readonly string[])[] {
+function parseShellCalls(text: string, depth = 0): (readonly string[])[] {
   const calls = simpleCommands(text).map(({ words }) => words);
   const scripts = depth < MAX_SCRIPT_DEPTH ? calls.flat().filter((word) => /\s/.test(word)) : [];
-  return [...calls, ...scripts.flatMap((script) => callsIn(script, depth + 1))];
+  return [...calls, ...scripts.flatMap((script) => parseShellCalls(script, depth + 1))];
 }
 
 /** Separates the namespace of a kubectl call from its other words. */
@@ -63,11 +64,11 @@ function splitNamespace(words: readonly string[]): { namespace: string | undefin
   return { namespace: /^[a-z0-9-]+$/.exec(all[index + 1] ?? '')?.[0], rest: all.toSpliced(index, 2) };
 }
 
-/** The installations that a gate checks. Patterns match the whole text, because queries and filters show what the gate tests. */
+/** The add-on installations whose recovery a shell command checks. Patterns match its whole text, including queries and filters. */
 function matchInstallations(installations: readonly Installation[], { command, expect }: Exclude<Gate, string>): readonly Installation[] {
-  if (clusterGateSettleTime(command) !== undefined) return installations.filter(showsRecovery);
+  if (clusterGateSettleTime(command) !== undefined) return installations.filter(statusShowsRecovery);
   const text = expect === undefined ? command : `${command} | grep ${expect}`;
-  const calls = callsIn(command).map(splitNamespace);
+  const calls = parseShellCalls(command).map(splitNamespace);
   const wanted = calls.find(({ namespace }) => namespace !== undefined)?.namespace;
   const candidates = installations.filter(
     ({ namespace, recovery }) => (wanted === undefined || wanted === namespace) && recovery.patterns.every((pattern) => pattern.test(text)),

@@ -1,6 +1,6 @@
 import type { LoadBalancer } from '../../model/inventory.js';
 import { retransmissionTimeoutAt, TCP_RETRIES2, sysctl } from '../../model/tcp-timers.js';
-import { CHECK_FIELDS, type CheckTimes, ms, NO_CHECK, upTo } from './health-checks.js';
+import { CHECK_FIELDS, type CheckTimes, ms, NO_CHECK, detectionRange } from './health-checks.js';
 import { DEFAULT_BALANCER_TRAITS, fixedSetting, type BalancerTraits } from './traits.js';
 import type { BalancerVendor } from './vendor.js';
 
@@ -34,7 +34,7 @@ export const generic: BalancerVendor = {
 const timerSetting = (text: string | undefined, field: string): BalancerTraits['idle'] =>
   text === undefined ? { value: undefined, field, default: 'none', words: {} } : fixedSetting(ms(text) ?? 'none', field);
 
-/** Without `fall`, a timeout that exceeds the interval covers the whole detection, as on F5. Otherwise it limits each check. */
+/** The times to mark a backend down and up. Without `fall`, a timeout above the interval is the total detection time, as on F5. */
 function checkTimes({ monitor }: LoadBalancer): CheckTimes {
   if (monitor === 'none') return { ...NO_CHECK, markUp: DEFAULT_CHECK.interval };
   const interval = ms(monitor?.interval) ?? DEFAULT_CHECK.interval;
@@ -43,5 +43,5 @@ function checkTimes({ monitor }: LoadBalancer): CheckTimes {
   const refusal = isTotal ? timeout : interval * (monitor?.fall ?? DEFAULT_CHECK.fall);
   const detection = isTotal ? timeout : refusal + (timeout ?? interval);
   const markUp = interval * (monitor?.rise ?? 1) + (ms(monitor?.timeUntilUp) ?? 0);
-  return { detection: upTo(detection, interval), refusal: { ...upTo(refusal, interval), least: 0 }, markUp };
+  return { detection: detectionRange(detection, interval), refusal: { ...detectionRange(refusal, interval), least: 0 }, markUp };
 }

@@ -5,16 +5,16 @@ import type { BalancerTraits } from './traits.js';
 export type Monitor = Exclude<LoadBalancer['monitor'], 'none' | undefined>;
 export type CheckTimes = Pick<BalancerTraits, 'detection' | 'refusal' | 'markUp'>;
 
-/** The inventory fields of a check that counts failures and successes. */
+/** The inventory fields that configure a load balancer's periodic health check. */
 export const CHECK_FIELDS = 'monitor/interval monitor/timeout monitor/fall monitor/rise';
 
 export const ms = (text: string | undefined): number | undefined => (text === undefined ? undefined : milliseconds(text));
 
-/** Without a health check, no member is ever marked down. */
+/** The detection times of a load balancer without a health check, which never marks a backend down. */
 export const NO_CHECK: CheckTimes = { detection: undefined, refusal: undefined, markUp: 0 };
 
 /** A detection time of at most `most`. It varies by one interval, because a member can fail at any point between two checks. */
-export const upTo = (most: number, interval: number): Range => ({
+export const detectionRange = (most: number, interval: number): Range => ({
   least: Math.max(0, most - interval),
   likely: most - Math.round(interval / 2),
   most,

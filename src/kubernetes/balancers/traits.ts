@@ -4,15 +4,15 @@ import type { LoadBalancer } from '../../model/inventory.js';
 /** A balancer setting. An undefined `value` is unknown. */
 export interface BalancerSetting<T> {
   readonly value: T | undefined;
-  /** The field path below the balancer, for locations and assumptions. */
+  /** The path of the setting within the load balancer's inventory entry. Findings and reported assumptions point at this path. */
   readonly field: string;
   /** The vendor's default, if it documents one. */
   readonly default: T;
   /** The vendor's names for the values: `none`, `shutdown-sessions`. */
   readonly words: Readonly<Record<string, string>>;
-  /** Describes the unknown, if it is something other than the field's value. */
+  /** How reports describe the setting when its value is unknown, if the name of the field would not describe it. */
   readonly what?: string;
-  /** If `what` is a question: the clause that states each value. */
+  /** The wording in reports for each value of the setting, if the setting's description (`what`) is a question. */
   readonly clauses?: Readonly<Record<string, string>>;
 }
 
@@ -28,7 +28,7 @@ export interface BalancerTraits {
   readonly detectionField: string;
   /** Whether a mark-down closes the member's established connections. */
   readonly closes: BalancerSetting<boolean>;
-  /** The name and values of `closes` in the vendor's user interface, and the inventory's `value` that closes. */
+  /** How the vendor's UI names the setting that closes connections to a down backend and its values, and the inventory value to set. */
   readonly closesInUi?: { readonly name: string; readonly keeps: string; readonly closes: string; readonly value: string };
   /** How a client learns that its connection was closed: by an immediate FIN or RST, or by a RST in reply to its next packet. */
   readonly closing: 'at-once' | 'next-packet';
@@ -38,7 +38,7 @@ export interface BalancerTraits {
   readonly dropsServerSide: boolean;
   /** The idle time before the balancer sends a TCP keepalive to the member. */
   readonly keepAlive: BalancerSetting<number | 'none'>;
-  /** The keepalive probes after the first. Undefined if no limit is documented: probes then continue until one is answered. */
+  /** The interval and number of TCP keepalive probes after the first. Undefined if no limit is documented: probing never gives up. */
   readonly probing: { readonly interval: number; readonly probes: number } | undefined;
   /** The idle timeout for client connections. */
   readonly idle: BalancerSetting<number | 'none'>;
@@ -76,14 +76,14 @@ export interface BalancerTraits {
   readonly markUp: number;
   /** How long the balancer tries to connect to a member before trying another. Undefined if it never tries another. */
   readonly redispatch: number | undefined;
-  /** With `redispatch`: how many other members one connection may try, and until when. */
+  /** How many other backends the load balancer tries after a failed connect. `retryWindow` limits the total time. */
   readonly maxRetries: number;
   readonly retryWindow: number;
-  /** Without `redispatch`, how long the balancer tries to connect before closing the client's connection. Undefined if unknown. */
+  /** How long a balancer that tries no other backend waits for a connect before closing the client's connection. Undefined if unknown. */
   readonly connectTimeout: number | undefined;
 }
 
-/** The traits that a vendor's module may omit. */
+/** The default connection handling of a load balancer, which each vendor's module overrides where it differs. */
 export const DEFAULT_BALANCER_TRAITS = {
   passThrough: false,
   detectionField: 'monitor',
@@ -110,7 +110,7 @@ export const DEFAULT_BALANCER_TRAITS = {
   connectTimeout: undefined,
 } as const satisfies Partial<BalancerTraits>;
 
-/** A setting with a known value, which is never explored. */
+/** A load balancer setting whose value is known, so that no alternative values are simulated. */
 export const fixedSetting = <T>(value: T, field: string): BalancerSetting<T> => ({ value, field, default: value, words: {} });
 
 /** The defaults for a balancer that forwards packets, and so has no TCP timers of its own. */

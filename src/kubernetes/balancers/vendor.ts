@@ -1,20 +1,20 @@
-/** What each load balancer declares in its `vendor.ts`. Other code asks for a trait, never for a name. */
+/** The interface that each load balancer product implements in its `vendor.ts`. Other code tests its fields, never its name. */
 import type { LoadBalancer } from '../../model/inventory.js';
 import type { SiteBalancer, SiteMember } from '../../model/site.js';
 import type { Monitor } from './health-checks.js';
 import type { BalancerTraits } from './traits.js';
 
 export interface BalancerVendor {
-  /** The `vendor` in an inventory. If `runsAs` is set and not `managed`, also the `component` by which a step stops the balancer. */
+  /** The product's `vendor` value in an inventory. For a self-hosted service or pod, also the `component` by which a step stops it. */
   readonly name: NonNullable<LoadBalancer['vendor']>;
   /** Other spellings of the name, in lower case and without separators. */
   readonly aliases?: readonly string[];
-  /** The vendor-specific inventory fields that `traits` uses, separated by whitespace. Any other is reported. */
+  /** The vendor-specific inventory fields that apply to this product, separated by whitespace. Setting any other one is reported. */
   readonly fields: string;
   readonly traits: (balancer: LoadBalancer) => BalancerTraits;
   /**
-   * `proxy`: a service whose address is usually held by VRRP. `vrrp`: the service that holds such an address. `pod`: pods on the
-   * control-plane nodes, which elect the holder of the address. `managed`: a cloud provider runs it, and keeps it redundant.
+   * How the load balancer is deployed. `proxy`: a service whose address is usually held by VRRP. `vrrp`: the service that holds such an
+   * address. `pod`: control-plane pods that elect the holder of the address. `managed`: a redundant service of a cloud provider.
    */
   readonly runsAs?: 'proxy' | 'vrrp' | 'pod' | 'managed';
   /** The service has other common uses, so its name in a runbook does not imply a load balancer. */
@@ -25,7 +25,7 @@ export interface BalancerVendor {
   readonly hasCheckDefaults?: 'always' | 'with-monitor';
   /** Whether an HTTP health check accepts every status. */
   readonly acceptsAnyStatus?: (monitor: Monitor) => boolean;
-  /** The default of `redispatch`, if the balancer can retry a connection on another member. */
+  /** Whether the load balancer by default retries a failed connection on another backend. Absent if the product cannot retry. */
   readonly redispatch?: boolean;
   readonly usesFirstBackupOnly?: true;
   /** A command that shows whether a returning host reclaims the virtual IP. */

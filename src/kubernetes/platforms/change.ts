@@ -22,14 +22,14 @@ export interface PlatformChange {
 
 const JAVA_IMAGE = /(?:^|\/)(?:openjdk|adoptopenjdk|eclipse-temurin|amazoncorretto)$/;
 
-/** OpenJDK supports cgroup v2 from 8u372, 11.0.16 and 15 on (https://kubernetes.io/docs/concepts/architecture/cgroups/). */
+/** Whether a workload's OpenJDK predates cgroup v2: 8u372, 11.0.16 or 15 (https://kubernetes.io/docs/concepts/architecture/cgroups/). */
 function ignoresCgroupV2(workload: Workload): boolean {
   const tag = imageTag(workload, JAVA_IMAGE) ?? '';
   return Number(/^8u(\d+)/.exec(tag)?.[1]) < 372 || Number(/^11\.0\.(\d+)/.exec(tag)?.[1]) < 16 || /^(?:9|10|12|13|14)\b/.test(tag);
 }
 
-/** The common part of the changes that bring cgroup v2. */
-export const OLD_JAVA = {
+/** The shared fields of the breaking changes that move nodes to cgroup v2, where old JVMs ignore their memory limit. */
+export const JVM_CGROUP_V2 = {
   severity: 'warning',
   affected: ({ workloads }: Inventory) => workloads.filter(ignoresCgroupV2),
   resolvedBy: 'cgroup-limits',

@@ -1,7 +1,6 @@
 import { PLATFORMS } from '../../registry/platforms.js';
 
-/** Generic names for cluster DNS. */
-const DNS_WORDS: ReadonlySet<string> = new Set(['dns', 'coredns', 'kube-dns']);
+const GENERIC_CLUSTER_DNS_NAMES: ReadonlySet<string> = new Set(['dns', 'coredns', 'kube-dns']);
 
 /** The cluster DNS of each platform that does not use CoreDNS's usual names. */
 export const PLATFORM_DNS = PLATFORMS.flatMap(({ dns }) => (dns?.names ? { namespace: 'kube-system', ...dns, names: dns.names } : []));
@@ -19,7 +18,7 @@ export function refersToDns(reference: string, aliases: readonly (string | undef
   const [namespace, kind, ...rest] = reference.toLowerCase().split('/');
   const base = rest.at(-1) ?? kind ?? namespace!;
   return (
-    (DNS_WORDS.has(base) || aliases.some((name) => name?.toLowerCase() === base)) &&
+    (GENERIC_CLUSTER_DNS_NAMES.has(base) || aliases.some((name) => name?.toLowerCase() === base)) &&
     (kind === undefined || kind === base || DNS_NAMESPACES.has(namespace!))
   );
 }

@@ -1,13 +1,13 @@
-/** A command that carries out a part of a step, independent of the language in which it is printed. */
+/** The commands that carry out a plan's steps, before they are printed as a shell script, a playbook or a document. */
 import type { Appliance } from '../balancers/vendor.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
 import { shellWord } from '../../model/shell-words.js';
 
-/** Noncharacters that stand for the current node's name and address, until a language replaces them by a word or a variable. */
+/** Placeholders (Unicode noncharacters) for the current node's name and address. Printing replaces them with a value or a variable. */
 export const NODE = '\uFDE0';
 export const ADDRESS = '\uFDE1';
-/** Stands for the boot IDs that were recorded before a reboot, inside double quotes. */
+/** A placeholder, used inside double quotes in a command, for the boot IDs that were recorded before a reboot. */
 export const OLD_BOOT_IDS = '\uFDE2';
 
 export interface Command {
@@ -21,7 +21,7 @@ export interface Command {
   readonly appliance?: Appliance;
   /** The command is retried until it succeeds, for at most this many seconds. */
   readonly timeout?: number;
-  /** The plan continues after the timeout. */
+  /** Set if the procedure continues, instead of failing, when this command times out. */
   readonly mayTimeOut?: true;
   /** For a command that prints a boot ID: `record` saves the ID, and `compare` succeeds once the ID has changed. */
   readonly bootId?: 'record' | 'compare';
@@ -29,13 +29,13 @@ export interface Command {
   readonly disconnects?: 'reboot' | 'other';
   /** The operator acts by hand, because the input does not determine a command. `text` is then only a hint. */
   readonly manual?: true;
-  /** The step that the command performs, if a runbook reader cannot infer the step from `text`. */
+  /** The plan step that the command performs, stated for cases in which parsing the generated command line would not reveal it. */
   readonly declares?: ActionStep;
   /** The reverse command, which must be harmless if this command has not run. */
   readonly undo?: Command;
   /** A name for what the command leaves stopped, moved or disabled. An abort runs `undo` until another command releases the name. */
   readonly holds?: string;
-  /** The command releases every `holds` name with this prefix. */
+  /** Cancels the rollback of each earlier command whose `holds` name has this prefix, because this command restores that state. */
   readonly releases?: string;
   /** The command to use instead in an unattended rollback. */
   readonly unattended?: Command;
@@ -66,13 +66,13 @@ const usesNode = (text = ''): boolean => text.includes(NODE) || text.includes(AD
 export const isPerNode = ({ title, text, host, manual, isPlaceholder }: Command): boolean =>
   usesNode(text) || usesNode(host) || ((manual ?? isPlaceholder) === true && usesNode(title));
 
-/** A step that is left to the operator. */
-export const byHand = (step: ActionStep, title: string, text = ''): Command => ({ title, text, manual: true, declares: step });
+/** Builds an instruction for a step that a person must perform manually. */
+export const manualStep = (step: ActionStep, title: string, text = ''): Command => ({ title, text, manual: true, declares: step });
 
 export const addressOf = ({ addresses }: Site, node: string): string => addresses.find(([name]) => name === node)?.[1] ?? node;
 
-/** The address of `host`, which is `NODE` or a name, as a word of a command. */
-export const addressWord = (site: Site, host: string): string => (host === NODE ? ADDRESS : shellWord(addressOf(site, host)));
+/** The shell-quoted address of a host, or the address placeholder if `host` is the placeholder for the current node. */
+export const quotedAddress = (site: Site, host: string): string => (host === NODE ? ADDRESS : shellWord(addressOf(site, host)));
 
 /** Adds the directories that the PATH of sudo lacks on the RHEL family and SLES (https://github.com/k3s-io/k3s/issues/10175). */
 export const withLocalPath = (text: string): string => (text.startsWith('/') ? text : `PATH=$PATH:/usr/local/bin:/opt/bin ${text}`);

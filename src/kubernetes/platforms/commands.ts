@@ -2,11 +2,10 @@ import type { ActionStep } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
 import type { Command } from './command.js';
 
-/** The commands in which platforms differ. `procedure/` falls back to kubectl, ssh and systemctl. */
+/** The platform-specific commands of generated runbooks. Where one is absent, kubectl, ssh and systemctl are used. */
 export interface PlatformCommands {
   /** The value of `Site.platform` that selects these commands. */
   readonly name: string;
-  /** Nodes accept no ssh connections. */
   readonly lacksSsh?: true;
   /**
    * The systemd units that run the kubelet and the container runtime: those of the packages, or one for all of them.
@@ -22,7 +21,7 @@ export interface PlatformCommands {
   readonly hasEtcdPods?: true;
   /** etcdctl with its certificate flags, or a wrapper that adds them. */
   readonly etcdctl?: string;
-  /** Saves a snapshot on a server, in place of etcdctl. */
+  /** The platform's own command that saves an etcd snapshot on a control-plane node, in place of etcdctl. */
   readonly etcdSnapshot?: string;
   readonly nodeApi?: NodeApi;
   /** One command upgrades the whole cluster. */
@@ -36,7 +35,7 @@ export interface UpgradeRequest {
   /** The node to upgrade, or empty for the whole cluster. */
   readonly node: string;
   readonly title: string;
-  /** A component, or `kubernetes` for all of them. */
+  /** The component to upgrade, or `kubernetes` for all components. */
   readonly target: string;
   /** The target version, such as `1.34.3`. */
   readonly version: string;
@@ -47,7 +46,7 @@ export interface UpgradeRequest {
 export const etcdctlWithCertificates = (folder: string, ca: string, client: string): string =>
   `etcdctl --cacert=${folder}/${ca}.crt --cert=${folder}/${client}.crt --key=${folder}/${client}.key`;
 
-/** Commands for nodes that are managed through an API instead of a shell. Each follows `client(address)`, and returns when it is done. */
+/** The subcommands that manage a node through an API instead of ssh. Each is appended to `client(address)`, and blocks until done. */
 export interface NodeApi {
   readonly program: string;
   /** The option that names the program's configuration file. */

@@ -22,7 +22,7 @@ export const isRuntime = (component: string | undefined): boolean => component !
 /** OCI runtimes run only while a container is created, so upgrading one stops nothing. */
 export const OCI_RUNTIMES: readonly string[] = ['runc', 'crun'];
 
-/** Docker stops its containers with it, unless live restore is enabled. */
+/** The service names of Docker. Stopping Docker stops its containers, unless live restore is enabled. */
 const DOCKER: ReadonlySet<string> = new Set(['docker', 'dockerd']);
 export const isDocker = (component: string | undefined): boolean => component !== undefined && DOCKER.has(component);
 
@@ -36,7 +36,7 @@ export const isBoundToContainerd = ({ containerRuntimeVersion = '' }: Pick<Node,
 /** The services of distributions that run all components of a node, and the nodes that they run on. */
 const SERVICE_SCOPES: ReadonlyMap<string, ServiceScope> = new Map(PLATFORMS.flatMap(({ services = {} }) => Object.entries(services)));
 
-/** The nodes that a distribution's service runs on. Undefined for any other component. */
+/** Whether a distribution's service, such as `k3s-agent`, runs on servers, agents or both. Undefined for any other component. */
 export const distributionOn = (component: string | undefined): ServiceScope | undefined =>
   component === undefined ? undefined : SERVICE_SCOPES.get(component);
 
@@ -48,12 +48,12 @@ const coversService = (component: string, other: string): boolean =>
   distributionOn(component) === 'both' && distributionOn(other) !== undefined && other.startsWith(component);
 
 /** Component names that stand for all of Kubernetes in an upgrade step. */
-export const WHOLE_CLUSTER: ReadonlySet<string> = new Set(['cluster', 'kubernetes', DEFAULT_PLATFORM.name]);
+export const WHOLE_CLUSTER_ALIASES: ReadonlySet<string> = new Set(['cluster', 'kubernetes', DEFAULT_PLATFORM.name]);
 
 /** Whether upgrading this component upgrades all of Kubernetes on the step's nodes. */
 export const isAllOfKubernetes = (component: string | undefined): boolean => {
   const scope = distributionOn(component);
-  return component === undefined || WHOLE_CLUSTER.has(component) || scope === 'both' || scope === 'servers';
+  return component === undefined || WHOLE_CLUSTER_ALIASES.has(component) || scope === 'both' || scope === 'servers';
 };
 
 /**
@@ -61,7 +61,7 @@ export const isAllOfKubernetes = (component: string | undefined): boolean => {
  * (https://kubernetes.io/releases/version-skew-policy/; etcd goes back one minor only by a procedure of its own, from 3.5 on:
  * https://etcd.io/docs/latest/downgrades/).
  */
-export const changesStore = (component: string | undefined): boolean =>
+export const upgradesEtcdData = (component: string | undefined): boolean =>
   isAllOfKubernetes(component) || component === 'control-plane' || component === 'kube-apiserver' || component === 'etcd';
 
 /** The components whose stop is simulated for any inventory. */
@@ -77,7 +77,7 @@ export const SIMULATED_COMPONENTS: ReadonlySet<string> = new Set([
  * Whether stopping `component` implies or masks stopping `other`. For example, a stopped kubelet masks its runtime, and giving up the
  * virtual IP masks the balancer's process.
  */
-const subsumes = (component: string, other: string): boolean =>
+const stopImpliesStopOf = (component: string, other: string): boolean =>
   other === component ||
   coversService(component, other) ||
   (isDocker(component) && (other === 'kubelet' || isRuntime(other))) ||
@@ -85,6 +85,6 @@ const subsumes = (component: string, other: string): boolean =>
   (runsAs(component) === 'vrrp' && isBalancer(other)) ||
   (distributionOn(component) !== undefined && (other === 'kubelet' || other === 'etcd' || isRuntime(other)));
 
-/** The component that includes all the others, if there is one. */
+/** The component whose stop implies or masks the stop of all the other given components, if there is one. */
 export const broadestComponent = (components: readonly string[]): string | undefined =>
-  components.find((one) => components.every((other) => subsumes(one, other)));
+  components.find((one) => components.every((other) => stopImpliesStopOf(one, other)));

@@ -5,7 +5,7 @@ import type { ActionStep } from '../../model/plan.js';
 import type { Platform } from './platform.js';
 import { PLATFORMS } from '../../registry/platforms.js';
 
-/** An installer that premortem does not know has no traits. */
+/** The fallback for an installer that premortem does not know. It has no platform-specific behavior. */
 const UNKNOWN: Platform = { name: 'other', title: 'your installer' };
 
 const INSTALLERS = PLATFORMS.filter(({ isManaged }) => !isManaged);
@@ -13,20 +13,19 @@ const PROVIDERS = PLATFORMS.filter(({ isManaged }) => isManaged);
 
 export const platformNamed = (name: string): Platform => PLATFORMS.find((platform) => platform.name === name.toLowerCase()) ?? UNKNOWN;
 
-const byVersion =
+const createVersionDetector =
   (platforms: readonly Platform[]) =>
   (version = ''): Platform | undefined =>
     platforms.find(({ signs }) => signs?.version !== undefined && version.includes(signs.version));
 
 /** The distribution with its name in a version, as in `v1.31.1+k3s1`. */
-export const platformOfVersion = byVersion(INSTALLERS);
-export const providerOfVersion = byVersion(PROVIDERS);
+export const platformOfVersion = createVersionDetector(INSTALLERS);
+export const providerOfVersion = createVersionDetector(PROVIDERS);
 
-/** The platform that is the operating system of a node. */
+/** The platform that a node's OS image identifies, such as Talos. */
 export const platformOfOs = ({ osImage = '' }: Pick<Node, 'osImage'>): Platform | undefined =>
   INSTALLERS.find(({ signs }) => signs?.osImage !== undefined && osImage.startsWith(signs.osImage));
 
-/** The distribution that has a service of this name. */
 export const platformOfService = (service = ''): Platform | undefined =>
   INSTALLERS.find(({ services = {} }) => Object.hasOwn(services, service));
 
@@ -68,7 +67,7 @@ export function platformOf({ controlPlane, kubernetesVersion, nodes }: ClusterFa
   );
 }
 
-/** The distribution whose service runs a node. The node's own version decides first, because a cluster may be moving to another. */
+/** The distribution, such as k3s, that runs a node. The node's own version takes precedence, since a cluster may be migrating. */
 export function distributionOf(inventory: ClusterFacts, node = inventory.nodes[0]): Platform | undefined {
   const platform = platformOfVersion(node?.kubeletVersion ?? inventory.kubernetesVersion) ?? platformOf(inventory);
   return platform?.services && platform;
@@ -84,7 +83,6 @@ export function platformInPlan(inventory: Inventory, executions: readonly { read
 /** The name of a cluster's installer, in the user's own spelling if the input declares it. */
 export const installerOf = (inventory: Inventory): string | undefined => inventory.controlPlane?.installer ?? platformOf(inventory)?.name;
 
-/** Whether a namespace is for the components of Kubernetes or of a platform. */
 export const isSystemNamespace = (namespace: string): boolean =>
   namespace === 'kube-system' || PLATFORMS.some(({ systemNamespaces }) => systemNamespaces?.test(namespace));
 

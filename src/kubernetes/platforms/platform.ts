@@ -1,4 +1,4 @@
-/** What each platform declares in its `platform.ts`. Other code asks for a trait, never for a name. An absent trait does not apply. */
+/** The interface that each installer, distribution or provider implements in `platform.ts`. Other code tests its fields, not its name. */
 import type { DefectId } from '../../generated/versions.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import type { Gate } from '../../model/plan.js';
@@ -17,7 +17,7 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly signs?: { readonly version?: string; readonly osImage?: string; readonly labels?: readonly string[] };
   /** A label that marks a control-plane node in place of the standard ones. */
   readonly controlPlaneLabel?: string;
-  /** A server has both standard role labels, with the value `true`. */
+  /** Control-plane nodes have both the `control-plane` and the `master` role label, with the value `true`. */
   readonly hasTrueRoleLabels?: true;
   /** The domains of the platform's node labels, other than those of Kubernetes and of the clouds. */
   readonly labelDomains?: readonly string[];
@@ -32,7 +32,7 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly bundlesKubelet?: true;
   /** The API server and etcd are static Pods that keep running while the distribution's service restarts. */
   readonly keepsStaticPods?: true;
-  /** Agents balance over all servers themselves, whichever one they registered with. */
+  /** Each worker node balances its API connections over all control-plane nodes, whichever one it registered with. */
   readonly balancesOnEachNode?: true;
   readonly hasUntaintedServers?: true;
   /** A node renews its expiring certificates, except authorities, whenever it starts. */
@@ -42,7 +42,7 @@ export interface Platform extends HostTraits, RunbookTraits {
   readonly hasEtcdInOs?: true;
   /** What becomes of the etcd member of a machine that is gone: it stays registered, or is removed when the Node is deleted. */
   readonly etcdMemberOfLostNode?: 'stays' | 'leaves-with-node';
-  /** The image and `controlPlane.keeper` of a controller for etcd members. Such a platform drains a machine before replacing it. */
+  /** The image and inventory name of the platform's etcd membership controller. Such a platform drains a machine before replacing it. */
   readonly etcdManager?: { readonly image: RegExp; readonly keeper: string };
 
   /** From this version on, kube-controller-manager and kube-scheduler use only the API server of their host. */
@@ -94,9 +94,9 @@ interface HostTraits {
   readonly files?: Readonly<Partial<Record<ServiceScope, RegExp>>>;
   /** Where a server has a kubeconfig that points at its own API server. */
   readonly localKubeconfigFolder?: string;
-  /** A node has only the unit file of its role. */
+  /** A node has only the systemd unit of its own role (server or agent) installed. */
   readonly hasOneUnit?: true;
-  /** Other names and patterns for units, and the component that each stands for. */
+  /** Maps alternative names and globs of systemd units to the component that each refers to. */
   readonly unitAliases?: Readonly<Record<string, string>>;
 }
 
@@ -108,7 +108,7 @@ interface SetupTool {
   /** The commands that upgrade the first control-plane node, and every other node. */
   readonly upgradeFirst: string;
   readonly upgradeOthers: string;
-  /** The clause to report if the program, given its defects, joins no control-plane node while an etcd member is down. */
+  /** The reason to report if a known defect keeps the setup tool from joining a control-plane node while an etcd member is down. */
   readonly joinRefusal: (hasDefect: (id: DefectId) => boolean) => string | undefined;
   /** The file in which the program sets kubelet flags. Its name stands for the redacted value of a flag that only this file sets. */
   readonly flagsFile: string;
@@ -122,12 +122,12 @@ interface RunbookTraits {
   readonly groupWords?: readonly string[];
   /** The name of the image that installs the operating system. The image's tag is not a Kubernetes version. */
   readonly installerImage?: string;
-  /** Any command about a managed cluster. */
+  /** Matches any command of the provider's CLI that concerns a managed cluster. */
   readonly clusterCommand?: RegExp;
   readonly poolUpgradeCommand?: RegExp;
-  /** A command that upgrades or resets one node. */
+  /** Matches a command that upgrades or resets one node. */
   readonly nodeCommand?: RegExp;
-  /** A command that drains, restarts or reboots nodes as a part of its work. */
+  /** Matches a command that drains, restarts or reboots nodes as a part of its work. */
   readonly rolloutCommand?: RegExp;
   /** Descriptions of what the platform's controller does for a manifest, each with the command that simulates that work. */
   readonly standIns?: readonly { readonly work: string; readonly standIn: string }[];
@@ -137,17 +137,17 @@ export type ServiceScope = 'servers' | 'agents' | 'both';
 
 /** A controller that drains, upgrades or replaces nodes, and the objects that tell it to. */
 export interface NodeController {
-  /** Absent if the kinds are of several groups. */
+  /** The API group of the controller's custom resources. Absent if they belong to several groups. */
   readonly group?: string;
   readonly kinds: readonly string[];
-  /** Applying such an object starts an upgrade. */
+  /** Set if the controller only upgrades nodes, so that applying one of its custom resources starts an upgrade. */
   readonly onlyUpgrades?: true;
 }
 
 /** How a platform's cluster DNS differs from CoreDNS in kube-system. */
 export interface ClusterDns {
   readonly namespace?: string;
-  /** The names of the workload. Its Service and ConfigMap have the first. */
+  /** The possible names of the cluster DNS workload. The first is also the name of its Service and ConfigMap. */
   readonly names?: readonly string[];
   /** A label key of the DNS pods. */
   readonly label?: string;
@@ -161,22 +161,22 @@ export interface ClusterDns {
 export interface RoleRename {
   readonly former: string;
   readonly current: string;
-  /** The first version whose upgrade makes the change. */
+  /** The first Kubernetes version whose upgrade renames the node role. */
   readonly version: string;
 }
 
 /** One setting of a managed pool, under the names that the provider's API, Terraform and the command line have for the setting. */
 export interface PoolSetting {
-  /** The path in the API. */
+  /** The field path of the node pool setting in the provider's API. */
   readonly field: string;
-  /** The path in Terraform, unless that is `field` in snake case. */
+  /** The Terraform attribute of the node pool setting, unless it is the API field path in snake case. */
   readonly attribute?: string;
   readonly flag?: string;
-  /** The key within the value of the flag. */
+  /** The setting's key, if its command-line flag takes a list of key=value pairs. */
   readonly key?: string;
   /** Flags without a value, and the value of the field that each stands for. */
   readonly switches?: Readonly<Record<string, string>>;
-  /** A pool with another strategy ignores the field. */
+  /** The rollout strategy to which the setting applies. A node pool with another strategy ignores the setting. */
   readonly strategy?: NonNullable<RolloutOptions['strategy']>;
   readonly affectsDeletion?: true;
   /** Converts a value of the setting to rollout options. Undefined for a value that is not simulated. */
@@ -199,9 +199,9 @@ export interface PoolTraits {
   readonly roundsUnavailableUp?: true;
   /** A machine that is terminated through its cloud is replaced by a new one. */
   readonly replacesTerminatedMachines?: true;
-  /** The defaults that depend on the nodes of a pool. They override `update`. */
+  /** Returns the default rollout options that depend on a pool's nodes. They override the platform's general defaults in `update`. */
   readonly defaultsFor?: (nodes: readonly Node[]) => RolloutOptions;
-  /** Nodes with this label do not wait for surge nodes, and `update` overrides their settings. */
+  /** The label of spot nodes, which are replaced without waiting for surge nodes, and the rollout options that override their pool's. */
   readonly spot?: { readonly label: string; readonly value: string; readonly update?: RolloutOptions };
   /** The settings of a pool that affect its rollout. The strategy precedes the settings that depend on the strategy. */
   readonly settings?: readonly PoolSetting[];
@@ -211,11 +211,11 @@ export interface PoolTraits {
   /** The arguments of the provider's CLI that make a pool update `batch` nodes at once, with surge nodes or without. */
   readonly batchArguments?: (batch: number, surges: boolean, current: RolloutOptions) => string;
   readonly surgesControlPlane?: true;
-  /** What must hold before the next batch of a group of nodes. */
+  /** The health checks that the platform waits for between two batches of nodes. */
   readonly gates?: (hasControlPlane: boolean) => readonly Gate[];
   readonly update: RolloutOptions;
   readonly deletion?: RolloutOptions;
-  /** How scaling down differs from deletion. */
+  /** The rollout options for scaling a node pool down, where they differ from those for deleting the pool. */
   readonly scaleDown?: RolloutOptions;
   /** The size of a pool counts the nodes in each zone, and the zones are updated one at a time. */
   readonly isPerZone?: true;

@@ -3,22 +3,22 @@ import type { DescribedPool } from '../../model/rollout.js';
 import type { PoolTraits } from './platform.js';
 import { PLATFORMS } from '../../registry/platforms.js';
 
-/** The pool traits of every platform, by the values of `rollout.platform`. */
+/** How each platform updates and deletes node pools, keyed by the value of `rollout.platform` in a step. */
 export const POOL_TRAITS: Readonly<Record<string, PoolTraits>> = Object.fromEntries(
   PLATFORMS.flatMap(({ pools = {} }) => Object.entries(pools)),
 );
 
-/** The pool traits of the managed services. */
+/** How each managed Kubernetes service updates and deletes node pools. */
 export const MANAGED_POOLS: readonly PoolTraits[] = PLATFORMS.flatMap(({ name, isManaged, pools }) => (isManaged && pools?.[name]) || []);
 
-/** The pool traits of a managed service that premortem does not know. */
+/** The default node pool behavior for a managed service that premortem does not know. */
 export const UNKNOWN_PROVIDER: PoolTraits = { title: 'the provider', update: {} };
 
 export const poolTraitsOf = (name: string): PoolTraits => POOL_TRAITS[name] ?? UNKNOWN_PROVIDER;
 
 export const poolLabelsOf = ({ poolLabel, poolLabelAlias }: PoolTraits): string[] => [poolLabel ?? [], poolLabelAlias ?? []].flat();
 
-/** The labels of pools that replace a terminated machine. */
+/** The node labels that identify node pools in which the cloud automatically replaces a terminated machine. */
 export const REPLACING_POOL_LABELS: readonly string[] = Object.values(POOL_TRAITS)
   .filter(({ replacesTerminatedMachines }) => replacesTerminatedMachines)
   .flatMap(poolLabelsOf);
@@ -31,7 +31,6 @@ export const poolNameOf = ({ labels = {} }: Pick<Node, 'labels'>): string | unde
 export const isInPool = ({ labels = {} }: Node, { platform, name }: Pick<DescribedPool, 'platform' | 'name'>): boolean =>
   poolLabelsOf(poolTraitsOf(platform)).some((label) => labels[label] === name);
 
-/** The provider's description of a node's pool, if the input has one. */
 export const describedPoolOf = ({ pools }: Inventory, node: Node): DescribedPool | undefined => pools?.find((pool) => isInPool(node, pool));
 
 /** Whether a cluster has neither control-plane nodes nor the node pools of a different provider. */

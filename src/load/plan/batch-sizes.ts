@@ -23,7 +23,7 @@ function unavailableCount(maxUnavailable: number | string, target: NodeTarget, i
   return Math.max(1, share === undefined ? Number(maxUnavailable) : Math.floor(share * countNodes(target, inventory)));
 }
 
-/** The number of nodes in a target. A group name counts all its members. */
+/** The number of nodes that a step selects. An inventory entry with a `count` stands for that many nodes. */
 function countNodes(target: NodeTarget, inventory: Inventory): number {
   const named = new Set(target.names);
   const entries = inventory.nodes.filter((node) => named.delete(node.name) || targetMatchesNode(target, node));

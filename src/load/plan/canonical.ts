@@ -56,11 +56,11 @@ export function canonicalPlan(plan: Plan, inventory: Inventory, sources: Readonl
   }
 
   const steps = plan.steps.map(resolve);
-  // Clusters that share a plan keep sharing the same object.
+  // An unchanged plan is returned as the same object, so that several clusters can still share it.
   return { plan: JSON.stringify(steps) === JSON.stringify(plan.steps) ? plan : { ...plan, steps }, notes };
 }
 
-/** Maps a name to the only host that differs from it in case alone. Any other name is kept. */
+/** Returns a function that corrects the letter case of a host name, if exactly one known host matches. Other names are kept. */
 function nameResolver(plan: Plan, inventory: Inventory): (name: string) => string {
   const added = actionsOf(plan.steps).flatMap(({ action, nodes }) => (action === 'add' ? (nodes?.names ?? []) : []));
   const otherHosts = new Set([...machinesOf(inventory), ...added]);

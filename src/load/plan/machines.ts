@@ -19,10 +19,10 @@ function drainsBeforeReplacing(inventory: Inventory): boolean {
 export function withReplacementDrains(plan: Plan, inventory: Inventory): Plan {
   if (!drainsBeforeReplacing(inventory)) return plan;
   const steps = withPlatformDrains(plan.steps);
-  return areSame(steps, plan.steps) ? plan : { ...plan, steps };
+  return areSameSteps(steps, plan.steps) ? plan : { ...plan, steps };
 }
 
-const areSame = (some: readonly Step[], others: readonly Step[]): boolean =>
+const areSameSteps = (some: readonly Step[], others: readonly Step[]): boolean =>
   some.length === others.length && some.every((step, index) => step === others[index]);
 
 function withPlatformDrains(steps: readonly Step[]): Step[] {
@@ -30,16 +30,21 @@ function withPlatformDrains(steps: readonly Step[]): Step[] {
   return steps.flatMap((step): Step[] => {
     if (step.kind !== 'action') {
       const inner = withPlatformDrains(step.steps);
-      return [areSame(inner, step.steps) ? step : { ...step, steps: inner }];
+      return [areSameSteps(inner, step.steps) ? step : { ...step, steps: inner }];
     }
     if (step.action === 'drain') drained.push(step.nodes);
-    if (step.action !== 'replace' || step.mode === 'abrupt' || step.pool || drained.some((target) => overlap(target, step.nodes)))
+    if (
+      step.action !== 'replace' ||
+      step.mode === 'abrupt' ||
+      step.pool ||
+      drained.some((target) => nodeTargetsOverlap(target, step.nodes))
+    )
       return [step];
     return drainThenReplace(step);
   });
 }
 
-/** The replacement is graceful, because the machine is deleted only after the drain. */
+/** Expands a `replace` step into a drain followed by a graceful replacement of the machine. */
 function drainThenReplace(step: ActionStep): Step[] {
   const { id, at, nodes, batch, gates, wait, ...rest } = step;
   const drain = platformDrain(step);
@@ -52,8 +57,8 @@ function drainThenReplace(step: ActionStep): Step[] {
   return [{ kind: 'each', id, at, gates: [], nodes, batch, unwritten: true, steps: [drain, replace] }];
 }
 
-/** Whether two targets visibly overlap. Two absent targets both mean the current batch. */
-const overlap = (one: NodeTarget | undefined, other: NodeTarget | undefined): boolean =>
+/** Whether two node selections share a name or have the same selector. Two absent selections both mean the loop's current batch. */
+const nodeTargetsOverlap = (one: NodeTarget | undefined, other: NodeTarget | undefined): boolean =>
   one === undefined || other === undefined
     ? one === other
     : one.names.some((name) => other.names.includes(name)) || (one.names.length === 0 && JSON.stringify(one) === JSON.stringify(other));

@@ -6,16 +6,16 @@ import type { PoolTraits } from '../../kubernetes/platforms/platform.js';
 import { describedPoolOf, MANAGED_POOLS, poolTraitsOf, UNKNOWN_PROVIDER } from '../../kubernetes/platforms/rollouts.js';
 import { POOL_CREATION } from '../../runbooks/commands/resolve/pool-sizes.js';
 import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
-import { awaitedBy, type BackgroundRollout, waitFor } from '../../runbooks/plan/background-rollouts.js';
+import { rolloutsAwaitedBy, type BackgroundRollout, waitFor } from '../../runbooks/plan/background-rollouts.js';
 import { groupsOf, poolOf, scaled, selectNodes, sizedGroup, sizeOf } from '../../read/pools/groups.js';
-import { backgroundSequence, deletionSteps, derivedStep, finalSoakOf, updateSteps } from '../../runbooks/plan/pool-steps.js';
+import { backgroundSequence, deletionSteps, derivedStep, blueGreenSoakSteps, updateSteps } from '../../runbooks/plan/pool-steps.js';
 
 interface Rollout {
   readonly platform: PoolTraits;
   readonly settings: RolloutOptions;
   readonly nodes: readonly Node[];
   readonly inventory: Inventory;
-  /** The settings that earlier commands have stored in pools. */
+  /** The rollout settings that earlier `configure` steps of the plan have saved on node pools. */
   readonly stored: readonly RolloutSettings[];
 }
 
@@ -36,7 +36,7 @@ export function withPoolRollouts(plan: Plan, inventory: Inventory): Plan {
     const { async = returnsImmediately(step, settings), ...blocking } = step;
     if (!async && step.at.fields?.['action'] !== 'command') return [...queued, ...rolloutSteps(blocking, rollout)];
 
-    // The gates of a command are checked when it returns, not between its batches.
+    // The health checks of a step run once its command returns, and not between the batches of the rollout.
     const { gates, wait, ...command } = blocking;
     const steps = rolloutSteps({ ...command, gates: [] }, rollout);
     const after = gates.length > 0 || wait ? [derivedStep(step, 'gate', { gates, ...(wait && { wait }) })] : [];
@@ -52,12 +52,12 @@ export function withPoolRollouts(plan: Plan, inventory: Inventory): Plan {
     const implied = upgradesNodes(step) && !manual.has(step) ? provider : undefined;
     const platform = step.rollout ? poolTraitsOf(step.rollout.platform) : implied;
     const steps = platform && target && step.action !== 'configure' ? expand(step, platform, target) : undefined;
-    const awaited = waitFor(step, 'await', awaitedBy(step, running));
+    const awaited = waitFor(step, 'await', rolloutsAwaitedBy(step, running));
     return awaited.length > 0 ? [...(steps ?? [step]), ...awaited] : steps;
   });
 }
 
-/** The pool traits of a managed cluster. They apply even if a step names no platform, since providers upgrade no kubelet in place. */
+/** How a managed cluster's provider rolls out node pools. This applies to any node upgrade, as providers upgrade no kubelet in place. */
 function managedPoolsOf({ controlPlane, nodes }: Inventory): PoolTraits | undefined {
   if (controlPlane?.managed !== true) return undefined;
   return MANAGED_POOLS.find((platform) => nodes.some((node) => poolOf(platform, node) !== undefined)) ?? UNKNOWN_PROVIDER;
@@ -66,7 +66,7 @@ function managedPoolsOf({ controlPlane, nodes }: Inventory): PoolTraits | undefi
 const upgradesNodes = ({ action, component = 'cluster' }: ActionStep): boolean =>
   action === 'upgrade' && ['kubelet', 'kubernetes', 'cluster'].includes(component);
 
-/** The steps in groups that drain or replace their nodes themselves. */
+/** The steps of all loops and sequences that contain an explicit drain or replacement, and so need none from the provider. */
 function manuallyDrained({ steps }: Plan): ReadonlySet<ActionStep> {
   const groups = everyStep(steps).flatMap((step) => (step.kind === 'each' || step.kind === 'sequence' ? [actionsOf(step.steps)] : []));
   return new Set(groups.filter((group) => group.some(({ action }) => action === 'drain' || action === 'replace')).flat());
@@ -79,61 +79,61 @@ const returnsImmediately = ({ action, duration, gates }: ActionStep, settings: R
 function rolloutSteps(step: ActionStep, rollout: Rollout): Step[] {
   if (step.action === 'add') return [step.newNodes ? { duration: POOL_CREATION, ...step } : step];
   if (step.action === 'start') return [step];
-  const narrowed = rollout.settings.pools && step.nodes ? { ...step, nodes: targetOf(rollout.nodes) } : step;
+  const narrowed = rollout.settings.pools && step.nodes ? { ...step, nodes: toNodeTarget(rollout.nodes) } : step;
   if (['remove', 'shutdown', 'drain'].includes(step.action)) return expandDeletion(narrowed, rollout);
   const includesControlPlane = step.component === 'cluster' && step.nodes && rollout.inventory.controlPlane?.managed;
   return [...(includesControlPlane ? [controlPlaneUpgrade(step)] : []), ...expandUpdate(narrowed, rollout)];
 }
 
-const targetOf = (nodes: readonly Node[]): NodeTarget => ({ names: nodes.map(({ name }) => name) });
+const toNodeTarget = (nodes: readonly Node[]): NodeTarget => ({ names: nodes.map(({ name }) => name) });
 
 function controlPlaneUpgrade({ id, nodes: _nodes, wait: _wait, ...step }: ActionStep): ActionStep {
   return { ...step, id: `${id}/control-plane`, component: 'control-plane', gates: [], unwritten: true };
 }
 
-function optionsOf({ platform, settings, inventory, stored }: Rollout, node: Node | undefined): RolloutOptions {
+function rolloutOptionsFor({ platform, settings, inventory, stored }: Rollout, node: Node | undefined): RolloutOptions {
   const pool = node && poolOf(platform, node);
   const earlier = stored.filter(({ pools }) => pools?.includes(pool ?? '') ?? true);
   const described = node && describedPoolOf(inventory, node)?.settings;
   return Object.assign({}, platform.configured?.(inventory, pool), described, ...earlier, settings);
 }
 
-const withVersion = (step: ActionStep, { version }: RolloutOptions): ActionStep =>
+const asVersionUpgrade = (step: ActionStep, { version }: RolloutOptions): ActionStep =>
   version === undefined || step.action !== 'replace'
     ? step
     : { ...step, action: 'upgrade', component: 'cluster', ...(version && { to: version }) };
 
 function expandUpdate(written: ActionStep, rollout: Rollout): Step[] {
   const { platform, inventory } = rollout;
-  // A step that names its nodes, such as `kops delete instance`, replaces them regardless.
+  // A step that names its nodes, such as `kops delete instance`, replaces them even if their pool has rolling updates disabled.
   const isWholeCluster = rollout.nodes.length === inventory.nodes.length;
   const isExplicit = !written.nodes || (written.nodes.names.length > 0 && !isWholeCluster && !rollout.settings.pools);
   const nodes = rollout.nodes.filter((node) => isExplicit || !platform.isUpdateDisabled?.(inventory, poolOf(platform, node)));
   if (nodes.length === 0 && rollout.nodes.length > 0) return [derivedStep(written, 'gate')];
-  const options = optionsOf(rollout, nodes[0]);
-  const step = withVersion(written, options);
-  // The enclosing `each` forms the batches.
+  const options = rolloutOptionsFor(rollout, nodes[0]);
+  const step = asVersionUpgrade(written, options);
+  // A step without its own nodes is inside an `each` loop, which already splits the nodes into batches.
   if (!step.nodes) return updateSteps(step, platform, { ...sizedGroup(platform, nodes, options, sizeOf(nodes)), batch: 1 });
   const isOneGroup = step.batch !== undefined || nodes.length === 0;
   const groups = isOneGroup
     ? [sizedGroup(platform, nodes, options, step.batch)]
-    : groupsOf(platform, nodes, (node) => optionsOf(rollout, node));
+    : groupsOf(platform, nodes, (node) => rolloutOptionsFor(rollout, node));
   return groups.flatMap((group): Step[] => {
     const id = groups.length === 1 ? step.id : `${step.id}/${group.name}`;
     const keepsTarget =
       groups.length === 1 && nodes.length === rollout.nodes.length && group.nodes.every((node, index) => node === nodes[index]);
-    const target = keepsTarget ? step.nodes! : targetOf(group.nodes);
+    const target = keepsTarget ? step.nodes! : toNodeTarget(group.nodes);
     const steps = updateSteps({ ...step, id }, platform, group);
     const each: Step = { kind: 'each', id, at: step.at, gates: [], nodes: target, batch: group.batch, unwritten: true, steps };
-    // Surge nodes take the evicted pods, so that the early cordon only matters to add-ons (`PoolRollout.cordonsBy`).
+    // The whole pool is cordoned first only without surge nodes. With them, that cordon only affects add-ons (`PoolRollout.cordonsBy`).
     const cordon = group.cordonsFirst && group.surge === 0 ? [derivedStep({ id, at: step.at }, 'cordon', { nodes: target })] : [];
-    return [...cordon, each, ...finalSoakOf(each, group.options)];
+    return [...cordon, each, ...blueGreenSoakSteps(each, group.options)];
   });
 }
 
 function expandDeletion(step: ActionStep, rollout: Rollout): Step[] {
   const { platform, nodes, settings } = rollout;
-  const { respectBudgetsOnDeletion } = optionsOf(rollout, nodes[0]);
+  const { respectBudgetsOnDeletion } = rolloutOptionsFor(rollout, nodes[0]);
   const options = { ...platform.deletion, ...(respectBudgetsOnDeletion && { respectBudgets: true }), ...settings };
   const batch = step.batch ?? Math.max(1, scaled(options.maxUnavailable ?? '100%', sizeOf(nodes), Math.floor));
   return deletionSteps(step, platform, { name: step.id, nodes, options, batch, surge: 0, usesDefaults: false });

@@ -20,8 +20,8 @@ export function withJoiningServers(plan: Plan, inventory: Inventory): Plan {
   const serverStems = new Set<string>();
   const workerStems = new Set<string>();
   for (const node of inventory.nodes)
-    (isControlPlane(node) ? serverStems : workerStems).add(node.count === undefined ? stemOf(node.name) : node.name);
-  const isServer = (name: string) => members.has(name) || (serverStems.has(stemOf(name)) && !workerStems.has(stemOf(name)));
+    (isControlPlane(node) ? serverStems : workerStems).add(node.count === undefined ? hostNameStem(node.name) : node.name);
+  const isServer = (name: string) => members.has(name) || (serverStems.has(hostNameStem(name)) && !workerStems.has(hostNameStem(name)));
   const markServers = (step: ActionStep): ActionStep => {
     const { role, nodes } = step;
     if (step.action !== 'add' || !nodes) return step;
@@ -35,4 +35,4 @@ export function withJoiningServers(plan: Plan, inventory: Inventory): Plan {
 }
 
 /** A name without its number or letter: `cp` for cp-2 and cp-b, `cp.example.com` for cp2.example.com. */
-const stemOf = (name: string): string => name.replace(/(?:-?\d+|-[a-z])(?=\.|$)/, '');
+const hostNameStem = (name: string): string => name.replace(/(?:-?\d+|-[a-z])(?=\.|$)/, '');

@@ -13,7 +13,6 @@ import { selectNodes } from '../../read/pools/groups.js';
 
 const DISRUPTIVE_ACTIONS: ReadonlySet<Action> = new Set<Action>(['drain', 'reboot', 'shutdown', 'replace', 'remove', 'upgrade']);
 
-/** The names of the nodes that a plan drains, stops or upgrades. */
 function disruptedNodes({ steps }: Plan, inventory: Inventory): ReadonlySet<string> {
   const targets = everyStep(steps).flatMap((step) =>
     'nodes' in step && step.nodes && actionsOf([step]).some(({ action }) => DISRUPTIVE_ACTIONS.has(action)) ? step.nodes : [],

@@ -18,7 +18,7 @@ const namespacesByReference = memoize(({ workloads }: Inventory): ReadonlyMap<st
   return namespaces;
 });
 
-/** Names of workloads or pods that exist in more than one namespace. */
+/** Reports steps that name a workload or pod that exists in more than one namespace. */
 export const ambiguousReferences = (plan: Plan, inventory: Inventory): Finding[] =>
   actionsOf(plan.steps).flatMap((step) => {
     const fields = {

@@ -1,7 +1,7 @@
 import type { Installation } from '../../kubernetes/addons/addon.js';
-import { balancersBy, isBalancer } from '../../kubernetes/balancers/vendors.js';
+import { balancersUsingService, isBalancer } from '../../kubernetes/balancers/vendors.js';
 import { hasTrait } from '../../model/actions.js';
-import { OCI_RUNTIMES, SIMULATED_COMPONENTS, WHOLE_CLUSTER } from '../../kubernetes/platforms/components.js';
+import { OCI_RUNTIMES, SIMULATED_COMPONENTS, WHOLE_CLUSTER_ALIASES } from '../../kubernetes/platforms/components.js';
 import { operatorsWithApiTables } from '../../kubernetes/versions/removals.js';
 import { versionTablesOf } from '../../kubernetes/versions/tables.js';
 import type { Finding } from '../../model/finding.js';
@@ -31,7 +31,7 @@ const CHECKED_ON_RESTART: readonly string[] = [
 
 /** Further components whose upgrade a rule checks (`upgrade/runtime-too-old`, `network/plugin-changed-with-stops`). */
 const CHECKED_ON_UPGRADE: readonly string[] = [
-  ...WHOLE_CLUSTER,
+  ...WHOLE_CLUSTER_ALIASES,
   'control-plane',
   'docker',
   'cni',
@@ -64,10 +64,10 @@ export function componentProblems(plan: Plan, inventory: Inventory): Finding[] {
   });
 }
 
-/** Why a balancer process matches no balancer of the inventory. */
+/** Why the load balancer service that a step restarts matches no load balancer in the inventory. Undefined if one matches. */
 function unmatchedBalancerReason({ nodes }: ActionStep, component: string, { loadBalancers }: Inventory): string | undefined {
   if (!isBalancer(component)) return undefined;
-  const matching = balancersBy(component, loadBalancers);
+  const matching = balancersUsingService(component, loadBalancers);
   if (nodes === undefined) return matching.length > 0 ? undefined : 'and no balancer in front of the API has that vendor';
   const hosts = loadBalancers.flatMap((balancer) => balancer.hosts ?? []);
   if (nodes.names.length === 0 || nodes.names.some((name) => hosts.includes(name))) return undefined;

@@ -14,11 +14,11 @@ import { withExpandedPatterns } from '../../runbooks/plan/patterns.js';
 import { ambiguousReferences } from './ambiguous.js';
 import { componentProblems } from './components.js';
 import { emptyEvictionProblems } from './empty-evictions.js';
-import { memberProblems } from './members.js';
-import { nodeProblems } from './nodes.js';
+import { checkMemberReferences } from './members.js';
+import { checkNodeReferences } from './nodes.js';
 import { addonFieldProblems } from './addon-fields.js';
-import { opaqueProblems } from './opaque.js';
-import { orderProblems } from './order.js';
+import { reportUnsimulatedSteps } from './opaque.js';
+import { checkStepOrder } from './order.js';
 import { versionDataProblems } from './version-data.js';
 import { pastWindow } from './window.js';
 
@@ -38,14 +38,16 @@ export function consistencyProblems(plan: Plan, inventory: Inventory, today: str
   const about = { plan: plan.name, cluster: inventory.name };
   const named = withExpandedPatterns(plan, inventory);
   const found = [
-    ...memberProblems(named, inventory),
-    ...nodeProblems(plan, inventory).map((finding) => (plan.isProse && finding.rule === 'input/reference' ? asUnread(finding) : finding)),
+    ...checkMemberReferences(named, inventory),
+    ...checkNodeReferences(plan, inventory).map((finding) =>
+      plan.isProse && finding.rule === 'input/reference' ? asUnread(finding) : finding,
+    ),
     ...stackedEtcdProblems(inventory),
     ...referenceProblems(plan, inventory),
     ...ambiguousReferences(plan, inventory),
-    ...orderProblems(named, inventory),
+    ...checkStepOrder(named, inventory),
     ...emptyEvictionProblems(named, inventory),
-    ...opaqueProblems(plan, inventory),
+    ...reportUnsimulatedSteps(plan, inventory),
     ...unsimulatedConstraints(plan, inventory),
     ...addonFieldProblems(plan, inventory),
     ...componentProblems(named, inventory),

@@ -7,13 +7,13 @@ import { identified } from '../../model/wording.js';
 import { didYouMean } from '../../source/nearest.js';
 import { problem } from '../../read/explain/problem.js';
 import { addsItsNodes } from '../plan/new-nodes.js';
-import { removedBy, unspecified } from './references.js';
+import { removedTargetError, missingTargetError } from './references.js';
 
 /** Reports etcd or balancer members that do not exist, or no longer do. Such a step would silently do nothing. */
-export function memberProblems(plan: Plan, inventory: Inventory): Finding[] {
+export function checkMemberReferences(plan: Plan, inventory: Inventory): Finding[] {
   const found: Finding[] = [];
   const added = new Set<string>();
-  /** Nodes that earlier steps added. Enabling one adds it to the balancer. */
+  /** The nodes that earlier steps added. A step may enable such a node in a load balancer that does not list it yet. */
   const joined = new Set<string>();
   const removed = new Map<string, ActionStep>();
   for (const step of everyStep(plan.steps)) if (addsItsNodes(step)) for (const name of step.nodes.names) joined.add(name);
@@ -23,7 +23,8 @@ export function memberProblems(plan: Plan, inventory: Inventory): Finding[] {
     if (hasTrait(step.action, 'targetsEtcd')) found.push(...etcdMemberProblems(step, inventory, added, removed));
     else if (step.action === 'lb-member' && step.member !== undefined) {
       if (step.operation !== 'enable' || !joined.has(step.member)) found.push(...balancerMemberProblems(step, step.member, inventory));
-    } else if (step.action === 'lb-member' && !stepsInEach.has(step)) found.push(unspecified(step, 'a member', '"member" is missing'));
+    } else if (step.action === 'lb-member' && !stepsInEach.has(step))
+      found.push(missingTargetError(step, 'a member', '"member" is missing'));
   }
   return found;
 }
@@ -43,7 +44,7 @@ function etcdMemberProblems(step: ActionStep, inventory: Inventory, added: Set<s
     const removal = removed.get(name);
     if (removal) {
       const message = identified(`etcd no longer has a member ${name}: ${removal.id} removed it`, 'removed-etcd-member', name, removal.id);
-      return [removedBy(removal, place, message, 'no such member')];
+      return [removedTargetError(removal, place, message, 'no such member')];
     }
     const matching = inventory.etcd?.members?.filter((member) => member.name === name) ?? [];
     if (matching.length > 1) {

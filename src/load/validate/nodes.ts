@@ -1,4 +1,4 @@
-import { APPLIANCES, BALANCER_SERVICES, balancersRunAs } from '../../kubernetes/balancers/vendors.js';
+import { APPLIANCES, BALANCER_SERVICES, vendorsDeployedAs } from '../../kubernetes/balancers/vendors.js';
 import { hasTrait } from '../../model/actions.js';
 import type { Finding } from '../../model/finding.js';
 import { list } from '../../model/list.js';
@@ -15,10 +15,10 @@ import { candidates } from '../../read/explain/candidates.js';
 import { problem } from '../../read/explain/problem.js';
 import { addsItsNodes } from '../plan/new-nodes.js';
 import { namesMatching } from '../../runbooks/plan/patterns.js';
-import { removedBy, unspecified } from './references.js';
+import { removedTargetError, missingTargetError } from './references.js';
 
 /** Reports steps with no node, or with one that does not exist or no longer does. Such a step would silently do nothing. */
-export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
+export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[] {
   const found: Finding[] = [];
   /** The nodes that earlier steps added and removed. */
   const added = new Set<string>();
@@ -26,11 +26,11 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
   const machines = machinesOf(inventory);
   let isEmptinessReported = false;
 
-  /** An inventory without nodes is reported once, however many steps name one. */
+  /** Reports that the inventory has no nodes, only for the first step that refers to a node. */
   function noNodes(place: Place, label: string): Finding[] {
     if (isEmptinessReported) return [];
     isEmptinessReported = true;
-    return [problem('input/reference', place, NO_NODES, label)];
+    return [problem('input/reference', place, NO_NODES_MESSAGE, label)];
   }
 
   function visit(step: Step, inEach: boolean): void {
@@ -50,10 +50,10 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
             name,
             step.action,
           );
-          found.push(problem('input/contradiction', nameAt(step, index), message, 'not a node'));
+          found.push(problem('input/contradiction', locateNodeName(step, index), message, 'not a node'));
         }
     if (step.nodes) found.push(...targetProblems(step, step.nodes));
-    else if (hasTrait(step.action, 'requiresNodes') && !inEach) found.push(unspecified(step, 'a node', 'no node is named'));
+    else if (hasTrait(step.action, 'requiresNodes') && !inEach) found.push(missingTargetError(step, 'a node', 'no node is named'));
     for (const [index, name] of (step.affects?.nodes ?? []).entries())
       found.push(...nameProblems(name, itemPlace(placeOf(step, 'affects/nodes'), index)));
     const replacementNode = step.replacement?.node;
@@ -63,20 +63,20 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
   }
 
   function visitAdd(step: ActionStep, inEach: boolean): void {
-    if (!step.nodes?.names.length && !inEach) found.push(unspecified(step, 'which node it adds', 'no name'));
+    if (!step.nodes?.names.length && !inEach) found.push(missingTargetError(step, 'which node it adds', 'no name'));
     // A join command may rejoin a host that was reset, so its node may already exist.
     const mayRejoin = step.at.fields?.['action'] === 'command';
     for (const [index, name] of (step.nodes?.names ?? []).entries()) {
       if (isPattern(name)) {
         const message = identified(`${step.id} adds nodes, but ${name} matches only existing nodes`, 'only-existing-nodes', step.id, name);
-        found.push(problem('input/reference', nameAt(step, index), message, 'no name'));
+        found.push(problem('input/reference', locateNodeName(step, index), message, 'no name'));
         continue;
       }
       const node = removed.has(name) ? undefined : findNode(inventory, name);
       if (node && !mayRejoin) {
         const message = identified(`${step.id} adds ${name}, which already exists`, 'existing-node', step.id, name);
         const existing = { place: placeOf(node, 'name'), label: 'already exists' };
-        found.push(problem('input/contradiction', nameAt(step, index), message, 'added here', 'error', [existing]));
+        found.push(problem('input/contradiction', locateNodeName(step, index), message, 'added here', 'error', [existing]));
       }
       removed.delete(name);
       added.add(name);
@@ -86,11 +86,11 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
   function targetProblems(step: Step, target: NodeTarget): Finding[] {
     const place = placeOf(step, 'nodes');
     const named = target.names.flatMap((name, index) => [
-      ...nameProblems(name, nameAt(step, index)),
+      ...nameProblems(name, locateNodeName(step, index)),
       ...(target.names.indexOf(name) < index ? [duplicateName(step, name, index)] : []),
     ]);
     if (target.role === undefined && target.labels === undefined)
-      return target.names.length > 0 ? named : [unspecified(step, 'a node', 'no node is named', 'nodes')];
+      return target.names.length > 0 ? named : [missingTargetError(step, 'a node', 'no node is named', 'nodes')];
     if (inventory.nodes.some((node) => targetMatchesNode(target, node))) return named;
     if (inventory.nodes.length === 0) return [...named, ...noNodes(place, 'matches nothing')];
     return [...named, problem('input/reference', place, noMatchMessage(target, inventory), 'matches nothing')];
@@ -100,7 +100,7 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
     const step = removed.get(name);
     if (step) {
       const message = identified(`node ${name} no longer exists: ${step.id} removed it`, 'removed-node', name, step.id);
-      return [removedBy(step, place, message, 'no such node')];
+      return [removedTargetError(step, place, message, 'no such node')];
     }
     const exists = isPattern(name)
       ? namesMatching(name, inventory).length > 0
@@ -115,19 +115,19 @@ export function nodeProblems(plan: Plan, inventory: Inventory): Finding[] {
 
 function duplicateName(step: Step, name: string, index: number): Finding {
   const message = identified(`${step.id} names ${name} twice: was another node meant?`, 'repeated-node', step.id, name);
-  return problem('input/contradiction', nameAt(step, index), message, 'again here', 'warning');
+  return problem('input/contradiction', locateNodeName(step, index), message, 'again here', 'warning');
 }
 
 const itemPlace = (place: Place, index: number): Place => ({ ...place, pointer: `${place.pointer}/${index}` });
 
-/** The location of a target's name, in `node: a`, `nodes: [a, b]`, `nodes: {names: [a, b]}` or a command. */
-function nameAt(step: Step, index: number): Place {
+/** The source location of a step's node name at `index`, in `node: a`, `nodes: [a, b]`, `nodes: {names: [a, b]}` or a command. */
+function locateNodeName(step: Step, index: number): Place {
   const place = placeOf(step, 'nodes');
   if (/\/(?:node|command)$/.test(place.pointer)) return place;
   return itemPlace(place, index);
 }
 
-const NO_NODES = 'no node is known: save the output of kubectl get nodes -o json next to the plan';
+const NO_NODES_MESSAGE = 'no node is known: save the output of kubectl get nodes -o json next to the plan';
 
 function noMatchMessage({ role, labels }: NodeTarget, { nodes }: Inventory): string {
   const pairs = Object.entries(labels ?? {}).map(([key, value]) => `${key}=${value}`);
@@ -142,8 +142,8 @@ function noMatchMessage({ role, labels }: NodeTarget, { nodes }: Inventory): str
 const firstNodeHint = ({ nodes }: Inventory): string =>
   nodes.length === 0 ? '' : `: the first is ${nodes[0]!.name}${nodes[0]!.count === undefined ? '' : '-1'}`;
 
-/** Words that users write for many nodes, with the correct syntax. */
-const GROUP_HINTS: ReadonlyMap<string, string> = new Map([
+/** Maps words that users mistake for node names, such as `all` or `workers`, to a hint with the correct selector. */
+const NODE_SELECTOR_HINTS: ReadonlyMap<string, string> = new Map([
   ...['all', 'every', 'any'].map((word) => [word, 'every node is "*"'] as const),
   ...['worker', 'workers'].map((word) => [word, 'all workers are { role: worker }'] as const),
   ...['master', 'masters', 'control-plane', 'controlplane'].map(
@@ -163,7 +163,7 @@ function nodeMissing(name: string, place: Place, inventory: Inventory): Finding 
     );
   if (/[[\]{}?]/.test(name))
     return noMatch(identified(`no node matches ${name}: the only supported wildcard is *`, 'unsupported-wildcard', name));
-  const words = GROUP_HINTS.get(name.toLowerCase());
+  const words = NODE_SELECTOR_HINTS.get(name.toLowerCase());
   if (words !== undefined) return noNode(`: ${words}`);
   const group = inventory.nodes.find(
     (node) => node.count !== undefined && name.startsWith(`${node.name}-`) && /^\d+$/.test(name.slice(node.name.length + 1)),
@@ -180,15 +180,15 @@ function nodeMissing(name: string, place: Place, inventory: Inventory): Finding 
   return noNode(didYouMean(name, known) || balancerHostHint(name, inventory), nearest(name, known));
 }
 
-/** Balancers that a provider runs, or that run on the nodes. */
-const WITHOUT_MACHINES: ReadonlySet<string | undefined> = new Set(balancersRunAs('managed', 'pod'));
+/** The load balancer vendors that have no hosts of their own, because a provider runs them or they run as pods. */
+const HOSTLESS_BALANCER_VENDORS: ReadonlySet<string | undefined> = new Set(vendorsDeployedAs('managed', 'pod'));
 
-const MAKERS = APPLIANCES.map(({ maker }) => maker);
-const BALANCER_HOST = regexWith('i')`(?:^|[^a-z])(?:s?lb|${MAKERS}|vip)(?![a-z])|balanc|proxy|${BALANCER_SERVICES}`;
+const APPLIANCE_MAKERS = APPLIANCES.map(({ maker }) => maker);
+const BALANCER_HOST = regexWith('i')`(?:^|[^a-z])(?:s?lb|${APPLIANCE_MAKERS}|vip)(?![a-z])|balanc|proxy|${BALANCER_SERVICES}`;
 
 /** A hint for a name that may be a balancer host, which no cluster dump contains. */
 function balancerHostHint(name: string, { loadBalancers }: Inventory): string {
-  const unknown = loadBalancers.filter(({ hosts, vendor }) => hosts === undefined && !WITHOUT_MACHINES.has(vendor));
+  const unknown = loadBalancers.filter(({ hosts, vendor }) => hosts === undefined && !HOSTLESS_BALANCER_VENDORS.has(vendor));
   const own = unknown.find((balancer) => balancer.name === name);
   if (own) return `: ${name} is a load balancer; list its machines under hosts`;
   return unknown.length === 0 || !BALANCER_HOST.test(name)
@@ -196,5 +196,4 @@ function balancerHostHint(name: string, { loadBalancers }: Inventory): string {
     : `: if it is a machine of ${list(unknown.slice(0, 3).map((one) => one.name))}, list it there under hosts`;
 }
 
-/** Whether `full` is `short` with a domain. */
 const isQualifiedName = (full: string, short: string): boolean => full.toLowerCase().startsWith(`${short.toLowerCase()}.`);

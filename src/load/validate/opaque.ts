@@ -7,18 +7,20 @@ import { type ActionStep, actionsOf, everyStep, type Plan, type Step } from '../
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 import { isSimulatedUpgrade } from '../../runbooks/commands/resolve/package-upgrades.js';
-import { type CommandPlace, commandPlaces } from '../../runbooks/plan/command-places.js';
-import { hasDisruptiveGate, type Unrecognized, unrecognizedSteps } from '../../runbooks/plan/unrecognized.js';
+import { type CommandNodeState, nodeStatesByCommand } from '../../runbooks/plan/command-places.js';
+import { hasDisruptiveGate, type UnrecognizedStep, unrecognizedSteps } from '../../runbooks/plan/unrecognized.js';
 
-/** Steps that cannot be simulated. One that looks disruptive is an error, because the plan would otherwise pass unchecked. */
-export function opaqueProblems(plan: Plan, inventory: Inventory): Finding[] {
-  const places = lazy(() => commandPlaces(plan, inventory));
+/** Reports steps that cannot be simulated. A step that looks disruptive is an error, because the plan would otherwise pass unchecked. */
+export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Finding[] {
+  const places = lazy(() => nodeStatesByCommand(plan, inventory));
   const unrecognized = new Map(unrecognizedSteps(plan.steps).map((entry) => [entry.step, entry]));
   const commands = actionsOf(plan.steps).flatMap((step) => {
     const entry = unrecognized.get(step);
     return (
       uncheckedUpgrade(step) ??
-      (entry ? notSimulated(entry, entry.isDisruptive || entry.endangersNode ? places().get(step) : undefined) : missingMode(step)) ??
+      (entry
+        ? notSimulated(entry, entry.isDisruptive || entry.endangersNode ? places().get(step) : undefined)
+        : checkMissingStopMode(step)) ??
       []
     );
   });
@@ -50,13 +52,13 @@ function disruptiveGate(step: Step): Finding {
   return problem('input/plan', placeOf(step, 'gate'), message, 'a gate only checks: move the command to a run step');
 }
 
-const splitAdvice = (step: ActionStep): string =>
+const adviseSplittingCommand = (step: ActionStep): string =>
   callsOf(step).filter(({ effect }) => effect.kind !== 'log').length > 1 ? 'split it into separate steps, or ' : '';
 
 /** The severity of a command that is not simulated, with the reason if the role or state of its nodes decides the severity. */
 function severityOf(
-  { step, hasNodes, isPartial, isDisruptive, endangersNode, staysOnHost }: Unrecognized,
-  place: CommandPlace | undefined,
+  { step, hasNodes, isPartial, isDisruptive, endangersNode, staysOnHost }: UnrecognizedStep,
+  place: CommandNodeState | undefined,
 ): [Severity, reason?: string] {
   // A reboot does not undo a change to something that the node depends on.
   if (endangersNode && place?.onControlPlane) return ['error', ', and it runs on the control plane'];
@@ -67,7 +69,7 @@ function severityOf(
   return [hasNodes || isPartial ? 'info' : 'warning'];
 }
 
-function notSimulated(unrecognized: Unrecognized, where: CommandPlace | undefined): Finding {
+function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | undefined): Finding {
   const { step, place, isPartial, isDisruptive, description } = unrecognized;
   if (step.action === 'apply') {
     const message = identified(
@@ -77,7 +79,7 @@ function notSimulated(unrecognized: Unrecognized, where: CommandPlace | undefine
     );
     return problem('input/plan', place, message, 'list them under workload or affects, or write affects: {} for none', 'warning');
   }
-  const label = `${splitAdvice(step)}list its nodes, components or workloads under affects`;
+  const label = `${adviseSplittingCommand(step)}list its nodes, components or workloads under affects`;
   const outcome = isPartial ? 'is only partly simulated' : 'is not simulated';
   const subject = isDisruptive ? 'a command that looks disruptive and' : 'an unrecognized command that';
   const wholeKey = isDisruptive ? 'disruptive-command' : 'unrecognized-command';
@@ -94,7 +96,7 @@ function notSimulated(unrecognized: Unrecognized, where: CommandPlace | undefine
 }
 
 /** Warns of a disruptive command that has `affects` but no `mode`, and so stops nothing in the simulation. */
-function missingMode(step: ActionStep): Finding | undefined {
+function checkMissingStopMode(step: ActionStep): Finding | undefined {
   const { affects, mode } = step;
   if (mode !== undefined || !(affects?.nodes?.length || affects?.components?.length) || affects.workloads) return undefined;
   if (!isOpaque(step) || !callsOf(step).some((call) => call.looksDisruptive)) return undefined;
@@ -103,11 +105,11 @@ function missingMode(step: ActionStep): Finding | undefined {
     'command-without-mode',
     step.id,
   );
-  const label = `${splitAdvice(step)}add mode: graceful or abrupt to stop what it affects while it runs`;
+  const label = `${adviseSplittingCommand(step)}add mode: graceful or abrupt to stop what it affects while it runs`;
   return problem('input/plan', placeOf(step, 'command'), message, label, 'warning');
 }
 
-/** `kubeadm upgrade apply` in a command that is not simulated as an upgrade: no rule sees the new version, even with `affects`. */
+/** Reports a `kubeadm upgrade apply` command that is not simulated as an upgrade, since no rule then checks the new version. */
 function uncheckedUpgrade(step: ActionStep): Finding | undefined {
   const [version] = callsOf(step).flatMap(({ effect }) => (effect.kind === 'installer-upgrade' ? (effect.version ?? []) : []));
   if (version === undefined || isSimulatedUpgrade(step, false)) return undefined;

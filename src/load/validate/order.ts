@@ -8,7 +8,7 @@ import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 
 /** Reports steps that undo something that was never done, or that stop another node than the one that was drained. */
-export function orderProblems(plan: Plan, inventory: Inventory): Finding[] {
+export function checkStepOrder(plan: Plan, inventory: Inventory): Finding[] {
   const actions = resolveActions(plan.steps, undefined, inventory);
   return actions.flatMap((one, index) => {
     if (one.step.action === 'uncordon') return needlessUncordon(one, actions.slice(0, index));
@@ -31,14 +31,12 @@ function resolveActions(steps: readonly Step[], inherited: NodeTarget | undefine
   });
 }
 
-/** Reports an uncordon of nodes that are cordoned neither by an earlier step nor in the inventory. */
 function needlessUncordon(one: ResolvedAction, before: readonly ResolvedAction[]): Finding[] {
   if (one.reached.some(({ entry }) => entry.unschedulable === true)) return [];
   const message = `uncordons ${describeTarget(one)}, which no step before it has cordoned or drained`;
-  return nothingToUndo(one, before, CORDONS, message, 'not cordoned before');
+  return nothingToUndo(one, before, CORDONING_ACTIONS, message, 'not cordoned before');
 }
 
-/** Reports a start of hosts that are not down. */
 function needlessStart(one: ResolvedAction, before: readonly ResolvedAction[]): Finding[] {
   if (one.reached.some(({ entry }) => entry.ready === false)) return [];
   const message = `starts ${describeTarget(one)}, which no step before it has shut down`;
@@ -47,7 +45,7 @@ function needlessStart(one: ResolvedAction, before: readonly ResolvedAction[]): 
 
 const targetPlace = (step: ActionStep) => placeOf(step, step.nodes ? 'nodes' : 'action');
 
-const CORDONS = actionsWith('cordons');
+const CORDONING_ACTIONS = actionsWith('cordons');
 const MAY_STOP_HOST: ReadonlySet<Action> = new Set<Action>(['shutdown', 'run']);
 
 function nothingToUndo(
@@ -64,7 +62,6 @@ function nothingToUndo(
   return [problem('input/contradiction', targetPlace(step), wording, label, 'warning')];
 }
 
-/** Actions that stop a node's pods, with their verbs. */
 const STOP_VERBS: Readonly<Partial<Record<Action, string>>> = { reboot: 'reboots', shutdown: 'shuts down', replace: 'replaces' };
 
 /** Reports a drain whose nodes get no maintenance while other nodes of the same role stop undrained. That suggests a wrong name. */
@@ -91,10 +88,9 @@ function mismatchedDrain(drain: ResolvedAction, actions: readonly ResolvedAction
   return [problem('input/contradiction', targetPlace(step), message, 'not drained', 'warning', [drained])];
 }
 
-/** Whether the nodes are cordoned after these steps. */
 function isCordoned(reached: readonly TargetedNode[], before: readonly ResolvedAction[]): boolean {
   const last = before.findLast(
-    ({ step, reached: own }) => (CORDONS.has(step.action) || step.action === 'uncordon') && overlap(reached, own),
+    ({ step, reached: own }) => (CORDONING_ACTIONS.has(step.action) || step.action === 'uncordon') && overlap(reached, own),
   );
   return last ? last.step.action !== 'uncordon' : reached.some(({ entry }) => entry.unschedulable === true);
 }
@@ -107,7 +103,7 @@ function describeTarget({ target }: ResolvedAction): string {
 
 interface TargetedNode {
   readonly entry: Node;
-  /** Set for a single member of a group. */
+  /** The node's name, if the step selects one node of an inventory entry that stands for several. */
   readonly member?: string;
 }
 

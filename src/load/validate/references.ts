@@ -4,10 +4,8 @@ import type { Step } from '../../model/plan.js';
 import { identified, type Wording } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 
-/** An error for a step that does not name what it acts on. */
-export const unspecified = (step: Step, what: string, label: string, field = 'action'): Finding =>
+export const missingTargetError = (step: Step, what: string, label: string, field = 'action'): Finding =>
   problem('input/reference', placeOf(step, field), identified(`${step.id} does not specify ${what}`, 'incomplete-step', step.id), label);
 
-/** An error for a reference to something that an earlier step removed. */
-export const removedBy = (step: Step, place: Place, message: Wording, label: string): Finding =>
+export const removedTargetError = (step: Step, place: Place, message: Wording, label: string): Finding =>
   problem('input/reference', place, message, label, 'error', [{ place: placeOf(step, 'action'), label: 'removed here' }]);

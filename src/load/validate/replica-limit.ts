@@ -15,7 +15,7 @@ function checkReplicas(owner: string, replicas: number | undefined, place: () =>
   return [problem('input/schema', place(), identified(message, 'too-many-replicas', owner), 'too many replicas')];
 }
 
-/** Errors for replica counts above the limit. Each pod is simulated, so such a plan must not run. DaemonSets only count nodes. */
+/** Reports replica counts that are too large to simulate pod by pod. DaemonSets are exempt, since their count is that of the nodes. */
 export const replicaLimitProblems = (plan: Plan, { dns, workloads }: Inventory): Finding[] => [
   ...workloads.flatMap((one) => (one.kind === 'DaemonSet' ? [] : checkReplicas(one.name, one.replicas, () => placeOf(one, 'replicas')))),
   ...(dns?.workload === undefined || !workloads.some(({ replicas }) => replicas === dns.replicas)

@@ -42,7 +42,7 @@ export function unsimulatedConstraints(plan: Plan, inventory: Inventory): Findin
   return remarks.findings();
 }
 
-const keysOf = (selector: LabelSelector = {}): string[] => requirementsOf(selector).map(({ key }) => key);
+const selectorKeys = (selector: LabelSelector = {}): string[] => requirementsOf(selector).map(({ key }) => key);
 
 function* findUnsimulated(workload: Workload, inventory: Inventory): Generator<string> {
   const { podAffinity = [], podAntiAffinity = [], topologySpreadConstraints = [], unsimulated = [] } = workload.scheduling ?? {};
@@ -51,12 +51,12 @@ function* findUnsimulated(workload: Workload, inventory: Inventory): Generator<s
     yield 'pod affinity that selects no known pod';
   const terms: readonly Term[] = [...podAffinity, ...podAntiAffinity, ...topologySpreadConstraints];
   for (const term of terms) {
-    if (isUnknownOnNodes(inventory)(term.topologyKey)) yield `topologyKey ${term.topologyKey} on nodes with unknown labels`;
-    if (keysOf(term.namespaceSelector).some((key) => key !== NAMESPACE_NAME) && lacksNamespaces(inventory))
+    if (isNodeLabelUnknown(inventory)(term.topologyKey)) yield `topologyKey ${term.topologyKey} on nodes with unknown labels`;
+    if (selectorKeys(term.namespaceSelector).some((key) => key !== NAMESPACE_NAME) && lacksNamespaces(inventory))
       yield 'a namespaceSelector without the Namespace objects';
     const ownKeys = [...(term.matchLabelKeys ?? []), ...(term.mismatchLabelKeys ?? [])].filter((key) => !REVISION_LABELS.has(key));
     for (const namespace of term.namespaces ?? [workload.namespace])
-      for (const key of [...keysOf(term.labelSelector), ...ownKeys])
+      for (const key of [...selectorKeys(term.labelSelector), ...ownKeys])
         if (perPodLabels(inventory).has(`${namespace} ${key}`)) yield `a selector on the per-pod label ${key}`;
   }
 }
@@ -67,13 +67,13 @@ const workloadsWithPods = memoize(({ workloads }: Inventory) =>
 
 const lacksNamespaces = memoize((inventory: Inventory) => workloadsWithPods(inventory).some(({ namespaceLabels }) => !namespaceLabels));
 
-const isUnknownOnNodes = memoize(({ nodes }: Inventory) =>
+const isNodeLabelUnknown = memoize(({ nodes }: Inventory) =>
   memoizeRecent(
     (key) => key !== HOSTNAME && nodes.some((node) => !node.labels && !isControlPlane(node) && labelOf(node, key) === undefined),
   ),
 );
 
-/** `namespace key` of each label that a pod has and its workload lacks. Selectors are matched against workloads. */
+/** The labels that a pod has and its workload lacks, as `namespace key`. Simulated selectors see only the labels of workloads. */
 const perPodLabels = memoize(({ workloads }: Inventory): ReadonlySet<string> => {
   const found = new Set<string>();
   for (const { namespace, labels = {}, pods = [] } of workloads)

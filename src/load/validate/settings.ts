@@ -44,10 +44,9 @@ export const inventoryWith = (parts: readonly string[], value: unknown): unknown
   apiVersion: 'premortem.dev/v1alpha1',
   kind: 'ClusterInventory',
   metadata: { name: 'x' },
-  spec: nested(parts, value),
+  spec: nestAtPath(parts, value),
 });
 
-/** Wraps a value in the mappings and single-item lists of a path. */
-function nested(parts: readonly string[], value: unknown): unknown {
+function nestAtPath(parts: readonly string[], value: unknown): unknown {
   return parts.reduceRight<unknown>((inner, part) => (part === '0' ? [inner] : { [part]: inner }), value);
 }

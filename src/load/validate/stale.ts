@@ -85,7 +85,7 @@ function unmatchedPointerReason(pointer: string, spec: Readonly<Record<string, u
   return undefined;
 }
 
-/** Whether a list item has this name, or is a group with such a member. */
+/** Whether an inventory list item is named `part`, or is a node group (`worker`) to which a node of that name (`worker-2`) belongs. */
 function hasName(item: unknown, part: string): boolean {
   const { name, count } = (item ?? {}) as { readonly name?: unknown; readonly count?: unknown };
   return name === part || (typeof name === 'string' && count !== undefined && part.startsWith(`${name}-`));

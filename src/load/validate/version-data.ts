@@ -18,7 +18,7 @@ import { problem } from '../../read/explain/problem.js';
 
 const KUBERNETES_PARTS = /^(?:control-plane|kubelet|kube-(?:proxy|apiserver|controller-manager|scheduler))$/;
 
-function programOf({ component }: ActionStep): Program | undefined {
+function upgradedProgram({ component }: ActionStep): Program | undefined {
   if (component === 'etcd') return 'etcd';
   return isAllOfKubernetes(component) || distributionOn(component) || KUBERNETES_PARTS.test(component!) ? 'kubernetes' : undefined;
 }
@@ -31,12 +31,12 @@ const coverageGap = (step: ActionStep, message: Wording, label: string, severity
 
 /** Reports the upgrades that the version tables do not fully cover, once for each target. */
 export function versionDataProblems(plan: Plan, inventory: Inventory, today: string | undefined): Finding[] {
-  const upgrades = actionsOf(plan.steps).filter((step) => step.action === 'upgrade' && programOf(step) !== undefined);
+  const upgrades = actionsOf(plan.steps).filter((step) => step.action === 'upgrade' && upgradedProgram(step) !== undefined);
   if (upgrades.length === 0) return [];
   const tables = versionTablesOf(inventory);
   const targets = upgrades.filter((step, index) => upgrades.findIndex(({ to }) => to === step.to) === index);
   const found = targets.flatMap((step) => {
-    const [program, to = ''] = [programOf(step)!, step.to];
+    const [program, to = ''] = [upgradedProgram(step)!, step.to];
     const target = `${PROGRAM_NAMES[program]} ${to}`;
     if (isBeyondTables(tables, program, to)) {
       const text = `${target} is newer than the version data (${newestMinor(tables, program)}, as of ${dataDate(tables, program)}): its removals and defects are unknown`;

@@ -1,4 +1,4 @@
-/** The commands and plan steps of remedies. */
+/** Builds the commands and plan steps that protect workloads before a drain: rolling restarts, switchovers and waits for Jobs. */
 import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import { groupBy } from '../../model/group-by.js';
@@ -8,20 +8,20 @@ import { kubectlIn, shellWord } from '../../model/shell-words.js';
 import type { StepDocument } from '../plans.js';
 import type { Remedy } from './remedies.js';
 
-/** How long the printed commands wait. The project's own choices. */
+/** The `--timeout` values of the printed commands that wait for a rollout or a Job. The project's own choices. */
 const [ROLLOUT_TIMEOUT, JOB_TIMEOUT] = ['10m', '1h'];
 
 export const workloadsWithRemedy = (remedies: readonly Remedy[], kind: RemedyKind): Workload[] =>
   remedies.flatMap((remedy) => (remedy.kind === kind ? remedy.workload : []));
 
-/** The commands that follow from the initial placement of pods. An awaited Job never moves, and a primary only by a switchover. */
+/** The commands before a drain that depend only on where pods run at the start: database switchovers and waits for Jobs. */
 export interface PlacementCommands {
-  /** Switchovers precede the cordon, which would make the operator start its own. */
+  /** The commands that move database primaries off the nodes. They precede the cordon, which would trigger an automatic switchover. */
   readonly switchovers: readonly string[];
   readonly jobWaits: readonly string[];
 }
 
-/** The commands for each group of nodes. The groups are drained in order. */
+/** Builds the database switchovers and waits for Jobs that precede the drain of each group of nodes. Groups are drained in order. */
 export function buildPlacementCommands(
   inventory: Inventory,
   remedies: readonly Remedy[],
@@ -46,7 +46,7 @@ export function buildPlacementCommands(
 export const toRunSteps = (name: string, suffix: string, commands: readonly string[]): StepDocument[] =>
   commands.map((command, index) => ({ id: `${name}${index + 1}-${suffix}`, action: 'run', command }));
 
-/** The steps that precede the drain of these nodes, apart from the surge. */
+/** The plan steps that switch database primaries over and wait for Jobs before `nodes` are drained. */
 export const buildPlacementSteps = (
   { switchovers, jobWaits }: PlacementCommands,
   nodes: readonly string[],
@@ -65,7 +65,7 @@ const kubectlReference = ({ kind, name }: Workload): string => shellWord(`${kind
 export const rolloutStatus = (workload: Workload): string =>
   `${kubectlIn(workload.namespace)} rollout status ${kubectlReference(workload)} --timeout=${ROLLOUT_TIMEOUT}`;
 
-/** The commands that apply the remedies before `nodes` are drained. */
+/** The commands to run before `nodes` are drained: database switchovers, a cordon, rolling restarts and waits for Jobs. */
 export function commandsBeforeDrain(inventory: Inventory, remedies: readonly Remedy[], nodes: readonly string[]): string[] {
   const { switchovers, jobWaits } = buildPlacementCommands(inventory, remedies, [nodes])[0]!;
   const surged = workloadsWithRemedy(remedies, 'surge');

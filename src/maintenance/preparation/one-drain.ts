@@ -1,15 +1,15 @@
-/** The preparation for the drain that `drainable` was asked about. */
+/** Chooses the commands that `premortem drainable` suggests running before a drain, to avoid downtime or data loss. */
 import { servingOf } from '../../kubernetes/serving.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Preparation } from '../../model/maintenance.js';
 import type { Plan } from '../../model/plan.js';
 import { qualifiedName } from '../../model/resource.js';
 import { harmsByWorkload, type JudgedPlan } from '../drains.js';
-import { DRAIN, drainsFile, planOn, planText } from '../plans.js';
+import { DRAIN, drainsFile, loadPlan, planText } from '../plans.js';
 import { commandsBeforeDrain, buildPlacementCommands, buildPlacementSteps, surgeSteps, workloadsWithRemedy } from './commands.js';
 import { chooseRemedies } from './remedies.js';
 
-/** Chooses remedies for the harms of `drain`. `judge` must use the rules and scenarios that produced `drain`. */
+/** Chooses the restarts, switchovers and waits that make a drain safer. `judge` must use the rules and scenarios that produced `drain`. */
 export function prepareDrain(
   inventory: Inventory,
   nodes: readonly string[],
@@ -22,8 +22,8 @@ export function prepareDrain(
       ...surgeSteps(workloadsWithRemedy(candidates, 'surge'), '1', nodes),
       { id: 'drain', ...DRAIN, nodes },
     ];
-    // Baselines and ignores know the plan by the name and the file of the plain drain.
-    const { plan } = planOn(inventory, planText('drain', steps), drainsFile(inventory));
+    // The plan keeps the name and file of the unprepared drain, so that the user's baselines and ignore entries still match.
+    const { plan } = loadPlan(inventory, planText('drain', steps), drainsFile(inventory));
     const prepared = judge({ ...plan, name: drain.timeline.plan });
     return (prepared.timeline.stuck?.step ?? 'drain') === 'drain' ? harmsByWorkload(prepared) : undefined;
   });

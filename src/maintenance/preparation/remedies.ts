@@ -1,4 +1,4 @@
-/** Chooses what to do before a drain so that its harms do not occur. */
+/** Chooses the rolling restarts, switchovers and waits for Jobs that keep a drain from blocking or causing downtime or data loss. */
 import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { subjectOf } from '../../decision/subjects.js';
 import { compareHarms } from '../../decision/verify.js';
@@ -13,7 +13,7 @@ export interface Remedy {
   readonly workload: Workload;
 }
 
-/** Returns the harms that remain with `remedies` applied. Undefined if the preparation itself never ends. */
+/** Simulates a drain after the given preparations, and returns the disruptions that remain. Undefined if a preparation never ends. */
 export type RemedySimulator = (remedies: readonly Remedy[]) => readonly Harm[] | undefined;
 
 export interface ChosenRemedies extends Pick<Preparation, 'avoided' | 'obstacles'> {
@@ -23,18 +23,18 @@ export interface ChosenRemedies extends Pick<Preparation, 'avoided' | 'obstacles
 const findHarmedWorkloads = (inventory: Inventory, harm: Harm): readonly Workload[] =>
   counts(harm) && harm.result !== 'unknown' ? (subjectOf(inventory, harm)?.workloads ?? []) : [];
 
-/** The remedy that may help a workload, or why there is none. */
+/** How to protect a workload before a drain (wait for the Job, switch over, or restart), or the reason why nothing can. */
 function proposeRemedy(inventory: Inventory, workload: Workload): Remedy | string {
   if (workload.kind === 'Job') return { kind: 'job', workload };
   if (installationsByWorkload(inventory).get(workloadPath(workload))?.switchover) return { kind: 'switchover', workload };
   return surgeObstacle(inventory, workload) ?? { kind: 'surge', workload };
 }
 
-/** Whether a remedy would be tried for a harm. Only a simulation shows whether it helps. */
+/** Whether a restart, switchover or wait for a Job applies to a workload that a drain disrupts. Only a simulation shows if it helps. */
 export const hasRemedy = (inventory: Inventory, harm: Harm): boolean =>
   findHarmedWorkloads(inventory, harm).some((workload) => typeof proposeRemedy(inventory, workload) !== 'string');
 
-/** Adds as many of `candidates` to `kept` as cause no new harm, and splits them only where they do. */
+/** Adds to `kept` the candidate preparations for a drain that cause no new disruption. Finds the others by bisection. */
 function addHarmlessRemedies(
   kept: readonly Remedy[],
   candidates: readonly Remedy[],
@@ -46,7 +46,7 @@ function addHarmlessRemedies(
   return addHarmlessRemedies(addHarmlessRemedies(kept, candidates.slice(0, half), isHarmless), candidates.slice(half), isHarmless);
 }
 
-/** Chooses remedies that each remove a harm, and together add none. */
+/** Chooses preparations for a drain (restarts, switchovers, waits for Jobs) that each avoid a disruption, and together cause none. */
 export function chooseRemedies(inventory: Inventory, harms: readonly Harm[], simulate: RemedySimulator): ChosenRemedies {
   const found = [...new Set(harms.flatMap((harm) => findHarmedWorkloads(inventory, harm)))].map((workload) => ({
     workload,

@@ -12,8 +12,8 @@ function hasUnfinishedRollout({ pods = [], replicas }: Workload): boolean {
 }
 
 /**
- * Why a surge is not safe or would not help, as words that follow the workload's name. The evidence that a workload may run twice is its
- * own strategy, which then runs two pods at every release
+ * Why a rolling restart before a drain is unsafe or useless, as words that follow the workload's name. A workload is assumed to tolerate an
+ * extra pod if its own strategy runs one at every release
  * (https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#max-surge).
  */
 export function surgeObstacle(inventory: Inventory, workload: Workload): string | undefined {

@@ -1,4 +1,4 @@
-/** What the waves of a maintenance do besides the user's work, learned from maintaining the nodes one at a time. */
+/** Chooses the waits, restarts and switchovers to add to each wave of nodes, from a simulation of one node at a time. */
 import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
 import { workloadOfPod } from '../../decision/pod-harms.js';
 import type { Harm } from '../../model/decision.js';
@@ -11,8 +11,8 @@ import { isControlPlaneNode, type NodeWork } from '../wave-steps.js';
 import { chooseRemedies } from './remedies.js';
 
 /**
- * While the only API server is down, no pod becomes an endpoint, so the pods that have left its node must be Ready first. Those that
- * cannot be, because they need the node back, are not awaited. Without a taint, the node may also get pods from earlier waves.
+ * The workloads whose evicted pods must be Ready before the only API server stops, since no pod becomes an endpoint while it is down. Omits
+ * those that need the node back. If the node has no taint, includes the pods that earlier drains may move there.
  */
 function findWorkloadsToAwait(assessor: Assessor, work: NodeWork, nodes: readonly string[]): string[] {
   const { inventory } = assessor;
@@ -31,11 +31,11 @@ function findWorkloadsToAwait(assessor: Assessor, work: NodeWork, nodes: readonl
   );
 }
 
-/** A terminating pod bridges the gap only if its replacement starts as fast as before, and a surge does not depend on that. */
+/** Counts a period in which only a terminating pod serves as downtime, because a slower start of its replacement would cause an outage. */
 const countAsDowntime = (harm: Harm): Harm => (harm.cause === 'terminating-pod' ? { ...harm, result: 'downtime' } : harm);
 
-/** Adds waits and remedies to the work. Without `usesRemedies`, nothing is restarted or promoted, and no Job is awaited. */
-export function prepareWork(
+/** Adds waits for evicted pods to each node's maintenance and, with `usesRemedies`, rolling restarts, switchovers and waits for Jobs. */
+export function addDrainPrecautions(
   assessor: Assessor,
   given: NodeWork,
   nodes: readonly string[],

@@ -4,7 +4,7 @@ import { runsImage } from '../../kubernetes/pod-templates.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { type Resource, type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import { scalarAt, textAt, valuesAt } from '../../model/values.js';
-import { OLD_JAVA, type PlatformChange } from '../../kubernetes/platforms/change.js';
+import { JVM_CGROUP_V2, type PlatformChange } from '../../kubernetes/platforms/change.js';
 import { providerOf } from '../../kubernetes/platforms/detect.js';
 import { aks } from './platform.js';
 
@@ -50,7 +50,7 @@ export const changes: readonly PlatformChange[] = [
     source: 'https://github.com/Azure/AKS/issues/3503',
   },
   {
-    ...OLD_JAVA,
+    ...JVM_CGROUP_V2,
     id: 'aks-cgroup-v2',
     isPlatform: isAks,
     trigger: { kubernetes: '1.25' },

@@ -3,7 +3,7 @@ import { claimedVolumes } from '../../kubernetes/in-tree-volumes.js';
 import { AWS_LOAD_BALANCER_CONTROLLER, AWS_VPC_FLAG, runsImage, templateValues, usesHostNetwork } from '../../kubernetes/pod-templates.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
 import type { Node } from '../../model/inventory.js';
-import { OLD_JAVA, type PlatformChange } from '../../kubernetes/platforms/change.js';
+import { JVM_CGROUP_V2, type PlatformChange } from '../../kubernetes/platforms/change.js';
 import { providerOf } from '../../kubernetes/platforms/detect.js';
 import { eks } from './platform.js';
 
@@ -59,5 +59,5 @@ export const changes: readonly PlatformChange[] = [
     remedy: 'Install the aws-ebs-csi-driver add-on',
     source: `${EKS_GUIDE}/storage/ebs-csi-migration-faq.adoc`,
   },
-  { ...OLD_JAVA, id: 'eks-cgroup-v2', isPlatform: isEks, trigger: AMAZON_LINUX_2023, source: `${EKS_GUIDE}/nodes/al2023.adoc` },
+  { ...JVM_CGROUP_V2, id: 'eks-cgroup-v2', isPlatform: isEks, trigger: AMAZON_LINUX_2023, source: `${EKS_GUIDE}/nodes/al2023.adoc` },
 ];

@@ -1,6 +1,6 @@
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep, Caveat, Plan, Step } from '../../model/plan.js';
-import { awaitedBy, type BackgroundRollout, waitFor } from '../../runbooks/plan/background-rollouts.js';
+import { rolloutsAwaitedBy, type BackgroundRollout, waitFor } from '../../runbooks/plan/background-rollouts.js';
 import { selectNodes } from '../../read/pools/groups.js';
 import { backgroundSequence, derivedStep, platformDrain } from '../../runbooks/plan/pool-steps.js';
 import { soleEffect } from '../../runbooks/commands/run-step.js';
@@ -38,7 +38,7 @@ const newMinor = (version: string | undefined, { kubernetesVersion = '' }: Inven
 /** `oc adm reboot-machine-config-pool` only starts the reboots; `oc adm wait-for-node-reboot` waits for them. */
 export function steps(plan: Plan, inventory: Inventory): Plan {
   const running: BackgroundRollout[] = [];
-  const awaitedAt = (step: ActionStep): ActionStep[] => waitFor(step, 'reboots', awaitedBy(step, running));
+  const awaitedAt = (step: ActionStep): ActionStep[] => waitFor(step, 'reboots', rolloutsAwaitedBy(step, running));
   return rewriteActions(plan, (step) => {
     const effect = soleEffect(inferredEffects(step));
     if (effect?.kind !== 'reboot-pools') {

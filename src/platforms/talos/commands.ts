@@ -1,5 +1,5 @@
 import type { Site } from '../../model/site.js';
-import { addressWord, type Command } from '../../kubernetes/platforms/command.js';
+import { quotedAddress, type Command } from '../../kubernetes/platforms/command.js';
 import type { PlatformCommands, UpgradeRequest } from '../../kubernetes/platforms/commands.js';
 
 /** The components that `talosctl service` controls. */
@@ -11,7 +11,7 @@ function upgrade({ node, title, target, version, build }: UpgradeRequest, site: 
   const [server] = site.servers;
   if (node !== '' || build !== '' || server === undefined || !(target === 'kubernetes' || target === 'control-plane')) return undefined;
   const kubelets = target === 'control-plane' ? ' --upgrade-kubelet=false' : '';
-  return [{ title, text: `${client(addressWord(site, server))} upgrade-k8s --to ${version}${kubelets}` }];
+  return [{ title, text: `${client(quotedAddress(site, server))} upgrade-k8s --to ${version}${kubelets}` }];
 }
 
 /** https://www.talos.dev/v1.11/reference/cli/ */

@@ -3,7 +3,7 @@ import type { Finding } from '../../model/finding.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Pair } from '../../load/pairing.js';
 import { read } from '../../load/read.js';
-import { holdsFacts, isRecognized } from '../../load/documents.js';
+import { hasClusterData, isRecognized } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
 import { relativeToCwd } from '../config/settings.js';
 import type { DiscoveredInputs } from '../discovery/discover.js';
@@ -32,7 +32,7 @@ export async function lostFacts(
   );
   if (affected.length === 0) return () => false;
   const facts = before(parsed, removed, since, isChanged);
-  const plans = parsed.filter((one) => !holdsFacts(one));
+  const plans = parsed.filter((one) => !hasClusterData(one));
   const baseInputs = read([...plans, ...facts], { inventory: override });
   const baseInventories = read(facts.map((one) => ({ ...one, factsOnly: true as const }))).inventories;
   const basePairs = affected.flatMap(({ plan, inventory: { name } }) => {
@@ -64,7 +64,7 @@ function before(
   isChanged: (file: string) => boolean,
 ): Parsed[] {
   const there = parsed.flatMap((one): Parsed[] => {
-    if (!holdsFacts(one) || !isChanged(one.file)) return holdsFacts(one) ? [one] : [];
+    if (!hasClusterData(one) || !isChanged(one.file)) return hasClusterData(one) ? [one] : [];
     const text = readFileAtCommit(base, was.get(relativeToCwd(one.file)) ?? one.file);
     if (text === undefined) return [];
     const { factsOnly, inventory } = one;

@@ -7,7 +7,7 @@ import { plural } from '../../report/text/phrases.js';
 import { firstOf } from '../../model/list.js';
 import { isNative } from '../../read/native/kind.js';
 import { mayUseAsInventory } from '../../load/inventory-files.js';
-import { holdsFacts, isPlan } from '../../load/documents.js';
+import { hasClusterData, isPlan } from '../../load/documents.js';
 import { suppressionsOf } from '../../read/suppressions.js';
 import { relativeToCwd, type Settings } from '../config/settings.js';
 import { removedDrills, isUserFile } from '../discovery/drills.js';
@@ -39,7 +39,7 @@ export function unreadableFiles({ report }: Analysis): ReadonlyMap<string, strin
 
 /** Explains why a side does not simulate a plan and cluster. A built-in drill can only lack facts. */
 export function missingInputLookup({ parsed, inventories }: Analysis): Side['lacks'] {
-  const files = new Set(parsed.filter(holdsFacts).map(({ file }) => file));
+  const files = new Set(parsed.filter(hasClusterData).map(({ file }) => file));
   const names = new Set(parsed.flatMap(({ documents }) => documents.filter(isPlan).map(nameOf)));
   return ({ written, inventory }) => {
     if (!isUserFile(written.at.file)) return 'facts';
@@ -138,7 +138,9 @@ const isAllowed = ({ by, disabled }: Suppression, was: Settings, rule: string): 
 
 /** Reports the drills that a change removes from the configuration. They are still run. */
 function droppedDrills(old: AnalyzedSide, now: AnalyzedSide): string[] {
-  const all = now.parsed.filter(holdsFacts).flatMap(({ file }) => removedDrills(old.settingsOf(file).drills, now.settingsOf(file).drills));
+  const all = now.parsed
+    .filter(hasClusterData)
+    .flatMap(({ file }) => removedDrills(old.settingsOf(file).drills, now.settingsOf(file).drills));
   const names = [...new Set(all.map(({ value }) => value))];
   return names.length === 0
     ? []

@@ -10,7 +10,7 @@ import { COMMANDS_FILE, COMMANDS_PLAN } from '../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
 import { API_VERSION, isNative } from '../../read/native/kind.js';
 import { read } from '../../load/read.js';
-import { holdsFacts } from '../../load/documents.js';
+import { hasClusterData } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
 
 /** What to simulate instead of the project's plans and configured drills. */
@@ -53,7 +53,7 @@ export function withAdHocPlans(discovered: DiscoveredInputs, { run = [], drill =
 function clustersIn(files: readonly Parsed[]): readonly Inventory[] {
   const byFolder = inventoriesByFolder({ parsed: files, asked: new Set(files.map(({ file }) => file)) });
   const isFleet = byFolder.filter(({ nodes }) => nodes.length > 0).length > 1;
-  const inventories = isFleet || byFolder.length < 2 ? byFolder : read(files.filter(holdsFacts)).inventories;
+  const inventories = isFleet || byFolder.length < 2 ? byFolder : read(files.filter(hasClusterData)).inventories;
   return inventories.filter((inventory) => describesCluster(inventory, files));
 }
 

@@ -4,7 +4,7 @@ import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { usesSiblingFiles, inventoryReferences } from '../../load/inventory-files.js';
-import { holdsFacts } from '../../load/documents.js';
+import { hasClusterData } from '../../load/documents.js';
 import { canonicalPath, refuseTwoStdins, STDIN } from './files.js';
 import { isDocument } from '../../source/file-names.js';
 import { bundleGaps, isRedactedResource } from './bundle-gaps.js';
@@ -70,9 +70,9 @@ export function discoverInputs(
         const beside = new Set(take(dirname(document.file), undefined, true));
         const left = removedInventories(before?.(document.file), settings);
         // If the configuration no longer names an inventory and none is beside the plan, it is reported as missing.
-        if (left.length > 0 && parsed.some((one) => one !== document && beside.has(one.file) && holdsFacts(one)))
+        if (left.length > 0 && parsed.some((one) => one !== document && beside.has(one.file) && hasClusterData(one)))
           parsed[i] = { ...document, inventory: [relativeToCwd(dirname(document.file)).replace(/^\.$/, ''), ...left] };
-        else if (named.length > 0 && !parsed.some((one) => beside.has(one.file) && holdsFacts(one)))
+        else if (named.length > 0 && !parsed.some((one) => beside.has(one.file) && hasClusterData(one)))
           parsed[i] = { ...document, inventory: named };
       }
       if (parsed[i]!.inventory)

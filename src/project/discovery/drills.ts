@@ -11,7 +11,7 @@ import type { Parsed } from '../../read/fragment.js';
 import { DRILLS, drillText } from '../../read/native/drills.js';
 import { isNative } from '../../read/native/kind.js';
 import { read } from '../../load/read.js';
-import { holdsFacts } from '../../load/documents.js';
+import { hasClusterData } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
 import { didYouMean } from '../../source/nearest.js';
 import { clusterFolderOf } from './bundles.js';
@@ -147,7 +147,7 @@ export function uniquePlans(drills: readonly Parsed[]): Parsed[] {
 
 /** One inventory for each cluster of each topmost folder that holds facts itself. */
 export function inventoriesByFolder({ parsed, asked }: Pick<DiscoveredInputs, 'parsed' | 'asked'>): readonly Inventory[] {
-  const facts = parsed.filter((one) => asked.has(one.file) && holdsFacts(one));
+  const facts = parsed.filter((one) => asked.has(one.file) && hasClusterData(one));
   const folders = new Set(facts.map(({ file }) => clusterFolderOf(file)));
   const top = (folder: string): string => {
     let home = folder;

@@ -7,7 +7,7 @@ import { listsBudgets } from '../../patches/budgets.js';
 import { editManifests } from '../../patches/manifests.js';
 import { objectsInFile } from '../../patches/objects.js';
 import { isRefusal } from '../../patches/step.js';
-import { holdsFacts } from '../../load/documents.js';
+import { hasClusterData } from '../../load/documents.js';
 import type { Parsed } from '../../read/fragment.js';
 import { parseInput } from '../../read/parse.js';
 import type { Change } from '../../repair/change.js';
@@ -25,7 +25,7 @@ const PLAN = /\bkind["']?\s*:\s*["']?(?:ChangePlan|Drill)\b/;
 
 export const isClusterWithoutPlan = ({ parsed }: DiscoveredInputs): boolean =>
   !parsed.some(({ runbook, source, factsOnly }) => runbook ?? (!factsOnly && PLAN.test(source.text))) &&
-  parsed.some((one) => holdsFacts(one) && roleOf(one) === 'input');
+  parsed.some((one) => hasClusterData(one) && roleOf(one) === 'input');
 
 /** The files that declare objects or configure their rendering. */
 export const manifestsAmong = ({ parsed }: DiscoveredInputs): Parsed[] =>

@@ -8,8 +8,8 @@ import type { Rule } from '../../judge/rule/rule.js';
 import { type InstalledAddon, installedAddons } from '../../kubernetes/installed-addons.js';
 import { dataDate, endOfLife, isBeyondTables, isDataStale, notesUpTo } from '../../kubernetes/versions/releases.js';
 import { versionTablesOf } from '../../kubernetes/versions/tables.js';
-import { planOn, planText } from '../../maintenance/plans.js';
-import { isManaged, kubeProxyFollows, leavesKubeProxy, pathSteps } from '../../maintenance/upgrade-path.js';
+import { loadPlan, planText } from '../../maintenance/plans.js';
+import { isManaged, autoUpgradesKubeProxy, leavesKubeProxy, upgradePathSteps } from '../../maintenance/upgrade-path.js';
 import type { Decision } from '../../model/decision.js';
 import { type Finding, VERSION_DATA } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
@@ -100,8 +100,8 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
   const { context, inventory, current } = cluster;
   const { today } = context.options;
   const path = pathTo(cluster, wanted);
-  const steps = pathSteps(path, kubeProxyFollows(inventory, current.version));
-  const generated = planOn(inventory, planText('upgrade', steps), normalizePath(join(dirname(inventory.at.file), '<upgrade>')));
+  const steps = upgradePathSteps(path, autoUpgradesKubeProxy(inventory, current.version));
+  const generated = loadPlan(inventory, planText('upgrade', steps), normalizePath(join(dirname(inventory.at.file), '<upgrade>')));
   const { plan } = generated;
   const rules = context.ruleset.rules.filter(isVersionRule);
   // The rules need the order of the steps, but not what these do to pods.

@@ -1,7 +1,7 @@
 /** Which rules are about versions, and their findings as statements about a cluster instead of a plan. */
 import type { Rule } from '../../judge/rule/rule.js';
 import type { InstalledAddon } from '../../kubernetes/installed-addons.js';
-import { PATH_STEP, pathIndexOf } from '../../maintenance/upgrade-path.js';
+import { UPGRADE_STEP_ID, pathIndexOf } from '../../maintenance/upgrade-path.js';
 import type { Evidence, Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
@@ -50,7 +50,7 @@ export function withoutPlan(finding: Finding, inventory: Inventory, planFile: st
   const reword = (text: string): string =>
     text
       .replace(TIME, '')
-      .replace(PATH_STEP, (_, index: string) => `the upgrade to ${path[Number(index)]}`)
+      .replace(UPGRADE_STEP_ID, (_, index: string) => `the upgrade to ${path[Number(index)]}`)
       .replace(/but runs on (\S+) after the upgrade to \1/, 'not $1');
   const ofCluster: Evidence = { place: placeOf(inventory, 'spec/kubernetesVersion'), label: 'the current version' };
   const { plan: _plan, steps: _steps, alike: _alike, count: _count, ...rest } = finding;
@@ -70,7 +70,7 @@ export function onceEach(findings: readonly Finding[], planFile: string): Findin
   const groups = groupBy(findings, (finding) => {
     const { rule, severity, message, evidence } = finding;
     const place = evidence.find((one) => one.place.file !== planFile)?.place;
-    const statement = message.replace(TIME, '').replace(PATH_STEP, '').replace(VERSION, '');
+    const statement = message.replace(TIME, '').replace(UPGRADE_STEP_ID, '').replace(VERSION, '');
     return JSON.stringify([rule, rule === ADDON_RULE ? addonOf(finding) : [severity, place, statement]]);
   });
   return [...groups.values()].flatMap((own) =>

@@ -1,5 +1,5 @@
 /** Writes the script or playbook of `waves` as a loop around `waves --next`, where the input and the work allow that. */
-import { planOn, planText, type StepDocument } from '../../maintenance/plans.js';
+import { loadPlan, planText, type StepDocument } from '../../maintenance/plans.js';
 import { workloadsWithRemedy } from '../../maintenance/preparation/commands.js';
 import type { UpgradeOrder } from '../../maintenance/upgrade-order.js';
 import { batchSteps, isControlPlaneNode, type NodeWork } from '../../maintenance/wave-steps.js';
@@ -80,7 +80,7 @@ export function waveLoopFor(
   const { inventory } = cluster;
   const identity = identityOf(cluster);
   if (!identity) return { obstacle: 'the input is not from a live cluster' };
-  const planOf = (steps: readonly StepDocument[]): Plan => withoutWaitForAllPods(planOn(inventory, planText('waves', steps)).plan);
+  const planOf = (steps: readonly StepDocument[]): Plan => withoutWaitForAllPods(loadPlan(inventory, planText('waves', steps)).plan);
   const [servers, firstSteps] = [upgrade?.controlPlane?.nodes ?? [], upgrade?.steps ?? []];
   // Where the kubelet is a part of the server, `waves --next` names the servers first.
   const isBundled = platformOf(inventory)?.bundlesKubelet === true && servers.length > 0;

@@ -1,11 +1,11 @@
 /** Finds the order, splits it by the window, and lints each part as the plan that `--emit` prints. */
 import { decide, topicOf } from '../../decision/decide.js';
 import { findOrder, excludeIfOutOfService, type SimulatedPlan } from '../../maintenance/order.js';
-import { planOn, planText } from '../../maintenance/plans.js';
+import { loadPlan, planText } from '../../maintenance/plans.js';
 import { findPools } from '../../maintenance/pool-rollouts.js';
 import { findPoolSettings } from '../../maintenance/pools.js';
 import { hasRemedy } from '../../maintenance/preparation/remedies.js';
-import { prepareWork } from '../../maintenance/preparation/waves.js';
+import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
 import { upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
 import { buildWaveSteps, type NodeWork } from '../../maintenance/wave-steps.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
@@ -75,7 +75,7 @@ function* lintPart(
 ): Work<{ version: LintedVersion } & Pick<Part, 'edits' | 'findings' | 'passes' | 'harms' | 'isIncomplete'>> {
   const { context, inventory } = cluster;
   const known = simulated?.generated.parsed.source.text === text ? simulated : undefined;
-  const generated = known?.generated ?? planOn(inventory, text);
+  const generated = known?.generated ?? loadPlan(inventory, text);
   const files = withPlan(cluster, generated, generated.problems());
   const pairs = [{ plan: generated.plan, inventory }];
   const fails = (finding: Finding): boolean => isAtLeast(finding.severity, thresholdOf(context, finding));
@@ -132,7 +132,7 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   const pooled = new Set(pools.flatMap((pool) => pool.nodes));
   const nodes = selected.filter((name) => !pooled.has(name));
   const inService = nodes.filter((name) => excludeIfOutOfService(inventory, name).length === 0);
-  const { work, preparation } = prepareWork(assessor, request.work, inService, request.prepares);
+  const { work, preparation } = addDrainPrecautions(assessor, request.work, inService, request.prepares);
   const { simulated, ...order } = findOrder(assessor, { ...request, work, nodes, onProgress: progress.stage });
   const layout = order.waves.map((wave) => wave.nodes);
   const controlPlane = upgrade?.controlPlane;

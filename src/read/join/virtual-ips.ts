@@ -1,4 +1,4 @@
-import { balancersRunAs, runsAs } from '../../kubernetes/balancers/vendors.js';
+import { vendorsDeployedAs, runsAs } from '../../kubernetes/balancers/vendors.js';
 import { groupBy } from '../../model/group-by.js';
 import type { Inventory, LoadBalancer, Node } from '../../model/inventory.js';
 import { regexWith } from '../../model/regex.js';
@@ -143,7 +143,7 @@ function byFile(files: readonly string[]): string[] | undefined {
   if (at < 0 || paths.some((path) => path.length !== paths[0]!.length)) return undefined;
   return paths.map((path) =>
     path[at]!.replace(/\.(?:conf|cfg|txt)$/i, '')
-      .replace(regexWith('i')`(?:^|[._-])${balancersRunAs('vrrp')}(?=$|[._-])`, '')
+      .replace(regexWith('i')`(?:^|[._-])${vendorsDeployedAs('vrrp')}(?=$|[._-])`, '')
       .replace(/^[._-]+/, ''),
   );
 }

@@ -2,7 +2,7 @@ import type { ApiUse } from '../../model/inventory.js';
 import { removedApisByResource } from '../../kubernetes/versions/removals.js';
 import { BUILT_IN_TABLES } from '../../kubernetes/versions/tables.js';
 import { regex } from '../../model/regex.js';
-import { NAMES_WITH_UNITS, SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
+import { SYSTEMD_DISTRIBUTIONS, SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import { child, type Cursor, placeAt } from '../../model/cursor.js';
 import { fieldOf, isRecord, type Json, recordsOf, stringOf, valueAt } from '../../model/values.js';
 import type { Draft } from './draft.js';
@@ -12,7 +12,7 @@ import type { KubeObject } from './objects.js';
 const APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** Field managers that are upgraded with the control plane, or that use the server's preferred version, like `kubectl edit` and `scale`. */
-const CURRENT_MANAGERS = regex`^(?:kube-(?:apiserver|controller-manager|scheduler|proxy)|kubelet|${SETUP_TOOLS}|cloud-controller-manager|hyperkube|${NAMES_WITH_UNITS}|api-priority-and-fairness-config-.*|kubectl-(?!create$|replace$|client-side-apply$).*)$`;
+const CURRENT_MANAGERS = regex`^(?:kube-(?:apiserver|controller-manager|scheduler|proxy)|kubelet|${SETUP_TOOLS}|cloud-controller-manager|hyperkube|${SYSTEMD_DISTRIBUTIONS}|api-priority-and-fairness-config-.*|kubectl-(?!create$|replace$|client-side-apply$).*)$`;
 
 /**
  * Records an object's uses of API versions that some release removes, and returns whether there were any. A server prints objects in the

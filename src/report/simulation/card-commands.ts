@@ -1,4 +1,4 @@
-import { changesStore } from '../../kubernetes/platforms/components.js';
+import { upgradesEtcdData } from '../../kubernetes/platforms/components.js';
 import { isReadOnly } from '../../model/effects.js';
 import { firstOf } from '../../model/list.js';
 import { namesOfPart } from '../../model/node-set.js';
@@ -67,7 +67,7 @@ const BACK: Readonly<Partial<Record<Action, (step: ActionStep) => string>>> = {
   apply: () => 'apply the previous manifest (save a copy first)',
   shutdown: () => 'start the host again',
   upgrade: ({ component }) =>
-    changesStore(component)
+    upgradesEtcdData(component)
       ? "rollback requires a restore: etcd and the API store may hold the new version's objects; finish it, or restore the backup"
       : `install the previous version of ${component} again (record it first), in the same batches`,
   reboot: () => 'none; let the host come up, and do not start the next step until it is Ready',

@@ -1,7 +1,7 @@
 /** Fills Ansible groups with the nodes of the cluster, for a project whose inventory is missing, dynamic or only an example. */
 import { PLATFORM_GALAXY } from '../../registry/platforms/galaxy.js';
 import { regexWith } from '../../model/regex.js';
-import { NAMES_WITH_UNITS } from '../../kubernetes/platforms/names.js';
+import { SYSTEMD_DISTRIBUTIONS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { nodesOf } from '../hosts.js';
@@ -20,7 +20,7 @@ const CONVENTIONAL = wordSet(`master masters server control_plane controlplane c
 const FEW_HOSTS = /(?:^|[-_])(?:del|delete|remove|decom\w*|replace|add|new|old|none)(?:[-_]|$)/i;
 /** These are machines of any kind, unless the playbook speaks of node roles or of a distribution that has servers and agents. */
 const ANY_SERVERS = /^(?:all[-_])?servers$/;
-const NODE_ROLES = regexWith('i')`agent|worker|master|control[-_ ]?plane|${NAMES_WITH_UNITS}`;
+const NODE_ROLES = regexWith('i')`agent|worker|master|control[-_ ]?plane|${SYSTEMD_DISTRIBUTIONS}`;
 export const CREATES_GROUPS = /add_host|group_by/;
 const MAX_NAMES = 200;
 

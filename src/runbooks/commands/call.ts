@@ -1,5 +1,5 @@
 /** Reads one unwrapped program call. */
-import { TOOLBOXES } from '../../kubernetes/addons/installations.js';
+import { ADDON_ADMIN_TOOLS } from '../../kubernetes/addons/installations.js';
 import { regexWith } from '../../model/regex.js';
 import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
@@ -26,7 +26,7 @@ export type NestedReader = (command: string | SimpleCommand) => readonly Call[];
 
 const STATIC_PODS = /\b(?:kube-apiserver|kube-controller-manager|kube-scheduler|etcd)\b/g;
 const CHANGING_VERB = /\b(?:apply|create|replace|patch|delete|install|upgrade|uninstall|restart|set image)\b/;
-const TOOLBOX_PROGRAMS = TOOLBOXES.map(({ program }) => program);
+const TOOLBOX_PROGRAMS = ADDON_ADMIN_TOOLS.map(({ program }) => program);
 const KEEPS_RUNNING = /^(?:-f|-w|--follow|--watch|--wait)$/;
 
 export function readCall(command: SimpleCommand, readNested: NestedReader): Call {

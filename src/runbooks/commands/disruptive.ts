@@ -1,7 +1,7 @@
 /** A heuristic for commands that cannot be simulated: do their words, or the names of the scripts that they call, suggest a disruption? */
 import { BALANCER_SERVICES } from '../../kubernetes/balancers/vendors.js';
 import { regex } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES, PLATFORM_FOLDERS, SNAPS } from '../../kubernetes/platforms/names.js';
+import { DISTRIBUTION_NAMES, PLATFORM_FOLDERS, SNAP_PLATFORMS } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/));
@@ -14,7 +14,7 @@ const STOPS = [
   /\bkexec\s+-e\b|\b(?:tel)?init\s+[016]\b|\bdo-release-upgrade\b|\brpm-ostree\s[^;&|\n]*--reboot\b/,
   /\bipmitool\s[^;&|\n]*\bpower\s+(?:off|cycle|reset|soft)\b|\bvirsh\s+(?:destroy|shutdown|reset)\b/,
   regex`\bsystemctl\s+(?:-\S+\s+)*(?:stop|(?:try-|reload-or-)?restart|kill|disable\s+--now|mask\s+--now)\s(?:[^;&|\n]*\s)?(?:${VITAL}|network|NetworkManager|systemd-networkd)`,
-  regex`\bsnap\s+refresh\s+(?:${SNAPS}|k8s)\b`,
+  regex`\bsnap\s+refresh\s+(?:${SNAP_PLATFORMS}|k8s)\b`,
   regex`\bsystemctl\s+isolate\b|/init\.d/${VITAL}\s+(?:stop|restart)\b`,
   /\b(?:mv|rm)\s+(?:-\S+\s+)*(?:\/etc\/kubernetes\/manifests\b|(?:\S*\/)?(?:kube-apiserver|etcd)\.ya?ml)|\bsed\s+-i[^;&|\n]*\/manifests\//,
   regex`\b(?:mv|rm|umount)\s(?:[^;&|\n]*\s)?(?:/etc/kubernetes|/var/lib/(?:etcd|kubelet|containerd|docker)|${DATA_FOLDERS})(?:/(?:member|\*)?)?(?:\s|$)`,

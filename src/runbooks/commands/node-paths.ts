@@ -3,14 +3,14 @@
  * https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/,
  * https://kubernetes.io/docs/reference/node/kubelet-files/, https://docs.k3s.io/cli/server and hier(7).
  */
-import { DEDICATED_SERVICES } from '../../kubernetes/balancers/vendors.js';
+import { BALANCER_ONLY_SERVICES } from '../../kubernetes/balancers/vendors.js';
 import { regex } from '../../model/regex.js';
 import { DISTRIBUTION_NAMES, PLATFORM_FOLDERS, SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
 import { resolve } from '../../source/paths.js';
 
 /** Each with everything below it. */
 const STANDARD_ROOTS = `/etc/kubernetes /etc/etcd /etc/ssl/etcd /etc/cni /opt/cni /etc/containerd /etc/crio /etc/docker
-  /etc/default/kubelet /etc/sysconfig/kubelet /etc/etcd.env ${DEDICATED_SERVICES.map((name) => `/etc/${name}`).join(' ')}
+  /etc/default/kubelet /etc/sysconfig/kubelet /etc/etcd.env ${BALANCER_ONLY_SERVICES.map((name) => `/etc/${name}`).join(' ')}
   /var/lib/etcd /var/lib/kubelet /var/lib/cni /var/lib/calico /var/lib/containerd
   /var/lib/containers /var/lib/docker /run/containerd /run/flannel /var/run/containerd
   /etc/hosts /etc/hostname /etc/resolv.conf /etc/fstab /etc/netplan /etc/network /etc/NetworkManager /etc/systemd/network

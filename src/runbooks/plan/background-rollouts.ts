@@ -11,7 +11,7 @@ export interface BackgroundRollout {
 }
 
 /** The rollouts that a step waits for with a provider's wait command, or with a gate that polls the provider. */
-export function awaitedBy(step: ActionStep, running: readonly BackgroundRollout[]): BackgroundRollout[] {
+export function rolloutsAwaitedBy(step: ActionStep, running: readonly BackgroundRollout[]): BackgroundRollout[] {
   if (running.length === 0) return [];
   const gateCalls = step.gates.flatMap((gate) => (typeof gate === 'object' ? parseCommand(gate.command).calls : []));
   const waits = [

@@ -6,29 +6,29 @@ import { targetMatchesNode } from '../../model/targets.js';
 import { hasUnknown } from '../../source/shell.js';
 import { isNodeVariable } from '../commands/parse.js';
 
-export interface CommandPlace {
+export interface CommandNodeState {
   readonly onControlPlane: boolean;
-  /** All nodes of the command are drained. */
+  /** Whether every node on which the command runs is drained at that time. */
   readonly isDrained: boolean;
-  /** The nodes also stop before they are uncordoned, so whatever the command stops on them adds no outage. */
+  /** The command's nodes are drained, and are rebooted or shut down before their uncordon, so stopping a service there adds no outage. */
   readonly precedesReboot: boolean;
 }
 
-/** The nodes of a step. Within an `each`, only those of the current batch are meant, unless the step names its own. */
-interface Target {
+/** The nodes that a step acts on. `isBatch`: they come from an enclosing loop, so the step acts on only one batch at a time. */
+interface StepNodes {
   readonly names: readonly string[];
   readonly isBatch: boolean;
 }
 
 /** Maps each drained node to whether it is drained only during its own batch. */
-type Drained = Map<string, boolean>;
+type DrainedNodes = Map<string, boolean>;
 
 const STOPS_HOST = new Set(['reboot', 'shutdown', 'replace', 'remove']);
 
-/** The role and state of the nodes of each `run` step that has nodes. */
-export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<ActionStep, CommandPlace> {
-  const places = new Map<ActionStep, CommandPlace>();
-  /** The commands on drained nodes, with those nodes that have not stopped since. */
+/** For each `run` step on nodes: whether those nodes are in the control plane, are drained, and are rebooted afterwards. */
+export function nodeStatesByCommand(plan: Plan, inventory: Inventory): ReadonlyMap<ActionStep, CommandNodeState> {
+  const places = new Map<ActionStep, CommandNodeState>();
+  /** Maps each command that ran on drained nodes to those of its nodes that have not been rebooted or shut down since. */
   const pending = new Map<ActionStep, Set<string>>();
   const isServer = (name: string): boolean => {
     const node = findNode(inventory, name);
@@ -41,7 +41,7 @@ export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<Act
       .flatMap(({ name, count }) => (count === undefined ? name : Array.from({ length: count }, (_, index) => `${name}-${index + 1}`))),
   ];
 
-  function recordCommand(step: ActionStep, own: Target, drained: Drained): void {
+  function recordCommand(step: ActionStep, own: StepNodes, drained: DrainedNodes): void {
     const hosts = callsOf(step).flatMap(({ host, targetHost = host }) =>
       targetHost === undefined || isNodeVariable(targetHost) ? [] : targetHost,
     );
@@ -54,7 +54,7 @@ export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<Act
     if (isDrained) pending.set(step, new Set(names));
   }
 
-  function recordStop(step: ActionStep, { names }: Target): void {
+  function recordStop(step: ActionStep, { names }: StepNodes): void {
     const isAtOnce = step.batch === undefined && step.maxUnavailable === undefined;
     const stopped = new Set(names);
     for (const [command, nodes] of pending) {
@@ -68,7 +68,7 @@ export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<Act
     }
   }
 
-  function visitAction(step: ActionStep, target: Target, drained: Drained): void {
+  function visitAction(step: ActionStep, target: StepNodes, drained: DrainedNodes): void {
     if (step.action === 'run') recordCommand(step, target, drained);
     else if (step.action === 'drain') for (const name of target.names) drained.set(name, target.isBatch);
     else if (STOPS_HOST.has(step.action)) recordStop(step, target);
@@ -78,11 +78,11 @@ export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<Act
     }
   }
 
-  function visit(step: Step, batch: readonly string[], drained: Drained): void {
+  function visit(step: Step, batch: readonly string[], drained: DrainedNodes): void {
     if (step.kind === 'action')
       return visitAction(step, step.nodes ? { names: namesOf(step.nodes), isBatch: false } : { names: batch, isBatch: true }, drained);
     const inner = step.kind === 'each' ? namesOf(step.nodes) : batch;
-    // A branch cannot rely on the drains of the branches beside it.
+    // Each parallel branch gets its own copy of the drained nodes, because it cannot rely on the drains of other branches.
     const branches = step.steps.map(() => (step.kind === 'parallel' ? new Map(drained) : drained));
     for (const [index, child] of step.steps.entries()) visit(child, inner, branches[index]!);
     if (step.kind === 'parallel') {
@@ -92,7 +92,7 @@ export function commandPlaces(plan: Plan, inventory: Inventory): ReadonlyMap<Act
     } else if (step.kind === 'each') for (const name of inner) if (drained.has(name)) drained.set(name, false);
   }
 
-  const drained: Drained = new Map();
+  const drained: DrainedNodes = new Map();
   for (const step of plan.steps) visit(step, [], drained);
   return places;
 }

@@ -3,7 +3,7 @@ import { machinesOf } from '../../model/machines.js';
 import { matchesWildcard, isPattern } from '../../model/pattern.js';
 import { actionsOf, everyStep, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
 
-/** Expands patterns such as `worker-*` to node names. A group whose members all match keeps its own name. */
+/** Expands patterns such as `worker-*` to node names. If all nodes of a node group match, the group's name is used instead. */
 export function withExpandedPatterns(plan: Plan, inventory: Inventory): Plan {
   const hasPatterns =
     everyStep(plan.steps).some((step) => 'nodes' in step && step.nodes?.names.some(isPattern)) ||

@@ -63,11 +63,11 @@ export function readPlan(kind: Plan['kind'], written: unknown, index: number, pa
   // An imported runbook without steps needs no warning: `unresolved` lists the reasons.
   const emptyGroups =
     steps.length === 0 && !('unresolved' in spec)
-      ? [withoutSteps(plan.name, { file: parsed.file, pointer: `/${index}/spec/steps` })]
+      ? [noStepsWarning(plan.name, { file: parsed.file, pointer: `/${index}/spec/steps` })]
       : everyStep(steps)
           .filter((step) => step.kind !== 'action' && step.steps.length === 0)
-          .map((step) => withoutSteps(step.id, placeOf(step, step.kind === 'each' ? 'steps' : step.kind)));
-  // An invalid plan is not simulated, since dropping the value would change its meaning.
+          .map((step) => noStepsWarning(step.id, placeOf(step, step.kind === 'each' ? 'steps' : step.kind)));
+  // A plan with an invalid value is not simulated, since dropping that value would change what the plan does.
   const errors = [...problems, ...timeProblems].filter(({ severity }) => severity === 'error');
   if (errors.length > 0) return { fragments: [], plans: [], problems: errors, invalid: true };
   return {
@@ -131,5 +131,5 @@ function duplicateIds(steps: readonly Step[]): Finding[] {
   });
 }
 
-const withoutSteps = (name: string, place: Place): Finding =>
+const noStepsWarning = (name: string, place: Place): Finding =>
   problem('input/plan', place, identified(`${name} has no steps`, 'empty-plan', name), 'nothing to do', 'warning');

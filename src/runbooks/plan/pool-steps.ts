@@ -58,7 +58,7 @@ const describePool = (
   ...(usesDefaults && { defaultsOf: platform.title }),
 });
 
-/** What happens to each batch of an update. */
+/** The steps that a platform performs on each batch of a node pool update: drain, replace or update in place, and check health. */
 export function updateSteps(step: ActionStep, platform: PoolTraits, group: NodeGroup): ActionStep[] {
   const { options } = group;
   const { nodes: _nodes, batch: _batch, maxUnavailable: _maxUnavailable, gates, wait, ...action } = step;
@@ -73,8 +73,8 @@ export function updateSteps(step: ActionStep, platform: PoolTraits, group: NodeG
   return steps.with(-1, { ...steps.at(-1)!, gates: allGates, ...(wait ? { wait } : pause(options.interval)) });
 }
 
-/** A blue-green upgrade keeps the drained nodes for a while, and is not finished until then. */
-export const finalSoakOf = (step: Step, { strategy, finalSoak }: RolloutOptions): ActionStep[] =>
+/** The final wait of a blue-green node pool upgrade, during which the drained nodes are kept. Empty for other strategies. */
+export const blueGreenSoakSteps = (step: Step, { strategy, finalSoak }: RolloutOptions): ActionStep[] =>
   strategy === 'blue-green' && finalSoak ? [derivedStep(step, 'wait', { duration: range(finalSoak)! })] : [];
 
 const inPlaceSteps = (step: ActionStep, isCordoned: boolean): ActionStep[] => [

@@ -16,14 +16,14 @@ import { listField } from '../documents.js';
 import { problemFinding } from '../problems.js';
 import { platformNamed } from '../../kubernetes/platforms/detect.js';
 
-type Fields = Readonly<Record<string, unknown>>;
+type StepFields = Readonly<Record<string, unknown>>;
 
-/** The actions that take a default `mode`. A `run` step stops something only if it sets `mode` itself. */
+/** The actions that stop a host or process, and so inherit the plan's default `mode` (graceful or abrupt). A `run` step does not. */
 const STOPPING_ACTIONS = actionsWith('stopsHost', 'restartsProcess');
-/** Limits the time spent on parsing one command. */
+/** The maximum length of a step's command in characters, which limits the time spent on parsing it. */
 const MAX_COMMAND_LENGTH = 10_000;
-/** Fields that `defaults` may give, and which steps take them. */
-const TAKES_DEFAULT: Readonly<Record<string, (action: Action, step: Fields) => boolean>> = {
+/** For each field of a plan's `defaults`, a test for whether a step inherits the field. */
+const INHERITS_PLAN_DEFAULT: Readonly<Record<string, (action: Action, step: StepFields) => boolean>> = {
   mode: (action) => STOPPING_ACTIONS.has(action),
   duration: (action) => action !== 'gate',
   downtime: (action) => hasTrait(action, 'hostReturns'),
@@ -37,17 +37,17 @@ const TAKES_DEFAULT: Readonly<Record<string, (action: Action, step: Fields) => b
 /** Converts schema-valid step documents to steps: applies defaults, assigns ids and converts durations to milliseconds. */
 export function stepsOf(
   documents: readonly unknown[],
-  defaults: Fields,
+  defaults: StepFields,
   at: Origin,
   defaultsAt: Origin,
   surroundings: Surroundings = {},
 ): { steps: Step[]; problems: Finding[]; commands: ReadonlyMap<string, WrittenCommand> } {
   const problems: Finding[] = [];
   const commands = new Map<string, WrittenCommand>();
-  /** `inEach`: whether the steps act on the nodes of an enclosing `each`. */
+  /** Converts a list of step documents to steps. `inEach`: whether the steps act on the nodes of an enclosing `each` loop. */
   const readSteps = (list: readonly unknown[], origin: Origin, prefix: string, inEach: boolean): Step[] =>
     list.flatMap((written, index) => {
-      const document = written as Fields;
+      const document = written as StepFields;
       const at = { file: origin.file, pointer: `${origin.pointer}/${index}` };
       const { command } = document;
       if (typeof command === 'string' && command.length > MAX_COMMAND_LENGTH) {
@@ -70,17 +70,17 @@ export function stepsOf(
     });
 
   /** Reads one action or group that the command of the step `whole` was split into. Its source location is that command. */
-  function readPart(part: Fields, origin: Origin, id: string, inEach: boolean, whole: Fields): Step {
+  function readPart(part: StepFields, origin: Origin, id: string, inEach: boolean, whole: StepFields): Step {
     if ('action' in part) return readAction(part, origin, id, inEach, whole);
     const field = listField(part);
-    const steps = (part[field] as Fields[]).map((inner, index) =>
+    const steps = (part[field] as StepFields[]).map((inner, index) =>
       readPart(inner, origin, `${id}/${index + 1}`, inEach || 'each' in part, whole),
     );
     const group = readStep({ ...part, [field]: [] }, origin, id, inEach) as Exclude<Step, ActionStep>;
     return { ...group, at: { ...origin, fields: { nodes: 'command', batch: 'command' } }, unwritten: true, steps };
   }
 
-  function readStep(document: Fields, origin: Origin, defaultId: string, inEach: boolean): Step {
+  function readStep(document: StepFields, origin: Origin, defaultId: string, inEach: boolean): Step {
     const id = typeof document['id'] === 'string' ? document['id'] : defaultId;
     for (const kind of ['parallel', 'sequence'] as const) {
       if (!(kind in document)) continue;
@@ -88,7 +88,7 @@ export function stepsOf(
       return { kind, ...commonFields(document, origin, id), steps };
     }
     if ('each' in document) {
-      const each = document['each'] as Fields;
+      const each = document['each'] as StepFields;
       const fields = { nodes: each['nodes'] === undefined ? 'each' : 'each/nodes', batch: 'each/batch' };
       return {
         kind: 'each',
@@ -103,17 +103,17 @@ export function stepsOf(
     return readAction(document, origin, id, inEach);
   }
 
-  /** If the action is one part of a split command, `whole` is the original step. */
-  function readAction(written: Fields, origin: Origin, id: string, inEach: boolean, whole = written): ActionStep {
+  /** Converts the document of one action to a step, with defaults. If a command was split into actions, `whole` is the original step. */
+  function readAction(written: StepFields, origin: Origin, id: string, inEach: boolean, whole = written): ActionStep {
     const document = plainCommand(written, inEach || targetOf(written) !== undefined);
     const name = document['action'] as Action;
     const fields: Record<string, string | Place> = {
       gates: 'gate',
-      ...(document !== whole && commandOrigins(document, whole)),
+      ...(document !== whole && locateFieldsAtCommand(document, whole)),
       ...(name === 'gate' && written['gate'] === undefined && { gate: 'command' }),
     };
     const filled: Record<string, unknown> = { ...document };
-    for (const [field, takesDefault] of Object.entries(TAKES_DEFAULT)) {
+    for (const [field, takesDefault] of Object.entries(INHERITS_PLAN_DEFAULT)) {
       if (filled[field] !== undefined || defaults[field] === undefined || !takesDefault(name, document)) continue;
       filled[field] = defaults[field];
       fields[field] = { file: defaultsAt.file, pointer: below(defaultsAt.pointer, field) };
@@ -132,7 +132,7 @@ export function stepsOf(
     const rollout = get<NonNullable<ActionStep['rollout']>>('rollout');
     const step: ActionStep = {
       kind: 'action',
-      // The origin is a literal: in V8 11.3, an extended spread gets its own hidden class, and each later access takes a microsecond.
+      // The source location is an object literal: in V8 11.3, an extended spread gets its own hidden class, which slows each access.
       ...commonFields(filled, { file: origin.file, pointer: origin.pointer, fields }, id),
       action: name,
       ...(target && { nodes: target }),
@@ -166,12 +166,12 @@ export function stepsOf(
       ...defined('affects', get<NonNullable<ActionStep['affects']>>('affects')),
       ...defined('continueAfter', readRange(filled, 'continueAfter', origin)?.likely),
       ...defined('async', get<boolean>('async')),
-      ...(name === 'reboot' && filled['async'] === undefined && isUnawaited(whole) && { unawaited: true as const }),
+      ...(name === 'reboot' && filled['async'] === undefined && lacksWaitForHost(whole) && { unawaited: true as const }),
     };
     return asKubeProxyRestart(step);
   }
 
-  function commonFields(document: Fields, origin: Origin, id: string): Pick<ActionStep, 'id' | 'at' | 'gates' | 'wait' | 'rollback'> {
+  function commonFields(document: StepFields, origin: Origin, id: string): Pick<ActionStep, 'id' | 'at' | 'gates' | 'wait' | 'rollback'> {
     const gate = document['gate'];
     return {
       id,
@@ -183,7 +183,7 @@ export function stepsOf(
   }
 
   /** Reads a duration range, and reports one whose values are out of order. */
-  function readRange(document: Fields, field: string, origin: Origin): Range | undefined {
+  function readRange(document: StepFields, field: string, origin: Origin): Range | undefined {
     const value = range(document[field] as Parameters<typeof range>[0]);
     if (!value || (value.least <= value.likely && value.likely <= value.most)) return value;
     const message = identified(`${field} must satisfy least <= likely <= most`, 'unordered-range', field);
@@ -195,11 +195,11 @@ export function stepsOf(
 }
 
 /** Whether a `run` step has no field that tells when its host is back. */
-const isUnawaited = (written: Fields): boolean =>
+const lacksWaitForHost = (written: StepFields): boolean =>
   written['action'] === 'run' && ['async', 'duration', 'downtime', 'wait', 'gate'].every((field) => written[field] === undefined);
 
-/** Locates the fields that were derived from a step's command at that command. */
-const commandOrigins = (document: Fields, written: Fields): Record<string, string> => ({
+/** Maps each step field that was inferred from the step's command to `command`, so that findings point at the command. */
+const locateFieldsAtCommand = (document: StepFields, written: StepFields): Record<string, string> => ({
   action: 'command',
   component: 'command',
   operation: 'command',
@@ -210,8 +210,7 @@ const commandOrigins = (document: Fields, written: Fields): Record<string, strin
   ),
 });
 
-/** The nodes that a step document selects, if any. */
-function targetOf(document: Fields): NodeTarget | undefined {
+function targetOf(document: StepFields): NodeTarget | undefined {
   const { node, nodes, role, labels } = document;
   if (typeof node === 'string') return { names: [node] };
   if (typeof nodes === 'string') return { names: [nodes] };
@@ -221,7 +220,6 @@ function targetOf(document: Fields): NodeTarget | undefined {
   return { names: selector.names ?? [], ...defined('role', canonicalRole(selector.role)), ...defined('labels', selector.labels) };
 }
 
-/** `{ [key]: value }`, or an empty object if the value is undefined. */
 function defined<K extends string, T>(key: K, value: T | undefined): { [P in K]?: T } {
   return value === undefined ? {} : ({ [key]: value } as { [P in K]: T });
 }

@@ -9,7 +9,7 @@ import { isSimulatedUpgrade } from '../commands/resolve/package-upgrades.js';
 import { looksDisruptive } from '../commands/steps.js';
 
 /** A step whose effect is neither known nor declared under `affects`. */
-export interface Unrecognized {
+export interface UnrecognizedStep {
   readonly step: ActionStep;
   readonly place: Place;
   readonly hasNodes: boolean;
@@ -20,15 +20,15 @@ export interface Unrecognized {
   readonly endangersNode?: boolean;
   /** Nothing suggests that the command acts beyond its own host. */
   readonly staysOnHost?: boolean;
-  /** What the calls that are not simulated do, if each of them has a description. */
+  /** A description of the parts of the shell command that are not simulated. Undefined unless every such part has one. */
   readonly description?: string | undefined;
 }
 
 const STATIC_PODS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];
 
 /** The steps that cannot be simulated in full, in the order of the plan. */
-export function unrecognizedSteps(steps: readonly Step[], inEach = false): Unrecognized[] {
-  return steps.flatMap((step): Unrecognized[] => {
+export function unrecognizedSteps(steps: readonly Step[], inEach = false): UnrecognizedStep[] {
+  return steps.flatMap((step): UnrecognizedStep[] => {
     if (step.kind !== 'action') return unrecognizedSteps(step.steps, inEach || step.kind === 'each');
     if (step.affects !== undefined && step.at.fields?.['affects'] !== 'command') return [];
     const hasNodes = inEach || step.nodes !== undefined;
@@ -36,7 +36,7 @@ export function unrecognizedSteps(steps: readonly Step[], inEach = false): Unrec
       return [{ step, place: placeOf(step, 'manifest'), hasNodes, isPartial: false, isDisruptive: false }];
     if (step.action !== 'run' || isReadOnly(step) || isSimulatedUpgrade(step, hasNodes)) return [];
     const isPartial = step.affects !== undefined || !isOpaque(step);
-    const unknown = callsOf(step).filter((call) => !isAccountedFor(call, step, hasNodes));
+    const unknown = callsOf(step).filter((call) => !isHarmlessOrSimulated(call, step, hasNodes));
     if (unknown.length === 0 && callsOf(step).length > 0) return [];
     const isDisruptive = unknown.some((call) => call.looksDisruptive) || (!isPartial && hasDisruptiveName(step.id));
     const descriptions = unknown.flatMap(({ description }) => description ?? []);
@@ -48,15 +48,13 @@ export function unrecognizedSteps(steps: readonly Step[], inEach = false): Unrec
   });
 }
 
-/** Whether a step is simulated without a part of its command. */
 const isIncomplete = ({ caveats = [] }: Step): boolean => caveats.some(({ incomplete }) => incomplete);
 
-/** Whether a gate's command, which is assumed to be a check, looks disruptive. */
 export const hasDisruptiveGate = ({ gates }: Step): boolean =>
   gates.some((gate) => typeof gate === 'object' && looksDisruptive(gate.command));
 
-/** Whether a call changes nothing that is running, or its effect is simulated. */
-function isAccountedFor(call: Call, { affects }: ActionStep, hasNodes: boolean): boolean {
+/** Whether one program call in a step's command is either harmless to running services or has its effect simulated. */
+function isHarmlessOrSimulated(call: Call, { affects }: ActionStep, hasNodes: boolean): boolean {
   const { effect } = call;
   const components = affects?.components ?? [];
   if (effect.kind === 'log' || isReadOnlyCall(call)) return true;

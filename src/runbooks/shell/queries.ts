@@ -1,6 +1,6 @@
 /** Programs that only compute output. Loops repeat them with the same input, so their results are cached. */
 import { regex } from '../../model/regex.js';
-import { NAMES_WITH_UNITS, NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
+import { SYSTEMD_DISTRIBUTIONS, NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
 import { lookUp } from '../../model/values.js';
 import { hasUnknown, unknownValue } from '../../source/shell.js';
 import { UNIT_HEADING } from '../cluster/host.js';
@@ -34,7 +34,7 @@ function run(state: State, program: string, args: readonly string[], text: strin
   return output;
 }
 
-const UNIT_PATTERN = regex`^[\^ ]*${NAMES_WITH_UNITS}[\w\\.-]*$`;
+const UNIT_PATTERN = regex`^[\^ ]*${SYSTEMD_DISTRIBUTIONS}[\w\\.-]*$`;
 
 /** Whether a pattern finds only lines that are present in partial output of `kubectl describe` or `-o yaml`. */
 const searchesKnownLines = (pattern: string, input = ''): boolean =>

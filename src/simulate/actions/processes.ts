@@ -1,4 +1,4 @@
-import { balancersBy, isBalancer } from '../../kubernetes/balancers/vendors.js';
+import { balancersUsingService, isBalancer } from '../../kubernetes/balancers/vendors.js';
 import { distributionOn, isDocker, isRuntime, isSameService } from '../../kubernetes/platforms/components.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
@@ -103,7 +103,7 @@ function interruptComponent(component: string | undefined): ActionHandler {
           gone: false,
           process: component,
         };
-        const balancers = balancersBy(component, world.inventory().loadBalancers).map(({ name }) => name);
+        const balancers = balancersUsingService(component, world.inventory().loadBalancers).map(({ name }) => name);
         const units = isEverywhere(step, batch) ? world.rotation.instancesOf(balancers) : [...selection.hosts];
         for (const unit of units) world.rotation.instanceStopped(unit, stop);
         return (by?: ActionStep) => {

@@ -1,4 +1,4 @@
-import type { EvictionVerdict, Member, Reason } from '../../kubernetes/addons/addon.js';
+import type { EvictionVerdict, Member, DisruptionReason } from '../../kubernetes/addons/addon.js';
 import { installationsCheckedBy } from '../../kubernetes/addons/recovery.js';
 import { installationsOf } from '../../kubernetes/addons/installations.js';
 import { groupBy } from '../../model/group-by.js';
@@ -24,7 +24,7 @@ export interface Operators {
   /** Undefined if no add-on manages the pod. */
   readonly verdictOn: (set: PodSet, pod: RunningPod) => EvictionVerdict | undefined;
   /** Why a webhook answers the eviction of a pod with an error that kubectl does not retry. */
-  readonly denialOf: (set: PodSet, pod: RunningPod) => (Reason & { readonly addon: string }) | undefined;
+  readonly denialOf: (set: PodSet, pod: RunningPod) => (DisruptionReason & { readonly addon: string }) | undefined;
   /** Calls `move` once the operator allows the pod to go, unless it has stopped by then. */
   readonly requestMove: (set: PodSet, pod: RunningPod, move: () => void) => void;
   readonly beginDrain: (step: ActionStep, batch: Batch) => void;

@@ -1,5 +1,5 @@
 import type { ClusterView, Installation, Member, Operator, Outage } from '../../kubernetes/addons/addon.js';
-import { AWAITED_RESYNC, RESYNC } from '../../kubernetes/addons/members.js';
+import { ASSUMED_RESYNC_WAIT_MS, RESYNC_TIME } from '../../kubernetes/addons/members.js';
 import { describeDuration } from '../../model/duration.js';
 import { workloadPath } from '../../model/inventory.js';
 import { qualifiedName } from '../../model/resource.js';
@@ -79,7 +79,12 @@ export class RunningInstallation {
       this.outOfSync.set(member, 'syncing');
       this.syncWithin(
         member,
-        this.world.choices.range(`resync ${addon}`, RESYNC, durationQuestion(addon, 'takes', ' to catch up after a pod is Ready'), place),
+        this.world.choices.range(
+          `resync ${addon}`,
+          RESYNC_TIME,
+          durationQuestion(addon, 'takes', ' to catch up after a pod is Ready'),
+          place,
+        ),
       );
     } else this.outOfSync.delete(member);
   }
@@ -92,10 +97,10 @@ export class RunningInstallation {
   /** A drain waits for the operator. That is harmless however long it takes, unless the drain times out. */
   awaitResync(): void {
     if (this.syncedAt.size === 0) return;
-    for (const member of this.syncedAt.keys()) this.syncWithin(member, AWAITED_RESYNC);
+    for (const member of this.syncedAt.keys()) this.syncWithin(member, ASSUMED_RESYNC_WAIT_MS);
     this.world.assume({
       fact: `how long a drain waits for ${this.installation.addon} to catch up`,
-      assumed: `up to ${describeDuration(AWAITED_RESYNC)}`,
+      assumed: `up to ${describeDuration(ASSUMED_RESYNC_WAIT_MS)}`,
       why: 'it depends on the amount of data; allow for it in the drain timeout',
       place: this.installation.place,
     });

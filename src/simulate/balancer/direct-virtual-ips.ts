@@ -1,5 +1,5 @@
 /** Virtual IPs with no proxy behind them: connections end at the API server of the node that holds the address. */
-import { balancersRunAs } from '../../kubernetes/balancers/vendors.js';
+import { vendorsDeployedAs } from '../../kubernetes/balancers/vendors.js';
 import { apiEndpointsOf } from '../../kubernetes/dependencies/api-endpoints.js';
 import { hostKey } from '../../kubernetes/dependencies/ip-range.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
@@ -7,7 +7,7 @@ import { memoize } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
 import type { VirtualIp } from '../../model/virtual-ip.js';
 
-const PROXY = regexWith('i')`proxy|envoy|${balancersRunAs('proxy')}`;
+const PROXY = regexWith('i')`proxy|envoy|${vendorsDeployedAs('proxy')}`;
 
 /** The default of kube-apiserver's `--secure-port`. */
 const SECURE_PORT = 6443;

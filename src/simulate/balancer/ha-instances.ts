@@ -1,6 +1,6 @@
 import type { LoadBalancer } from '../../model/inventory.js';
 import type { Cause } from '../../model/timeline.js';
-import { balancersRunAs, balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
+import { vendorsDeployedAs, balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
 import type { Choices } from '../engine/choices.js';
 import { type Clock, EVENT_RANK } from '../engine/clock.js';
 import type { Machines, HostStop } from '../nodes/machines.js';
@@ -13,7 +13,7 @@ import type { HaInstances } from './balancers.js';
  * Products that float a virtual IP, usually between the control-plane nodes: kube-vip's static pods, and keepalived as in "Options for
  * Software Load Balancing" (kubernetes/kubeadm `docs/ha-considerations.md`).
  */
-const FLOATING: ReadonlySet<string> = new Set(balancersRunAs('pod', 'vrrp'));
+const FLOATING: ReadonlySet<string> = new Set(vendorsDeployedAs('pod', 'vrrp'));
 
 /** The hosts of a balancer: those declared, or else the members of a floating IP. `assumed` means that the holder is unknown. */
 export function haInstanceHosts(

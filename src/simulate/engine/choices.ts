@@ -1,10 +1,10 @@
 import { describeDuration, type Range } from '../../model/duration.js';
 import type { Place } from '../../model/place.js';
 import type { Impact } from '../../model/timeline.js';
-import { type Question, OPTION_PLACEHOLDER } from './questions.js';
+import { type UncertaintyWording, OPTION_PLACEHOLDER } from './questions.js';
 
 /** An unknown of the simulation: a fact that the input does not give, or a duration. */
-export interface Dimension extends Question {
+export interface Dimension extends UncertaintyWording {
   readonly key: string;
   readonly kind: 'fact' | 'timing';
   readonly options: readonly string[];
@@ -12,39 +12,39 @@ export interface Dimension extends Question {
   readonly likely: number;
 
   readonly place: Place;
-  /** The command that finds out the fact. */
+  /** The command with which the user can look up this unknown fact in the cluster. */
   readonly collect?: string;
-  /** For a duration: the options in milliseconds. */
+  /** For an uncertain duration: the values to simulate, in milliseconds. */
   readonly values?: readonly number[];
 }
 
-/** Resolves the unknowns of one run. It records which were asked for, so that only those are explored. */
+/** Supplies one simulation run with values for unknown facts and durations, and records which it needed, so that only those are varied. */
 export interface Choices {
   readonly pick: (dimension: Dimension) => number;
   /** Chooses the value of an unknown fact. The first option is the likely one. */
   readonly fact: (fact: Omit<Dimension, 'kind' | 'likely'>) => number;
   /** This run's value of an uncertain duration: its minimum, likely value or maximum. `longest` replaces the label of the maximum. */
-  readonly range: (key: string, range: Range, question: Question, place: Place, longest?: string) => number;
-  /** The unknowns that have arisen in the run, in order. */
+  readonly range: (key: string, range: Range, question: UncertaintyWording, place: Place, longest?: string) => number;
+  /** The unknown facts and durations that the simulation run has needed so far, in order. */
   readonly asked: readonly Dimension[];
-  /** The chosen option of each dimension. */
+  /** The index of the value that this run chose for each unknown fact or duration, by key. */
   readonly taken: ReadonlyMap<string, number>;
-  /** Whether every dimension takes its likely option. */
+  /** Whether this run uses the most likely value of every unknown fact and duration. */
   readonly isLikely: boolean;
 }
 
-/** The options of one run. A fact that is not in `picks` takes its likely option, and a duration the one that `bias` selects. */
+/** One run's values for the unknowns. A fact not in `picks` gets its likely value, and a duration the one that `bias` selects. */
 export interface Scenario {
   readonly picks: ReadonlyMap<string, number>;
-  /** Durations between the options of a range, in milliseconds. `picks` refers to them by an index past the last option. */
+  /** Durations in milliseconds other than a range's minimum, likely value or maximum. `picks` selects one by an index past those. */
   readonly times?: ReadonlyMap<string, number>;
   readonly bias: 'least' | 'likely' | 'most';
 }
 
 export const LIKELY_SCENARIO: Scenario = { picks: new Map(), bias: 'likely' };
 
-/** For each unknown fact and each of its less likely options, the picks that differ from the likely scenario in that alone. */
-export const singleFactPicks = (asked: readonly Dimension[]): Map<string, number>[] =>
+/** The choices of every scenario that differs from the most likely scenario in exactly one unknown fact. */
+export const varyOneFactAtATime = (asked: readonly Dimension[]): Map<string, number>[] =>
   asked.flatMap(({ key, kind, options, likely }) =>
     kind === 'fact' ? options.flatMap((_, option) => (option === likely ? [] : [new Map([[key, option]])])) : [],
   );
@@ -55,8 +55,8 @@ export function chosenOption({ picks, bias }: Scenario, { key, kind, options, li
   return Math.min(picks.get(key) ?? fallback, last);
 }
 
-/** Adds `time` as the option at `index`, and fills any gap before it with the same value. */
-function padOptions(values: number[], index: number, time: number): void {
+/** Extends a list of durations with copies of `time` until it has an item at `index`. */
+function padDurations(values: number[], index: number, time: number): void {
   while (values.length <= index) values.push(time);
 }
 
@@ -84,7 +84,7 @@ export function createChoices(scenario: Scenario): Choices {
       // Fast path: thousands of pods may ask for the same range.
       if (answered !== undefined) return answered === 0 ? least : answered === 1 && likely !== least ? likely : most;
       const values = [...new Set([least, likely, most])];
-      if (time !== undefined) padOptions(values, scenario.picks.get(key)!, time);
+      if (time !== undefined) padDurations(values, scenario.picks.get(key)!, time);
       const index =
         taken.get(key) ??
         pick({
@@ -101,7 +101,7 @@ export function createChoices(scenario: Scenario): Choices {
   };
 }
 
-/** The clause that states an option, if the dimension has its own wording. */
+/** The wording in reports for one value of an unknown fact or duration. Undefined if the unknown defines no wording. */
 export function describeOption({ clauses, clause, zeroClause, options, values }: Dimension, option: number): string | undefined {
   return (
     clauses?.[option] ?? (values?.[option] === 0 ? zeroClause : undefined) ?? clause?.split(OPTION_PLACEHOLDER).join(options[option] ?? '?')

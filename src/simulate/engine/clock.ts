@@ -4,15 +4,14 @@ export interface Clock {
   readonly now: number;
   /** Runs `event` at `time`, or now if that has passed. At equal times, lower ranks go first. An event may return `NO_EFFECT`. */
   readonly schedule: (time: number, rank: number, action: () => unknown) => void;
-  /** Makes the observers run at `time`, for a state that changes with time alone. */
+  /** Schedules an empty event at `time`, so that the simulation re-evaluates state that changes with time alone. */
   readonly wake: (time: number) => void;
-  /** Whether any event of the last step had an effect. If not, observers can be skipped. */
+  /** Whether any event at the current simulated time had an effect. If none had, the checks for outages can be skipped. */
   readonly hasChanged: boolean;
-  /** Makes the next step count as a change, because the state was modified outside an event. */
+  /** Makes the next clock step set `hasChanged`, for simulated state that was modified outside an event. */
   readonly markChanged: () => void;
   /** Runs all events of the next point in time. False if the queue is empty. */
   readonly step: () => boolean;
-  /** The time of the next event, if any. */
   readonly next: () => number | undefined;
 }
 
@@ -23,7 +22,7 @@ export const NO_EFFECT = Symbol('idle');
 export const EVENT_RANK = { world: 0, network: 1, control: 2, plan: 3, late: 4 } as const;
 
 /** The events of one time and rank, in the order of insertion. */
-interface Slot {
+interface SimultaneousEvents {
   readonly time: number;
   /** Time and rank as one sort key. There are fewer than eight ranks. */
   readonly order: number;
@@ -32,8 +31,8 @@ interface Slot {
 }
 
 export function startClock(): Clock {
-  /** Sorted with the next slot last. The queue stays short, so inserting into an array is cheap. */
-  const due: Slot[] = [];
+  /** The pending events, sorted with the earliest last. The queue stays short, so inserting into an array is cheap. */
+  const due: SimultaneousEvents[] = [];
   let isMarked = false;
 
   // `now` is a field instead of a getter, because it is read very often.
@@ -63,7 +62,7 @@ export function startClock(): Clock {
       clock.now = first.time;
       clock.hasChanged = isMarked;
       isMarked = false;
-      for (let slot: Slot | undefined = first; slot?.time === clock.now; slot = due.at(-1)) {
+      for (let slot: SimultaneousEvents | undefined = first; slot?.time === clock.now; slot = due.at(-1)) {
         const event = slot.events[slot.done++]!;
         if (slot.done === slot.events.length) due.pop();
         if (event() !== NO_EFFECT) clock.hasChanged = true;

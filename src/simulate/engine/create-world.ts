@@ -160,7 +160,7 @@ export function createWorld(inventory: Inventory, population: Population, choice
     inventory: now,
     before: inventory,
     reconfigure(next, closed, by) {
-      const before = rotation.balancers().filter(({ name, traits }) => traits.reloads && isChangedInPlace(name, current, next));
+      const before = rotation.balancers().filter(({ name, traits }) => traits.reloads && isBalancerReconfigured(name, current, next));
       current = next;
       workloads.reloadBudgets(next);
       rotation.reread(next, closed, by);
@@ -183,12 +183,12 @@ export function createWorld(inventory: Inventory, population: Population, choice
 }
 
 /** Whether the settings of a load balancer differ while it stays on the same machines. */
-function isChangedInPlace(name: string, before: Inventory, after: Inventory): boolean {
+function isBalancerReconfigured(name: string, before: Inventory, after: Inventory): boolean {
   const [old, next] = [balancerNamed(before, name), balancerNamed(after, name)];
   return old !== next && !(old && next && isBalancerRelocated(old, next));
 }
 
-/** The API client of each node class, in the version that the plan has upgraded it to. */
+/** Tracks how the API clients (kubelet, kube-proxy) of each group of equivalent nodes behave as the plan upgrades them. */
 function trackClientUpgrades(population: Population) {
   const upgraded = new Map<string, ClientTraits>();
   const upgrade: World['upgrade'] = (component, classes, traits) => {

@@ -5,11 +5,11 @@ import type { Interval } from './ledger.js';
 /** Impacts that may occur but that the simulation cannot confirm. Their certainty is at most `possible`. */
 export interface Exposures {
   readonly all: readonly Interval[];
-  /** Opens an interval, unless one with its key is open. Returns the function that ends it. */
+  /** Records the start of a possible outage, unless one with the same key is in progress. Returns the function that ends it. */
   readonly expose: (interval: Interval) => (why: Cause) => void;
 }
 
-/** An interval for `expose`. By default it is total, exact and endless. */
+/** Builds the record of an outage that the simulation cannot confirm. By default, the outage is total and never ends. */
 export function possibleImpact(fields: Pick<Interval, 'kind' | 'key' | 'nodes' | 'from' | 'causes'> & Partial<Interval>): Interval {
   return { class: {}, exact: true, to: null, fraction: 1, pinned: false, exposure: true, ...fields };
 }

@@ -5,10 +5,10 @@ import { type Cause, type ClassKey, type Impact, IMPACT_KINDS, type ImpactKind }
 import { groupBy } from '../../model/group-by.js';
 import type { Mutable } from '../../model/values.js';
 
-/** One interval of an impact in one run. `Impact` documents the fields that the two share. */
+/** A period of an outage or other impact in one simulation run. `Impact` documents the fields that the two types share. */
 export interface Interval {
   readonly kind: ImpactKind;
-  /** Distinguishes simultaneous impacts of one kind. Intervals with the same key form a lane. */
+  /** Identifies what is affected, among impacts of one kind. The intervals with the same kind and key are called a lane. */
   readonly key: string;
   readonly class: ClassKey;
   readonly nodes: number;
@@ -27,21 +27,21 @@ export interface Interval {
   readonly refused?: string;
   /** No other pod can take over: the workload has one replica, or can run on only one node. */
   readonly alone?: true;
-  /** The interval is dropped if it ends by itself. */
+  /** Set if the impact is discarded when it ends by itself, without an event that ends it. */
   readonly onlyIfEndless?: true;
   /** For DNS: the share of lookups that still fail after the resolver's retries. */
   readonly afterRetries?: Impact['afterRetries'];
 }
 
-/** Identifies an impact across runs by what it affects, regardless of time. */
+/** The key (called a lane) that identifies the same impact in different runs: its kind and what it affects, regardless of time. */
 export const laneOf = ({ kind, key, exposure }: Interval): string => `${kind}|${key}|${exposure}`;
 
-/** The intervals of a run, grouped by lane and in time order. */
+/** Groups the impact intervals of a run by their kind and what they affect. Each group is in time order. */
 export const groupByLane = memoize(
   (intervals: readonly Interval[]): ReadonlyMap<string, readonly Interval[]> => groupBy(intervals, laneOf),
 );
 
-/** Whether a lane has the same times and fractions in two runs. */
+/** Whether two lists of impact intervals have the same start times, end times and affected fractions. */
 export const areSameIntervals = (some: readonly Interval[], others: readonly Interval[]): boolean =>
   some.length === others.length &&
   some.every(({ from, to, fraction, pinned }, index) => {
@@ -51,16 +51,16 @@ export const areSameIntervals = (some: readonly Interval[], others: readonly Int
 
 type OpenInterval = Mutable<Interval>;
 
-/** The current state of one lane. By default, an impact is total, exact, confirmed and not about particular nodes. */
+/** The current extent and causes of one impact. By default, it is total, exact, confirmed and not about particular nodes. */
 export type LedgerEntry = Partial<Omit<Interval, 'kind' | 'key' | 'from' | 'to' | 'endedBy'>> & Pick<Interval, 'causes'>;
 
 /** Records impacts while a run is simulated. */
 export interface Ledger {
-  /** Sets the current impact of a lane, or ends it with `null`. A changed fraction, target or cause starts a new interval. */
+  /** Records the current state of an impact, or ends it with `null`. A changed fraction, target or cause starts a new interval. */
   readonly state: (kind: ImpactKind, key: string, impact: LedgerEntry | null, endedBy?: Cause) => void;
-  /** Returns the open intervals, and leaves them out from now on unless they get worse or have a new cause. Call it before the plan. */
+  /** Returns the outages that exist before the plan starts, and omits them from the results unless they worsen or get a new cause. */
   readonly takeInitial: () => readonly Interval[];
-  /** Returns all intervals. Those still open have `to: null`. */
+  /** Returns all impact intervals that the run has recorded. Those that have not ended have `to: null`. */
   readonly close: () => readonly Interval[];
 }
 
@@ -68,14 +68,14 @@ export interface Ledger {
 const EPSILON = 1e-6;
 
 export function createLedger(now: () => number): Ledger {
-  /** Open intervals are mutated in place. */
+  /** The impacts in progress, by kind and key. Their intervals are mutated in place. */
   const open = new Map<ImpactKind, Map<string, OpenInterval>>(IMPACT_KINDS.map((kind) => [kind, new Map()]));
   const done: Interval[] = [];
   const initial = new Set<Interval>();
   const allOpen = (): OpenInterval[] => [...open.values()].flatMap((lanes) => [...lanes.values()]);
   /**
-   * An interval continues if causes are only appended. Other causes, or more affected nodes, start a new one. Nodes that recover early stay
-   * counted: an interval gives the number affected at its start.
+   * Whether an impact's new state extends its current interval. Appended causes do, while other causes or more affected nodes start a new
+   * interval. Nodes that recover early stay counted: an interval gives the number affected at its start.
    */
   function continues(before: Interval, impact: LedgerEntry): boolean {
     if (

@@ -1,8 +1,7 @@
 import type { Assumption } from '../../model/timeline.js';
 
-/** What a run assumes without exploring alternatives. */
 export interface RunAssumptions {
-  /** Records each fact once. */
+  /** Records an assumption for the report, unless one about the same fact is already recorded. */
   readonly assume: (assumption: Omit<Assumption, 'explored'>) => void;
   readonly all: readonly Assumption[];
 }

@@ -17,17 +17,17 @@ import { createWorld } from './create-world.js';
 export interface Run {
   readonly scenario: Scenario;
   readonly asked: readonly Dimension[];
-  /** The chosen option of each dimension. */
+  /** The index of the value that this run chose for each unknown fact or duration, by key. */
   readonly taken: ReadonlyMap<string, number>;
   readonly steps: readonly TimelineStep[];
-  /** When the last step, with its gates and its wait, ended. */
+  /** The time at which the plan ended, including the health checks and the pause after its last step. */
   readonly end: number;
   /** The number of clock steps. It measures the work, and must not depend on the number of equivalent nodes. */
   readonly events: number;
   readonly intervals: readonly Interval[];
   /** The outages that precede the plan. They are not among `intervals`. */
   readonly initial: readonly Interval[];
-  /** See `FreeResources.headroom`. */
+  /** The smallest free share of a node's resource after a pod moved there. See `FreeResources.headroom`. */
   readonly headroom: number;
   readonly assumed: readonly Assumption[];
   /** The API server with the most kubelet connections. Only set for the likely scenario. */
@@ -38,7 +38,7 @@ export interface Run {
   readonly stuck?: PlanBlocker;
   /** The expected number of nodes whose kube-proxy is connected to each API server at the start. */
   readonly shares: ReadonlyMap<string, number>;
-  /** Only with `tracksRedundancy`: when each service had no spare copy, and what is left changed at the end. */
+  /** The periods in which each service had no redundant replica. Like `left`, only recorded with `tracksRedundancy`. */
   readonly spare?: readonly Spare[];
   readonly left?: LeftoverState;
   /** When clients detected that their connection was dead. */
@@ -55,7 +55,7 @@ export interface LeftoverState {
   readonly dnsPods?: { readonly run: number; readonly of: number };
 }
 
-/** A guard against endless loops. No plan that the schema accepts comes near it. */
+/** The maximum number of clock steps in a run, as a guard against endless loops. No plan that the schema accepts comes near it. */
 const MAX_EVENTS = 2_000_000;
 
 /** Simulates one scenario of a plan. Pure and deterministic. The callback that `watch` returns runs after each step of the clock. */

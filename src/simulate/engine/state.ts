@@ -11,7 +11,7 @@ import { buildPopulation } from '../nodes/build-population.js';
 import { createWorld } from './create-world.js';
 import { describePod } from '../workload/pod-names.js';
 
-/** The nodes that a step has down at a time. For merged batches, these are the nodes of the current round. */
+/** The nodes that are down at time `at` because of a step. If the step stands for several batches, those of the batch in progress. */
 function listStoppedNodes({ parts, nodeCount, from, to, rounds = 1, turn = nodeCount }: TimelineStep, at: number): State['hosts'] {
   const roundDuration = (to - from) / rounds;
   const round = Math.floor((at - from) / roundDuration);
@@ -28,11 +28,11 @@ function listStoppedNodes({ parts, nodeCount, from, to, rounds = 1, turn = nodeC
   return names.map((name) => ({ name, up: false, serving: false, since: from + round * roundDuration }));
 }
 
-/** One run that is simulated as far as needed, and whose earlier states are kept. */
+/** A simulation that advances on demand and keeps its history, so that the cluster's state at any time can be queried. */
 export interface Replay {
   /** The state `at` milliseconds after the start of the plan. The result does not depend on earlier calls. */
   readonly stateAt: (at: number) => State;
-  /** Simulates the next events ahead of need; false once the run has ended. */
+  /** Simulates the events of the next point in time, before a query needs them. Returns false once the simulation has ended. */
   readonly advance: () => boolean;
 }
 
@@ -71,7 +71,7 @@ export function createReplay(inventory: Inventory, plan: Plan, scenario: Scenari
 /** The pod that had each address last. It is kept after the pod is gone, because stale clients still use the address. */
 type PodsByAddress = Map<string, Pick<SeenEndpoint, 'pod' | 'host'>>;
 
-/** The state now, without the stopped nodes that are not simulated individually. */
+/** A snapshot of the simulated hosts, load balancers, etcd, DNS and API clients. Omits nodes that are only simulated as a group. */
 function captureState(world: World, execution: PlanExecution, hostNames: readonly string[], dnsPods: PodsByAddress): State {
   const { machines, rotation, connections, etcd } = world;
   const { dns } = world.workloads;

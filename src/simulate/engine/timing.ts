@@ -44,7 +44,7 @@ export const RETRY_PERIOD = 2 * s;
 
 /** How long an endpoint change takes to reach kube-proxy: the EndpointSlice controller plus `minSyncPeriod` of 1 s. An estimate. */
 export const ENDPOINTS_LAG = 1 * s;
-/** How much later than its timestamps say a new pod may get requests: they have whole seconds, and kube-proxy follows after the lag. */
+/** How long after its Ready timestamp a new pod may first get requests: 1 s for rounding, plus the time for kube-proxy to update. */
 export const POD_HANDOVER_MARGIN = 1 * s + ENDPOINTS_LAG;
 /** CoreDNS's `health { lameduck 5s }` of kubeadm's default Corefile (kubernetes 1.17 and later). */
 export const LAMEDUCK = 5 * s;

@@ -41,7 +41,7 @@ export interface World {
   readonly nodeState: NodeState;
   readonly labels: NodeLabels;
   readonly objects: ObjectChanges;
-  /** Group nodes that are down. Individually simulated hosts are in `machines`. */
+  /** The nodes that are down, among those simulated as a group of equivalent nodes. Individually simulated hosts are in `machines`. */
   readonly downNodes: DownNodes;
   readonly stoppedKubelets: StoppedKubelets[];
   /** Hosts that a step has started, whose kubelet it has restarted, or that it has marked as out of service. */
@@ -49,10 +49,10 @@ export interface World {
   /** Processes that a step has stopped and no step has started again. */
   readonly stoppedProcesses: StoppedProcess[];
   readonly ledger: Ledger;
-  /** Impacts whose certainty is at most `possible`. */
+  /** Returns the outages that may occur but that the simulation cannot confirm. */
   readonly exposures: () => readonly Interval[];
   readonly expose: Exposures['expose'];
-  /** Reports restarted kubelets, which have dropped any broken connection. */
+  /** Tells the simulation that kubelets have restarted, and so have dropped any broken connection to the API server. */
   readonly kubeletsRestarted: (who: ClientSelection, cause: Cause) => void;
   /** How long a node may be silent before it is marked NotReady. */
   readonly grace: number;

@@ -9,10 +9,10 @@ import type { Run } from '../engine/run.js';
 import type { Work } from './work.js';
 import { causeSignature } from '../results/worst-case.js';
 
-/** The precision of the search, in milliseconds. */
+/** How precisely bisection locates the duration at which a plan's outcome changes, in milliseconds. */
 const THRESHOLD_PRECISION = 1000;
 
-/** `ranges`: the number of duration ranges. `turned`: whether all were searched for thresholds. */
+/** The simulated scenarios after bisection, with the number of uncertain durations (`ranges`) and whether all were bisected (`turned`). */
 export interface BisectedExploration extends Exploration {
   readonly ranges: number;
   readonly turned: boolean;
@@ -23,8 +23,8 @@ interface DurationSample {
   readonly run: Run;
 }
 
-/** Two values of a duration range (`whole`), and the part that still contains a threshold (`between`). */
-interface Segment {
+/** A bisection in progress: two values of a duration (`whole`), and the narrower pair between which the outcome changes (`between`). */
+interface BisectionRange {
   readonly dimension: Dimension;
   readonly whole: readonly [DurationSample, DurationSample];
   readonly between: readonly [DurationSample, DurationSample];
@@ -46,7 +46,7 @@ export function* bisectTimeRanges(base: Exploration, inventory: Inventory, plan:
     values!.map((_, option) => job({ ...LIKELY_SCENARIO, picks: new Map([[key, option]]) })),
   );
   let at = 0;
-  let open = ranges.flatMap((dimension): Segment[] => {
+  let open = ranges.flatMap((dimension): BisectionRange[] => {
     const points = dimension.values!.map((time): DurationSample => ({ time, run: ends[at++]! })).sort((a, b) => a.time - b.time);
     return points.slice(1).map((point, index) => ({ dimension, whole: [points[index]!, point], between: [points[index]!, point] }));
   });
@@ -67,23 +67,23 @@ export function* bisectTimeRanges(base: Exploration, inventory: Inventory, plan:
     });
   }
 
-  /** Returns what is left to bisect. Once a threshold is located, the search continues above it. */
-  function narrowSegment(segment: Segment): Segment[] {
+  /** Returns the part of a duration range that is left to bisect. Once a change of outcome is located, the search continues above it. */
+  function narrowSegment(segment: BisectionRange): BisectionRange[] {
     const { dimension, whole, between } = segment;
     const [low, high] = between;
     if (summarizeOutcome(low.run) === summarizeOutcome(high.run)) return [];
     if (high.time - low.time > THRESHOLD_PRECISION) return [segment];
     thresholds.set(dimension, [...(thresholds.get(dimension) ?? []), low, high]);
-    for (const lane of new Set([...summarizeLanes(low.run).keys(), ...summarizeLanes(high.run).keys()]))
-      if (summarizeLanes(low.run).get(lane) !== summarizeLanes(high.run).get(lane))
+    for (const lane of new Set([...summarizeImpacts(low.run).keys(), ...summarizeImpacts(high.run).keys()]))
+      if (summarizeImpacts(low.run).get(lane) !== summarizeImpacts(high.run).get(lane))
         lanes.set(lane, (lanes.get(lane) ?? new Set()).add(dimension.key));
     return high === whole[1] ? [] : narrowSegment({ dimension, whole: [high, whole[1]], between: [high, whole[1]] });
   }
   return { ...addThresholdRuns(base, thresholds, lanes), ranges: rangeCount, turned: open.length === 0 };
 }
 
-/** The outcome of each lane without its times: the fraction and causes of each interval. */
-const summarizeLanes = memoize(
+/** Summarizes each impact of a run without its times, as the affected fractions and causes, so that runs can be compared. */
+const summarizeImpacts = memoize(
   (run: Run): ReadonlyMap<string, string> =>
     new Map(
       [...groupByLane(run.intervals)].map(([lane, intervals]) => [
@@ -93,7 +93,7 @@ const summarizeLanes = memoize(
     ),
 );
 const summarizeOutcome = memoize((run: Run): string =>
-  [...summarizeLanes(run)]
+  [...summarizeImpacts(run)]
     .map(([lane, text]) => `${lane}\n${text}`)
     .sort()
     .join('\n\n'),

@@ -1,23 +1,23 @@
 import { cached } from '../../model/cached.js';
 import type { Dimension } from '../engine/choices.js';
 
-/** The option of each dimension. An absent dimension takes its likely option. */
+/** A scenario, as the index of the value chosen for each unknown fact or duration. An absent unknown has its most likely value. */
 export type OptionVector = ReadonlyMap<string, number>;
 
-/** Dimensions whose options are to be run in every combination. */
+/** A set of unknown facts and durations whose values must be simulated in every combination. */
 export type CoverageTarget = readonly Dimension[];
 
-/** Targets with more combinations are skipped. */
+/** The most value combinations that a set of unknowns may have for the covering array to include it. Larger sets are skipped. */
 export const MAX_COMBINATIONS = 4096;
 
 export const countCombinations = (target: CoverageTarget): number => target.reduce((product, { options }) => product * options.length, 1);
 
 export const optionInVector = (vector: OptionVector, { key, likely }: Dimension): number => vector.get(key) ?? likely;
 
-/** Maps a target to the index of the combination that each existing vector covers. */
+/** Given a set of unknowns, returns the index of the combination of their values that each simulated scenario has. */
 export type CoverageIndex = (target: CoverageTarget) => readonly number[];
 
-/** Looks up each dimension in the vectors once, however many targets contain it. */
+/** Builds a lookup of the value combinations that the given scenarios cover. It caches the values of each unknown. */
 export function indexCoverage(vectors: readonly OptionVector[]): CoverageIndex {
   const columns = new Map<string, readonly number[]>();
   const columnOf = (dimension: Dimension) =>
@@ -40,8 +40,8 @@ function combinationIndex(target: CoverageTarget, vector: OptionVector): number 
 }
 
 /**
- * Greedily builds at most `maxVectors` vectors that, with the existing ones, cover all targets. Disjoint targets share vectors, so about as
- * many are needed as the largest target has combinations. `shuffle` decides what is left out at that limit.
+ * Greedily builds at most `maxVectors` scenarios that, with the existing ones, cover every value combination of each set of unknowns in
+ * `targets`. Disjoint sets share scenarios, so the largest set decides their number. `shuffle` decides what is left out at the limit.
  */
 export function buildCoveringArray(
   targets: readonly CoverageTarget[],
@@ -74,7 +74,7 @@ export function buildCoveringArray(
 export const isTargetCovered = (target: CoverageTarget, existing: CoverageIndex): boolean =>
   new Set(existing(target)).size === countCombinations(target);
 
-/** Writes into a vector the first of some combinations that does not conflict with the options there. */
+/** Adds to a partly built scenario (`vector`) the first value combination in `indexes` that agrees with the values that it has. */
 function placeFirstCompatible(target: CoverageTarget, indexes: Iterable<number>, vector: Map<string, number>): void {
   if (target.every(({ key }) => vector.has(key))) return;
   let stride = countCombinations(target);

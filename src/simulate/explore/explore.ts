@@ -2,7 +2,7 @@ import { cached } from '../../model/cached.js';
 import { uniqueBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
-import { type Dimension, LIKELY_SCENARIO, type Scenario, singleFactPicks } from '../engine/choices.js';
+import { type Dimension, LIKELY_SCENARIO, type Scenario, varyOneFactAtATime } from '../engine/choices.js';
 import {
   countCombinations,
   buildCoveringArray,
@@ -12,52 +12,52 @@ import {
   optionInVector,
   type OptionVector,
 } from './covering-array.js';
-import { differingDimensions, createInfluence, type Influence, toOptionVector } from './influence.js';
+import { differingDimensions, createInfluence, type Influence, nonDefaultChoices } from './influence.js';
 import type { Run } from '../engine/run.js';
 import { seededShuffler } from './shuffle.js';
 import type { Work } from './work.js';
 
-/** All runs, the likely one first, and what they cover. */
+/** The simulation runs of a plan, with the most likely scenario first, and which combinations of unknown values they cover. */
 export interface Exploration {
   readonly likely: Run;
   readonly runs: readonly Run[];
   readonly dimensions: ReadonlyMap<string, Dimension>;
-  /** Whether all combinations were run: of all unknowns or, if `factorised`, of those that affect the same lane. */
+  /** Whether every combination of values was simulated: of all unknowns or, if `factorised`, of those that affect the same impact. */
   readonly exhaustive: boolean;
   readonly factorised: boolean;
-  /** Whether all combinations of the unknowns that affect a lane were run. */
+  /** Whether every combination of the unknowns that affect one impact (identified by `lane`) was simulated. */
   readonly covers: (lane: string) => boolean;
-  /** The unknowns that were seen to affect a lane. Undefined if the full product was run. */
+  /** The unknowns that were seen to affect one impact (identified by `lane`). Undefined if all combinations of all unknowns were run. */
   readonly depends: (lane: string) => ReadonlySet<string> | undefined;
   /** Whether the scenarios with all minimum and all maximum durations were run. */
   readonly extremes?: boolean;
-  /** Set if a seed selected the combinations of a non-exhaustive exploration. */
+  /** The random seed that selected the scenarios to simulate, if there were too many to simulate all. */
   readonly seed?: number;
   /** How many scenarios were simulated on a sample of the workloads in order to choose `runs`. */
   readonly screened?: number;
-  /** When the plan ends with minimum durations, if none of `runs` has them. */
+  /** The plan's total time with every duration at its minimum, if that scenario is not among `runs`. */
   readonly shortest?: number;
 }
 
-/** Up to this many unknowns, every pair of options is run. Beyond it, each option is run at least once. */
+/** Up to this many unknown facts and durations, every pair of their values is simulated. With more, each value is run at least once. */
 const MAX_PAIRED_UNKNOWNS = 40;
 
-/** Learning which unknowns interact takes about this many runs, so a smaller product is run in full. The project's own figure. */
-const SMALL_PRODUCT = 32;
+/** Up to this many scenarios, all are simulated, since learning which unknowns interact takes about as many runs. Our own figure. */
+const FEW_SCENARIOS = 32;
 
 export interface ExploreOptions {
   /** Varies the selection of scenarios if they exceed the limit of runs. */
   readonly seed?: number | undefined;
-  /** `product` runs the full product whenever it fits, and `factorised` never does. */
+  /** Forces a strategy: `product` simulates all combinations if they fit, and `factorised` combines only unknowns that interact. */
   readonly always?: 'factorised' | 'product';
 }
 
 /** The runs of one search, and the unknowns that arose in them. */
-interface Search extends Pick<Exploration, 'likely' | 'runs' | 'dimensions'> {
+interface ScenarioSearch extends Pick<Exploration, 'likely' | 'runs' | 'dimensions'> {
   readonly simulate: (scenarios: readonly Scenario[]) => Work<readonly Run[]>;
 }
 
-export function continueSearch(inventory: Inventory, plan: Plan, earlier: Omit<Search, 'simulate'>): Search {
+export function continueSearch(inventory: Inventory, plan: Plan, earlier: Omit<ScenarioSearch, 'simulate'>): ScenarioSearch {
   const [{ likely }, runs, dimensions] = [earlier, [...earlier.runs], new Map(earlier.dimensions)];
   function* simulate(scenarios: readonly Scenario[]): Work<readonly Run[]> {
     const made = yield scenarios.map((scenario) => ({ inventory, plan, scenario }));
@@ -71,8 +71,8 @@ export function continueSearch(inventory: Inventory, plan: Plan, earlier: Omit<S
 }
 
 /**
- * Runs the likely scenario and then, within `limit`, the combinations of the unknowns. A product that fits is run in full, unless half as
- * many factorised runs cover all lanes and the end of the plan. A larger product is always factorised. Deterministic.
+ * Simulates the most likely scenario, then other values of the unknowns in at most `limit` runs. All combinations are run if they fit,
+ * unless half as many runs cover every impact and the plan's end. Otherwise only unknowns that interact are combined. Deterministic.
  */
 export function* explore(inventory: Inventory, plan: Plan, limit: number, { seed, always }: ExploreOptions = {}): Work<Exploration> {
   const likely = (yield [{ inventory, plan, scenario: LIKELY_SCENARIO }])[0]!;
@@ -80,7 +80,7 @@ export function* explore(inventory: Inventory, plan: Plan, limit: number, { seed
   const start = { likely, runs: [likely], dimensions: new Map(likely.asked.map((dimension) => [dimension.key, dimension])) };
   const search = continueSearch(inventory, plan, start);
   if (always !== 'factorised' && product <= limit) {
-    if (always !== 'product' && product > SMALL_PRODUCT) {
+    if (always !== 'product' && product > FEW_SCENARIOS) {
       const shorter = yield* factorise(
         continueSearch(inventory, plan, start),
         product >> 1,
@@ -90,17 +90,17 @@ export function* explore(inventory: Inventory, plan: Plan, limit: number, { seed
       if (shorter.exhaustive) return shorter;
     }
     const { runs, dimensions } = search;
-    if (yield* runFullProduct(search, limit))
+    if (yield* runAllCombinations(search, limit))
       return { likely, runs, dimensions, exhaustive: true, factorised: false, covers: () => true, depends: () => undefined };
   }
   return yield* factorise(search, limit, createInfluence({ tracksEnd: false }), seed);
 }
 
-/** Runs the full product breadth-first, or returns false at the limit. An unknown is only varied in scenarios in which it arises. */
-function* runFullProduct({ likely, runs, simulate }: Search, limit: number): Work<boolean> {
+/** Simulates all combinations of the unknowns breadth-first, or returns false at `limit`. Each is varied only in runs that need it. */
+function* runAllCombinations({ likely, runs, simulate }: ScenarioSearch, limit: number): Work<boolean> {
   let level: { run: Run; after: number }[] = [{ run: likely, after: 0 }];
   while (level.length > 0) {
-    const candidates = level.flatMap(({ run, after }) => listDeviations(run, after));
+    const candidates = level.flatMap(({ run, after }) => varyOneMoreUnknown(run, after));
     if (runs.length + candidates.length > limit) return false;
     const made = yield* simulate(candidates.map(({ scenario }) => scenario));
     level = made.map((run, index) => ({ run, after: candidates[index]!.position + 1 }));
@@ -108,8 +108,8 @@ function* runFullProduct({ likely, runs, simulate }: Search, limit: number): Wor
   return true;
 }
 
-/** The scenarios with one more deviation, at position `after` or later, so that each combination is generated once. */
-function listDeviations(run: Run, after: number): { scenario: Scenario; position: number }[] {
+/** The scenarios that change one more unknown than `run` does, at position `after` or later so that none is generated twice. */
+function varyOneMoreUnknown(run: Run, after: number): { scenario: Scenario; position: number }[] {
   return run.asked.flatMap((dimension, position) => {
     if (position < after || run.scenario.picks.has(dimension.key)) return [];
     return dimension.options.flatMap((_, option) =>
@@ -121,18 +121,18 @@ function listDeviations(run: Run, after: number): { scenario: Scenario; position
 }
 
 /**
- * Varies unknowns that affect no common lane in the same runs. Dependencies are learned, starting from all pairs of unknowns. If a lane
- * differs between two runs that agree on its known dependencies, the responsible unknown is found and added. All combinations of a lane's
- * dependencies are run with each option of every other unknown, until nothing new appears. The search misses a lane that changes only if
- * two unknowns change together under one combination of others.
+ * Explores scenarios in fewer runs by combining only the unknowns that affect the same impact. It starts from all pairs of unknowns. If an
+ * impact differs between two runs that agree on its known dependencies, the responsible unknown is found and added. All combinations of an
+ * impact's dependencies are run with each value of every other unknown, until nothing new appears. The search misses an impact that changes
+ * only if two unknowns change together under one combination of others.
  */
 function* factorise(
-  { likely, runs, dimensions, simulate }: Search,
+  { likely, runs, dimensions, simulate }: ScenarioSearch,
   limit: number,
   influence: Influence,
   seed: number | undefined,
 ): Work<Exploration> {
-  // Likely options are fixed too, because which one is likely can depend on other choices.
+  // The scenario sets every unknown explicitly, because the most likely value of one can depend on the values of others.
   const toScenario = (vector: OptionVector): Scenario => ({
     picks: new Map([...dimensions.values()].map((dimension) => [dimension.key, optionInVector(vector, dimension)])),
     bias: 'likely',
@@ -143,11 +143,11 @@ function* factorise(
   const learn = () => {
     for (; learnedRuns < runs.length; learnedRuns++) influence.learn(runs[learnedRuns]!);
   };
-  const coverage = () => indexCoverage(runs.map((run) => toOptionVector(run, dimensions)));
+  const coverage = () => indexCoverage(runs.map((run) => nonDefaultChoices(run, dimensions)));
   const runsLeft = () => limit - runs.length;
   const buildTarget = (keys: Iterable<string>): CoverageTarget => [...influence.closure(keys)].map((key) => dimensions.get(key)!);
 
-  /** A lane's dependencies, combined with each other unknown in turn. */
+  /** The sets of unknowns to simulate in every combination for one impact: those that affect it, plus each other unknown in turn. */
   const buildLaneTargets = (lane: string): CoverageTarget[] => {
     const own = buildTarget(influence.of(lane));
     const others = [...dimensions.values()].filter((dimension) => !own.includes(dimension));
@@ -160,7 +160,7 @@ function* factorise(
     if (all.length > MAX_PAIRED_UNKNOWNS) return all.map((dimension) => [dimension]);
     return all.flatMap((one, index) => all.slice(index + 1).map((other) => [one, other]));
   };
-  /** One lane for each distinct set of dependencies. */
+  /** The keys of the impacts, keeping only one of those that depend on the same set of unknowns. */
   const distinctLanes = () => uniqueBy(influence.lanes(), (lane) => [...influence.of(lane)].sort().join('\n'));
   const allTargets = () => [...distinctLanes().flatMap(buildLaneTargets), ...pairs()];
 
@@ -170,7 +170,7 @@ function* factorise(
       { picks: new Map(), bias: 'least' },
       { picks: new Map(), bias: 'most' },
     ]);
-  const singleFacts = singleFactPicks(likely.asked);
+  const singleFacts = varyOneFactAtATime(likely.asked);
   const first = Math.max(0, Math.floor(runsLeft() / 2));
   if (shuffle && singleFacts.length > first) usedSeed = seed;
   yield* simulate((usedSeed === undefined ? singleFacts : shuffle!(singleFacts)).slice(0, first).map(toScenario));
@@ -178,13 +178,13 @@ function* factorise(
   for (;;) {
     for (let conflict = influence.conflict(); conflict && runsLeft() > 0; conflict = influence.conflict()) {
       const { lane, one, other } = conflict;
-      // Bisects the differences between the two runs to find the unknown that changes the lane.
+      // Bisects the differences between the two runs to find the unknown that changes the impact.
       const steps = differingDimensions(one, other, dimensions);
       let [lastSame, firstDifferent] = [0, steps.length];
       while (firstDifferent - lastSame > 1 && runsLeft() > 0) {
         const half = (lastSame + firstDifferent) >> 1;
         const picks = new Map([
-          ...toOptionVector(one, dimensions),
+          ...nonDefaultChoices(one, dimensions),
           ...steps.slice(0, half).map(({ dimension, option }) => [dimension.key, option] as const),
         ]);
         const [run] = yield* simulate([toScenario(picks)]);
@@ -198,7 +198,7 @@ function* factorise(
     if (influence.conflict()) break;
     const before = coverage();
     let vectors = buildCoveringArray(allTargets(), before, runsLeft());
-    // The seed only matters if the targets need more runs than are left.
+    // The scenarios are shuffled with the seed only if covering all combinations needs more runs than are left.
     if (shuffle && vectors.length > 0 && vectors.length === runsLeft()) {
       vectors = buildCoveringArray(allTargets(), before, runsLeft(), shuffle);
       usedSeed = seed;

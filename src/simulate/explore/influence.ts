@@ -3,18 +3,18 @@ import { type OptionVector, optionInVector } from './covering-array.js';
 import { areSameIntervals, groupByLane, NO_INTERVALS } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 
-/** Two runs that differ in a lane but agree on its known dependencies, so the lane depends on a further unknown. */
+/** Two runs in which an impact differs although they agree on all unknowns known to affect it, so a further unknown must affect it. */
 export interface InfluenceConflict {
   readonly lane: string;
   readonly one: Run;
   readonly other: Run;
 }
 
-/** The unknowns that each lane is known to depend on, learned from the runs so far. */
+/** Which unknown facts and durations affect each impact (identified by `lane`), as learned from the simulation runs so far. */
 export interface Influence {
   readonly lanes: () => readonly string[];
   readonly of: (lane: string) => ReadonlySet<string>;
-  /** The unknowns in `keys`, plus those that decide whether they arise. */
+  /** The unknowns in `keys`, plus the unknowns whose values decide whether a simulation needs the former at all. */
   readonly closure: (keys: Iterable<string>) => ReadonlySet<string>;
   readonly add: (lane: string, key: string) => void;
   readonly learn: (run: Run) => void;
@@ -22,11 +22,11 @@ export interface Influence {
   readonly isSame: (lane: string, one: Run, other: Run) => boolean;
 }
 
-const ASKED_LANE_PREFIX = 'asked\0';
-/** A pseudo-lane whose value is the end time of the plan and the step that blocks it. */
-const PLAN_END_LANE = '\0end';
+const UNKNOWN_USED_PREFIX = 'asked\0';
+/** The key under which the plan's end time and blocked step are tracked like an impact, to learn which unknowns affect them. */
+const PLAN_END_KEY = '\0end';
 
-/** A lane is assumed to depend on nothing until two runs contradict that. */
+/** Creates the tracker of which unknowns affect each impact. An impact is assumed to depend on none until two runs contradict that. */
 export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }): Influence {
   const runs: Run[] = [];
   const depends = new Map<string, Set<string>>();
@@ -34,14 +34,14 @@ export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }):
   const conflicts: InfluenceConflict[] = [];
 
   function isSame(lane: string, one: Run, other: Run): boolean {
-    if (lane === PLAN_END_LANE) return one.end === other.end && one.stuck?.step.id === other.stuck?.step.id;
-    // Whether an unknown arises is tracked like a lane, which finds the unknowns that it is conditional on.
-    if (lane.startsWith(ASKED_LANE_PREFIX))
-      return one.taken.has(lane.slice(ASKED_LANE_PREFIX.length)) === other.taken.has(lane.slice(ASKED_LANE_PREFIX.length));
+    if (lane === PLAN_END_KEY) return one.end === other.end && one.stuck?.step.id === other.stuck?.step.id;
+    // Whether a run needs an unknown is tracked like an impact, to find the other unknowns that decide that.
+    if (lane.startsWith(UNKNOWN_USED_PREFIX))
+      return one.taken.has(lane.slice(UNKNOWN_USED_PREFIX.length)) === other.taken.has(lane.slice(UNKNOWN_USED_PREFIX.length));
     return areSameIntervals(groupByLane(one.intervals).get(lane) ?? NO_INTERVALS, groupByLane(other.intervals).get(lane) ?? NO_INTERVALS);
   }
 
-  /** Indexes a run by its choices for the lane's dependencies, and records a conflict if a run with the same choices differs. */
+  /** Indexes a run by its values of the unknowns that affect an impact. Records a conflict if the same values gave another result. */
   function indexRun(lane: string, run: Run): boolean {
     const table = runsByChoices.get(lane)!;
     let signature = '';
@@ -62,11 +62,11 @@ export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }):
 
   return {
     isSame,
-    lanes: () => [...depends.keys()].filter((lane) => !lane.startsWith(ASKED_LANE_PREFIX)),
+    lanes: () => [...depends.keys()].filter((lane) => !lane.startsWith(UNKNOWN_USED_PREFIX)),
     closure(keys) {
       const all = new Set(keys);
-      // The loop also visits the keys that it adds.
-      for (const key of all) for (const under of depends.get(ASKED_LANE_PREFIX + key) ?? []) all.add(under);
+      // Computes the transitive closure: iterating over a Set also visits the keys that are added meanwhile.
+      for (const key of all) for (const under of depends.get(UNKNOWN_USED_PREFIX + key) ?? []) all.add(under);
       return all;
     },
     of: (lane) => depends.get(lane) ?? new Set(),
@@ -80,9 +80,9 @@ export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }):
       runs.push(run);
       for (const lane of known) indexRun(lane, run);
       for (const lane of [
-        ...(tracksEnd ? [PLAN_END_LANE] : []),
+        ...(tracksEnd ? [PLAN_END_KEY] : []),
         ...groupByLane(run.intervals).keys(),
-        ...[...run.taken.keys()].map((key) => ASKED_LANE_PREFIX + key),
+        ...[...run.taken.keys()].map((key) => UNKNOWN_USED_PREFIX + key),
       ]) {
         if (depends.has(lane)) continue;
         depends.set(lane, new Set());
@@ -93,7 +93,7 @@ export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }):
   };
 }
 
-/** The dimensions in which two runs differ, in the order in which they arose, with the option of `other`. */
+/** The unknown facts and durations whose values differ between two runs, in order of first use, each with its value in `other`. */
 export function differingDimensions(
   one: Run,
   other: Run,
@@ -107,8 +107,8 @@ export function differingDimensions(
   });
 }
 
-/** The choices of a run that are not the likely ones. */
-export function toOptionVector(run: Run, dimensions: ReadonlyMap<string, Dimension>): OptionVector {
+/** The values that a run chose for unknown facts and durations, where they differ from the most likely values. */
+export function nonDefaultChoices(run: Run, dimensions: ReadonlyMap<string, Dimension>): OptionVector {
   const full = new Map([...run.scenario.picks, ...run.taken]);
   for (const [key, option] of full) if (dimensions.get(key)?.likely === option) full.delete(key);
   return full;

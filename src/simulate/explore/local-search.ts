@@ -35,7 +35,6 @@ export function* searchAroundWorst<T extends Exploration>(base: T, inventory: In
   return { ...base, runs, dimensions };
 }
 
-/** The longest outage of each kind in a run, milliseconds. */
 const measureLongestOutages = memoize((run: Run): ReadonlyMap<ImpactKind, number> => {
   const totals = impactTotalsOf([run]);
   const lengthOf = (longest: number | null | undefined) => (longest === null ? Number.POSITIVE_INFINITY : (longest ?? 0));

@@ -10,24 +10,23 @@ interface DecisionNode {
 }
 
 export interface RunCache {
-  /** An earlier run that made all the choices that this job would make. */
+  /** Returns a cached simulation run that chose the same value for every unknown as the requested scenario would. */
   readonly get: (job: Job) => Run | undefined;
-  /** Stores the run of a job, and returns the run. */
   readonly set: (job: Job, run: Run) => Run;
 }
 
-/** One tree for each variant of a job. */
-type Roots = Record<string, DecisionNode | Run | undefined>;
+/** The decision trees of cached runs, one for each combination of a job's `watch` and `subset` options. */
+type CachedRunTrees = Record<string, DecisionNode | Run | undefined>;
 
-/** A run is determined by the choices that it makes, so scenarios that agree on those share one run. */
+/** Creates a cache of simulation runs. Scenarios share a run if they agree on all the unknowns that the run needed. */
 export function createRunCache(): RunCache {
-  const byPlan = memoize((_plan: object) => memoize((_inventory: object): Roots => ({})));
-  const rootsOf = ({ plan, inventory }: Job): Roots => byPlan(plan)(inventory);
+  const byPlan = memoize((_plan: object) => memoize((_inventory: object): CachedRunTrees => ({})));
+  const rootsOf = ({ plan, inventory }: Job): CachedRunTrees => byPlan(plan)(inventory);
   const variantKey = ({ watch, subset }: Job): string => `${watch} ${String(subset)}`;
   return {
     get(job) {
       const { scenario } = job;
-      // Times between the options are not in the tree.
+      // Scenarios with custom durations from bisection are not cached.
       if (scenario.times) return undefined;
       let at = rootsOf(job)[variantKey(job)];
       while (at && isDecisionNode(at)) at = at.after.get(chosenOption(scenario, at.asks));

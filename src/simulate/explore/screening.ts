@@ -12,7 +12,7 @@ import type { Exploration } from './explore.js';
 import type { Work } from './work.js';
 import { countMovablePods, reducePopulation } from './workload-sample.js';
 
-/** With fewer pods to move, simulating every scenario in full takes a few seconds at most (`npm run bench -- production`). */
+/** From this many movable pods, scenarios are first tried on a workload sample. Fewer take seconds (`npm run bench -- production`). */
 const MIN_SCREENED_PODS = 1000;
 
 const SHORTEST_SCENARIO: Scenario = { picks: new Map(), bias: 'least' };
@@ -38,7 +38,7 @@ export function* screenScenarios(
 ): Work<BisectedExploration | undefined> {
   const job = (scenario: Scenario) => ({ inventory, plan, scenario });
   const extremes = yield UNSCREENED_SCENARIOS.map(job);
-  if (mayStopAnywhere(extremes)) return undefined;
+  if (mayPlanStopEarly(extremes)) return undefined;
   const sample = yield* runOnSample(search);
   const sampleExtremes = yield UNSCREENED_SCENARIOS.map((scenario) => ({ ...job(scenario), subset: 'sample' as const }));
   const [core, shortest] = yield [
@@ -71,23 +71,23 @@ function* runOnSample<T>(work: Work<T>): Work<T> {
 }
 
 /** Whether a drain fails, or durations decide where the plan stops. Any single workload can then cut a run short and hide later outages. */
-const mayStopAnywhere = (runs: readonly Run[]): boolean =>
+const mayPlanStopEarly = (runs: readonly Run[]): boolean =>
   runs.some(({ stuck, steps, intervals }) => stuck?.failed || steps.length !== runs[0]!.steps.length || intervals.some(isFailedDrain));
 
 const isFailedDrain = ({ kind, endedBy }: Interval): boolean =>
   kind === 'drain-failed' || (kind === 'drain-blocked' && endedBy !== undefined);
 
-/** The scenario of `base` with another value of one fact. */
-interface Variation {
+/** A scenario that differs from the run `base` only in the value of the unknown fact `key`. */
+interface ScenarioVariation {
   readonly base: Run;
   readonly key: string;
   readonly scenario: Scenario;
 }
 
-/** Varies each fact that does not arise with the core workloads alone, in the first run in which it arises. */
-function varyWorkloadFacts(runs: readonly Run[], core: Run): Variation[] {
+/** One scenario for each alternative value of each unknown fact that `runs` need and the run with only essential workloads does not. */
+function varyWorkloadFacts(runs: readonly Run[], core: Run): ScenarioVariation[] {
   const seen = new Set(core.taken.keys());
-  const variations: Variation[] = [];
+  const variations: ScenarioVariation[] = [];
   for (const base of runs)
     for (const { key, kind, options, likely } of base.asked) {
       if (kind !== 'fact' || seen.has(key)) continue;
@@ -107,7 +107,7 @@ function collectDimensions(runs: readonly Run[], sample: Exploration): ReadonlyM
   return dimensions;
 }
 
-/** What a run shows that could be reported: the weight of each lane, each distinct cause in it, and a blocked plan. */
+/** Scores the reportable outcomes of a run for comparison: the size of each impact, each distinct cause of it, and a blocked plan. */
 const weighOutcomes = memoize(({ intervals, stuck }: Run): ReadonlyMap<string, number> => {
   const outcomes = new Map<string, number>();
   if (stuck) outcomes.set(`stuck ${stuck.step.id} ${stuck.gate}`, 1);
@@ -137,15 +137,16 @@ function selectWorstRuns(runs: readonly Run[], known: readonly Run[]): Run[] {
   return chosen;
 }
 
-const kindOf = (lane: string): string => lane.slice(0, lane.indexOf('|'));
+const impactKindOf = (lane: string): string => lane.slice(0, lane.indexOf('|'));
 
-/** The unknowns of each lane: those of the same lane or impact kind in the sample, and each fact that changes it in a full run. */
-function inferDependencies(sample: Exploration, variations: readonly Variation[], varied: readonly Run[]): Exploration['depends'] {
+/** Estimates which unknowns affect each impact: those found on the workload sample, and each fact that changes it with all workloads. */
+function inferDependencies(sample: Exploration, variations: readonly ScenarioVariation[], varied: readonly Run[]): Exploration['depends'] {
   const sampleLanes = new Set(sample.runs.flatMap(({ intervals }) => [...groupByLane(intervals).keys()]));
   const byKind = new Map<string, ReadonlySet<string>>();
-  for (const lane of sampleLanes) byKind.set(kindOf(lane), new Set([...(byKind.get(kindOf(lane)) ?? []), ...(sample.depends(lane) ?? [])]));
+  for (const lane of sampleLanes)
+    byKind.set(impactKindOf(lane), new Set([...(byKind.get(impactKindOf(lane)) ?? []), ...(sample.depends(lane) ?? [])]));
   return (lane) => {
-    const inSample = sampleLanes.has(lane) ? sample.depends(lane) : byKind.get(kindOf(lane));
+    const inSample = sampleLanes.has(lane) ? sample.depends(lane) : byKind.get(impactKindOf(lane));
     const changed = variations.filter(({ base }, index) => weighOutcomes(varied[index]!).get(lane) !== weighOutcomes(base).get(lane));
     return new Set([...(inSample ?? []), ...changed.map(({ key }) => key)]);
   };

@@ -1,4 +1,3 @@
-/** A shuffle whose sequence of permutations depends only on the seed. */
 export function seededShuffler(seed: number): <T>(list: readonly T[]) => T[] {
   // mulberry32 (Tommy Ettinger, public domain), which gives the same numbers on every platform.
   let state = seed >>> 0;

@@ -6,27 +6,26 @@ import { createRunCache } from './run-cache.js';
 import { simulateRun, type Run } from '../engine/run.js';
 import { buildPopulation } from '../nodes/build-population.js';
 
-/** A request for one run. Plain data, so that it can cross threads. */
+/** A request to simulate one scenario of a plan. Plain data, so that it can be sent to a worker thread. */
 export interface Job {
   readonly inventory: Inventory;
   readonly plan: Plan;
   readonly scenario: Scenario;
   /** The run also records lost redundancy, and the state of the cluster at the end of the plan. */
   readonly watch?: true;
-  /** Simulates only these workloads. */
   readonly subset?: WorkloadSubset;
 }
 
-/** A computation that yields batches of independent jobs and receives their runs in order, so the caller decides where they execute. */
+/** A generator that yields batches of simulation requests and receives their results in order, so the caller chooses the threads. */
 export type Work<T> = Generator<readonly Job[], T, readonly Run[]>;
 
-/** Jobs with the same inventory and plan share one population. */
+/** Simulates one requested scenario. Requests with the same inventory and plan share one model of the nodes and workloads. */
 export function simulateJob({ inventory, plan, scenario, watch, subset }: Job): Run {
   const population = buildPopulation(inventory, plan);
   return simulateRun(inventory, plan, scenario, subset ? reducePopulation(population, plan, subset) : population, watch ?? false);
 }
 
-/** Runs all jobs on this thread. */
+/** Runs every simulation that the generator requests on this thread, with caching, and returns the generator's result. */
 export function runToCompletion<T>(work: Work<T>): T {
   const cache = createRunCache();
   let step = work.next();
@@ -34,7 +33,7 @@ export function runToCompletion<T>(work: Work<T>): T {
   return step.value;
 }
 
-/** Answers the request for the likely scenario of a plan with a run that the caller has already. */
+/** Wraps a generator of simulation requests so that an existing `run` is reused for the plan's most likely scenario. */
 export function* withLikelyRun<T>(work: Work<T>, { inventory, plan }: Pick<Job, 'inventory' | 'plan'>, run: Run): Work<T> {
   const isKnown = (job: Job): boolean =>
     job.inventory === inventory && job.plan === plan && job.scenario === LIKELY_SCENARIO && !job.watch && !job.subset;

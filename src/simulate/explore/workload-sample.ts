@@ -20,7 +20,7 @@ import { dependencyWorkloads } from '../../kubernetes/dependencies/detect.js';
  */
 export type WorkloadSubset = 'core' | 'sample' | 'timing' | readonly string[];
 
-/** Our own choices: the workloads kept per profile, and the replica count from which workloads count as equivalent. */
+/** How many of each group of similar workloads the sample keeps, and the count from which replica counts are alike. Our own choices. */
 const WORKLOADS_PER_PROFILE = 2;
 const MANY_REPLICAS = 4;
 
@@ -32,12 +32,12 @@ export const countMovablePods = memoize(({ workloads, hosts }: Population): numb
 
 const reducedPopulations = memoize((_population: Population) => new Map<string, Population>());
 
-/** A population with only some of its workloads. The pods of the others stay where they are and keep their resources. */
+/** The simulated cluster with only a subset of its workloads. The pods of the others stay where they are and keep their resources. */
 export function reducePopulation(population: Population, plan: Plan, subset: WorkloadSubset): Population {
   const id = String(subset);
   const reduced =
     reducedPopulations(population).get(id) ??
-    restrictTo(population, [...coreWorkloads(population, plan), ...selectExtraWorkloads(population, subset)]);
+    restrictToWorkloads(population, [...coreWorkloads(population, plan), ...selectExtraWorkloads(population, subset)]);
   reducedPopulations(population).set(id, reduced);
   return reduced;
 }
@@ -61,7 +61,7 @@ function coreWorkloads({ inventory, workloads, services }: Population, plan: Pla
   return workloads.filter(({ key, label }) => keys.has(key) || webhookServices.has(label));
 }
 
-/** A drain lasts at least the longest preStop hook on its node and at most the longest grace period. After a reboot, DaemonSets start. */
+/** The workloads that decide each node's maintenance time: the longest preStop hook, the longest grace period, and a DaemonSet. */
 function slowestOnEachNode({ workloads }: Population): readonly WorkloadFacts[] {
   const movable = workloads.filter(({ kind }) => kind !== 'DaemonSet');
   const longestFirst = (timeOf: (facts: WorkloadFacts) => number): WorkloadFacts[] =>
@@ -93,7 +93,7 @@ const selectRepresentatives = memoize((population: Population): readonly Workloa
   });
 });
 
-/** Fields that identify a workload, or that `computeProfile` summarizes. Every other field distinguishes profiles. */
+/** The workload fields that are not compared verbatim when grouping similar workloads: names, and what `computeProfile` summarizes. */
 const SUMMARIZED_FIELDS: ReadonlySet<string> = new Set(
   'key label name namespace namespaceLabels scheduling labels pods replicas requests volumes images observedStart'.split(' '),
 );
@@ -132,7 +132,7 @@ const servicesByWorkload = memoize((services: readonly ServiceFacts[]): Readonly
 });
 
 /** Keeps the wanted workloads, those their scheduling depends on, and those that share a Service, budget or host port with them. */
-function restrictTo(population: Population, wanted: readonly WorkloadFacts[]): Population {
+function restrictToWorkloads(population: Population, wanted: readonly WorkloadFacts[]): Population {
   const chosen = withDependencies(allWorkloads(population.inventory), wanted);
   const services = new Set(chosen.flatMap(({ key }) => servicesByWorkload(population.services).get(key) ?? []));
   const keys = new Set([...chosen.map(({ key }) => key), ...[...services].flatMap(({ behind }) => behind)]);

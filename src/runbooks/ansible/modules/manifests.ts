@@ -1,6 +1,6 @@
 /** Manifests that a playbook applies, where they make a controller drain, upgrade or replace nodes. */
 import { PLATFORM_FILES } from '../../../registry/platforms/files.js';
-import { fromPlatforms, PLAN_GROUPS } from '../../../kubernetes/platforms/names.js';
+import { fromPlatforms, UPGRADE_PLAN_GROUPS } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, showUnknown, simpleCommands } from '../../../source/shell.js';
 import { stepOf } from '../../documents.js';
@@ -20,7 +20,7 @@ const CONTROLLED = new Set([...fromPlatforms(({ controller }) => controller?.kin
 function controlledKind(text: string): string | undefined {
   const kinds = [...text.matchAll(KIND)].map(([, kind]) => kind!);
   if (kinds.includes('CustomResourceDefinition')) return undefined;
-  return kinds.find((kind) => (kind === 'Plan' ? PLAN_GROUPS.some((group) => text.includes(group)) : CONTROLLED.has(kind)));
+  return kinds.find((kind) => (kind === 'Plan' ? UPGRADE_PLAN_GROUPS.some((group) => text.includes(group)) : CONTROLLED.has(kind)));
 }
 
 /** The text of a file of the repository, as `copy` or `template` would write it. */

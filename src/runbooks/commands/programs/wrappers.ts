@@ -1,5 +1,5 @@
 /** Programs that run another command on the same host. Flags follow their manual pages. */
-import { SNAPS } from '../../../kubernetes/platforms/names.js';
+import { SNAP_PLATFORMS } from '../../../kubernetes/platforms/names.js';
 import type { SimpleCommand } from '../../../source/shell.js';
 import { type Arguments, parseArguments } from '../flags.js';
 
@@ -104,7 +104,7 @@ export const WRAPPERS: Readonly<Record<string, Wrapper>> = {
     'exec-env',
     afterFlags('', ({ operands }) => (operands.length === 2 ? inShell(operands[1]) : undefined)),
   ),
-  [['kubecolor', ...SNAPS.map((name) => `${name}.kubectl`)].join(' ')]: renamed(() => 'kubectl'),
+  [['kubecolor', ...SNAP_PLATFORMS.map((name) => `${name}.kubectl`)].join(' ')]: renamed(() => 'kubectl'),
   // The names of the GNU programs on macOS.
   'gdate gsed ggrep gsort ghead gtail gxargs greadlink': renamed((name) => name.replace(/^(?:.*\/)?g/, '')),
 };

@@ -1,7 +1,7 @@
 /** The upgrade that a platform's controller performs once its manifest is deployed. */
 import { PLATFORM_VERSIONS } from '../../../registry/platforms/versions.js';
 import { regex } from '../../../model/regex.js';
-import { PLAN_GROUPS, UPGRADE_CONTROLLERS } from '../../../kubernetes/platforms/names.js';
+import { UPGRADE_PLAN_GROUPS, UPGRADE_CONTROLLERS } from '../../../kubernetes/platforms/names.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { isRecord, textAt } from '../../../model/values.js';
 import { stepOf } from '../../documents.js';
@@ -64,7 +64,7 @@ export function controllerUpgrades(session: Session, requests: readonly UpgradeR
 }
 
 const UPGRADE_KINDS = UPGRADE_CONTROLLERS.flatMap(({ kinds }) => kinds.filter((kind) => kind !== 'Plan'));
-const STARTS_UPGRADE = regex`^\s*(?:apiVersion: ["']?${PLAN_GROUPS}/|kind: ["']?(?:${UPGRADE_KINDS}|NodeMaintenance)\b)`;
+const STARTS_UPGRADE = regex`^\s*(?:apiVersion: ["']?${UPGRADE_PLAN_GROUPS}/|kind: ["']?(?:${UPGRADE_KINDS}|NodeMaintenance)\b)`;
 
 export const startsUpgrade = ({ text }: Excerpt): boolean => STARTS_UPGRADE.test(text);
 

@@ -1,7 +1,7 @@
 /** Places in a runbook that ask a provider or a controller for an upgrade. What they do is decided once all other steps are known. */
 import { memoize } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
-import { PROVIDER_NAMES, SETUP_GROUPS } from '../../../kubernetes/platforms/names.js';
+import { PROVIDER_NAMES, SETUP_API_GROUPS } from '../../../kubernetes/platforms/names.js';
 import { BY_PROVIDER } from '../../commands/resolve/rollout-targets.js';
 import { leavesOf } from '../../groups.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
@@ -58,7 +58,7 @@ export function readVersionEdits(outline: Outline, { lines }: Block): void {
     return edits.forEach(({ text, at }) => requestUpgrade(outline, { at, reachesNodes: true, version: ASSIGNMENT.exec(text)![1] }));
   for (const line of lines) if (/^\W*(?:vim?|nano|code|EDITOR\W*|sed -i|yq -i|git add) /.test(line.text)) requestManifest(outline, line);
   const problem = { severity: 'warning', message: 'the upgrade that this version starts is not simulated' } as const;
-  if (edits[0] && !lines.some(({ text }) => SETUP_GROUPS.some((group) => text.includes(group))))
+  if (edits[0] && !lines.some(({ text }) => SETUP_API_GROUPS.some((group) => text.includes(group))))
     setAside(session, edits[0].at, 'description', { kinds: ['upgrade'], problem });
 }
 

@@ -1,5 +1,5 @@
 /** The verbs, objects and conditions of instructions, and what tells them from statements. Their words are in `../words/`. */
-import { DEDICATED_SERVICES } from '../../../kubernetes/balancers/vendors.js';
+import { BALANCER_ONLY_SERVICES } from '../../../kubernetes/balancers/vendors.js';
 import { regexWith } from '../../../model/regex.js';
 import { AGENT_UNITS, SERVER_UNITS } from '../../../kubernetes/platforms/names.js';
 import { en } from '../words/en.js';
@@ -40,7 +40,7 @@ export const VERBS: readonly Verb[] = (Object.keys(COMMANDS) as Concept[]).map((
 
 export const COMPONENT = regexWith(
   'gi',
-)`\b(?:kubelet|containerd|container runtime|docker|cri-o|${[...SERVER_UNITS, ...AGENT_UNITS]}|${DEDICATED_SERVICES}|etcd|kube-proxy|(?:kube-)?(?:api[- ]?server|scheduler|controller-manager))\b`;
+)`\b(?:kubelet|containerd|container runtime|docker|cri-o|${[...SERVER_UNITS, ...AGENT_UNITS]}|${BALANCER_ONLY_SERVICES}|etcd|kube-proxy|(?:kube-)?(?:api[- ]?server|scheduler|controller-manager))\b`;
 export const namesSoftware = (text: string): boolean => says(text, 'software') || text.search(COMPONENT) >= 0;
 
 const FILLER = new RegExp(pattern('filler'), 'gi');

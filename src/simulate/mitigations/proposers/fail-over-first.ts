@@ -1,6 +1,6 @@
 /** Proposes to keep a load balancer serving while one of its instances stops. */
 import { endpointNode } from '../../../kubernetes/api-endpoint.js';
-import { balancersBy, isBalancer, runsAs } from '../../../kubernetes/balancers/vendors.js';
+import { balancersUsingService, isBalancer, runsAs } from '../../../kubernetes/balancers/vendors.js';
 import { actionsWith } from '../../../model/actions.js';
 import { exactDuration } from '../../../model/duration.js';
 import type { LoadBalancer } from '../../../model/inventory.js';
@@ -34,7 +34,7 @@ export const failOverFirst: Proposer = (situation) => {
     const own = HOST_STOPPING_ACTIONS.has(action)
       ? stopped(step)
       : isBalancer(component) && runsAs(component) !== 'vrrp'
-        ? balancersBy(component!, inventory.loadBalancers)
+        ? balancersUsingService(component!, inventory.loadBalancers)
         : [];
     return own.filter(({ hosts = [] }) => hosts.length > 1);
   };

@@ -1,5 +1,5 @@
 import { actionsWith, hasTrait } from '../../../model/actions.js';
-import { changesStore } from '../../../kubernetes/platforms/components.js';
+import { upgradesEtcdData } from '../../../kubernetes/platforms/components.js';
 import { findNode, type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { nameOfPart, namesOfPart, type NodePart, NodeSet, partNamed, sizeOfPart } from '../../../model/node-set.js';
@@ -94,7 +94,7 @@ function rollbackLimits(inventory: Inventory, steps: readonly TimelineStep[]): s
       return node === undefined || isControlPlane(node);
     });
   const changed = steps.findIndex(
-    (step) => step.action === 'restore' || (step.action === 'upgrade' && changesStore(step.step.component) && onServers(step)),
+    (step) => step.action === 'restore' || (step.action === 'upgrade' && upgradesEtcdData(step.step.component) && onServers(step)),
   );
   if (changed < 0) return [];
   const backup = steps.slice(0, changed).findLast(({ action }) => action === 'backup');

@@ -1,6 +1,6 @@
 import { ADDON_COMMANDS } from '../../../../registry/addons/commands.js';
 import { regexWith } from '../../../../model/regex.js';
-import { PLAN_GROUPS } from '../../../../kubernetes/platforms/names.js';
+import { UPGRADE_PLAN_GROUPS } from '../../../../kubernetes/platforms/names.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
 import { clusterStep, described, INERT, type Reading, type Subcommand, tagged, UNKNOWN } from '../../program.js';
@@ -18,7 +18,7 @@ const ADDONS: ReadonlyMap<string | undefined, string> = new Map([
 /** Kinds whose deletion stops no long-running pod and removes no route to one. */
 const WITHOUT_PODS = regexWith(
   'i',
-)`^(?:(?:cluster)?role(?:binding)?s?|(?:cron)?jobs?|secrets?|configmaps?|cm|events?|csr|certificatesigningrequests?|plans?\.${PLAN_GROUPS})$`;
+)`^(?:(?:cluster)?role(?:binding)?s?|(?:cron)?jobs?|secrets?|configmaps?|cm|events?|csr|certificatesigningrequests?|plans?\.${UPGRADE_PLAN_GROUPS})$`;
 
 export const deleteObjects: Subcommand = {
   modelled: 'l|selector= field-selector= all A|all-namespaces cascade f|filename= k|kustomize=',
