@@ -30,10 +30,10 @@ process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 // No cache can be created below a file, so every run renders.
 process.env.XDG_CACHE_HOME = cli;
 
-/** One fresh process; 0 and 1 are its only honest ends. */
+/** Runs one new process, which must exit with 0 or 1. Node.js also exits with 1 after an uncaught error, and then prints its version. */
 function node(...args: string[]) {
   const child = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 });
-  if (child.error || child.status === null || child.status > 1)
+  if (child.error || child.status === null || child.status > 1 || child.stderr.includes(`Node.js ${process.version}`))
     throw new Error(`${args.join(' ')} ended with ${child.status}: ${child.stderr}`);
   return child;
 }

@@ -1,6 +1,7 @@
 /** `diff` of a one-file change among 2,000 manifests, against rendering and parsing both sides. Needs kustomize on the PATH. */
 import { join } from 'node:path';
 import { put } from '../cli/git.js';
+import { fleet, overlayOf } from '../gitops/fleet.js';
 import { budget, CONTROL_PLANE, deployment, type Files, node, object, running, texts } from '../gitops/pull-request.js';
 
 const APPS = Array.from({ length: 500 }, (_, index) => ({ name: `app-${index}`, team: `team-${index % 20}` }));
@@ -32,7 +33,6 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { loadAll } from ${JSON.stringify(import.meta.resolve('js-yaml'))};
-import { fleet, overlayOf } from '../gitops/fleet.js';
 for (const side of process.argv.slice(2)) {
   const files = readdirSync(side, { recursive: true }).map((name) => join(side, name));
   const builds = files.filter((file) => file.endsWith('kustomization.yaml'));
