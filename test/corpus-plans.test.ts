@@ -99,7 +99,8 @@ const CLUSTERS: readonly (readonly [string, readonly string[], string, readonly 
     'v1.22.17',
     // The pods are of another cluster: none tolerates the taint of these nodes, so that none comes back.
     ['outage/pods-pending', 'workload/image-gone'],
-    ['outage/pods-pending', 'workload/image-gone'],
+    // ingress-nginx 0.30 watches the Ingress API that 1.22 removes.
+    ['outage/pods-pending', 'upgrade/addon-unsupported', 'workload/image-gone'],
   ],
   ['three kubeadm control-plane nodes', named('k8s-kubeadm-config', 'truong-v1.14'), 'v1.16.15', ['plan/no-proof-between-masters'], []],
 ];

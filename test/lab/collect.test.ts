@@ -178,7 +178,8 @@ labTest('drainable and upgradable collect first with --live', () => {
   const live = ['--live', '--kubeconfig', plane.kubeconfig, '-f', 'json'];
   assert.equal(JSON.parse(run('live', 'drainable', ...live).stdout).nodes.length, NODES.length);
   const { upgrade } = JSON.parse(run('live', 'upgradable', '--helm-releases', ...live).stdout);
-  assert.equal([upgrade.path.length, upgrade.unchecked], [1, []]);
+  // This cluster has no kube-proxy pod, and kube-proxy could run outside a pod.
+  assert.equal([upgrade.path.length, upgrade.unchecked], [1, ['the version of kube-proxy on worker-1 and worker-2']]);
 });
 
 labTest('a user without permissions gets an error', () => {

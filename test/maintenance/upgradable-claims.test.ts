@@ -55,7 +55,9 @@ test('a topic is not ok without its facts, with a new runtime, or if one of its 
     const result = upgradable(clusterOf(32, more), undefined, rules);
     return checked.filter((topic) => !result.checked.includes(topic));
   };
-  assert.equal(lost({ node: { kubeProxyVersion: undefined } }), ['version skew', 'known regressions']);
+  assert.equal(lost({ node: { kubeProxyVersion: undefined } }), ['version skew']);
+  const clearsRegressions = (node) => upgradable(clusterOf(33, { node })).checked.includes('known regressions');
+  assert.equal([{}, { kubeProxyVersion: undefined }].map(clearsRegressions), [true, false]);
   assert.equal(lost({ node: { kubeProxyVersion: undefined, kubeProxyMode: 'none' } }), []);
   assert.equal(lost({ workloads: undefined }), ['volume types', 'node labels and taints']);
   for (const build of [EKS, '+k3s1']) assert.ok(lost({ build }).includes('container runtimes'));
