@@ -1,7 +1,7 @@
 /** Lists the versions that one side of a change declares. */
 import type { Place } from '../../model/place.js';
 import { SETUP_API_GROUPS } from '../../kubernetes/platforms/names.js';
-import type { Declaration, SourceDocument, VersionSource } from '../versions/declaration.js';
+import type { Declaration, SourceDocument, VersionSource } from '../../runbooks/version-declaration.js';
 import { FILE_SOURCES, mayBeFileSource, OBJECT_SOURCES } from '../versions/sources.js';
 import { apiGroupOf, isApiObject, keyOf } from '../../read/desired-object.js';
 import { isRecord, type Json, textAt, valueAt } from '../../model/values.js';

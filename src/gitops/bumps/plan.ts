@@ -2,7 +2,7 @@
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
-import type { Rollout } from '../versions/declaration.js';
+import type { Rollout } from '../../runbooks/version-declaration.js';
 import { nameOf } from '../../read/desired-object.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Json } from '../../model/values.js';

@@ -2,7 +2,7 @@ import { PLATFORM_VERSIONS } from '../../registry/platforms/versions.js';
 import { UPGRADE_PLAN_GROUPS } from '../../kubernetes/platforms/names.js';
 import { isKind, objectsIn } from '../../read/desired-object.js';
 import type { Tree } from '../tree.js';
-import type { VersionSource } from './declaration.js';
+import type { VersionSource } from '../../runbooks/version-declaration.js';
 import { terraformSource } from './terraform.js';
 
 export const OBJECT_SOURCES: readonly VersionSource[] = PLATFORM_VERSIONS.flatMap(({ objects = [] }) => objects);

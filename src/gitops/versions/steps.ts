@@ -1,7 +1,7 @@
 /** Plan steps that several sources share. Settings that are undefined take the platform's default. */
 import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { type Json, valueAt } from '../../model/values.js';
-import type { Rollout } from './declaration.js';
+import type { Rollout } from '../../runbooks/version-declaration.js';
 
 export const NO_NODES: Rollout = { notSimulated: 'the snapshot has no node that is known to belong to it' };
 

@@ -2,7 +2,7 @@
 import { isSince } from '../../kubernetes/versions.js';
 import { type Json, listAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { withoutMarked } from '../../runbooks/terraform/values.js';
-import type { Declaration, ProviderSchema, VersionSource } from './declaration.js';
+import type { Declaration, ProviderSchema, VersionSource } from '../../runbooks/version-declaration.js';
 import { mayBeManagedBy } from '../../kubernetes/platforms/rollouts.js';
 import { upgradeManagedPool } from './managed.js';
 import { rolloutOf, upgradeControlPlane } from './steps.js';

@@ -9,7 +9,7 @@ import type {
   SourceDocument,
   VersionSource,
   VersionSources,
-} from '../../gitops/versions/declaration.js';
+} from '../../runbooks/version-declaration.js';
 import {
   amountAt,
   controlPlaneOf,

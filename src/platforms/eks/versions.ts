@@ -1,6 +1,6 @@
 /** `eksctl upgrade cluster`, followed by `eksctl upgrade nodegroup` for each managed node group. */
 import { isKind, nameOf } from '../../read/desired-object.js';
-import type { Declaration, ProviderSchema, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
+import type { Declaration, ProviderSchema, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
 import { upgradeManagedPool } from '../../gitops/versions/managed.js';
 import { rolloutOf, upgradeControlPlane } from '../../gitops/versions/steps.js';
 import { listAt, textAt } from '../../model/values.js';

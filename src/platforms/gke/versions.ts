@@ -1,4 +1,4 @@
-import type { ProviderSchema, VersionSources } from '../../gitops/versions/declaration.js';
+import type { ProviderSchema, VersionSources } from '../../runbooks/version-declaration.js';
 import { readAttributes } from '../../read/pools/settings.js';
 import { NODE_POOLS } from './platform.js';
 

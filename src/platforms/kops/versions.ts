@@ -4,7 +4,7 @@
 import { groupBy } from '../../model/group-by.js';
 import { isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { isKind, nameOf } from '../../read/desired-object.js';
-import type { Declaration, SourceDocument, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
+import type { Declaration, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
 import { amountAt, controlPlaneOf, rolloutOf, upgradePool, workersOf } from '../../gitops/versions/steps.js';
 import { type Json, recordAt } from '../../model/values.js';
 

@@ -1,6 +1,6 @@
 /** Order and defaults: kubernetes-sigs/kubespray `playbooks/upgrade_cluster.yml` and `roles/upgrade/pre-upgrade`. */
 import { countOf, type Inventory, type Node } from '../../model/inventory.js';
-import type { Declaration, Rollout, SourceDocument, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
+import type { Declaration, Rollout, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
 import { controlPlaneOf, durationAt, namesOf, rolloutOf, workersOf } from '../../gitops/versions/steps.js';
 import { type Json, numberAt, textAt, valueAt } from '../../model/values.js';
 

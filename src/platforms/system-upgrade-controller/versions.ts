@@ -4,7 +4,7 @@ import { isKind, nameOf } from '../../read/desired-object.js';
 import { mergeValues } from '../../gitops/desired/values.js';
 import { recordAt, textAt, valueAt } from '../../model/values.js';
 import { imageOf } from '../../read/kubectl/image.js';
-import type { Declaration, SourceDocument, VersionSource, VersionSources } from '../../gitops/versions/declaration.js';
+import type { Declaration, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
 import { hasNodeOfSelectedRole, mayTargetControlPlane } from '../../gitops/versions/node-selector.js';
 import { NO_NODES } from '../../gitops/versions/steps.js';
 import { PLAN_GROUP } from './platform.js';

@@ -3,7 +3,7 @@ import { selectedNodes } from '../../gitops/versions/node-selector.js';
 import type { Node } from '../../model/inventory.js';
 import { type Json, numberAt, recordAt, textAt, textsAt } from '../../model/values.js';
 import { imageOf } from '../../read/kubectl/image.js';
-import type { Declaration, Rollout, SourceDocument } from '../../gitops/versions/declaration.js';
+import type { Declaration, Rollout, SourceDocument } from '../../runbooks/version-declaration.js';
 import { namesOf, NO_NODES } from '../../gitops/versions/steps.js';
 import { talos } from './platform.js';
 

@@ -6,7 +6,7 @@ import type {
   SourceDocument,
   VersionSource,
   VersionSources,
-} from '../../gitops/versions/declaration.js';
+} from '../../runbooks/version-declaration.js';
 import { selectedNodes } from '../../gitops/versions/node-selector.js';
 import { type Inventory, nodesIn } from '../../model/inventory.js';
 import { type Json, numberAt, recordAt, textAt, valueAt } from '../../model/values.js';

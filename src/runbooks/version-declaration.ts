@@ -1,6 +1,6 @@
-import type { Inventory } from '../../model/inventory.js';
-import type { DesiredObject } from '../../read/desired-object.js';
-import type { Json } from '../../model/values.js';
+import type { Inventory } from '../model/inventory.js';
+import type { DesiredObject } from '../read/desired-object.js';
+import type { Json } from '../model/values.js';
 
 export interface ObservedCluster {
   readonly inventory: Inventory;
