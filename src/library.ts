@@ -1,5 +1,6 @@
 /** What the package exports: `lint` and `diff` for files, the pure `check` for texts, and their reporters and types. */
 import prepared from 'premortem:rules';
+import './registry/all.js';
 import { loadPrepared } from './judge/rule/prepared.js';
 import type { Rule } from './judge/rule/rule.js';
 

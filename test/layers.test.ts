@@ -1,7 +1,9 @@
 /** What each folder may import and may not do, as CONTRIBUTING explains: a regular expression is enough, because imports are never computed here. */
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 
@@ -25,14 +27,7 @@ const FLOORS = [
 ].map((floor) => floor.split(' '));
 const floorOf = (layer: string): number => FLOORS.findIndex((floor) => floor.includes(layer));
 
-/** Only the registry imports the subjects. The core's only imports from above are the registry's lists, which hold the core's own types. */
-function mayImport(layer: string, other: string): boolean {
-  const isSubject = (name: string) => floorOf(name) === floorOf('platforms');
-  if (layer === other) return true;
-  if (layer === 'registry' || isSubject(other)) return layer === 'registry' && isSubject(other);
-  if (other === 'registry') return !isSubject(layer) && floorOf(layer) >= floorOf('kubernetes');
-  return floorOf(other) >= 0 && floorOf(other) < floorOf(layer);
-}
+const mayImport = (layer: string, other: string): boolean => layer === other || (floorOf(other) >= 0 && floorOf(other) < floorOf(layer));
 
 /** Scripts that make files and are no part of the program: nothing may import them. */
 const SCRIPTS = /^tooling\//;
@@ -130,6 +125,34 @@ layers('imports only what its layer may', () => {
   assert.equal(found, []);
 });
 
+const importersOf = (target) =>
+  sources.filter((file) =>
+    specifiersIn(readFileSync(join(root, 'src', file), 'utf8')).some((to) => target.test(posix.join(dirname(file), to))),
+  );
+
+layers('only the registry imports the subjects', () => {
+  const subject = /^(?:platforms|addons|balancers)\//;
+  assert.equal(
+    importersOf(subject).filter((file) => !subject.test(file)),
+    ['registry/parts.ts', 'registry/traits.ts'],
+  );
+});
+
+layers('every entry point imports the registry, and nothing else does', () => {
+  const commands = readFileSync(join(root, 'src/cli/commands.ts'), 'utf8').match(/commands\/\w+(?=\.js'\))/g);
+  const others = sources.filter((file) => /^(?:library|cli\/run)\.ts$|^project\/.*(?:-worker|render-chart)\.ts$|^registry\/all/.test(file));
+  assert.equal(importersOf(/^registry\//), [...commands.map((name) => `cli/${name}.ts`), ...others].sort());
+});
+
+layers('every module below the registry loads before any subject is registered', async () => {
+  const core = sources.filter((file) => floorOf(file.split('/')[0]) < floorOf('registry') && !/^browser\/|\.d\./.test(file));
+  const contents = core.map((file, index) => `export * as module${index} from './src/${file}';`).join('\n');
+  const options = { bundle: true, packages: 'external', format: 'esm', write: false } as const;
+  const { outputFiles } = await build({ ...options, stdin: { contents, resolveDir: root } });
+  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module'], { cwd: root, input: outputFiles[0].text });
+  assert.is(status, 0, String(stderr));
+});
+
 layers('no clock, chance, console or process below cli/', () => {
   const found = sources.flatMap((file) => words(file, readFileSync(join(root, 'src', file), 'utf8')).map((word) => `${file}: ${word}`));
   assert.equal(found, []);
@@ -145,8 +168,7 @@ layers('every test file runs its suites and none keeps others from running', () 
 
 layers('catches what it should', () => {
   assert.equal(strays('judge/x.ts', `import { a } from '../simulate/simulate.js'`), ['../simulate/simulate.js']);
-  assert.equal(strays('project/x.ts', `import '../platforms/k3s/platform.js'`), ['../platforms/k3s/platform.js']);
-  assert.equal(strays('registry/x.ts', `import '../read/parse.js'`), ['../read/parse.js']);
+  assert.equal(strays('read/x.ts', `import '../registry/all.js'`), ['../registry/all.js']);
   assert.equal(strays('report/text.ts', `import { Box } from 'ink'`), ['ink']);
   assert.equal(strays('read/x.ts', `const fs = await import('node:fs')`), ['node:fs']);
   assert.equal(strays('model/x.ts', `export * from '../source/source.js'`), ['../source/source.js']);

@@ -5,7 +5,7 @@ import { load, YAML11_SCHEMA } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { COMMANDS } from '../src/cli/commands.js';
-import { RESOURCES } from '../src/collect/resources.js';
+import { collectedResources } from '../src/collect/resources.js';
 import { RESULTS } from '../src/model/decision.js';
 import { repository } from './cli/git.js';
 import { folderWith, premortem, root } from './cli/premortem.js';
@@ -41,7 +41,7 @@ function assertShown(index: number, printed: string) {
 /** Calls back with an empty folder, and an environment whose kubectl serves examples/shop. */
 function withShop(use: (folder: string, env: { PATH: string }) => void) {
   const { items } = load(textOf('examples/shop/cluster.yaml'), { schema: YAML11_SCHEMA });
-  const lists = RESOURCES.map(({ name, kind, group }) => [
+  const lists = collectedResources().map(({ name, kind, group }) => [
     name,
     JSON.stringify({ items: items.filter((item) => item.kind === kind && item.apiVersion.replace(/\/?v1$/, '') === group) }),
   ]);

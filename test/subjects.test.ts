@@ -20,9 +20,6 @@ const SUBJECTS = [
       'kubernetes/dependencies/api-endpoints.ts': ['kubeadm', 'an API client in the inventory format, and the id of its entity'],
       'read/hosts/records.ts': ['k3s kubeadm rke2', 'words in the output of the host script, which users have stored'],
       'read/hosts/facts.ts': ['kubeadm', 'the reader of one of those words'],
-      'source/secrets/programs.ts': ['k3s rke2', 'their option for a token must be masked, and source/ may not import platforms'],
-      'source/secrets/values.ts': ['k0s k3s rke2', 'words with digits that are no credentials, for the same reason'],
-      'source/terminal.ts': ['k3s microk8s', 'prefixes of kubectl in a pasted session, for the same reason'],
     },
   },
   {
@@ -37,7 +34,6 @@ const SUBJECTS = [
       'runbooks/commands/queries.ts': ['vault', 'a subcommand of 1Password'],
       'runbooks/commands/programs/wrappers.ts': ['vault', 'aws-vault'],
       'project/reporting/secrets.ts': ['vault', 'a word in the names of private files'],
-      'source/secrets/programs.ts': ['vault', 'its tokens must be masked, and source/ may not import add-ons'],
       'runbooks/ansible/modules/host.ts': ['ceph', 'units on a host, which Rook does not manage'],
     },
   },
@@ -46,8 +42,6 @@ const SUBJECTS = [
     aliases: 'tmsh bigip',
     exceptions: {
       'model/released-identities.ts': ['haproxy nginx', 'phrases that are parts of fingerprints'],
-      'source/pasted.ts': ['nginx', 'the preamble of a pasted command, and source/ may not import balancers'],
-      'judge/findings/fact-commands.ts': ['tmsh', 'hints on collecting a fact, which name several products'],
       'gitops/desired/known-charts.ts': ['nginx', 'an ingress controller'],
       'kubernetes/dependencies/extractors/selection.ts': ['haproxy nginx', 'ingress controllers'],
       'platforms/aks/changes.ts': ['nginx', 'an ingress controller'],
@@ -114,7 +108,7 @@ function read(file, text) {
 
 const sources = readdirSync(src, { recursive: true, encoding: 'utf8' })
   .map((name) => name.split(sep).join('/'))
-  .filter((name) => /\.tsx?$/.test(name) && !/^(?:generated|tooling|registry\/\w+)\//.test(name))
+  .filter((name) => /\.tsx?$/.test(name) && !/^(?:generated|tooling)\/|^registry\/parts/.test(name))
   .map((file) => read(file, readFileSync(join(src, file), 'utf8')));
 
 const namesIn = ({ code }, names) =>
@@ -122,10 +116,10 @@ const namesIn = ({ code }, names) =>
 
 for (const { folder, aliases, exceptions } of SUBJECTS) {
   const ownFolder = new RegExp(`^${folder}/[^/]+/`);
-  const others = sources.filter(({ file }) => !ownFolder.test(file) && file !== `registry/${folder}.ts`);
+  const others = sources.filter(({ file }) => !ownFolder.test(file) && file !== 'registry/traits.ts');
 
   test(`every folder in ${folder}/ is registered`, () => {
-    const { imports } = sources.find(({ file }) => file === `registry/${folder}.ts`);
+    const { imports } = sources.find(({ file }) => file === 'registry/traits.ts');
     assert.equal(
       foldersOf(folder).filter((name) => !imports.some((to) => to.startsWith(`${folder}/${name}/`))),
       [],
@@ -147,7 +141,7 @@ test('Talos is known to its own folder and the registry alone', () => {
   const outside = sources.filter((source) => !source.file.startsWith('platforms/talos/') && knowsTalos(source));
   assert.equal(
     outside.map(({ file }) => file),
-    ['registry/platforms.ts'],
+    ['registry/traits.ts'],
   );
 });
 

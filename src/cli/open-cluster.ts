@@ -1,6 +1,6 @@
 /** Opens the one cluster of a command that answers without a plan, from files or with `--live`. */
 import { withRequests } from '../collect/requests.js';
-import { RESOURCES } from '../collect/resources.js';
+import { collectedResources } from '../collect/resources.js';
 import { snapshotParts } from '../collect/snapshot.js';
 import { resourceRequestsOf } from '../judge/rule/requests.js';
 import { settings } from '../project/config/settings.js';
@@ -30,7 +30,12 @@ type Need = 'pods' | 'versions' | 'both';
 async function liveSnapshot(values: ClusterValues, progress: Progress, need: Need): Promise<Parsed> {
   const { rules } = await loadRuleset(settings(values.config).rules);
   const scope = { kubelets: () => need !== 'pods', secretNames: false, metrics: need !== 'pods', helmReleases: values['helm-releases'] };
-  const snapshot = await collectSnapshot(kubectlFor(values), withRequests(RESOURCES, resourceRequestsOf(rules)), scope, progress);
+  const snapshot = await collectSnapshot(
+    kubectlFor(values),
+    withRequests(collectedResources(), resourceRequestsOf(rules)),
+    scope,
+    progress,
+  );
   return parseInput({ file: '<cluster>', text: snapshotParts(snapshot).join('') });
 }
 

@@ -1,4 +1,5 @@
 import { existsSync, writeSync } from 'node:fs';
+import '../registry/traits.js';
 import { parse, type Request } from './arguments.js';
 import { escape, inert } from '../report/text/escape.js';
 import type { CommandError } from './command.js';

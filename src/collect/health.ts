@@ -1,5 +1,5 @@
 /** What a snapshot keeps for `gate`, beyond what `lint` reads. */
-import { CONDITION_REPORTS, HEALTH_REPORTS } from '../kubernetes/addons/health.js';
+import { conditionReports, healthReports } from '../kubernetes/addons/health.js';
 import { qualifiedKind } from '../model/resource.js';
 import { type Json, listAt, recordOf, recordsOf, textAt, valueAt } from '../model/values.js';
 import { type FieldMap, OTHER_FIELDS, pickFields, whole } from '../kubernetes/kept-fields.js';
@@ -25,7 +25,7 @@ const STATUS_ONLY: FieldMap = { metadata: { ...IDENTITY, generation: true }, sta
 
 /** The fields in which an add-on reports the health of this kind outside of its conditions. */
 const reportedFields = (resource: Pick<Resource, 'group' | 'kind'>): FieldMap =>
-  (CONDITION_REPORTS.get(qualifiedKind(resource))?.health?.paths ?? []).map((path) => fieldsOfPath(path, word)).reduce(mergeFields, {});
+  (conditionReports().get(qualifiedKind(resource))?.health?.paths ?? []).map((path) => fieldsOfPath(path, word)).reduce(mergeFields, {});
 
 /** A container's own messages are left out: they can quote its output. */
 const CONTAINER: FieldMap = {
@@ -110,7 +110,7 @@ function withStatus(resource: Resource): Resource {
   if (!fields) return resource;
   const own = [
     GATE_RESOURCES.find((one) => one.name === name)?.gateFields,
-    HEALTH_REPORTS.find((one) => one.kind === kind && one.group === group)?.kept,
+    healthReports().find((one) => one.kind === kind && one.group === group)?.kept,
     reportedFields(resource),
   ];
   const merged = [FIELDS[name] ?? CONVENTIONS, ...own].reduce<FieldMap>((all, more) => mergeFields(all, more ?? {}), fields);
@@ -121,7 +121,7 @@ function withStatus(resource: Resource): Resource {
 
 /** Adds the fields and the built-in kinds that only `gate` reads. */
 export function withHealthFields(resources: readonly Resource[]): Resource[] {
-  const known = withRequests(resources, HEALTH_REPORTS).map(withStatus);
+  const known = withRequests(resources, healthReports()).map(withStatus);
   return [...known, ...GATE_RESOURCES.filter(({ name }) => !known.some((other) => other.name === name))];
 }
 

@@ -12,7 +12,7 @@ import { annotationMentions, formatMention, podMentions, STORED_MENTIONS } from 
 import { clusterObjectOf } from '../read/kubectl/references/object.js';
 import { type Json, recordOf, stringOf } from '../model/values.js';
 import type { Item, Source } from './snapshot.js';
-import { LISTED_KINDS } from '../read/kubectl/kinds.js';
+import { listableKinds } from '../read/kubectl/kinds.js';
 
 const NOWHERE = { file: '', pointer: '' };
 
@@ -40,7 +40,7 @@ export function candidatesOf(object: Json, kind: string): readonly Mention[] {
 }
 
 const hasAddresses = (source: string): boolean =>
-  source.startsWith('configmaps/') || LISTED_KINDS.some((kind) => kind.name === source && kind.hasAddresses);
+  source.startsWith('configmaps/') || listableKinds().some((kind) => kind.name === source && kind.hasAddresses);
 
 /** Adds to each object the references that its candidates resolve to, and drops the candidates. */
 export function withReferences(sources: readonly Source[]): Source[] {

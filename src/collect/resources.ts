@@ -1,8 +1,9 @@
 import type { FieldMap } from '../kubernetes/kept-fields.js';
-import { CONFIG_MAP } from '../read/kubectl/configmaps.js';
+import { lazy } from '../model/memoize.js';
+import { configMapKind } from '../read/kubectl/configmaps.js';
 import type { Kind } from '../read/kubectl/kind.js';
-import { LISTED_KINDS } from '../read/kubectl/kinds.js';
-import { REQUESTED_KINDS } from '../read/kubectl/requested-kinds.js';
+import { listableKinds } from '../read/kubectl/kinds.js';
+import { requestedKinds } from '../read/kubectl/requested-kinds.js';
 import { mergeFields, unreadFieldNames, withRequests } from './requests.js';
 
 /** One resource type that is collected, with its name for kubectl. */
@@ -19,12 +20,14 @@ export interface Resource extends Pick<Kind, 'group' | 'kind' | 'fields' | 'when
   readonly labelSelector?: string;
 }
 
-export const CONFIG_MAPS: Resource = { ...CONFIG_MAP, name: 'configmaps' };
+export const configMaps = lazy((): Resource => ({ ...configMapKind(), name: 'configmaps' }));
 
 /** Everything that is listed without custom rules, in snapshot order. */
-export const RESOURCES: readonly Resource[] = withRequests(
-  LISTED_KINDS.map(({ declaredFields, ...kind }) =>
-    declaredFields ? { ...kind, fields: mergeFields(kind.fields ?? {}, unreadFieldNames(declaredFields)) } : kind,
+export const collectedResources = lazy((): readonly Resource[] =>
+  withRequests(
+    listableKinds().map(({ declaredFields, ...kind }) =>
+      declaredFields ? { ...kind, fields: mergeFields(kind.fields ?? {}, unreadFieldNames(declaredFields)) } : kind,
+    ),
+    requestedKinds().filter(({ kind }) => kind !== configMaps().kind),
   ),
-  REQUESTED_KINDS.filter(({ kind }) => kind !== CONFIG_MAPS.kind),
 );

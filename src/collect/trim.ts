@@ -3,7 +3,7 @@ import { trimForGate } from './health.js';
 import { withNodeDetails } from './node-details.js';
 import { type FieldMap, pickFields } from '../kubernetes/kept-fields.js';
 import { type Json, recordOf, stringOf } from '../model/values.js';
-import { METADATA, METADATA_WITH_WRITERS } from '../read/kubectl/allow-lists/metadata.js';
+import { metadataFields, metadataWithWriters } from '../read/kubectl/allow-lists/metadata.js';
 import type { Resource } from './resources.js';
 import { mergeFields } from './requests.js';
 import { isOwnedByDeployment } from '../read/kubectl/owner.js';
@@ -15,11 +15,11 @@ export function trimObject(object: Json, { kind, fields, when }: Resource): Json
   if (object.kind === 'Secret' || when?.(object) === false) return undefined;
   const keepsWriters = usesRemovedApi(object, kind);
   if (!keepsWriters && (!fields || isOldRevision(object, kind))) return undefined;
-  const allowed = keepsWriters ? mergeFields({ metadata: METADATA_WITH_WRITERS }, fields ?? {}) : withMetadata(fields!);
+  const allowed = keepsWriters ? mergeFields({ metadata: metadataWithWriters() }, fields ?? {}) : withMetadata(fields!);
   return { apiVersion: object.apiVersion, kind, ...pickFields(object, allowed) };
 }
 
-const withMetadata = memoize((fields: FieldMap): FieldMap => mergeFields({ metadata: METADATA }, fields));
+const withMetadata = memoize((fields: FieldMap): FieldMap => mergeFields({ metadata: metadataFields() }, fields));
 
 /** What a snapshot keeps of an object, and for whom. */
 export function keptPartOf(object: Json, resource: Resource): { readonly content: Json; readonly isForGate: boolean } | undefined {

@@ -1,5 +1,6 @@
-import { PROVISIONERS } from '../kubernetes/addons/installations.js';
+import { provisioners } from '../kubernetes/addons/installations.js';
 import { isControlPlane } from '../model/inventory.js';
+import { lazy } from '../model/memoize.js';
 import { recordOf, recordsOf, stringOf } from '../model/values.js';
 import type { LabelMap } from '../kubernetes/selector.js';
 import type { ListedObject } from './state.js';
@@ -22,7 +23,10 @@ export interface NodeState extends ListedObject {
 }
 
 /** kubernetes/autoscaler `cluster-autoscaler/utils/taints/taints.go`. */
-const LEAVING_TAINTS: readonly unknown[] = ['ToBeDeletedByClusterAutoscaler', ...PROVISIONERS.map(({ leavingTaint }) => leavingTaint)];
+const leavingTaints = lazy((): readonly unknown[] => [
+  'ToBeDeletedByClusterAutoscaler',
+  ...provisioners().map(({ leavingTaint }) => leavingTaint),
+]);
 
 export function nodeStateOf(object: ListedObject): NodeState {
   const { name, metadata, spec, status, place } = object;
@@ -35,7 +39,7 @@ export function nodeStateOf(object: ListedObject): NodeState {
     labels,
     isReady: ready?.status === 'True',
     isCordoned: spec.unschedulable === true,
-    isLeaving: metadata.deletionTimestamp != null || recordsOf(spec.taints).some(({ key }) => LEAVING_TAINTS.includes(key)),
+    isLeaving: metadata.deletionTimestamp != null || recordsOf(spec.taints).some(({ key }) => leavingTaints().includes(key)),
     isServer: isControlPlane({ name, labels, at: place }) || 'node-role.kubernetes.io/etcd' in labels,
     bootId: stringOf(info.bootID),
     kernel: stringOf(info.kernelVersion),

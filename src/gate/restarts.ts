@@ -1,5 +1,5 @@
 /** The restarts that two states of a cluster reveal. */
-import { HEALTH_REPORTS } from '../kubernetes/addons/health.js';
+import { healthReports } from '../kubernetes/addons/health.js';
 import { groupBy } from '../model/group-by.js';
 import type { Place } from '../model/place.js';
 import { qualifiedName } from '../model/resource.js';
@@ -78,7 +78,7 @@ function processRestarts(before: ClusterState, now: ClusterState, hosts: readonl
 /** The pods that may still be catching up although every status is healthy. */
 function memberRestarts(before: ClusterState, now: ClusterState): Restart[] {
   return now.pods
-    .filter(({ labels, problem, started }) => started > before.time && !problem && HEALTH_REPORTS.some((one) => one.omitsResync?.(labels)))
+    .filter(({ labels, problem, started }) => started > before.time && !problem && healthReports().some((one) => one.omitsResync?.(labels)))
     .map((pod) => {
       const { node, started, place } = pod;
       return { key: `${qualifiedName(pod)} ${started}`, what: 'pod', pod: qualifiedName(pod), node, time: started, place };

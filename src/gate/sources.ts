@@ -1,7 +1,8 @@
 /** The lists that each of the gate's two tests reads. */
-import { HEALTH_REPORTS } from '../kubernetes/addons/health.js';
+import { healthReports } from '../kubernetes/addons/health.js';
 import { DEFINITIONS } from '../collect/health.js';
 import type { Resource } from '../collect/resources.js';
+import { lazy } from '../model/memoize.js';
 import { qualifiedKind } from '../model/resource.js';
 import { isGraphSource } from '../read/kubectl/snapshot-sources.js';
 import { type Comparison, type Difference } from './recovery/difference.js';
@@ -15,12 +16,12 @@ const CORE = ['nodes', 'pods', 'deployments.apps', 'daemonsets.apps', 'statefuls
 const BUDGETS = 'poddisruptionbudgets.policy';
 
 /** The lists without which nothing can be said about recovery. */
-export const HEALTH_SOURCES: readonly string[] = [
+export const healthSources = lazy((): readonly string[] => [
   ...CORE,
   'endpoints',
   'endpointslices.discovery.k8s.io',
-  ...HEALTH_REPORTS.map(({ group, plural }) => qualifiedKind({ group, kind: plural })),
-];
+  ...healthReports().map(({ group, plural }) => qualifiedKind({ group, kind: plural })),
+]);
 
 /** Whether a list can only show the use of a removed API version, which no drain or reboot depends on. */
 export const isOnlyForUpgrades = ({ kind, fields, isForGate }: Resource): boolean =>
@@ -38,7 +39,7 @@ export function unreadSources(state: ClusterState, names: readonly string[], bef
   return names.flatMap((name) => {
     const status = state.sources[name] ?? ([...CORE, BUDGETS].includes(name) ? 'missing' : 'not-served');
     if (status === 'collected' || status === 'empty' || (status === 'forbidden' && isGraphSource(name))) return [];
-    const isNeeded = status !== 'not-served' || (HEALTH_SOURCES.includes(name) && before?.sources[name] === 'collected');
+    const isNeeded = status !== 'not-served' || (healthSources().includes(name) && before?.sources[name] === 'collected');
     return isNeeded ? `${name} (${String(status)})` : [];
   });
 }

@@ -1,6 +1,6 @@
 /** A snapshot as the gate compares it. The inventory is of no use here, because it leaves out most of the status. */
 import { GATE_RESOURCES } from '../collect/health.js';
-import { RESOURCES } from '../collect/resources.js';
+import { collectedResources } from '../collect/resources.js';
 import { cached } from '../model/cached.js';
 import { groupBy } from '../model/group-by.js';
 import type { Place } from '../model/place.js';
@@ -82,7 +82,7 @@ export function clusterStateOf(file: string, snapshot: Json): ClusterState {
   const sources = { ...recordOf(snapshot.sources), ...recordAt(snapshot, 'health.sources') };
   const sourceOfKind = new Map([
     ...objects(DEFINITION).map(({ name, spec }) => [`${textAt(spec, 'names.kind')}.${textAt(spec, 'group')}`, name] as const),
-    ...[...RESOURCES, ...GATE_RESOURCES].map((resource) => [qualifiedKind(resource), resource.name] as const),
+    ...[...collectedResources(), ...GATE_RESOURCES].map((resource) => [qualifiedKind(resource), resource.name] as const),
   ]);
   const nodes = new Map(objects('Node').map((node) => [node.name, nodeStateOf(node)]));
   const unfinished = objects('Pod').flatMap((pod) => podStateOf(pod, nodes) ?? []);

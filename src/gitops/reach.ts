@@ -1,5 +1,6 @@
 /** Renders the postponed builds that a change reaches, and those whose objects may relate to a changed one. */
 import { groupBy } from '../model/group-by.js';
+import { lazy } from '../model/memoize.js';
 import { regex } from '../model/regex.js';
 import { fromPlatforms } from '../kubernetes/platforms/names.js';
 import { type DesiredObject, isKind, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
@@ -10,9 +11,11 @@ import { type Deployments, isDeployer } from './deploy.js';
 import { type Relation, relationsOf } from './object-relations.js';
 import { SHARED } from './target-names.js';
 
-const VERSION_GROUPS = fromPlatforms(({ controller, configurationKinds }) => controller?.group ?? configurationKinds?.[0]?.group);
+const versionGroups = lazy(() =>
+  fromPlatforms(({ controller, configurationKinds }) => controller?.group ?? configurationKinds?.[0]?.group),
+);
 /** What any object of a cluster may depend on: DNS and the version of Kubernetes. */
-const CLUSTER_WIDE = regex`coredns|kube-dns|dns\S*autoscaler|${VERSION_GROUPS}`;
+const clusterWidePattern = lazy(() => regex`coredns|kube-dns|dns\S*autoscaler|${versionGroups()}`);
 
 /** The kinds that pass a change on: a budget selects a workload, which another budget or an autoscaler selects too. */
 const passesOn = (object: DesiredObject): boolean =>
@@ -95,7 +98,7 @@ function relatedBuilds(
         add(object, !isWorkload(object));
   return [...head.postponed]
     .filter(([, build]) => build.target === target || build.target === SHARED)
-    .filter(([, { sources }]) => sources.matches(CLUSTER_WIDE) || relations.some((relation) => relation(sources)))
+    .filter(([, { sources }]) => sources.matches(clusterWidePattern()) || relations.some((relation) => relation(sources)))
     .map(([signature]) => signature);
 }
 

@@ -1,5 +1,6 @@
 /** Scheduling on nodes that do not exist yet. What their template does not say is assumed to suit a pod. */
 import type { Workload } from '../model/inventory.js';
+import { lazy } from '../model/memoize.js';
 import { regex } from '../model/regex.js';
 import type { NodeTemplate } from '../model/rollout.js';
 import { fromPlatforms } from './platforms/names.js';
@@ -10,7 +11,10 @@ import { labelValue, matchesExtendedRequirement, type Requirement } from './sele
 type Constraints = { readonly [Key in 'nodeSelector' | 'nodeAffinity' | 'tolerations']: Workload[Key] };
 
 /** Labels that the kubelet, a cloud provider or a node agent sets. */
-export const MANAGED_LABEL = regex`(?:^|\.)(?:kubernetes\.io|k8s\.io|${fromPlatforms(({ labelDomains }) => labelDomains)}|k8s\.aws|(?:amazonaws|aws|google|azure|nvidia)\.com)/`;
+export const managedLabelPattern = lazy(
+  () =>
+    regex`(?:^|\.)(?:kubernetes\.io|k8s\.io|${fromPlatforms(({ labelDomains }) => labelDomains)}|k8s\.aws|(?:amazonaws|aws|google|azure|nvidia)\.com)/`,
+);
 const ZONE_LABEL = /[./]zone$/;
 
 function satisfies({ labels, hasOtherLabels, zones }: NodeTemplate, requirement: Requirement): boolean {
@@ -18,7 +22,7 @@ function satisfies({ labels, hasOtherLabels, zones }: NodeTemplate, requirement:
   if (key === HOSTNAME || key === 'metadata.name') return requirement.operator !== 'In';
   if (zones && ZONE_LABEL.test(key)) return zones.some((zone) => matchesExtendedRequirement(zone, requirement));
   const value = labelValue(labels, key);
-  if (value === undefined && (hasOtherLabels || MANAGED_LABEL.test(key))) return true;
+  if (value === undefined && (hasOtherLabels || managedLabelPattern().test(key))) return true;
   return matchesExtendedRequirement(value, requirement);
 }
 

@@ -1,6 +1,6 @@
 import type { Inventory } from '../model/inventory.js';
 import { platformOf } from './platforms/detect.js';
-import { DEFAULT_PLATFORM } from '../registry/platforms.js';
+import { registered } from '../model/registry.js';
 
 /**
  * Whether the etcd member of a lost control-plane machine stays registered until it is removed explicitly, as by `kubeadm reset`. False
@@ -12,6 +12,6 @@ export function leavesStaleMembers(inventory: Inventory): boolean {
     etcd?.topology === 'stacked' &&
     controlPlane?.managed !== true &&
     (controlPlane?.keeper ?? '') === '' &&
-    (platformOf(inventory) ?? DEFAULT_PLATFORM).etcdMemberOfLostNode === 'stays'
+    (platformOf(inventory) ?? registered('defaultPlatform')).etcdMemberOfLostNode === 'stays'
   );
 }

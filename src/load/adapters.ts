@@ -1,7 +1,7 @@
+import { registered } from '../model/registry.js';
+import { lazy } from '../model/memoize.js';
 import { problem } from '../read/explain/problem.js';
 import { isHostOutput, readReports } from '../read/hosts/records.js';
-import { BALANCER_READER } from '../registry/balancers/reader.js';
-import { PLATFORM_READER } from '../registry/platforms/reader.js';
 import { connections } from '../read/connections/connections.js';
 import type { Adapter } from '../read/fragment.js';
 import { kubectl } from '../read/kubectl/kubectl.js';
@@ -27,17 +27,17 @@ const hostScriptOutputAdapter: Adapter = {
 };
 
 /** The input formats, in the order in which they are tried. */
-export const ADAPTERS: readonly Adapter[] = [
+export const inputAdapters = lazy((): readonly Adapter[] => [
   native,
   changePlan,
   drill,
   versionTables,
   kubectlText,
   hostScriptOutputAdapter,
-  ...PLATFORM_READER.flatMap(({ adapters = [] }) => adapters),
+  ...registered('platformReader').flatMap(({ adapters = [] }) => adapters),
   metrics,
   connections,
   poolDescriptions,
-  ...BALANCER_READER.flatMap(({ adapters }) => adapters),
+  ...registered('balancerReader').flatMap(({ adapters }) => adapters),
   kubectl,
-];
+]);

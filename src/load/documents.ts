@@ -6,7 +6,7 @@ import { pendingPlan } from '../runbooks/expand.js';
 import { isDocument } from '../source/file-names.js';
 import { didYouMean } from '../source/nearest.js';
 import { KUBECTL_ERROR } from '../source/terminal.js';
-import { ADAPTERS } from './adapters.js';
+import { inputAdapters } from './adapters.js';
 import { problem } from '../read/explain/problem.js';
 import type { Adapter, Parsed, Reading } from '../read/fragment.js';
 import { API_VERSION, isNative, isObservation, KINDS } from '../read/native/kind.js';
@@ -21,7 +21,7 @@ export function claimsToBeNative(document: unknown): boolean {
 }
 
 const adapterFor = (document: unknown, parsed: Parsed): Adapter | undefined =>
-  ADAPTERS.find((adapter) => adapter.accepts(document, parsed));
+  inputAdapters().find((adapter) => adapter.accepts(document, parsed));
 
 /** Whether a file is input for premortem. The problems of other files in a folder are not reported. */
 export const isRecognized = (parsed: Parsed): boolean =>

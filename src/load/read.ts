@@ -1,4 +1,4 @@
-import { PLATFORM_MANIFESTS } from '../registry/platforms/manifests.js';
+import { registered } from '../model/registry.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import { samePlace } from '../model/place.js';
@@ -79,9 +79,9 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
 
   const upgradePlans = readings.flatMap(({ fragments }) => fragments.flatMap((fragment) => fragment.upgradePlans ?? []));
   const pairs = valid.map(({ plan: written, inventory }): Pair => {
-    const upgraded = PLATFORM_MANIFESTS.reduce((expanded, { expand }) => expand(expanded, inventory, upgradePlans), written);
+    const upgraded = registered('platformManifests').reduce((expanded, { expand }) => expand(expanded, inventory, upgradePlans), written);
     const plan = resolveCommands(withAppliedObjects(upgraded, inventory, files), inventory);
-    findings.push(...PLATFORM_MANIFESTS.flatMap(({ check }) => check(written, upgraded)));
+    findings.push(...registered('platformManifests').flatMap(({ check }) => check(written, upgraded)));
     findings.push(...consistencyProblems(plan, inventory, options.today));
     return { plan: expandPlan(plan, inventory), inventory };
   });

@@ -1,8 +1,8 @@
 /** The pools whose nodes a provider or a provisioner replaces, and the settings that each pool accepts. */
-import { PROVISIONERS } from '../kubernetes/addons/installations.js';
+import { provisioners } from '../kubernetes/addons/installations.js';
 import { groupBy } from '../model/group-by.js';
 import { findNode, type Inventory, labelOf, namesOfNode, type Node } from '../model/inventory.js';
-import { describedPoolOf, MANAGED_POOLS, POOL_TRAITS } from '../kubernetes/platforms/rollouts.js';
+import { describedPoolOf, managedPools, poolTraits } from '../kubernetes/platforms/rollouts.js';
 import { readFlags } from '../read/pools/settings.js';
 import type { StepDocument } from './plans.js';
 
@@ -32,9 +32,9 @@ function groupByPoolLabel(inventory: Inventory, selected: readonly string[], lab
 
 /** The provider-managed node pools that contain a selected node. Proposed batch sizes are parsed as flags of the provider's CLI. */
 export const findManagedPools = (inventory: Inventory, selected: readonly string[]): Pool[] =>
-  MANAGED_POOLS.flatMap((traits) =>
+  managedPools().flatMap((traits) =>
     groupByPoolLabel(inventory, selected, traits.poolLabel!).map(([name, nodes]) => {
-      const platform = Object.keys(POOL_TRAITS).find((key) => POOL_TRAITS[key] === traits);
+      const platform = Object.keys(poolTraits()).find((key) => poolTraits()[key] === traits);
       const step = { action: 'replace', nodes: { labels: { [traits.poolLabel!]: name } }, rollout: { platform } };
       function offer(batch: number, surges: boolean): RolloutOffer {
         const flags = traits.batchArguments?.(batch, surges, describedPoolOf(inventory, nodes[0]!)?.settings ?? {});
@@ -50,7 +50,7 @@ export const findManagedPools = (inventory: Inventory, selected: readonly string
 
 /** The pools of provisioners such as Karpenter that contain a selected node. Skips pools whose nodes are not listed individually. */
 const findProvisionedPools = (inventory: Inventory, selected: readonly string[]): Pool[] =>
-  PROVISIONERS.flatMap(({ title, poolLabel, rolloutWith }) =>
+  provisioners().flatMap(({ title, poolLabel, rolloutWith }) =>
     groupByPoolLabel(inventory, selected, poolLabel)
       .filter(([, nodes]) => nodes.every(({ count }) => count === undefined))
       .map(([name, nodes]) => {

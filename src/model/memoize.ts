@@ -12,7 +12,7 @@ export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) =
 }
 
 /** Computes a value on first use and caches it. */
-export function lazy<V extends object>(make: () => V): () => V {
+export function lazy<V extends object | string>(make: () => V): () => V {
   let made: V | undefined;
   return () => (made ??= make());
 }

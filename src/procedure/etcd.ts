@@ -1,8 +1,8 @@
 /** Checks, backups and members of etcd. No installer puts etcdctl on the control-plane nodes, so it runs in etcd's own Pod. */
+import { registered } from '../model/registry.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import type { NodeApi } from '../kubernetes/platforms/commands.js';
-import { DEFAULT_PLATFORM } from '../registry/platforms.js';
 import { readyz } from './api-server.js';
 import { quotedAddress, manualStep, type Command, NODE, withLocalPath } from '../kubernetes/platforms/command.js';
 import { shellWord } from '../model/shell-words.js';
@@ -20,7 +20,7 @@ const word = (host: string): string => (host === NODE ? NODE : shellWord(host));
 
 function etcdctl(site: Site, host: string | undefined, args: string): Pick<Command, 'text' | 'host'> | undefined {
   if (host === undefined || site.etcd === 'embedded') return undefined;
-  const text = `${platformCommands(site).etcdctl ?? DEFAULT_PLATFORM.commands!.etcdctl} ${args}`;
+  const text = `${platformCommands(site).etcdctl ?? registered('defaultPlatform').commands!.etcdctl} ${args}`;
   return site.etcd === 'external'
     ? { text: withLocalPath(text), host }
     : { text: `kubectl -n kube-system exec etcd-${word(host)} -- ${text}` };

@@ -1,8 +1,8 @@
+import { registered } from '../model/registry.js';
 import type { Inventory } from '../model/inventory.js';
 import type { Site } from '../model/site.js';
 import { platformNamed, platformOf } from '../kubernetes/platforms/detect.js';
 import type { PlatformCommands } from '../kubernetes/platforms/commands.js';
-import { DEFAULT_PLATFORM } from '../registry/platforms.js';
 
 /** A provider needs names that the input lacks, so what is not a kubectl command is left to the operator. */
 const MANAGED: PlatformCommands = { name: 'managed', lacksSsh: true, units: 'packages', upgradesAtOnce: true };
@@ -12,7 +12,7 @@ const OTHER: PlatformCommands = { name: 'other' };
 export function platformCommandsFor(inventory: Inventory): PlatformCommands {
   if (inventory.controlPlane?.managed) return MANAGED;
   const isDistribution = inventory.nodes.some(({ kubeletVersion }) => kubeletVersion?.includes('+'));
-  return (platformOf(inventory) ?? (isDistribution ? undefined : DEFAULT_PLATFORM))?.commands ?? OTHER;
+  return (platformOf(inventory) ?? (isDistribution ? undefined : registered('defaultPlatform')))?.commands ?? OTHER;
 }
 
 export const isManaged = ({ platform }: Site): boolean => platform === MANAGED.name;

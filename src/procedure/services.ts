@@ -1,6 +1,6 @@
 /** Stopping, starting and restarting the components on a host. */
 import { runsAs } from '../kubernetes/balancers/vendors.js';
-import { distributionOn, SIMULATED_COMPONENTS } from '../kubernetes/platforms/components.js';
+import { distributionOn, simulatedComponents } from '../kubernetes/platforms/components.js';
 import type { ActionStep } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import type { PlatformCommands } from '../kubernetes/platforms/commands.js';
@@ -22,7 +22,7 @@ export function unitOf({ units, nodeApi }: PlatformCommands, component: string, 
   const isOfNode = component === 'kubelet' || component === 'containerd' || distributionOn(component) !== undefined;
   const isPod = component === 'kube-proxy' || CONTROL_PLANE.has(component);
   if (typeof units === 'object' && (isOfNode || (units.embedsControlPlane && isPod))) return isServer ? units.server : units.agent;
-  if (isPod || nodeApi || (units === undefined && isOfNode) || !SIMULATED_COMPONENTS.has(component)) return undefined;
+  if (isPod || nodeApi || (units === undefined && isOfNode) || !simulatedComponents().has(component)) return undefined;
   return UNIT_NAMES.get(component) ?? component;
 }
 

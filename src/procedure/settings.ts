@@ -1,9 +1,9 @@
 /** The commands that change the settings of a cluster. Where they depend on the site, a comment states the setting. */
 import { vendorOf } from '../kubernetes/balancers/vendors.js';
+import { registered } from '../model/registry.js';
 import { type Difference, differences } from '../model/differences.js';
 import { installerOf } from '../kubernetes/platforms/detect.js';
 import type { Budget, Inventory, LoadBalancer, Webhook, Workload } from '../model/inventory.js';
-import { DEFAULT_PLATFORM } from '../registry/platforms.js';
 import { kubectlIn, shellWord } from '../model/shell-words.js';
 import { platformCommandsFor } from './platform.js';
 import { oneLine } from './shell.js';
@@ -72,7 +72,8 @@ function webhookCommands({ path, value }: Difference, { name, kind = 'Validating
 function nodeCommands({ path, value }: Difference, inventory: Inventory): string[] {
   const [field] = path;
   if (field === 'kubeProxyVersion' || field === 'kubeletVersion') {
-    const assumed = platformCommandsFor(inventory) === DEFAULT_PLATFORM.commands ? DEFAULT_PLATFORM.name : 'your installer';
+    const assumed =
+      platformCommandsFor(inventory) === registered('defaultPlatform').commands ? registered('defaultPlatform').name : 'your installer';
     const tool = inventory.controlPlane?.managed ? 'your provider' : (installerOf(inventory) ?? assumed);
     return [comment(`upgrade the cluster to ${shown(value)} or later with ${tool}, the control plane first`)];
   }

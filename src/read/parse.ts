@@ -1,3 +1,4 @@
+import { lazy } from '../model/memoize.js';
 import { openConfiguration } from './balancers/detect.js';
 import { fromPlatforms } from '../kubernetes/platforms/names.js';
 import { isKubectlText, openKubectlText } from '../source/kubectl-text.js';
@@ -32,12 +33,12 @@ export function parseInput({ file, text }: Input): Parsed {
   };
 }
 
-const TABLE_HEADERS = fromPlatforms(({ setupTool }) => setupTool?.tableHeader);
+const tableHeaders = lazy(() => fromPlatforms(({ setupTool }) => setupTool?.tableHeader));
 
 /** Log lines may precede the table of a setup tool. */
 function isToolTable(text: string): boolean {
   const lines = text.slice(0, 16_384).split(/\r?\n/, 20);
-  return TABLE_HEADERS.some((header) => lines.some((line) => header.test(line)));
+  return tableHeaders().some((header) => lines.some((line) => header.test(line)));
 }
 
 /** Tries command output, kubectl's tables, load balancer configuration, and then YAML or JSON. */

@@ -1,3 +1,6 @@
+import { lazy } from '../model/memoize.js';
+import { regex } from '../model/regex.js';
+import { fromSubjects } from '../model/registry.js';
 import { findLogs, type Log } from './dump-logs.js';
 import { type Opened, openText } from './open.js';
 import { type Replacement, rewrite } from './replacements.js';
@@ -15,8 +18,10 @@ const PROMPTS = [
   // Themed shells: any text before the prompt sign, or a prompt drawn over two lines.
   /^[^\s"{}#-][^"]{0,200}[$#%>❯✗] +(?:sudo )?(?:kubectl|oc|k) [a-z-]/,
   /^[┌└╭╰]─/,
-  /^(?:[#>+] ?)?(?:sudo )?(?:k3s |microk8s[ .])?(?:kubectl|oc|k) [a-z-]/,
 ];
+const kubectlCallPattern = lazy(
+  () => regex`^(?:[#>+] ?)?(?:sudo )?(?:${fromSubjects((one) => one.kubectlSubcommands && one.name)}[ .])?(?:kubectl|oc|k) [a-z-]`,
+);
 
 /** Messages that do not mean that output is missing. */
 const NOTICES = [
@@ -41,7 +46,10 @@ export const KUBECTL_ERROR = /^(?:Error from server|error: |Unable to connect to
 export const INCOMPLETE_OUTPUT = 'kubectl reported an error here, so its output is incomplete: collect it again';
 
 export const withoutEscapes = (text: string): string => text.replace(ESCAPES, '');
-export const isPrompt = (line: string): boolean => PROMPTS.some((pattern) => pattern.test(line));
+export const isPrompt = (line: string): boolean => PROMPTS.some((pattern) => pattern.test(line)) || kubectlCallPattern().test(line);
+/** Whether a line was pasted along with a configuration: a prompt, or the preamble of the program that printed the configuration. */
+export const isPasted = (line: string): boolean =>
+  /^(?:[^\s@]*@[^#$>]*[#$>]|[#$])\s*\S/.test(line) || fromSubjects((one) => one.outputPreamble).some((start) => line.startsWith(start));
 export const isNotice = (line: string): boolean => NOTICES.some((pattern) => pattern.test(line));
 
 /** Blanks prompts, notices, code fences and escape sequences in a configuration file. Offsets stay the same. */

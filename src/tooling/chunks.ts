@@ -2,7 +2,7 @@
  * Builds the chunks of the command line. `lint` and each report format are self-contained bundles, because one file loads faster than
  * thirty. The other commands and the workers share chunks.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
 import { embedded } from './embedded.js';
@@ -38,6 +38,17 @@ const onDemand: Plugin = {
   },
 };
 
+/** A format or screen that is bundled on its own has its own copy of the core, so that its entry point must register the traits again. */
+const withTraits: Plugin = {
+  name: 'with-traits',
+  setup(bundle) {
+    bundle.onLoad({ filter: /report[\\/]formats[\\/]|mount\.tsx$/ }, ({ path }) => ({
+      contents: `import ${JSON.stringify(findSource('traits.ts', 'registry'))};${readFileSync(path, 'utf8')}`,
+      loader: 'default',
+    }));
+  },
+};
+
 /** `import()` becomes `require()`, so that every chunk goes through the chunk loader. */
 const COMMON_JS = { format: 'cjs', platform: 'node', target: 'node20', minify: true, supported: { 'dynamic-import': false } } as const;
 
@@ -70,7 +81,7 @@ async function buildShared(options: BuildOptions): Promise<void> {
 
 export async function buildChunks(common: BuildOptions, outdir: string): Promise<void> {
   const { lint, review, ...commands } = byName(dynamicImports(COMMANDS));
-  const plugins = [onDemand, embedded, lazyModules('chunks')];
+  const plugins = [onDemand, withTraits, embedded, lazyModules('chunks')];
   const options = { ...common, outdir, outExtension: { '.js': '.cjs' }, plugins };
   const selfContained = {
     run: findSource('run.ts', 'cli'),

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { registered } from '../../src/model/registry.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { UPGRADE_PLAN_FIELDS } from '../../src/platforms/system-upgrade-controller/job-settings.js';
-import { ADDONS } from '../../src/kubernetes/addons/installations.js';
 import { namesIn } from '../../src/model/resource-fields.js';
 import { qualifiedKind } from '../../src/model/resource.js';
 import { ceph, longhorn, metalLbObject, pooled, postgres } from './clusters.js';
@@ -12,7 +12,7 @@ const test = suite('fields of custom resources');
 
 /** The names of the fields in each mapping, from the CustomResourceDefinitions of the listed releases. */
 const SCHEMAS = JSON.parse(readFileSync(new URL('schema-fields.json', import.meta.url), 'utf8'));
-const REQUESTS = ADDONS.flatMap(({ requests }) => requests);
+const REQUESTS = registered('addons').flatMap(({ requests }) => requests);
 const DECLARED = {
   ...Object.fromEntries(REQUESTS.flatMap((request) => (request.fields ? [[qualifiedKind(request), request.fields]] : []))),
   'Plan.upgrade.cattle.io': UPGRADE_PLAN_FIELDS,

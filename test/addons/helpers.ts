@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { check } from '../../src/check.js';
-import { CONFIG_MAPS, RESOURCES } from '../../src/collect/resources.js';
+import { configMaps, collectedResources } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import type { Finding } from '../../src/model/finding.js';
@@ -51,7 +51,7 @@ export function inputs(items: readonly Json[], steps: readonly Json[], header: J
 }
 
 const resourceOf = ({ apiVersion, kind }: Json) =>
-  [CONFIG_MAPS, ...RESOURCES].find(
+  [configMaps(), ...collectedResources()].find(
     (one) => one.kind === kind && String(apiVersion).replace(/\/?v\d\w*$/, '') === one.name.replace(/^[^.]*\.?/, ''),
   )!;
 

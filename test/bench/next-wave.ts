@@ -1,6 +1,7 @@
 /** What a decision of `waves --next` costs beside a poll of the gate, in CPU time on the same cluster. kubectl's own time is left out. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import '../../src/registry/all.js';
 import { collectSnapshot } from '../../src/cli/collect/cluster.js';
 import type { Kubectl } from '../../src/cli/collect/kubectl.js';
 import { liveCluster } from '../../src/cli/gate/live-cluster.js';

@@ -1,6 +1,7 @@
 /** What a simulation costs inside one process: medians of runs that take turns, after warming up. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import '../../src/registry/all.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { simulate, simulationWork } from '../../src/simulate/simulate.js';

@@ -3,9 +3,9 @@ import { load } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { withHealthFields } from '../../src/collect/health.js';
-import { RESOURCES } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/collect/resources.js';
 import { configMapsFor } from '../../src/read/kubectl/allow-lists/config-maps.js';
-import { KINDS, LISTED_KINDS } from '../../src/read/kubectl/kinds.js';
+import { builtInKinds, listableKinds } from '../../src/read/kubectl/kinds.js';
 
 const test = suite('collect: the documented role');
 
@@ -25,7 +25,7 @@ const permissionsOf = (rules): string[] =>
 
 test('the documented RBAC role allows exactly what collect requests', () => {
   const requested = new Set([
-    ...withHealthFields(RESOURCES).map(({ name }) => `list ${name}`),
+    ...withHealthFields(collectedResources()).map(({ name }) => `list ${name}`),
     ...configMapsFor('v1.34.0').map(({ name }) => `get configmaps/${name}`),
     'get /metrics',
   ]);
@@ -35,14 +35,18 @@ test('the documented RBAC role allows exactly what collect requests', () => {
 test('every kind that the first released RBAC role does not allow is optional', () => {
   const allowed = permissionsOf(firstRelease);
   assert.equal(
-    LISTED_KINDS.filter(({ name, supplementary }) => !supplementary && !allowed.includes(`list ${name}`)).map(({ name }) => name),
+    listableKinds()
+      .filter(({ name, supplementary }) => !supplementary && !allowed.includes(`list ${name}`))
+      .map(({ name }) => name),
     [],
   );
 });
 
 test('every kind with a reader is collected with fields, unless no API server serves it', () => {
   const isServed = ({ group, kind }) => !/kubeadm|\.config\./.test(group) && kind !== 'Config';
-  const uncollected = KINDS.filter((one) => one.read && isServed(one) && !(one.fields && (one.plural || one.kind === 'ConfigMap')));
+  const uncollected = builtInKinds().filter(
+    (one) => one.read && isServed(one) && !(one.fields && (one.plural || one.kind === 'ConfigMap')),
+  );
   assert.equal(uncollected, []);
 });
 

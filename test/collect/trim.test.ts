@@ -1,12 +1,12 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ListParser } from '../../src/collect/list-parser.js';
-import { CONFIG_MAPS, RESOURCES } from '../../src/collect/resources.js';
+import { configMaps, collectedResources } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
 import { COREDNS, POD, SECRET } from './cluster.js';
 
 const test = suite('collect: allow-lists');
-const ALL = [...RESOURCES, CONFIG_MAPS];
+const ALL = [...collectedResources(), configMaps()];
 
 function trimmed(object: Record<string, unknown>) {
   const text = JSON.stringify(trimObject(object, ALL.find(({ kind }) => kind === object.kind)!) ?? null);

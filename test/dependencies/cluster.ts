@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { check } from '../../src/check.js';
-import { RESOURCES } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import { parseInput } from '../../src/read/parse.js';
@@ -45,7 +45,7 @@ export const run = (command: string) => ({ action: 'run', command });
 
 /** Lints what `collect` keeps of the objects. */
 export function findingsOf(rule: string, objects: readonly Json[], steps: readonly Json[], files: Record<string, string> = {}) {
-  const items = objects.flatMap((item) => trimObject(item, RESOURCES.find(({ kind }) => kind === item.kind)!) ?? []);
+  const items = objects.flatMap((item) => trimObject(item, collectedResources().find(({ kind }) => kind === item.kind)!) ?? []);
   const plan = { apiVersion: 'premortem.dev/v1alpha1', kind: 'ChangePlan', metadata: { name: 'plan' }, spec: { steps } };
   const texts = { 'cluster.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }), 'plan.json': JSON.stringify(plan), ...files };
   const inputs = Object.entries(texts).map(([file, text]) => parseInput({ file, text }));

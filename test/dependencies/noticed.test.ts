@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { RESOURCES } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
 import { serviceAudience } from '../../src/kubernetes/dependencies/audience.js';
 import { workloadRole } from '../../src/kubernetes/dependencies/workload-role.js';
@@ -10,7 +10,7 @@ import { deployment, env, inventoryOf, NODES, object, pod, service, template } f
 
 const test = suite('who notices a gap');
 
-const collected = (items) => items.flatMap((item) => trimObject(item, RESOURCES.find(({ kind }) => kind === item.kind)!) ?? []);
+const collected = (items) => items.flatMap((item) => trimObject(item, collectedResources().find(({ kind }) => kind === item.kind)!) ?? []);
 
 /** The answer for a dump, which must also be that for its snapshot. */
 function answer(items: object[], question) {

@@ -1,5 +1,5 @@
 /** Small clusters as snapshots, and the changes that a maintenance makes to them. */
-import { RESOURCES } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/collect/resources.js';
 
 /** Parsed JSON, of which tests edit any field. */
 export type Item = ReturnType<typeof JSON.parse>;
@@ -151,7 +151,7 @@ export function snapshot(items: Item[], minutes: number, sources: Record<string,
     serverVersion: { gitVersion: find(items, 'Node', 'worker-2').status.nodeInfo.kubeletVersion },
     sources: {
       ...Object.fromEntries(
-        RESOURCES.map(({ name, kind }) => [name, name.endsWith('longhorn.io') && kind === 'Node' ? 'empty' : statusOf(kind)]),
+        collectedResources().map(({ name, kind }) => [name, name.endsWith('longhorn.io') && kind === 'Node' ? 'empty' : statusOf(kind)]),
       ),
       ...sources,
     },

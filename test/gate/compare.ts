@@ -1,6 +1,6 @@
 /** Compares two states of the small cluster, with only what `collect` keeps of them. */
 import { customResourcesOf, withHealthFields } from '../../src/collect/health.js';
-import { RESOURCES } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/collect/resources.js';
 import { keptPartOf } from '../../src/collect/trim.js';
 import { proofsOf } from '../../src/gate/proof.js';
 import { differencesOf } from '../../src/gate/recovery/recovery.js';
@@ -9,7 +9,7 @@ import { clusterStateOf } from '../../src/gate/state.js';
 import { at, cluster, type Item, pod, snapshot } from './cluster.js';
 
 export type Change = (items: Item[]) => unknown;
-export const RESOURCES_OF_GATE = withHealthFields(RESOURCES);
+export const RESOURCES_OF_GATE = withHealthFields(collectedResources());
 
 export function resourceOf({ kind, apiVersion }: Item) {
   const group = apiVersion.replace(/\/?[^/]*$/, '');

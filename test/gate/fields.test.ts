@@ -10,7 +10,7 @@ import { restartsBetween } from '../../src/gate/restarts.js';
 import { clusterStateOf } from '../../src/gate/state.js';
 import { qualifiedKind } from '../../src/model/resource.js';
 import { type Fields, OTHER_FIELDS } from '../../src/kubernetes/kept-fields.js';
-import { METADATA } from '../../src/read/kubectl/allow-lists/metadata.js';
+import { metadataFields } from '../../src/read/kubectl/allow-lists/metadata.js';
 import { at, type Item } from './cluster.js';
 import { RESOURCES_OF_GATE } from './compare.js';
 
@@ -27,7 +27,7 @@ const custom = customResourcesOf(
 );
 const LISTED = [...RESOURCES_OF_GATE, ...custom].filter(({ fields, isForGate }) => fields ?? isForGate);
 const collectedPaths = ({ fields, gateFields }: Resource) => [
-  ...pathsOf(fields ? { metadata: METADATA } : {}),
+  ...pathsOf(fields ? { metadata: metadataFields() } : {}),
   ...pathsOf(fields ?? gateFields!),
 ];
 

@@ -6,7 +6,7 @@ import type { Kubectl } from '../../src/cli/collect/kubectl.js';
 import { liveCluster } from '../../src/cli/gate/live-cluster.js';
 import { ownChecksOf } from '../../src/cli/gate/own-checks.js';
 import { pollGate } from '../../src/cli/gate/poll.js';
-import { RESOURCES } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/collect/resources.js';
 import { earliestSafeTime } from '../../src/gate/next-step.js';
 import { obstaclesOf } from '../../src/gate/output/phrases.js';
 import { passes } from '../../src/gate/verdict.js';
@@ -20,7 +20,7 @@ import { RESOURCES_OF_GATE } from './compare.js';
 
 const test = suite('gate: polling');
 
-const CUSTOM = RESOURCES.filter(({ name }) => /longhorn|rook|metallb|karpenter|strimzi|cnpg|elastic/.test(name));
+const CUSTOM = collectedResources().filter(({ name }) => /longhorn|rook|metallb|karpenter|strimzi|cnpg|elastic/.test(name));
 const before = snapshot(workersOnly(), 0, Object.fromEntries(CUSTOM.map(({ name }) => [name, 'not-served'])));
 const file = 'rules/outage/drain-blocked/rule.yaml';
 const loaded = loadRules([{ id: 'outage/drain-blocked', file, text: readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8') }]);

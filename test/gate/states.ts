@@ -1,6 +1,6 @@
 /** Two states that have only the objects of one test, for calling a single check. */
 import { GATE_RESOURCES } from '../../src/collect/health.js';
-import { RESOURCES } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/collect/resources.js';
 import { proofsOf } from '../../src/gate/proof.js';
 import { restartsBetween } from '../../src/gate/restarts.js';
 import { clusterStateOf } from '../../src/gate/state.js';
@@ -43,7 +43,7 @@ export const controller = (kind: string, desired: number, ready: number, ...fiel
     ...fields,
   );
 
-const ALL_LISTED = Object.fromEntries([...RESOURCES, ...GATE_RESOURCES].map(({ name }) => [name, 'empty']));
+const ALL_LISTED = Object.fromEntries([...collectedResources(), ...GATE_RESOURCES].map(({ name }) => [name, 'empty']));
 
 export const stateOf = (items: Item[], minutes = 10, fields = {}) =>
   clusterStateOf(`${minutes}.json`, { collectedAt: at(minutes), sources: ALL_LISTED, health: {}, items: items.flat(), ...fields });

@@ -1,4 +1,5 @@
 /** Usage: npm run oracle:waves -- FIRST_SEED COUNT [MAX_NODES]. See docs/lab.md. */
+import '../../src/registry/all.js';
 import { compareWithExhaustive } from './exhaustive.js';
 
 const [first, count, maxNodes = 5] = process.argv.slice(2).map(Number);

@@ -1,8 +1,8 @@
+import { registered } from '../../src/model/registry.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { installerOf, platformOf, providerOf } from '../../src/kubernetes/platforms/detect.js';
-import { PLATFORMS } from '../../src/registry/platforms.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { catalogueRules } from '../judge/rules.js';
@@ -29,7 +29,7 @@ const PLANS = [
   [{ action: 'upgrade', component: 'cluster', to: 'v1.33.2' }],
 ];
 
-for (const { name, title, signs, isManaged } of PLATFORMS)
+for (const { name, title, signs, isManaged } of registered('platforms'))
   if (signs && !isManaged)
     test(`${title} gets the same findings whether it is declared or detected from its nodes`, () => {
       const labels = signs.labels && { [signs.labels[0]]: 'a' };

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { RESOURCES } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
 import { range } from '../../src/model/duration.js';
 import { declared, haproxy, inventory, load, outage } from './balancer-fixtures.js';
@@ -87,7 +87,7 @@ test('collect keeps the kube-vip settings and their warnings', () => {
     pod({ config_file: '/etc/kube-vip.yaml' }),
     pod({}, { image: 'rancher/mirrored-kube-vip-kube-vip-iptables:v0.8.7' }),
   ]) {
-    const resource = RESOURCES.find(({ kind }) => kind === object.kind)!;
+    const resource = collectedResources().find(({ kind }) => kind === object.kind)!;
     assert.equal(summary(trimObject(object, resource)!), summary(object));
   }
 });

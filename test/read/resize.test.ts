@@ -1,12 +1,12 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { RESOURCES } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
 import { capacityOf } from '../../src/simulate/scheduler/state/node-capacity.js';
 import { load, pool } from '../pools/helpers.js';
 
 const test = suite('pods that are resized in place');
-const POD = RESOURCES.find(({ kind }) => kind === 'Pod');
+const POD = collectedResources().find(({ kind }) => kind === 'Pod');
 const container = (cpu, name = 'app') => ({ name, resources: { requests: { cpu } } });
 const actual = (cpu, allocated = cpu, name = 'app') => ({ ...container(cpu, name), allocatedResources: { cpu: allocated } });
 const pending = (reason) => ({ conditions: [{ type: 'PodResizePending', status: 'True', reason }] });

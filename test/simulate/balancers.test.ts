@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
-import { BALANCERS, balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
+import { balancerVendors, balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
 import { simulate } from '../../src/simulate/simulate.js';
 
 const test = suite('balancers');
@@ -15,7 +15,12 @@ const balancer = (given: Partial<LoadBalancer>): LoadBalancer => ({ name: 'vip',
 
 test('the inventory accepts the registered vendors, and no other', () => {
   const schema = JSON.parse(readFileSync(new URL('../../src/read/schema/inventory.json', import.meta.url), 'utf8'));
-  assert.equal(BALANCERS.map(({ name }) => name).sort(), schema.$defs.LoadBalancerDocument.properties.vendor.enum.sort());
+  assert.equal(
+    balancerVendors()
+      .map(({ name }) => name)
+      .sort(),
+    schema.$defs.LoadBalancerDocument.properties.vendor.enum.sort(),
+  );
 });
 
 test('F5 counts its timeout from the last good probe: 11 to 16 s with 5/16', () => {

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { RESOURCES } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
 import { madeBy, nodes, pod, serviceOf, simulateOnDump } from './dumps.js';
 
@@ -69,7 +69,7 @@ test('after a reboot, a pod warms up again but does not pull its image', () => {
 });
 
 test('collect keeps what decides this', () => {
-  const collected = (one) => trimObject(one, RESOURCES.find(({ kind }) => kind === 'Pod')!);
+  const collected = (one) => trimObject(one, collectedResources().find(({ kind }) => kind === 'Pod')!);
   assert.equal(readyAt(collected(timed(1, { ready: 300 }))), [300, 300]);
   assert.equal(readyAt(collected(timed(1, { ready: 300, more: { lastState: { terminated: { message: 'x' } } } }))), DEFAULT);
 });

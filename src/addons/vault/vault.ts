@@ -11,6 +11,7 @@ import { type Json, scalarAt, stringOf, valuesAt } from '../../model/values.js';
 import type { Addon, Installation } from '../../kubernetes/addons/addon.js';
 import { findResource, hasImage, membersOf } from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
+import { GAP } from '../../source/secrets/programs.js';
 import { sealSettings, unsealedByOf } from './unsealing.js';
 
 /** The Helm chart stores the server's configuration under this key of the ConfigMap STATEFULSET-config. */
@@ -56,6 +57,8 @@ export const vault: Addon = {
   name: 'Vault',
   requests: [CONFIG, SERVER],
   clients: ['vault', 'bao'],
+  credentialPrefix: `(?:vault|bao)${GAP}(?:login|(?:operator${GAP})?unseal)${GAP}(?!-)`,
+  credentialPrompt: /\bvault login -/,
   containerSettings: (container, image) => (/^(?:vault|openbao)/.test(image) ? sealSettings(container) : undefined),
   seal: { unsealedBy: unsealedByOf, statusCommand: 'kubectl exec <pod> -- vault status' },
   configMap: {

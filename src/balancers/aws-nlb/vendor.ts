@@ -27,6 +27,13 @@ const checkTimeout = ({ monitor }: LoadBalancer): number => (monitor !== 'none' 
 
 export const awsNlb: BalancerVendor = {
   name: 'aws-nlb',
+  configurationSource: 'aws elbv2 describe output',
+  factHints: {
+    connectionTermination: {
+      command: 'aws elbv2 describe-target-group-attributes --target-group-arn "$TARGET_GROUP_ARN"',
+      fallback: 'differs by target group',
+    },
+  },
   fields: `${CHECK_FIELDS} connectionTermination tcp/idleTimeout drainingInterval deregistrationTermination deregistrationDelay`,
   runsAs: 'managed',
   hasCheckDefaults: 'with-monitor',

@@ -4,8 +4,16 @@ import { type BalancerTraits, DEFAULT_BALANCER_TRAITS, fixedSetting, PASS_THROUG
 import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 import { BIG_IP } from './tmsh.js';
 
+const MONITOR_HINT = { command: 'tmsh list ltm monitor # for HAProxy, add haproxy.cfg instead' };
+
 export const f5: BalancerVendor = {
   name: 'f5-bigip',
+  configurationSource: 'tmsh list ltm',
+  factHints: {
+    serviceDownAction: { command: 'tmsh list ltm pool all-properties', fallback: "F5's default is none" },
+    monitor: MONITOR_HINT,
+    'monitor/recv': MONITOR_HINT,
+  },
   aliases: ['f5', 'bigip'],
   fields: `monitor/interval monitor/timeout tcp/idleTimeout tcp/keepAliveInterval tcp/keepAlivesRefreshIdle serviceDownAction
     monitor/timeUntilUp tcp/resetOnTimeout tcp/maxRetransmissions tcp/looseInitialization`,

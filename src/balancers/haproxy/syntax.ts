@@ -1,9 +1,9 @@
 import { lineAround, textStart } from '../../source/lines.js';
-import { isPasted } from '../../source/pasted.js';
 import type { Comment, Source, SyntaxProblem } from '../../source/source.js';
 import { commentOf, Names, runAt, type Statement, statementSource, truncateProblems, type Word } from '../../source/conf/statement.js';
 import { ESCAPES, withPlainSpaces } from '../../source/conf/braces.js';
 import type { BalancerSyntax } from '../../read/balancers/detect.js';
+import { isPasted } from '../../source/terminal.js';
 
 /**
  * The keywords that start a section wherever they appear (configuration manual 2.6 and 3.5, "Configuration file format", and the sections

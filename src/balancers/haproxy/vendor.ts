@@ -27,6 +27,8 @@ const STATES: Readonly<Record<string, string>> = { enable: 'ready', disable: 'dr
 
 export const haproxy: BalancerVendor = {
   name: 'haproxy',
+  configurationSource: 'haproxy.cfg',
+  factHints: { onMarkedDown: { command: 'cat /etc/haproxy/haproxy.cfg # on the HAProxy host', fallback: "HAProxy's default is none" } },
   fields: `${CHECK_FIELDS} timeouts/client timeouts/server timeouts/tunnel timeouts/connect timeouts/check timeouts/user monitor/fastinter
     monitor/downinter onMarkedDown srvtcpka srvtcpkaIdle srvtcpkaIntvl srvtcpkaCnt retries redispatch`,
   runsAs: 'proxy',

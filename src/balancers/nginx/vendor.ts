@@ -19,6 +19,8 @@ const FAIL_TIMEOUT = 10_000;
 
 export const nginx: BalancerVendor = {
   name: 'nginx',
+  configurationSource: 'nginx -T',
+  outputPreamble: 'nginx: ',
   fields: 'timeouts/connect timeouts/proxy timeouts/retry retries passive proxySocketKeepalive redispatch',
   runsAs: 'proxy',
   hasOtherUses: true,

@@ -7,7 +7,7 @@ import { type Json, recordOf, stringOf } from '../../model/values.js';
 import { ListParser } from '../../collect/list-parser.js';
 import { candidatesOf } from '../../collect/references.js';
 import { isGraphSource, NAME_SOURCES } from '../../read/kubectl/snapshot-sources.js';
-import { CONFIG_MAPS, type Resource } from '../../collect/resources.js';
+import { configMaps, type Resource } from '../../collect/resources.js';
 import { type Item, itemOf, type Source } from '../../collect/snapshot.js';
 import { keptPartOf, trimObject } from '../../collect/trim.js';
 import { qualifiedKind } from '../../model/resource.js';
@@ -163,7 +163,7 @@ export async function getConfigMap(kubectl: Kubectl, namespace: string, configMa
   if (typeof output !== 'string') return unavailable({ name }, output);
   if (output.trim() === '') return { name, status: 'empty', items: [] };
   const object = parsing(name, output, () => recordOf(JSON.parse(output)));
-  return { name, status: 'collected', items: [itemOf(trimObject(object, CONFIG_MAPS)!, candidatesOf(object, CONFIG_MAPS.kind))] };
+  return { name, status: 'collected', items: [itemOf(trimObject(object, configMaps())!, candidatesOf(object, configMaps().kind))] };
 }
 
 /** Lists names from kubectl's table, for which the API server sends metadata and no data. */

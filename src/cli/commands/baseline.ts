@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import '../../registry/all.js';
 import { type Named, baselineText, entryOf, pruned } from '../../compare/baseline.js';
 import { isNeverHidden } from '../../project/policy/suppress.js';
 import { fingerprintsOf } from '../../report/fingerprint.js';

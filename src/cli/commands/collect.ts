@@ -1,7 +1,8 @@
+import '../../registry/all.js';
 import { MAX_DUMP_BYTES } from '../../project/discovery/files.js';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { RESOURCES } from '../../collect/resources.js';
+import { collectedResources } from '../../collect/resources.js';
 import { type Snapshot, snapshotParts } from '../../collect/snapshot.js';
 import { SNAPSHOT_KIND } from '../../read/kubectl/snapshot.js';
 import { kubectlFor, type KubectlTarget } from '../collect/kubectl.js';
@@ -32,7 +33,7 @@ export async function run(_paths: readonly string[], values: CollectValues): Pro
   if (file !== '-') checkTarget(file, 'a snapshot', `"${SNAPSHOT_KIND}"`);
   const { rules, problems } = await loadRuleset(settings(values.config).rules);
   if (problems.length > 0) return printRuleProblems(problems);
-  const resources = withHealthFields(withRequests(RESOURCES, resourceRequestsOf(rules)));
+  const resources = withHealthFields(withRequests(collectedResources(), resourceRequestsOf(rules)));
   const display = terminalProgress(values.quiet === true);
   const scope = {
     kubelets: () => !values['no-kubelets'],

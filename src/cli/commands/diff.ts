@@ -1,3 +1,4 @@
+import '../../registry/all.js';
 import { writeOutput, note, printRuleProblems } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { addToSummary, stepSummary, SUMMARY_ROOM } from '../step-summary.js';

@@ -1,3 +1,4 @@
+import '../../registry/all.js';
 import { describe } from '../../judge/rule/describe.js';
 import { INPUT_RULES } from '../../judge/rule/input-rules.js';
 import { explain } from '../../report/rules/explain.js';

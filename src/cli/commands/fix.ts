@@ -1,3 +1,4 @@
+import '../../registry/all.js';
 import { loadConfiguration, relativeToCwd } from '../../project/config/settings.js';
 import { configuredInventories } from '../../project/discovery/ad-hoc-inputs.js';
 import { hasAdHocPlans } from '../../project/discovery/ad-hoc-plans.js';

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import '../../registry/all.js';
 import { gateJson, verdictFields } from '../../gate/output/json.js';
 import { timestamp } from '../../gate/output/phrases.js';
 import { type Conclusion, gateText } from '../../gate/output/text.js';

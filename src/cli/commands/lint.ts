@@ -1,3 +1,4 @@
+import '../../registry/all.js';
 import type { Cost } from '../../judge/judge.js';
 import { sumOf } from '../../model/sum.js';
 import { toolMetadata } from '../../project/reporting/about.js';

@@ -1,3 +1,4 @@
+import '../../registry/all.js';
 import { mergeShards, mismatch } from '../../compare/merge-shards.js';
 import { summarize, orderFindings } from '../../judge/findings/order.js';
 import type { Finding } from '../../model/finding.js';

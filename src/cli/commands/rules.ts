@@ -1,3 +1,4 @@
+import '../../registry/all.js';
 import { references } from '../../judge/rule/reference.js';
 import { describe } from '../../judge/rule/describe.js';
 import { INPUT_RULES } from '../../judge/rule/input-rules.js';

@@ -1,3 +1,4 @@
+import '../../registry/all.js';
 import { checkIncrementally } from '../../check.js';
 import { decide } from '../../decision/decide.js';
 import { summarize } from '../../judge/findings/order.js';

@@ -1,3 +1,4 @@
+import '../../registry/all.js';
 import { approximateDuration, MAX_DURATION, milliseconds } from '../../model/duration.js';
 import { quoted } from '../../project/errors.js';
 import type { Language } from '../../project/fix/emit.js';

@@ -1,5 +1,5 @@
 /** How the maintenance of a node can have reached an object. Each answer is the reason, as a sentence, or undefined if there is none. */
-import { CONDITION_REPORTS } from '../../kubernetes/addons/health.js';
+import { conditionReports } from '../../kubernetes/addons/health.js';
 import { isRecord, recordOf, valuesAt } from '../../model/values.js';
 import { type Comparison, type Difference, START_ALLOWANCE } from '../recovery/difference.js';
 import { isNamed } from '../recovery/leases.js';
@@ -39,7 +39,7 @@ export function reachedThroughPods({ pods, currentPods }: Subject, reach: Reach)
 
 /** The pods of the add-on that reconciles an object, if the add-on is known. */
 function controllerPods({ object }: Subject, { before, now }: Comparison): ListedObject[] {
-  const image = CONDITION_REPORTS.get(object?.kind ?? '')?.controllerImage;
+  const image = conditionReports().get(object?.kind ?? '')?.controllerImage;
   return image
     ? [...before.pods, ...now.pods].filter(({ spec }) => valuesAt(spec, 'containers.image').some((one) => image.test(String(one))))
     : [];

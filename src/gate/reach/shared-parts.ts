@@ -1,5 +1,5 @@
 /** The parts of a cluster that everything relies on: the control plane, DNS, the network, storage and admission. */
-import { HEALTH_REPORTS } from '../../kubernetes/addons/health.js';
+import { healthReports } from '../../kubernetes/addons/health.js';
 import { isEqual } from '../../model/equal.js';
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
@@ -16,7 +16,11 @@ import type { Subject } from './subject.js';
 /** The namespaces of the storage add-ons. */
 const storageNamespaces = memoize(
   ({ objects }: ClusterState): ReadonlySet<string | undefined> =>
-    new Set(HEALTH_REPORTS.flatMap((report) => (report.isStorage ? objects(qualifiedKind(report)) : [])).map(({ namespace }) => namespace)),
+    new Set(
+      healthReports()
+        .flatMap((report) => (report.isStorage ? objects(qualifiedKind(report)) : []))
+        .map(({ namespace }) => namespace),
+    ),
 );
 
 /** https://kubernetes.io/docs/tasks/administer-cluster/guaranteed-scheduling-critical-addon-pods/ */

@@ -1,5 +1,5 @@
 /** What a difference is about: an object, and the workloads and pods behind it. */
-import { CONDITION_REPORTS } from '../../kubernetes/addons/health.js';
+import { conditionReports } from '../../kubernetes/addons/health.js';
 import { stringOf, textAt } from '../../model/values.js';
 import { HEALTH } from '../recovery/conditions.js';
 import type { Comparison, Difference } from '../recovery/difference.js';
@@ -31,7 +31,7 @@ function representedBy(object: ListedObject | undefined, aspect: string, state: 
   if (kind === LEASE) return state.pods.filter(({ name }) => isNamed(stringOf(spec.holderIdentity), name)).map(({ id }) => id);
   const podsOf = (name: string | undefined): string[] => state.pods.filter((pod) => pod.namespace === name).map(({ id }) => id);
   if (kind === 'ResourceQuota') return podsOf(namespace);
-  if (aspect.startsWith(HEALTH)) return podsOf(CONDITION_REPORTS.get(kind)?.health?.unhealthyState(object.content)?.namespace);
+  if (aspect.startsWith(HEALTH)) return podsOf(conditionReports().get(kind)?.health?.unhealthyState(object.content)?.namespace);
   const target = textAt(spec, 'scaleTargetRef.name');
   return target === undefined ? [] : [idOf(textAt(spec, 'scaleTargetRef.kind'), namespace, target)];
 }

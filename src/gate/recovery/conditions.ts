@@ -2,7 +2,7 @@
  * The status of any object, by the API conventions and with no code for a kind: its conditions, its phase, and whether its controller has
  * observed its generation (kubernetes-sigs/cli-utils `pkg/kstatus/status/generic.go`).
  */
-import { CONDITION_REPORTS } from '../../kubernetes/addons/health.js';
+import { conditionReports } from '../../kubernetes/addons/health.js';
 import { PHASE } from '../../model/condition.js';
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
@@ -18,7 +18,7 @@ export const HEALTH = 'the health ';
 
 /** The conditions and the phase of an object. What its add-on says about their meaning replaces what their words say. */
 function conditionsOf({ kind, status, content }: ListedObject): Condition[] {
-  const report = CONDITION_REPORTS.get(kind);
+  const report = conditionReports().get(kind);
   const phase: Json[] = typeof status.phase === 'string' ? [{ type: PHASE, status: 'True', reason: status.phase }] : [];
   const health = report?.health?.unhealthyState(content);
   const reported: Json[] = health ? [{ type: HEALTH + health.state, status: 'True', lastTransitionTime: health.since }] : [];

@@ -1,4 +1,4 @@
-import { HEALTH_REPORTS } from '../../kubernetes/addons/health.js';
+import { healthReports } from '../../kubernetes/addons/health.js';
 import { amountOf } from '../../kubernetes/quantity.js';
 import { qualifiedKind } from '../../model/resource.js';
 import { recordAt, recordOf } from '../../model/values.js';
@@ -81,7 +81,7 @@ export function checkedDifferences(comparison: Comparison): Difference[] {
 export const differencesOf = (comparison: Comparison): Difference[] => [...checkedDifferences(comparison), ...otherChanges(comparison)];
 
 function addonDifferences({ before, now }: Comparison): Difference[] {
-  return HEALTH_REPORTS.flatMap((report) =>
+  return healthReports().flatMap((report) =>
     now.objects(qualifiedKind(report)).flatMap((object) => {
       const earlier = before.find(object);
       const known = earlier ? report.symptoms(earlier.content) : [];

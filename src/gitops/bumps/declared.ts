@@ -1,8 +1,8 @@
 /** Lists the versions that one side of a change declares. */
 import type { Place } from '../../model/place.js';
-import { SETUP_API_GROUPS } from '../../kubernetes/platforms/names.js';
+import { setupApiGroups } from '../../kubernetes/platforms/names.js';
 import type { Declaration, SourceDocument, VersionSource } from '../../runbooks/version-declaration.js';
-import { FILE_SOURCES, mayBeFileSource, OBJECT_SOURCES } from '../versions/sources.js';
+import { fileSources, mayBeFileSource, objectSources } from '../versions/sources.js';
 import { apiGroupOf, isApiObject, keyOf } from '../../read/desired-object.js';
 import { isRecord, type Json, textAt, valueAt } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
@@ -48,7 +48,7 @@ function declaredVersions(change: RepositoryChange, side: 'base' | 'head'): Decl
   const isDeclared = (file: string): boolean =>
     tree.role(file) === 'input'
       ? !observed.has(file) &&
-        tree.parsed(file).documents.some((value) => isApiObject(value) && SETUP_API_GROUPS.includes(apiGroupOf({ value })))
+        tree.parsed(file).documents.some((value) => isApiObject(value) && setupApiGroups().includes(apiGroupOf({ value })))
       : !ownFiles.has(file) && tree.role(file) !== 'encrypted';
   const files = tree.files.filter(
     (file) =>
@@ -62,8 +62,8 @@ function declaredVersions(change: RepositoryChange, side: 'base' | 'head'): Decl
     parsedFile(tree, file).documents.flatMap((value, index) => (isRecord(value) ? [{ value, place: { file, pointer: `/${index}` } }] : [])),
   );
   return [
-    ...change.clusters.flatMap((cluster) => readVersions([...cluster[side].values()], OBJECT_SOURCES, tree, cluster)),
-    ...readVersions(documents, FILE_SOURCES, tree),
+    ...change.clusters.flatMap((cluster) => readVersions([...cluster[side].values()], objectSources(), tree, cluster)),
+    ...readVersions(documents, fileSources(), tree),
   ];
 }
 

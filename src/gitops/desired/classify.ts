@@ -1,7 +1,8 @@
-import { BALANCER_READER } from '../../registry/balancers/reader.js';
+import { registered } from '../../model/registry.js';
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { SETUP_API_GROUPS } from '../../kubernetes/platforms/names.js';
-import { ADAPTERS } from '../../load/adapters.js';
+import { setupApiGroups } from '../../kubernetes/platforms/names.js';
+import { inputAdapters } from '../../load/adapters.js';
 import type { Parsed } from '../../read/fragment.js';
 import { kubectl } from '../../read/kubectl/kubectl.js';
 import { apiGroupOf, isApiObject, keyOf, objectsIn } from '../../read/desired-object.js';
@@ -19,7 +20,7 @@ const MANIFEST_KEYS = [/(?:^|")apiVersion"?:/m, /(?:^|")kind"?:/m];
 const PLACEHOLDER = /\{\{|\{%|<%|^\s*(?:%\{|#@)/m;
 const WHOLLY_ENCRYPTED = /^(?:\$ANSIBLE_VAULT|.GITCRYPT|-----BEGIN (?:AGE|PGP))/;
 /** Component configuration, which describes the cluster and is not applied to it. */
-const CONFIGURATION_GROUP = regex`(?:${SETUP_API_GROUPS}|(?:kubelet|kubeproxy)\.config\.k8s\.io)$`;
+const configurationGroupPattern = lazy(() => regex`(?:${setupApiGroups()}|(?:kubelet|kubeproxy)\.config\.k8s\.io)$`);
 
 export function roleOf(parsed: Parsed): FileRole {
   const { text } = parsed.source;
@@ -29,7 +30,7 @@ export function roleOf(parsed: Parsed): FileRole {
   if (parsed.problems.length > 0 && DUMP.test(text) && !isInTemplateFolder(parsed)) return 'input';
   if (PLACEHOLDER.test(text) && isTemplate(parsed)) return 'template';
   if (parsed.problems.length > 0) return MANIFEST_KEYS.every((key) => key.test(text)) ? 'invalid' : 'other';
-  const adapters = parsed.documents.flatMap((document) => ADAPTERS.find((adapter) => adapter.accepts(document, parsed)) ?? []);
+  const adapters = parsed.documents.flatMap((document) => inputAdapters().find((adapter) => adapter.accepts(document, parsed)) ?? []);
   if (adapters.some((adapter) => adapter !== kubectl)) return 'input';
   if (objectsIn(parsed).length > 0) return 'manifest';
   if (parsed.documents.some((document) => isApiObject(document) && document.items === undefined)) return 'tool';
@@ -39,8 +40,10 @@ export function roleOf(parsed: Parsed): FileRole {
 /** The top-level keys of common API objects. Any other, such as `status` or `items`, may belong to an input. */
 const OTHER_TOP_LEVEL =
   /^(?![ \r\n#]|$|- |---\s*$|(?:apiVersion|kind|metadata|spec|data|stringData|binaryData|type|immutable|rules|subjects|roleRef|webhooks):)/m;
-const BALANCER_GROUPS = BALANCER_READER.flatMap(({ apiGroup }) => apiGroup ?? []);
-const MAY_BE_OBSERVED = regex`(?:^|\n)kind\W+(?:Node|Config|\w*List)\b|premortem\.|${SETUP_API_GROUPS}|\.config\.k8s|${BALANCER_GROUPS}`;
+const balancerGroups = lazy(() => registered('balancerReader').flatMap(({ apiGroup }) => apiGroup ?? []));
+const mayBeObservedPattern = lazy(
+  () => regex`(?:^|\n)kind\W+(?:Node|Config|\w*List)\b|premortem\.|${setupApiGroups()}|\.config\.k8s|${balancerGroups()}`,
+);
 const OBSERVED_FIELD = /\b(?:uid|resourceVersion|nodeName)\b/;
 
 /** Whether `metadata` or `spec` may have such a field itself. Dashboards and schemas have them further down. */
@@ -60,7 +63,7 @@ const TYPED_KEYS = [/^apiVersion: +["']?[a-z][\w./-]*\d/m, /^kind: +["']?[A-Z][a
 export const onlyDeclaresObjects = (text: string): boolean =>
   TYPED_KEYS[0]!.test(text) &&
   !OTHER_TOP_LEVEL.test(text) &&
-  !MAY_BE_OBSERVED.test(text) &&
+  !mayBeObservedPattern().test(text) &&
   !mayHaveObservedField(text) &&
   text.split(/^---/m).every((document) => TYPED_KEYS.every((key) => key.test(document)) || !/^ *[^\s#]/m.test(document));
 
@@ -83,6 +86,6 @@ function isObserved(document: unknown): boolean {
 
 function describesCluster(value: Json): boolean {
   const group = apiGroupOf({ value });
-  if (group !== '') return CONFIGURATION_GROUP.test(group);
+  if (group !== '') return configurationGroupPattern().test(group);
   return /^(?:Node|NodeList|PodList|Config)$/.test(String(value.kind)) || valueAt(value, 'spec.nodeName') !== undefined;
 }

@@ -1,5 +1,5 @@
 /** What merging a change does to one cluster: the summary, the findings, and what was not judged. */
-import { PROVISIONERS } from '../../kubernetes/addons/installations.js';
+import { provisioners } from '../../kubernetes/addons/installations.js';
 import type { Finding } from '../../model/finding.js';
 import { uniqueBy } from '../../model/group-by.js';
 import { firstOf } from '../../model/list.js';
@@ -39,7 +39,7 @@ function nodeReplacements({ base, head, snapshot }: ClusterChange, key: string):
   if (!old || !now || now.delivery.update === 'never') return [];
   const objects = (): Json[] =>
     uniqueBy([...head.values(), ...(snapshot?.objects ?? [])], (one) => `${kindOf(one)} ${nameOf(one)}`).map(({ value }) => value);
-  const replacements = PROVISIONERS.flatMap(({ replacementsAfter }) =>
+  const replacements = provisioners().flatMap(({ replacementsAfter }) =>
     replacementsAfter({ before: old.value, after: now.value }, objects, snapshot?.inventory.nodes),
   );
   return replacements.map(({ pool, fields, nodes, atOnce, isCertain }) => {

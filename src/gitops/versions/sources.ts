@@ -1,25 +1,31 @@
-import { PLATFORM_VERSIONS } from '../../registry/platforms/versions.js';
-import { UPGRADE_PLAN_GROUPS } from '../../kubernetes/platforms/names.js';
+import { upgradePlanGroups } from '../../kubernetes/platforms/names.js';
+import { registered } from '../../model/registry.js';
+import { lazy } from '../../model/memoize.js';
 import { isKind, objectsIn } from '../../read/desired-object.js';
 import type { Tree } from '../tree.js';
 import type { VersionSource } from '../../runbooks/version-declaration.js';
 import { terraformSource } from './terraform.js';
 
-export const OBJECT_SOURCES: readonly VersionSource[] = PLATFORM_VERSIONS.flatMap(({ objects = [] }) => objects);
+export const objectSources = lazy((): readonly VersionSource[] => registered('platformVersions').flatMap(({ objects = [] }) => objects));
 
-const SCHEMAS = PLATFORM_VERSIONS.flatMap(({ terraform }) => terraform ?? []);
+const providerSchemas = lazy(() => registered('platformVersions').flatMap(({ terraform }) => terraform ?? []));
 
-export const FILE_SOURCES: readonly VersionSource[] = [...PLATFORM_VERSIONS.flatMap(({ files = [] }) => files), terraformSource(SCHEMAS)];
+export const fileSources = lazy((): readonly VersionSource[] => [
+  ...registered('platformVersions').flatMap(({ files = [] }) => files),
+  terraformSource(providerSchemas()),
+]);
 
 /** Whether a text that looks like a manifest may be one of those files. */
-export const mayBeFileSource = (text: string): boolean => PLATFORM_VERSIONS.some(({ fileGroup }) => fileGroup && text.includes(fileGroup));
+export const mayBeFileSource = (text: string): boolean =>
+  registered('platformVersions').some(({ fileGroup }) => fileGroup && text.includes(fileGroup));
 
 /** Whether a Terraform file has a resource of a managed service, or a variable for its version. */
 export const mayDeclareCluster = (text: string): boolean =>
-  /(?:cluster|kubernetes)_version/.test(text) || SCHEMAS.some(({ cluster }) => text.includes(cluster.type.replace(/cluster$/, '')));
+  /(?:cluster|kubernetes)_version/.test(text) ||
+  providerSchemas().some(({ cluster }) => text.includes(cluster.type.replace(/cluster$/, '')));
 
 export const holdsUpgradePlan = (tree: Tree, file: string): boolean =>
-  UPGRADE_PLAN_GROUPS.some(
+  upgradePlanGroups().some(
     (group) =>
       tree.text(file)?.includes(group) &&
       tree.role(file) === 'manifest' &&

@@ -2,10 +2,10 @@ import { hasTrait } from '../../model/actions.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep } from '../../model/plan.js';
 import { parseVersion } from '../../kubernetes/versions.js';
-import { NETWORK_PLUGINS, type NetworkPlugin, networkPluginNamedIn } from '../../kubernetes/network-plugins.js';
+import { networkPlugins, type NetworkPlugin, networkPluginNamedIn } from '../../kubernetes/network-plugins.js';
 
 const pluginBy = (component: string | undefined) =>
-  NETWORK_PLUGINS.find(({ name, agents }) => component !== undefined && (name === component || agents.includes(component)));
+  networkPlugins().find(({ name, agents }) => component !== undefined && (name === component || agents.includes(component)));
 
 export const isNetworkPlugin = (component: string | undefined): boolean => pluginBy(component) !== undefined;
 
@@ -26,14 +26,14 @@ export function networkPluginOf(
   running: string | undefined,
 ): string {
   const agent = (path: string | undefined) =>
-    NETWORK_PLUGINS.find(({ agents }) => path !== undefined && agents.includes(path.split('/').at(-1)!));
+    networkPlugins().find(({ agents }) => path !== undefined && agents.includes(path.split('/').at(-1)!));
   const found = (): NetworkPlugin | undefined => {
-    if (action === 'configure') return NETWORK_PLUGINS.find(({ name }) => name === set?.['networking/cni']);
+    if (action === 'configure') return networkPlugins().find(({ name }) => name === set?.['networking/cni']);
     if (action === 'rollout') return agent(workload);
     if (action === 'apply')
       return agent(workload) ?? (workload === undefined ? networkPluginNamedIn(manifest?.split('/').at(-1)) : undefined);
     if (action === 'delete') return pods?.map(agent).find((one) => one !== undefined);
-    if (hasTrait(action, 'restartsProcess')) return agent(component) ?? NETWORK_PLUGINS.find(({ name }) => name === component);
+    if (hasTrait(action, 'restartsProcess')) return agent(component) ?? networkPlugins().find(({ name }) => name === component);
     return pluginBy(effects?.calls.find((call) => call.networkPlugin !== undefined)?.networkPlugin);
   };
   const isAny = component === 'cni' && hasTrait(action, 'restartsProcess');

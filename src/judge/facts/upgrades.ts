@@ -1,3 +1,4 @@
+import { registered } from '../../model/registry.js';
 import type { ActionStep } from '../../model/plan.js';
 import { distributionOn, isAllOfKubernetes } from '../../kubernetes/platforms/components.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
@@ -7,7 +8,6 @@ import { memoize } from '../../model/memoize.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { compareVersions, isSince, parseVersion } from '../../kubernetes/versions.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
-import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { isEverywhere, ofBatch, partsOf, nodeSetOf } from './targets.js';
 import { hostNamesOf } from './control-plane.js';
 
@@ -136,7 +136,7 @@ function trackUnknownVersions(
 
 /** Whether kube-proxy is upgraded on all nodes once every control-plane instance has the new version. */
 const addonsFollow = (inventory: Inventory, to: string): boolean =>
-  isSince(to, (platformOf(inventory) ?? DEFAULT_PLATFORM).upgradesAddonsLastSince);
+  isSince(to, (platformOf(inventory) ?? registered('defaultPlatform')).upgradesAddonsLastSince);
 
 /** The kubelet and kube-proxy of a removed node no longer run. */
 const withoutNodes = (running: readonly Running[], nodes: NodeSet): Running[] =>

@@ -2,7 +2,7 @@ import type { Evidence, Finding } from '../../model/finding.js';
 import { findNode, type Inventory, nodesIn } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
-import { commandForFact, DEFAULTS, fieldForFact } from './fact-commands.js';
+import { commandForFact, defaultForFact, fieldForFact } from './fact-commands.js';
 import type { Fact } from '../relation.js';
 import type { UnusableFact } from '../cel/value.js';
 import { groupBy } from '../../model/group-by.js';
@@ -50,7 +50,7 @@ export function missingFactFindings(questions: readonly MissingFact[], inventory
     const ofCluster = all.length > 1 && all.some(({ of }) => of === inventory.name);
     const lack = ofCluster ? '' : describeOwners(first, all.length, ofNodes ? Math.min(total, counted) : counted, ofNodes);
     const command = commandForFact(name, platform);
-    const fallback = DEFAULTS[name];
+    const fallback = defaultForFact(name);
     const field = fieldForFact(name, platform);
     return {
       ...unknown(plan, cluster),

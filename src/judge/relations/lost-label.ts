@@ -1,4 +1,4 @@
-import { MANAGED_LABEL } from '../../kubernetes/node-template.js';
+import { managedLabelPattern } from '../../kubernetes/node-template.js';
 import { matchesNodeSelection, selectedLabelKeys } from '../../kubernetes/scheduler/filters/node-affinity.js';
 import { untoleratedTaint } from '../../kubernetes/scheduler/filters/taint-toleration.js';
 import { groupBy } from '../../model/group-by.js';
@@ -7,7 +7,7 @@ import { type Place, placeOf, token } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { PoolTemplate } from '../../model/rollout.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { describedPoolOf, MANAGED_POOLS, poolNameOf } from '../../kubernetes/platforms/rollouts.js';
+import { describedPoolOf, managedPools, poolNameOf } from '../../kubernetes/platforms/rollouts.js';
 import { partsOf } from '../facts/targets.js';
 import { relation, type Row } from '../relation.js';
 
@@ -41,7 +41,7 @@ const AUTOSCALER_TAINT = /ClusterAutoscaler$/;
 
 const isCustom = (key: string): boolean =>
   RESTRICTED.test(key) ||
-  !(MANAGED_LABEL.test(key) || AUTOSCALER_TAINT.test(key) || MANAGED_POOLS.some(({ ownLabels }) => ownLabels?.test(key)));
+  !(managedLabelPattern().test(key) || AUTOSCALER_TAINT.test(key) || managedPools().some(({ ownLabels }) => ownLabels?.test(key)));
 
 export const lostLabel = relation({
   name: 'lostLabel',

@@ -1,5 +1,5 @@
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
-import { BREAKING_CHANGES } from '../../kubernetes/platforms/breaking-changes.js';
+import { breakingChanges } from '../../kubernetes/platforms/breaking-changes.js';
 import { remediesIn } from '../../kubernetes/versions/remedies.js';
 import { callsOf, type Remedy } from '../../model/effects.js';
 import type { Inventory } from '../../model/inventory.js';
@@ -15,7 +15,13 @@ export const platformChange = relation({
   what: 'An object that is affected by a breaking change of a managed platform, at the step that triggers the change.',
   example: '!platformChange.resolved',
   fields: {
-    id: { type: 'string', what: 'the change', words: BREAKING_CHANGES.map(({ id }) => id) },
+    id: {
+      type: 'string',
+      what: 'the change',
+      get words() {
+        return breakingChanges().map(({ id }) => id);
+      },
+    },
     step: { type: 'string', what: "the step's id" },
     object: { type: 'string', what: 'the affected object, as namespace/name' },
     severity: { type: 'string', what: 'error if the inputs prove it, otherwise warning', words: ['error', 'warning'] },
@@ -27,7 +33,7 @@ export const platformChange = relation({
   rows(world) {
     const { inventory } = world.whole ?? world;
     const history = versionHistory(world);
-    return BREAKING_CHANGES.flatMap(({ isPlatform, trigger, affected, resolvedBy, ...description }) => {
+    return breakingChanges().flatMap(({ isPlatform, trigger, affected, resolvedBy, ...description }) => {
       const index = history.findIndex((step) => triggers(step, trigger, inventory));
       const execution = history[index]?.execution;
       if (!execution || !world.timeline.steps.includes(execution) || !inventory.nodes.some(isPlatform)) return [];

@@ -1,6 +1,6 @@
+import { registered } from '../../model/registry.js';
 import { callsOf } from '../../model/effects.js';
 import { isControlPlane } from '../../model/inventory.js';
-import { PLATFORMS } from '../../registry/platforms.js';
 import { REACH_FIELDS, type Reaching, reachFieldsOf, reaching } from '../facts/reach.js';
 import { coversName } from '../facts/targets.js';
 import { relation, type Row, type World } from '../relation.js';
@@ -27,7 +27,8 @@ export const reachedComponent = relation({
   },
 });
 
-const isRemovedByInstaller = (flag: string): boolean => PLATFORMS.some(({ removesKubeletFlag }) => removesKubeletFlag?.(flag));
+const isRemovedByInstaller = (flag: string): boolean =>
+  registered('platforms').some(({ removesKubeletFlag }) => removesKubeletFlag?.(flag));
 
 const hasRemovedFlag = ({ values }: Row<typeof COMPONENT_FIELDS>): boolean =>
   (values.flags as readonly string[] | undefined)?.some(isRemovedByInstaller) ?? false;

@@ -1,3 +1,4 @@
+import { registered } from '../../model/registry.js';
 import { groupBy } from '../../model/group-by.js';
 import { placeOf } from '../../model/place.js';
 import { sumOf } from '../../model/sum.js';
@@ -5,7 +6,6 @@ import type { TimelineStep } from '../../model/timeline.js';
 import { compareMinors, compareVersions, isSince, parseVersion } from '../../kubernetes/versions.js';
 import { platformInPlan } from '../../kubernetes/platforms/detect.js';
 import type { Platform } from '../../kubernetes/platforms/platform.js';
-import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { relation, type Row } from '../relation.js';
 import { type Component, COMPONENTS, type Running, type VersionSnapshot, versionSnapshots, versionSpan } from '../facts/upgrades.js';
 
@@ -152,7 +152,7 @@ function reachOf(component: Component, local: string, api: Reach, platform: Plat
   if (isLocalKubelet || (platform?.bundlesKubelet && (component === 'kubelet' || component === 'kube-proxy')))
     return { surely: own, maybe: own };
   const isController = component === 'kube-controller-manager' || component === 'kube-scheduler';
-  if (!isController || !isSince(api.oldest, (platform ?? DEFAULT_PLATFORM).localControllersSince)) return all;
+  if (!isController || !isSince(api.oldest, (platform ?? registered('defaultPlatform')).localControllersSince)) return all;
   return { surely: own, maybe: platform ? own : api };
 }
 

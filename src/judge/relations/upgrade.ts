@@ -1,12 +1,12 @@
 import { isAllOfKubernetes } from '../../kubernetes/platforms/components.js';
 import { platformInPlan } from '../../kubernetes/platforms/detect.js';
-import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
+import { setupTools } from '../../kubernetes/platforms/names.js';
+import { registered } from '../../model/registry.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { NodeSet } from '../../model/node-set.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
-import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { emptiesNodes } from '../facts/empties-nodes.js';
 import { relation } from '../relation.js';
 import { isNetworkPlugin, versionOfPlugin } from '../facts/network-plugin.js';
@@ -58,8 +58,9 @@ export const upgrade = relation({
     const here = new Set(own.timeline.steps);
     const reached = reachesOf(timeline.steps, inventory);
     const all = versionSnapshots(inventory, timeline.steps);
-    const installer = platformInPlan(inventory, timeline.steps)?.name ?? inventory.controlPlane?.installer ?? DEFAULT_PLATFORM.name;
-    const tools = SETUP_TOOLS.includes(installer) && !inventory.controlPlane?.managed ? [installer] : [];
+    const installer =
+      platformInPlan(inventory, timeline.steps)?.name ?? inventory.controlPlane?.installer ?? registered('defaultPlatform').name;
+    const tools = setupTools().includes(installer) && !inventory.controlPlane?.managed ? [installer] : [];
     const drained = new NodeSet();
     const switched = new NodeSet();
     const otherVersions = versionTracker(inventory);

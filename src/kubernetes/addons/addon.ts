@@ -1,4 +1,5 @@
 /** The interface that each add-on (a database, storage or node operator) implements. Other code tests its fields, never its name. */
+import type { ProgramSyntax } from '../../model/registry.js';
 import type { HostDirectory } from '../host-directories.js';
 import type { Range } from '../../model/duration.js';
 import type { Inventory, Node, Workload } from '../../model/inventory.js';
@@ -10,7 +11,7 @@ import type { FieldMap } from '../kept-fields.js';
 import type { Cursor } from '../../model/cursor.js';
 import type { ConditionReport, HealthReport } from './health.js';
 
-export interface Addon {
+export interface Addon extends ProgramSyntax {
   /** The product's name, as in `Installation.addon`. */
   readonly name: string;
   /** The kinds to read for the add-on. A PodDisruptionBudget whose owner is in one of these API groups belongs to the add-on. */
@@ -188,4 +189,10 @@ export interface ClusterView {
   readonly settings: readonly string[];
   /** Whether `duration` has passed on a pod's timer named `what`. The first call starts the timer, and the pod going down resets it. */
   readonly hasElapsed: (member: Member, what: string, duration: Range) => boolean;
+}
+
+declare module '../../model/registry.js' {
+  interface Registry {
+    readonly addons: readonly Addon[];
+  }
 }

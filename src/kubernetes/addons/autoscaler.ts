@@ -1,5 +1,5 @@
 import type { Workload } from '../../model/inventory.js';
-import { PROVISIONERS } from './installations.js';
+import { provisioners } from './installations.js';
 
 /**
  * Whether a workload adds and removes nodes. An operator that installs an autoscaler does not, nor does cluster-proportional-autoscaler,
@@ -10,4 +10,4 @@ export const isAutoscaler = ({ name, images = [] }: Pick<Workload, 'name' | 'ima
   !name.endsWith('-operator') &&
   (name.includes('cluster-autoscaler') ||
     images.some((image) => image.includes('/cluster-autoscaler')) ||
-    PROVISIONERS.some(({ controller }) => name === controller.name || images.some((image) => image.includes(controller.image))));
+    provisioners().some(({ controller }) => name === controller.name || images.some((image) => image.includes(controller.image))));

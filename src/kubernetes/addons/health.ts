@@ -1,5 +1,6 @@
 /** What each add-on reports about its own health in the status of its custom resources. */
 import type { ConditionMeaning } from '../../model/condition.js';
+import { lazy } from '../../model/memoize.js';
 import type { ResourceRequest } from '../../model/resource.js';
 import type { Json } from '../../model/values.js';
 import type { FieldMap } from '../kept-fields.js';
@@ -53,9 +54,9 @@ export interface ConditionReport {
   readonly health?: { readonly paths: readonly string[]; readonly unhealthyState: (object: Json) => ReportedHealth | undefined };
 }
 
-export const CONDITION_REPORTS: ReadonlyMap<string, ConditionReport> = new Map(
-  fromAddons(({ conditions }) => conditions).map((report) => [report.kind, report]),
+export const conditionReports = lazy(
+  (): ReadonlyMap<string, ConditionReport> => new Map(fromAddons(({ conditions }) => conditions).map((report) => [report.kind, report])),
 );
 
 /** How to read each add-on's health from its custom resources. For an add-on that is not listed, pod readiness shows its health. */
-export const HEALTH_REPORTS: readonly HealthReport[] = fromAddons(({ health }) => health);
+export const healthReports = lazy((): readonly HealthReport[] => fromAddons(({ health }) => health));

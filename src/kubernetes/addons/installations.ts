@@ -1,19 +1,18 @@
 import { type Inventory, workloadPath } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
-import { REGISTERED_ADDONS } from '../../registry/addons.js';
+import { lazy, memoize } from '../../model/memoize.js';
+import { registered } from '../../model/registry.js';
 import type { Addon, Installation } from './addon.js';
 
-export const ADDONS: readonly Addon[] = REGISTERED_ADDONS;
-
 /** Collects one property from the definitions of all add-ons into a flat list. */
-export const fromAddons = <T>(trait: (addon: Addon) => T | readonly T[] | undefined): T[] => ADDONS.flatMap((addon) => trait(addon) ?? []);
+export const fromAddons = <T>(trait: (addon: Addon) => T | readonly T[] | undefined): T[] =>
+  registered('addons').flatMap((addon) => trait(addon) ?? []);
 
-export const PROVISIONERS = fromAddons(({ provisioner }) => provisioner);
-export const UNSEAL_METHODS = fromAddons(({ seal }) => seal);
-export const ADDON_ADMIN_TOOLS = fromAddons(({ toolbox }) => toolbox);
+export const provisioners = lazy(() => fromAddons(({ provisioner }) => provisioner));
+export const unsealMethods = lazy(() => fromAddons(({ seal }) => seal));
+export const addonAdminTools = lazy(() => fromAddons(({ toolbox }) => toolbox));
 
 export const installationsOf = memoize((inventory: Inventory): readonly Installation[] =>
-  ADDONS.flatMap(({ detect }) => detect(inventory)),
+  registered('addons').flatMap(({ detect }) => detect(inventory)),
 );
 
 /** The installation that each workload belongs to, by namespace/Kind/name. */
@@ -28,7 +27,7 @@ export const installationsByWorkload = memoize(
 
 export function withAddonFacts(inventory: Inventory): Inventory {
   const workloads = inventory.workloads.map((workload) =>
-    ADDONS.reduce((known, { refine }) => {
+    registered('addons').reduce((known, { refine }) => {
       const facts = refine?.(known, inventory);
       return facts ? { ...known, ...facts } : known;
     }, workload),

@@ -4,7 +4,7 @@ import { memoize, memoizeRecent } from '../../model/memoize.js';
 import type { Gate } from '../../model/plan.js';
 import { parseShell, simpleCommands, type Syntax } from '../../source/shell.js';
 import type { Installation } from './addon.js';
-import { HEALTH_REPORTS } from './health.js';
+import { healthReports } from './health.js';
 import { installationsOf } from './installations.js';
 
 const MAX_SCRIPT_DEPTH = 3;
@@ -35,7 +35,7 @@ export const isSimulatedGate = (inventory: Inventory, gate: Gate): boolean =>
 
 /** Whether the status of an installation shows that its replicas have caught up. The status of a Kafka cluster does not. */
 const statusShowsRecovery = ({ addon }: Installation): boolean =>
-  HEALTH_REPORTS.some((report) => report.addon === addon && !report.omitsResync);
+  healthReports().some((report) => report.addon === addon && !report.omitsResync);
 
 const alwaysSucceeds = (node: Syntax.SyntaxNode): boolean =>
   node.type === 'AndOr'

@@ -2,8 +2,8 @@ import type { Budget, Inventory, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { ResourceRequest } from '../../model/resource.js';
 import { type Json, textAt, valuesAt } from '../../model/values.js';
+import { registered } from '../../model/registry.js';
 import { findResource } from './members.js';
-import { ADDONS } from './installations.js';
 
 /** The custom resource that owns an object. The group of a custom resource always has a dot. */
 function customOwnerOf(content: Json): { readonly group: string; readonly label: string } | undefined {
@@ -34,7 +34,7 @@ export const budgetsOf = ({ budget, roleBudgets = [] }: Workload): Budget[] => (
 /** The PodDisruptionBudgets that a custom resource owns, once for each workload that they select. */
 export const ownedBudgets = memoize((inventory: Inventory): readonly OwnedBudget[] => {
   if (!inventory.resources) return [];
-  const knownGroups = new Set(ADDONS.flatMap(({ requests }) => requests.map(({ group }) => group)));
+  const knownGroups = new Set(registered('addons').flatMap(({ requests }) => requests.map(({ group }) => group)));
   return inventory.workloads.flatMap((workload) =>
     budgetsOf(workload).flatMap((budget) => {
       const resource = findResource(inventory, OWNED_BUDGETS, workload.namespace, budget.name ?? '');

@@ -1,10 +1,11 @@
 /** The interface that each load balancer product implements in its `vendor.ts`. Other code tests its fields, never its name. */
 import type { LoadBalancer } from '../../model/inventory.js';
+import type { ProgramSyntax } from '../../model/registry.js';
 import type { SiteBalancer, SiteMember } from '../../model/site.js';
 import type { Monitor } from './health-checks.js';
 import type { BalancerTraits } from './traits.js';
 
-export interface BalancerVendor {
+export interface BalancerVendor extends ProgramSyntax {
   /** The product's `vendor` value in an inventory. For a self-hosted service or pod, also the `component` by which a step stops it. */
   readonly name: NonNullable<LoadBalancer['vendor']>;
   /** Other spellings of the name, in lower case and without separators. */
@@ -31,6 +32,10 @@ export interface BalancerVendor {
   /** A command that shows whether a returning host reclaims the virtual IP. */
   readonly preemptionCommand?: string;
   readonly appliance?: Appliance;
+  /** The file or command output that holds the product's configuration. */
+  readonly configurationSource?: string;
+  /** For a missing field: the command that prints the value, and a phrase about its default. */
+  readonly factHints?: Readonly<Record<string, { readonly command: string; readonly fallback?: string }>>;
   /** Instructions for changing a member or a setting by hand, where `fix` has no command to print. */
   readonly memberHint?: (pool: string, member: string, operation: string) => string;
   readonly settingHint?: (pool: string, field: string, value: string) => string | undefined;
@@ -49,4 +54,10 @@ export interface Appliance {
   /** The commands that change a setting persistently. Undefined for a field without a command. */
   readonly setField: (balancer: SiteBalancer, field: string, value: string) => string[] | undefined;
   readonly addMember: (balancer: SiteBalancer, member: SiteMember, apiPort: string) => string[];
+}
+
+declare module '../../model/registry.js' {
+  interface Registry {
+    readonly balancers: readonly BalancerVendor[];
+  }
 }

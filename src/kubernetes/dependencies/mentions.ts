@@ -1,7 +1,7 @@
 /** The possible addresses that each object uses. Those in a ConfigMap count for the workloads that read it. */
 import { type ClusterObject, type Mention, placeBelow } from '../../model/cluster-object.js';
 import type { Inventory } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { lazy, memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { regex } from '../../model/regex.js';
 import { fromPlatforms } from '../platforms/names.js';
@@ -14,7 +14,9 @@ export interface UsedMention extends Mention {
 }
 
 /** These hold the endpoints in `Inventory.apiClients`. */
-const API_CLIENT_CONFIGURATION = regex`^ConfigMap (?:kube-system/(?:${fromPlatforms(({ configMap }) => configMap)}|kube-proxy)|kube-public/cluster-info)$`;
+const apiClientConfigurationPattern = lazy(
+  () => regex`^ConfigMap (?:kube-system/(?:${fromPlatforms(({ configMap }) => configMap)}|kube-proxy)|kube-public/cluster-info)$`,
+);
 
 export const mentionsOf = memoize(({ objects }: Inventory): readonly UsedMention[] => {
   if (!objects) return [];
@@ -25,7 +27,7 @@ export const mentionsOf = memoize(({ objects }: Inventory): readonly UsedMention
     found.push({ ...mention, via, from: id, namespace, place: placeBelow(source, mention.pointer) });
   };
   for (const object of objects.values())
-    if (object.kind === 'ConfigMap' && object.mentions?.length && !API_CLIENT_CONFIGURATION.test(object.id)) unread.add(object);
+    if (object.kind === 'ConfigMap' && object.mentions?.length && !apiClientConfigurationPattern().test(object.id)) unread.add(object);
   const configMaps = new Map([...unread].map((object) => [object.id, object]));
   for (const object of objects.values()) {
     if (object.kind === 'ConfigMap') continue;

@@ -1,12 +1,12 @@
 /** Zones and node pools, which are the entities of their node labels. */
 import { type Inventory, labelOf } from '../../model/inventory.js';
-import { POOL_LABELS } from '../platforms/rollouts.js';
+import { poolLabels } from '../platforms/rollouts.js';
 import { type EntityId, nameOfEntity, nodeId } from './entity.js';
 
 const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 
 /** That of a platform, or one that is named like it, as those of autoscalers and of users are. */
-const isPoolLabel = (key: string): boolean => POOL_LABELS.includes(key) || /(?:^|[/-])(?:node-?)?pool$/.test(key);
+const isPoolLabel = (key: string): boolean => poolLabels().includes(key) || /(?:^|[/-])(?:node-?)?pool$/.test(key);
 
 /** The nodes of a zone or pool. Empty for any other entity. */
 export function nodesOfGroup({ nodes }: Inventory, id: EntityId): EntityId[] {

@@ -1,12 +1,13 @@
 /** Breaking changes of platforms and of Kubernetes that the objects of a cluster reveal. */
-import { PLATFORM_CHANGES } from '../../registry/platforms/changes.js';
+import { lazy } from '../../model/memoize.js';
 import { claimedVolumes } from '../in-tree-volumes.js';
+import { registered } from '../../model/registry.js';
 import { removedVolumeTypes } from '../versions/removals.js';
 import { BUILT_IN_TABLES } from '../versions/tables.js';
 import type { PlatformChange } from './change.js';
 
-export const BREAKING_CHANGES: readonly PlatformChange[] = [
-  ...PLATFORM_CHANGES.flat(),
+export const breakingChanges = lazy((): readonly PlatformChange[] => [
+  ...registered('platformChanges').flat(),
   ...removedVolumeTypes(BUILT_IN_TABLES)
     .filter(({ name }) => ['cephfs', 'glusterfs', 'rbd'].includes(name))
     .map(
@@ -22,4 +23,4 @@ export const BREAKING_CHANGES: readonly PlatformChange[] = [
         source,
       }),
     ),
-];
+]);

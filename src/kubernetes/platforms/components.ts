@@ -1,7 +1,8 @@
-import { BALANCER_PROCESSES, isBalancer, runsAs } from '../balancers/vendors.js';
+import { lazy } from '../../model/memoize.js';
+import { balancerProcesses, isBalancer, runsAs } from '../balancers/vendors.js';
 import type { Node } from '../../model/inventory.js';
+import { registered } from '../../model/registry.js';
 import type { ServiceScope } from './platform.js';
-import { DEFAULT_PLATFORM, PLATFORMS } from '../../registry/platforms.js';
 
 /** The Kubernetes components whose stop is simulated, by their names in steps. */
 const KUBERNETES_COMPONENTS: ReadonlySet<string> = new Set([
@@ -34,11 +35,13 @@ export const isBoundToContainerd = ({ containerRuntimeVersion = '' }: Pick<Node,
   /^docker:\/\/(?:18\.0?9|19\.0?3)\./.test(containerRuntimeVersion);
 
 /** The services of distributions that run all components of a node, and the nodes that they run on. */
-const SERVICE_SCOPES: ReadonlyMap<string, ServiceScope> = new Map(PLATFORMS.flatMap(({ services = {} }) => Object.entries(services)));
+const serviceScopes = lazy(
+  (): ReadonlyMap<string, ServiceScope> => new Map(registered('platforms').flatMap(({ services = {} }) => Object.entries(services))),
+);
 
 /** Whether a distribution's service, such as `k3s-agent`, runs on servers, agents or both. Undefined for any other component. */
 export const distributionOn = (component: string | undefined): ServiceScope | undefined =>
-  component === undefined ? undefined : SERVICE_SCOPES.get(component);
+  component === undefined ? undefined : serviceScopes().get(component);
 
 /** Whether two names may refer to the same service on a node, like `k3s` and `k3s-agent`. */
 export const isSameService = (one: string | undefined, other: string | undefined): boolean =>
@@ -48,12 +51,12 @@ const coversService = (component: string, other: string): boolean =>
   distributionOn(component) === 'both' && distributionOn(other) !== undefined && other.startsWith(component);
 
 /** Component names that stand for all of Kubernetes in an upgrade step. */
-export const WHOLE_CLUSTER_ALIASES: ReadonlySet<string> = new Set(['cluster', 'kubernetes', DEFAULT_PLATFORM.name]);
+export const wholeClusterAliases = lazy((): ReadonlySet<string> => new Set(['cluster', 'kubernetes', registered('defaultPlatform').name]));
 
 /** Whether upgrading this component upgrades all of Kubernetes on the step's nodes. */
 export const isAllOfKubernetes = (component: string | undefined): boolean => {
   const scope = distributionOn(component);
-  return component === undefined || WHOLE_CLUSTER_ALIASES.has(component) || scope === 'both' || scope === 'servers';
+  return component === undefined || wholeClusterAliases().has(component) || scope === 'both' || scope === 'servers';
 };
 
 /**
@@ -65,13 +68,9 @@ export const upgradesEtcdData = (component: string | undefined): boolean =>
   isAllOfKubernetes(component) || component === 'control-plane' || component === 'kube-apiserver' || component === 'etcd';
 
 /** The components whose stop is simulated for any inventory. */
-export const SIMULATED_COMPONENTS: ReadonlySet<string> = new Set([
-  ...KUBERNETES_COMPONENTS,
-  ...RUNTIMES,
-  ...DOCKER,
-  ...SERVICE_SCOPES.keys(),
-  ...BALANCER_PROCESSES,
-]);
+export const simulatedComponents = lazy(
+  (): ReadonlySet<string> => new Set([...KUBERNETES_COMPONENTS, ...RUNTIMES, ...DOCKER, ...serviceScopes().keys(), ...balancerProcesses()]),
+);
 
 /**
  * Whether stopping `component` implies or masks stopping `other`. For example, a stopped kubelet masks its runtime, and giving up the

@@ -1,40 +1,41 @@
 /** The only place that decides which platform a cluster or a node runs. */
 import type { ControlPlane, Inventory, Node } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { lazy, memoize } from '../../model/memoize.js';
 import type { ActionStep } from '../../model/plan.js';
+import { registered } from '../../model/registry.js';
 import type { Platform } from './platform.js';
-import { PLATFORMS } from '../../registry/platforms.js';
 
 /** The fallback for an installer that premortem does not know. It has no platform-specific behavior. */
 const UNKNOWN: Platform = { name: 'other', title: 'your installer' };
 
-const INSTALLERS = PLATFORMS.filter(({ isManaged }) => !isManaged);
-const PROVIDERS = PLATFORMS.filter(({ isManaged }) => isManaged);
+const installers = lazy(() => registered('platforms').filter(({ isManaged }) => !isManaged));
+const providers = lazy(() => registered('platforms').filter(({ isManaged }) => isManaged));
 
-export const platformNamed = (name: string): Platform => PLATFORMS.find((platform) => platform.name === name.toLowerCase()) ?? UNKNOWN;
+export const platformNamed = (name: string): Platform =>
+  registered('platforms').find((platform) => platform.name === name.toLowerCase()) ?? UNKNOWN;
 
 const createVersionDetector =
-  (platforms: readonly Platform[]) =>
+  (platforms: () => readonly Platform[]) =>
   (version = ''): Platform | undefined =>
-    platforms.find(({ signs }) => signs?.version !== undefined && version.includes(signs.version));
+    platforms().find(({ signs }) => signs?.version !== undefined && version.includes(signs.version));
 
 /** The distribution with its name in a version, as in `v1.31.1+k3s1`. */
-export const platformOfVersion = createVersionDetector(INSTALLERS);
-export const providerOfVersion = createVersionDetector(PROVIDERS);
+export const platformOfVersion = createVersionDetector(installers);
+export const providerOfVersion = createVersionDetector(providers);
 
 /** The platform that a node's OS image identifies, such as Talos. */
 export const platformOfOs = ({ osImage = '' }: Pick<Node, 'osImage'>): Platform | undefined =>
-  INSTALLERS.find(({ signs }) => signs?.osImage !== undefined && osImage.startsWith(signs.osImage));
+  installers().find(({ signs }) => signs?.osImage !== undefined && osImage.startsWith(signs.osImage));
 
 export const platformOfService = (service = ''): Platform | undefined =>
-  INSTALLERS.find(({ services = {} }) => Object.hasOwn(services, service));
+  installers().find(({ services = {} }) => Object.hasOwn(services, service));
 
 /** The managed service of a node, and the label that reveals the service, unless only the kubelet's version does. */
 export function providerOf({
   labels = {},
   kubeletVersion,
 }: Pick<Node, 'labels' | 'kubeletVersion'>): { provider: Platform; label?: string } | undefined {
-  for (const provider of PROVIDERS) {
+  for (const provider of providers()) {
     const label = provider.signs?.labels?.find((key) => Object.hasOwn(labels, key));
     if (label !== undefined) return { provider, label };
   }
@@ -49,7 +50,7 @@ type ClusterFacts = Pick<Inventory, 'nodes'> & {
 
 const platformOfAnyOs = memoize((nodes: readonly Node[]) => nodes.map(platformOfOs).find(Boolean));
 const platformOfAnyLabel = memoize((nodes: readonly Node[]) =>
-  INSTALLERS.find(({ signs }) => signs?.labels?.some((key) => nodes.some(({ labels }) => labels?.[key] !== undefined))),
+  installers().find(({ signs }) => signs?.labels?.some((key) => nodes.some(({ labels }) => labels?.[key] !== undefined))),
 );
 
 /**
@@ -84,7 +85,7 @@ export function platformInPlan(inventory: Inventory, executions: readonly { read
 export const installerOf = (inventory: Inventory): string | undefined => inventory.controlPlane?.installer ?? platformOf(inventory)?.name;
 
 export const isSystemNamespace = (namespace: string): boolean =>
-  namespace === 'kube-system' || PLATFORMS.some(({ systemNamespaces }) => systemNamespaces?.test(namespace));
+  namespace === 'kube-system' || registered('platforms').some(({ systemNamespaces }) => systemNamespaces?.test(namespace));
 
 /** Whether a platform sets a node condition of this type to True to report a problem. */
-export const isNodeProblem = (type: string): boolean => PLATFORMS.some(({ nodeProblems }) => nodeProblems?.includes(type));
+export const isNodeProblem = (type: string): boolean => registered('platforms').some(({ nodeProblems }) => nodeProblems?.includes(type));

@@ -1,13 +1,17 @@
 /** The names of platforms, their programs and their files, for readers that look for them in text. */
+import { lazy } from '../../model/memoize.js';
+import { registered } from '../../model/registry.js';
 import type { PlatformCommands } from './commands.js';
 import type { Platform } from './platform.js';
-import { PLATFORMS } from '../../registry/platforms.js';
 
 /** Collects the distinct values of one property from the definitions of all platforms. */
 export const fromPlatforms = <T>(trait: (platform: Platform) => T | readonly T[] | undefined): T[] => [
-  ...new Set(PLATFORMS.flatMap((platform) => trait(platform) ?? [])),
+  ...new Set(registered('platforms').flatMap((platform) => trait(platform) ?? [])),
 ];
-export const platformsWith = (trait: (platform: Platform) => unknown): string[] => PLATFORMS.filter(trait).map(({ name }) => name);
+export const platformsWith = (trait: (platform: Platform) => unknown): string[] =>
+  registered('platforms')
+    .filter(trait)
+    .map(({ name }) => name);
 
 /** The names of a distribution's systemd units, if it has one for servers and one for agents. */
 export function unitsOf(platform: Platform | undefined): Exclude<PlatformCommands['units'], string> {
@@ -15,28 +19,32 @@ export function unitsOf(platform: Platform | undefined): Exclude<PlatformCommand
   return units === 'packages' ? undefined : units;
 }
 
-export const PROVIDER_NAMES = platformsWith(({ isManaged }) => isManaged);
-export const OS_NAMES = platformsWith(({ signs }) => signs?.osImage);
-export const DISTRIBUTION_NAMES = platformsWith(({ services }) => services);
-export const SYSTEMD_DISTRIBUTIONS = platformsWith(unitsOf);
-export const SERVER_UNITS = fromPlatforms((platform) => unitsOf(platform)?.server);
-export const AGENT_UNITS = fromPlatforms((platform) => unitsOf(platform)?.agent);
+export const providerNames = lazy(() => platformsWith(({ isManaged }) => isManaged));
+export const osNames = lazy(() => platformsWith(({ signs }) => signs?.osImage));
+export const distributionNames = lazy(() => platformsWith(({ services }) => services));
+export const systemdDistributions = lazy(() => platformsWith(unitsOf));
+export const serverUnits = lazy(() => fromPlatforms((platform) => unitsOf(platform)?.server));
+export const agentUnits = lazy(() => fromPlatforms((platform) => unitsOf(platform)?.agent));
 
-export const SETUP_TOOLS = fromPlatforms(({ setupTool }) => setupTool?.program);
-export const SETUP_API_GROUPS = fromPlatforms(({ setupTool }) => setupTool?.group);
-export const NODE_UPGRADE_COMMANDS = fromPlatforms(({ setupTool }) => setupTool?.upgradeOthers);
+export const setupTools = lazy(() => fromPlatforms(({ setupTool }) => setupTool?.program));
+export const setupApiGroups = lazy(() => fromPlatforms(({ setupTool }) => setupTool?.group));
+export const nodeUpgradeCommands = lazy(() => fromPlatforms(({ setupTool }) => setupTool?.upgradeOthers));
 /** The OS packages whose version number is the Kubernetes version, such as kubeadm and kubelet. */
-export const KUBELET_PACKAGES = [...SETUP_TOOLS, 'kubelet'];
+export const kubeletPackages = lazy(() => [...setupTools(), 'kubelet']);
 /** The programs and packages that make a host a node. */
-export const NODE_PROGRAMS = [...SETUP_TOOLS, ...DISTRIBUTION_NAMES];
-export const NODE_API_CLIENTS = fromPlatforms(({ commands }) => commands?.nodeApi?.program);
-export const PLATFORM_FOLDERS = fromPlatforms(({ folders }) => folders);
-export const SNAP_PLATFORMS = platformsWith(({ isSnap }) => isSnap);
+export const nodePrograms = lazy(() => [...setupTools(), ...distributionNames()]);
+export const nodeApiClients = lazy(() => fromPlatforms(({ commands }) => commands?.nodeApi?.program));
+export const platformFolders = lazy(() => fromPlatforms(({ folders }) => folders));
+export const snapPlatforms = lazy(() => platformsWith(({ isSnap }) => isSnap));
 
-export const UPGRADE_CONTROLLERS = fromPlatforms(({ controller }) => (controller?.onlyUpgrades ? controller : undefined));
+export const upgradeControllers = lazy(() => fromPlatforms(({ controller }) => (controller?.onlyUpgrades ? controller : undefined)));
 /** The API groups of upgrade Plans. Unrelated projects also have a kind named Plan. */
-export const UPGRADE_PLAN_GROUPS = fromPlatforms(({ controller }) => (controller?.kinds.includes('Plan') ? controller.group : undefined));
-export const UNIT_ALIASES: ReadonlyMap<string, string> = new Map(fromPlatforms(({ unitAliases = {} }) => Object.entries(unitAliases)));
+export const upgradePlanGroups = lazy(() =>
+  fromPlatforms(({ controller }) => (controller?.kinds.includes('Plan') ? controller.group : undefined)),
+);
+export const componentByUnitAlias = lazy(
+  (): ReadonlyMap<string, string> => new Map(fromPlatforms(({ unitAliases = {} }) => Object.entries(unitAliases))),
+);
 
 export const kubectlSubcommandsOf = (program: string): readonly string[] | undefined =>
-  PLATFORMS.find(({ name }) => name === program)?.kubectlSubcommands;
+  registered('platforms').find(({ name }) => name === program)?.kubectlSubcommands;

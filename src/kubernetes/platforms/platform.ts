@@ -2,12 +2,14 @@
 import type { DefectId } from '../../generated/versions.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import type { Gate } from '../../model/plan.js';
+import type { ProgramSyntax } from '../../model/registry.js';
 import type { ResourceRequest } from '../../model/resource.js';
 import type { RolloutOptions } from '../../model/rollout.js';
 import type { Json } from '../../model/values.js';
+import type { PlatformChange } from './change.js';
 import type { PlatformCommands } from './commands.js';
 
-export interface Platform extends HostTraits, RunbookTraits {
+export interface Platform extends ProgramSyntax, HostTraits, RunbookTraits {
   /** The value of `controlPlane.installer` that selects the platform. */
   readonly name: string;
   readonly title: string;
@@ -86,8 +88,6 @@ export interface Platform extends HostTraits, RunbookTraits {
 interface HostTraits {
   readonly setupTool?: SetupTool;
   readonly isSnap?: true;
-  /** The subcommands with which the program of a distribution runs kubectl. */
-  readonly kubectlSubcommands?: readonly string[];
   /** The directories of the platform's configuration, credentials and data. */
   readonly folders?: readonly string[];
   /** Matches the paths that exist on all nodes of a role, and on no other. */
@@ -225,4 +225,13 @@ export interface PoolTraits {
   readonly configured?: (inventory: Inventory, pool: string | undefined) => RolloutOptions;
   /** Whether the platform's configuration files exclude a pool from rolling updates. */
   readonly isUpdateDisabled?: (inventory: Inventory, pool: string | undefined) => boolean;
+}
+
+declare module '../../model/registry.js' {
+  interface Registry {
+    readonly platforms: readonly Platform[];
+    /** The installer that is assumed if the input shows none. */
+    readonly defaultPlatform: Platform;
+    readonly platformChanges: readonly (readonly PlatformChange[])[];
+  }
 }

@@ -1,13 +1,13 @@
+import { registered } from '../../model/registry.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep, NodeTarget, Plan, Step } from '../../model/plan.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
-import { PLATFORMS } from '../../registry/platforms.js';
 import { platformDrain } from '../../runbooks/plan/pool-steps.js';
 
 /** Whether a controller drains nodes before replacing them: Cluster API, or the rolling update of kops. */
 function drainsBeforeReplacing(inventory: Inventory): boolean {
   const keeper = inventory.controlPlane?.keeper ?? '';
-  const platform = PLATFORMS.find(({ etcdManager }) => etcdManager?.keeper === keeper) ?? platformOf(inventory);
+  const platform = registered('platforms').find(({ etcdManager }) => etcdManager?.keeper === keeper) ?? platformOf(inventory);
   return keeper.endsWith('ControlPlane') || platform?.etcdManager !== undefined;
 }
 

@@ -3,7 +3,7 @@ import type { Inventory, Node } from '../../model/inventory.js';
 import { type ActionStep, actionsOf, everyStep, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
 import type { RolloutOptions, RolloutSettings } from '../../model/rollout.js';
 import type { PoolTraits } from '../../kubernetes/platforms/platform.js';
-import { describedPoolOf, MANAGED_POOLS, poolTraitsOf, UNKNOWN_PROVIDER } from '../../kubernetes/platforms/rollouts.js';
+import { describedPoolOf, managedPools, poolTraitsOf, UNKNOWN_PROVIDER } from '../../kubernetes/platforms/rollouts.js';
 import { POOL_CREATION } from '../../runbooks/commands/resolve/pool-sizes.js';
 import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
 import { rolloutsAwaitedBy, type BackgroundRollout, waitFor } from '../../runbooks/plan/background-rollouts.js';
@@ -60,7 +60,7 @@ export function withPoolRollouts(plan: Plan, inventory: Inventory): Plan {
 /** How a managed cluster's provider rolls out node pools. This applies to any node upgrade, as providers upgrade no kubelet in place. */
 function managedPoolsOf({ controlPlane, nodes }: Inventory): PoolTraits | undefined {
   if (controlPlane?.managed !== true) return undefined;
-  return MANAGED_POOLS.find((platform) => nodes.some((node) => poolOf(platform, node) !== undefined)) ?? UNKNOWN_PROVIDER;
+  return managedPools().find((platform) => nodes.some((node) => poolOf(platform, node) !== undefined)) ?? UNKNOWN_PROVIDER;
 }
 
 const upgradesNodes = ({ action, component = 'cluster' }: ActionStep): boolean =>

@@ -1,5 +1,6 @@
-import { ADDONS, installationsOf } from '../../kubernetes/addons/installations.js';
+import { installationsOf } from '../../kubernetes/addons/installations.js';
 import type { Addon } from '../../kubernetes/addons/addon.js';
+import { registered } from '../../model/registry.js';
 import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/group-by.js';
 import type { Inventory } from '../../model/inventory.js';
@@ -44,7 +45,7 @@ function fieldProblem(request: ResourceRequest, [use, ...others]: readonly Field
 /** One warning for each field that is set and not simulated, in the custom resources of the add-ons that a plan affects. */
 export function addonFieldProblems(plan: Plan, inventory: Inventory): Finding[] {
   const disrupted = lazy(() => disruptedNodes(plan, inventory));
-  return ADDONS.flatMap((addon) =>
+  return registered('addons').flatMap((addon) =>
     addon.requests.flatMap((request) => {
       if (!request.fields) return [];
       const unread = resourcesOf(inventory, request)

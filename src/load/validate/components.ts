@@ -1,11 +1,12 @@
 import type { Installation } from '../../kubernetes/addons/addon.js';
 import { balancersUsingService, isBalancer } from '../../kubernetes/balancers/vendors.js';
 import { hasTrait } from '../../model/actions.js';
-import { OCI_RUNTIMES, SIMULATED_COMPONENTS, WHOLE_CLUSTER_ALIASES } from '../../kubernetes/platforms/components.js';
+import { OCI_RUNTIMES, simulatedComponents, wholeClusterAliases } from '../../kubernetes/platforms/components.js';
 import { operatorsWithApiTables } from '../../kubernetes/versions/removals.js';
 import { versionTablesOf } from '../../kubernetes/versions/tables.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { actionsOf, type ActionStep, type Plan } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
@@ -30,8 +31,8 @@ const CHECKED_ON_RESTART: readonly string[] = [
 ];
 
 /** Further components whose upgrade a rule checks (`upgrade/runtime-too-old`, `network/plugin-changed-with-stops`). */
-const CHECKED_ON_UPGRADE: readonly string[] = [
-  ...WHOLE_CLUSTER_ALIASES,
+const checkedOnUpgrade = lazy((): readonly string[] => [
+  ...wholeClusterAliases(),
   'control-plane',
   'docker',
   'cni',
@@ -40,11 +41,11 @@ const CHECKED_ON_UPGRADE: readonly string[] = [
   'flannel',
   'antrea',
   'weave',
-];
+]);
 
 /** Warns of restarted or upgraded components that are unknown or not in the inventory. They are simulated as if nothing stopped. */
 export function componentProblems(plan: Plan, inventory: Inventory): Finding[] {
-  const restarted = [...SIMULATED_COMPONENTS, ...CHECKED_ON_RESTART, ...inventory.clients.map(({ name }) => name)];
+  const restarted = [...simulatedComponents(), ...CHECKED_ON_RESTART, ...inventory.clients.map(({ name }) => name)];
   return actionsOf(plan.steps).flatMap((step) => {
     const { id, action, component } = step;
     if (!hasTrait(action, 'restartsProcess') || component === undefined) return [];
@@ -53,7 +54,7 @@ export function componentProblems(plan: Plan, inventory: Inventory): Finding[] {
     const known =
       action === 'restart'
         ? restarted
-        : [...restarted, ...CHECKED_ON_UPGRADE, ...OCI_RUNTIMES, ...operatorsWithApiTables(versionTablesOf(inventory))];
+        : [...restarted, ...checkedOnUpgrade(), ...OCI_RUNTIMES, ...operatorsWithApiTables(versionTablesOf(inventory))];
     const why = known.includes(component) ? unmatchedBalancerReason(step, component, inventory) : 'which is not a known component';
     if (why === undefined) return [];
     const hint = known.includes(component) ? '' : didYouMean(component, known);

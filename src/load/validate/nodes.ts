@@ -1,8 +1,9 @@
-import { APPLIANCES, BALANCER_SERVICES, vendorsDeployedAs } from '../../kubernetes/balancers/vendors.js';
+import { appliances, balancerServices, vendorsDeployedAs } from '../../kubernetes/balancers/vendors.js';
 import { hasTrait } from '../../model/actions.js';
 import type { Finding } from '../../model/finding.js';
 import { list } from '../../model/list.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
 import type { ActionStep, NodeTarget, Plan, Step } from '../../model/plan.js';
 import { machinesOf } from '../../model/machines.js';
@@ -181,17 +182,19 @@ function nodeMissing(name: string, place: Place, inventory: Inventory): Finding 
 }
 
 /** The load balancer vendors that have no hosts of their own, because a provider runs them or they run as pods. */
-const HOSTLESS_BALANCER_VENDORS: ReadonlySet<string | undefined> = new Set(vendorsDeployedAs('managed', 'pod'));
+const hostlessBalancerVendors = lazy((): ReadonlySet<string | undefined> => new Set(vendorsDeployedAs('managed', 'pod')));
 
-const APPLIANCE_MAKERS = APPLIANCES.map(({ maker }) => maker);
-const BALANCER_HOST = regexWith('i')`(?:^|[^a-z])(?:s?lb|${APPLIANCE_MAKERS}|vip)(?![a-z])|balanc|proxy|${BALANCER_SERVICES}`;
+const applianceMakers = lazy(() => appliances().map(({ maker }) => maker));
+const balancerHostPattern = lazy(
+  () => regexWith('i')`(?:^|[^a-z])(?:s?lb|${applianceMakers()}|vip)(?![a-z])|balanc|proxy|${balancerServices()}`,
+);
 
 /** A hint for a name that may be a balancer host, which no cluster dump contains. */
 function balancerHostHint(name: string, { loadBalancers }: Inventory): string {
-  const unknown = loadBalancers.filter(({ hosts, vendor }) => hosts === undefined && !HOSTLESS_BALANCER_VENDORS.has(vendor));
+  const unknown = loadBalancers.filter(({ hosts, vendor }) => hosts === undefined && !hostlessBalancerVendors().has(vendor));
   const own = unknown.find((balancer) => balancer.name === name);
   if (own) return `: ${name} is a load balancer; list its machines under hosts`;
-  return unknown.length === 0 || !BALANCER_HOST.test(name)
+  return unknown.length === 0 || !balancerHostPattern().test(name)
     ? ''
     : `: if it is a machine of ${list(unknown.slice(0, 3).map((one) => one.name))}, list it there under hosts`;
 }

@@ -2,7 +2,7 @@
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import { described, type Reading } from '../../runbooks/commands/program.js';
 import { rolloutOf, upgrade } from '../../runbooks/commands/programs/node-pools.js';
-import type { KubectlPart } from '../../runbooks/platform-parts.js';
+import type { KubectlPart } from '../../runbooks/subject-parts.js';
 
 const CONTROL_PLANE = /^(?:kcp|\w+controlplanes?)\b/i;
 const DEPLOYMENT = /^(?:md|machinedeployments?)\b/i;

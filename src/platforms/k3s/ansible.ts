@@ -2,7 +2,7 @@
 import type { Call } from '../../runbooks/ansible/modules/call.js';
 import { quote } from '../../runbooks/ansible/jinja/filters.js';
 import { textOf } from '../../runbooks/ansible/jinja/values.js';
-import type { AnsiblePart } from '../../runbooks/platform-parts.js';
+import type { AnsiblePart } from '../../runbooks/subject-parts.js';
 import type { RunbookStep } from '../../runbooks/runbook.js';
 import { savedInstaller } from './installer.js';
 

@@ -3,7 +3,7 @@
  * (https://docs.k3s.io/upgrades/manual, https://docs.k3s.io/reference/env-variables, https://docs.rke2.io/upgrades/manual_upgrade).
  */
 import type { Reading } from '../../runbooks/commands/program.js';
-import type { InstallerPart } from '../../runbooks/platform-parts.js';
+import type { InstallerPart } from '../../runbooks/subject-parts.js';
 import { hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { INSTALLER_HOST } from './platform.js';
 

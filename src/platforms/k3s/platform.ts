@@ -1,5 +1,6 @@
 import { regex } from '../../model/regex.js';
 import type { Platform } from '../../kubernetes/platforms/platform.js';
+import { GAP, option } from '../../source/secrets/programs.js';
 
 export const INSTALLER_HOST = /\bget\.(?:k3s|rke2)\.io\b/;
 
@@ -37,6 +38,7 @@ export const k3s: Platform = {
   // A server runs the API server, etcd, the controllers, kubelet and kube-proxy, and an agent the last two (https://docs.k3s.io/architecture).
   services: { k3s: 'both', 'k3s-server': 'servers', 'k3s-agent': 'agents' },
   kubectlSubcommands: ['kubectl'],
+  credentialPrefix: option(`(?:k3s|rke2)${GAP}(?:server|agent)`, 't', GAP),
   hasOneUnit: true,
   unitAliases: { 'k3s-node': 'k3s-agent', 'k3s*': 'k3s' },
   files: {

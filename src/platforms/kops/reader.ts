@@ -3,7 +3,7 @@ import { child, type Cursor, placeAt, text } from '../../model/cursor.js';
 import { type Draft, given } from '../../read/kubectl/draft.js';
 import { imageOf } from '../../read/kubectl/image.js';
 import { pushKubelet } from '../../read/kubectl/kubelet-config.js';
-import type { ReaderPart } from '../../read/platform-reader.js';
+import type { ReaderPart } from '../../read/subject-parts.js';
 
 /** Whether a document is the `nodeupconfig` of kops. It is not an API object, but holds the kubelet's settings. */
 const isNodeup = (document: unknown): boolean =>

@@ -2,7 +2,7 @@
 import type { Entry } from '../../runbooks/edits/files.js';
 import { CONFIG_MAP, environmentFile } from '../../runbooks/edits/formats.js';
 import { apiEndpoint, KUBELET_FLAGS } from '../../runbooks/edits/settings.js';
-import type { FilesPart } from '../../runbooks/platform-parts.js';
+import type { FilesPart } from '../../runbooks/subject-parts.js';
 
 const FLAGS: Entry = { format: environmentFile('KUBELET_KUBEADM_ARGS'), sections: [KUBELET_FLAGS], component: 'kubelet' };
 const CLUSTER: Entry = { format: CONFIG_MAP, sections: [apiEndpoint('kubeadm', 'ClusterConfiguration/controlPlaneEndpoint', '')] };

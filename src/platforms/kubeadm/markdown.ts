@@ -2,7 +2,7 @@
 import { namedTarget, targetOf } from '../../runbooks/markdown/prose/targets.js';
 import type { Instruction } from '../../runbooks/markdown/schedule.js';
 import type { Session } from '../../runbooks/markdown/session.js';
-import type { MarkdownPart } from '../../runbooks/platform-parts.js';
+import type { MarkdownPart } from '../../runbooks/subject-parts.js';
 
 const PREPARES = /^[^#\n]*\b(?:(?:apt|apt-get|yum|dnf|zypper) .*\bkubeadm\b|kubeadm upgrade (?:apply|node))/m;
 const UPGRADES = /^[^#\n]*\bkubeadm upgrade (apply|node)/m;

@@ -1,5 +1,5 @@
 import { regex } from '../../model/regex.js';
-import type { ReaderPart } from '../../read/platform-reader.js';
+import type { ReaderPart } from '../../read/subject-parts.js';
 import { certificates, readCertificateList } from './certificates.js';
 import { readKubeadm } from './configuration.js';
 import { KUBEADM_CONFIG_MAP, KUBEADM_GROUP } from './platform.js';

@@ -3,7 +3,7 @@ import { isYes } from '../../runbooks/ansible/jinja/values.js';
 import type { Call } from '../../runbooks/ansible/modules/call.js';
 import { memberOf } from '../../runbooks/ansible/modules/probes.js';
 import { report } from '../../runbooks/ansible/state.js';
-import type { AnsiblePart } from '../../runbooks/platform-parts.js';
+import type { AnsiblePart } from '../../runbooks/subject-parts.js';
 
 /** The handlers of the role kubernetes/preinstall that restart every kubelet and API server at once. */
 const DNS_TOPIC = /^Preinstall \| (?:propagate resolvconf to k8s components|update resolvconf for networkmanager)$/;

@@ -1,5 +1,5 @@
 /** The subcommands of `oc adm` that kubectl lacks (openshift/oc `pkg/cli/admin`). */
-import type { KubectlPart } from '../../runbooks/platform-parts.js';
+import type { KubectlPart } from '../../runbooks/subject-parts.js';
 import { hasUnknown } from '../../source/shell.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import { always, described, INERT, READ_ONLY, type Reading, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';

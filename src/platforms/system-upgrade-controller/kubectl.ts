@@ -1,5 +1,5 @@
 /** `kubectl patch` of a Plan's version or channel, after which the controller applies the Plan again. */
-import type { KubectlPart } from '../../runbooks/platform-parts.js';
+import type { KubectlPart } from '../../runbooks/subject-parts.js';
 import { hasUnknown } from '../../source/shell.js';
 import type { Arguments } from '../../runbooks/commands/flags.js';
 import { described, type Reading } from '../../runbooks/commands/program.js';

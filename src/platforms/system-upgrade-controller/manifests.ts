@@ -1,7 +1,7 @@
 /** Converts the system-upgrade-controller Plans that a runbook contains inline to steps. */
 import type { Inventory } from '../../model/inventory.js';
 import { type ActionStep, actionsOf, type Caveat, type Step } from '../../model/plan.js';
-import type { ManifestsPart, ManifestSteps } from '../../runbooks/platform-parts.js';
+import type { ManifestsPart, ManifestSteps } from '../../runbooks/subject-parts.js';
 import { hasUnknown } from '../../source/shell.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import type { UpgradePlan } from '../../read/fragment.js';

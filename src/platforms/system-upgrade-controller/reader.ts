@@ -4,7 +4,7 @@ import { child, type Cursor, flag, integer, originOf, text, texts } from '../../
 import type { Draft } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
 import { selectorOf } from '../../read/kubectl/selector.js';
-import type { ReaderPart } from '../../read/platform-reader.js';
+import type { ReaderPart } from '../../read/subject-parts.js';
 import { drainLimit, UPGRADE_PLAN_FIELDS, type UpgradeJobs, upgradeJobsOf } from './job-settings.js';
 import { withoutUrlCredentials } from '../../read/kubectl/allow-lists/flags.js';
 import type { Kind } from '../../read/kubectl/kind.js';

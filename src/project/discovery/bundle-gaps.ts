@@ -2,7 +2,7 @@ import type { Doubt } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { fieldOf } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
-import { REQUESTED_KINDS } from '../../read/kubectl/requested-kinds.js';
+import { requestedKinds } from '../../read/kubectl/requested-kinds.js';
 import { INITIAL_NAMESPACES } from '../../read/partial-dumps.js';
 import { REDACTED } from '../../read/parse.js';
 import { bundleOf, clusterFolderOf } from './bundles.js';
@@ -18,7 +18,7 @@ const warning = (file: string, message: string, doubt: Doubt | undefined): Findi
 /** A bundle has one file of custom resources for each type and namespace. Only the types that an add-on's model reads can change a result. */
 function doubtOfResources(file: string): Doubt | undefined {
   const [, type, namespace] = /custom-resources\/([^/]+)(?:\/([^/]+))?\.yaml$/.exec(file) ?? [];
-  if (!REQUESTED_KINDS.some(({ plural, group }) => `${plural}.${group}` === type)) return undefined;
+  if (!requestedKinds().some(({ plural, group }) => `${plural}.${group}` === type)) return undefined;
   return namespace === undefined ? {} : { namespaces: [namespace] };
 }
 

@@ -1,4 +1,5 @@
 /** Loaded on first use (`tooling/lazy-modules.ts`), since it starts helm. */
+import '../../registry/all.js';
 import type { LocalRelease } from '../../runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
 import type { parseInput } from '../../read/parse.js';

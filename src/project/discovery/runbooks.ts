@@ -4,9 +4,10 @@ import { basename, isAbsolute, join, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import { findResult } from '../../model/group-by.js';
 import { firstOf } from '../../model/list.js';
+import { lazy } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
-import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
+import { setupTools } from '../../kubernetes/platforms/names.js';
 import { isPlan } from '../../load/documents.js';
 import type { Input, Parsed } from '../../read/fragment.js';
 import { ansibleReader } from '../../runbooks/ansible/reader.js';
@@ -108,7 +109,7 @@ export function withRunbookOptions(
 }
 
 const RUNBOOK_NAME = /\.(?:sh|bash|md|markdown|csv|tsv|ya?ml)$|plan[^/]*\.json$/i;
-const MAINTENANCE = regexWith('i')`\b(?:drain|cordon|reboot|${SETUP_TOOLS} upgrade|k8s_drain)\b|重启`;
+const maintenancePattern = lazy(() => regexWith('i')`\b(?:drain|cordon|reboot|${setupTools()} upgrade|k8s_drain)\b|重启`);
 const MAX_ENTRIES_SEARCHED = 2_000;
 
 function likelyRunbooks(folder: string): string[] {
@@ -125,7 +126,7 @@ function likelyRunbooks(folder: string): string[] {
       );
   return entries.filter((file) => {
     const text = RUNBOOK_NAME.test(file) && statSync(file).size <= LIMITS.characters ? files.read(file) : undefined;
-    return text !== undefined && (MAINTENANCE.test(text) || isTerraformJson(text)) && readerFor({ file, text }) !== undefined;
+    return text !== undefined && (maintenancePattern().test(text) || isTerraformJson(text)) && readerFor({ file, text }) !== undefined;
   });
 }
 

@@ -1,7 +1,8 @@
 import { lstatSync } from 'node:fs';
 import { basename } from 'node:path';
-import { APPLIANCES, BALANCER_SERVICES } from '../../kubernetes/balancers/vendors.js';
+import { appliances, balancerServices } from '../../kubernetes/balancers/vendors.js';
 import type { Finding } from '../../model/finding.js';
+import { lazy } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
@@ -45,7 +46,7 @@ export function isUnrelated({ file, source: { text } }: Parsed): boolean {
   return FIRST_KEY.test(content) && !/:\s*[[{]$/.test(content.trimEnd()) && !INPUT_KEY.test(text) && !INPUT_NAME.test(basename(file));
 }
 
-const BALANCER_NAME = regexWith('i')`${BALANCER_SERVICES}|${APPLIANCES.map(({ variable }) => variable)}`;
+const balancerNamePattern = lazy(() => regexWith('i')`${balancerServices()}|${appliances().map(({ variable }) => variable)}`);
 const FAILED_COMMAND = /^\S+: .*(?:Permission denied|No such file or directory|command not found)/;
 
 /** A finding about a skipped file beside the input that was probably meant to be part of it. Skipping it silently could hide an outage. */
@@ -60,7 +61,7 @@ export function unreadFileFinding({ file, source: { text }, problems }: Parsed):
     const message = `${file} contains load balancer configuration but does not start with it: remove other text and line numbers`;
     return { ...fileProblem(file, identified(message, 'unrecognized-balancer', file)), severity };
   }
-  const isExpected = BALANCER_NAME.test(name) || (isText && (INPUT_NAME.test(name) || /^hosts?\b/i.test(name)));
+  const isExpected = balancerNamePattern().test(name) || (isText && (INPUT_NAME.test(name) || /^hosts?\b/i.test(name)));
   if (!isExpected || (text.trim() !== '' && !FAILED_COMMAND.test(text.slice(0, 1000)))) return undefined;
   const content = text.trim() === '' ? 'is empty' : 'contains only an error message';
   return { ...fileProblem(file, identified(`${file} ${content}: save it again, or remove it`, 'empty-file', file)), severity };

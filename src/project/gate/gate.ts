@@ -1,7 +1,7 @@
 /** The application behind `premortem gate`. It judges observations; the caller decides where they come from and how often. */
 import { withHealthFields } from '../../collect/health.js';
 import { withRequests } from '../../collect/requests.js';
-import { type Resource, RESOURCES } from '../../collect/resources.js';
+import { type Resource, collectedResources } from '../../collect/resources.js';
 import { toleratesAnyDowntime } from '../../decision/tolerate.js';
 import type { PastRestart } from '../../gate/next-step.js';
 import { withAccepted } from '../../gate/accept.js';
@@ -16,7 +16,7 @@ import { differencesOf } from '../../gate/recovery/recovery.js';
 import { marksOf } from '../../gate/settle.js';
 import { countBy } from '../../model/group-by.js';
 import { restartsBetween } from '../../gate/restarts.js';
-import { HEALTH_SOURCES, stepSources, unreadSources, unseenIn } from '../../gate/sources.js';
+import { healthSources, stepSources, unreadSources, unseenIn } from '../../gate/sources.js';
 import { type ClusterState, differenceOfClusters } from '../../gate/state.js';
 import { hasNextStep, type Question, unreadableAt, type Verdict } from '../../gate/verdict.js';
 import { resourceRequestsOf } from '../../judge/rule/requests.js';
@@ -110,7 +110,7 @@ const toleratesIn =
 export function createGate(context: StepContext, before: ClusterState | undefined): Gate {
   const { question, ruleset } = context;
   const { node } = question;
-  const resources = withHealthFields(withRequests(RESOURCES, resourceRequestsOf(ruleset.rules)));
+  const resources = withHealthFields(withRequests(collectedResources(), resourceRequestsOf(ruleset.rules)));
   let firstSeen = new Map<string, number>();
   let returned: Comparison['returned'] | undefined;
   let previous: Verdict | undefined;
@@ -120,7 +120,7 @@ export function createGate(context: StepContext, before: ClusterState | undefine
 
   function compare(now: ClusterState): ReturnType<Gate['compare']> {
     const { time } = now;
-    const unread = unreadSources(now, HEALTH_SOURCES, before);
+    const unread = unreadSources(now, healthSources(), before);
     if (unread.length > 0) return { verdict: cannotList(time, unread) };
     checkIdentity(before, now, node);
     const found = before ? restartsBetween(before, now) : [];
@@ -164,7 +164,7 @@ const cannotList = (time: number, names: readonly string[]): Verdict => unreadab
 const timesOf = ({ restarts }: Verdict): string => restarts.map(({ key, time }) => `${key} ${time}`).join();
 
 function checkedBaseline(state: ClusterState): ClusterState {
-  const unread = unreadSources(state, HEALTH_SOURCES, undefined);
+  const unread = unreadSources(state, healthSources(), undefined);
   if (unread.length === 0) return state;
   throw new CommandError(
     `${state.file} lacks ${firstOf(unread, 5)}, so recovery cannot be checked`,

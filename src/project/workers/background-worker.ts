@@ -1,5 +1,6 @@
 /** The worker thread of `background.ts`. It analyzes pairs one at a time and abandons cancelled ones. */
 import { parentPort, workerData } from 'node:worker_threads';
+import '../../registry/all.js';
 import { judgeInSlices, type BackgroundRequest, type BackgroundResponse } from './background.js';
 import type { FleetTask } from './fleet.js';
 import { selectRules, loadRuleset } from '../rules/ruleset.js';

@@ -1,5 +1,6 @@
 /** The worker thread of `fleet.ts`. It analyzes whole pairs of a plan and a cluster. */
 import { parentPort, workerData } from 'node:worker_threads';
+import '../../registry/all.js';
 import { judgePair } from '../../check.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
 import type { FleetResponse, FleetPair, FleetTask } from './fleet.js';

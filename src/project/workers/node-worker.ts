@@ -1,5 +1,6 @@
 /** The worker thread that decides the drains for the node table of `review`. */
 import { parentPort, workerData } from 'node:worker_threads';
+import '../../registry/all.js';
 import { loadConfiguration } from '../config/settings.js';
 import { discoverPlans } from '../discovery/plans.js';
 import { createStepper, type NodeTask, WORKER_SLICE } from '../maintenance/node-table.js';

@@ -1,5 +1,6 @@
 /** The worker thread of `pool.ts`. It receives each inventory and plan once, and jobs refer to them by number. */
 import { parentPort } from 'node:worker_threads';
+import '../../registry/all.js';
 import type { Inventory } from '../../model/inventory.js';
 import { type Plan, simulatedSteps } from '../../model/plan.js';
 import { simulateJob } from '../../simulate/explore/work.js';

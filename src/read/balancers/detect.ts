@@ -1,9 +1,9 @@
-import { BALANCER_SYNTAX } from '../../registry/balancers/syntax.js';
+import { registered } from '../../model/registry.js';
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
 import { textStart } from '../../source/lines.js';
-import { isPasted } from '../../source/pasted.js';
 import type { Source, SyntaxProblem } from '../../source/source.js';
-import { blankTerminalText } from '../../source/terminal.js';
+import { blankTerminalText, isPasted } from '../../source/terminal.js';
 
 /** What the `syntax.ts` of a balancer exports. */
 export interface BalancerSyntax {
@@ -25,14 +25,14 @@ export interface ParsedConfiguration {
 /** How many characters are examined to detect the format. */
 const LOOK_AHEAD = 65_536;
 
-const BALANCER_STATEMENT = regex`^[\s\d]*${BALANCER_SYNTAX.map(({ statement }) => statement)}`;
+const balancerStatementPattern = lazy(() => regex`^[\s\d]*${registered('balancerSyntax').map(({ statement }) => statement)}`);
 
 /** Whether a text contains load balancer configuration, even if it cannot be parsed. */
 export const mentionsBalancer = (text: string): boolean =>
   text
     .slice(0, LOOK_AHEAD)
     .split(/[\r\n]/)
-    .some((line) => BALANCER_STATEMENT.test(line.slice(0, 400)));
+    .some((line) => balancerStatementPattern().test(line.slice(0, 400)));
 
 /** Parses a load balancer's configuration, also as copied from a terminal. Undefined for any other text. */
 export function openConfiguration(file: string, original: string): (ParsedConfiguration & { readonly syntax: string }) | undefined {
@@ -47,5 +47,5 @@ function syntaxOf(start: string): BalancerSyntax | undefined {
   const lines = start.slice(textStart(start)).split('\n');
   // A line that starts with a dot is an HAProxy condition.
   const first = lines.map((line) => line.trim()).find((line) => line !== '' && !/^[#!.]/.test(line) && !isPasted(line));
-  return BALANCER_SYNTAX.find(({ matches }) => matches(first ?? '', start));
+  return registered('balancerSyntax').find(({ matches }) => matches(first ?? '', start));
 }

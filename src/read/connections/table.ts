@@ -1,4 +1,5 @@
-import { BALANCER_CONNECTIONS } from '../../registry/balancers/connections.js';
+import { registered } from '../../model/registry.js';
+import { lazy } from '../../model/memoize.js';
 
 /** An established connection to the API, direct or through a balancer. Addresses have no ports. */
 export interface Row {
@@ -43,7 +44,7 @@ const ss: Table = {
   },
 };
 
-export const TABLES: readonly Table[] = [...BALANCER_CONNECTIONS, ss];
+export const connectionTables = lazy((): readonly Table[] => [...registered('balancerConnections'), ss]);
 
 /** How many lines are inspected to recognize a format. */
 const MAX_SAMPLED = 40;
@@ -56,5 +57,5 @@ export function tableOf(text: string): Table | undefined {
     .split(/\r?\n/)
     .slice(0, MAX_SAMPLED);
   if (lines.some((line) => /^\s*(?:apiVersion|kind|---)\b/.test(line) || /^\s*[{[]\s*$/.test(line))) return undefined;
-  return TABLES.find((table) => lines.some((line) => table.is(line)));
+  return connectionTables().find((table) => lines.some((line) => table.is(line)));
 }

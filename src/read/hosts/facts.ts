@@ -1,7 +1,7 @@
 /** What a report of the host script says, in the model's terms. A fact that the script could not read is left out. */
+import { registered } from '../../model/registry.js';
 import type { ApiClient, Certificate, Node } from '../../model/inventory.js';
 import { MONTHS } from '../../model/time-zone.js';
-import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import type { Given } from '../fragment.js';
 import { printed } from '../join/addresses.js';
 import type { HostRecord, HostReport, RecordKind } from './records.js';
@@ -69,7 +69,7 @@ function flagValues(report: HostReport, flags: readonly HostRecord[]): Record<st
   for (const [name = '', value = ''] of flags.map(({ words }) => words)) {
     const earlier = values.get(name);
     if (earlier === undefined)
-      values.set(name, value === 'REDACTED' && ofKubeadm.has(name) ? DEFAULT_PLATFORM.setupTool!.flagsFile : value);
+      values.set(name, value === 'REDACTED' && ofKubeadm.has(name) ? registered('defaultPlatform').setupTool!.flagsFile : value);
     else values.set(name, name === 'feature-gates' ? `${earlier},${value}` : value);
   }
   return Object.fromEntries(values);

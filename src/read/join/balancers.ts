@@ -1,9 +1,8 @@
+import { registered } from '../../model/registry.js';
 import type { PodBalancer } from '../balancers/reading.js';
-import { BALANCER_PODS } from '../../registry/balancers/pods.js';
 import { groupBy } from '../../model/group-by.js';
 import { findNode, isControlPlane, type LoadBalancer, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { mergeSources, type InputSource } from '../merge.js';
 import { canonical, hostPort, isAddress } from './addresses.js';
 import { type Cluster, type Stated, withInferred } from './facts.js';
@@ -28,7 +27,7 @@ export function joinBalancers(cluster: Cluster, nodes: readonly Node[], endpoint
     ),
   );
   const floating = virtualIpSources(listed, cluster, (name) => nodeOf(name, known), endpoint);
-  const joined = BALANCER_PODS.reduce((all, pods) => withJoinedPods(pods, all, cluster, endpoint, control), listed);
+  const joined = registered('balancerPods').reduce((all, pods) => withJoinedPods(pods, all, cluster, endpoint, control), listed);
   const sources = grouped([...joined, ...floating], cluster, endpoint, control);
   const merged = [...sources].map(([name, all]) => mergeSources({ kind: 'balancer', name }, all.map(modelOnly), cluster.remarks));
   const balancers = withApiBalancer(merged, cluster, endpoint, control);
@@ -98,7 +97,10 @@ function withApiBalancer(
           : `cannot tell which load balancer fronts the API: the candidates are ${some(candidates.map(({ name }) => name))}`,
       evidence: [evidence(placeOf(probable ?? merged[0]!), 'a balancer')],
       remediation: 'name it under loadBalancers in a ClusterInventory, with fronts: kube-apiserver and its members',
-      missing: { fact: 'controlPlane/endpoint', collect: `kubectl -n kube-system get configmap ${DEFAULT_PLATFORM.configMap} -o yaml` },
+      missing: {
+        fact: 'controlPlane/endpoint',
+        collect: `kubectl -n kube-system get configmap ${registered('defaultPlatform').configMap} -o yaml`,
+      },
     });
     return merged;
   }

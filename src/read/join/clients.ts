@@ -1,6 +1,7 @@
 import { fromAddons } from '../../kubernetes/addons/installations.js';
-import { POD_VENDORS } from '../../kubernetes/balancers/vendors.js';
+import { podVendors } from '../../kubernetes/balancers/vendors.js';
 import type { Client, Networking, Workload } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { regex } from '../../model/regex.js';
 import type { Fragment } from '../fragment.js';
@@ -10,7 +11,7 @@ import { type Cluster, sourcesOf, withInferred } from './facts.js';
 import { joinNamed } from './named.js';
 
 /** Programs that watch the API, by the path of their image. `cni` is set for the node agent of a network plugin. */
-const KNOWN: readonly { readonly image: RegExp; readonly role: string; readonly cni?: string }[] = [
+const knownClients = lazy((): readonly { readonly image: RegExp; readonly role: string; readonly cni?: string }[] => [
   { image: /(^|\/)calico[/-]?node$|calico\/node$/, role: 'cni', cni: 'calico' },
   { image: /calico[/-](kube-controllers|typha|apiserver)$/, role: 'cni' },
   { image: /(^|\/)cilium(-ci)?$/, role: 'cni', cni: 'cilium' },
@@ -28,7 +29,7 @@ const KNOWN: readonly { readonly image: RegExp; readonly role: string; readonly 
     role: 'ingress',
   },
   { image: /(istio\/pilot|istiod|pilot|linkerd.*\/controller|linkerd-controller)$/, role: 'mesh' },
-  { image: regex`(^|/)${POD_VENDORS}$`, role: 'balancer' },
+  { image: regex`(^|/)${podVendors()}$`, role: 'balancer' },
   { image: /(metrics-server|kube-state-metrics)(-amd64|-arm64)?$/, role: 'metrics' },
   {
     image:
@@ -37,7 +38,7 @@ const KNOWN: readonly { readonly image: RegExp; readonly role: string; readonly 
   },
   { image: /(csi-(attacher|provisioner|resizer|snapshotter)|snapshot-controller|local-path-provisioner)$/, role: 'storage' },
   ...fromAddons(({ apiClient }) => apiClient),
-];
+]);
 
 /** Other API clients, recognized by their images. Their client-go version is unknown unless an inventory states it. */
 export function joinClients(
@@ -49,7 +50,7 @@ export function joinClients(
   for (const workload of workloads) {
     for (const image of workload.images ?? []) {
       const { path } = imageOf(image);
-      const known = KNOWN.find((candidate) => candidate.image.test(path));
+      const known = knownClients().find((candidate) => candidate.image.test(path));
       if (!known) continue;
       if (known.cni !== undefined) cni ??= { name: known.cni, workload };
       const client = workload.name;

@@ -1,5 +1,6 @@
 import { compareText } from '../../model/compare-text.js';
 import { type LoadBalancer, type Member, type Node } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
 import { platformsWith } from '../../kubernetes/platforms/names.js';
@@ -8,7 +9,7 @@ import type { ListedConnection } from '../fragment.js';
 import { type Cluster, withFacts, withInferred } from './facts.js';
 import { evidence, some } from '../../model/remarks.js';
 
-const RUNS_KUBE_PROXY = regex`^(?:kube-proxy|hyperkube|${platformsWith(({ bundlesKubelet }) => bundlesKubelet)}.*)$`;
+const kubeProxyProgramPattern = lazy(() => regex`^(?:kube-proxy|hyperkube|${platformsWith(({ bundlesKubelet }) => bundlesKubelet)}.*)$`);
 
 /** The load balancer members that the kubelet and kube-proxy of one node are connected to. */
 interface NodeConnections {
@@ -48,7 +49,7 @@ export function joinConnections(
       counts.set(member, (counts.get(member) ?? 0) + 1);
       const own = seen.get(node.name) ?? { kubelet: new Map(), kubeProxy: new Map() };
       if (row.program === undefined || /^kubelet$/.test(row.program)) own.kubelet.set(member, row);
-      if (row.program === undefined || RUNS_KUBE_PROXY.test(row.program)) own.kubeProxy.set(member, row);
+      if (row.program === undefined || kubeProxyProgramPattern().test(row.program)) own.kubeProxy.set(member, row);
       seen.set(node.name, own);
     }
   }

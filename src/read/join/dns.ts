@@ -1,6 +1,6 @@
 import type { Dns, Service, Workload } from '../../model/inventory.js';
 import { type Origin, type Place, placeOf } from '../../model/place.js';
-import { DNS_NAMES, DNS_NAMESPACES, PLATFORM_DNS, runsOnEveryNode } from '../../kubernetes/platforms/cluster-dns.js';
+import { dnsNames, dnsNamespaces, platformDns, runsOnEveryNode } from '../../kubernetes/platforms/cluster-dns.js';
 import { imageOf } from '../kubectl/image.js';
 import { mergeSources } from '../merge.js';
 import { milliseconds } from '../../model/duration.js';
@@ -81,15 +81,15 @@ function preferringSameNode(workload: Workload | undefined, service: Service | u
 }
 
 export function isDns({ namespace = '', name, labels = {} }: Workload): boolean {
-  const isInNamespace = DNS_NAMESPACES.has(namespace) || namespace === 'default' || namespace === '';
+  const isInNamespace = dnsNamespaces().has(namespace) || namespace === 'default' || namespace === '';
   if (!isInNamespace || /autoscaler/.test(name) || NODE_LOCAL.test(name)) return false;
-  const hasLabel = labels['k8s-app'] === 'kube-dns' || PLATFORM_DNS.some(({ label }) => label !== undefined && label in labels);
-  return hasLabel || DNS_NAMES.has(name) || name === 'cluster-dns';
+  const hasLabel = labels['k8s-app'] === 'kube-dns' || platformDns().some(({ label }) => label !== undefined && label in labels);
+  return hasLabel || dnsNames().has(name) || name === 'cluster-dns';
 }
 
 const isDnsService = ({ namespace, name }: Service): boolean =>
   (namespace === 'kube-system' && /^(kube-dns|coredns)$/.test(name)) ||
-  PLATFORM_DNS.some((dns) => dns.namespace === namespace && dns.names[0] === name);
+  platformDns().some((dns) => dns.namespace === namespace && dns.names[0] === name);
 
 /** Whether an object may come from a dump. The DNS settings are not inferred from objects that are only handwritten. */
 const fromDump = (object: Workload | Service, cluster: Cluster): boolean =>

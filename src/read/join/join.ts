@@ -1,6 +1,6 @@
+import { registered } from '../../model/registry.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedKind, qualifiedName, type Resource } from '../../model/resource.js';
-import { BALANCER_READER } from '../../registry/balancers/reader.js';
 import type { Finding } from '../../model/finding.js';
 import type { ApiUse, Certificate, InferredFact, Inventory } from '../../model/inventory.js';
 import { remainingInferences } from '../assumed.js';
@@ -83,7 +83,10 @@ function joinOne(
   observed: readonly Fragment[],
 ): { inventories: Inventory[]; findings: Finding[] } {
   const remarks = new Remarks();
-  const fragments = BALANCER_READER.reduce<readonly Fragment[]>((all, { combine }) => combine?.(all) ?? all, joinTables(given, remarks));
+  const fragments = registered('balancerReader').reduce<readonly Fragment[]>(
+    (all, { combine }) => combine?.(all) ?? all,
+    joinTables(given, remarks),
+  );
   const told = fragments.flatMap((fragment) => fragment.beliefs ?? []);
   const beliefs: InferredFact[] = [];
   const cluster: Cluster = { fragments, remarks, beliefs };

@@ -1,12 +1,14 @@
-import { BALANCERS } from '../../kubernetes/balancers/vendors.js';
+import { balancerVendors } from '../../kubernetes/balancers/vendors.js';
+import { lazy } from '../../model/memoize.js';
 import { isRecord } from '../../model/values.js';
 import type { LoadBalancer } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { Unsimulated } from '../balancers/unsimulated.js';
 
-const USED = new Map(BALANCERS.map(({ name, fields }) => [name, fields.split(/\s+/)]));
-const FIELDS = [...new Set([...USED.values()].flat())];
-const vendorsUsing = (field: string): string[] => [...USED].flatMap(([vendor, fields]) => (fields.includes(field) ? vendor : []));
+const fieldsByVendor = lazy(() => new Map(balancerVendors().map(({ name, fields }) => [name, fields.split(/\s+/)])));
+const allVendorFields = lazy(() => [...new Set([...fieldsByVendor().values()].flat())]);
+const vendorsUsing = (field: string): string[] =>
+  [...fieldsByVendor()].flatMap(([vendor, fields]) => (fields.includes(field) ? vendor : []));
 
 const valueAt = (balancer: LoadBalancer, field: string): unknown =>
   field.split('/').reduce<unknown>((value, key) => (isRecord(value) ? value[key] : undefined), balancer);
@@ -14,7 +16,9 @@ const valueAt = (balancer: LoadBalancer, field: string): unknown =>
 /** Fields that the schema accepts but the model of this balancer's vendor does not use. */
 export function unusedFields(balancer: LoadBalancer): Unsimulated[] {
   const { vendor = 'generic', members = [] } = balancer;
-  const unused = FIELDS.filter((field) => !USED.get(vendor)!.includes(field) && valueAt(balancer, field) !== undefined);
+  const unused = allVendorFields().filter(
+    (field) => !fieldsByVendor().get(vendor)!.includes(field) && valueAt(balancer, field) !== undefined,
+  );
   const overriding = members.filter(({ serviceDownAction: action }) => action !== undefined && action !== balancer.serviceDownAction);
   return [
     ...unused.map((field) => ({

@@ -1,8 +1,9 @@
 import type { ApiUse } from '../../model/inventory.js';
 import { removedApisByResource } from '../../kubernetes/versions/removals.js';
 import { BUILT_IN_TABLES } from '../../kubernetes/versions/tables.js';
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { SYSTEMD_DISTRIBUTIONS, SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
+import { systemdDistributions, setupTools } from '../../kubernetes/platforms/names.js';
 import { child, type Cursor, placeAt } from '../../model/cursor.js';
 import { fieldOf, isRecord, type Json, recordsOf, stringOf, valueAt } from '../../model/values.js';
 import type { Draft } from './draft.js';
@@ -12,7 +13,10 @@ import type { KubeObject } from './objects.js';
 const APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** Field managers that are upgraded with the control plane, or that use the server's preferred version, like `kubectl edit` and `scale`. */
-const CURRENT_MANAGERS = regex`^(?:kube-(?:apiserver|controller-manager|scheduler|proxy)|kubelet|${SETUP_TOOLS}|cloud-controller-manager|hyperkube|${SYSTEMD_DISTRIBUTIONS}|api-priority-and-fairness-config-.*|kubectl-(?!create$|replace$|client-side-apply$).*)$`;
+const currentManagersPattern = lazy(
+  () =>
+    regex`^(?:kube-(?:apiserver|controller-manager|scheduler|proxy)|kubelet|${setupTools()}|cloud-controller-manager|hyperkube|${systemdDistributions()}|api-priority-and-fairness-config-.*|kubectl-(?!create$|replace$|client-side-apply$).*)$`,
+);
 
 /**
  * Records an object's uses of API versions that some release removes, and returns whether there were any. A server prints objects in the
@@ -97,7 +101,7 @@ function writersOf(entries: unknown): ReadonlyMap<string, string> {
   const last = new Map<string, { readonly time: string; readonly version: string }>();
   for (const entry of recordsOf(entries)) {
     if (typeof entry.manager !== 'string' || typeof entry.apiVersion !== 'string') continue;
-    if (CURRENT_MANAGERS.test(entry.manager)) continue;
+    if (currentManagersPattern().test(entry.manager)) continue;
     const time = stringOf(entry.time);
     const known = last.get(entry.manager);
     if (!known || time >= known.time) last.set(entry.manager, { time, version: entry.apiVersion });

@@ -1,4 +1,4 @@
-import { ADDONS } from '../../kubernetes/addons/installations.js';
+import { registered } from '../../model/registry.js';
 import { fieldOf, isRecord } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import type { ListedBudget } from '../fragment.js';
@@ -52,7 +52,7 @@ function readBudget({ cursor, apiVersion, name, metadata }: NamedObject, draft: 
 }
 
 const isPerNode = (name: string, metadata: Cursor): boolean =>
-  ADDONS.some(({ perNodeBudget }) => perNodeBudget?.name === name && perNodeBudget.ownerKind === ownerOf(metadata)?.kind);
+  registered('addons').some(({ perNodeBudget }) => perNodeBudget?.name === name && perNodeBudget.ownerKind === ownerOf(metadata)?.kind);
 
 /**
  * Whether the disruption controller failed to compute a budget, which then allows no eviction (kubernetes `pkg/controller/disruption`,

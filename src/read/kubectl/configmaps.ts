@@ -1,24 +1,25 @@
-import { PLATFORM_READER } from '../../registry/platforms/reader.js';
+import { registered } from '../../model/registry.js';
+import { lazy } from '../../model/memoize.js';
 import { isRecord } from '../../model/values.js';
 import { openText } from '../../source/open.js';
 import { evidence } from '../../model/remarks.js';
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import type { KnownConfigMap } from '../platform-reader.js';
+import type { KnownConfigMap } from '../subject-parts.js';
 import { child, type Cursor, cursorOf, placeAt, text } from '../../model/cursor.js';
 import { type Draft, given } from './draft.js';
 import { kubeconfigOf } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';
 import { readKubeProxyConfiguration } from './kube-proxy-config.js';
 import { type KubeObject, type NamedObject, withName } from './objects.js';
-import { CONFIG_MAP_DATA } from './allow-lists/config-maps.js';
+import { configMapData } from './allow-lists/config-maps.js';
 import { configMapMentions } from './references/mentions.js';
 import type { Kind } from './kind.js';
 
 type Read = (object: KubeObject, draft: Draft) => void;
 
-const KNOWN: readonly KnownConfigMap[] = [
-  ...PLATFORM_READER.flatMap(({ configMaps = [] }) => configMaps),
+const knownConfigMaps = lazy((): readonly KnownConfigMap[] => [
+  ...registered('platformReader').flatMap(({ configMaps = [] }) => configMaps),
   {
     name: /^kube-proxy$/,
     namespace: 'kube-system',
@@ -27,14 +28,14 @@ const KNOWN: readonly KnownConfigMap[] = [
   { name: /^kube-proxy-config$/, namespace: 'kube-system', keys: { config: readKubeProxyConfiguration } },
   { name: /^kubelet-config(-\d+\.\d+)?$/, namespace: 'kube-system', keys: { kubelet: readKubeletConfiguration } },
   { name: /^cluster-info$/, namespace: 'kube-public', keys: { kubeconfig: kubeconfigOf('cluster-info') } },
-];
+]);
 
 /** Reads Corefiles and the well-known ConfigMaps of kubeadm and network plugins. The dependency graph reads the others. */
 function readConfigMap({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const namespace = text(metadata, 'namespace') ?? 'kube-system';
   const data = child(cursor, 'data');
   if (!data) return;
-  const known = KNOWN.find((candidate) => candidate.name.test(name) && candidate.namespace === namespace);
+  const known = knownConfigMaps().find((candidate) => candidate.name.test(name) && candidate.namespace === namespace);
   if (known) {
     for (const [key, read] of Object.entries(known.keys)) if (typeof data.value[key] === 'string') readEmbedded(data, key, read, draft);
     return;
@@ -73,10 +74,12 @@ function readCilium(data: Cursor, draft: Draft): void {
 }
 
 /** ConfigMaps are not listed; `configMapsFor` names them. */
-export const CONFIG_MAP: Kind = {
-  group: '',
-  kind: 'ConfigMap',
-  fields: { data: CONFIG_MAP_DATA },
-  read: withName(readConfigMap),
-  details: (object) => ({ mentions: configMapMentions(object) }),
-};
+export const configMapKind = lazy(
+  (): Kind => ({
+    group: '',
+    kind: 'ConfigMap',
+    fields: { data: configMapData() },
+    read: withName(readConfigMap),
+    details: (object) => ({ mentions: configMapMentions(object) }),
+  }),
+);

@@ -1,6 +1,7 @@
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { child, children, type Cursor, integer, originOf, pointerOf, text } from '../../model/cursor.js';
 import { milliseconds } from '../../model/duration.js';
+import { lazy } from '../../model/memoize.js';
 import type { Draft } from './draft.js';
 import { type NamedObject, withName } from './objects.js';
 import type { Kind } from './kind.js';
@@ -53,13 +54,15 @@ function durationOf(cursor: Cursor, key: string): DurationField | undefined {
   return field !== undefined && milliseconds(field) !== undefined ? { text: field, pointer: `${pointerOf(cursor)}/${key}` } : undefined;
 }
 
-export const HEALTH_CHECKS = fromPlatforms(({ healthCheckGroup }) => healthCheckGroup).map(
-  (group): Kind => ({
-    group,
-    kind: 'MachineHealthCheck',
-    plural: 'machinehealthchecks',
-    fields: { spec: whole('selector checks unhealthyConditions nodeStartupTimeout maxUnhealthy unhealthyRange remediation') },
-    optional: true,
-    read: withName(readHealthCheck),
-  }),
+export const healthCheckKinds = lazy(() =>
+  fromPlatforms(({ healthCheckGroup }) => healthCheckGroup).map(
+    (group): Kind => ({
+      group,
+      kind: 'MachineHealthCheck',
+      plural: 'machinehealthchecks',
+      fields: { spec: whole('selector checks unhealthyConditions nodeStartupTimeout maxUnhealthy unhealthyRange remediation') },
+      optional: true,
+      read: withName(readHealthCheck),
+    }),
+  ),
 );

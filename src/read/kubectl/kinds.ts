@@ -1,11 +1,12 @@
+import { registered } from '../../model/registry.js';
 import type { LabelMap } from '../../kubernetes/selector.js';
 import { child, placeAt, strings, text } from '../../model/cursor.js';
+import { lazy } from '../../model/memoize.js';
 import { recordAt } from '../../model/values.js';
-import { PLATFORM_READER } from '../../registry/platforms/reader.js';
 import { BUDGETS } from './budgets.js';
-import { CONFIG_MAP } from './configmaps.js';
+import { configMapKind } from './configmaps.js';
 import { type Draft, given } from './draft.js';
-import { HEALTH_CHECKS } from './health-checks.js';
+import { healthCheckKinds } from './health-checks.js';
 import { readKubeconfig } from './kubeconfig.js';
 import { readKubeletConfiguration } from './kubelet-config.js';
 import { readKubeProxyConfiguration } from './kube-proxy-config.js';
@@ -15,7 +16,7 @@ import { PODS } from './pods.js';
 import { ENDPOINT_SLICES, ENDPOINTS, SERVICES } from './services.js';
 import { CLAIMS, VOLUMES } from './volumes.js';
 import { WEBHOOKS } from './webhooks.js';
-import { CRON_JOBS, JOBS, WORKLOADS } from './workloads.js';
+import { cronJobKind, jobKind, workloadKinds } from './workloads.js';
 import type { Kind } from './kind.js';
 import { whole } from '../../kubernetes/kept-fields.js';
 import { nameOnly } from './references/details.js';
@@ -50,11 +51,11 @@ const NAMESPACES: Kind = {
 };
 
 /** Every kind that is collected or read, in the order of a snapshot. */
-export const KINDS: readonly Kind[] = [
+export const builtInKinds = lazy((): readonly Kind[] => [
   NODES,
   NAMESPACES,
   PODS,
-  ...WORKLOADS,
+  ...workloadKinds(),
   BUDGETS,
   {
     ...CLASS,
@@ -69,9 +70,9 @@ export const KINDS: readonly Kind[] = [
   VOLUMES,
   CLAIMS,
   ...WEBHOOKS,
-  CRON_JOBS,
+  cronJobKind(),
   INGRESSES,
-  JOBS,
+  jobKind(),
   { ...REFERENCED, group: '', kind: 'ServiceAccount', plural: 'serviceaccounts', supplementary: true },
   NETWORK_POLICIES,
   { ...CLASS, group: 'networking.k8s.io', kind: 'IngressClass', plural: 'ingressclasses', supplementary: true },
@@ -82,8 +83,8 @@ export const KINDS: readonly Kind[] = [
   GATEWAYS,
   ...ROUTES,
   ...GENERATORS,
-  ...HEALTH_CHECKS,
-  ...PLATFORM_READER.flatMap(({ kinds = [] }) => kinds),
+  ...healthCheckKinds(),
+  ...registered('platformReader').flatMap(({ kinds = [] }) => kinds),
 
   // Evidence that a removed API version is in use
   { group: 'policy', kind: 'PodSecurityPolicy', plural: 'podsecuritypolicies', fields: { spec: whole('privileged') }, optional: true },
@@ -92,12 +93,14 @@ export const KINDS: readonly Kind[] = [
   { group: 'flowcontrol.apiserver.k8s.io', kind: 'PriorityLevelConfiguration', plural: 'prioritylevelconfigurations', optional: true },
 
   // Read, but not listed
-  CONFIG_MAP,
+  configMapKind(),
   { group: '', kind: 'Secret', details: nameOnly },
   { group: 'kubelet.config.k8s.io', kind: 'KubeletConfiguration', read: readKubeletConfiguration },
   { group: 'kubeproxy.config.k8s.io', kind: 'KubeProxyConfiguration', read: readKubeProxyConfiguration },
   { group: '', kind: 'Config', read: readKubeconfig },
-];
+]);
 
 /** The kinds that `collect` lists, by the name of their source in a snapshot: `plural` or `plural.group`, as kubectl takes it. */
-export const LISTED_KINDS = KINDS.flatMap((kind) => (kind.plural ? { ...kind, name: qualifiedKind({ ...kind, kind: kind.plural }) } : []));
+export const listableKinds = lazy(() =>
+  builtInKinds().flatMap((kind) => (kind.plural ? { ...kind, name: qualifiedKind({ ...kind, kind: kind.plural }) } : [])),
+);

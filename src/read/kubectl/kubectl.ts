@@ -1,4 +1,5 @@
-import { PLATFORM_READER } from '../../registry/platforms/reader.js';
+import { registered } from '../../model/registry.js';
+import { lazy } from '../../model/memoize.js';
 import { isRecord, textAt } from '../../model/values.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
@@ -8,7 +9,7 @@ import { noteApiUses } from './api-uses.js';
 import { type Base, type Cursor, cursorOf, placeAt } from '../../model/cursor.js';
 import { type Draft, fragmentsOf, newDraft } from './draft.js';
 import { isMemberList, readMemberList } from './etcd-members.js';
-import { KINDS } from './kinds.js';
+import { builtInKinds } from './kinds.js';
 import { isConfigz, readConfigz } from './kubelet-config.js';
 import { groupOf, type KubeObject, looksLikeObject, objectsOf } from './objects.js';
 import { reportInvalidTolerance } from './owner-annotations.js';
@@ -19,12 +20,12 @@ import { keepResource, withWholeResources } from './resources.js';
 import { groupBy } from '../../model/group-by.js';
 
 /** The documents that are no API objects. */
-const OTHER_DOCUMENTS = [
+const otherDocuments = lazy(() => [
   { accepts: isVersion, read: readVersion },
-  ...PLATFORM_READER.flatMap(({ document }) => document ?? []),
+  ...registered('platformReader').flatMap(({ document }) => document ?? []),
   { accepts: isConfigz, read: readConfigz },
   { accepts: isMemberList, read: readMemberList },
-];
+]);
 
 /**
  * Kubernetes API objects as kubectl, the API server and support bundles print them, and the configuration documents of kubeadm, kubelet,
@@ -35,7 +36,7 @@ export const kubectl: Adapter = {
     if (Array.isArray(document)) return looksLikeObject(document[0]);
     if (isSnapshot(document)) return true;
     if (!isRecord(document)) return false;
-    if (OTHER_DOCUMENTS.some(({ accepts }) => accepts(document))) return true;
+    if (otherDocuments().some(({ accepts }) => accepts(document))) return true;
     const { apiVersion, kind, items } = document;
     if (typeof apiVersion === 'string' && apiVersion.startsWith('premortem.')) return false;
     if (typeof kind === 'string' && (typeof apiVersion === 'string' || (kind.endsWith('List') && items !== undefined))) return true;
@@ -70,7 +71,7 @@ export function readDocument(document: unknown, at: Place, wanted?: Pick<Parsed,
   const draft = newDraft(new Remarks(), wanted);
   const base: Base = { ...at, remarks: draft.remarks };
   if (isSnapshot(document)) return readSnapshotDocument(cursorOf(document, base), draft);
-  const other = isRecord(document) && OTHER_DOCUMENTS.find(({ accepts }) => accepts(document));
+  const other = isRecord(document) && otherDocuments().find(({ accepts }) => accepts(document));
   if (other) other.read(cursorOf(document, base), draft);
   else for (const object of objectsOf(document, base)) readObject(object, draft);
   keepOwnersOfPods(draft);
@@ -90,9 +91,11 @@ function readSnapshotDocument(snapshot: Cursor, draft: Draft): Reading {
   return { fragments: [{ ...facts, ...first! }, ...others], plans: [], problems: [], invalid: false };
 }
 
-const READERS = groupBy(
-  KINDS.filter(({ read }) => read),
-  ({ kind }) => kind,
+const readersByKind = lazy(() =>
+  groupBy(
+    builtInKinds().filter(({ read }) => read),
+    ({ kind }) => kind,
+  ),
 );
 
 function readObject(object: KubeObject, draft: Draft): void {
@@ -101,7 +104,7 @@ function readObject(object: KubeObject, draft: Draft): void {
   const kept = keepResource(object, draft) || isInGraph;
   const usesRemovedApi = noteApiUses(object, draft);
   const group = apiVersion === undefined ? undefined : groupOf(apiVersion);
-  const readers = READERS.get(kind) ?? [];
+  const readers = readersByKind().get(kind) ?? [];
   const matching = readers.find((one) => group === undefined || group === one.group || group === one.formerGroup);
   if (matching) return matching.read!(object, draft);
   const [reader] = readers;

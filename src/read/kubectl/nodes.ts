@@ -1,7 +1,8 @@
+import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import type { Node } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { PLATFORMS } from '../../registry/platforms.js';
 import { isAddress } from '../join/addresses.js';
 import { evidence } from '../../model/remarks.js';
 import { child, children, type Cursor, flag, originOf, placeAt, reportInvalidValue, strings, text } from '../../model/cursor.js';
@@ -15,9 +16,7 @@ import { whole } from '../../kubernetes/kept-fields.js';
 const ZONES = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 const ROLE = 'node-role.kubernetes.io/';
 /** Labels by which distributions mark a control plane without the usual one. */
-const OTHER_ROLES: Readonly<Record<string, string>> = Object.fromEntries(
-  PLATFORMS.flatMap(({ controlPlaneLabel }) => (controlPlaneLabel ? [[controlPlaneLabel, 'control-plane']] : [])),
-);
+const controlPlaneLabels = lazy(() => fromPlatforms(({ controlPlaneLabel }) => controlPlaneLabel));
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const;
 const INFO = ['kubeletVersion', 'kernelVersion', 'containerRuntimeVersion', 'osImage', 'architecture'] as const;
 
@@ -128,7 +127,7 @@ function rolesOf(labels: Readonly<Record<string, string>>): string[] {
   for (const label in labels) {
     if (label.startsWith(ROLE) && label.length > ROLE.length) roles.push(label.slice(ROLE.length));
     else if (label === 'kubernetes.io/role' && labels[label]) roles.push(labels[label]);
-    else if (OTHER_ROLES[label] !== undefined) roles.push(OTHER_ROLES[label]);
+    else if (controlPlaneLabels().includes(label)) roles.push('control-plane');
   }
   return roles.length < 2 ? roles : [...new Set(roles)];
 }

@@ -1,8 +1,9 @@
 /** The annotations by which the owner of a workload says what matters. */
-import { PROVISIONERS } from '../../kubernetes/addons/installations.js';
+import { provisioners } from '../../kubernetes/addons/installations.js';
 import type { ClusterObject } from '../../model/cluster-object.js';
 import { milliseconds } from '../../model/duration.js';
 import type { OwnerMarks } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { token } from '../../model/place.js';
 import { ALLOWANCE_FORMS, parseAllowance, TOLERATE_ANNOTATION } from '../../model/toleration.js';
 import { isRecord, type Json, recordAt, stringOf } from '../../model/values.js';
@@ -23,11 +24,13 @@ const volumesIn = (value: unknown): string[] =>
     .filter((name) => /^[a-z0-9-]{1,63}$/.test(name));
 
 /** What a snapshot keeps of these annotations. */
-export const OWNER_MARKS: FieldMap = {
-  ...whole([SAFE_TO_EVICT, ...PROVISIONERS.map(({ annotation }) => annotation)].join(' ')),
-  [SAFE_VOLUMES]: (value) => volumesIn(value).join(','),
-  [TOLERATE_ANNOTATION]: (value) => (parseAllowance(stringOf(value)) ? value : REDACTED),
-};
+export const ownerMarks = lazy(
+  (): FieldMap => ({
+    ...whole([SAFE_TO_EVICT, ...provisioners().map(({ annotation }) => annotation)].join(' ')),
+    [SAFE_VOLUMES]: (value) => volumesIn(value).join(','),
+    [TOLERATE_ANNOTATION]: (value) => (parseAllowance(stringOf(value)) ? value : REDACTED),
+  }),
+);
 
 /** A provisioner also takes a duration after the pod's start. The pod's age during the plan is unknown, so the protection is taken to last. */
 const isProtecting = (value: unknown): boolean => value === 'true' || Boolean(milliseconds(stringOf(value)));
@@ -37,7 +40,7 @@ export function marksOfPod({ annotations }: Json): OwnerMarks | undefined {
   const [safe, volumes] = [annotations[SAFE_TO_EVICT], volumesIn(annotations[SAFE_VOLUMES])];
   const describe = (key: string): string => `${key}=${stringOf(annotations[key])}`;
   const protections = [
-    ...PROVISIONERS.flatMap(({ annotation }) => (isProtecting(annotations[annotation]) ? annotation : [])),
+    ...provisioners().flatMap(({ annotation }) => (isProtecting(annotations[annotation]) ? annotation : [])),
     ...(safe === 'false' ? [SAFE_TO_EVICT] : []),
   ];
   if (protections.length > 0) return { protectedBy: protections.map(describe).join(' and ') };

@@ -1,5 +1,5 @@
-import { BALANCER_PODS } from '../../registry/balancers/pods.js';
 import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
+import { registered } from '../../model/registry.js';
 import type { ListedPod } from '../fragment.js';
 import { isAddress } from '../join/addresses.js';
 import { child, children, type Cursor, originOf, strings, text, texts } from '../../model/cursor.js';
@@ -83,7 +83,7 @@ function readPod({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   };
   draft.pods.push(pod);
   notePodOfOwner(pod, cursor, draft);
-  if (spec && serving(phase)) for (const { read } of BALANCER_PODS) read(spec, draft);
+  if (spec && serving(phase)) for (const { read } of registered('balancerPods')) read(spec, draft);
   if (own && spec) readControlPlanePod(pod, spec, draft);
 }
 

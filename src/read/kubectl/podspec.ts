@@ -1,4 +1,4 @@
-import { UNSEAL_METHODS } from '../../kubernetes/addons/installations.js';
+import { unsealMethods } from '../../kubernetes/addons/installations.js';
 import { schedulingOf } from './scheduling.js';
 import type { Workload } from '../../model/inventory.js';
 import { child, childAt, children, type Cursor, integer, list, strings, text } from '../../model/cursor.js';
@@ -56,7 +56,9 @@ export function podFacts(spec: Cursor, labels: Readonly<Record<string, string>> 
     execProbeTimeout: execProbeTimeoutOf(spec),
     preStopSeconds: preStopSecondsOf(spec) || undefined,
     minStartSeconds: minStartSecondsOf(spec) || undefined,
-    unsealedBy: UNSEAL_METHODS.map(({ unsealedBy }) => unsealedBy(spec)).find(Boolean),
+    unsealedBy: unsealMethods()
+      .map(({ unsealedBy }) => unsealedBy(spec))
+      .find(Boolean),
   });
 }
 

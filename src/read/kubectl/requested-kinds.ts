@@ -1,6 +1,6 @@
-import { PLATFORM_CHANGES } from '../../registry/platforms/changes.js';
+import { registered } from '../../model/registry.js';
+import { lazy } from '../../model/memoize.js';
 import type { ResourceRequest } from '../../model/resource.js';
-import { ADDONS } from '../../kubernetes/addons/installations.js';
 import { OWNED_BUDGETS } from '../../kubernetes/addons/unknown-operators.js';
 import { LOAD_BALANCER_SERVICES } from '../../kubernetes/external-load-balancers.js';
 import { CSI_VOLUMES } from '../../kubernetes/dependencies/extractors/csi.js';
@@ -11,10 +11,12 @@ import { POD_TEMPLATES } from '../../kubernetes/pod-templates.js';
 import { POD_AUTOSCALERS } from '../../kubernetes/scalability.js';
 
 /** The kinds that premortem itself keeps in `Inventory.resources`. Each needs an entry in the role in docs/collect.md. */
-export const REQUESTED_KINDS: readonly ResourceRequest[] = [
-  ...ADDONS.flatMap(({ requests }) => requests),
+export const requestedKinds = lazy((): readonly ResourceRequest[] => [
+  ...registered('addons').flatMap(({ requests }) => requests),
   ...POD_TEMPLATES,
-  ...PLATFORM_CHANGES.flat().flatMap(({ request }) => request ?? []),
+  ...registered('platformChanges')
+    .flat()
+    .flatMap(({ request }) => request ?? []),
   CSI_VOLUMES,
   HOST_VOLUMES,
   IN_TREE_VOLUMES,
@@ -23,4 +25,4 @@ export const REQUESTED_KINDS: readonly ResourceRequest[] = [
   OWNED_BUDGETS,
   LOAD_BALANCER_SERVICES,
   POD_AUTOSCALERS,
-];
+]);

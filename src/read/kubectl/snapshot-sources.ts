@@ -4,22 +4,24 @@ import type { Fragment } from '../fragment.js';
 import { evidence } from '../../model/remarks.js';
 import { child, type Cursor, placeAt, texts } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
-import { LISTED_KINDS } from './kinds.js';
-import { REQUESTED_KINDS } from './requested-kinds.js';
+import { listableKinds } from './kinds.js';
+import { requestedKinds } from './requested-kinds.js';
 
 /** Sources of which a snapshot holds only the names, under `names`. */
 export const NAME_SOURCES = { ConfigMap: 'configmap-names', Secret: 'secret-names' } as const;
 
 /** Whether a source only adds dependencies or details of an add-on. Earlier roles forbid these, which must not fail a pipeline. */
 export const isGraphSource = (name: string): boolean =>
-  LISTED_KINDS.some((kind) => kind.name === name && kind.supplementary) ||
-  REQUESTED_KINDS.some(({ plural, group, supplementary }) => supplementary && `${plural}.${group}` === name) ||
+  listableKinds().some((kind) => kind.name === name && kind.supplementary) ||
+  requestedKinds().some(({ plural, group, supplementary }) => supplementary && `${plural}.${group}` === name) ||
   name.endsWith('/kubernetes-services-endpoint');
 
 export function readGraphSources(snapshot: Cursor, sources: Cursor, draft: Draft): Pick<Fragment, 'listedKinds' | 'lacksReferences'> {
   const isComplete = (name: string): boolean => ['collected', 'empty', 'not-served'].includes(String(sources.value[name]));
   const listedKinds = [
-    ...LISTED_KINDS.flatMap(({ name, group, kind, provesAbsence }) => (provesAbsence && isComplete(name) ? entityKind(group, kind) : [])),
+    ...listableKinds().flatMap(({ name, group, kind, provesAbsence }) =>
+      provesAbsence && isComplete(name) ? entityKind(group, kind) : [],
+    ),
     ...Object.entries(NAME_SOURCES).flatMap(([kind, name]) => (isComplete(name) ? kind : [])),
   ];
   readNames(snapshot, draft);

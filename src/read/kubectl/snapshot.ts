@@ -13,7 +13,7 @@ import { HELM_SOURCE, readHelmReleases } from './helm-releases.js';
 import { kubeletOf } from './kubelet-config.js';
 import { isGraphSource, NAME_SOURCES, readGraphSources } from './snapshot-sources.js';
 import { readVersion } from './version.js';
-import { LISTED_KINDS } from './kinds.js';
+import { listableKinds } from './kinds.js';
 import { groupBy } from '../../model/group-by.js';
 
 export const SNAPSHOT_KIND = 'ClusterSnapshot';
@@ -54,7 +54,7 @@ export function readSnapshot(snapshot: Cursor, draft: Draft): Partial<Fragment> 
   draft.heard = [draft.heard, String(snapshot.value.collectedAt)].reduce((a, b) => (Date.parse(a) > Date.parse(b) ? a : b));
   readKubelets(snapshot, draft);
   reportIncomplete(sources, draft);
-  const lists = groupBy(LISTED_KINDS, ({ list }) => list);
+  const lists = groupBy(listableKinds(), ({ list }) => list);
   const empty = [...lists].filter(([list, kinds]) => list && kinds.every(({ name }) => sources.value[name] === 'empty'));
   return {
     ...readGraphSources(snapshot, sources, draft),

@@ -1,7 +1,7 @@
+import { registered } from '../../model/registry.js';
 import type { ControlPlane } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
-import { PLATFORMS } from '../../registry/platforms.js';
 import type { ListedPod } from '../fragment.js';
 import { hostOf } from './api-clients.js';
 import { children, type Cursor, stepOf, texts } from '../../model/cursor.js';
@@ -62,7 +62,7 @@ export function readControlPlanePod(pod: ListedPod, spec: Cursor, draft: Draft):
   const flags = flagsOf(container);
   if (component === 'etcd') {
     // The tag of a manager's image is not the version of etcd.
-    const manager = image && PLATFORMS.find(({ etcdManager }) => etcdManager?.image.test(image.name))?.etcdManager;
+    const manager = image && registered('platforms').find(({ etcdManager }) => etcdManager?.image.test(image.name))?.etcdManager;
     if (manager) {
       const by = place('image');
       draft.once.controlPlane.push({ keeper: manager.keeper, at: { ...by, fields: { keeper: by } } });

@@ -1,6 +1,7 @@
-import { BALANCER_PODS } from '../../registry/balancers/pods.js';
+import { registered } from '../../model/registry.js';
 import type { Workload } from '../../model/inventory.js';
 import { child, children, type Cursor, integer, intOrString, originOf, placeAt, strings, text, word } from '../../model/cursor.js';
+import { lazy } from '../../model/memoize.js';
 import type { Draft } from './draft.js';
 import { imageOf } from './image.js';
 import { NAME_FIELDS, type NamedObject, withName } from './objects.js';
@@ -9,7 +10,7 @@ import { podFacts } from './podspec.js';
 import { flagsOf, KUBE_PROXY_ENV } from './static-pods.js';
 import { known } from '../draft.js';
 import { CLAIM_SPEC, POD_SPEC } from './allow-lists/pod-spec.js';
-import { TEMPLATE_METADATA } from './allow-lists/metadata.js';
+import { templateMetadata } from './allow-lists/metadata.js';
 import { isHistory, templateDetails } from './references/workload-state.js';
 import type { Kind } from './kind.js';
 import { type FieldMap, whole } from '../../kubernetes/kept-fields.js';
@@ -57,7 +58,7 @@ function readWorkload({ cursor, kind, name, metadata }: NamedObject, draft: Draf
   const policy = word(spec, 'podManagementPolicy', ['OrderedReady', 'Parallel']);
   const claims = kind === 'StatefulSet' ? children(spec, 'volumeClaimTemplates') : [];
   const facts = pod && podFacts(pod, labels);
-  if (pod && kind === 'DaemonSet') for (const { read } of BALANCER_PODS) read(pod, draft);
+  if (pod && kind === 'DaemonSet') for (const { read } of registered('balancerPods')) read(pod, draft);
   const workload: Workload = {
     name,
     namespace,
@@ -129,48 +130,56 @@ function readKubeProxy(pod: Cursor, draft: Draft): void {
   });
 }
 
-const TEMPLATE: FieldMap = { metadata: TEMPLATE_METADATA, spec: POD_SPEC };
+const templateFields = lazy((): FieldMap => ({ metadata: templateMetadata(), spec: POD_SPEC }));
 
-export const WORKLOADS = ['Deployment', 'DaemonSet', 'StatefulSet', 'ReplicaSet'].map(
-  (kind): Kind => ({
-    group: 'apps',
-    formerGroup: 'extensions',
-    kind,
-    plural: `${kind.toLowerCase()}s`,
-    fields: {
-      spec: {
-        ...whole('replicas selector strategy updateStrategy podManagementPolicy minReadySeconds ordinals paused'),
-        template: TEMPLATE,
-        volumeClaimTemplates: { metadata: whole('name'), spec: CLAIM_SPEC },
+export const workloadKinds = lazy(() =>
+  ['Deployment', 'DaemonSet', 'StatefulSet', 'ReplicaSet'].map(
+    (kind): Kind => ({
+      group: 'apps',
+      formerGroup: 'extensions',
+      kind,
+      plural: `${kind.toLowerCase()}s`,
+      fields: {
+        spec: {
+          ...whole('replicas selector strategy updateStrategy podManagementPolicy minReadySeconds ordinals paused'),
+          template: templateFields(),
+          volumeClaimTemplates: { metadata: whole('name'), spec: CLAIM_SPEC },
+        },
+        status: whole('replicas readyReplicas desiredNumberScheduled numberReady updateRevision observedGeneration'),
       },
-      status: whole('replicas readyReplicas desiredNumberScheduled numberReady updateRevision observedGeneration'),
-    },
-    read: withName(readWorkload),
-    list: 'workloads',
-    details: templateDetails(kind),
-    // The graph leaves out the ReplicaSets of Deployments.
-    provesAbsence: kind !== 'ReplicaSet',
+      read: withName(readWorkload),
+      list: 'workloads',
+      details: templateDetails(kind),
+      // The graph leaves out the ReplicaSets of Deployments.
+      provesAbsence: kind !== 'ReplicaSet',
+    }),
+  ),
+);
+
+const jobSpecFields = lazy(
+  (): FieldMap => ({ ...whole('backoffLimit backoffLimitPerIndex podFailurePolicy activeDeadlineSeconds'), template: templateFields() }),
+);
+
+export const jobKind = lazy(
+  (): Kind => ({
+    group: 'batch',
+    kind: 'Job',
+    plural: 'jobs',
+    fields: { spec: jobSpecFields(), status: whole('active failed startTime') },
+    when: (job) => !isHistory(job, 'Job'),
+    supplementary: true,
+    details: templateDetails('Job'),
+    provesAbsence: true,
   }),
 );
 
-const JOB_SPEC: FieldMap = { ...whole('backoffLimit backoffLimitPerIndex podFailurePolicy activeDeadlineSeconds'), template: TEMPLATE };
-
-export const JOBS: Kind = {
-  group: 'batch',
-  kind: 'Job',
-  plural: 'jobs',
-  fields: { spec: JOB_SPEC, status: whole('active failed startTime') },
-  when: (job) => !isHistory(job, 'Job'),
-  supplementary: true,
-  details: templateDetails('Job'),
-  provesAbsence: true,
-};
-
-export const CRON_JOBS: Kind = {
-  group: 'batch',
-  kind: 'CronJob',
-  plural: 'cronjobs',
-  fields: { spec: { jobTemplate: { spec: JOB_SPEC } } },
-  optional: true,
-  details: templateDetails('CronJob', 'spec.jobTemplate.spec.template'),
-};
+export const cronJobKind = lazy(
+  (): Kind => ({
+    group: 'batch',
+    kind: 'CronJob',
+    plural: 'cronjobs',
+    fields: { spec: { jobTemplate: { spec: jobSpecFields() } } },
+    optional: true,
+    details: templateDetails('CronJob', 'spec.jobTemplate.spec.template'),
+  }),
+);

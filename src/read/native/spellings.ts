@@ -1,23 +1,27 @@
 /** Other spellings of values in native documents. One is accepted only if it has a single meaning. */
-import { BALANCERS } from '../../kubernetes/balancers/vendors.js';
+import { balancerVendors } from '../../kubernetes/balancers/vendors.js';
 import type { ClusterInventorySpec } from '../../generated/documents.js';
 import type { SchemaError } from '../../generated/validators.js';
-import { SIMULATED_COMPONENTS } from '../../kubernetes/platforms/components.js';
+import { simulatedComponents } from '../../kubernetes/platforms/components.js';
+import { lazy } from '../../model/memoize.js';
 
 const fold = (word: string): string => word.toLowerCase().replaceAll(/[\s_-]/g, '');
 
 /** Folded spelling -> value. F5's configuration utility calls `reset` Reject. */
-const ALIASES: ReadonlyMap<string, string> = new Map([
-  ...BALANCERS.flatMap(({ name, aliases = [] }) => aliases.map((alias) => [alias, name] as const)),
-  ['reject', 'reset'],
-  ['forceoffline', 'forced-offline'],
-  ['forcedoffline', 'force-offline'],
-]);
+const wordAliases = lazy(
+  (): ReadonlyMap<string, string> =>
+    new Map([
+      ...balancerVendors().flatMap(({ name, aliases = [] }) => aliases.map((alias) => [alias, name] as const)),
+      ['reject', 'reset'],
+      ['forceoffline', 'forced-offline'],
+      ['forcedoffline', 'force-offline'],
+    ]),
+);
 
 /** The allowed word that differs only in case or separators, or that the text is an alias of. */
 function matchWord(text: string, allowed: readonly unknown[]): string | undefined {
   const folded = fold(text);
-  return allowed.find((word): word is string => typeof word === 'string' && (fold(word) === folded || word === ALIASES.get(folded)));
+  return allowed.find((word): word is string => typeof word === 'string' && (fold(word) === folded || word === wordAliases().get(folded)));
 }
 
 const UNITS: readonly (readonly [spelling: RegExp, unit: string, factor: number])[] = [
@@ -99,7 +103,7 @@ const wellKnown =
 /** `Control-Plane` is `control-plane`. */
 export const canonicalRole = wellKnown(['control-plane', 'controlplane', 'master', 'worker', 'etcd']);
 /** `Kubelet` is `kubelet`. */
-export const canonicalComponent = wellKnown([...SIMULATED_COMPONENTS]);
+export const canonicalComponent: typeof canonicalRole = (text) => wellKnown([...simulatedComponents()])(text);
 const canonicalDownAction = wellKnown(['none', 'reset', 'drop', 'reselect']);
 
 type Balancer = NonNullable<ClusterInventorySpec['loadBalancers']>[number];

@@ -1,6 +1,6 @@
 /** What a provider's command line prints about a node pool, or about a list of them. */
+import { registered } from '../../model/registry.js';
 import { readingOf } from '../balancers/reading.js';
-import { PLATFORM_DESCRIPTIONS } from '../../registry/platforms/descriptions.js';
 import { pathKeys, textAt, valueAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { poolTraitsOf } from '../../kubernetes/platforms/rollouts.js';
@@ -11,7 +11,7 @@ import { labelsIn, taintsIn } from './label-fields.js';
 import { readApiFields } from './settings.js';
 
 const formatOf = (item: unknown): PoolFormat | undefined =>
-  PLATFORM_DESCRIPTIONS.find(({ name, accepts }) => textAt(item, name) !== undefined && accepts(item));
+  registered('platformDescriptions').find(({ name, accepts }) => textAt(item, name) !== undefined && accepts(item));
 
 const itemsOf = (document: unknown): readonly unknown[] => (Array.isArray(document) ? document : [document]);
 

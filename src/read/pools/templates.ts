@@ -1,5 +1,5 @@
 /** What is known of the nodes that a pool adds. */
-import { MANAGED_LABEL } from '../../kubernetes/node-template.js';
+import { managedLabelPattern } from '../../kubernetes/node-template.js';
 import { type Inventory, labelOf, type Node } from '../../model/inventory.js';
 import type { NewPool, NodeTemplate } from '../../model/rollout.js';
 import { poolLabelsOf, poolTraitsOf } from '../../kubernetes/platforms/rollouts.js';
@@ -43,7 +43,7 @@ export function templateOfExistingPool(nodes: readonly Node[], count: number): N
     hasOtherLabels: false,
     taints: taints.filter(
       ({ key }) =>
-        !(key.startsWith('node.') && MANAGED_LABEL.test(key)) && nodes.every((node) => node.taints?.some((one) => one.key === key)),
+        !(key.startsWith('node.') && managedLabelPattern().test(key)) && nodes.every((node) => node.taints?.some((one) => one.key === key)),
     ),
     maxZones: count,
     ...(allocatable && { allocatable }),

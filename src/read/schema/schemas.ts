@@ -1,5 +1,5 @@
 import { recordOf, valuesAt } from '../../model/values.js';
-import { POOL_TRAITS } from '../../kubernetes/platforms/rollouts.js';
+import { poolTraits } from '../../kubernetes/platforms/rollouts.js';
 
 import baseline from './baseline.json' with { type: 'json' };
 import common from './common.json' with { type: 'json' };
@@ -15,7 +15,7 @@ import { VERSION_SCHEMAS } from './version-kinds.js';
 export type Schema = { readonly [keyword: string]: unknown };
 
 // The platforms declare the values of `rollout.platform`.
-Object.assign(steps.$defs.RolloutDocument.properties.platform, { enum: Object.keys(POOL_TRAITS) });
+Object.defineProperty(steps.$defs.RolloutDocument.properties.platform, 'enum', { enumerable: true, get: () => Object.keys(poolTraits()) });
 
 // The actions forbid unknown fields, so they cannot inherit the common ones with `allOf`.
 const { id, ...trailing } = steps.$defs.ActionFields.properties;

@@ -1,7 +1,8 @@
 /** Commands as lines of a script, which exits when one of them fails. */
-import { APPLIANCES } from '../../kubernetes/balancers/vendors.js';
+import { appliances } from '../../kubernetes/balancers/vendors.js';
 import type { Appliance } from '../../kubernetes/balancers/vendor.js';
 import { type Command, isPerNode } from '../../kubernetes/platforms/command.js';
+import { lazy } from '../../model/memoize.js';
 import { shellWord } from '../../model/shell-words.js';
 import { INTERVAL, oneLine, remoteWords, statement, withWords, type Words } from '../../procedure/shell.js';
 import { directive } from './directive.js';
@@ -10,7 +11,7 @@ import { helperCall, SKIP } from './script-functions.js';
 export interface ScriptStyle extends Words {
   /** The node in a `premortem:` comment. */
   readonly declaredNode: string;
-  /** What stops a script that lacks `set -e`. Undefined in a generated script, which has that and the functions of `PRELUDE`. */
+  /** What stops a script that lacks `set -e`. Undefined in a generated script, which has that and the functions of `prelude`. */
   readonly abort?: string;
 }
 
@@ -26,11 +27,11 @@ export const RETRY = `set_timeout() { deadline=$(($(date +%s) + $1)); }
 retry() { [ "$(date +%s)" -lt "$deadline" ] || { echo "Timed out: $1" >&2; exit 1; }; sleep ${INTERVAL}; }`;
 
 /** The definitions that generated lines use, and the commands that need each. */
-export const PRELUDE: readonly (readonly [(command: Command) => boolean, string])[] = [
-  ...APPLIANCES.map((one) => [({ appliance }: Command) => appliance === one, `: ${requiredVariable(one)}`] as const),
+export const prelude = lazy((): readonly (readonly [(command: Command) => boolean, string])[] => [
+  ...appliances().map((one) => [({ appliance }: Command) => appliance === one, `: ${requiredVariable(one)}`] as const),
   [({ timeout }) => timeout !== undefined, RETRY],
   [({ manual }) => manual === true, `by_hand() { read -r -t ${PROMPT_TIMEOUT} -p "$1. Then press Enter. "; }`],
-];
+]);
 
 /** A title or a hint as one word, in which the node is expanded. */
 function message(text: string, { node }: Words): string {

@@ -5,7 +5,7 @@ import { shellWord } from '../../model/shell-words.js';
 import { literalWords, oneLine, SSH } from '../../procedure/shell.js';
 import type { Progress, Stage, StageTask } from '../../procedure/stages.js';
 import { helperFunction, pendingFunction } from './script-functions.js';
-import { PRELUDE, scriptLines, type ScriptStyle, simpleLine, trapLine } from './script-lines.js';
+import { prelude, scriptLines, type ScriptStyle, simpleLine, trapLine } from './script-lines.js';
 
 const ssh = (host: string): string => `remote ${host}`;
 const indented = (lines: readonly string[]): string[] => lines.map((line) => line && `  ${line}`);
@@ -116,7 +116,7 @@ export function scriptOf(stages: readonly Stage[], site: Site, heading: readonly
   const uses = (variable: string): boolean => body.some((line) => line.includes(variable));
   const definitions = [
     ...(commands.some(({ host, appliance }) => host ?? appliance) ? [`remote() { ${SSH} "$@"; }`] : []),
-    ...PRELUDE.flatMap(([isNeeded, text]) => (commands.some(isNeeded) ? text : [])),
+    ...prelude().flatMap(([isNeeded, text]) => (commands.some(isNeeded) ? text : [])),
     ...(uses('${address[') && commands.some(({ text }) => text.includes(ADDRESS)) ? [addressTable(site)] : []),
     ...(uses('boot_ids[') ? ['declare -A boot_ids'] : []),
     ...(progress ? pendingFunction(progress.file) : []),

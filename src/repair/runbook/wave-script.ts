@@ -5,7 +5,7 @@ import type { LoopTask } from '../../procedure/node-cycle.js';
 import { SSH } from '../../procedure/shell.js';
 import { addressTable, styleOf } from './script.js';
 import { definition, helperFunction, SKIP, unread } from './script-functions.js';
-import { indented, PRELUDE, RETRY, scriptLines, type ScriptStyle } from './script-lines.js';
+import { indented, prelude, RETRY, scriptLines, type ScriptStyle } from './script-lines.js';
 import * as bash from './wave-loop.js';
 
 /** A wait shares its line with its timeout. */
@@ -109,7 +109,7 @@ export function waveScriptOf(loop: bash.WaveLoop): string {
     '',
     ...(bash.usesSsh(loop) ? [`remote() { ${SSH} "$@"; }`] : []),
     ...bash.FUNCTIONS,
-    ...PRELUDE.flatMap(([isNeeded, text]) => (text !== RETRY && commands.some(isNeeded) ? text : [])),
+    ...prelude().flatMap(([isNeeded, text]) => (text !== RETRY && commands.some(isNeeded) ? text : [])),
     ...commands.filter(({ helper }) => helper !== undefined).flatMap(helperFunction),
     ...definition(
       'begin',

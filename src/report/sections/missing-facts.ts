@@ -1,9 +1,10 @@
-import { APPLIANCES } from '../../kubernetes/balancers/vendors.js';
+import { appliances } from '../../kubernetes/balancers/vendors.js';
 import { compareText } from '../../model/compare-text.js';
 import type { Finding } from '../../model/finding.js';
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
 import type { Report } from '../../model/report.js';
-import { NODE_PROGRAMS } from '../../kubernetes/platforms/names.js';
+import { nodePrograms } from '../../kubernetes/platforms/names.js';
 import { commandLines, hanging } from '../text/frame.js';
 import { mergeCommands } from './merge-commands.js';
 import { type Line, line } from '../text/paint.js';
@@ -79,7 +80,10 @@ export function collectAdvice(facts: readonly NonNullable<Finding['missing']>[])
 }
 
 /** Distinguishes a shell command from an instruction to the reader. */
-const RUNS = regex`^(?:premortem|kubectl|${NODE_PROGRAMS}|etcdctl|${APPLIANCES.map(({ program }) => program)}|aws|grep|cat|networkctl|systemctl|swapon|stat|echo|ps) `;
+const commandPattern = lazy(
+  () =>
+    regex`^(?:premortem|kubectl|${nodePrograms()}|etcdctl|${appliances().map(({ program }) => program)}|aws|grep|cat|networkctl|systemctl|swapon|stat|echo|ps) `,
+);
 
 /** Tells the user whether to pass the commands' output to premortem, type it in, or both. */
 function whatToDo(commands: readonly Collecting[]): string {
@@ -98,7 +102,7 @@ export function missingFacts({ findings, summary }: Report, columns: number): Li
   return [
     ...wrap(`${lead}${whatToDo(commands)}:`, columns).map((text) => line(text, 'bold')),
     ...commands.flatMap(({ command, decides, typed }) => [
-      ...(RUNS.test(command) ? commandLines(command, 4, columns) : hanging('    - ', command.replace(/^# /, ''), columns, 6)),
+      ...(commandPattern().test(command) ? commandLines(command, 4, columns) : hanging('    - ', command.replace(/^# /, ''), columns, 6)),
       ...typed.flatMap((field) => hanging('      set ', field, columns, 8, 'dim')),
       ...(decides === 0 ? [] : [line(`      enables ${plural(decides, 'rule')}`, 'dim')]),
     ]),

@@ -1,7 +1,7 @@
 /** Runs one module on the hosts of a batch, with `run_once`, `delegate_to`, `async`, `register` and `notify`. */
 
+import { registered } from '../../model/registry.js';
 import { lookUp } from '../../model/values.js';
-import { PLATFORM_ANSIBLE } from '../../registry/platforms/ansible.js';
 import { isOrdinary } from '../../source/secrets/values.js';
 import { simpleCommands } from '../../source/shell.js';
 import { isKnownCommand } from '../commands/steps.js';
@@ -142,7 +142,7 @@ function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly T
         report(run, 'warning', task.at, `the handler ${topic} is unknown and is not simulated`, 'set its variables with --var');
       const changed = result.get('changed');
       const hosts = notified.get(topic) ?? new Map<string, boolean>();
-      if (changed !== false && !PLATFORM_ANSIBLE.some(({ isUnchanged }) => isUnchanged?.(call, topic)))
+      if (changed !== false && !registered('platformAnsible').some(({ isUnchanged }) => isUnchanged?.(call, topic)))
         notified.set(topic, hosts.set(target.host, changed === true || hosts.get(target.host) === true));
     }
   }

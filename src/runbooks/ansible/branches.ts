@@ -1,5 +1,5 @@
 /** Chooses among tasks whose unknown conditions exclude each other, as for Debian and Red Hat. */
-import { PLATFORM_ANSIBLE } from '../../registry/platforms/ansible.js';
+import { registered } from '../../model/registry.js';
 import { findResult } from '../../model/group-by.js';
 import { traitsOf } from '../commands/programs.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../groups.js';
@@ -25,7 +25,7 @@ const packageChange = (command: string): string | undefined =>
 function commandKind(step: RunbookStep): string | undefined {
   const command = textOf(step.document['command']);
   if (traitsOf(command.split(' ', 1)[0]!).managesPackages) return packageChange(command);
-  const upgrade = findResult(PLATFORM_ANSIBLE, ({ comparable }) => comparable?.(command));
+  const upgrade = findResult(registered('platformAnsible'), ({ comparable }) => comparable?.(command));
   return upgrade ?? (isDisruptive(step) || step.document['duration'] !== '1s' ? command : undefined);
 }
 

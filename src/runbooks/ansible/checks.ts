@@ -1,6 +1,7 @@
 /** Finds the variables that the operator must set, from the `assert` and `fail` tasks that they trip. */
+import { lazy } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
-import { KUBELET_PACKAGES } from '../../kubernetes/platforms/names.js';
+import { kubeletPackages } from '../../kubernetes/platforms/names.js';
 import type { FileSpan } from '../runbook.js';
 import { isUnset } from './inputs.js';
 import { type Iteration, iterationsOf } from './iterations.js';
@@ -59,11 +60,13 @@ export function noteFailingCheck(task: Task, scope: Scope, first: Target): void 
 }
 
 const VARIABLE = /\{\{ *(\w+) *(?:\| *default\((?:''|"")\) *)?\}\}/;
-const OPERAND = regexWith('g')`(?:^|\b(?:drain|cordon|delete node|upgrade apply) +['"]?v?|\b${KUBELET_PACKAGES}[=-])${VARIABLE}`;
+const operandPattern = lazy(
+  () => regexWith('g')`(?:^|\b(?:drain|cordon|delete node|upgrade apply) +['"]?v?|\b${kubeletPackages()}[=-])${VARIABLE}`,
+);
 
 /** A variable that stands for a node, a version or the hosts of a play cannot be empty. `template` starts with it, or is a command. */
 export function requireOperands(template: string, scope: Scope, target: Target, at: FileSpan): void {
-  for (const [, name = ''] of template.includes('{{') ? template.matchAll(OPERAND) : [])
+  for (const [, name = ''] of template.includes('{{') ? template.matchAll(operandPattern()) : [])
     if (isUnset(environmentOf(scope, target, at).variable(name)) && inputsOf(name, scope, target).length > 0)
       scope.batch.run.required.add(name);
 }

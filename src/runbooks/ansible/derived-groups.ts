@@ -1,7 +1,8 @@
 /** Fills Ansible groups with the nodes of the cluster, for a project whose inventory is missing, dynamic or only an example. */
-import { PLATFORM_GALAXY } from '../../registry/platforms/galaxy.js';
+import { registered } from '../../model/registry.js';
+import { lazy } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
-import { SYSTEMD_DISTRIBUTIONS } from '../../kubernetes/platforms/names.js';
+import { systemdDistributions } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { nodesOf } from '../hosts.js';
@@ -13,14 +14,18 @@ import { listOf, mappingOf, textOf, wordSet } from './jinja/values.js';
 import { joinPath } from './paths.js';
 
 /** Defined even if no file names them, because scripts, options and well-known roles may. */
-const CONVENTIONAL = wordSet(`master masters server control_plane controlplane controllers kube_control_plane worker workers agent
-  agents cluster kubernetes k8s k8s_cluster ${PLATFORM_GALAXY.flatMap(({ groups = [] }) => groups).join(' ')} etcd`);
+const conventionalGroups = lazy(() =>
+  wordSet(`master masters server control_plane controlplane controllers kube_control_plane worker workers agent
+  agents cluster kubernetes k8s k8s_cluster ${registered('platformGalaxy')
+    .flatMap(({ groups = [] }) => groups)
+    .join(' ')} etcd`),
+);
 
 /** A group for the hosts that are to be added, removed or maintained does not stand for the cluster. */
 const FEW_HOSTS = /(?:^|[-_])(?:del|delete|remove|decom\w*|replace|add|new|old|none)(?:[-_]|$)/i;
 /** These are machines of any kind, unless the playbook speaks of node roles or of a distribution that has servers and agents. */
 const ANY_SERVERS = /^(?:all[-_])?servers$/;
-const NODE_ROLES = regexWith('i')`agent|worker|master|control[-_ ]?plane|${SYSTEMD_DISTRIBUTIONS}`;
+const nodeRolesPattern = lazy(() => regexWith('i')`agent|worker|master|control[-_ ]?plane|${systemdDistributions()}`);
 export const CREATES_GROUPS = /add_host|group_by/;
 const MAX_NAMES = 200;
 
@@ -71,7 +76,7 @@ export function deriveInventory(cluster: Inventory | undefined, example: HostInv
   inventory.isDerived = true;
   for (const host of hosts.all) inventory.addHost('all', host);
   if (example) copyExample(inventory, example, hosts);
-  deriveGroups(inventory, cluster, [], [...CONVENTIONAL]);
+  deriveGroups(inventory, cluster, [], [...conventionalGroups()]);
   return inventory;
 }
 
@@ -158,7 +163,7 @@ export function deriveSoleGroup(
   if (name === undefined || other !== undefined || inventory.groups.has(name) || inventory.hosts.has(name)) return undefined;
   if (
     membersByName(name) &&
-    (!ANY_SERVERS.test(name) || NODE_ROLES.test(playbook.source.file + playbook.source.text + textOf(playbook.value)))
+    (!ANY_SERVERS.test(name) || nodeRolesPattern().test(playbook.source.file + playbook.source.text + textOf(playbook.value)))
   )
     return undefined;
   if (FEW_HOSTS.test(name) || /[{*!]/.test(textOf(patterns)) || CREATES_GROUPS.test(playbook.source.text)) return undefined;

@@ -1,13 +1,14 @@
 /** What the name of an Ansible group says about the roles of its hosts. The vocabulary is our own. */
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES, fromPlatforms, NODE_PROGRAMS, OS_NAMES, SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
+import { distributionNames, fromPlatforms, nodePrograms, osNames, setupTools } from '../../kubernetes/platforms/names.js';
 import { wordSet } from './jinja/values.js';
 
 /** `nodes` are the workers in some projects, and all nodes in others. */
 export type Members = 'all' | 'nodes' | 'workers' | 'etcd' | 'control-plane' | 'first-control-plane' | 'other-control-plane';
 
-export const PLATFORM_WORDS = [...NODE_PROGRAMS, ...OS_NAMES, ...fromPlatforms(({ groupWords }) => groupWords)];
-const CLUSTER = wordSet(`cluster kubernetes k8s k8 kube ${PLATFORM_WORDS.join(' ')}`);
+export const platformWords = lazy(() => [...nodePrograms(), ...osNames(), ...fromPlatforms(({ groupWords }) => groupWords)]);
+const clusterWords = lazy(() => wordSet(`cluster kubernetes k8s k8 kube ${platformWords().join(' ')}`));
 const CONTROL_PLANE = wordSet('master server control controller controlplane ctlplane ctrl cp manager');
 const WORKERS = wordSet('worker agent minion slave compute dataplane');
 const FIRST = wordSet('first primary init initial bootstrap leader main');
@@ -17,12 +18,14 @@ const NEUTRAL = wordSet('node host plane all group vm machine tag role');
 /** Kubespray's optional groups, which are empty in most clusters. */
 export const OPTIONAL_GROUPS = wordSet('bastion calico_rr calico-rr');
 
-const VOCABULARY = [CLUSTER, CONTROL_PLANE, WORKERS, FIRST, OTHERS, NEUTRAL];
+const vocabulary = lazy(() => [clusterWords(), CONTROL_PLANE, WORKERS, FIRST, OTHERS, NEUTRAL]);
 
-const BOUNDARY = regex`[-_]|(?<=[a-z])(?=[A-Z]|nodes?$)|(?<=^(?!kubernetes|${SETUP_TOOLS})(?:k8s|kube|${DISTRIBUTION_NAMES}))`;
-const wordsOf = (name: string): string[] => name.split(BOUNDARY).map((word) => word.toLowerCase());
+const boundaryPattern = lazy(
+  () => regex`[-_]|(?<=[a-z])(?=[A-Z]|nodes?$)|(?<=^(?!kubernetes|${setupTools()})(?:k8s|kube|${distributionNames()}))`,
+);
+const wordsOf = (name: string): string[] => name.split(boundaryPattern()).map((word) => word.toLowerCase());
 const isIn = (set: ReadonlySet<string>, word: string): boolean => set.has(word) || set.has(word.replace(/s$/, ''));
-const isKnown = (word: string): boolean => word === 'etcd' || VOCABULARY.some((set) => isIn(set, word));
+const isKnown = (word: string): boolean => word === 'etcd' || vocabulary().some((set) => isIn(set, word));
 
 /** The words of a name that say nothing about roles, such as `prod` in `k8s_prod_workers`. */
 export const qualifierOf = (name: string): string =>
@@ -42,5 +45,5 @@ export function membersByName(name: string, ofCluster = ''): Members | undefined
   if (words.includes('etcd')) return 'etcd';
   if (has(CONTROL_PLANE)) return 'control-plane';
   if (words.some((word) => /^nodes?$/.test(word)) && !words.includes('all') && !words.includes('cluster')) return 'nodes';
-  return has(CLUSTER) || words.includes('nodes') ? 'all' : undefined;
+  return has(clusterWords()) || words.includes('nodes') ? 'all' : undefined;
 }

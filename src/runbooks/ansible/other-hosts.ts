@@ -1,6 +1,7 @@
 /** Hosts of the Ansible inventory that are not part of the cluster, such as hypervisors and file servers. */
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { NODE_PROGRAMS } from '../../kubernetes/platforms/names.js';
+import { nodePrograms } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { machinesOf } from '../../model/machines.js';
 import { simpleCommands } from '../../source/shell.js';
@@ -9,14 +10,14 @@ import { namedNodes } from '../groups.js';
 import { resolveHost } from '../hosts.js';
 import type { RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/steps.js';
-import { membersByName, PLATFORM_WORDS } from './group-names.js';
+import { membersByName, platformWords } from './group-names.js';
 import { textOf } from './jinja/values.js';
 import type { Call } from './modules/call.js';
 import { report } from './state.js';
 import { nodeOf } from './variables.js';
 
-const NODE_SOFTWARE = regex`kubelet|${NODE_PROGRAMS}|k8s|etcd|kube-|/etc/kubernetes`;
-const NODE_GROUP = regex`k8s|kube|worker|${PLATFORM_WORDS}`;
+const nodeSoftwarePattern = lazy(() => regex`kubelet|${nodePrograms()}|k8s|etcd|kube-|/etc/kubernetes`);
+const nodeGroupPattern = lazy(() => regex`k8s|kube|worker|${platformWords()}`);
 const ACTS_ON_HOST: ReadonlySet<unknown> = new Set(['reboot', 'shutdown', 'start', 'restart', 'run', 'gate']);
 /** Names that many inventories give to machines of any kind. */
 const GENERIC_GROUP = /^(?:(?:all_)?(?:servers?|nodes?)|cluster)$/;
@@ -28,7 +29,7 @@ function isOtherHost({ run: { inventory, context }, scope }: Call, host: string)
   const hasNode = (group: string): boolean =>
     inventory.membersOf(group).some((member) => resolveHost(cluster, nodeOf(scope.batch, member)) !== undefined);
   const namesNodes = (group: string): boolean =>
-    membersByName(group) === undefined ? NODE_GROUP.test(group) && hasNode(group) : !GENERIC_GROUP.test(group);
+    membersByName(group) === undefined ? nodeGroupPattern().test(group) && hasNode(group) : !GENERIC_GROUP.test(group);
   return !inventory.groupsOf(host).some(namesNodes) && hasNode('all');
 }
 
@@ -41,7 +42,7 @@ function onClusterOnly(call: Call, step: RunbookStep): RunbookStep[] {
   const [host, other] = namedNodes(step.document);
   if (host === undefined || other !== undefined || !ACTS_ON_HOST.has(action) || !isOtherHost(call, host)) return [step];
   const traits = simpleCommands(textOf(command)).map((one) => traitsOf(baseName(one.words[0] ?? '')));
-  if (!traits[0]?.callsApi && !traits[0]?.namesNodes && NODE_SOFTWARE.test(textOf(component ?? command))) return [step];
+  if (!traits[0]?.callsApi && !traits[0]?.namesNodes && nodeSoftwarePattern().test(textOf(component ?? command))) return [step];
   if (traits.some(({ actsRemotely }) => actsRemotely)) {
     const { node: _node, nodes: _nodes, ...document } = step.document;
     return [{ ...step, document }];

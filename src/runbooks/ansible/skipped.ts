@@ -1,6 +1,7 @@
 /** Tracks the disruptive tasks that tags or variables skip on every host, and says which `--var` would run them. */
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES, fromPlatforms } from '../../kubernetes/platforms/names.js';
+import { distributionNames, fromPlatforms } from '../../kubernetes/platforms/names.js';
 import type { FileSpan } from '../runbook.js';
 import { loopKeyOf, matchesTags } from './iterations.js';
 import { listOf, namesOf, textOf } from './jinja/values.js';
@@ -26,10 +27,10 @@ export interface SkippedTask {
 }
 
 const STOPS_WORKLOADS = /\bdrain[\s'",]|(?<![\w-])(?:reboot|shutdown|poweroff)(?![\w-])/;
-const CHANGES_NODE = regex`delete node|member remove|${fromPlatforms(({ nodeCommand }) => nodeCommand)}`;
+const changesNodePattern = lazy(() => regex`delete node|member remove|${fromPlatforms(({ nodeCommand }) => nodeCommand)}`);
 /** In the arguments of a package module: all packages, or a version of the kubelet. */
 const UPGRADES_NODE = /\bupgrade\W+(?:dist|full|safe|yes|true)|\bname\W+\*|\bkubelet[=-]/i;
-const NODE_UNIT = regex`\b(?:kubelet|${DISTRIBUTION_NAMES}|containerd|crio)\b`;
+const nodeUnitPattern = lazy(() => regex`\b(?:kubelet|${distributionNames()}|containerd|crio)\b`);
 /** A line of a task file that calls a disruptive module or command. */
 const DISRUPTIVE_LINE = /^[ -]*(?:\w+\.)*(?:reboot|shutdown|k8s_drain):|\b(?:kubectl|oc)\b.* drain\s|state[:=] *['"]?restarted/;
 /** Tags that undo the procedure are not proposed together with the others. */
@@ -48,7 +49,7 @@ function changesNode({ module, args }: Task): boolean {
   const isCommand = COMMAND_MODULES.has(module);
   if (!isCommand && !/^(?:service|systemd)/.test(module)) return false;
   const text = textOf(args);
-  return (isCommand && CHANGES_NODE.test(text)) || (NODE_UNIT.test(text) && /\b(?:restart|stop)/.test(text));
+  return (isCommand && changesNodePattern().test(text)) || (nodeUnitPattern().test(text) && /\b(?:restart|stop)/.test(text));
 }
 
 /** The files of an include that does not run are only searched, because they need not be valid. */
@@ -64,7 +65,7 @@ function includesDisruption(task: Task, scope: Scope, target: Target): boolean {
   for (const file of pending) {
     const lines = (files.read(file) ?? '').split('\n').filter((line) => line.length < 1000 && !/^[ -]*(?:#|name:|msg:)/.test(line));
     scope.batch.run.context.spend(task.at, lines.length / 20);
-    if (lines.some((line) => DISRUPTIVE_LINE.test(line) || CHANGES_NODE.test(line))) return true;
+    if (lines.some((line) => DISRUPTIVE_LINE.test(line) || changesNodePattern().test(line))) return true;
     for (const name of lines.flatMap((line) => /(?:_tasks|file|include): *['"]?([\w./-]+\.ya?ml)/.exec(line)?.[1] ?? []))
       if (pending.size < MAX_FILES) pending.add(joinPath(dirName(file), name));
   }

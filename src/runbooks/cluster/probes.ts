@@ -1,7 +1,7 @@
 /** Commands that look at the cluster or at a host, and what they print. */
+import { registered } from '../../model/registry.js';
 import { findResult } from '../../model/group-by.js';
 import { lookUp } from '../../model/values.js';
-import { PLATFORM_QUERIES } from '../../registry/platforms/queries.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { distributionOf } from '../../kubernetes/platforms/detect.js';
@@ -93,7 +93,7 @@ export function probe(program: string, args: readonly string[], view: ClusterVie
   if (program === 'curl') return curl(args, view, host);
   if (program === 'ping' || program === 'ssh-keyscan' || (/^(?:nc|ncat)$/.test(program) && parseArguments(args, '*').has('z')))
     return reachability(args, view);
-  const query = findResult(PLATFORM_QUERIES, (queries) => lookUp(queries, program));
+  const query = findResult(registered('platformQueries'), (queries) => lookUp(queries, program));
   if (query) return query(args, view);
   return host === undefined ? undefined : probeHost(program, args, view, host);
 }

@@ -1,5 +1,5 @@
 import type { AddonSetting } from '../../model/effects.js';
-import type { KubectlPart } from '../platform-parts.js';
+import type { KubectlPart } from '../subject-parts.js';
 import { INERT, type Program, type Reading } from './program.js';
 import type { Objects } from './programs/kubectl/objects.js';
 

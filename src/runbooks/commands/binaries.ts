@@ -1,15 +1,19 @@
 /** Commands that download the binary of a component, or put it in place. `resolve/installations.ts` makes upgrades of them. */
 import type { Call } from '../../model/effects.js';
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
 import { OCI_RUNTIMES } from '../../kubernetes/platforms/components.js';
-import { DISTRIBUTION_NAMES } from '../../kubernetes/platforms/names.js';
+import { distributionNames } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import { parseArguments } from './flags.js';
 import { outputsOf } from './outputs.js';
 import { absolutePath } from './programs/files.js';
 
-const INSTALLED = regex`^/(?:usr/(?:local/)?|opt/)?(?:s?bin|libexec/crio)/(kubelet|kube-(?:apiserver|controller-manager|scheduler|proxy)|etcd|containerd|crio|dockerd|${OCI_RUNTIMES}|${DISTRIBUTION_NAMES})$`;
+const installedPattern = lazy(
+  () =>
+    regex`^/(?:usr/(?:local/)?|opt/)?(?:s?bin|libexec/crio)/(kubelet|kube-(?:apiserver|controller-manager|scheduler|proxy)|etcd|containerd|crio|dockerd|${OCI_RUNTIMES}|${distributionNames()})$`,
+);
 /** The release archive has `bin/containerd` (containerd/containerd `docs/getting-started.md`). */
 const RUNTIME_ARCHIVE = /^(?:cri-)?containerd(?:-cni|-static)?-\d/;
 const VERSION = /(?<![\d.])v?(\d+\.\d+\.\d+(?:\+[a-z]\w*(?:\.\d+)?)?)(?!\.?\d)/;
@@ -50,12 +54,12 @@ function transfersOf(program: string, args: readonly string[]): { source: string
 export function binariesOf(program: string, { words, environment }: SimpleCommand): Pick<Call, 'installs' | 'downloads'> {
   const transfers = transfersOf(program, words.slice(1));
   const components = transfers.flatMap(({ source, target }) => {
-    const component = INSTALLED.exec(absolutePath(target, environment['PWD']))?.[1];
+    const component = installedPattern().exec(absolutePath(target, environment['PWD']))?.[1];
     return component ? [{ component, version: versionOf(source), source: baseName(source) }] : [];
   });
   if (components.length > 0) return { installs: { components, isPartial: false } };
   const fetched = transfers.filter(
-    ({ source }) => source.includes('://') && INSTALLED.test(`/bin/${baseName(source).replace(/[-.](?:arm|amd)\w+$/, '')}`),
+    ({ source }) => source.includes('://') && installedPattern().test(`/bin/${baseName(source).replace(/[-.](?:arm|amd)\w+$/, '')}`),
   );
   const version = fetched[0] && versionOf(fetched[0].source);
   return version ? { downloads: { files: fetched.map(({ target }) => baseName(target)), version } } : {};

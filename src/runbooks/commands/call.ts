@@ -1,7 +1,8 @@
 /** Reads one unwrapped program call. */
-import { ADDON_ADMIN_TOOLS } from '../../kubernetes/addons/installations.js';
+import { addonAdminTools } from '../../kubernetes/addons/installations.js';
+import { lazy } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
-import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
+import { setupTools } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { networkPluginNamedIn } from '../../kubernetes/network-plugins.js';
 import { remediesIn } from '../../kubernetes/versions/remedies.js';
@@ -15,7 +16,7 @@ import { hostChangeOf } from './host-changes.js';
 import { isNodePath, isSystemPath } from './node-paths.js';
 import { outputsOf } from './outputs.js';
 import { INERT, READ_ONLY, type Reading, tagged, UNKNOWN } from './program.js';
-import { platformPatterns, programOf, PROGRAMS, traitsOf } from './programs.js';
+import { platformPatterns, programOf, programReaders, traitsOf } from './programs.js';
 import { absolutePath, changesFiles } from './programs/files.js';
 import { containerCommand } from './programs/kubectl/containers.js';
 import { isQuery } from './queries.js';
@@ -26,7 +27,7 @@ export type NestedReader = (command: string | SimpleCommand) => readonly Call[];
 
 const STATIC_PODS = /\b(?:kube-apiserver|kube-controller-manager|kube-scheduler|etcd)\b/g;
 const CHANGING_VERB = /\b(?:apply|create|replace|patch|delete|install|upgrade|uninstall|restart|set image)\b/;
-const TOOLBOX_PROGRAMS = ADDON_ADMIN_TOOLS.map(({ program }) => program);
+const toolboxPrograms = lazy(() => addonAdminTools().map(({ program }) => program));
 const KEEPS_RUNNING = /^(?:-f|-w|--follow|--watch|--wait)$/;
 
 export function readCall(command: SimpleCommand, readNested: NestedReader): Call {
@@ -59,7 +60,7 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
  * Calls that change the operator's files and credentials, caches, free space, or what the next boot uses, but nothing that is running.
  * Whether a call is known to change nothing that is running.
  */
-const isHousekeeping = matcherOf({
+const isHousekeeping = matcherOf(() => ({
   ...platformPatterns('housekeeping'),
   'mktemp ssh-add ssh-copy-id ssh-keygen kubectx kubens fstrim update-grub update-grub2 grub-mkconfig grub2-mkconfig': /^/,
   'mkinitcpio dracut depmod apt-key add-apt-repository apt-add-repository yum-config-manager ansible-galaxy ansible-lint': /^/,
@@ -84,13 +85,13 @@ const isHousekeeping = matcherOf({
   'proxmox-boot-tool': /^refresh$/,
   fwupdmgr: /^refresh(?: |$)/,
   'resolvectl systemd-resolve': /^(?:--)?flush-caches$/,
-});
+}));
 
 function readingOf(program: string, command: SimpleCommand, readNested: NestedReader): Reading {
   const args = command.words.slice(1);
   if (args.join() === '--version' && !/\.\w+$/.test(program)) return READ_ONLY;
-  if (args.join() === '--help' && PROGRAMS.has(program) && !program.endsWith('.sh')) return READ_ONLY;
-  const known = withoutUnknownVersion(PROGRAMS.get(program)?.(args, command) ?? unknownProgram(program, command));
+  if (args.join() === '--help' && programReaders().has(program) && !program.endsWith('.sh')) return READ_ONLY;
+  const known = withoutUnknownVersion(programReaders().get(program)?.(args, command) ?? unknownProgram(program, command));
   const change = known.effect.kind === 'read-only' && traitsOf(program).managesPackages ? undefined : hostChangeOf(program, args);
   if (change) return { ...known, ...change };
   if (known.effect.kind !== 'unknown') return known;
@@ -109,12 +110,15 @@ function withOutputs(reading: Reading, program: string, { words, environment }: 
 }
 
 /** Words that suggest that a script or a program acts on more than its host. */
-const BEYOND_HOST = regexWith(
-  'i',
-)`(?<![a-z])(?:cluster|etcd\w*|${SETUP_TOOLS}|nodes|hosts|masters|workers|servers|fleet|rolling|drain|failover|${TOOLBOX_PROGRAMS})(?![a-z])|^[^-].*(?<![a-z])all\b`;
+const beyondHostPattern = lazy(
+  () =>
+    regexWith(
+      'i',
+    )`(?<![a-z])(?:cluster|etcd\w*|${setupTools()}|nodes|hosts|masters|workers|servers|fleet|rolling|drain|failover|${toolboxPrograms()})(?![a-z])|^[^-].*(?<![a-z])all\b`,
+);
 
 const staysOnHost = (program: string, words: readonly string[]): boolean =>
-  !words.some((word) => BEYOND_HOST.test(word) || word.split(/[\s/]+/).some((name) => traitsOf(name).actsRemotely)) &&
+  !words.some((word) => beyondHostPattern().test(word) || word.split(/[\s/]+/).some((name) => traitsOf(name).actsRemotely)) &&
   !traitsOf(program).actsRemotely;
 
 /** Of the calls in a container, only those that are harmless everywhere or set an add-on's setting are understood. */
@@ -123,7 +127,7 @@ function inContainer(calls: readonly Call[], namespace: string | undefined): Rea
   const [change, ...others] = calls.filter(({ effect, immediate }) => effect.kind !== 'read-only' || !immediate);
   if (!change) return { ...(calls.length > 0 ? READ_ONLY : UNKNOWN), waits };
   const { addonSetting, effect, program } = change;
-  if (others.length > 0 || !TOOLBOX_PROGRAMS.includes(program) || effect.kind !== 'inert') return { ...UNKNOWN, waits };
+  if (others.length > 0 || !toolboxPrograms().includes(program) || effect.kind !== 'inert') return { ...UNKNOWN, waits };
   return { ...INERT, ...(addonSetting && { addonSetting: { ...addonSetting, namespace } }) };
 }
 
@@ -147,9 +151,9 @@ function unknownProgram(program: string, { words }: SimpleCommand): Reading {
 /** The commands in the arguments of runners such as pdsh, `ansible -a` and `kubectl exec`. */
 function embeddedCalls(program: string, command: SimpleCommand, readNested: NestedReader): readonly Call[] {
   const args = command.words.slice(1);
-  const isRunner = PROGRAMS.has(program) ? args.some((word) => /^(?:exec|debug|run|rsh|ssh)$/.test(word)) : !isPassive(program);
+  const isRunner = programReaders().has(program) ? args.some((word) => /^(?:exec|debug|run|rsh|ssh)$/.test(word)) : !isPassive(program);
   if (!isRunner) return [];
-  const start = args.findIndex((word) => PROGRAMS.has(baseName(word)));
+  const start = args.findIndex((word) => programReaders().has(baseName(word)));
   const quoted = args.filter((word) => /\s/.test(word)).flatMap((word) => readNested(word.replace(/^--[\w-]+=/, '')));
   return start < 0 ? quoted : [...quoted, ...readNested({ ...command, words: args.slice(start), writes: [] })];
 }
@@ -160,7 +164,7 @@ export function hasSideEffect(command: SimpleCommand): boolean {
   const args = command.words.slice(1);
   const { effect } = withOutputs(
     hostChangeOf(program, args) ??
-      PROGRAMS.get(program)?.(args, command) ??
+      programReaders().get(program)?.(args, command) ??
       (program !== 'yq' || isQuery(program, args) ? READ_ONLY : UNKNOWN),
     program,
     command,

@@ -1,23 +1,27 @@
 /** A heuristic for commands that cannot be simulated: do their words, or the names of the scripts that they call, suggest a disruption? */
-import { BALANCER_SERVICES } from '../../kubernetes/balancers/vendors.js';
+import { balancerServices } from '../../kubernetes/balancers/vendors.js';
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES, PLATFORM_FOLDERS, SNAP_PLATFORMS } from '../../kubernetes/platforms/names.js';
+import { distributionNames, platformFolders, snapPlatforms } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/));
 
 /** Components without which a node, its network or the API is gone. */
-const VITAL = regex`kubelet|etcd|containerd|cri-?o|docker|${DISTRIBUTION_NAMES}|${BALANCER_SERVICES}|kube-(?:apiserver|proxy|controller-manager|scheduler)`;
-const DATA_FOLDERS = PLATFORM_FOLDERS.filter((folder) => folder.startsWith('/var/'));
+const vitalPattern = lazy(
+  () =>
+    regex`kubelet|etcd|containerd|cri-?o|docker|${distributionNames()}|${balancerServices()}|kube-(?:apiserver|proxy|controller-manager|scheduler)`,
+);
+const dataFolders = lazy(() => platformFolders().filter((folder) => folder.startsWith('/var/')));
 /** Words of commands that stop hosts, their network, components or pods, or take away what these run on. */
-const STOPS = [
+const stopPatterns = lazy(() => [
   /\bkexec\s+-e\b|\b(?:tel)?init\s+[016]\b|\bdo-release-upgrade\b|\brpm-ostree\s[^;&|\n]*--reboot\b/,
   /\bipmitool\s[^;&|\n]*\bpower\s+(?:off|cycle|reset|soft)\b|\bvirsh\s+(?:destroy|shutdown|reset)\b/,
-  regex`\bsystemctl\s+(?:-\S+\s+)*(?:stop|(?:try-|reload-or-)?restart|kill|disable\s+--now|mask\s+--now)\s(?:[^;&|\n]*\s)?(?:${VITAL}|network|NetworkManager|systemd-networkd)`,
-  regex`\bsnap\s+refresh\s+(?:${SNAP_PLATFORMS}|k8s)\b`,
-  regex`\bsystemctl\s+isolate\b|/init\.d/${VITAL}\s+(?:stop|restart)\b`,
+  regex`\bsystemctl\s+(?:-\S+\s+)*(?:stop|(?:try-|reload-or-)?restart|kill|disable\s+--now|mask\s+--now)\s(?:[^;&|\n]*\s)?(?:${vitalPattern()}|network|NetworkManager|systemd-networkd)`,
+  regex`\bsnap\s+refresh\s+(?:${snapPlatforms()}|k8s)\b`,
+  regex`\bsystemctl\s+isolate\b|/init\.d/${vitalPattern()}\s+(?:stop|restart)\b`,
   /\b(?:mv|rm)\s+(?:-\S+\s+)*(?:\/etc\/kubernetes\/manifests\b|(?:\S*\/)?(?:kube-apiserver|etcd)\.ya?ml)|\bsed\s+-i[^;&|\n]*\/manifests\//,
-  regex`\b(?:mv|rm|umount)\s(?:[^;&|\n]*\s)?(?:/etc/kubernetes|/var/lib/(?:etcd|kubelet|containerd|docker)|${DATA_FOLDERS})(?:/(?:member|\*)?)?(?:\s|$)`,
+  regex`\b(?:mv|rm|umount)\s(?:[^;&|\n]*\s)?(?:/etc/kubernetes|/var/lib/(?:etcd|kubelet|containerd|docker)|${dataFolders()})(?:/(?:member|\*)?)?(?:\s|$)`,
   /\betcdctl\s[^;&|\n]*\b(?:member\s+remove|defrag)\b|\betcd(?:ctl|utl)\s[^;&|\n]*\bsnapshot\s+restore\b/,
   /\bip\s+link\s+set\s[^;&|\n]*\bdown\b|\bifdown\s|\bifconfig\s+\S+\s+down\b|\bnmcli\s[^;&|\n]*\b(?:down|off)\b|\bnetplan\s+apply\b/,
   /\bip6?tables\b[^;&|\n]*(?:\s-j\s+(?:DROP|REJECT)\b|\s-F\b)|\bnft\s+flush\b|\bfirewall-cmd\s[^;&|\n]*--panic-on\b|\bufw\s+enable\b/,
@@ -25,7 +29,7 @@ const STOPS = [
   /\b(?:terraform|tofu|terragrunt)\s(?:.*\s)?apply\b|\bpulumi\s(?:.*\s)?up\b|\b(?:rke up|kubeone apply|fwupdmgr update)\b|\bhelmfile\s(?:.*\s)?(?:apply|sync)\b/,
   /\bvm\.power\s|\bstart-instance-refresh\b|\bupdate-(?:nodegroup|cluster)-version\b|desired-capacity\b|:NoExecute(?!-)/,
   /\bkubectl\s.*\b(?:set\s+image|rollout\s+undo)\b|\b(?:disable\s+server|state\s+maint|user-down|user-disabled)\b/,
-];
+]);
 
 /** Verbs that are disruptive as a program, a subcommand or a part of a name. */
 const VERBS = setOf(`halt stop stopped kill killall pkill drain evict delete destroy terminate deallocate reimage redeploy rebuild recreate
@@ -72,7 +76,7 @@ export function suggestsDisruption(words: readonly string[], isDisruptiveScript:
   const text = words.map((word) => (isScript(word) ? '_' : word)).join(' ');
   const program = baseName(words[0] ?? '');
   if (DRY_RUN.test(text) || STOPS_NOTHING.test(text)) return false;
-  if (STOPS.some((pattern) => pattern.test(text))) return true;
+  if (stopPatterns().some((pattern) => pattern.test(text))) return true;
   if (isPassive(program)) return false;
   const args = words.flatMap((word) => (SETTINGS.test(word) ? word.split(' ') : word));
   for (const [index, word] of args.entries()) {

@@ -1,6 +1,7 @@
 /** Calls that are not simulated, but that can cut a node off or keep it from working. The patterns follow the manual pages. */
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { NODE_PROGRAMS } from '../../kubernetes/platforms/names.js';
+import { nodePrograms } from '../../kubernetes/platforms/names.js';
 import { matcherOf } from './argument-patterns.js';
 import { parseArguments } from './flags.js';
 import { NETWORK_SETTING } from './node-paths.js';
@@ -65,17 +66,20 @@ const hostName = matcherOf({ hostname: /^(?:-b )?(?:[^-\s]|-F|--file)/, hostname
  */
 const swap = matcherOf({ swapon: /(?:^| )(?:-a|--all|\/)/ });
 
-const PACKAGE = regex`kubelet|kubernetes(?:-cni|-node)?|kube(?:rnetes)?\S?\*|containerd(?:\.io)?|cri-o|runc|docker(?:-ce|\.io)?|etcd(?:-server)?|${NODE_PROGRAMS}(?:-server|-agent|-common)?|k8s`;
+const nodePackage = lazy(
+  () =>
+    regex`kubelet|kubernetes(?:-cni|-node)?|kube(?:rnetes)?\S?\*|containerd(?:\.io)?|cri-o|runc|docker(?:-ce|\.io)?|etcd(?:-server)?|${nodePrograms()}(?:-server|-agent|-common)?|k8s`,
+);
 /** `removal` is a verb or a flag. apt also removes a package whose name ends in a minus sign. */
 const removing = (removal: RegExp): RegExp =>
-  regex`(?:^| )${removal} (?:.* )?${PACKAGE}(?:\*|[=:]\S+|-\d\S*|-\*)?(?: |$)|\binstall (?:.* )?${PACKAGE}-(?: |$)`;
-const packages = matcherOf({
+  regex`(?:^| )${removal} (?:.* )?${nodePackage()}(?:\*|[=:]\S+|-\d\S*|-\*)?(?: |$)|\binstall (?:.* )?${nodePackage()}-(?: |$)`;
+const packages = matcherOf(() => ({
   'apt apt-get aptitude dnf dnf5 yum microdnf tdnf zypper apk': removing(/remove|purge|autoremove|autopurge|erase|rm|del/),
   dpkg: removing(/-[rP]|--remove|--purge/),
   rpm: removing(/-e[vh]*|--erase/),
   pacman: removing(/-R[a-z]*/),
   snap: removing(/remove(?!.*--revision)|disable/),
-});
+}));
 
 const isUnloading = (program: string, args: readonly string[]): boolean =>
   program !== 'modprobe' || args.some((arg) => /^(?:-[a-z]*r|--remove)/.test(arg));

@@ -1,9 +1,9 @@
 /** Parses a command into typed effects. Variables and control flow are not evaluated here: that is the job of `runbooks/shell/`. */
-import { PLATFORM_INSTALLER } from '../../registry/platforms/installer.js';
-import { PLATFORM_PROGRAMS } from '../../registry/platforms/programs.js';
+import { registered } from '../../model/registry.js';
 import type { Call, CommandEffects } from '../../model/effects.js';
 import { findResult } from '../../model/group-by.js';
 import { simulatedCommand } from '../../kubernetes/platforms/stand-ins.js';
+import { lazy } from '../../model/memoize.js';
 import {
   isOutputFile,
   parseShell,
@@ -124,8 +124,12 @@ const withPipedText = (text: string, commands: ReturnType<typeof simpleCommands>
     return input === undefined ? command : { ...command, input };
   });
 
-const GENERATORS = PLATFORM_PROGRAMS.flat().flatMap(({ generates }) => generates ?? []);
-const generatedCommand = (command: SimpleCommand): SimpleCommand | undefined => findResult(GENERATORS, (read) => read(command));
+const generators = lazy(() =>
+  registered('platformPrograms')
+    .flat()
+    .flatMap(({ generates }) => generates ?? []),
+);
+const generatedCommand = (command: SimpleCommand): SimpleCommand | undefined => findResult(generators(), (read) => read(command));
 
 /** A call that prints a command stands for that command, so the shell that it is piped into adds nothing. */
 const withGeneratedCommands = (commands: readonly SimpleCommand[]): SimpleCommand[] =>
@@ -186,7 +190,9 @@ function readCommand(command: SimpleCommand, scope: Scope, previous: Call | unde
     return readNested(wrapped.runs, { ...scope, host: wrapped.host ?? host }, previous);
   const program = programOf(command);
   if (traitsOf(program).isShell && previous?.effect.kind === 'download-installer')
-    return [{ ...findResult(PLATFORM_INSTALLER, ({ readRun }) => readRun)!(previous.effect.distribution, command), program, host }];
+    return [
+      { ...findResult(registered('platformInstaller'), ({ readRun }) => readRun)!(previous.effect.distribution, command), program, host },
+    ];
   // An argument that only resembles a command does not change the control flow.
   const { flow } = scope.result;
   const call = readCall(command, (inner) => readNested(inner, scope));

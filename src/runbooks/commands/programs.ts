@@ -1,10 +1,10 @@
 /** The one table of programs: how each is read, and its traits. */
-import { APPLIANCES } from '../../kubernetes/balancers/vendors.js';
-import { ADDON_COMMANDS } from '../../registry/addons/commands.js';
-import { PLATFORM_PROGRAMS } from '../../registry/platforms/programs.js';
+import { appliances } from '../../kubernetes/balancers/vendors.js';
+import { registered } from '../../model/registry.js';
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
 import { platformOfService } from '../../kubernetes/platforms/detect.js';
-import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
+import { setupTools } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import type { ArgumentPatterns } from './argument-patterns.js';
@@ -38,7 +38,7 @@ import { init, power, shutdown } from './programs/shutdown.js';
 import { sleep } from './programs/sleep.js';
 import { service, systemctl } from './programs/systemctl.js';
 import { terraform } from './programs/terraform.js';
-import { type Wrapper, WRAPPERS } from './programs/wrappers.js';
+import { type Wrapper, wrappers } from './programs/wrappers.js';
 
 interface Entry {
   readonly traits: Traits;
@@ -53,149 +53,165 @@ const entriesOf = ({ traits, programs }: ProgramGroup): [string, Entry][] =>
 const group = (...args: Parameters<typeof programGroup>): [string, Entry][] => entriesOf(programGroup(...args));
 
 export const platformPatterns = (kind: 'queries' | 'housekeeping'): ArgumentPatterns =>
-  Object.assign({}, ...PLATFORM_PROGRAMS.flat().map((programs) => programs[kind]));
-
-const TABLE: ReadonlyMap<string, Entry> = new Map([
-  ...PLATFORM_PROGRAMS.flat().flatMap(entriesOf),
-  ...ADDON_COMMANDS.flatMap(({ programs = {} }) => group({}, programs)),
-  ...group({ actsRemotely: true, callsApi: true, isKubectl: true, namesNodes: true }, { 'kubectl oc': kubectl }),
-  ...group(
-    { actsRemotely: true, callsApi: true },
-    {
-      helm,
-      flux,
-      argocd,
-      velero: defineProgram({
-        irrelevant: 'n|namespace=',
-        readOnly: 'version, get, backup get, backup describe, backup logs, schedule get, restore get',
-        subcommands: { 'backup create': always(SLOW_INERT) },
-      }),
-      cilium: defineProgram({ irrelevant: 'n|namespace= context=', readOnly: 'status, version' }),
-      calicoctl: defineProgram({ irrelevant: 'c|config= context=', readOnly: 'get, version, node status' }),
-    },
-  ),
-  ...group(
-    { actsRemotely: true },
-    {
-      'terraform tofu terragrunt': terraform,
-      'qm pct': proxmox,
-      virsh,
-      govc,
-      multipass,
-      hcloud,
-      ipmitool,
-      curl,
-    },
-    'rke pvesh openstack',
-  ),
-  ...group(
-    { actsRemotely: true, executesInput: true },
-    { vagrant, 'incus lxc': incus },
-    `socat nc ${APPLIANCES.map(({ program }) => program).join(' ')}`,
-  ),
-  ...group({ executesInput: true }, { 'docker nerdctl podman': docker }, 'batch crontab expect python perl ruby node'),
-  ...group({ executesInput: true, runsCommands: true }, {}, 'at'),
-  ...group({ informsOperator: true }, {}, 'figlet whiptail dialog notify-send'),
-  ...group({ succeeds: true }, { 'uptime uname whoami id': () => READ_ONLY }),
-  ...group(
-    { changesFiles: true, succeeds: true },
-    { mv: move, 'cp install': copy, rm: remove, 'rsync scp': rsync, mkdir: () => INERT, 'chmod chown': changeAccess },
-  ),
-  ...group({ actsRemotely: true, runsCommands: true }, {}, 'ssh autossh'),
-  ...group({ actsRemotely: true, runsCommands: true, fansOut: true }, {}, 'pdsh clush pssh parallel-ssh salt ansible ansible-playbook'),
-  ...group({ runsCommands: true, fansOut: true }, {}, 'parallel'),
-  ...group({ runsCommands: true, isShell: true }, {}, 'sh bash dash ash ksh zsh'),
-  ...group({ runsCommands: true }, {}, 'xargs systemd-run screen tmux'),
-  ...Object.entries(WRAPPERS).flatMap(([names, unwrap]) =>
-    names
-      .split(' ')
-      .map((name): [string, Entry] => [name, { traits: { runsCommands: true, ...(name === 'sops' && { changesFiles: true }) }, unwrap }]),
-  ),
-  ...group(
-    { actsOnHost: true },
-    {
-      systemctl,
-      'service rc-service': service,
-      shutdown,
-      reboot: power('reboot'),
-      'poweroff halt': power('shutdown'),
-      'init telinit': init,
-    },
-  ),
-  ...group(
-    { actsOnHost: true, managesPackages: true },
-    { 'apt apt-get apt-mark aptitude': apt, 'dnf dnf5 yum microdnf tdnf': dnf, zypper, apk },
-    'pacman',
-  ),
-  ...group(
-    { changesFiles: true },
-    {
-      'vi vim nano': editor,
-      sed,
-      tar,
-      touch,
-      wget,
-      'rmdir ln': () => QUICK_CHANGE,
-    },
-    'gzip yq git mail ssh-add ssh-agent ssh-keygen ssh-keyscan kubectx',
-  ),
-  ...group(
+  Object.assign(
     {},
-    {
-      'etcdctl etcdutl': etcdctl,
-      'rpm-ostree': rpmOstree,
-      'transactional-update': transactionalUpdate,
-      'nixos-rebuild': nixosRebuild,
-      'do-release-upgrade': releaseUpgrade,
-      'unattended-upgrade unattended-upgrades dnf-automatic': automaticUpgrade,
-      crictl,
-      'kill killall': kill,
-      pkill,
-      'iptables ip6tables iptables-legacy iptables-nft': iptables,
-      'iptables-save ip6tables-save': iptablesSave,
-      'iptables-restore ip6tables-restore': iptablesRestore,
-      'firewall-cmd': firewallCmd,
-      nft,
-      conntrack,
-      ipvsadm,
-      tee,
-      sleep,
-      premortem,
-      openssl: defineProgram({ readOnly: 'x509, s_client, verify, version' }),
-      'awk gawk': awk,
-      journalctl: (words) =>
-        words.some((word) => /^--(?:vacuum-|rotate|flush|sync|setup-keys|(?:smart-)?relinquish|update-catalog)/.test(word))
-          ? INERT
-          : READ_ONLY,
-      'cat cut date df dig du echo egrep free getent grep head host jq less ls lsblk nproc nslookup pgrep pidof ping': () => READ_ONLY,
-      'printf ps pwd seq sort ss stat tail tr uniq wc which zgrep apt-cache needs-restarting': () => READ_ONLY,
-      ': [ test true false cd export set': () => READ_ONLY,
-      sync: () => INERT,
-      'sysctl modprobe timedatectl hostnamectl hwclock': () => QUICK_CHANGE,
-    },
-  ),
-]);
+    ...registered('platformPrograms')
+      .flat()
+      .map((programs) => programs[kind]),
+  );
+
+const programTable = lazy(
+  (): ReadonlyMap<string, Entry> =>
+    new Map([
+      ...registered('platformPrograms').flat().flatMap(entriesOf),
+      ...registered('addonCommands').flatMap(({ programs = {} }) => group({}, programs)),
+      ...group({ actsRemotely: true, callsApi: true, isKubectl: true, namesNodes: true }, { 'kubectl oc': kubectl }),
+      ...group(
+        { actsRemotely: true, callsApi: true },
+        {
+          helm,
+          flux,
+          argocd,
+          velero: defineProgram({
+            irrelevant: 'n|namespace=',
+            readOnly: 'version, get, backup get, backup describe, backup logs, schedule get, restore get',
+            subcommands: { 'backup create': always(SLOW_INERT) },
+          }),
+          cilium: defineProgram({ irrelevant: 'n|namespace= context=', readOnly: 'status, version' }),
+          calicoctl: defineProgram({ irrelevant: 'c|config= context=', readOnly: 'get, version, node status' }),
+        },
+      ),
+      ...group(
+        { actsRemotely: true },
+        {
+          'terraform tofu terragrunt': terraform,
+          'qm pct': proxmox,
+          virsh,
+          govc,
+          multipass,
+          hcloud,
+          ipmitool,
+          curl,
+        },
+        'rke pvesh openstack',
+      ),
+      ...group(
+        { actsRemotely: true, executesInput: true },
+        { vagrant, 'incus lxc': incus },
+        `socat nc ${appliances()
+          .map(({ program }) => program)
+          .join(' ')}`,
+      ),
+      ...group({ executesInput: true }, { 'docker nerdctl podman': docker }, 'batch crontab expect python perl ruby node'),
+      ...group({ executesInput: true, runsCommands: true }, {}, 'at'),
+      ...group({ informsOperator: true }, {}, 'figlet whiptail dialog notify-send'),
+      ...group({ succeeds: true }, { 'uptime uname whoami id': () => READ_ONLY }),
+      ...group(
+        { changesFiles: true, succeeds: true },
+        { mv: move, 'cp install': copy, rm: remove, 'rsync scp': rsync, mkdir: () => INERT, 'chmod chown': changeAccess },
+      ),
+      ...group({ actsRemotely: true, runsCommands: true }, {}, 'ssh autossh'),
+      ...group({ actsRemotely: true, runsCommands: true, fansOut: true }, {}, 'pdsh clush pssh parallel-ssh salt ansible ansible-playbook'),
+      ...group({ runsCommands: true, fansOut: true }, {}, 'parallel'),
+      ...group({ runsCommands: true, isShell: true }, {}, 'sh bash dash ash ksh zsh'),
+      ...group({ runsCommands: true }, {}, 'xargs systemd-run screen tmux'),
+      ...Object.entries(wrappers()).flatMap(([names, unwrap]) =>
+        names
+          .split(' ')
+          .map((name): [string, Entry] => [
+            name,
+            { traits: { runsCommands: true, ...(name === 'sops' && { changesFiles: true }) }, unwrap },
+          ]),
+      ),
+      ...group(
+        { actsOnHost: true },
+        {
+          systemctl,
+          'service rc-service': service,
+          shutdown,
+          reboot: power('reboot'),
+          'poweroff halt': power('shutdown'),
+          'init telinit': init,
+        },
+      ),
+      ...group(
+        { actsOnHost: true, managesPackages: true },
+        { 'apt apt-get apt-mark aptitude': apt, 'dnf dnf5 yum microdnf tdnf': dnf, zypper, apk },
+        'pacman',
+      ),
+      ...group(
+        { changesFiles: true },
+        {
+          'vi vim nano': editor,
+          sed,
+          tar,
+          touch,
+          wget,
+          'rmdir ln': () => QUICK_CHANGE,
+        },
+        'gzip yq git mail ssh-add ssh-agent ssh-keygen ssh-keyscan kubectx',
+      ),
+      ...group(
+        {},
+        {
+          'etcdctl etcdutl': etcdctl,
+          'rpm-ostree': rpmOstree,
+          'transactional-update': transactionalUpdate,
+          'nixos-rebuild': nixosRebuild,
+          'do-release-upgrade': releaseUpgrade,
+          'unattended-upgrade unattended-upgrades dnf-automatic': automaticUpgrade,
+          crictl,
+          'kill killall': kill,
+          pkill,
+          'iptables ip6tables iptables-legacy iptables-nft': iptables,
+          'iptables-save ip6tables-save': iptablesSave,
+          'iptables-restore ip6tables-restore': iptablesRestore,
+          'firewall-cmd': firewallCmd,
+          nft,
+          conntrack,
+          ipvsadm,
+          tee,
+          sleep,
+          premortem,
+          openssl: defineProgram({ readOnly: 'x509, s_client, verify, version' }),
+          'awk gawk': awk,
+          journalctl: (words) =>
+            words.some((word) => /^--(?:vacuum-|rotate|flush|sync|setup-keys|(?:smart-)?relinquish|update-catalog)/.test(word))
+              ? INERT
+              : READ_ONLY,
+          'cat cut date df dig du echo egrep free getent grep head host jq less ls lsblk nproc nslookup pgrep pidof ping': () => READ_ONLY,
+          'printf ps pwd seq sort ss stat tail tr uniq wc which zgrep apt-cache needs-restarting': () => READ_ONLY,
+          ': [ test true false cd export set': () => READ_ONLY,
+          sync: () => INERT,
+          'sysctl modprobe timedatectl hostnamectl hwclock': () => QUICK_CHANGE,
+        },
+      ),
+    ]),
+);
 
 /** The programs whose arguments are understood. */
-export const PROGRAMS: ReadonlyMap<string, Program> = new Map([...TABLE].flatMap(([name, { read }]) => (read ? [[name, read]] : [])));
+export const programReaders = lazy(
+  (): ReadonlyMap<string, Program> => new Map([...programTable()].flatMap(([name, { read }]) => (read ? [[name, read]] : []))),
+);
 
 /** Empty for a program that is not in the table. */
-export const traitsOf = (program: string): Traits => TABLE.get(program)?.traits ?? {};
+export const traitsOf = (program: string): Traits => programTable().get(program)?.traits ?? {};
 
 /** Whether a word names a program or a wrapper of the table. English words count only if their arguments are understood. */
 export const isKnownProgram = (word: string): boolean =>
-  PROGRAMS.has(word) || TABLE.get(word)?.unwrap !== undefined || startsCommand(word) || traitsOf(word).fansOut === true;
+  programReaders().has(word) || programTable().get(word)?.unwrap !== undefined || startsCommand(word) || traitsOf(word).fansOut === true;
 
-const INSTALLED = regex`bin/[^/]+$|/(?:\w+ctl|etcdutl|${SETUP_TOOLS})$`;
+const installedPattern = lazy(() => regex`bin/[^/]+$|/(?:\w+ctl|etcdutl|${setupTools()})$`);
 
 /** The name under which the table lists the program of a command. A script such as `./reboot` is not the program of that name. */
 export function programOf({ words: [name = ''] }: Pick<SimpleCommand, 'words'>): string {
   const base = baseName(name).replace(/(?:-[\w.-]+)?\.exe$/, '');
-  return INSTALLED.test(name) || traitsOf(base).actsRemotely ? base : name;
+  return installedPattern().test(name) || traitsOf(base).actsRemotely ? base : name;
 }
 
 /** Removes one wrapper that runs its command on the same host. Undefined if the command has none, or has an unknown flag. */
-export const unwrapLocally = (command: SimpleCommand): SimpleCommand | undefined => TABLE.get(programOf(command))?.unwrap?.(command);
+export const unwrapLocally = (command: SimpleCommand): SimpleCommand | undefined =>
+  programTable().get(programOf(command))?.unwrap?.(command);
 
 /** Names of programs with which a sentence or a table cell may also start. */
 const ENGLISH_WORDS: ReadonlySet<string> = new Set(
@@ -205,8 +221,8 @@ const ENGLISH_WORDS: ReadonlySet<string> = new Set(
 
 /** Whether a word at the start of a line of prose shows that the line is a command: `kubectl` does, and `reboot` does not. */
 export const startsCommand = (word: string): boolean =>
-  !ENGLISH_WORDS.has(word) && (Object.keys(traitsOf(word)).length > 0 || (TABLE.has(word) && word.endsWith('ctl')));
+  !ENGLISH_WORDS.has(word) && (Object.keys(traitsOf(word)).length > 0 || (programTable().has(word) && word.endsWith('ctl')));
 
 /** Whether a name can only mean one program, wherever it is installed: `kubectl` does, but a script may be named `reboot` or `cp`. */
 export const isTool = (name: string): boolean =>
-  (startsCommand(name) && !traitsOf(name).changesFiles) || (PROGRAMS.has(name) && platformOfService(name)?.bundlesKubelet === true);
+  (startsCommand(name) && !traitsOf(name).changesFiles) || (programReaders().has(name) && platformOfService(name)?.bundlesKubelet === true);

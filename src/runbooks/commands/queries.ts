@@ -3,7 +3,7 @@ import { matcherOf } from './argument-patterns.js';
 import { platformPatterns } from './programs.js';
 
 /** Whether a call is known to change nothing. */
-export const isQuery = matcherOf({
+export const isQuery = matcherOf(() => ({
   ...platformPatterns('queries'),
   'terraform tofu terragrunt':
     /^(?:-chdir=\S+ |--terragrunt-working-dir \S+ )?(?:plan|show|output|validate|version|state (?:list|show))(?: |$)/,
@@ -67,4 +67,4 @@ export const isQuery = matcherOf({
   gum: /^(?:log|style|format|confirm)(?: |$)/,
   containerd: /^config (?:default|dump)$/,
   'ansible-inventory': /^(?!.*--output)/,
-});
+}));

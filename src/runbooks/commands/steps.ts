@@ -1,5 +1,5 @@
 /** The interface of this folder for runbook readers. */
-import { broadestComponent, distributionOn, SIMULATED_COMPONENTS } from '../../kubernetes/platforms/components.js';
+import { broadestComponent, distributionOn, simulatedComponents } from '../../kubernetes/platforms/components.js';
 import { isReadOnly, isReadOnlyCall } from '../../model/effects.js';
 import type { Inventory } from '../../model/inventory.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
@@ -50,7 +50,7 @@ function commandsByUnit(command: SimpleCommand): SimpleCommand[] | undefined {
   const [program = '', verb = '', ...operands] = command.words;
   if (program !== 'systemctl' || !/^(?:stop|start|restart)$/.test(verb)) return undefined;
   const units = [...new Set(operands.map((unit) => unit.replace(/\.service$/, '')))];
-  if (units.length < 2 || !units.every((unit) => SIMULATED_COMPONENTS.has(unit))) return undefined;
+  if (units.length < 2 || !units.every((unit) => simulatedComponents().has(unit))) return undefined;
   const broadest = broadestComponent(units);
   if (broadest !== undefined && (verb === 'restart' || distributionOn(broadest) !== undefined)) return undefined;
   return units.map((unit) => ({ ...command, words: [program, verb, unit] }));

@@ -1,6 +1,7 @@
 /** Finds the command that another command runs, here or on another host. */
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { kubectlSubcommandsOf, SYSTEMD_DISTRIBUTIONS, SNAP_PLATFORMS } from '../../kubernetes/platforms/names.js';
+import { kubectlSubcommandsOf, systemdDistributions, snapPlatforms } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { parseArguments } from './flags.js';
@@ -12,7 +13,7 @@ import { KUBECTL_FLAGS } from './programs/kubectl/kubectl.js';
 export const SSH_FLAGS = 'B= b= c= D= E= e= F= I= i= J= L= l= m= o= p= R= S= 4 6 A a C f g K k n q T t v X x Y y';
 export const XARGS_FLAGS = 'n|max-args= P|max-procs= I= L= d= s= E= r|no-run-if-empty t 0';
 const EXEC_FLAGS = `${declaredFlags(KUBECTL_FLAGS)} c|container= i|stdin t|tty T|no-tty q|quiet image= to-namespace=`;
-const DISTRIBUTION_SCRIPT = regex`bin/${SYSTEMD_DISTRIBUTIONS}-[\w-]+\.sh$`;
+const distributionScriptPattern = lazy(() => regex`bin/${systemdDistributions()}-[\w-]+\.sh$`);
 
 /** What a wrapper runs: a command, or text for a shell. */
 export interface Wrapped {
@@ -26,7 +27,7 @@ function underOwnName(program: string, args: readonly string[]): readonly string
   const subcommands = program === 'k8s' ? ['kubectl'] : kubectlSubcommandsOf(program);
   if (subcommands?.includes(first)) return ['kubectl', ...rest];
   if (subcommands && /^(?:crictl|helm)$/.test(first)) return args;
-  const snap = SNAP_PLATFORMS.find((name) => program.startsWith(`${name}.`));
+  const snap = snapPlatforms().find((name) => program.startsWith(`${name}.`));
   if (snap !== undefined) return [snap, program.slice(snap.length + 1), ...args];
   if (program.startsWith('/etc/init.d/')) return ['service', baseName(program), ...args];
   return undefined;
@@ -43,7 +44,7 @@ export function unwrap(command: SimpleCommand): Wrapped | undefined {
   if (words) return { runs: { ...command, words } };
   if (traitsOf(program).isShell) {
     const { operands, has, unknown } = parseArguments(args, 'c l|login e u x o=', true);
-    if (!has('c') && DISTRIBUTION_SCRIPT.test(operands[0] ?? '')) return { runs: { ...command, words: operands } };
+    if (!has('c') && distributionScriptPattern().test(operands[0] ?? '')) return { runs: { ...command, words: operands } };
     return has('c') && operands.length === 1 && unknown.length === 0 ? { runs: operands[0]! } : undefined;
   }
   const runs = program === 'xargs' ? withInput(command) : unwrapLocally(command);

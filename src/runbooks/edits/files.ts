@@ -2,7 +2,7 @@
  * The files and ConfigMaps that configure Kubernetes components
  * (https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/).
  */
-import { PLATFORM_FILES } from '../../registry/platforms/files.js';
+import { registered } from '../../model/registry.js';
 import { findResult } from '../../model/group-by.js';
 import type { ApiClient } from '../../model/inventory.js';
 import { IN_MANIFESTS } from '../commands/node-paths.js';
@@ -76,7 +76,7 @@ const FILES: ReadonlyMap<string, Entry> = new Map<string, Entry>([
 
 /** `target` is a path or `ConfigMap namespace/name`. Undefined if it does not configure a component. */
 export function configurationFile(target: string): ConfigurationFile | undefined {
-  const entry = FILES.get(target) ?? findResult(PLATFORM_FILES, ({ configurationAt }) => configurationAt(target));
+  const entry = FILES.get(target) ?? findResult(registered('platformFiles'), ({ configurationAt }) => configurationAt(target));
   if (entry) return { name: target, ...entry };
   const component = /(?:^|\/)([a-z-]+)\.ya?ml$/.exec(target)?.[1] ?? '';
   const flags = STATIC_PODS.get(component);

@@ -1,9 +1,10 @@
 /** Keeps one of several ways to do the same thing, because simulating all of them would repeat the disruption. */
+import { registered } from '../../model/registry.js';
 import type { Inventory } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { regex, regexWith } from '../../model/regex.js';
 import { distributionOf, platformOf, providerOf } from '../../kubernetes/platforms/detect.js';
 import type { Platform } from '../../kubernetes/platforms/platform.js';
-import { PLATFORMS } from '../../registry/platforms.js';
 import type { Block } from './blocks.js';
 import { startsUpgrade } from './declared/controllers.js';
 import { declaresVersion } from './declared/requests.js';
@@ -21,13 +22,19 @@ import { pattern, says } from './words/words.js';
 const titlePattern = ({ title, isManaged }: Platform): RegExp =>
   isManaged ? regex`\b${title}\b` : regexWith('i')`^\W*(?:(?:for|on|with|upgrade|upgrading) )?${title}(?: clusters?| upgrade)?\W*$`;
 
-const PROVIDERS = new Map(PLATFORMS.flatMap((one) => (one.clusterCommand ? [[one, regex`^\W*${one.clusterCommand}`] as const] : [])));
+const providerCommands = lazy(
+  () => new Map(registered('platforms').flatMap((one) => (one.clusterCommand ? [[one, regex`^\W*${one.clusterCommand}`] as const] : []))),
+);
 /** A cluster runs only one of these, whereas it may have a controller such as Cluster API as well. */
-const EXCLUSIVE = [...PROVIDERS.keys(), ...PLATFORMS.filter(({ services, setupTool }) => services ?? setupTool)];
-const TITLES = new Map(EXCLUSIVE.map((platform) => [platform, titlePattern(platform)]));
+const exclusivePlatforms = lazy(() => [
+  ...providerCommands().keys(),
+  ...registered('platforms').filter(({ services, setupTool }) => services ?? setupTool),
+]);
+const titlePatterns = lazy(() => new Map(exclusivePlatforms().map((platform) => [platform, titlePattern(platform)])));
 
-const platformOfTitle = (title: string): Platform | undefined => EXCLUSIVE.find((platform) => TITLES.get(platform)!.test(title));
-const providerOfCommand = (line: string): Platform | undefined => [...PROVIDERS].find(([, command]) => command.test(line))?.[0];
+const platformOfTitle = (title: string): Platform | undefined =>
+  exclusivePlatforms().find((platform) => titlePatterns().get(platform)!.test(title));
+const providerOfCommand = (line: string): Platform | undefined => [...providerCommands()].find(([, command]) => command.test(line))?.[0];
 
 const runsPlatform = (inventory: Inventory, platform: Platform): boolean =>
   platform.isManaged
@@ -104,7 +111,12 @@ function forOtherProviders(passages: readonly Passage[], wanted: string | undefi
   const providersOf = ({ commands }: Passage): Platform[] =>
     joinContinued(commands).flatMap((line) => (isDisruptiveLine(line) && providerOfCommand(line.text)) || []);
   const used = [...new Set(passages.flatMap(providersOf))];
-  const chosen = used.find((one) => TITLES.get(one)!.test(wanted?.toUpperCase() ?? '')) ?? used.find((one) => runsPlatform(inventory, one));
+  const chosen =
+    used.find((one) =>
+      titlePatterns()
+        .get(one)!
+        .test(wanted?.toUpperCase() ?? ''),
+    ) ?? used.find((one) => runsPlatform(inventory, one));
   const isForOther = (passage: Passage): boolean => providersOf(passage).length > 0 && !providersOf(passage).includes(chosen ?? used[0]!);
   return losers(passages.filter(isForOther), chosen !== undefined);
 }

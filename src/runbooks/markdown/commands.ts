@@ -1,4 +1,5 @@
 /** Hands commands to the shell interpreter, with their placeholders filled in. */
+import { lazy } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { poolNameOf } from '../../kubernetes/platforms/rollouts.js';
@@ -16,7 +17,7 @@ import { asPasted, startBefore } from './reboots.js';
 import { type Excerpt, remember, report, type Session, setAside, spanOf, textOf } from './session.js';
 import { isComment, isDisruptiveLine, LOGIN, LOGOUT, splitCommands } from './transcript.js';
 
-const UPGRADES_POOL = regexWith('g')`\b${fromPlatforms(({ poolUpgradeCommand }) => poolUpgradeCommand)}\b.*`;
+const upgradesPoolPattern = lazy(() => regexWith('g')`\b${fromPlatforms(({ poolUpgradeCommand }) => poolUpgradeCommand)}\b.*`);
 const ASSIGNMENT = /\b(\w+)=(?!["']?[<{])|\b(?:for|read(?: -r)?) (\w+)/g;
 
 /** Maps to whole lines, so that a step has the same place whatever the length of its node's name. */
@@ -28,7 +29,7 @@ function locator(lines: readonly Excerpt[]): (span: Span) => Span {
 
 /** An upgrade of `<node-pool>` is carried out for each pool of the cluster. */
 function poolsFor(session: Session, commands: string): string[] {
-  const upgrades: string[] = commands.replaceAll(/\\\s*\n/g, ' ').match(UPGRADES_POOL) ?? [];
+  const upgrades: string[] = commands.replaceAll(/\\\s*\n/g, ' ').match(upgradesPoolPattern()) ?? [];
   return upgrades.some((one) => hasOpenPool(session, one))
     ? [...new Set(session.inventory.nodes.flatMap((node) => poolNameOf(node) ?? []))]
     : [];

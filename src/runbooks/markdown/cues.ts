@@ -1,7 +1,8 @@
 /** What a code block says about the nodes of its commands: in a comment, in a placeholder, or by the service that it names. */
+import { lazy } from '../../model/memoize.js';
 import { regex, regexWith } from '../../model/regex.js';
-import { AGENT_UNITS, DISTRIBUTION_NAMES, OS_NAMES } from '../../kubernetes/platforms/names.js';
-import { INSTALLER_PATTERNS } from '../commands/installers.js';
+import { agentUnits, distributionNames, osNames } from '../../kubernetes/platforms/names.js';
+import { installerPatterns } from '../commands/installers.js';
 import { inEnglish } from './languages.js';
 import { isSameNodes } from './outline.js';
 import { roleOfPlaceholders } from './placeholders.js';
@@ -24,17 +25,20 @@ interface CuedLines {
 }
 
 /** The words of a comment that is about nothing but its nodes, as in "Upgrade the agents (one at a time)". */
-const BESIDE_NODES = regexWith(
-  'gi',
-)`\b(?:upgrad(?:e|ing)|updat(?:e|ing)|patch|reboot|restart|drain|run|do|only|last|each|${DISTRIBUTION_NAMES}|${OS_NAMES}|kubernetes|k8s|kubelet|components)\b|\bv?\d+\.[\dx.]+|\([^()]*\)`;
+const besideNodesPattern = lazy(
+  () =>
+    regexWith(
+      'gi',
+    )`\b(?:upgrad(?:e|ing)|updat(?:e|ing)|patch|reboot|restart|drain|run|do|only|last|each|${distributionNames()}|${osNames()}|kubernetes|k8s|kubelet|components)\b|\bv?\d+\.[\dx.]+|\([^()]*\)`,
+);
 
-const AGENT = regex`\b${AGENT_UNITS}\b|${INSTALLER_PATTERNS.map(({ installsAgent }) => installsAgent)}`;
+const agentPattern = lazy(() => regex`\b${agentUnits()}\b|${installerPatterns().map(({ installsAgent }) => installsAgent)}`);
 
 function cueOfComment({ inventory }: Session, comment: string, { at }: Excerpt, visited: readonly string[]): Cue | undefined {
   if (comment.length > 200) return undefined;
   const words = inEnglish(withoutNumber(comment));
   const target = targetOf(withoutPace(words), inventory, visited);
-  if (!target || !isFiller(target.rest.replaceAll(BESIDE_NODES, '').replace(pattern('upgrade'), ''))) return undefined;
+  if (!target || !isFiller(target.rest.replaceAll(besideNodesPattern(), '').replace(pattern('upgrade'), ''))) return undefined;
   const batch = paceOf(words, target.nodes.length);
   return { ...target, at, batch, source: 'comment', isByName: namedTarget(words, inventory) !== undefined };
 }
@@ -43,7 +47,7 @@ function cueOfCommand(session: Session, command: readonly Excerpt[], code: strin
   const text = textOf(command).replaceAll(/\\\n|(?:^|\s)#.*/g, ' ');
   const acts = command.some(isDisruptiveLine) || /\b(?:un)?cordon /.test(text);
   const named = acts || LOGIN.test(text) ? roleOfPlaceholders(session, text, code) : undefined;
-  const role = named ?? (acts && AGENT.test(text) ? 'workers' : undefined);
+  const role = named ?? (acts && agentPattern().test(text) ? 'workers' : undefined);
   // A login on a control plane node may only serve to run kubectl.
   if (!role || (!acts && role !== 'workers')) return undefined;
   return { nodes: targetOf(role, session.inventory)!.nodes, kind: 'any', at: command[0]!.at, source: named ? 'placeholder' : 'service' };

@@ -1,5 +1,5 @@
 /** Decides on which node a command runs, where the runbook does not say so. */
-import { NODE_UPGRADE_COMMANDS } from '../../kubernetes/platforms/names.js';
+import { nodeUpgradeCommands } from '../../kubernetes/platforms/names.js';
 import { simpleCommands } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
 import { traitsOf } from '../commands/programs.js';
@@ -42,7 +42,7 @@ export function withHost(session: Session, step: RunbookStep): readonly RunbookS
   const needsNode = (isDisruptive(step) || effects.includes('install')) && !command.words.includes('apply');
   if (!hosts) return needsNode ? askForNodes(session, at, headOf(text), (node) => stepsOn([node])) : [step];
   const isUpgradedTwice =
-    NODE_UPGRADE_COMMANDS.some((upgrade) => command.words.join(' ').startsWith(upgrade)) &&
+    nodeUpgradeCommands().some((upgrade) => command.words.join(' ').startsWith(upgrade)) &&
     hosts.every((host) => session.upgraded.has(host));
   const message = 'this command is assumed to run on the node of the step before it';
   if (isDisruptive(step) && all.length > 1)

@@ -1,5 +1,6 @@
 /** Completes the scopes of instructions with what the commands and the rest of the document imply. */
-import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
+import { setupTools } from '../../kubernetes/platforms/names.js';
+import { lazy } from '../../model/memoize.js';
 import type { Cue } from './cues.js';
 import { upTo } from './lists.js';
 import { givenPart, isGiven, isSameNodes } from './outline.js';
@@ -44,7 +45,7 @@ function withWholeCycles(session: Session, written: readonly Instruction[]): Ins
 }
 
 /** The word in prose, not the subcommand of a setup tool. */
-const UPGRADE = new RegExp(String.raw`(?<![\w-]|(?:${SETUP_TOOLS.join('|')}) )upgrade(?![\w-])`);
+const upgradePattern = lazy(() => new RegExp(String.raw`(?<![\w-]|(?:${setupTools().join('|')}) )upgrade(?![\w-])`));
 
 /** The first instruction, and those after it for the same nodes: up to the last one with its cue, and the rest of that section. */
 function passageOf(session: Session, instructions: readonly Instruction[], cue: Cue): readonly Instruction[] {
@@ -60,7 +61,7 @@ function scopeOf(session: Session, passage: readonly Instruction[], cue: Cue): S
   const part = givenPart(passage[0]!.scope, cue);
   if (part || cue.kind !== 'any' || cue.batch !== undefined || cue.nodes.length < 2) return part ?? cue;
   const isForWorkers = isSameNodes(cue, targetOf('workers', session.inventory));
-  return restoresNode(passage) && (isForWorkers || UPGRADE.test(textOf(passage))) ? cue : undefined;
+  return restoresNode(passage) && (isForWorkers || upgradePattern().test(textOf(passage))) ? cue : undefined;
 }
 
 /** Among the steps of a node, a comment limits its commands to some nodes. Elsewhere a cue selects the nodes. */
@@ -87,7 +88,8 @@ function widened(session: Session, group: readonly Instruction[], all: readonly 
   const { scope } = group[0]!;
   if (!scope || scope.original || !(scope.peers ?? (scope.nodes.length > 1 && /plural|named/.test(scope.kind))) || !restoresNode(group))
     return undefined;
-  if (scope.kind !== 'named' && !(scope.peers ? UPGRADE : /\bupgrade\b/).test(textOf(group).replaceAll(/#.*/g, ''))) return undefined;
+  if (scope.kind !== 'named' && !(scope.peers ? upgradePattern() : /\bupgrade\b/).test(textOf(group).replaceAll(/#.*/g, '')))
+    return undefined;
   session.context.spend(scope.at, all.length);
   const nodes = scope.peers ?? scope.nodes;
   const named = nodesIn(session, all).filter((node) => nodes.includes(node));

@@ -1,7 +1,8 @@
 /** The many ways to write a placeholder, and what its name says about the node that it stands for. Names are in upper case. */
 import type { Inventory } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
+import { nodeApiClients } from '../../kubernetes/platforms/names.js';
 import { nodeNamed, targetOf } from './prose/targets.js';
 
 export type NodeRole = 'control plane' | 'workers';
@@ -42,12 +43,15 @@ export const isPoolName = (name: string): boolean =>
   /^(?:(?:YOUR|MY|MANAGED|WORKER|TARGET)_)?(?:(?:NODE_?|AGENT_?)?POOL|NODE_?GROUP|NG)(?:_?NAME)?$/.test(name);
 
 /** The text before an operand that can only be a node. */
-const NODE_OPERAND = regex`(?:\b(?:(?:un)?cordon|drain|(?:delete|describe|get) nodes?)(?: --[\w-]+=\S+| --(?:force|ignore-daemonsets|delete-\w+-data))* +(?:nodes?/)?|(?:\b${NODE_API_CLIENTS}\b.* -n|(?:\b${NODE_API_CLIENTS}\b.* |^\s*)--nodes)[ =])["']?$`;
+const nodeOperandPattern = lazy(
+  () =>
+    regex`(?:\b(?:(?:un)?cordon|drain|(?:delete|describe|get) nodes?)(?: --[\w-]+=\S+| --(?:force|ignore-daemonsets|delete-\w+-data))* +(?:nodes?/)?|(?:\b${nodeApiClients()}\b.* -n|(?:\b${nodeApiClients()}\b.* |^\s*)--nodes)[ =])["']?$`,
+);
 /** The text before a machine that is usually a node. */
 const HOST_OPERAND = /(?:\bssh |\bssh .*@|\b(?:task|just|make) .*\b(?:IP|NODE|HOST(?:NAME)?)=)["']?$/i;
 
 const before = (text: string, offset: number): string => text.slice(Math.max(0, offset - 200), offset);
-export const isNodeOperand = (text: string, offset: number): boolean => NODE_OPERAND.test(before(text, offset));
+export const isNodeOperand = (text: string, offset: number): boolean => nodeOperandPattern().test(before(text, offset));
 const expectsMachine = (text: string, offset: number): boolean => isNodeOperand(text, offset) || HOST_OPERAND.test(before(text, offset));
 
 const OPERAND = /(?<=[ @=/"'])[^\s"';&|@=/]{1,80}(?=[\s"';]|$)/g;

@@ -1,6 +1,7 @@
 /** Fills in the placeholders of commands: `<node-name>`, `{{ node }}`, `NODE_NAME`, an unset `$NODE`, and versions such as `1.34.x`. */
+import { lazy } from '../../model/memoize.js';
 import { regex, regexWith } from '../../model/regex.js';
-import { DISTRIBUTION_NAMES, fromPlatforms, KUBELET_PACKAGES, NODE_API_CLIENTS, platformsWith } from '../../kubernetes/platforms/names.js';
+import { distributionNames, fromPlatforms, kubeletPackages, nodeApiClients, platformsWith } from '../../kubernetes/platforms/names.js';
 import { unknownValue } from '../../source/shell.js';
 import {
   isNodeList,
@@ -30,18 +31,21 @@ export interface Binding {
 
 const PLACEHOLDER =
   /(?<!<)<(\p{L}(?:[\p{L}\d_ ./+-]{0,60}[\p{L}\d])?)>|\{\{ ?((?!end|else)[a-zA-Z][\w-]*) ?\}\}|\$\{(\w+)\}|\$(\w+)|(?<=[ /@=])[[{]?((?:NODE|WORKER)(?:[_-]?(?:NAME|IP))?|node[_-](?:name|ip))[\]}]?(?=\s|$)/gu;
-const PARTIAL_VERSION = regexWith(
-  'gi',
-)`(${fromPlatforms(({ installerImage }) => installerImage)}[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b`;
+const partialVersionPattern = lazy(
+  () =>
+    regexWith(
+      'gi',
+    )`(${fromPlatforms(({ installerImage }) => installerImage)}[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b`,
+);
 
 /** A longer line is data. Our own limit, stated in docs/inputs.md. */
 const MAX_LINE = 2_000;
 
-const PRODUCTS = ['k8s', 'kube', 'kubernetes', ...DISTRIBUTION_NAMES].map((name) => name.toUpperCase());
-const VERSION_NAME = regex`^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:${PRODUCTS}_)?VERSION)$`;
-const PACKAGE_VERSION_PREFIX = regexWith('g')`(?<=\b(?:${KUBELET_PACKAGES}|kubectl)[=-]['"]?)v(?=1\.\d)`;
+const products = lazy(() => ['k8s', 'kube', 'kubernetes', ...distributionNames()].map((name) => name.toUpperCase()));
+const versionNamePattern = lazy(() => regex`^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:${products()}_)?VERSION)$`);
+const packageVersionPrefixPattern = lazy(() => regexWith('g')`(?<=\b(?:${kubeletPackages()}|kubectl)[=-]['"]?)v(?=1\.\d)`);
 const KUBECTL_ALIAS = /^(\s*)k (?=get|drain|(?:un)?cordon|delete|taint|label|rollout|scale|apply|-n)/;
-const TAKES_NODE_LIST = regex`\b${NODE_API_CLIENTS} |--nodes`;
+const takesNodeListPattern = lazy(() => regex`\b${nodeApiClients()} |--nodes`);
 
 interface Placeholder {
   readonly whole: string;
@@ -107,7 +111,7 @@ function completeVersion(session: Session, { at }: Excerpt, installer: string, m
 function listOf(session: Session, { whole, name }: Placeholder, given: string | undefined, { text, at }: Excerpt): string | undefined {
   const isLoop = /^\s*for \w+ in /.test(text);
   if (given !== undefined) return isLoop && !whole.startsWith('$') ? given.replaceAll(',', ' ') : undefined;
-  const role = isNodeList(name) && (isLoop || TAKES_NODE_LIST.test(text)) && roleOfName(name);
+  const role = isNodeList(name) && (isLoop || takesNodeListPattern().test(text)) && roleOfName(name);
   if (!role) return undefined;
   report(session, at, 'info', `${whole} is assumed to be all nodes of that role`, `pass --var ${name}=NODE,NODE if it is not`);
   return targetOf(role, session.inventory)!.nodes.join(isLoop ? ' ' : ',');
@@ -123,7 +127,7 @@ function valueOf(session: Session, placeholder: Placeholder, line: Excerpt, { no
   const current = isCurrent ? nodeFor(session, name, line.text, node) : given === undefined && isPoolName(name) ? pool : undefined;
   const nodes = listOf(session, placeholder, given, line) ?? numbered ?? current;
   if (nodes !== undefined) return nodes;
-  const version = given === undefined && VERSION_NAME.test(name) ? givenVersion(session) : undefined;
+  const version = given === undefined && versionNamePattern().test(name) ? givenVersion(session) : undefined;
   return version ?? (whole.startsWith('$') ? whole : (given ?? unknownValue(isNode ? 'NODE' : name)));
 }
 
@@ -137,6 +141,6 @@ export function fill(session: Session, line: Excerpt, binding: Binding): string 
       valueOf(session, placeholderOf(match, text, Number(match[6])), { ...line, text }, binding),
     )
     .replaceAll(/\bvv(?=1\.\d)/g, 'v')
-    .replaceAll(PACKAGE_VERSION_PREFIX, '')
-    .replaceAll(PARTIAL_VERSION, (_, image = '', minor: string) => image + completeVersion(session, line, image, minor));
+    .replaceAll(packageVersionPrefixPattern(), '')
+    .replaceAll(partialVersionPattern(), (_, image = '', minor: string) => image + completeVersion(session, line, image, minor));
 }

@@ -1,5 +1,5 @@
 /** Runs instructions for the nodes of their heading or lead-in. */
-import { PLATFORM_MARKDOWN } from '../../registry/platforms/markdown.js';
+import { registered } from '../../model/registry.js';
 import { findResult, groupBy } from '../../model/group-by.js';
 import { inBatches, inParallel, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
@@ -80,7 +80,8 @@ function runLoop(session: Session, instructions: readonly Instruction[], scope: 
   const nodes = kind === 'named' || isGiven(scope) ? scope.nodes : inOrder(scope.nodes, session.order);
   const iterations = withoutRepetitions(nodes.map((node) => runFor(session, instructions, scope, node)));
   const batch = scope.batch ?? (kind === 'all' ? nodes.length : 1);
-  if (PLATFORM_MARKDOWN.some((part) => instructions.some(part.mentionsUpgrade))) for (const node of nodes) session.upgraded.add(node);
+  if (registered('platformMarkdown').some((part) => instructions.some(part.mentionsUpgrade)))
+    for (const node of nodes) session.upgraded.add(node);
   if (nodes.length > 1 || (session.cordoned.size > 0 && !session.cordoned.has(nodes[0]!))) session.latest = undefined;
   session.login = undefined;
   const steps = inBatches(iterations, batch, at);
@@ -132,7 +133,9 @@ function runAsWritten(session: Session, instructions: readonly Instruction[], sc
 
 function runUnscoped(session: Session, instructions: readonly Instruction[], instruction: Instruction): readonly RunbookStep[] {
   if (isLeftOut(session, instruction, session.latest?.[0])) return [];
-  const next = findResult(PLATFORM_MARKDOWN, (part) => part.nextUpgradedNode(session, instructions, instructions.indexOf(instruction)));
+  const next = findResult(registered('platformMarkdown'), (part) =>
+    part.nextUpgradedNode(session, instructions, instructions.indexOf(instruction)),
+  );
   if (next !== undefined) session.latest = [next];
   // A placeholder stands for the node that is being upgraded with kubeadm, or that has just been drained.
   const isDrain = /\b(?:drain|cordon) /.test(instruction.text);
@@ -141,7 +144,7 @@ function runUnscoped(session: Session, instructions: readonly Instruction[], ins
   const node = next ?? (session.latest?.length === 1 ? session.latest.find(isInHand) : undefined);
   if (isDrain && !node && hasNodePlaceholder(instruction.text)) session.latest = undefined;
   const steps = remember(session, instruction.run({ host: instruction.host, node: /<worker/i.test(instruction.text) ? undefined : node }));
-  for (const part of PLATFORM_MARKDOWN) part.rememberUpgrade(session, instruction);
+  for (const part of registered('platformMarkdown')) part.rememberUpgrade(session, instruction);
   return steps;
 }
 

@@ -1,7 +1,7 @@
 /** The sentences of a paragraph, with their inline commands. */
-import { memoize } from '../../model/memoize.js';
+import { lazy, memoize } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
+import { setupTools } from '../../kubernetes/platforms/names.js';
 import { isDirective } from '../directive.js';
 import { blank, type Block } from './blocks.js';
 import { withoutNumber } from './prose/vocabulary.js';
@@ -39,9 +39,9 @@ export const directiveIn = (source: Excerpt): Excerpt | undefined => matchesIn(s
 export const ignoredIn = (source: Excerpt): Excerpt[] => [...matchesIn(source, COMMENT), ...matchesIn(source, STRUCK)];
 export const withoutComments = (text: string): string => text.replaceAll(COMMENT, blank);
 
-const WITHOUT_OPERANDS = regex`^(?:kubectl \w+(?: -[fk])?|${SETUP_TOOLS} \w+(?: apply)?)$`;
+const withoutOperandsPattern = lazy(() => regex`^(?:kubectl \w+(?: -[fk])?|${setupTools()} \w+(?: apply)?)$`);
 /** `kubectl drain` without a node is a reference and not a command, and so is a program's name alone. */
-export const isReference = (command: string): boolean => WITHOUT_OPERANDS.test(command.trim());
+export const isReference = (command: string): boolean => withoutOperandsPattern().test(command.trim());
 
 function isInlineCommand(text: string): boolean {
   if (!/\s/.test(text.trim())) return /^(?:reboot|poweroff|\.\/\S+\.sh)$/.test(text);

@@ -1,6 +1,6 @@
 /** What stands around a sentence: the commands that it introduces, and the part of the document that it is in. */
 import type { Inventory } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { lazy, memoize } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import type { Block } from './blocks.js';
@@ -57,7 +57,7 @@ function detailsOf(block: Block, inventory: Inventory): string {
 /** Such a command is either simulated or reported, so that a description of it adds nothing. */
 export const runsProcedure = (line: Excerpt): boolean =>
   /^[^#]*\bansible-playbook /.test(line.text) || (/^[^#]*\.sh\b|^\W*(?:make|just|task) /.test(line.text) && isDisruptiveLine(line));
-const DOES_SEVERAL_STEPS = regex`\b${fromPlatforms(({ rolloutCommand }) => rolloutCommand)}`;
+const doesSeveralStepsPattern = lazy(() => regex`\b${fromPlatforms(({ rolloutCommand }) => rolloutCommand)}`);
 
 export function surveyOf(blocks: readonly Block[], inventory: Inventory): Survey {
   const steps = outsideRollback(blocks);
@@ -69,7 +69,7 @@ export function surveyOf(blocks: readonly Block[], inventory: Inventory): Survey
   return {
     code: steps.map((block) => (block.kind === 'code' ? codeOf(block) : textOf(commandsIn(block)))).join('\n'),
     detailsOf: memoize((block: Block) => detailsOf(block, inventory)),
-    delegates: lines.some(runsProcedure) || DOES_SEVERAL_STEPS.test(textOf(lines).replaceAll(/#.*|\\\n/g, '')),
+    delegates: lines.some(runsProcedure) || doesSeveralStepsPattern().test(textOf(lines).replaceAll(/#.*|\\\n/g, '')),
     procedure: blocks.findLastIndex(({ kind }, index) => kind === 'heading' && index < firstStep),
   };
 }

@@ -1,5 +1,5 @@
 /** Names and addresses of a node that the inventory does not have. `--var ALIAS=NODE` supplies them. */
-import { NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
+import { nodeApiClients } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { resolveHost } from '../hosts.js';
 import { report, type State } from './state.js';
@@ -25,7 +25,7 @@ export function withoutAliases(state: State, program: string, command: SimpleCom
     const node = context.variables.has(id) ? nodeBehind(state, id) : machines.get(id);
     return node === undefined ? command : { ...command, words: words.with(2, node) };
   }
-  if (context.variables.size === 0 || ![...NODE_API_CLIENTS, 'ping', 'nc'].includes(program)) return command;
+  if (context.variables.size === 0 || ![...nodeApiClients(), 'ping', 'nc'].includes(program)) return command;
   const replace = (item: string): string => (context.variables.has(item) && !/^\d+$/.test(item) && nodeBehind(state, item)) || item;
   return { ...command, words: words.map((word) => word.replaceAll(/[^,=]+/g, replace)) };
 }

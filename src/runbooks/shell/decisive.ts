@@ -1,5 +1,6 @@
 /** Distinguishes the values that decide what a command disrupts from others, such as a resource group or an image. */
 import type { Inventory } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { regex, regexWith } from '../../model/regex.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { formatCommand, hasUnknown, replaceUnknown, type SimpleCommand, unknownNames, unknownValue } from '../../source/shell.js';
@@ -7,9 +8,9 @@ import { parseCommand } from '../commands/parse.js';
 import { traitsOf } from '../commands/programs.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
 
-const CONFIG_OPTIONS = fromPlatforms(({ commands }) => commands?.nodeApi?.configOption);
+const configOptions = lazy(() => fromPlatforms(({ commands }) => commands?.nodeApi?.configOption));
 /** Options of a node API's client, whose effect lists them all. */
-const IRRELEVANT = regex`^(?:image|from|${CONFIG_OPTIONS}|endpoints|context|cluster|timeout|wait-timeout)$`;
+const irrelevantPattern = lazy(() => regex`^(?:image|from|${configOptions()}|endpoints|context|cluster|timeout|wait-timeout)$`);
 
 /** The parts of a recognized command that select its targets and actions. An unknown version is reported with the plan. */
 export function decisiveValues(command: SimpleCommand): string {
@@ -18,7 +19,7 @@ export function decisiveValues(command: SimpleCommand): string {
   const versions = calls.flatMap(({ unknownVersion }) => unknownNames(unknownVersion ?? ''));
   const effects = JSON.stringify(
     calls.map(({ effect }) => effect),
-    (key, value: unknown) => (IRRELEVANT.test(key) ? undefined : value),
+    (key, value: unknown) => (irrelevantPattern().test(key) ? undefined : value),
   );
   const isValue = (word: string, index: number): boolean => /^-[\w-]+=/.test(word) || /^-[\w-]+$/.test(words[index - 1] ?? '');
   const isClusterName = (index: number): boolean =>
@@ -42,9 +43,14 @@ export function missesAllWorkloads({ words }: SimpleCommand, inventory: Inventor
 }
 
 /** Options that say where the cluster is, and not what happens to it. */
-const ACCOUNT = regexWith(
-  'g',
-)`(?<= )(?:-g|--(?:resource-group|cluster(?:-name)?|region|zone|location|project|profile|subscription|kubeconfig|context|${CONFIG_OPTIONS}))[ =]\S+`;
+const accountPattern = lazy(
+  () =>
+    regexWith(
+      'g',
+    )`(?<= )(?:-g|--(?:resource-group|cluster(?:-name)?|region|zone|location|project|profile|subscription|kubeconfig|context|${configOptions()}))[ =]\S+`,
+);
 
 export const withoutAccount = (line: string): string =>
-  traitsOf(line.split(' ', 1)[0]!).actsRemotely && hasUnknown(line.replaceAll(ACCOUNT, '')) ? line.replaceAll(ACCOUNT, '') : line;
+  traitsOf(line.split(' ', 1)[0]!).actsRemotely && hasUnknown(line.replaceAll(accountPattern(), ''))
+    ? line.replaceAll(accountPattern(), '')
+    : line;

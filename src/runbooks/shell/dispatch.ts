@@ -1,6 +1,6 @@
 /** Decides what an expanded command is: a function, a builtin, a wrapper, another script, a query or a program with effects. */
+import { registered } from '../../model/registry.js';
 import { lookUp } from '../../model/values.js';
-import { PLATFORM_SHELL } from '../../registry/platforms/shell.js';
 import { baseName } from '../../source/paths.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { hasSideEffect } from '../commands/call.js';
@@ -163,6 +163,6 @@ export function dispatch(state: State, called: SimpleCommand, findsFunctions = t
   if (program === 'git' && args.slice(-2).join(' ') === 'rev-parse --show-toplevel') return print(state, `${repositoryRoot(state)}\n`);
   const builtin = hostChangeOf(program, args) ? undefined : program === 'date' ? date : lookUp(BUILTINS, program);
   if (builtin) return builtin(state, args);
-  const completed = PLATFORM_SHELL.reduce((current, complete) => complete(state, current), command);
+  const completed = registered('platformShell').reduce((current, complete) => complete(state, current), command);
   return runExternal(state, program, withoutAliases(state, program, completed));
 }

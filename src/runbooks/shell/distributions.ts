@@ -1,7 +1,8 @@
 /** Scripts that serve several roles or distributions try what a node has. */
+import { registered } from '../../model/registry.js';
+import { lazy } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
-import { NODE_PROGRAMS, platformsWith, SETUP_TOOLS } from '../../kubernetes/platforms/names.js';
-import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
+import { nodePrograms, platformsWith, setupTools } from '../../kubernetes/platforms/names.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import { distributionUnitOf, type NodeRole, roleOf, runsUnit } from '../cluster/roles.js';
 import { parseArguments } from '../commands/flags.js';
@@ -20,12 +21,14 @@ export function triesOtherUnit(state: State, { words: [program, ...args] }: Simp
 }
 
 /** A distribution that leaves no sign on its nodes may be there unnoticed. */
-const DETECTABLE = [...SETUP_TOOLS, ...platformsWith(({ services, signs }) => services && signs)];
-const DISTRIBUTION_CHECK = regexWith('g')`(?:command -v|which) (${NODE_PROGRAMS})\b`;
+const detectablePlatforms = lazy(() => [...setupTools(), ...platformsWith(({ services, signs }) => services && signs)]);
+const distributionCheckPattern = lazy(() => regexWith('g')`(?:command -v|which) (${nodePrograms()})\b`);
 
 /** Whether a script that tells distributions apart by their programs looks for one that the node does not have. */
 export function lacksDistribution(state: State, program: string): boolean {
-  const role = DETECTABLE.includes(program) ? roleOfHost(state) : undefined;
-  const own = role?.distribution?.name ?? DEFAULT_PLATFORM.setupTool?.program;
-  return role !== undefined && own !== program && [...state.script.text.matchAll(DISTRIBUTION_CHECK)].some(([, name]) => name === own);
+  const role = detectablePlatforms().includes(program) ? roleOfHost(state) : undefined;
+  const own = role?.distribution?.name ?? registered('defaultPlatform').setupTool?.program;
+  return (
+    role !== undefined && own !== program && [...state.script.text.matchAll(distributionCheckPattern())].some(([, name]) => name === own)
+  );
 }

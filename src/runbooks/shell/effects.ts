@@ -1,6 +1,7 @@
 /** Adds the steps of a program call to the plan. */
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { NODE_PROGRAMS } from '../../kubernetes/platforms/names.js';
+import { nodePrograms } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { findNode } from '../../model/inventory.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
@@ -29,7 +30,7 @@ const NOTIFIES =
 const succeeds = (program: string): boolean => Boolean(traitsOf(program).managesPackages ?? traitsOf(program).succeeds);
 
 /** A host on which a command mentions these is probably a node under another name. */
-const NODE_SOFTWARE = regex`kubelet|containerd|${NODE_PROGRAMS}|/etc/kubernetes`;
+const nodeSoftwarePattern = lazy(() => regex`kubelet|containerd|${nodePrograms()}|/etc/kubernetes`);
 /** Logging functions from a library that is not available. */
 const LOGS =
   /^(?:(?:log|print|echo)[_:]*)?(?:log|info|warn|warning|err|error|debug|success|ok|msg|note|step|header|confirm)$|^(?:log|print|echo)_\w+$/;
@@ -63,7 +64,8 @@ function actsElsewhere({ hosts, session }: State, command: SimpleCommand): boole
   if (HYPERVISOR.test(command.words[0]!)) return true;
   const documents = commandSteps(command, { hosts, inventory });
   return (
-    !NODE_SOFTWARE.test(command.words.join(' ')) && documents.every((document) => isUnrecognized(document) && !isDisruptive({ document }))
+    !nodeSoftwarePattern().test(command.words.join(' ')) &&
+    documents.every((document) => isUnrecognized(document) && !isDisruptive({ document }))
   );
 }
 

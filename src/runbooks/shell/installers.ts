@@ -1,7 +1,7 @@
 /** A shell whose script is not available: an installer that is downloaded, or a file outside the repository. */
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { printsDisruption, setsUpShell } from '../commands/disruptive.js';
-import { INSTALLER_PATTERNS } from '../commands/installers.js';
+import { installerPatterns } from '../commands/installers.js';
 import { traitsOf } from '../commands/programs.js';
 import { report, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { addSteps } from './steps.js';
@@ -30,10 +30,10 @@ export function runsOutput(state: State, program: string, [first = '', second = 
 export function runUnavailable(state: State, shell: SimpleCommand): Status {
   const { at, hosts, producer, session } = state;
   const isPiped = inputOf(state) !== undefined && !shell.words.slice(1).some((word) => /\.(?:ba)?sh$/.test(word));
-  const settings = [...state.variables.keys()].filter((name) => isPiped && INSTALLER_PATTERNS.some(({ setting }) => setting.test(name)));
+  const settings = [...state.variables.keys()].filter((name) => isPiped && installerPatterns().some(({ setting }) => setting.test(name)));
   const environment = { ...Object.fromEntries(settings.map((name) => [name, scalarOf(state, name) ?? ''])), ...shell.environment };
   const command = [(isPiped && producer) || [], formatCommand({ ...shell, environment })].flat().join(' | ');
-  const isInstaller = INSTALLER_PATTERNS.some(({ host }) => host.test(command));
+  const isInstaller = installerPatterns().some(({ host }) => host.test(command));
   const isScript = session.scripts.size > 0;
   if (hosts?.some(hasUnknown)) {
     report(state, 'error', 'this command depends on an unknown value and is not simulated', variableAdvice(state, hosts.join(' ')));

@@ -1,6 +1,7 @@
 /** Every step is simulated on one cluster, so a script that goes on to another kubeconfig, context or cluster is reported. */
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { fromPlatforms, PLATFORM_FOLDERS } from '../../kubernetes/platforms/names.js';
+import { fromPlatforms, platformFolders } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { traitsOf } from '../commands/programs.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
@@ -40,8 +41,8 @@ export function noteContext(state: State, command: SimpleCommand, hasActed: () =
 
 const DEFAULT_FILE = '~/.kube/config';
 /** The files in which a node keeps the credentials for its own cluster. */
-const NODE_FILE = regex`^(?:/etc/kubernetes|${PLATFORM_FOLDERS})/`;
-const PROVIDER_COMMAND = regex`^${fromPlatforms(({ clusterCommand }) => clusterCommand)}`;
+const nodeFilePattern = lazy(() => regex`^(?:/etc/kubernetes|${platformFolders()})/`);
+const providerCommandPattern = lazy(() => regex`^${fromPlatforms(({ clusterCommand }) => clusterCommand)}`);
 
 /** Call it for commands that change the cluster. Whatever runs on a node, or uses a node's own file, stays in that node's cluster. */
 export function noteKubeconfig(state: State, { words: [program = '', ...args] }: SimpleCommand, hasActed: () => boolean): void {
@@ -50,7 +51,7 @@ export function noteKubeconfig(state: State, { words: [program = '', ...args] }:
   const path = (option ?? scalarOf(state, 'KUBECONFIG') ?? '').replace(unknownValue('HOME'), '~').replace(/^\.\//, '');
   const file = displayPath(path).replace(/^.*\/\.kube\/config$|^$/, DEFAULT_FILE);
   const { kubeconfig } = state.session;
-  if (file === kubeconfig.file || NODE_FILE.test(file)) return;
+  if (file === kubeconfig.file || nodeFilePattern().test(file)) return;
   // The default file may be a copy of the one that an option names, or KUBECONFIG may come from the environment.
   const mayBeSame = kubeconfig.file === undefined || (kubeconfig.file === DEFAULT_FILE && option !== undefined);
   if (mayBeSame || !hasActed()) kubeconfig.file = file;
@@ -60,7 +61,7 @@ export function noteKubeconfig(state: State, { words: [program = '', ...args] }:
 /** The cluster that a provider's command names. */
 function clusterOf({ words }: SimpleCommand): string | undefined {
   const line = words.join(' ');
-  if (!PROVIDER_COMMAND.test(line)) return undefined;
+  if (!providerCommandPattern().test(line)) return undefined;
   const isAboutPool = /\bnode-?(?:pool|group)s?\b(?<!--\S*)/.test(line);
   const own = isAboutPool ? undefined : / (?:--name|-n|clusters (?:upgrade|resize))[ =]([^\s-]\S*)/.exec(line)?.[1];
   return /--cluster(?:-name)?[ =](\S+)/.exec(line)?.[1] ?? own;

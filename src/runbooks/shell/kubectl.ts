@@ -1,5 +1,5 @@
 /** kubectl commands whose meaning depends on what the script has done so far. */
-import { UPGRADE_PLAN_GROUPS } from '../../kubernetes/platforms/names.js';
+import { upgradePlanGroups } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import type { SimpleCommand } from '../../source/shell.js';
@@ -85,7 +85,7 @@ export function applyUpgradePlans(state: State, program: string, args: readonly 
   const options = parseArguments(args, 'f= filename= n= namespace= context= kubeconfig= *');
   const paths = options.all('f', 'filename');
   const text = paths.length !== 1 || options.has('dry-run') ? undefined : paths[0] === '-' ? inputOf(state) : readFile(state, paths[0]!);
-  if (!text || !UPGRADE_PLAN_GROUPS.some((group) => text.includes(`${group}/`)) || OTHER_KIND.test(text)) return false;
+  if (!text || !upgradePlanGroups().some((group) => text.includes(`${group}/`)) || OTHER_KIND.test(text)) return false;
   spender(state)(text.length / 20);
   const { steps, caveats } = upgradePlanSteps(text, inventory);
   if (steps.length === 0) return false;

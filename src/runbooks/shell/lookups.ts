@@ -1,15 +1,19 @@
 /** An address, a name or an instance ID that a script looks up for a node stands for that node. */
 import { findNode } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
-import { OS_NAMES } from '../../kubernetes/platforms/names.js';
+import { osNames } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, replaceUnknown, type Syntax } from '../../source/shell.js';
 import { addressOf, resolveHost } from '../hosts.js';
 import { report, type State } from './state.js';
 import { outputName, referencesIn } from './unknowns.js';
 
-const IDENTIFIER = regexWith(
-  'i',
-)`^(?:(?:node|target|host|ssh|public|private|internal|external|ec2|vm|${OS_NAMES}|k8s|kube|worker|agent|master|cp|current)_?)*(?:(ip|ip_?addr(?:ess)?|addr(?:ess)?)|host|(?:host|node|instance|vm|k8s|kube)_?name|fqdn|node|(?:instance|provider|vm)_?id|instance|iid)$`;
+const identifierPattern = lazy(
+  () =>
+    regexWith(
+      'i',
+    )`^(?:(?:node|target|host|ssh|public|private|internal|external|ec2|vm|${osNames()}|k8s|kube|worker|agent|master|cp|current)_?)*(?:(ip|ip_?addr(?:ess)?|addr(?:ess)?)|host|(?:host|node|instance|vm|k8s|kube)_?name|fqdn|node|(?:instance|provider|vm)_?id|instance|iid)$`,
+);
 /** Programs and functions that print the address of their argument. */
 const RESOLVER =
   /^[$(`\s]*(?:dig|getent|nslookup|(?:(?:get|node|host|lookup|find)_)+(?:ip|addr|address)\w*|ip_(?:of|for)\w*|resolve_(?:ip|host|node)\w*)\s/i;
@@ -19,7 +23,7 @@ const INSTANCE_QUERY = /^[$(`\s]*aws .*describe-instances[^]*\.(?:InstanceId|P(?
 const ENDPOINT = /master|control|cp|endpoint|server|first|primary|leader|bootstrap|api/i;
 
 /** Whether a variable is named like the name, the address or the ID of a node. */
-export const identifiesNode = (name: string): boolean => IDENTIFIER.test(name);
+export const identifiesNode = (name: string): boolean => identifierPattern().test(name);
 
 /** A node, and the variable that holds it. */
 interface Mention {
@@ -47,7 +51,7 @@ export function rememberMachine(state: State, name: string, value: string, text:
 /** The value of a variable that depends on one node, if its name shows that it identifies the node. Otherwise `--var` has to say so. */
 export function valueForNode(state: State, name: string, { node, variable }: Mention, kindOf = name): string | undefined {
   const { context, sampleValues } = state.session;
-  const kind = IDENTIFIER.exec(kindOf);
+  const kind = identifierPattern().exec(kindOf);
   if (context.variables.has(name)) return undefined;
   if (!kind || (ENDPOINT.test(name) && !ENDPOINT.test(variable))) return void sampleValues.set(name, `\${${variable}}`);
   report(state, 'info', `${name} is assumed to identify the node that its command mentions`, `pass --var ${name}=VALUE if it does not`);

@@ -1,10 +1,11 @@
 /** Finds out why a command cannot be simulated as it stands. */
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { NODE_API_CLIENTS, NODE_UPGRADE_COMMANDS } from '../../kubernetes/platforms/names.js';
+import { nodeApiClients, nodeUpgradeCommands } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { formatCommand, hasUnknown, showUnknown, type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
-import { PROGRAMS, traitsOf } from '../commands/programs.js';
+import { programReaders, traitsOf } from '../commands/programs.js';
 import { commandSteps, looksDisruptive } from '../commands/steps.js';
 import type { StepDocument } from '../runbook.js';
 import { decisiveValues, withoutAccount } from './decisive.js';
@@ -32,7 +33,7 @@ function isSameStep(a: readonly StepDocument[], b: readonly StepDocument[]): boo
 }
 
 const isForeign = ({ words: [program = '', verb] }: SimpleCommand): boolean =>
-  !PROGRAMS.has(baseName(program)) || (program === 'helm' && verb === 'upgrade');
+  !programReaders().has(baseName(program)) || (program === 'helm' && verb === 'upgrade');
 
 /** Such as `crictl rm $(crictl ps -q)`, whose operands are containers or processes. It is judged by the node on which it runs. */
 function takesLocalIds(command: SimpleCommand): boolean {
@@ -40,7 +41,7 @@ function takesLocalIds(command: SimpleCommand): boolean {
   return !actsOnHost && !changesFiles && parseCommand(formatCommand(command)).calls.every((call) => call.staysOnHost);
 }
 
-const NAMES_NODE = regex`\b(?:drain|(?:un)?cordon|delete nodes?|${NODE_API_CLIENTS}|instances?|vm|qm|virsh)\b`;
+const namesNodePattern = lazy(() => regex`\b(?:drain|(?:un)?cordon|delete nodes?|${nodeApiClients()}|instances?|vm|qm|virsh)\b`);
 
 /** Why the steps of a command cannot be simulated, and what to do about it. */
 export function missingInput(
@@ -65,7 +66,7 @@ export function missingInput(
   if (hasUnknown(command.words[0]!) || (hasUnknown(needed) && !isFutile && documents.some(isAffected)))
     return [
       'this command depends on an unknown value',
-      variableAdvice(state, needed, hasUnknown(state.hosts?.join() ?? '') || NAMES_NODE.test(inputs)),
+      variableAdvice(state, needed, hasUnknown(state.hosts?.join() ?? '') || namesNodePattern().test(inputs)),
     ];
   if (traitsOf(command.words[0]!).isKubectl && REBOOTS_HOST.test(command.input ?? ''))
     return ['this manifest seems to stop a host', variableAdvice(state, '')];
@@ -73,7 +74,7 @@ export function missingInput(
     return ['the input of this command looks disruptive', variableAdvice(state, '')];
   if (state.hosts || state.session.interactive || !documents.some(({ action }) => action === 'run')) return undefined;
   const needsHost =
-    NODE_UPGRADE_COMMANDS.some((upgrade) => inputs.startsWith(upgrade)) ||
+    nodeUpgradeCommands().some((upgrade) => inputs.startsWith(upgrade)) ||
     !isSameStep(
       documents,
       commandSteps(command, { hosts: SOME_HOST, text: commandText(state, command), inventory: state.session.context.inventory }),

@@ -1,6 +1,6 @@
 /** Ways other than plain ssh to run a command on a node. */
+import { registered } from '../../model/registry.js';
 import { lookUp } from '../../model/values.js';
-import { PLATFORM_PROGRAMS } from '../../registry/platforms/programs.js';
 import { kubectlOptions } from '../cluster/kubectl-get.js';
 import { nodesOf, resolveHost } from '../hosts.js';
 import { attempt, unescape } from '../text/evaluation.js';
@@ -57,7 +57,11 @@ const minikube: NodeShell = (own, command) => {
 
 const az: NodeShell = (own) => {
   const { operands, value } = parseArguments(own, 'n= name= g= resource-group= command-id= scripts= c= command= *');
-  const text = PLATFORM_PROGRAMS.flat().some((group) => group.runsInCluster === operands.join(' ')) ? value('c', 'command') : undefined;
+  const text = registered('platformPrograms')
+    .flat()
+    .some((group) => group.runsInCluster === operands.join(' '))
+    ? value('c', 'command')
+    : undefined;
   if (text !== undefined) return (state) => inSubshell(state, (inner) => runText(inner, text));
   return operands.join() === 'vm,run-command,invoke' ? withText(value('n', 'name'), value('scripts')) : undefined;
 };

@@ -1,4 +1,5 @@
 /** Many files that end in `.sh` are notes, whose lines a person pastes into shells on several hosts. */
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, type Syntax } from '../../source/shell.js';
@@ -44,8 +45,10 @@ export function logOut(state: State): boolean {
 
 const DRAIN = /^(?:sudo )?kubectl drain (?:-\S+ )*([a-z][\w.-]*)(?:\s|$)/i;
 const UNCORDON = /^(?:sudo )?kubectl uncordon /;
-const UPGRADES = fromPlatforms(({ setupTool }) => setupTool && [setupTool.upgradeFirst, setupTool.upgradeOthers]);
-const ACTS_ON_HOST = regex`^(?:sudo )?(?:systemctl restart kubelet|${UPGRADES}|reboot)\b|&& (?:sudo )?systemctl restart kubelet`;
+const upgradeCommands = lazy(() => fromPlatforms(({ setupTool }) => setupTool && [setupTool.upgradeFirst, setupTool.upgradeOthers]));
+const actsOnHostPattern = lazy(
+  () => regex`^(?:sudo )?(?:systemctl restart kubelet|${upgradeCommands()}|reboot)\b|&& (?:sudo )?systemctl restart kubelet`,
+);
 
 /**
  * Notes without ssh may have a part for each node, which drains that node and then restarts it.
@@ -60,7 +63,7 @@ export function partsByNode(text: string, statements: readonly Syntax.Statement[
     const last = parts.at(-1);
     if (node !== undefined && node !== last?.node) parts.push({ start: last && next <= last.start ? index : next, node, acts: false });
     else if (UNCORDON.test(line)) next = index + 1;
-    else if (last && ACTS_ON_HOST.test(line)) last.acts = true;
+    else if (last && actsOnHostPattern().test(line)) last.acts = true;
   }
   const isNotes = parts.length > 1 && parts.every(({ acts }) => acts);
   return new Map(isNotes ? parts.map(({ start, node }) => [statements[start]!, node]) : []);

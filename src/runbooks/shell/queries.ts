@@ -1,6 +1,7 @@
 /** Programs that only compute output. Loops repeat them with the same input, so their results are cached. */
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { SYSTEMD_DISTRIBUTIONS, NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
+import { systemdDistributions, nodeApiClients } from '../../kubernetes/platforms/names.js';
 import { lookUp } from '../../model/values.js';
 import { hasUnknown, unknownValue } from '../../source/shell.js';
 import { UNIT_HEADING } from '../cluster/host.js';
@@ -34,12 +35,12 @@ function run(state: State, program: string, args: readonly string[], text: strin
   return output;
 }
 
-const UNIT_PATTERN = regex`^[\^ ]*${SYSTEMD_DISTRIBUTIONS}[\w\\.-]*$`;
+const unitPattern = lazy(() => regex`^[\^ ]*${systemdDistributions()}[\w\\.-]*$`);
 
 /** Whether a pattern finds only lines that are present in partial output of `kubectl describe` or `-o yaml`. */
 const searchesKnownLines = (pattern: string, input = ''): boolean =>
   /^(?:[\w.\\/-]*(?:control-plane|master)(?:\\?\||$))+$/.test(pattern.slice(0, 200)) ||
-  (input.startsWith(UNIT_HEADING) && UNIT_PATTERN.test(pattern)) ||
+  (input.startsWith(UNIT_HEADING) && unitPattern().test(pattern)) ||
   (input.startsWith('Name:') && /InternalIP|\^Name:|Hostname:|Roles|Unschedulable:/i.test(pattern));
 
 /** Whether a filter can end before its input does. The input is then assumed to stay unread, so that no iteration of a loop is lost. */
@@ -78,7 +79,7 @@ export function query(state: State, program: string, args: readonly string[]): O
     return output?.status === 1 && missesUnlisted(state, program, args) ? undefined : output;
   }
   const output = probe(program, args, viewOf(state), state.hosts?.[0]);
-  if (output && args.includes('get') && !args.some((arg) => /^(?:no|nodes?)(?:\/|$)/.test(arg)) && !NODE_API_CLIENTS.includes(program))
+  if (output && args.includes('get') && !args.some((arg) => /^(?:no|nodes?)(?:\/|$)/.test(arg)) && !nodeApiClients().includes(program))
     state.producer = WORKLOAD_LIST;
   return output;
 }

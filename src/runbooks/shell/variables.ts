@@ -1,5 +1,6 @@
+import { lazy } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
-import { NODE_API_CLIENTS } from '../../kubernetes/platforms/names.js';
+import { nodeApiClients } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, replaceUnknown, unknownValue } from '../../source/shell.js';
 import { markVariable } from '../secrets.js';
 import { inputName, listItems } from './input-names.js';
@@ -42,7 +43,9 @@ export function scalarOf(state: State, name: string): string | undefined {
   return typeof value === 'object' ? value.get('0') : value;
 }
 
-const PROGRAM = regex`^(KUBECTL|OC|${NODE_API_CLIENTS.map((name) => name.toUpperCase())}|SSH)(?:_BIN|_BINARY|_CMD|_COMMAND|_PATH)?$`;
+const programPattern = lazy(
+  () => regex`^(KUBECTL|OC|${nodeApiClients().map((name) => name.toUpperCase())}|SSH)(?:_BIN|_BINARY|_CMD|_COMMAND|_PATH)?$`,
+);
 const OPTIONAL = /(?:^|_)(?:OPTS?|OPTIONS|ARGS|FLAGS|SUDO|DRY_?RUN|DEBUG|VERBOSE|TRACE)$/i;
 
 /** A variable that is not set is empty if it is the script's own, and unknown if it comes from the environment. */
@@ -51,7 +54,7 @@ export function unsetValue(state: State, name: string): string {
     ? state.caller !== undefined || state.isTested || state.session.context.args.length > 0
     : state.script.assigned.has(name);
   if (isEmpty) return '';
-  const assumed = PROGRAM.exec(name)?.[1]?.toLowerCase() ?? (OPTIONAL.test(name) ? '' : undefined);
+  const assumed = programPattern().exec(name)?.[1]?.toLowerCase() ?? (OPTIONAL.test(name) ? '' : undefined);
   if (assumed === undefined) return unknownValue(name);
   report(state, 'info', `${name} is not set, and is assumed to be ${assumed || 'empty'}`, `pass --var ${name}=VALUE`);
   return assumed;

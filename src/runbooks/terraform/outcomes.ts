@@ -1,7 +1,8 @@
 /** What each resource of a Terraform plan does to one cluster, and in which order. */
-import { PLATFORM_TERRAFORM } from '../../registry/platforms/terraform.js';
+import { registered } from '../../model/registry.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
+import { lazy } from '../../model/memoize.js';
 import { textAt } from '../../model/values.js';
 import { resolveInstance } from '../hosts.js';
 import { OTHER_SERVICES } from '../other-services.js';
@@ -13,8 +14,13 @@ import { isAmong } from './values.js';
 
 export type ResourceOutcome = Outcome & { readonly change: ResourceChange };
 
-const MODELS: ReadonlyMap<string, ResourceModel> = new Map(
-  [...PLATFORM_TERRAFORM.flat(), OTHER_MACHINES].flatMap((model) => model.types.split(/\s+/).map((type) => [type, model] as const)),
+const modelsByType = lazy(
+  (): ReadonlyMap<string, ResourceModel> =>
+    new Map(
+      [...registered('platformTerraform').flat(), OTHER_MACHINES].flatMap((model) =>
+        model.types.split(/\s+/).map((type) => [type, model] as const),
+      ),
+    ),
 );
 
 /** The types of other pools, machines and clusters, and of the resources that wrap any of them. */
@@ -25,7 +31,10 @@ const WRAPPED_NODES = /\/(?:managedClusters|virtualMachine)|Node(?:Pool|Class)\b
 const ACTS_WHEN_CREATED =
   /^action\.|^(?:helm|kubernetes|kubectl)_|^(?:null_resource|terraform_data)$|_(?:addon|action|command|invocation|apply|power\w*|instance_state|autoscaling_schedule|ssm_association|extension)$/;
 
-export const clusterOf = ({ type, before, after }: ResourceChange): string | undefined => MODELS.get(type)?.clusterOf?.(before ?? after);
+export const clusterOf = ({ type, before, after }: ResourceChange): string | undefined =>
+  modelsByType()
+    .get(type)
+    ?.clusterOf?.(before ?? after);
 
 const refersToNode = (value: unknown, inventory: Inventory): boolean =>
   typeof value === 'string'
@@ -49,7 +58,7 @@ function readOther(change: ResourceChange, inventory: Inventory): Outcome {
 export function outcomeOf(change: ResourceChange, surroundings: Surroundings): ResourceOutcome {
   const { actions, type, forcedBy } = change;
   if (actions.length === 0) return { change };
-  const outcome = MODELS.get(type)?.read(change, surroundings) ?? readOther(change, surroundings.inventory);
+  const outcome = modelsByType().get(type)?.read(change, surroundings) ?? readOther(change, surroundings.inventory);
   const { steps = [], problems = [] } = outcome;
   if (forcedBy === undefined || steps.length + problems.length === 0) return { ...outcome, change };
   const order = actions[0] === 'delete' ? 'deleted before its replacement is created' : 'deleted after its replacement is created';
@@ -63,7 +72,7 @@ export const problemsOf = ({ change, problems = [] }: ResourceOutcome): RunbookP
 export function describeUnread(
   outcomes: readonly ResourceOutcome[],
 ): { readonly text: string; readonly first: ResourceChange } | undefined {
-  const others = outcomes.filter(({ change, unread }) => unread && (unread.length > 0 || !MODELS.has(change.type)));
+  const others = outcomes.filter(({ change, unread }) => unread && (unread.length > 0 || !modelsByType().has(change.type)));
   const names = others.map(({ change, unread = [] }) => (unread.length > 0 ? `${change.type} (${firstOf(unread, 3)})` : change.type));
   return others[0] && { text: `the changes to ${firstOf([...new Set(names)], 5)}`, first: others[0].change };
 }

@@ -1,4 +1,5 @@
-import { OS_NAMES } from '../../kubernetes/platforms/names.js';
+import { osNames } from '../../kubernetes/platforms/names.js';
+import { lazy } from '../../model/memoize.js';
 import { type Filter, giveUp, joinLines, splitLines, knownArguments, expressionsOf } from './evaluation.js';
 import { UNKNOWN_FIELD } from './fields.js';
 import { fromBasic, regexFor } from './patterns.js';
@@ -6,7 +7,7 @@ import { escapeRegex, regexWith } from '../../model/regex.js';
 
 /** What a table of nodes may show in a cell that is unknown. */
 const VERSION = /v\d+\\?\.\d|(?<![\d.])1\\?\.\d\d(?!\d)/;
-const NODE_INFO = regexWith('i')`ubuntu|debian|${OS_NAMES}|flatcar|coreos|linux|containerd|docker|cri-o`;
+const nodeInfoPattern = lazy(() => regexWith('i')`ubuntu|debian|${osNames()}|flatcar|coreos|linux|containerd|docker|cri-o`);
 
 /** The matching lines and those around them. `--` separates groups. */
 function withContext(lines: readonly string[], hits: readonly number[], before: number, after: number): string[] {
@@ -40,7 +41,7 @@ export const grep: Filter = (args, input, spend) => {
   const hits = [...all.keys()]
     .filter((index) => matchesIn(all[index]!).length > 0 !== options.has('v'))
     .slice(0, Number(options.value('m') ?? Infinity));
-  if (hits.length === (options.has('v') ? all.length : 0) && NODE_INFO.test(any) && /\uFDD1\s+\uFDD0/.test(input)) giveUp();
+  if (hits.length === (options.has('v') ? all.length : 0) && nodeInfoPattern().test(any) && /\uFDD1\s+\uFDD0/.test(input)) giveUp();
   const lines = options.has('A', 'B')
     ? withContext(all, hits, Number(options.value('B') ?? 0), Number(options.value('A') ?? 0))
     : hits.map((index) => all[index]!);

@@ -1,5 +1,6 @@
 import { splitEndpoint } from '../../kubernetes/dependencies/address-index.js';
 import { apiPathOf } from '../../kubernetes/dependencies/api-endpoints.js';
+import { registered } from '../../model/registry.js';
 import { leavesStaleMembers } from '../../kubernetes/stale-etcd-members.js';
 import { endpointNode } from '../../kubernetes/api-endpoint.js';
 import { list } from '../../model/list.js';
@@ -10,7 +11,6 @@ import { hasUnknownMembers } from '../../model/unknown-members.js';
 import { compareVersions, parseVersion, defectStatus } from '../../kubernetes/versions.js';
 import { FIXES } from '../../kubernetes/versions/defects.js';
 import { identified, type Worded } from '../../model/wording.js';
-import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { isDirectApiPath } from '../nodes/population.js';
 import type { Batch } from '../plan/batches.js';
 import type { World } from '../engine/world.js';
@@ -45,7 +45,7 @@ export function joinFailureReason(world: World, step: ActionStep, batch: Batch):
   const down = world.etcd.out().filter((host) => !hosts.includes(host));
   if (down.length === 0) return undefined;
   const refuses =
-    DEFAULT_PLATFORM.setupTool!.joinRefusal((id) => defectStatus(FIXES[id], inventory.kubernetesVersion) === 'affected') ??
+    registered('defaultPlatform').setupTool!.joinRefusal((id) => defectStatus(FIXES[id], inventory.kubernetesVersion) === 'affected') ??
     (defectStatus(FIXES.etcdAddRefused, inventory.etcd?.version) === 'affected'
       ? `etcd ${inventory.etcd!.version} rejects new members`
       : undefined);

@@ -3,11 +3,11 @@ import { vendorsDeployedAs } from '../../kubernetes/balancers/vendors.js';
 import { apiEndpointsOf } from '../../kubernetes/dependencies/api-endpoints.js';
 import { hostKey } from '../../kubernetes/dependencies/ip-range.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { lazy, memoize } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
 import type { VirtualIp } from '../../model/virtual-ip.js';
 
-const PROXY = regexWith('i')`proxy|envoy|${vendorsDeployedAs('proxy')}`;
+const proxyPattern = lazy(() => regexWith('i')`proxy|envoy|${vendorsDeployedAs('proxy')}`);
 
 /** The default of kube-apiserver's `--secure-port`. */
 const SECURE_PORT = 6443;
@@ -32,7 +32,7 @@ function isDirect(inventory: Inventory, { address, instances }: VirtualIp): bool
   const hasProxy = inventory.loadBalancers.some(
     (one) => (one.vendor !== undefined || one.members !== undefined) && hostKey(one.address ?? address) === hostKey(address),
   );
-  if (hasProxy || checks.some(({ name }) => PROXY.test(name))) return false;
+  if (hasProxy || checks.some(({ name }) => proxyPattern().test(name))) return false;
   const used = apiEndpointsOf(inventory).flatMap(({ host, port }) => (hostKey(host) === hostKey(address) ? (port ?? []) : []));
   return (used.length > 0 ? used : checks.map(({ port }) => port)).includes(apiPortOf(inventory));
 }

@@ -1,4 +1,5 @@
 import type { LoadBalancer } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import type { Cause } from '../../model/timeline.js';
 import { vendorsDeployedAs, balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
 import type { Choices } from '../engine/choices.js';
@@ -13,7 +14,7 @@ import type { HaInstances } from './balancers.js';
  * Products that float a virtual IP, usually between the control-plane nodes: kube-vip's static pods, and keepalived as in "Options for
  * Software Load Balancing" (kubernetes/kubeadm `docs/ha-considerations.md`).
  */
-const FLOATING: ReadonlySet<string> = new Set(vendorsDeployedAs('pod', 'vrrp'));
+const virtualIpVendors = lazy((): ReadonlySet<string> => new Set(vendorsDeployedAs('pod', 'vrrp')));
 
 /** The hosts of a balancer: those declared, or else the members of a floating IP. `assumed` means that the holder is unknown. */
 export function haInstanceHosts(
@@ -24,7 +25,7 @@ export function haInstanceHosts(
   const serves = (host: string) => members.includes(host);
   if (balancer.hosts !== undefined && (balancerTraitsOf(balancer).spreads || members.length === 0 || balancer.hosts.some(serves)))
     return { hosts: balancer.hosts, assumed: false };
-  const floats = FLOATING.has(balancer.vendor ?? '');
+  const floats = virtualIpVendors().has(balancer.vendor ?? '');
   return { hosts: floats ? members : [], assumed: floats && members.length > 0 };
 }
 

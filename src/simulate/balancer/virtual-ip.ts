@@ -1,7 +1,8 @@
 import { range } from '../../model/duration.js';
 import type { LoadBalancer } from '../../model/inventory.js';
+import { lazy } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
-import { BALANCER_SERVICES, balancerTraitsOf, runsAs, VRRP_VENDOR } from '../../kubernetes/balancers/vendors.js';
+import { balancerServices, balancerTraitsOf, runsAs, vrrpVendor } from '../../kubernetes/balancers/vendors.js';
 import type { Choices } from '../engine/choices.js';
 import type { HostStop } from '../nodes/machines.js';
 import { TRACK_SCRIPT_FAILOVER, STANDBY_TAKEOVER } from '../engine/timing.js';
@@ -13,13 +14,13 @@ const FIND_HOLDER = 'ip -br address, on each control-plane node: look for the vi
  * Products that usually get their address from VRRP, where the host with the highest priority reclaims it unless `nopreempt` is set
  * (keepalived.conf(5)).
  */
-const BY_VRRP: ReadonlySet<string> = new Set(BALANCER_SERVICES);
+const vrrpServices = lazy((): ReadonlySet<string> => new Set(balancerServices()));
 
 /** Whether the first host reclaims the virtual IP when it returns. */
 export const reclaimsAddress = ({ name, takesBack: given, hosts, vendor, at }: LoadBalancer, choices: Choices): boolean =>
   given ??
   (hosts !== undefined &&
-    BY_VRRP.has(vendor ?? '') &&
+    vrrpServices().has(vendor ?? '') &&
     choices.fact({
       key: `takes back ${name}`,
       options: ['it does', 'it does not'],
@@ -29,7 +30,7 @@ export const reclaimsAddress = ({ name, takesBack: given, hosts, vendor, at }: L
         `${hosts[0]} does not reclaim the virtual IP of ${name} when it returns`,
       ],
       place: placeOf({ at }, 'hosts'),
-      collect: VRRP_VENDOR.preemptionCommand!,
+      collect: vrrpVendor().preemptionCommand!,
     }) === 0);
 
 /** The index of the host that holds the virtual IP at the start of the plan. */
@@ -75,7 +76,8 @@ export function nextHolder(balancer: LoadBalancer, candidates: readonly string[]
 export const stopsOnlyProxy = ({ process }: HostStop): boolean => process !== undefined && runsAs(process) !== 'vrrp';
 
 /** VRRP notices when keepalived stops, but it needs a health check to notice when the balancer's process does. */
-export const needsVrrpCheck = ({ vendor }: LoadBalancer, stop: HostStop): boolean => stopsOnlyProxy(stop) && BY_VRRP.has(vendor ?? '');
+export const needsVrrpCheck = ({ vendor }: LoadBalancer, stop: HostStop): boolean =>
+  stopsOnlyProxy(stop) && vrrpServices().has(vendor ?? '');
 
 /** Without such a check, the virtual IP stays on the host whose process has stopped. */
 export const keepsAddress = ({ addressStays }: LoadBalancer, stop: HostStop): boolean => addressStays === true && stopsOnlyProxy(stop);

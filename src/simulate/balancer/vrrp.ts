@@ -1,5 +1,5 @@
 /** The VRRP election for a virtual IP with no proxy behind it. The address works while its holder's API server serves. */
-import { VRRP_VENDOR } from '../../kubernetes/balancers/vendors.js';
+import { vrrpVendor } from '../../kubernetes/balancers/vendors.js';
 import { milliseconds } from '../../model/duration.js';
 import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
@@ -121,7 +121,7 @@ export function createVrrp(
     const event = holder ? `${holder.host} takes over the virtual IP ${address}` : `no host can hold the virtual IP ${address}`;
     const last = previous ?? routers[0]!;
     const stop = last.stop
-      ? [{ at: last.stop.at, event: `${VRRP_VENDOR.name} on ${last.host} stops`, nodes: [last.host], place: last.stop.place }]
+      ? [{ at: last.stop.at, event: `${vrrpVendor().name} on ${last.host} stops`, nodes: [last.host], place: last.stop.place }]
       : [];
     return [...(last.state === 'stopped' ? stop : stopCause(machines, last.host)), { at: clock.now, event, place: placeOf(last.instance) }];
   }

@@ -1,6 +1,7 @@
 /** Pods get no network while a CNI that needs the API for each pod has lost its own endpoint. */
 import { cniAgentsOf, hostNetworkWorkloads } from '../../kubernetes/dependencies/extractors/cni.js';
-import { NETWORK_PLUGINS } from '../../kubernetes/network-plugins.js';
+import { networkPlugins } from '../../kubernetes/network-plugins.js';
+import { lazy } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
 import { isSeparate } from '../balancer/own-endpoints.js';
 import type { Rotation } from '../balancer/rotation.js';
@@ -9,11 +10,15 @@ import type { Population } from '../nodes/population.js';
 import type { Dependency } from './dependency.js';
 
 /** https://github.com/rancher/rancher/issues/13706 for Calico, https://github.com/AMD-AGI/Primus-SaFE/issues/704 for Cilium. */
-const NEEDS_API = NETWORK_PLUGINS.filter(({ name }) => name === 'calico' || name === 'cilium').flatMap(({ agents }) => agents);
+const agentsNeedingApi = lazy(() =>
+  networkPlugins()
+    .filter(({ name }) => name === 'calico' || name === 'cilium')
+    .flatMap(({ agents }) => agents),
+);
 
 export function cniEndpoints({ inventory, endpoints }: Population, rotation: Rotation, machines: Machines): Dependency[] {
   const needsApi = (client: string): boolean =>
-    cniAgentsOf(inventory).some((agent) => qualifiedName(agent) === client && NEEDS_API.includes(agent.name));
+    cniAgentsOf(inventory).some((agent) => qualifiedName(agent) === client && agentsNeedingApi().includes(agent.name));
   return endpoints
     .filter(({ role, client }) => role === 'cni' && needsApi(client))
     .map(({ name, place }): Dependency => {

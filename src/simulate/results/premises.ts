@@ -1,5 +1,5 @@
+import { registered } from '../../model/registry.js';
 import { describeDurationRange, describeDuration, type Range, range, formatDuration } from '../../model/duration.js';
-import { DEFAULT_PLATFORM } from '../../registry/platforms.js';
 import { directVirtualIpAt } from '../balancer/direct-virtual-ips.js';
 import { describeOwnEndpoints } from '../balancer/endpoint-premises.js';
 import { endpointNode } from '../../kubernetes/api-endpoint.js';
@@ -171,7 +171,7 @@ function lameduck(inventory: Inventory): Assumption[] {
       fact: 'dns.lameduck',
       isNoun: true,
       assumed: formatDuration(time),
-      why: DEFAULT_PLATFORM.title,
+      why: registered('defaultPlatform').title,
       place: placeOf(given, 'lameduck'),
       explored: false,
       byDefault: true,

@@ -14,7 +14,7 @@ import { conflictingHostPort } from '../../kubernetes/host-ports.js';
 import { memoize } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
-import { DNS_NAMES, DNS_NAMESPACES, runsOnEveryNode } from '../../kubernetes/platforms/cluster-dns.js';
+import { dnsNames, dnsNamespaces, runsOnEveryNode } from '../../kubernetes/platforms/cluster-dns.js';
 import { defaultToleration } from '../nodes/eviction-policy.js';
 import { POD_GRACE } from '../engine/timing.js';
 
@@ -162,7 +162,7 @@ export const dnsFacts = memoize((inventory: Inventory): WorkloadFacts | undefine
 /** Whether a reference in a step has a name, and if any a namespace, that some platform gives its DNS workload. */
 function hasDnsName(reference: string): boolean {
   const [, namespace = 'kube-system', name = ''] = /^(?:([a-z]+-[a-z-]+)\/)?(?:[A-Za-z]+\/)?([^/]+)$/.exec(reference) ?? [];
-  return DNS_NAMESPACES.has(namespace) && DNS_NAMES.has(name);
+  return dnsNamespaces().has(namespace) && dnsNames().has(name);
 }
 
 /** kubeadm's number of DNS pods (kubernetes `cmd/kubeadm/app/phases/addons/dns/manifests.go`). */

@@ -1,4 +1,4 @@
-import { UNSEAL_METHODS } from '../../kubernetes/addons/installations.js';
+import { unsealMethods } from '../../kubernetes/addons/installations.js';
 import { cached } from '../../model/cached.js';
 import { countBy } from '../../model/group-by.js';
 import type { Cause } from '../../model/timeline.js';
@@ -86,7 +86,9 @@ const needsUnsealing = ({ choices }: RunContext, { facts: { unsealedBy, key, lab
       what: `whether ${label} unseals itself after each start`,
       clauses: [`${label} unseals itself after each start`, `${label} does not unseal itself after each start`],
       place: unsealedAt,
-      collect: UNSEAL_METHODS.map(({ statusCommand }) => statusCommand).join(' || '),
+      collect: unsealMethods()
+        .map(({ statusCommand }) => statusCommand)
+        .join(' || '),
     }) === 1);
 
 export function createPodStarts(run: RunContext): PodStarts {

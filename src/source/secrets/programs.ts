@@ -1,14 +1,17 @@
 /** Credentials that a program takes as a short option, as an operand or on its standard input. */
+import { lazy } from '../../model/memoize.js';
+import { regex } from '../../model/regex.js';
+import { fromSubjects } from '../../model/registry.js';
 import type { Span } from '../source.js';
 import { isOrdinary, valueAt, withoutHost } from './values.js';
 
-const GAP = String.raw`(?:[ \t]|\\\r?\n)+`;
+export const GAP = String.raw`(?:[ \t]|\\\r?\n)+`;
 /** Further arguments of the same command. */
 const ARGUMENTS = String.raw`(?:[^\n;|&\\]|\\\r?\n|\\.){0,400}?`;
 const OPERAND = String.raw`${GAP}[^\s;|&]+`;
 
 /** Matches up to the value of an option. */
-const option = (programs: string, letters: string, gap = `(?:${GAP}|=)?`): string =>
+export const option = (programs: string, letters: string, gap = `(?:${GAP}|=)?`): string =>
   String.raw`(?:${programs})\b${ARGUMENTS}(?<=\s)-(?:${letters})${gap}`;
 
 /** What precedes a credential. Long options are recognized by their names. A wrong entry masks too much, and changes no result. */
@@ -26,27 +29,28 @@ const PREFIXES = [
   option('snmp(?:get|set|walk|bulkwalk|trap)', 'X'),
   option('plink|pscp', 'pw', GAP),
   option('sqlcmd|unzip|zip', 'P'),
-  option(`(?:k3s|rke2)${GAP}(?:server|agent)`, 't', GAP),
   option('curl', 'b', GAP),
   option(`openssl${GAP}enc`, '[kK]', GAP),
   `mc${GAP}alias${GAP}set${OPERAND}${OPERAND}${OPERAND}${GAP}`,
   String.raw`lftp${ARGUMENTS}\s-u${GAP}[^\s,]+,`,
   String.raw`(?:smbclient|rpcclient)${ARGUMENTS}(?:-U|--user)(?:${GAP}|=)?["']?[^\s%]+%`,
   String.raw`openssl${ARGUMENTS}\spass:`,
-  `(?:vault|bao)${GAP}(?:login|(?:operator${GAP})?unseal)${GAP}(?!-)`,
   `rabbitmqctl${GAP}(?:add_user|change_password)${OPERAND}${GAP}`,
   String.raw`htpasswd${GAP}-[a-mo-zA-Z]*b[a-mo-zA-Z]*${OPERAND}${OPERAND}${GAP}`,
   `SMCIPMITool${OPERAND}${OPERAND}${GAP}`,
   String.raw`user${GAP}set${GAP}password${GAP}\d+${GAP}`,
   String.raw`(?:IDENTIFIED BY|identified by)${GAP}(?=\\?["'])`,
   String.raw`from-literal(?:=|${GAP})["']?[\w.-]+=(?<=\bsecret\b[^;|&]{0,600})`,
-].map((prefix) => new RegExp(String.raw`\b${prefix}`, 'g'));
+];
+const prefixPatterns = lazy(() =>
+  [...PREFIXES, ...fromSubjects(({ credentialPrefix }) => credentialPrefix)].map((prefix) => new RegExp(String.raw`\b${prefix}`, 'g')),
+);
 
 /** `-u NAME:PASSWORD`, as curl, etcdctl and skopeo take it. */
 const USER_AND_PASSWORD =
   /\s(?:-[a-zA-Z]{0,4}u|--(?:proxy-)?user|--(?:src-|dest-)?creds)(?:[ \t]+|=)?(["']?)(?!system:)[^\s:"'=]{1,100}:(?!\/\/|\d{1,5}\s)/g;
 /** In any program, `-p` beside a user name is a password unless it looks like something else. */
-const BESIDE_USER = new RegExp(String.raw`\s(?:-[uUl]|--user(?:name)?)[ =]${ARGUMENTS}\s-[pP]${GAP}`, 'g');
+const PASSWORD_AFTER_USER = new RegExp(String.raw`\s(?:-[uUl]|--user(?:name)?)[ =]${ARGUMENTS}\s-[pP]${GAP}`, 'g');
 
 const SECRET_PATCH = /\bpatch secrets?\b[^\n]{0,400}?"(?:stringData|data)\\?" ?: ?(\{[^}\n]{0,4000})/g;
 
@@ -56,7 +60,7 @@ export function* optionValues(text: string): Generator<Span> {
       const value = valueAt(text, match.index + match[0].length - match[1]!.length + key.index + key[0].length);
       if (value?.isQuoted) yield value;
     }
-  for (const prefix of PREFIXES)
+  for (const prefix of prefixPatterns())
     for (const match of text.matchAll(prefix)) {
       const value = valueAt(text, match.index + match[0].length);
       if (value && (value.isQuoted || text[value.start] !== '-')) yield value;
@@ -66,19 +70,19 @@ export function* optionValues(text: string): Generator<Span> {
     const value = valueAt(text, match[1] ? match.index + match[0].indexOf(match[1]) : start);
     if (value) yield withoutHost(text, { start: Math.max(start, value.start), end: value.end });
   }
-  for (const match of text.matchAll(BESIDE_USER)) {
+  for (const match of text.matchAll(PASSWORD_AFTER_USER)) {
     const value = valueAt(text, match.index + match[0].length);
     if (value && !isOrdinary(text.slice(value.start, value.end)) && !/^[-{[]/.test(text[value.start]!)) yield value;
   }
 }
 
 /** Programs that read a password from their standard input. */
-const PROMPT =
-  /\b(?:ch|smb)?passwd\b(?<!\/passwd)|\bkinit\b|\bcryptsetup\b|--pass(?:word|phrase)-(?:stdin|fd)\b|--with-token\b|\bvault login -/;
+const PROMPT = /\b(?:ch|smb)?passwd\b(?<!\/passwd)|\bkinit\b|\bcryptsetup\b|--pass(?:word|phrase)-(?:stdin|fd)\b|--with-token\b/;
+const promptPattern = lazy(() => regex`${[PROMPT, ...fromSubjects(({ credentialPrompt }) => credentialPrompt)]}`);
 /** It passes the lines after the first on to its command. */
 const SUDO = /\bsudo(?:[ \t]+-\w+){0,5}?[ \t]+(?:-[a-zA-Z]*S|--stdin)/;
 
-export const readsPassword = (command: string): boolean => PROMPT.test(command) || SUDO.test(command);
+export const readsPassword = (command: string): boolean => promptPattern().test(command) || SUDO.test(command);
 
 const PIPED = /\b(?:echo(?:[ \t]+-[neE]+)?|printf(?:[ \t]+["']?%s(?:\\n)?["']?)?|yes)[ \t]+|<<<[ \t]*/g;
 const HERE_DOCUMENT = /(?<!<)<<-?[ \t]*["']?(\w+)["']?[^\n]{0,400}\n/g;
@@ -98,7 +102,7 @@ function* answers(text: string, { start, end }: Span, command: string): Generato
   for (const line of text.slice(start, end).matchAll(/(?<=^|\n|\\[nr])[ \t]*((?:(?!\\[nr])[^\r\n])+)/g)) {
     const to = start + line.index + line[0].length;
     yield { start: to - line[1]!.length + (command.includes('chpasswd') ? line[1]!.indexOf(':') + 1 : 0), end: to };
-    if (!PROMPT.test(command)) return;
+    if (!promptPattern().test(command)) return;
   }
 }
 

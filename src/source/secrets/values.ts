@@ -1,4 +1,7 @@
 /** Where a value ends, and what its characters say about it. */
+import { lazy } from '../../model/memoize.js';
+import { regex } from '../../model/regex.js';
+import { fromSubjects } from '../../model/registry.js';
 import type { Span } from '../source.js';
 
 /** Our own limit, which keeps the search linear in a text with unclosed quotes. */
@@ -61,11 +64,14 @@ export const isInert = (value: string): boolean =>
 /** Versions, addresses, ports, durations and sizes. */
 const QUANTITY = /^(?:v?\d+(?:\.\d+)+(?:[-+:/][\w.+-]*)?|\d{1,5}(?::\d+)?(?:[a-z]{1,3}|[KMGT]i?B?|%)?|(?:\d+[hms])+)$/;
 /** Words, and names such as `kube-system`, `cp-1`, `deploy/web` and `site.yml`. */
-const WORDS = /^(?:[A-Z]?[a-z]+|[A-Z]+|k[038]s|rke2)(?:[-_./ ](?:[A-Z]?[a-z]+|[A-Z]+|k[038]s|rke2|\d{1,3}))*$/;
+const wordsPattern = lazy(() => {
+  const word = regex`[A-Z]?[a-z]+|[A-Z]+|k8s|${fromSubjects(({ name }) => /^[a-z]+\d[a-z]*$/.exec(name)?.[0])}`;
+  return regex`^${word}(?:[-_./ ](?:${word}|\d{1,3}))*$`;
+});
 
 /** Whether a value could as well be ordinary text. Such a value is masked only where its position shows that it is a credential. */
 export const isOrdinary = (value: string): boolean =>
-  value.length < 5 || (value.length < 200 && (QUANTITY.test(value) || WORDS.test(value) || !/[A-Za-z\d]/.test(value)));
+  value.length < 5 || (value.length < 200 && (QUANTITY.test(value) || wordsPattern().test(value) || !/[A-Za-z\d]/.test(value)));
 
 /** Whether a value looks like a password or a key even without a name. */
 export const looksGenerated = (value: string): boolean =>

@@ -1,7 +1,7 @@
 /** A wrapper means the same in a script and in a `run` step. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { WRAPPERS } from '../../../src/runbooks/commands/programs/wrappers.js';
+import { wrappers } from '../../../src/runbooks/commands/programs/wrappers.js';
 import { outline } from '../shell-outline.js';
 import { readSteps, run } from './helpers.js';
 
@@ -42,7 +42,7 @@ const commandsOf = (names, calls, node) =>
   names.split(' ').flatMap((name) => calls.map((call) => `${name} ${call.replace('%', 'kubectl drain NODE').replace('NODE', node)}`));
 
 test('every wrapper is followed in plans and in scripts', () => {
-  assert.equal([...Object.keys(CALLS), GNU].join(' ').split(' ').sort(), Object.keys(WRAPPERS).join(' ').split(' ').sort());
+  assert.equal([...Object.keys(CALLS), GNU].join(' ').split(' ').sort(), Object.keys(wrappers()).join(' ').split(' ').sort());
   for (const [names, calls] of Object.entries(CALLS)) {
     for (const command of commandsOf(names, calls, 'worker-1')) assert.is(outline(command), 'drain worker-1', command);
     for (const command of commandsOf(names, calls, 'w-1')) assert.equal(readSteps(run(command)).lines, ['drain w-1'], command);

@@ -1,12 +1,12 @@
 /** The fields that still hold a retired address: variables, arguments, ConfigMaps, volume sources, kubeconfigs and balancer members. */
 import { runsAs } from '../../../kubernetes/balancers/vendors.js';
 import { apiEndpointsOf, JOINING_NODE } from '../../../kubernetes/dependencies/api-endpoints.js';
+import { registered } from '../../../model/registry.js';
 import type { Edge } from '../../../model/edge.js';
 import { addressId, nameOfEntity } from '../../../kubernetes/dependencies/entity.js';
 import { edgesOf } from '../../../kubernetes/dependencies/graph.js';
 import { groupBy } from '../../../model/group-by.js';
 import { placeOf } from '../../../model/place.js';
-import { DEFAULT_PLATFORM } from '../../../registry/platforms.js';
 import { nodeOfMember } from '../api-path.js';
 import { changesName, type Retirement, type Retirements, type StaleReference } from './retirements.js';
 
@@ -34,7 +34,7 @@ export function staleAddresses(retirements: Retirements): StaleReference[] {
       const when = (['run', 'start', 'stop'] as const).find((one) => stale.some((use) => use.when === one)) ?? 'run';
       return [
         {
-          by: from === JOINING_NODE ? DEFAULT_PLATFORM.name : from.replace(/^Component /, ''),
+          by: from === JOINING_NODE ? registered('defaultPlatform').name : from.replace(/^Component /, ''),
           via: [...new Set(stale.map(({ via }) => via))].join(', '),
           names: [...new Set(stale.map(({ to }) => nameOfEntity(to).name))],
           evidence: stale.map((use) => ({ place: use.place, label: `still names ${retirementOf(use)!.name}` })),

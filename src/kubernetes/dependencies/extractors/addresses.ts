@@ -1,5 +1,5 @@
 /** Addresses and Service names that occur in variables, arguments, ConfigMaps, annotations and volume sources. */
-import { POD_VENDORS } from '../../balancers/vendors.js';
+import { podVendors } from '../../balancers/vendors.js';
 import type { Mention } from '../../../model/cluster-object.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { holdersOf, resolveAddress, serviceAtNodePort, serviceNamed } from '../address-index.js';
@@ -58,7 +58,7 @@ function holderEdges(inventory: Inventory, known: Inventory, mention: UsedMentio
   const holders = holdersOf(known, host);
   const viaNodePort = nodePortOf ? [{ ...edge, to: nodePortOf, port: portAtNodePort(known, nodePortOf, mention.port) }] : [];
   const isOwn = holders.some(({ id }) => id === from || (object.node !== undefined && id === nodeId(object.node)));
-  const isAnnouncer = POD_VENDORS.some(
+  const isAnnouncer = podVendors().some(
     (pod) => object.name.includes(pod) && holders.some(({ id }) => id.startsWith(`LoadBalancer ${pod}`)),
   );
   if (isOwn || isAnnouncer || (holders.length === 0 && form !== 'server')) return viaNodePort;

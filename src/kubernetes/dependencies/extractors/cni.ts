@@ -3,7 +3,7 @@ import type { Inventory, Workload } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { qualifiedName } from '../../../model/resource.js';
-import { NETWORK_PLUGINS } from '../../network-plugins.js';
+import { networkPlugins } from '../../network-plugins.js';
 import { usesHostNetwork } from '../../pod-templates.js';
 import type { Edge, Need } from '../../../model/edge.js';
 import { workloadId } from '../entity.js';
@@ -17,7 +17,7 @@ const CONTROLLERS: readonly { readonly agent: string; readonly controller: strin
 ];
 
 export const cniAgentsOf = memoize(({ workloads }: Inventory): readonly Workload[] =>
-  workloads.filter(({ kind, name }) => kind === 'DaemonSet' && NETWORK_PLUGINS.some(({ agents }) => agents.includes(name))),
+  workloads.filter(({ kind, name }) => kind === 'DaemonSet' && networkPlugins().some(({ agents }) => agents.includes(name))),
 );
 
 /** The keys of the workloads that start without a pod network. */

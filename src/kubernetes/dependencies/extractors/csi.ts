@@ -1,6 +1,7 @@
 /** A CSI volume moves to another node only while its driver's attacher runs: https://github.com/kubernetes-csi/external-attacher */
 import { groupBy } from '../../../model/group-by.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
+import { lazy } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { qualifiedName, type ResourceRequest, resourcesOf } from '../../../model/resource.js';
 import { textAt } from '../../../model/values.js';
@@ -16,11 +17,11 @@ const driverOf = (volume: unknown): string => textAt(volume, 'spec.csi.driver') 
 export const CSI_VOLUMES: ResourceRequest = { group: '', kind: 'PersistentVolume', paths: [], when: (volume) => driverOf(volume) !== '' };
 
 const ATTACHER = /csi-attacher|external-attacher/;
-const GENERIC_LABELS = new Set(['csi', 'driver', ...fromAddons(({ csiDriverPrefix }) => csiDriverPrefix)]);
+const genericLabels = lazy(() => new Set(['csi', 'driver', ...fromAddons(({ csiDriverPrefix }) => csiDriverPrefix)]));
 
 /** No field links a driver to its controller. Its first specific label does, such as `ebs` in `ebs.csi.aws.com`. */
 function serves(controller: Workload, driver: string): boolean {
-  const word = driver.split('.').find((label) => !GENERIC_LABELS.has(label) && !isSystemNamespace(label));
+  const word = driver.split('.').find((label) => !genericLabels().has(label) && !isSystemNamespace(label));
   return !!word && [qualifiedName(controller), ...(controller.images ?? [])].some((text) => text.includes(word));
 }
 

@@ -1,11 +1,12 @@
 import { type FieldMap, pickFields } from '../../../kubernetes/kept-fields.js';
+import { lazy } from '../../../model/memoize.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
-import { METADATA_WITH_WRITERS } from '../../../read/kubectl/allow-lists/metadata.js';
+import { metadataWithWriters } from '../../../read/kubectl/allow-lists/metadata.js';
 import { hasProgramSettings } from '../../../read/kubectl/allow-lists/pod-spec.js';
 import { TERMINAL_PHASES } from '../../../model/inventory.js';
 import { STORED_MENTIONS } from '../../../read/kubectl/references/mentions.js';
 import { isHistory } from '../../../read/kubectl/references/workload-state.js';
-import { RESOURCES } from '../../../collect/resources.js';
+import { collectedResources } from '../../../collect/resources.js';
 import { mergeFields } from '../../../collect/requests.js';
 
 /** The kinds that make a dump large. Objects of other kinds are kept whole. */
@@ -13,13 +14,16 @@ const TRIMMED = new Set('Node Pod Deployment DaemonSet StatefulSet ReplicaSet Se
 const METADATA_ONLY = ['Event', 'Secret', 'ControllerRevision'];
 const BUILT_IN = /^(?:(?:apps|discovery\.k8s\.io|events\.k8s\.io)\/)?v1$/;
 
-const HEADER: FieldMap = { apiVersion: true, kind: true, metadata: METADATA_WITH_WRITERS, [STORED_MENTIONS]: true };
-const FIELDS: ReadonlyMap<string, FieldMap> = new Map([
-  ...RESOURCES.filter(({ kind, name }) => TRIMMED.has(kind) && /^\w+(?:\.apps|\.discovery\.k8s\.io)?$/.test(name)).map(
-    ({ kind, fields }) => [kind, mergeFields(HEADER, fields ?? {})] as const,
-  ),
-  ...METADATA_ONLY.map((kind) => [kind, HEADER] as const),
-]);
+const headerFields = lazy((): FieldMap => ({ apiVersion: true, kind: true, metadata: metadataWithWriters(), [STORED_MENTIONS]: true }));
+const fieldsByKind = lazy(
+  (): ReadonlyMap<string, FieldMap> =>
+    new Map([
+      ...collectedResources()
+        .filter(({ kind, name }) => TRIMMED.has(kind) && /^\w+(?:\.apps|\.discovery\.k8s\.io)?$/.test(name))
+        .map(({ kind, fields }) => [kind, mergeFields(headerFields(), fields ?? {})] as const),
+      ...METADATA_ONLY.map((kind) => [kind, headerFields()] as const),
+    ]),
+);
 
 const podOf = (object: Json): Record<string, unknown> => recordOf(recordOf(object.spec).template ?? object);
 const podSpecOf = (object: Json): Record<string, unknown> => recordOf(podOf(object).spec);
@@ -73,7 +77,7 @@ export function createTrimmer(): (object: Json, listKind: string, isSnapshot?: b
   return (object, listKind, isSnapshot) => {
     const kind = stringOf(object.kind ?? listKind);
     // A snapshot is already trimmed, and has fields that only the gate reads.
-    const fields = !isSnapshot && BUILT_IN.test(stringOf(object.apiVersion ?? 'v1')) ? FIELDS.get(kind) : undefined;
+    const fields = !isSnapshot && BUILT_IN.test(stringOf(object.apiVersion ?? 'v1')) ? fieldsByKind().get(kind) : undefined;
     const trimmed = fields ? pickFields(object, fields) : object;
     if (fields && isReadForReferences(object, kind, owners)) restoreValues(podOf(trimmed), podOf(object));
     else if (fields) restoreProgramSettings(podSpecOf(trimmed), podSpecOf(object));

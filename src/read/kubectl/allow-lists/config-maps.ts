@@ -1,6 +1,7 @@
 import { fromAddons } from '../../../kubernetes/addons/installations.js';
-import { PLATFORM_DNS } from '../../../kubernetes/platforms/cluster-dns.js';
+import { platformDns } from '../../../kubernetes/platforms/cluster-dns.js';
 import { fromPlatforms } from '../../../kubernetes/platforms/names.js';
+import { lazy } from '../../../model/memoize.js';
 import { openText } from '../../../source/open.js';
 import { type FieldMap, type Fields, pickFields, REDACTED, whole } from '../../../kubernetes/kept-fields.js';
 import { recordsOf, stringOf } from '../../../model/values.js';
@@ -67,19 +68,21 @@ function trimLine(line: string): string {
 }
 
 /** The keys that are kept of the collected ConfigMaps. */
-export const CONFIG_MAP_DATA: FieldMap = {
-  Corefile: trimCorefile,
-  ClusterConfiguration: CLUSTER_CONFIGURATION,
-  MasterConfiguration: CLUSTER_CONFIGURATION,
-  ClusterStatus: CLUSTER_CONFIGURATION,
-  config: KUBE_PROXY,
-  'config.conf': KUBE_PROXY,
-  kubeconfig: KUBECONFIG,
-  'kubeconfig.conf': KUBECONFIG,
-  kubelet: embedded(KUBELET),
-  'kube-proxy-replacement': true,
-  ...Object.assign({}, ...fromAddons(({ configMap }) => configMap?.data)),
-};
+export const configMapData = lazy(
+  (): FieldMap => ({
+    Corefile: trimCorefile,
+    ClusterConfiguration: CLUSTER_CONFIGURATION,
+    MasterConfiguration: CLUSTER_CONFIGURATION,
+    ClusterStatus: CLUSTER_CONFIGURATION,
+    config: KUBE_PROXY,
+    'config.conf': KUBE_PROXY,
+    kubeconfig: KUBECONFIG,
+    'kubeconfig.conf': KUBECONFIG,
+    kubelet: embedded(KUBELET),
+    'kube-proxy-replacement': true,
+    ...Object.assign({}, ...fromAddons(({ configMap }) => configMap?.data)),
+  }),
+);
 
 /** ConfigMaps are requested by name, so that the content of those of applications is never read. */
 export function configMapsFor(serverVersion: string): { readonly namespace: string; readonly name: string }[] {
@@ -101,6 +104,6 @@ export function configMapsFor(serverVersion: string): { readonly namespace: stri
     ...system.map((name) => ({ namespace: 'kube-system', name })),
     // Calico's own address of the API.
     ...['kube-system', 'tigera-operator'].map((namespace) => ({ namespace, name: 'kubernetes-services-endpoint' })),
-    ...PLATFORM_DNS.map(({ namespace, names }) => ({ namespace, name: names[0]! })),
+    ...platformDns().map(({ namespace, names }) => ({ namespace, name: names[0]! })),
   ];
 }

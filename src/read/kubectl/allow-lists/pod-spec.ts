@@ -1,5 +1,5 @@
-import { ADDONS } from '../../../kubernetes/addons/installations.js';
-import { BALANCER_PODS } from '../../../registry/balancers/pods.js';
+import { registered } from '../../../model/registry.js';
+import { lazy } from '../../../model/memoize.js';
 import { imageOf } from '../image.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 import { containerFlags } from './flags.js';
@@ -30,7 +30,7 @@ function leadingSleep(command: unknown): string[] | undefined {
 
 const CONTROL_PLANE = /^(?:kube-(?:apiserver|controller-manager|scheduler|proxy)|etcd|hyperkube)(?:-|$)/;
 
-const SUBJECTS = [...BALANCER_PODS, ...ADDONS];
+const subjects = lazy(() => [...registered('balancerPods'), ...registered('addons')]);
 
 /** Says in flags of one spelling whether a container elects a leader, and which of its mounts are a cache. */
 function roleFlags(container: Json): Json {
@@ -41,7 +41,9 @@ function roleFlags(container: Json): Json {
 /** Arguments and environment are dropped, except for the settings of programs that are simulated, and the `roleFlags`. */
 function programSettings(container: Json): Json {
   const image = imageOf(stringOf(container.image)).name;
-  const settings = SUBJECTS.map(({ containerSettings }) => containerSettings?.(container, image)).find(Boolean);
+  const settings = subjects()
+    .map(({ containerSettings }) => containerSettings?.(container, image))
+    .find(Boolean);
   if (settings) return settings;
   if (AWS_LOAD_BALANCER_CONTROLLER.test(stringOf(container.image)))
     return { args: [container.command, container.args].flat().flatMap((arg) => AWS_VPC_FLAG.exec(stringOf(arg))?.[0] ?? []) };

@@ -1,6 +1,7 @@
 /** Reduces a Kubernetes object to what the dependency graph needs. */
 import { entityId, entityKind, isCustomGroup } from '../../../kubernetes/dependencies/entity.js';
 import type { ClusterObject } from '../../../model/cluster-object.js';
+import { lazy } from '../../../model/memoize.js';
 import type { Place } from '../../../model/place.js';
 import type { Json } from '../../../model/values.js';
 import { toleranceOf } from '../owner-annotations.js';
@@ -10,18 +11,25 @@ import { ownerReferences, DEPENDS_ON } from './owners.js';
 import { isHistory, podDetails } from './workload-state.js';
 import { child, childAt, type Cursor, quietCursor, strings, text } from '../../../model/cursor.js';
 import type { Owner } from '../owner.js';
-import { KINDS } from '../kinds.js';
+import { builtInKinds } from '../kinds.js';
 
-const BY_KIND = new Map(KINDS.filter(({ details }) => details).map((one) => [entityKind(one.group, one.kind), one]));
+const byKind = lazy(
+  () =>
+    new Map(
+      builtInKinds()
+        .filter(({ details }) => details)
+        .map((one) => [entityKind(one.group, one.kind), one]),
+    ),
+);
 
 /** Whether more than the name of such objects is read. */
 export const hasDetails = (group: string, kind: string): boolean =>
-  (BY_KIND.get(entityKind(group, kind))?.details ?? nameOnly) !== nameOnly;
+  (byKind().get(entityKind(group, kind))?.details ?? nameOnly) !== nameOnly;
 
 /** Undefined for objects that nothing relies on, and for pods. Of a Secret, only the metadata is looked at. */
 export function clusterObjectOf(value: Json, group: string, plainKind: string, at: () => Place): ClusterObject | undefined {
   const kind = entityKind(group, plainKind);
-  const declared = BY_KIND.get(kind);
+  const declared = byKind().get(kind);
   const read = declared?.details ?? (isCustomGroup(group) ? nameOnly : undefined);
   const object = quietCursor(value);
   const metadata = read && child(object, 'metadata');

@@ -2,6 +2,7 @@
 import { entityId, entityKind } from '../../../kubernetes/dependencies/entity.js';
 import type { Reference } from '../../../model/cluster-object.js';
 import { findResult } from '../../../model/group-by.js';
+import { lazy } from '../../../model/memoize.js';
 import { token } from '../../../model/place.js';
 import { fromPlatforms } from '../../../kubernetes/platforms/names.js';
 import { groupOf } from '../objects.js';
@@ -33,7 +34,7 @@ const OWNER_LABELS: readonly (readonly [name: string, namespace: string | undefi
   ['argocd.argoproj.io/instance', undefined, ARGO_APPLICATION],
 ];
 
-const ADDON_FINDERS = fromPlatforms(({ findAddon }) => findAddon);
+const addonFinders = lazy(() => fromPlatforms(({ findAddon }) => findAddon));
 /** kubernetes/kubernetes `cluster/addons/addon-manager/README.md`. This label only suggests an add-on. */
 const ADDON_MODE = 'addonmanager.kubernetes.io/mode';
 
@@ -69,7 +70,7 @@ export function ownerReferences(metadata: Cursor, kind: string, namespace: strin
   // `helm template` writes these labels too, so the release may not exist.
   if (!release && manager === 'Helm' && instance && namespace !== undefined)
     found.push({ ...labelled(entityId('Release', namespace, text(labels, instance)!), instance), inferred: true });
-  const addon = findResult(ADDON_FINDERS, (find) => labels && find(labels.value, name));
+  const addon = findResult(addonFinders(), (find) => labels && find(labels.value, name));
   if (addon) found.push({ ...labelled(`Addon ${addon.name}`, addon.label), ...(addon.inferred && { inferred: true }) });
   if (!addon?.inferred && text(labels, ADDON_MODE)) found.push({ ...labelled(`Addon ${name}`, ADDON_MODE), inferred: true });
   return found;

@@ -1,7 +1,8 @@
 /** Built-in models of well-known Galaxy roles and playbooks, for projects that do not have them installed. */
+import { registered } from '../../../model/registry.js';
 import { findResult } from '../../../model/group-by.js';
+import { lazy } from '../../../model/memoize.js';
 import { lookUp } from '../../../model/values.js';
-import { PLATFORM_GALAXY } from '../../../registry/platforms/galaxy.js';
 import type { FileSpan } from '../../runbook.js';
 import type { Located } from '../documents.js';
 import { render } from '../jinja/evaluate.js';
@@ -11,7 +12,9 @@ import { report, type Run, type Scope, targetOf } from '../state.js';
 import { environmentOf, unknownConditions } from '../variables.js';
 import type { PlaybookModel, RoleModel } from './model.js';
 
-const ROLES: Readonly<Record<string, RoleModel>> = Object.assign({}, ...PLATFORM_GALAXY.map(({ roles }) => roles));
+const roleModels = lazy(
+  (): Readonly<Record<string, RoleModel>> => Object.assign({}, ...registered('platformGalaxy').map(({ roles }) => roles)),
+);
 /** Starts the folder of a modelled role, which no repository has. */
 const FOLDER = '<galaxy>/';
 
@@ -28,11 +31,11 @@ function noteModel(run: Run, { origin, omits }: Pick<PlaybookModel, 'origin' | '
 }
 
 export const modelledDefaults = (folder: string): Mapping | undefined =>
-  folder.startsWith(FOLDER) ? ROLES[folder.slice(FOLDER.length)]?.defaults : undefined;
+  folder.startsWith(FOLDER) ? roleModels()[folder.slice(FOLDER.length)]?.defaults : undefined;
 
 /** Undefined if there is no model, or if the variables of a host select tasks that it lacks. */
 export function modelledRole(name: string, outer: Scope, at: FileSpan): Role | undefined {
-  const model = lookUp(ROLES, name);
+  const model = lookUp(roleModels(), name);
   if (!model) return undefined;
   const { run, hosts } = outer.batch;
   const folder = FOLDER + name;
@@ -48,7 +51,7 @@ export function modelledRole(name: string, outer: Scope, at: FileSpan): Role | u
 }
 
 const playbookModel = (path: string): PlaybookModel | undefined =>
-  findResult(PLATFORM_GALAXY, ({ playbook }) => playbook?.(path.replace(/\.ya?ml$/, '')));
+  findResult(registered('platformGalaxy'), ({ playbook }) => playbook?.(path.replace(/\.ya?ml$/, '')));
 
 export const isModelledPlaybook = (path: string): boolean => playbookModel(path) !== undefined;
 

@@ -1,5 +1,6 @@
 /** Follows the binary of the kubelet or a distribution from its download to the place where it is installed. */
-import { PLATFORM_ANSIBLE } from '../../../registry/platforms/ansible.js';
+import { registered } from '../../../model/registry.js';
+import { lazy } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
 import { baseName } from '../../../source/paths.js';
 import { simpleCommands } from '../../../source/shell.js';
@@ -7,23 +8,23 @@ import type { RunbookStep } from '../../runbook.js';
 import type { Call } from './call.js';
 import { runEquivalent } from './shell.js';
 
-const BINARIES = PLATFORM_ANSIBLE.flatMap(({ binary }) => binary ?? []);
-const BINARY = regex`bin/(kubelet|${BINARIES.map(({ name }) => name)})$`;
-const VERSION = regex`(?<![\d.])1\.\d+\.\d+${BINARIES.map(({ build }) => build)}?`;
+const binaries = lazy(() => registered('platformAnsible').flatMap(({ binary }) => binary ?? []));
+const binaryPattern = lazy(() => regex`bin/(kubelet|${binaries().map(({ name }) => name)})$`);
+const versionPattern = lazy(() => regex`(?<![\d.])1\.\d+\.\d+${binaries().map(({ build }) => build)}?`);
 
 /** A download or copy to `path`. The version is in the address that the file first came from. */
 export function placeFile(call: Call, path: string, source: string): readonly RunbookStep[] {
   const [host, local] = [call.run.host(call.node === undefined ? 'localhost' : call.host), call.run.host('localhost')];
   const origin = host.origins.get(source) ?? local.origins.get(source) ?? source;
-  const [, binary] = BINARY.exec(path) ?? [];
+  const [, binary] = binaryPattern().exec(path) ?? [];
   if (!binary && origin.includes('://')) host.origins.set(path, origin);
-  const [version] = VERSION.exec(origin.replace('%2B', '+')) ?? [];
+  const [version] = versionPattern().exec(origin.replace('%2B', '+')) ?? [];
   const isRelease = version !== undefined || (binary !== 'kubelet' && origin.includes('/releases/'));
   // Playbooks have one download for each architecture.
   const key = `${binary}@${version}`;
   if (!binary || !isRelease || call.node === undefined || host.binary === key) return [];
   host.binary = key;
-  const distribution = BINARIES.find(({ name }) => name.test(binary));
+  const distribution = binaries().find(({ name }) => name.test(binary));
   const command = distribution?.replace(binary, version && `v${version}`) ?? `apt-get install -y kubelet=${version}`;
   const { steps } = runEquivalent(call, command);
   // A copy is quick, which matters if the service is stopped meanwhile.

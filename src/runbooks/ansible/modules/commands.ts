@@ -1,5 +1,5 @@
 /** The command, shell, raw and script modules. */
-import { PLATFORM_ANSIBLE } from '../../../registry/platforms/ansible.js';
+import { registered } from '../../../model/registry.js';
 import { findResult } from '../../../model/group-by.js';
 import { hasUnknown, simpleCommands } from '../../../source/shell.js';
 import { isTool } from '../../commands/programs.js';
@@ -21,7 +21,7 @@ import {
   asksOwnApiServer,
   isKnownToExist,
   kubeletProbe,
-  LOCAL_KUBECONFIGS,
+  localKubeconfigs,
   memberOf,
   ownApiServerGates,
   programProbe,
@@ -92,7 +92,7 @@ function inFolder({ run, host }: Call, line: string, folder: unknown): string {
 /** A server that polls its own API. After delegation, the answer says nothing about the host of the play. */
 function pollsOwnApiServer(call: Call, text: string): boolean {
   const file = variablesOf(call).get('KUBECONFIG');
-  const isOwnConfiguration = !file || LOCAL_KUBECONFIGS.some((folder) => file.startsWith(folder));
+  const isOwnConfiguration = !file || localKubeconfigs().some((folder) => file.startsWith(folder));
   return call.host === call.target.host && isOwnConfiguration && asksOwnApiServer(call, text);
 }
 
@@ -121,7 +121,10 @@ export function command(call: Call): Outcome {
   const line = commandTextOf(call);
   traceCommandTask(call, line);
   if (isKnownToExist(call, creates)) return NOTHING;
-  const substituted = PLATFORM_ANSIBLE.reduce((own, { substitute }) => substitute?.(call, own) ?? own, inFolder(call, line, chdir));
+  const substituted = registered('platformAnsible').reduce(
+    (own, { substitute }) => substitute?.(call, own) ?? own,
+    inFolder(call, line, chdir),
+  );
   const written = withoutUnknownOptions(call, withKnownPrograms(substituted));
   if (/^\S+ --version$/.test(written) && hasUnknown(written)) return NOTHING;
   if (written === '') return NOTHING;
@@ -142,7 +145,7 @@ export function command(call: Call): Outcome {
   const installation = movedBinaries(call, text);
   const outcome = runShell(
     call,
-    findResult(PLATFORM_ANSIBLE, (part) => part.asInstaller?.(call, text, textOf(stdin), () => variablesOf(call))) ??
+    findResult(registered('platformAnsible'), (part) => part.asInstaller?.(call, text, textOf(stdin), () => variablesOf(call))) ??
       (stdin === undefined ? text : `{ ${text}\n} <<< ${quote(textOf(stdin))}`),
   );
   const lines = outcome.result?.['stdout_lines'] ?? nodeSelection(call.run, text, textOf(call.task.fields['register']));

@@ -1,7 +1,8 @@
 /** Modules that change a host: reboots, services and files. */
-import { BALANCER_SERVICES } from '../../../kubernetes/balancers/vendors.js';
+import { balancerServices } from '../../../kubernetes/balancers/vendors.js';
+import { lazy } from '../../../model/memoize.js';
 import { regexWith } from '../../../model/regex.js';
-import { DISTRIBUTION_NAMES, UNIT_ALIASES } from '../../../kubernetes/platforms/names.js';
+import { distributionNames, componentByUnitAlias } from '../../../kubernetes/platforms/names.js';
 import { lookUp } from '../../../model/values.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, parseShell, unknownValue } from '../../../source/shell.js';
@@ -24,9 +25,12 @@ const LONGEST_IGNORED_DELAY = 60;
 const POWERS_OFF = /\b(?:poweroff|halt|shutdown +-[hHP])\b/;
 const VERBS = { restarted: 'restart', stopped: 'stop', started: 'start', reloaded: 'reload' };
 /** Units that a node, its network, its storage or the API depends on. */
-export const VITAL_UNIT = regexWith(
-  'i',
-)`kube|k8s|${DISTRIBUTION_NAMES}|etcd|containerd|cri-?o|docker|${BALANCER_SERVICES}|envoy|network|firewall|tables|calico|flannel|vswitch|wg-quick|iscsi|nfs|ceph|gluster|\.target$`;
+export const vitalUnitPattern = lazy(
+  () =>
+    regexWith(
+      'i',
+    )`kube|k8s|${distributionNames()}|etcd|containerd|cri-?o|docker|${balancerServices()}|envoy|network|firewall|tables|calico|flannel|vswitch|wg-quick|iscsi|nfs|ceph|gluster|\.target$`,
+);
 
 /** The module returns when the host has booted and `test_command` succeeds. */
 export function reboot(call: Call): Outcome {
@@ -48,7 +52,7 @@ export function reboot(call: Call): Outcome {
 export function service(call: Call): Outcome {
   const { name, service: alias, unit: other, state } = call.args();
   const written = textOf(name ?? alias ?? other).replace(/\.service$/, '');
-  const unit = (hasUnknown(written) && distributionUnit(call, written)) || (UNIT_ALIASES.get(written) ?? written);
+  const unit = (hasUnknown(written) && distributionUnit(call, written)) || (componentByUnitAlias().get(written) ?? written);
   const isPowerTarget = /^(?:reboot|poweroff|halt)\.target$/.test(unit);
   if (isPowerTarget && state !== undefined) return runEquivalent(call, `systemctl ${unit.split('.')[0]}`);
   if (state === undefined || (state === 'started' && !call.run.stopped.has(`${call.node}/${unit}`))) return NOTHING;
@@ -58,7 +62,7 @@ export function service(call: Call): Outcome {
     report(call.run, 'info', call.at, `assuming that ${unit} is restarted, because its state is unknown`, adviceFor(state));
   // NetworkManager leaves active interfaces up while it restarts (remove_device in its nm-manager.c).
   const isHarmless = unit.startsWith('NetworkManager') && state !== 'stopped';
-  if (VITAL_UNIT.test(unit) && !isHarmless)
+  if (vitalUnitPattern().test(unit) && !isHarmless)
     return runEquivalent(call, commandLine('systemctl', lookUp(VERBS, textOf(state)) ?? 'restart', unit));
   noteUnrecognized(call, `service ${unit}`);
   return NOTHING;

@@ -1,6 +1,7 @@
 /** Manifests that a playbook applies, where they make a controller drain, upgrade or replace nodes. */
-import { PLATFORM_FILES } from '../../../registry/platforms/files.js';
-import { fromPlatforms, UPGRADE_PLAN_GROUPS } from '../../../kubernetes/platforms/names.js';
+import { fromPlatforms, upgradePlanGroups } from '../../../kubernetes/platforms/names.js';
+import { registered } from '../../../model/registry.js';
+import { lazy } from '../../../model/memoize.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, showUnknown, simpleCommands } from '../../../source/shell.js';
 import { stepOf } from '../../documents.js';
@@ -12,7 +13,7 @@ import { report } from '../state.js';
 import { adviceFor, type Call, type Outcome } from './call.js';
 
 const KIND = /\bkind["']?: *["']?(\w+)/g;
-const CONTROLLED = new Set([...fromPlatforms(({ controller }) => controller?.kinds), 'NodeMaintenance']);
+const controllerKinds = lazy(() => new Set([...fromPlatforms(({ controller }) => controller?.kinds), 'NodeMaintenance']));
 
 /**
  * The first kind in a manifest whose controller disrupts nodes. Other projects have a Plan too, and a definition of a kind does nothing.
@@ -20,7 +21,7 @@ const CONTROLLED = new Set([...fromPlatforms(({ controller }) => controller?.kin
 function controlledKind(text: string): string | undefined {
   const kinds = [...text.matchAll(KIND)].map(([, kind]) => kind!);
   if (kinds.includes('CustomResourceDefinition')) return undefined;
-  return kinds.find((kind) => (kind === 'Plan' ? UPGRADE_PLAN_GROUPS.some((group) => text.includes(group)) : CONTROLLED.has(kind)));
+  return kinds.find((kind) => (kind === 'Plan' ? upgradePlanGroups().some((group) => text.includes(group)) : controllerKinds().has(kind)));
 }
 
 /** The text of a file of the repository, as `copy` or `template` would write it. */
@@ -55,7 +56,9 @@ export function writeManifest(call: Call, path: string, source: string): Outcome
   const text = contentOf(call, source, module === 'template') ?? textOf(call.args()['content']);
   if (!controlledKind(text)) return undefined;
   call.run.host(call.host).manifests.set(destination, text);
-  return PLATFORM_FILES.some(({ appliedManifests }) => appliedManifests?.test(destination)) ? applyManifest(call, text) : undefined;
+  return registered('platformFiles').some(({ appliedManifests }) => appliedManifests?.test(destination))
+    ? applyManifest(call, text)
+    : undefined;
 }
 
 /** `kubectl apply -f` of a manifest that an earlier task has written. */

@@ -1,7 +1,8 @@
 /** The table of Ansible modules. */
-import { BALANCERS } from '../../../kubernetes/balancers/vendors.js';
+import { balancerVendors } from '../../../kubernetes/balancers/vendors.js';
+import { lazy } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
-import { PROVIDER_NAMES } from '../../../kubernetes/platforms/names.js';
+import { providerNames } from '../../../kubernetes/platforms/names.js';
 import { lookUp } from '../../../model/values.js';
 import { showUnknown } from '../../../source/shell.js';
 import { looksDisruptive } from '../../commands/steps.js';
@@ -57,16 +58,19 @@ const PASSIVE = wordSet(`debug assert fail setup find slurp fetch getent set_sta
   yum_repository rpm_key dpkg_selections yum_versionlock dnf_versionlock debconf pip timezone helm_repository k8s_log`);
 /** In the name or the requested state of an unknown module. */
 const DISRUPTIVE = /reboot|restart|shutdown|power|stop|reset|drain|terminate|rollback|offline|failover|\boff\b|\bdown\b/i;
-const BALANCER_MODULES = BALANCERS.flatMap(({ ansibleModules }) => ansibleModules ?? []);
+const balancerModules = lazy(() => balancerVendors().flatMap(({ ansibleModules }) => ansibleModules ?? []));
 /** Modules that manage machines, load balancers or releases. */
-const INFRASTRUCTURE = regex`^(?:ec2|elb|autoscaling|${PROVIDER_NAMES}|azure|gcp|vmware|proxmox(?!_snap|_backup)|virt|ovirt|hcloud|os_|server|ipmi|redfish|${BALANCER_MODULES}|terraform|helm|k8s|nmcli)`;
+const infrastructurePattern = lazy(
+  () =>
+    regex`^(?:ec2|elb|autoscaling|${providerNames()}|azure|gcp|vmware|proxmox(?!_snap|_backup)|virt|ovirt|hcloud|os_|server|ipmi|redfish|${balancerModules()}|terraform|helm|k8s|nmcli)`,
+);
 
 export const isPassive = (module: string): boolean => PASSIVE.has(module) || (/_(?:facts|info)$/.test(module) && !lookUp(MODULES, module));
 
 function unknownModule(call: Call): Outcome {
   const { module } = call.task;
   const { state, command: operation, action, job, restart } = call.args();
-  const isInfrastructure = INFRASTRUCTURE.test(module);
+  const isInfrastructure = infrastructurePattern().test(module);
   const isDisruptive =
     (state !== 'absent' && looksDisruptive(showUnknown(textOf(job)))) ||
     isYes(restart) ||

@@ -1,9 +1,9 @@
 /** Modules that install, upgrade and remove packages. */
-import { KUBELET_PACKAGES, SETUP_TOOLS } from '../../../kubernetes/platforms/names.js';
+import { kubeletPackages, setupTools } from '../../../kubernetes/platforms/names.js';
 import { containsUnknown, isUnknown, isWhollyUnknown, isYes, namesOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
 import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './call.js';
-import { VITAL_UNIT } from './host.js';
+import { vitalUnitPattern } from './host.js';
 import { commandLine, noteUnrecognized, runEquivalent } from './shell.js';
 
 const NO_UPGRADE = /^(?:false|no|off|0|)$/i;
@@ -12,7 +12,7 @@ const KERNEL = /^(?:kernel(?:-core)?$|linux-(?:image|generic))/;
 /** Without a version, the kubelet gets the latest one of the repository that the playbook has configured. */
 function withVersion({ run, host }: Call, name: string): string {
   const { repository } = run.host(host);
-  return KUBELET_PACKAGES.includes(name) && repository ? `${name}=${repository}` : name;
+  return kubeletPackages().includes(name) && repository ? `${name}=${repository}` : name;
 }
 
 export function packages(call: Call): Outcome {
@@ -22,7 +22,7 @@ export function packages(call: Call): Outcome {
   const program = /^(?:yum|dnf)/.test(call.task.module) ? 'dnf' : 'apt-get';
   const archive = /kubelet_(\d+\.\d+\.\d+)/.exec(textOf(args['deb']))?.[1];
   const written = archive ? [`kubelet=${archive}`] : namesOf(name ?? pkg ?? alias);
-  const names = written.flatMap((entry) => (entry === 'kube*' ? KUBELET_PACKAGES.filter((one) => one.startsWith('kube')) : entry));
+  const names = written.flatMap((entry) => (entry === 'kube*' ? kubeletPackages().filter((one) => one.startsWith('kube')) : entry));
   if (isYes(downloadOnly)) return NOTHING;
   // A list that is computed at run time and brought up to date is usually that of the pending updates.
   const isComputed = state === 'latest' && names.some(isWhollyUnknown);
@@ -35,7 +35,7 @@ export function packages(call: Call): Outcome {
   // Without a version, `present` leaves an installed package alone.
   const changing = names.filter(
     (entry) =>
-      (VITAL_UNIT.test(entry) || (KERNEL.test(entry) && state === 'latest')) &&
+      (vitalUnitPattern().test(entry) || (KERNEL.test(entry) && state === 'latest')) &&
       (!/^(?:present|installed)$/.test(textOf(state)) || /[=-]\d/.test(entry) || isUnknown(entry)),
   );
   if (changing.length === 0) return NOTHING;
@@ -46,7 +46,7 @@ export function packages(call: Call): Outcome {
 /** The snap of MicroK8s restarts its services when its channel changes. */
 export function snap(call: Call): Outcome {
   const { name, channel, state = 'present' } = call.args();
-  const [unit] = namesOf(name).filter((entry) => VITAL_UNIT.test(entry) && !['kubectl', ...SETUP_TOOLS].includes(entry));
+  const [unit] = namesOf(name).filter((entry) => vitalUnitPattern().test(entry) && !['kubectl', ...setupTools()].includes(entry));
   if (containsUnknown([name, state])) return notSimulated(call, [name, state]);
   if (unit === undefined || (state === 'present' && channel === undefined)) return NOTHING;
   const verb = state === 'present' ? 'refresh' : state === 'absent' ? 'remove' : textOf(state).replace(/d$/, '');

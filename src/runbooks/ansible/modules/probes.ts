@@ -1,7 +1,8 @@
 /** Installers check whether a host is already set up. For a node of the cluster, the answer is known. */
 import { findNode, type Node } from '../../../model/inventory.js';
+import { lazy } from '../../../model/memoize.js';
 import { regex, regexWith } from '../../../model/regex.js';
-import { AGENT_UNITS, fromPlatforms, platformsWith, SERVER_UNITS } from '../../../kubernetes/platforms/names.js';
+import { agentUnits, fromPlatforms, platformsWith, serverUnits } from '../../../kubernetes/platforms/names.js';
 import { simpleCommands, unknownNames } from '../../../source/shell.js';
 import { isTool } from '../../commands/programs.js';
 import type { RunbookStep } from '../../runbook.js';
@@ -16,14 +17,17 @@ export const memberOf = ({ run: { context, reset }, node }: Call): Node | undefi
 
 const roleAt = (call: Call): NodeRole | undefined => memberOf(call) && roleOf(call.run.context.inventory, call.node!);
 
-export const LOCAL_KUBECONFIGS = fromPlatforms(({ localKubeconfigFolder }) => localKubeconfigFolder);
+export const localKubeconfigs = lazy(() => fromPlatforms(({ localKubeconfigFolder }) => localKubeconfigFolder));
 /** One request, to the server in the default or the distribution's kubeconfig. */
-const ASKS_API = regex`^(?!.*(?:--server(?!=https://127\.0\.0\.1:)|--context| -s |--kubeconfig[ =](?!${LOCAL_KUBECONFIGS})))(?:sudo )?(?:PATH=\S+ )?(?:\S*${platformsWith(({ kubectlSubcommands }) => kubectlSubcommands)} )?\S*kubectl (?:--kubeconfig[ =]\S+ )?get [^|;&\n]+$`;
+const asksApiPattern = lazy(
+  () =>
+    regex`^(?!.*(?:--server(?!=https://127\.0\.0\.1:)|--context| -s |--kubeconfig[ =](?!${localKubeconfigs()})))(?:sudo )?(?:PATH=\S+ )?(?:\S*${platformsWith(({ kubectlSubcommands }) => kubectlSubcommands)} )?\S*kubectl (?:--kubeconfig[ =]\S+ )?get [^|;&\n]+$`,
+);
 
 /** Without a kubeconfig that points at its own host, any API server may answer. */
 export function asksOwnApiServer(call: Call, command: string): boolean {
   const role = roleAt(call);
-  return role?.isServer === true && role.distribution?.localKubeconfigFolder !== undefined && ASKS_API.test(command);
+  return role?.isServer === true && role.distribution?.localKubeconfigFolder !== undefined && asksApiPattern().test(command);
 }
 
 /** The API server of such a server uses only its local etcd member, so an answer shows that the member has rejoined. */
@@ -44,7 +48,9 @@ export function distributionUnit(call: Call, written: string): string | undefine
   return unit;
 }
 
-const UNIT_AS_VALUE = regexWith('g')`(?<![\w/.-])${[...SERVER_UNITS, ...AGENT_UNITS]}(?=(?:\.service)?['"]? *(?:[,\]}\n]|$|state=))`;
+const unitAsValuePattern = lazy(
+  () => regexWith('g')`(?<![\w/.-])${[...serverUnits(), ...agentUnits()]}(?=(?:\.service)?['"]? *(?:[,\]}\n]|$|state=))`,
+);
 
 /** Playbooks try the units of both servers and agents, or choose by an unknown condition. Only the one that the node runs has an effect. */
 export function isUnitOfOtherRole(call: Call, unit: string): boolean {
@@ -52,7 +58,7 @@ export function isUnitOfOtherRole(call: Call, unit: string): boolean {
   const role = roleAt(call);
   const mayNotApply = target.assumptions.length > 0 || isYes(scope.keywords['ignore_errors']) || task.fields['failed_when'] === false;
   if (!mayNotApply || runsUnit(role, unit) !== false) return false;
-  return (run.context.files.read(at.file)?.match(UNIT_AS_VALUE) ?? []).some((other) => runsUnit(role, other) === true);
+  return (run.context.files.read(at.file)?.match(unitAsValuePattern()) ?? []).some((other) => runsUnit(role, other) === true);
 }
 
 /** For the `creates` of a command. Only kubeadm's files count: an upgrade may have removed a binary to install it again. */

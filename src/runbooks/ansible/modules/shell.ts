@@ -1,9 +1,10 @@
 /** Runs the command of a task, or the command that is equivalent to its module, in the shell interpreter. */
 import { clusterGateSettleTime } from '../../../kubernetes/addons/recovery.js';
+import { registered } from '../../../model/registry.js';
+import { lazy } from '../../../model/memoize.js';
 import { jsonOrUndefined } from '../../../model/values.js';
-import { PLATFORM_ANSIBLE } from '../../../registry/platforms/ansible.js';
 import { regex } from '../../../model/regex.js';
-import { DISTRIBUTION_NAMES } from '../../../kubernetes/platforms/names.js';
+import { distributionNames } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasTag } from '../../../model/effects.js';
 import { hasUnknown, parseShell, replaceUnknown, showUnknown, simpleCommands } from '../../../source/shell.js';
@@ -33,7 +34,7 @@ const SCRIPT = /^(?:(?:ba)?sh )?\S+(?<!ctl)\.sh(?: |$)/;
 export const upgradesPackages = (command: string): boolean =>
   hasTag({ effects: parseCommand(command) }, 'upgrades-packages') ||
   simpleCommands(command).some(({ words }) => NODE_PACKAGES.test(words.join(' ').replace(/^sudo /, '')));
-const READS_ENVIRONMENT = regex`\$|${DISTRIBUTION_NAMES}|\.sh\b`;
+const readsEnvironmentPattern = lazy(() => regex`\$|${distributionNames()}|\.sh\b`);
 const CHECKED_BY_RULES = /\bsnapshot save\b|\bcerts renew\b/;
 
 /** It does not matter on which host such a command runs. */
@@ -151,7 +152,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
     isolated: true,
     files: run.host(call.host).scripts,
     hosts: node === undefined || (hasUnknown(node) && onlyCallsApi(text)) ? undefined : [node],
-    variables: READS_ENVIRONMENT.test(text) || run.host(call.host).scripts.size > 0 ? variablesOf(call) : undefined,
+    variables: readsEnvironmentPattern().test(text) || run.host(call.host).scripts.size > 0 ? variablesOf(call) : undefined,
     polled,
     ...(('until' in task.fields || 'failed_when' in task.fields) && {
       until: (attempt) => isLastAttempt(call, toResult({ ...attempt, stdout: withoutUnknownColumns(attempt.stdout) })),
@@ -160,9 +161,11 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
   for (const { document } of leavesOf(output.steps))
     for (const name of document['action'] === 'restart' ? namedNodes(document) : [])
       run.stopped[document['operation'] === 'stop' ? 'add' : 'delete'](`${name}/${textOf(document['component'])}`);
-  for (const { record } of PLATFORM_ANSIBLE) record?.(call, text);
+  for (const { record } of registered('platformAnsible')) record?.(call, text);
   const steps = output.steps.flatMap((step) =>
-    isRelevant(call, step) ? PLATFORM_ANSIBLE.reduce((own, part) => part.withDuration?.(own) ?? own, step) : housekeeping(call, step),
+    isRelevant(call, step)
+      ? registered('platformAnsible').reduce((own, part) => part.withDuration?.(own) ?? own, step)
+      : housekeeping(call, step),
   );
   // Notes on a command that left no step would only be noise.
   for (const note of run.shellProblems.splice(0)) if (note.severity !== 'info' || steps.length > 0) run.context.report(note);

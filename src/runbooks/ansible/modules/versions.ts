@@ -1,8 +1,9 @@
 /** Infers versions that a playbook looks up at run time from its own text. `x` is an unknown patch version. */
-import { PLATFORM_ANSIBLE } from '../../../registry/platforms/ansible.js';
+import { registered } from '../../../model/registry.js';
 import { findResult } from '../../../model/group-by.js';
+import { lazy } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
-import { KUBELET_PACKAGES } from '../../../kubernetes/platforms/names.js';
+import { kubeletPackages } from '../../../kubernetes/platforms/names.js';
 import { unknownValue } from '../../../source/shell.js';
 import { looksDisruptive } from '../../commands/steps.js';
 import { requestedVersion } from '../../commands/versions.js';
@@ -12,12 +13,14 @@ import { report } from '../state.js';
 import { argumentsOf, type Task } from '../task.js';
 import { adviceFor, type Call, type Outcome } from './call.js';
 
-const SEARCH = regex`^(?:set -[\w -]+[;\n]\s*)?(?:apt-cache (?:madison|policy|show)|(?:apt|dnf|yum) [^|]*list) [^|]*${KUBELET_PACKAGES}\b[^|]*\|`;
+const searchPattern = lazy(
+  () => regex`^(?:set -[\w -]+[;\n]\s*)?(?:apt-cache (?:madison|policy|show)|(?:apt|dnf|yum) [^|]*list) [^|]*${kubeletPackages()}\b[^|]*\|`,
+);
 
 /** A search for a version of a package finds it, and kubeadm has the version that was installed. Conditions do not rely on either. */
 export function versionProbe(call: Call, command: string): Outcome | undefined {
-  const isSearch = SEARCH.test(command) && /\b(?:awk|cut)\b/.test(command) && !looksDisruptive(command);
-  const own = findResult(PLATFORM_ANSIBLE, (part) => part.printedVersion?.(call, command));
+  const isSearch = searchPattern().test(command) && /\b(?:awk|cut)\b/.test(command) && !looksDisruptive(command);
+  const own = findResult(registered('platformAnsible'), (part) => part.printedVersion?.(call, command));
   const stdout = own ?? (isSearch ? requestedVersion(command) : undefined);
   const name = textOf(call.task.fields['register']);
   if (stdout === undefined || name === '') return undefined;

@@ -1,5 +1,5 @@
-import { ADDONS } from '../../../kubernetes/addons/installations.js';
-import { PLATFORM_PROGRAMS } from '../../../registry/platforms/programs.js';
+import { registered } from '../../../model/registry.js';
+import { lazy } from '../../../model/memoize.js';
 import { baseName } from '../../../source/paths.js';
 import { parseArguments } from '../flags.js';
 import { distributionDownload } from '../installers.js';
@@ -9,7 +9,11 @@ import { changesFiles } from './files.js';
 /** The options of curl(1) that send data or commands, save the response, or read more options from a file. */
 const SENDS_OR_WRITES = /^(?:-[\w#]*[XdFTOoKQ]|--(?:expand-)?(?:quote|request|data|form|upload|output|remote-name|json|config)\b)/;
 
-const QUERY_URLS = PLATFORM_PROGRAMS.flat().flatMap(({ queryUrls = [] }) => queryUrls);
+const readOnlyUrls = lazy(() =>
+  registered('platformPrograms')
+    .flat()
+    .flatMap(({ queryUrls = [] }) => queryUrls),
+);
 
 /** A call whose only option with an effect is the file that it downloads to. */
 function download(words: readonly string[], flags: string): Reading {
@@ -22,9 +26,9 @@ function download(words: readonly string[], flags: string): Reading {
 
 export const curl: Program = (words) => {
   const discardsOutput = (index: number): boolean => /^(?:-[sSfkL]*o|--output)$/.test(words[index]!) && words[index + 1] === '/dev/null';
-  const waits = words.some((word) => ADDONS.some(({ waitingUrl }) => waitingUrl?.test(word)));
+  const waits = words.some((word) => registered('addons').some(({ waitingUrl }) => waitingUrl?.test(word)));
   const hasEffect = words.some((word, index) => SENDS_OR_WRITES.test(word) && !discardsOutput(index));
-  if (words.some((word) => QUERY_URLS.includes(word))) return READ_ONLY;
+  if (words.some((word) => readOnlyUrls().includes(word))) return READ_ONLY;
   // A push to the Prometheus Pushgateway.
   if (words.some((word) => word.includes('/metrics/job/'))) return INERT;
   const reading = hasEffect ? download(words, 'o|output= O|remote-name s|silent S|show-error f|fail L|location k retry=') : READ_ONLY;

@@ -2,8 +2,9 @@
  * Programs that change files. The kubelet stops a static Pod when its manifest is removed, starts it when it is added, and restarts it
  * when it changes (https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/#dynamic-addition-and-removal-of-static-pods).
  */
+import { lazy } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
-import { NODE_API_CLIENTS, SETUP_TOOLS } from '../../../kubernetes/platforms/names.js';
+import { nodeApiClients, setupTools } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import type { Effect } from '../../../model/effects.js';
 import type { SimpleCommand } from '../../../source/shell.js';
@@ -20,12 +21,14 @@ const DATASTORE = /\/server\/db\b|^\/var\/lib\/etcd(?:\/|$)/;
 /** Temporary files, logs, backups, home directories, package sources, and settings that are read at boot. */
 const UNUSED_BY_CLUSTER =
   /^(?:\/(?:tmp|root|home|backups?|var\/(?:tmp|log|backups|cache))(?:\/|$)|~\/|\uFDD0HOME\uFDD1\/|\/etc\/(?:apt|yum\.repos\.d|modules-load\.d)\/|\/usr\/share\/keyrings\/)/;
-const CLIENT_BINARY = regex`/bin/(?:kubectl|${SETUP_TOOLS}|${NODE_API_CLIENTS}|helm|etcdctl|etcdutl|crictl)$`;
+const clientBinaryPattern = lazy(() => regex`/bin/(?:kubectl|${setupTools()}|${nodeApiClients()}|helm|etcdctl|etcdutl|crictl)$`);
 const BACKUP_COPY = /\.(?:bak|backup|old|orig)\b[^/]*$/;
 
 /** Whether nothing that is running reads a file. */
 const isUnused = (path: string): boolean =>
-  !path.includes('..') && !isNodePath(path) && [UNUSED_BY_CLUSTER, CLIENT_BINARY, BACKUP_COPY].some((pattern) => pattern.test(path));
+  !path.includes('..') &&
+  !isNodePath(path) &&
+  [UNUSED_BY_CLUSTER, clientBinaryPattern(), BACKUP_COPY].some((pattern) => pattern.test(path));
 
 /** Resolves a relative path if the working directory is known. */
 export function absolutePath(path: string, directory: string | undefined): string {

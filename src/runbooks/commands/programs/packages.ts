@@ -1,6 +1,7 @@
 /** Package managers. */
+import { lazy } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
-import { KUBELET_PACKAGES, SETUP_TOOLS } from '../../../kubernetes/platforms/names.js';
+import { kubeletPackages, setupTools } from '../../../kubernetes/platforms/names.js';
 import { distributionPackage } from '../installers.js';
 import {
   aliases,
@@ -19,8 +20,11 @@ import { versionIn } from '../versions.js';
 /** Packages and units that upgrade a host on a schedule. */
 export const AUTOMATIC_UPGRADES = /^(?:apt-daily|unattended-upgrades|dnf-automatic|yum-cron)/;
 /** Packages that have no service. */
-const CLIENT_TOOL = regex`^(?:${SETUP_TOOLS}|kubectl)(?:$|[=-])|^(?:apt-transport-https|ca-certificates|cri-tools|curl|(?:dnf|yum)-utils|etcd-client|git|gnupg2?|gpg|htop|jq|software-properties-common|unzip|vim|wget)$`;
-const WITH_VERSION = regex`^${KUBELET_PACKAGES}[=-]\d`;
+const clientToolPattern = lazy(
+  () =>
+    regex`^(?:${setupTools()}|kubectl)(?:$|[=-])|^(?:apt-transport-https|ca-certificates|cri-tools|curl|(?:dnf|yum)-utils|etcd-client|git|gnupg2?|gpg|htop|jq|software-properties-common|unzip|vim|wget)$`,
+);
+const withVersionPattern = lazy(() => regex`^${kubeletPackages()}[=-]\d`);
 /** The packages of container runtimes, with an optional epoch and version. */
 const RUNTIME =
   /^(?:(containerd)(?:\.io)?|(cri-o)|(cri-dockerd)|(docker)(?:-ce|\.io|-engine)?)(?:$|=|-(?=[\d\uFDD0]))(?:\d+:)?(\d+\.\d+(?:\.\d+)?)?/;
@@ -31,7 +35,7 @@ function runtimesIn(packages: readonly string[]): Pick<Reading, 'installs'> {
     const match = RUNTIME.exec(name);
     return match ? [{ component: match.slice(1, 5).join('').replace('cri-o', 'crio'), version: match[5] }] : [];
   });
-  const isPartial = packages.some((name) => ![RUNTIME, RUNTIME_CLIENT, CLIENT_TOOL].some((pattern) => pattern.test(name)));
+  const isPartial = packages.some((name) => ![RUNTIME, RUNTIME_CLIENT, clientToolPattern()].some((pattern) => pattern.test(name)));
   return components.length > 0 ? { installs: { components, isPartial } } : {};
 }
 
@@ -41,7 +45,7 @@ const install: Subcommand = {
   read({ operands }) {
     const distribution = distributionPackage(operands);
     if (distribution) return distribution;
-    if (operands.length > 0 && operands.every((name) => CLIENT_TOOL.test(name))) return SLOW_INERT;
+    if (operands.length > 0 && operands.every((name) => clientToolPattern().test(name))) return SLOW_INERT;
     const [kubelet] = operands.flatMap((name) => (/^kubelet[=-]/.test(name) && versionIn(name.slice('kubelet='.length))) || []);
     const system = operands.some((name) => /^(?:containerd|docker|cri-o|kernel|linux-image)/.test(name));
     // Installing systemd has the side effects of a full upgrade.
@@ -59,7 +63,7 @@ const upgrade: Subcommand = {
   read: (args) =>
     distributionPackage(args.operands) ??
     tagged(
-      args.operands.some((name) => WITH_VERSION.test(name))
+      args.operands.some((name) => withVersionPattern().test(name))
         ? install.read(args)
         : { ...UPGRADES, ...alsoOthers(runtimesIn(args.operands)) },
       {

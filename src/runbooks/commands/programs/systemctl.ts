@@ -1,6 +1,7 @@
 /** systemctl and service. Flags follow `systemctl --help`. */
-import { broadestComponent, SIMULATED_COMPONENTS } from '../../../kubernetes/platforms/components.js';
-import { UNIT_ALIASES } from '../../../kubernetes/platforms/names.js';
+import { broadestComponent, simulatedComponents } from '../../../kubernetes/platforms/components.js';
+import { componentByUnitAlias } from '../../../kubernetes/platforms/names.js';
+import { lazy } from '../../../model/memoize.js';
 import {
   defineProgram,
   described,
@@ -21,7 +22,7 @@ const AUXILIARY =
   /^(?:sshd?|crond?|rsyslog|systemd-journald|avahi-daemon|fail2ban|qemu-guest-agent|promtail|(?:prometheus-)?node[-_]exporter|packagekit)$/;
 /** Units that load their own rules when they start, and may flush all rules when they stop. */
 const FIREWALL = /^(?:firewalld|nftables|ip6?tables|ufw|netfilter-persistent)$/;
-const UNIT_NAMES: ReadonlyMap<string, string> = new Map([...UNIT_ALIASES, ['docker.socket', 'docker']]);
+const unitNames = lazy((): ReadonlyMap<string, string> => new Map([...componentByUnitAlias(), ['docker.socket', 'docker']]));
 
 function effectOn(operation: Operation, units: readonly string[]): Reading {
   // Starting a timer or an automatic upgrade may run anything.
@@ -30,12 +31,12 @@ function effectOn(operation: Operation, units: readonly string[]): Reading {
   if (units.length > 0 && units.every(isAuxiliary)) return INERT;
   if (operation !== 'stop' && units.join() === 'systemd-resolved') return INERT;
   const component = broadestComponent(units.filter((unit) => !isAuxiliary(unit)));
-  if (component === undefined || !SIMULATED_COMPONENTS.has(component)) return described(`${operation}s a service`);
+  if (component === undefined || !simulatedComponents().has(component)) return described(`${operation}s a service`);
   return hostStep({ action: 'restart', component, ...(operation !== 'restart' && { operation }) });
 }
 
 export function onUnits(operation: Operation, operands: readonly string[]): Reading {
-  const units = operands.map((unit) => unit.replace(/\.service$/, '')).map((unit) => UNIT_NAMES.get(unit) ?? unit);
+  const units = operands.map((unit) => unit.replace(/\.service$/, '')).map((unit) => unitNames().get(unit) ?? unit);
   return tagged(
     { ...effectOn(operation, units), immediate: true, ...(units.some((unit) => FIREWALL.test(unit)) && { endangersNode: true }) },
     {

@@ -1,11 +1,14 @@
 /** https://developer.hashicorp.com/terraform/cli/commands/apply. The configuration is not evaluated. */
+import { lazy } from '../../../model/memoize.js';
 import { regexWith } from '../../../model/regex.js';
-import { PROVIDER_NAMES } from '../../../kubernetes/platforms/names.js';
+import { providerNames } from '../../../kubernetes/platforms/names.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { INERT, type Program, UNKNOWN } from '../program.js';
 import { versionIn } from '../versions.js';
 
-const CLUSTER_VERSION = regexWith('i')`^(?:--?var=|TF_VAR_)?(?:\w+_)?(?:cluster|kubernetes|k8s|${PROVIDER_NAMES})_version=(.+)$`;
+const clusterVersionPattern = lazy(
+  () => regexWith('i')`^(?:--?var=|TF_VAR_)?(?:\w+_)?(?:cluster|kubernetes|k8s|${providerNames()})_version=(.+)$`,
+);
 
 export const terraform: Program = (args, { environment }) => {
   if (!args.includes('apply')) return UNKNOWN;
@@ -14,7 +17,7 @@ export const terraform: Program = (args, { environment }) => {
     ...Object.entries(environment).flatMap(([name, value]) => (name.startsWith('TF_VAR_') ? `${name}=${value}` : [])),
     ...args,
   ];
-  const value = settings.flatMap((setting) => CLUSTER_VERSION.exec(setting)?.[1] ?? []).at(-1);
+  const value = settings.flatMap((setting) => clusterVersionPattern().exec(setting)?.[1] ?? []).at(-1);
   if (value === undefined || args.some((arg) => /^--?(?:destroy|replace|target)\b/.test(arg))) return UNKNOWN;
   const version = hasUnknown(value) ? undefined : versionIn(value);
   return { effect: { kind: 'cluster-upgrade', by: 'provider', version }, ...(version === undefined && { unknownVersion: value }) };

@@ -1,5 +1,5 @@
-import { PLATFORM_INSTALLER } from '../../../registry/platforms/installer.js';
 import { distributionOn } from '../../../kubernetes/platforms/components.js';
+import { registered } from '../../../model/registry.js';
 import { callsOf, type CommandEffects, type Install } from '../../../model/effects.js';
 import { findNode, type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { type Place, placeOf } from '../../../model/place.js';
@@ -70,7 +70,7 @@ export function withDistributions(plan: Plan, inventory: Inventory): Plan {
     if (install && target) {
       const installed = { version: install.version, place: placeOf(step, 'command') };
       if (install.starts && isNew(target)) return [join(step, target, install.role)];
-      const caveats = [...(step.caveats ?? []), ...PLATFORM_INSTALLER.flatMap(({ serverOnAgent }) => serverOnAgent ?? [])];
+      const caveats = [...(step.caveats ?? []), ...registered('platformInstaller').flatMap(({ serverOnAgent }) => serverOnAgent ?? [])];
       if (install.starts)
         return [asUpgrade(installsServer(step) && reachesWorker(inventory, target) ? { ...step, caveats } : step, installed)];
       pending = installed;

@@ -1,5 +1,6 @@
 /** Steps on a host that has left the cluster. */
 import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
+import { lazy } from '../../../model/memoize.js';
 import type { ActionStep, Gate } from '../../../model/plan.js';
 import { fromPlatforms } from '../../../kubernetes/platforms/names.js';
 import { soleEffect } from '../run-step.js';
@@ -16,13 +17,15 @@ export const resetsHost = (step: ActionStep): boolean =>
   ['reset-node', 'uninstall-node'].includes(soleEffect(inferredEffects(step))?.kind ?? '');
 
 /** Of the distributions that tell workers apart, the services that a worker may run. */
-const WORKER_SERVICES = fromPlatforms(({ services = {} }) =>
-  Object.values(services).includes('agents') ? Object.keys(services).filter((name) => services[name] !== 'servers') : [],
+const workerServices = lazy(() =>
+  fromPlatforms(({ services = {} }) =>
+    Object.values(services).includes('agents') ? Object.keys(services).filter((name) => services[name] !== 'servers') : [],
+  ),
 );
 
 /** Whether a step only stops what makes its host a worker. */
 export const stopsWorker = ({ action, operation, component = '' }: ActionStep): boolean =>
-  action === 'restart' && operation === 'stop' && ['kubelet', 'containerd', ...WORKER_SERVICES].includes(component);
+  action === 'restart' && operation === 'stop' && ['kubelet', 'containerd', ...workerServices()].includes(component);
 
 /** Whether a step changes nothing but its own host, so that it does not matter once Kubernetes is removed from that host. */
 export function isHostCleanup(step: ActionStep): boolean {

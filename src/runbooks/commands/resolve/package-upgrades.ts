@@ -1,4 +1,5 @@
 /** Turns the effects of a setup tool and of package managers into upgrades, as in "Upgrading kubeadm clusters" on kubernetes.io. */
+import { registered } from '../../../model/registry.js';
 import type { CommandEffects } from '../../../model/effects.js';
 import { type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
@@ -8,7 +9,6 @@ import { hostStepOf } from '../idioms.js';
 import { significantCalls } from '../parse.js';
 import { traitsOf } from '../programs.js';
 import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
-import { DEFAULT_PLATFORM } from '../../../registry/platforms.js';
 
 interface Upgrade {
   /** The version of `kubeadm upgrade apply`. */
@@ -52,7 +52,7 @@ export function isSimulatedUpgrade(step: ActionStep, hasNodes: boolean): boolean
 function asUpgrade(step: ActionStep, component: string, to: string | undefined): ActionStep {
   const at = { ...step.at, fields: { ...step.at.fields, to: 'command' } };
   return simulatedAs(
-    { ...step, at, ...(component !== 'kubelet' && { installer: DEFAULT_PLATFORM.name }) },
+    { ...step, at, ...(component !== 'kubelet' && { installer: registered('defaultPlatform').name }) },
     { action: 'upgrade', component, ...(to !== undefined && { to }) },
   );
 }
@@ -81,7 +81,7 @@ export function withSetupToolUpgrades(plan: Plan, inventory: Inventory): Plan {
     return [
       startedKubelet === undefined
         ? { ...step, affects: {} }
-        : asUpgrade(runsSetupTool ? { ...step, installer: DEFAULT_PLATFORM.name } : step, 'kubelet', startedKubelet),
+        : asUpgrade(runsSetupTool ? { ...step, installer: registered('defaultPlatform').name } : step, 'kubelet', startedKubelet),
     ];
   });
 }

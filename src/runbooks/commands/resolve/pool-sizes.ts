@@ -1,12 +1,13 @@
 /** Turns the creation and resizing of node pools into steps that add or remove particular nodes. */
-import { PLATFORM_PROGRAMS } from '../../../registry/platforms/programs.js';
+import { registered } from '../../../model/registry.js';
 import type { Range } from '../../../model/duration.js';
 import { findResult, groupBy } from '../../../model/group-by.js';
 import { type Inventory, namesOfNode } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
+import { lazy } from '../../../model/memoize.js';
 import { type ActionStep, actionsOf, type Caveat, type Plan } from '../../../model/plan.js';
 import type { NodeTemplate, RolloutSettings } from '../../../model/rollout.js';
-import { MANAGED_POOLS, poolLabelsOf, poolTraitsOf } from '../../../kubernetes/platforms/rollouts.js';
+import { managedPools, poolLabelsOf, poolTraitsOf } from '../../../kubernetes/platforms/rollouts.js';
 import { selectNodes } from '../../../read/pools/groups.js';
 import { templateOfExistingPool, templateOfNewPool, zonesOf } from '../../../read/pools/templates.js';
 import { INSTANT, rewriteActions } from './rewrite.js';
@@ -18,7 +19,7 @@ const MAX_NAMES = 50;
  */
 export const POOL_CREATION: Range = { least: 120_000, likely: 240_000, most: 900_000 };
 
-const POOL_LABELS = MANAGED_POOLS.flatMap(poolLabelsOf);
+const poolLabels = lazy(() => managedPools().flatMap(poolLabelsOf));
 
 const chosenByPlatform = (pool: string, names: readonly string[], total: number): Caveat => ({
   key: `scale ${pool}`,
@@ -67,7 +68,7 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
 
   function create(step: ActionStep, rollout: RolloutSettings): ActionStep[] {
     const { platform, creates, configuredGroups } = rollout;
-    const configured = findResult(PLATFORM_PROGRAMS.flat(), (group) => group.configuredPools)!;
+    const configured = findResult(registered('platformPrograms').flat(), (group) => group.configuredPools)!;
     const wanted = creates ? new Map([[rollout.pools![0]!, creates]]) : configured.find(inventory, configuredGroups!);
     if (wanted.size === 0) return [withCaveat(step, configured.caveat)];
     return [...wanted].map(([name, pool], index) => {
@@ -110,7 +111,7 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
       const names = selected.filter((name) => !scaledAway.has(name));
       if (names.length < selected.length) return [names.length > 0 ? { ...step, nodes: { names } } : unchanged(step)];
     }
-    const pool = POOL_LABELS.flatMap((label) => nodes?.labels?.[label] ?? [])[0];
+    const pool = poolLabels().flatMap((label) => nodes?.labels?.[label] ?? [])[0];
     if (pool === undefined) return undefined;
     if (rollout?.size !== undefined) return resize(step, rollout, pool, rollout.size);
     const names = pools.get(pool)?.names ?? [];

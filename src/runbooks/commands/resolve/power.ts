@@ -1,4 +1,4 @@
-import { REPLACING_POOL_LABELS } from '../../../kubernetes/platforms/rollouts.js';
+import { replacingPoolLabels } from '../../../kubernetes/platforms/rollouts.js';
 import type { Effect } from '../../../model/effects.js';
 import { findNode, type Inventory } from '../../../model/inventory.js';
 import type { ActionStep, Plan } from '../../../model/plan.js';
@@ -11,7 +11,7 @@ import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 type Power = Extract<Effect, { kind: 'power' }>;
 
 const isInPool = (inventory: Inventory, name: string): boolean =>
-  REPLACING_POOL_LABELS.some((label) => findNode(inventory, name)?.labels?.[label] !== undefined);
+  replacingPoolLabels().some((label) => findNode(inventory, name)?.labels?.[label] !== undefined);
 
 /** The step of a power command; undefined unless every machine has the name, the address or the instance ID of a node. */
 export function powerStep({ machines, document, pooled }: Power, inventory: Inventory): StepDocument | undefined {

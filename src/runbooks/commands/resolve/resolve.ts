@@ -1,12 +1,13 @@
 import { fromAddons, installationsOf } from '../../../kubernetes/addons/installations.js';
 import { installationsCheckedBy } from '../../../kubernetes/addons/recovery.js';
+import { registered } from '../../../model/registry.js';
 import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
+import { lazy } from '../../../model/memoize.js';
 import { qualifiedName } from '../../../model/resource.js';
-import { ADDON_STEPS } from '../../../registry/addons/steps.js';
-import { PLATFORM_STEPS } from '../../../registry/platforms/steps.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { everyStep, type Plan, type Step } from '../../../model/plan.js';
 import { withEdits } from '../../edits/resolve.js';
+import type { PlanRewrite } from '../../subject-parts.js';
 import { significantCalls } from '../parse.js';
 import { withDistributions } from './distributions.js';
 import { withReplacedBinaries, withRuntimePackages } from './installations.js';
@@ -51,7 +52,7 @@ function withScriptedReboots(plan: Plan): Plan {
   });
 }
 
-const CLIENTS = new Set(['kubectl', 'oc', 'curl', ...fromAddons(({ clients }) => clients)]);
+const apiClients = lazy(() => new Set(['kubectl', 'oc', 'curl', ...fromAddons(({ clients }) => clients)]));
 
 /** Turns commands that wait for the recovery of an add-on into gates. */
 function withRecoveryGates(plan: Plan, inventory: Inventory): Plan {
@@ -64,14 +65,18 @@ function withRecoveryGates(plan: Plan, inventory: Inventory): Plan {
     const [check, ...others] = callsOf(step).filter((call) => !isReadOnlyCall(call));
     const onlyChecks =
       !check ||
-      (others.length === 0 && check.effect.kind === 'unknown' && !check.looksDisruptive && !check.manifest && CLIENTS.has(check.program));
+      (others.length === 0 &&
+        check.effect.kind === 'unknown' &&
+        !check.looksDisruptive &&
+        !check.manifest &&
+        apiClients().has(check.program));
     if (!onlyChecks || installationsCheckedBy(inventory, { command }).length === 0) return undefined;
     return [simulatedAs(step, { action: 'gate', gates: [{ command }, ...step.gates] })];
   });
 }
 
-const PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
-  ...PLATFORM_STEPS,
+const planRewrites = lazy((): readonly PlanRewrite[] => [
+  ...registered('platformSteps'),
   withPowerCommands,
   withClusterUpgrades,
   withPoolSizes,
@@ -81,7 +86,7 @@ const PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
   withDistributions,
   withManifests,
   withUnsupervisedPods,
-  ...ADDON_STEPS,
+  ...registered('addonSteps'),
   withRecoveryGates,
   withAddonSettings,
   withRemovedNodes,
@@ -92,7 +97,8 @@ const PASSES: readonly ((plan: Plan, inventory: Inventory) => Plan)[] = [
   withRollouts,
   withEdits,
   withUnknownUpgrades,
-];
+]);
 
 /** Replaces the commands whose effect depends on the cluster or on other steps. */
-export const resolveCommands = (plan: Plan, inventory: Inventory): Plan => PASSES.reduce((current, pass) => pass(current, inventory), plan);
+export const resolveCommands = (plan: Plan, inventory: Inventory): Plan =>
+  planRewrites().reduce((current, pass) => pass(current, inventory), plan);

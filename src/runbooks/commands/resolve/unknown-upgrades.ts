@@ -5,7 +5,7 @@ import { type ActionStep, actionsOf, type Plan } from '../../../model/plan.js';
 import { derivedStep, platformDrain } from '../../plan/pool-steps.js';
 import { baseName } from '../../../source/paths.js';
 import { isPassive } from '../disruptive.js';
-import { PROGRAMS } from '../programs.js';
+import { programReaders } from '../programs.js';
 import { suggestsClusterUpgrade } from '../upgrade-words.js';
 import { inferredEffects, rewriteActions } from './rewrite.js';
 
@@ -15,7 +15,7 @@ const ONE_AT_A_TIME =
 function isUnknownUpgrade(step: ActionStep): boolean {
   if (step.action !== 'run' || step.nodes) return false;
   return inferredEffects(step).calls.some(({ program, effect, host }) => {
-    if (effect.kind !== 'unknown' || host !== undefined || PROGRAMS.has(program) || isPassive(program)) return false;
+    if (effect.kind !== 'unknown' || host !== undefined || programReaders().has(program) || isPassive(program)) return false;
     return (step.command ?? '').split(/[;&|<>]|(?<!\\)\n/).some((part) => {
       const words = part.match(/[^\s'"\\]+/g) ?? [];
       const start = words.findIndex((word) => baseName(word) === program);

@@ -4,7 +4,7 @@ import { leavesOf } from '../../groups.js';
 import type { RunbookStep } from '../../runbook.js';
 import { disruptionsOf, type Kind } from '../disruptions.js';
 import { namedTarget, paceOf, targetOf, withoutPace } from '../prose/targets.js';
-import { COMPONENT, DISRUPTION, isImperative, isStatement, namesSoftware } from '../prose/vocabulary.js';
+import { componentPattern, DISRUPTION, isImperative, isStatement, namesSoftware } from '../prose/vocabulary.js';
 import { isReference, sentenceOf } from '../sentences.js';
 import { type Excerpt, keyOf, MAX_PHRASE, report, type Session, slice, spanOf, textOf } from '../session.js';
 import { headOf } from '../transcript.js';
@@ -95,7 +95,7 @@ function judge(session: Session, simulated: Simulated, finding: Finding): { asks
 function ask(session: Session, finding: Finding): boolean {
   const { context, decisions, inventory } = session;
   const { label, text, at, commands, kinds, isStep } = finding;
-  const component = text.match(COMPONENT)?.[0].toLowerCase();
+  const component = text.match(componentPattern())?.[0].toLowerCase();
   const actions = kinds.map((kind) => (kind === 'restart' && component ? `restart ${component}` : kind));
   const target = label.isCode ? namedTarget(text, inventory) : targetOf(withoutPace(text), inventory);
   const nodes = target?.kind === 'any' ? [] : (target?.nodes ?? []);

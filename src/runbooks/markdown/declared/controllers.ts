@@ -1,7 +1,8 @@
 /** The upgrade that a platform's controller performs once its manifest is deployed. */
-import { PLATFORM_VERSIONS } from '../../../registry/platforms/versions.js';
+import { registered } from '../../../model/registry.js';
+import { lazy } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
-import { UPGRADE_PLAN_GROUPS, UPGRADE_CONTROLLERS } from '../../../kubernetes/platforms/names.js';
+import { upgradePlanGroups, upgradeControllers } from '../../../kubernetes/platforms/names.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { isRecord, textAt } from '../../../model/values.js';
 import { stepOf } from '../../documents.js';
@@ -22,14 +23,14 @@ function rolloutSteps(session: Session, text: string): RunbookStep['document'][]
   return parseYaml('', text)
     .documents.filter(isRecord)
     .flatMap((value) =>
-      PLATFORM_VERSIONS.flatMap(({ objects = [] }) => objects.flatMap((source) => source({ value, file: '', others: () => [] }))).flatMap(
-        ({ field, scope, rollout }) => {
+      registered('platformVersions')
+        .flatMap(({ objects = [] }) => objects.flatMap((source) => source({ value, file: '', others: () => [] })))
+        .flatMap(({ field, scope, rollout }) => {
           const declared = textAt(value, field);
           const version = declared && ((scope === 'os' ? undefined : givenVersion(session)) ?? declared);
           const result = version && rollout(version, { inventory, objects: [] });
           return result && 'steps' in result ? result.steps : [];
-        },
-      ),
+        }),
     );
 }
 
@@ -41,7 +42,7 @@ function withoutCommands({ at, document, steps }: RunbookStep): RunbookStep {
 
 /** None if the manifest starts no upgrade. */
 function controllerSteps(session: Session, text: string, at: FileSpan): RunbookStep[] {
-  if (!UPGRADE_CONTROLLERS.some(({ group }) => text.includes(`${group}/`))) return [];
+  if (!upgradeControllers().some(({ group }) => text.includes(`${group}/`))) return [];
   session.context.spend(at, text.length / 20);
   session.context.trace?.({ at, obstacle: 'an upgrade that a controller performs' });
   const { steps, caveats } = upgradePlanSteps(text, session.inventory);
@@ -63,10 +64,12 @@ export function controllerUpgrades(session: Session, requests: readonly UpgradeR
   });
 }
 
-const UPGRADE_KINDS = UPGRADE_CONTROLLERS.flatMap(({ kinds }) => kinds.filter((kind) => kind !== 'Plan'));
-const STARTS_UPGRADE = regex`^\s*(?:apiVersion: ["']?${UPGRADE_PLAN_GROUPS}/|kind: ["']?(?:${UPGRADE_KINDS}|NodeMaintenance)\b)`;
+const upgradeKinds = lazy(() => upgradeControllers().flatMap(({ kinds }) => kinds.filter((kind) => kind !== 'Plan')));
+const startsUpgradePattern = lazy(
+  () => regex`^\s*(?:apiVersion: ["']?${upgradePlanGroups()}/|kind: ["']?(?:${upgradeKinds()}|NodeMaintenance)\b)`,
+);
 
-export const startsUpgrade = ({ text }: Excerpt): boolean => STARTS_UPGRADE.test(text);
+export const startsUpgrade = ({ text }: Excerpt): boolean => startsUpgradePattern().test(text);
 
 /** A manifest in a code block counts as applied where it stands. */
 export function readManifest(outline: Outline, { lines }: Block): void {

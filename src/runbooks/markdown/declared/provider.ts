@@ -1,9 +1,9 @@
 /** The upgrade of a managed cluster. Its provider does the same whether Terraform, a pipeline or a web console starts it. */
-import { PROVISIONERS } from '../../../kubernetes/addons/installations.js';
+import { provisioners } from '../../../kubernetes/addons/installations.js';
 import { compareVersions, parseVersion } from '../../../kubernetes/versions.js';
 import { type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { parseCommand } from '../../commands/parse.js';
-import { PROGRAMS } from '../../commands/programs.js';
+import { programReaders } from '../../commands/programs.js';
 import { terraform } from '../../commands/programs/terraform.js';
 import { forEachNode, leavesOf } from '../../groups.js';
 import type { FileSpan, RunbookStep, StepDocument } from '../../runbook.js';
@@ -18,7 +18,7 @@ function clusterSteps({ document }: RunbookStep): StepDocument[] {
   if (document['action'] !== 'run') return [document];
   return parseCommand(String(document['command'])).calls.flatMap(({ effect, program }) => {
     // What Terraform applies is read as a declared version.
-    if (effect.kind === 'cluster-upgrade' && effect.by === 'provider' && PROGRAMS.get(program) !== terraform)
+    if (effect.kind === 'cluster-upgrade' && effect.by === 'provider' && programReaders().get(program) !== terraform)
       return [{ action: 'upgrade', component: 'cluster' }];
     return effect.kind === 'cluster-step' ? [effect.document] : [];
   });
@@ -54,7 +54,7 @@ export function providerUpgrade(session: Session, requests: readonly UpgradeRequ
   const { inventory } = session;
   const commanded = upgradesIn(steps);
   const drained = new Set(disruptionsOf(steps, inventory).flatMap(({ kind, nodes }) => (kind === 'drain' ? nodes : [])));
-  const pooled = inventory.nodes.filter((node) => !PROVISIONERS.some(({ mayReplaceAfterUpgrade }) => mayReplaceAfterUpgrade(node)));
+  const pooled = inventory.nodes.filter((node) => !provisioners().some(({ mayReplaceAfterUpgrade }) => mayReplaceAfterUpgrade(node)));
   const nodes = commanded.some(({ component }) => component !== 'control-plane') ? [] : pooled.filter(({ name }) => !drained.has(name));
   const ofControlPlane = steps.some(upgradesControlPlane) ? undefined : requests[0];
   const ofNodes = requests.find(({ reachesNodes }) => reachesNodes && nodes.length > 0);

@@ -1,7 +1,7 @@
 /** Places in a runbook that ask a provider or a controller for an upgrade. What they do is decided once all other steps are known. */
-import { memoize } from '../../../model/memoize.js';
+import { lazy, memoize } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
-import { PROVIDER_NAMES, SETUP_API_GROUPS } from '../../../kubernetes/platforms/names.js';
+import { providerNames, setupApiGroups } from '../../../kubernetes/platforms/names.js';
 import { BY_PROVIDER } from '../../commands/resolve/rollout-targets.js';
 import { leavesOf } from '../../groups.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
@@ -39,12 +39,15 @@ function requestUpgrade(outline: Outline, request: UpgradeRequest): void {
 }
 
 /** A variable of Terraform or a similar tool. Names in upper case belong to the shell. */
-const SETTING = regex`\b(?:TF_VAR_)?(?:[a-z\d]+_)*?(?:cluster|kubernetes|k8s|kube|${PROVIDER_NAMES}|control_plane|master|node|node_?group|node_?pool|orchestrator)(?:_v| v|V)ersion\b`;
+const settingPattern = lazy(
+  () =>
+    regex`\b(?:TF_VAR_)?(?:[a-z\d]+_)*?(?:cluster|kubernetes|k8s|kube|${providerNames()}|control_plane|master|node|node_?group|node_?pool|orchestrator)(?:_v| v|V)ersion\b`,
+);
 /** In a substitution, the new value is the last. */
-const ASSIGNMENT = regex`^(?![-#]).{0,500}${SETTING}\s*[=:]\s*\\?["']?v?(?:(1\.\d+(?:\.\d+)?)|[<$])`;
+const assignmentPattern = lazy(() => regex`^(?![-#]).{0,500}${settingPattern()}\s*[=:]\s*\\?["']?v?(?:(1\.\d+(?:\.\d+)?)|[<$])`);
 const NODES = /\b(?:node ?groups?|(?:node ?)?pools?|nodes?|workers?|data[- ]plane)\b|节点/i;
 
-export const declaresVersion = ({ text }: Excerpt): boolean => ASSIGNMENT.test(text);
+export const declaresVersion = ({ text }: Excerpt): boolean => assignmentPattern().test(text);
 
 function requestManifest(outline: Outline, { text, at }: Excerpt): void {
   const file = /[\w./-]+\.ya?ml\b/.exec(text.slice(0, 500))?.[0];
@@ -55,10 +58,12 @@ export function readVersionEdits(outline: Outline, { lines }: Block): void {
   const { session } = outline;
   const edits = lines.filter(declaresVersion);
   if (isHosted(session.inventory))
-    return edits.forEach(({ text, at }) => requestUpgrade(outline, { at, reachesNodes: true, version: ASSIGNMENT.exec(text)![1] }));
+    return edits.forEach(({ text, at }) =>
+      requestUpgrade(outline, { at, reachesNodes: true, version: assignmentPattern().exec(text)![1] }),
+    );
   for (const line of lines) if (/^\W*(?:vim?|nano|code|EDITOR\W*|sed -i|yq -i|git add) /.test(line.text)) requestManifest(outline, line);
   const problem = { severity: 'warning', message: 'the upgrade that this version starts is not simulated' } as const;
-  if (edits[0] && !lines.some(({ text }) => SETUP_API_GROUPS.some((group) => text.includes(group))))
+  if (edits[0] && !lines.some(({ text }) => setupApiGroups().some((group) => text.includes(group))))
     setAside(session, edits[0].at, 'description', { kinds: ['upgrade'], problem });
 }
 
@@ -66,7 +71,7 @@ export function readVersionEdits(outline: Outline, { lines }: Block): void {
 export function readUpgradeInWords(outline: Outline, { words, at }: Sentence, clauses: readonly Clause[]): void {
   if (!isHosted(outline.session.inventory)) return says(words, 'edit') ? requestManifest(outline, { text: words, at }) : undefined;
   const version = /(?:\bto|→|->|[=:]) ["']?v?(1\.\d+(?:\.\d+)?)\b/.exec(words)?.[1];
-  const isEdit = words.search(pattern('edit')) === 0 && new RegExp(SETTING, 'i').test(words);
+  const isEdit = words.search(pattern('edit')) === 0 && new RegExp(settingPattern(), 'i').test(words);
   const clause = clauses.find(({ verb, documents }) => verb?.action === 'upgrade' && !documents);
   // Only the object of the verb counts.
   const asked = clause?.text.replace(/ (?:to|before|after|in|on|for|of|with)\b.*/i, '') ?? '';

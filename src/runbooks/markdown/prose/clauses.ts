@@ -5,7 +5,7 @@ import type { StepDocument } from '../../runbook.js';
 import { pattern, says, sourceIn, sourceOf } from '../words/words.js';
 import { zh } from '../words/zh.js';
 import { DURATION, durationOf, paceOf, type Target, targetOf, unknownHost, withoutPace } from './targets.js';
-import { COMPONENT, DISRUPTION, gatesIn, isFiller, isImperative, isStatement, type Verb, VERBS } from './vocabulary.js';
+import { componentPattern, DISRUPTION, gatesIn, isFiller, isImperative, isStatement, type Verb, VERBS } from './vocabulary.js';
 
 export interface Clause {
   readonly text: string;
@@ -52,8 +52,8 @@ function workloadIn(object: string, { workloads }: Inventory): string | undefine
 function documentsOf(action: string, object: string, text: string, inventory: Inventory): StepDocument[] | undefined {
   if (action === 'wait' || action === 'check') return waitDocuments(action, object);
   if (action === 'notify') return [];
-  const components = (object.match(COMPONENT) ?? []).map(componentName);
-  const rest = object.replaceAll(COMPONENT, '');
+  const components = (object.match(componentPattern()) ?? []).map(componentName);
+  const rest = object.replaceAll(componentPattern(), '');
   if (action === 'upgrade') {
     const version = VERSION.exec(rest)?.[1];
     if (components.length === 0 && says(text.replace(/master/i, ''), 'controlPlane')) components.push('control-plane');
@@ -92,7 +92,7 @@ function parseClause(text: string, inventory: Inventory, visited: readonly strin
   const isNoun = /\b(?:the|an?|to|this|for|pods|workloads)\s+$|^\W*(?:the|an?|to) \S+ $/i.test(before.replace(/ {2,}$/, '.'));
   const isOtherScript = /[\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Cyrillic}]/u.test(text);
   const isInstruction =
-    !isNoun && !isOtherScript && isFiller(before.replaceAll(COMPONENT, '')) && (documents !== undefined || !isStatement(core));
+    !isNoun && !isOtherScript && isFiller(before.replaceAll(componentPattern(), '')) && (documents !== undefined || !isStatement(core));
   return isInstruction ? { text, verb, target, documents } : { text, target };
 }
 

@@ -1,7 +1,8 @@
 /** The verbs, objects and conditions of instructions, and what tells them from statements. Their words are in `../words/`. */
-import { BALANCER_ONLY_SERVICES } from '../../../kubernetes/balancers/vendors.js';
+import { balancerOnlyServices } from '../../../kubernetes/balancers/vendors.js';
+import { lazy } from '../../../model/memoize.js';
 import { regexWith } from '../../../model/regex.js';
-import { AGENT_UNITS, SERVER_UNITS } from '../../../kubernetes/platforms/names.js';
+import { agentUnits, serverUnits } from '../../../kubernetes/platforms/names.js';
 import { en } from '../words/en.js';
 import { type Concept, pattern, says, sourceIn, sourceOf } from '../words/words.js';
 import { zh } from '../words/zh.js';
@@ -38,10 +39,13 @@ export const VERBS: readonly Verb[] = (Object.keys(COMMANDS) as Concept[]).map((
   command: COMMANDS[action]!,
 }));
 
-export const COMPONENT = regexWith(
-  'gi',
-)`\b(?:kubelet|containerd|container runtime|docker|cri-o|${[...SERVER_UNITS, ...AGENT_UNITS]}|${BALANCER_ONLY_SERVICES}|etcd|kube-proxy|(?:kube-)?(?:api[- ]?server|scheduler|controller-manager))\b`;
-export const namesSoftware = (text: string): boolean => says(text, 'software') || text.search(COMPONENT) >= 0;
+export const componentPattern = lazy(
+  () =>
+    regexWith(
+      'gi',
+    )`\b(?:kubelet|containerd|container runtime|docker|cri-o|${[...serverUnits(), ...agentUnits()]}|${balancerOnlyServices()}|etcd|kube-proxy|(?:kube-)?(?:api[- ]?server|scheduler|controller-manager))\b`,
+);
+export const namesSoftware = (text: string): boolean => says(text, 'software') || text.search(componentPattern()) >= 0;
 
 const FILLER = new RegExp(pattern('filler'), 'gi');
 export const isFiller = (text: string): boolean => !/[\p{L}\p{N}]/u.test(text.replaceAll(FILLER, ''));

@@ -1,4 +1,4 @@
-import { ADDON_ADMIN_TOOLS } from '../../../../kubernetes/addons/installations.js';
+import { addonAdminTools } from '../../../../kubernetes/addons/installations.js';
 import { parseArguments } from '../../flags.js';
 import { declaredFlags } from '../../program.js';
 import { KUBECTL_FLAGS } from './kubectl.js';
@@ -11,7 +11,7 @@ export interface ContainerCommand {
 /** The command that `kubectl exec`, `kubectl run` or an add-on's plugin starts in a container, unless an option can replace it. */
 export function containerCommand(program: string, args: readonly string[]): ContainerCommand | undefined {
   if (!/^(?:kubectl|oc)$/.test(program)) return undefined;
-  const toolbox = ADDON_ADMIN_TOOLS.find((one) => args[0] === one.plugin && args.includes(one.program));
+  const toolbox = addonAdminTools().find((one) => args[0] === one.plugin && args.includes(one.program));
   const start = toolbox ? args.indexOf(toolbox.program) : args.indexOf('--') + 1;
   if (start === 0 || start === args.length) return undefined;
   const { operands, has, value } = parseArguments(

@@ -1,6 +1,7 @@
-import { ADDON_COMMANDS } from '../../../../registry/addons/commands.js';
+import { registered } from '../../../../model/registry.js';
+import { lazy } from '../../../../model/memoize.js';
 import { regexWith } from '../../../../model/regex.js';
-import { UPGRADE_PLAN_GROUPS } from '../../../../kubernetes/platforms/names.js';
+import { upgradePlanGroups } from '../../../../kubernetes/platforms/names.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
 import { clusterStep, described, INERT, type Reading, type Subcommand, tagged, UNKNOWN } from '../../program.js';
@@ -16,9 +17,12 @@ const ADDONS: ReadonlyMap<string | undefined, string> = new Map([
 ]);
 
 /** Kinds whose deletion stops no long-running pod and removes no route to one. */
-const WITHOUT_PODS = regexWith(
-  'i',
-)`^(?:(?:cluster)?role(?:binding)?s?|(?:cron)?jobs?|secrets?|configmaps?|cm|events?|csr|certificatesigningrequests?|plans?\.${UPGRADE_PLAN_GROUPS})$`;
+const withoutPodsPattern = lazy(
+  () =>
+    regexWith(
+      'i',
+    )`^(?:(?:cluster)?role(?:binding)?s?|(?:cron)?jobs?|secrets?|configmaps?|cm|events?|csr|certificatesigningrequests?|plans?\.${upgradePlanGroups()})$`,
+);
 
 export const deleteObjects: Subcommand = {
   modelled: 'l|selector= field-selector= all A|all-namespaces cascade f|filename= k|kustomize=',
@@ -27,11 +31,11 @@ export const deleteObjects: Subcommand = {
     const objects = objectsOf(args.operands);
     const nodes = nodesOf(objects, args);
     if (nodes) return { effect: { kind: 'delete-nodes', nodes } };
-    const [ofAddon] = ADDON_COMMANDS.flatMap((addon) => addon.delete?.(objects) ?? []);
+    const [ofAddon] = registered('addonCommands').flatMap((addon) => addon.delete?.(objects) ?? []);
     if (ofAddon) return ofAddon;
     const deleted = { objects: { verb: 'delete', namespace: args.value('namespace'), named: objects.named } } as const;
     const mayBeVital = args.has('all', 'all-namespaces') || args.value('namespace') === 'kube-system';
-    if (!mayBeVital && objects.kinds.length > 0 && objects.kinds.every((kind) => WITHOUT_PODS.test(kind)))
+    if (!mayBeVital && objects.kinds.length > 0 && objects.kinds.every((kind) => withoutPodsPattern().test(kind)))
       return { ...described('deletes objects', false), ...deleted };
     return tagged(objects.kinds.join() === 'Pod' ? deletePods(objects, args) : { ...deleteOwners(objects, args), ...deleted }, {
       'deletes-volume-claims': objects.kinds.includes('PersistentVolumeClaim'),

@@ -1,7 +1,7 @@
 /** kubectl and oc. Flags follow `kubectl options` and `kubectl SUBCOMMAND --help` of 1.34. */
-import { ADDON_COMMANDS } from '../../../../registry/addons/commands.js';
-import { PLATFORM_KUBECTL } from '../../../../registry/platforms/kubectl.js';
+import { registered } from '../../../../model/registry.js';
 import { findResult } from '../../../../model/group-by.js';
+import { lazy } from '../../../../model/memoize.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import { type Arguments, parseArguments } from '../../flags.js';
 import {
@@ -25,7 +25,7 @@ import { rolloutStatus, wait } from './wait.js';
 import { changeTemplate, rollout, scale, setImage, setTemplate, undo } from './workloads.js';
 import { refuseSelector } from './selectors.js';
 
-const EXTENSIONS = [...ADDON_COMMANDS, ...PLATFORM_KUBECTL];
+const extensions = lazy(() => [...registered('addonCommands'), ...registered('platformKubectl')]);
 
 export const KUBECTL_FLAGS: DeclaredFlags = {
   modelled: 'n|namespace= dry-run h|help',
@@ -71,7 +71,7 @@ const patch: Subcommand = {
   read(args) {
     const { operands, value } = args;
     const body = (value('patch') ?? '').replaceAll(/["\s]/g, '');
-    const equivalent = patchAsCommand(body, args) ?? findResult(EXTENSIONS, (part) => part.patch?.(body, args));
+    const equivalent = patchAsCommand(body, args) ?? findResult(extensions(), (part) => part.patch?.(body, args));
     if (equivalent) return equivalent;
     const sets = (field: RegExp): boolean => field.test(body) && !body.includes('op:remove');
     if (/^(?:cj|cronjobs?)\b/.test(operands[0] ?? '') && body === '{spec:{suspend:true}}') return INERT;
@@ -81,7 +81,7 @@ const patch: Subcommand = {
         ...(/^\{spec:\{template:|path:\/spec\/template\//.test(body) ? changeTemplate(operands, args, false) : QUICK_CHANGE),
       },
       {
-        'pauses-remediation': EXTENSIONS.some((part) => part.pausesRemediation?.(operands[0] ?? '', sets)),
+        'pauses-remediation': extensions().some((part) => part.pausesRemediation?.(operands[0] ?? '', sets)),
         'pauses-kured': operands.some((operand) => operand.endsWith('kured')) && sets(/nodeSelector(?!:null)/),
       },
     );
@@ -93,7 +93,9 @@ const apply: Subcommand = {
   read: ({ has, all }) => ({
     ...described(
       'applies a manifest',
-      has('filename') && all('filename').every((file) => EXTENSIONS.some((part) => part.harmlessManifest?.test(file))) ? false : undefined,
+      has('filename') && all('filename').every((file) => extensions().some((part) => part.harmlessManifest?.test(file)))
+        ? false
+        : undefined,
     ),
     immediate: !has('wait'),
     manifest: all('filename')[0],
@@ -115,44 +117,46 @@ const create = (kind: string, reading: Reading): Subcommand => ({
 const pauseOrResume: Subcommand = { read: () => ({ ...QUICK_CHANGE, keepsWorkloads: true }) };
 const NODE_COMMANDS = { drain, cordon: cordon('cordon'), uncordon: cordon('uncordon'), taint: labelOrTaint('taint') };
 
-const read = defineProgram({
-  ...KUBECTL_FLAGS,
-  readOnly: `get, describe, logs, top, version, explain, diff, events, cluster-info, api-resources, api-versions, auth can-i, auth whoami,
+const kubectlReader = lazy(() =>
+  defineProgram({
+    ...KUBECTL_FLAGS,
+    readOnly: `get, describe, logs, top, version, explain, diff, events, cluster-info, api-resources, api-versions, auth can-i, auth whoami,
     rollout history, kustomize, whoami, status, adm top, adm node-logs, adm inspect, adm release info, completion, options, port-forward, proxy, plugin list,
     config view, config current-context, config get-contexts, config get-clusters, config get-users`,
-  inert: `config, certificate approve, adm certificate approve, adm must-gather, login, logout, project, krew`,
-  subcommands: {
-    ...NODE_COMMANDS,
-    ...Object.fromEntries(Object.entries(NODE_COMMANDS).map(([name, subcommand]) => [`adm ${name}`, subcommand])),
-    label: labelOrTaint('label'),
-    delete: deleteObjects,
-    scale,
-    'set image': setImage,
-    ...aliases('set env, set resources', setTemplate),
-    'rollout restart': rollout,
-    'rollout undo': undo,
-    'rollout status': rolloutStatus,
-    'rollout pause': pauseOrResume,
-    'rollout resume': pauseOrResume,
-    wait,
-    ...Object.assign({}, ...EXTENSIONS.map(({ subcommands }) => subcommands)),
-    annotate,
-    patch,
-    apply,
-    'create deployment': create('Deployment', CREATES),
-    'create job': create('Job', CREATES),
-    'create secret': create('Secret', CREATES),
-    'create configmap': create('ConfigMap', CREATES),
-    'create serviceaccount': create('ServiceAccount', INERT),
-    ...aliases('create namespace, create ns, create token', always({ ...INERT, creates: [] })),
-    create: apply,
-    replace: apply,
-    set: { read: () => QUICK_CHANGE },
-  },
-});
+    inert: `config, certificate approve, adm certificate approve, adm must-gather, login, logout, project, krew`,
+    subcommands: {
+      ...NODE_COMMANDS,
+      ...Object.fromEntries(Object.entries(NODE_COMMANDS).map(([name, subcommand]) => [`adm ${name}`, subcommand])),
+      label: labelOrTaint('label'),
+      delete: deleteObjects,
+      scale,
+      'set image': setImage,
+      ...aliases('set env, set resources', setTemplate),
+      'rollout restart': rollout,
+      'rollout undo': undo,
+      'rollout status': rolloutStatus,
+      'rollout pause': pauseOrResume,
+      'rollout resume': pauseOrResume,
+      wait,
+      ...Object.assign({}, ...extensions().map(({ subcommands }) => subcommands)),
+      annotate,
+      patch,
+      apply,
+      'create deployment': create('Deployment', CREATES),
+      'create job': create('Job', CREATES),
+      'create secret': create('Secret', CREATES),
+      'create configmap': create('ConfigMap', CREATES),
+      'create serviceaccount': create('ServiceAccount', INERT),
+      ...aliases('create namespace, create ns, create token', always({ ...INERT, creates: [] })),
+      create: apply,
+      replace: apply,
+      set: { read: () => QUICK_CHANGE },
+    },
+  }),
+);
 
 const SELECTOR_FLAGS = `${declaredFlags(KUBECTL_FLAGS)} A l|selector= pod-selector= field-selector=`;
 
 export const kubectl: Program = withWaitGates(
-  (args, command) => refuseSelector(parseArguments(args, SELECTOR_FLAGS)) ?? read(args, command),
+  (args, command) => refuseSelector(parseArguments(args, SELECTOR_FLAGS)) ?? kubectlReader()(args, command),
 );

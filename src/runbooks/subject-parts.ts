@@ -4,13 +4,19 @@ import type { Inventory } from '../model/inventory.js';
 import type { Caveat, Plan } from '../model/plan.js';
 import type { UpgradePlan } from '../read/fragment.js';
 import type { SimpleCommand } from '../source/shell.js';
+import type { GalaxyModels } from './ansible/galaxy/model.js';
 import type { Call } from './ansible/modules/call.js';
+import type { Queries } from './cluster/view.js';
+import type { AddonCommands } from './commands/addon-commands.js';
 import type { Arguments } from './commands/flags.js';
-import type { Reading, Subcommand } from './commands/program.js';
+import type { ProgramGroup, Reading, Subcommand } from './commands/program.js';
 import type { Entry } from './edits/files.js';
 import type { Instruction } from './markdown/schedule.js';
 import type { Session } from './markdown/session.js';
 import type { RunbookStep, StepDocument } from './runbook.js';
+import type { State } from './shell/state.js';
+import type { ResourceModel } from './terraform/resource.js';
+import type { VersionSources } from './version-declaration.js';
 
 export interface InstallerPart {
   /** Reads the arguments of curl or wget. */
@@ -79,4 +85,27 @@ export interface MarkdownPart {
   readonly mentionsUpgrade: (instruction: Instruction) => boolean;
   readonly nextUpgradedNode: (session: Session, instructions: readonly Instruction[], index: number) => string | undefined;
   readonly rememberUpgrade: (session: Session, instruction: Instruction) => void;
+}
+
+/** Replaces the steps whose effect depends on the cluster or on other steps. */
+export type PlanRewrite = (plan: Plan, inventory: Inventory) => Plan;
+
+declare module '../model/registry.js' {
+  interface Registry {
+    readonly addonCommands: readonly AddonCommands[];
+    readonly addonSteps: readonly PlanRewrite[];
+    readonly platformAnsible: readonly AnsiblePart[];
+    readonly platformFiles: readonly FilesPart[];
+    readonly platformGalaxy: readonly GalaxyModels[];
+    readonly platformInstaller: readonly InstallerPart[];
+    readonly platformKubectl: readonly KubectlPart[];
+    readonly platformManifests: readonly ManifestsPart[];
+    readonly platformMarkdown: readonly MarkdownPart[];
+    readonly platformPrograms: readonly (readonly ProgramGroup[])[];
+    readonly platformQueries: readonly Queries[];
+    readonly platformShell: readonly ((state: State, command: SimpleCommand) => SimpleCommand)[];
+    readonly platformSteps: readonly PlanRewrite[];
+    readonly platformTerraform: readonly (readonly ResourceModel[])[];
+    readonly platformVersions: readonly VersionSources[];
+  }
 }

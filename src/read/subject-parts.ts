@@ -1,8 +1,12 @@
+import type { BalancerSyntax } from './balancers/detect.js';
+import type { BalancerReader, PodBalancer } from './balancers/reading.js';
+import type { Table } from './connections/table.js';
 import type { Adapter } from './fragment.js';
 import type { Cursor } from '../model/cursor.js';
 import type { Draft } from './kubectl/draft.js';
 import type { Kind } from './kubectl/kind.js';
 import type { KubeObject } from './kubectl/objects.js';
+import type { PoolFormat } from './pools/configuration.js';
 
 /** What the `reader.ts` of a platform exports. */
 export interface ReaderPart {
@@ -18,4 +22,15 @@ export interface KnownConfigMap {
   readonly name: RegExp;
   readonly namespace: string;
   readonly keys: Readonly<Record<string, (object: KubeObject, draft: Draft) => void>>;
+}
+
+declare module '../model/registry.js' {
+  interface Registry {
+    readonly platformReader: readonly ReaderPart[];
+    readonly platformDescriptions: readonly PoolFormat[];
+    readonly balancerConnections: readonly Table[];
+    readonly balancerPods: readonly PodBalancer[];
+    readonly balancerReader: readonly BalancerReader[];
+    readonly balancerSyntax: readonly BalancerSyntax[];
+  }
 }
