@@ -39,7 +39,7 @@ export function replacesRuntime(inventory: Inventory): boolean {
 export function leavesKubeProxy(inventory: Inventory): boolean {
   const { kubernetesVersion, nodes } = inventory;
   const platform = platformOf(inventory) ?? providerOfVersion(kubernetesVersion);
-  return platform?.leavesKubeProxy ?? nodes.some((node) => providerOf(node)?.provider.leavesKubeProxy);
+  return [platform, ...nodes.map((node) => providerOf(node)?.provider)].some((one) => one?.upgradesKubeProxy?.() === false);
 }
 
 /** Whether kube-proxy gets a new version with the control plane. A kube-proxy that lags already does not. */

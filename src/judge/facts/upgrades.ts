@@ -6,7 +6,7 @@ import { everyMember, type Members, NodeSet, overlap, partNamed, sizeOfMembers, 
 import { type Place, placeOf } from '../../model/place.js';
 import { memoize } from '../../model/memoize.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { compareVersions, isSince, parseVersion } from '../../kubernetes/versions.js';
+import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { isEverywhere, ofBatch, partsOf, nodeSetOf } from './targets.js';
 import { hostNamesOf } from './control-plane.js';
@@ -136,7 +136,7 @@ function trackUnknownVersions(
 
 /** Whether kube-proxy is upgraded on all nodes once every control-plane instance has the new version. */
 const addonsFollow = (inventory: Inventory, to: string): boolean =>
-  isSince(to, (platformOf(inventory) ?? registered('defaultPlatform')).upgradesAddonsLastSince);
+  (platformOf(inventory) ?? registered('defaultPlatform')).upgradesKubeProxy?.(to) === true;
 
 /** The kubelet and kube-proxy of a removed node no longer run. */
 const withoutNodes = (running: readonly Running[], nodes: NodeSet): Running[] =>

@@ -3,7 +3,7 @@ import { groupBy } from '../../model/group-by.js';
 import { placeOf } from '../../model/place.js';
 import { sumOf } from '../../model/sum.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { compareMinors, compareVersions, isSince, parseVersion } from '../../kubernetes/versions.js';
+import { compareMinors, compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { platformInPlan } from '../../kubernetes/platforms/detect.js';
 import type { Platform } from '../../kubernetes/platforms/platform.js';
 import { relation, type Row } from '../relation.js';
@@ -148,11 +148,11 @@ function reachOf(component: Component, local: string, api: Reach, platform: Plat
   const all = { surely: api, maybe: api };
   const own = { oldest: local, newest: local };
   if (local === '') return all;
-  const isLocalKubelet = component === 'kubelet' && isSince(local, platform?.localKubeletSince);
+  const isLocalKubelet = component === 'kubelet' && platform?.connectsLocally?.('kubelet', local);
   if (isLocalKubelet || (platform?.bundlesKubelet && (component === 'kubelet' || component === 'kube-proxy')))
     return { surely: own, maybe: own };
   const isController = component === 'kube-controller-manager' || component === 'kube-scheduler';
-  if (!isController || !isSince(api.oldest, (platform ?? registered('defaultPlatform')).localControllersSince)) return all;
+  if (!isController || !(platform ?? registered('defaultPlatform')).connectsLocally?.('controllers', api.oldest)) return all;
   return { surely: own, maybe: platform ? own : api };
 }
 

@@ -6,6 +6,7 @@ import type { ProgramSyntax } from '../../model/registry.js';
 import type { ResourceRequest } from '../../model/resource.js';
 import type { RolloutOptions } from '../../model/rollout.js';
 import type { Json } from '../../model/values.js';
+import type { Version } from '../versions.js';
 import type { PlatformChange } from './change.js';
 import type { PlatformCommands } from './commands.js';
 
@@ -44,20 +45,18 @@ export interface Platform extends ProgramSyntax, HostTraits, RunbookTraits {
   readonly hasEtcdInOs?: true;
   /** What becomes of the etcd member of a machine that is gone: it stays registered, or is removed when the Node is deleted. */
   readonly etcdMemberOfLostNode?: 'stays' | 'leaves-with-node';
-  /** The image and inventory name of the platform's etcd membership controller. Such a platform drains a machine before replacing it. */
-  readonly etcdManager?: { readonly image: RegExp; readonly keeper: string };
+  /** The name of the platform's etcd membership controller, if an image is that of the controller. */
+  readonly findEtcdManager?: (image: string) => string | undefined;
+  /** Whether the platform drains a machine before replacing it, given the `keeper` of the control plane and the cluster's installer. */
+  readonly drainsBeforeReplacing?: (keeper: string, installer: string | undefined) => boolean;
 
-  /** From this version on, kube-controller-manager and kube-scheduler use only the API server of their host. */
-  readonly localControllersSince?: string;
-  /** From this version on, an upgrade or a join points a control-plane kubelet at the API server of its host. */
-  readonly localKubeletSince?: string;
+  /** Whether an installation or upgrade of a version points a control-plane component only at the API server of its host. */
+  readonly connectsLocally?: (component: 'controllers' | 'kubelet', version: string | undefined) => boolean;
   /** Whether control-plane kubelets use only the API server of their host, whatever their version. */
   readonly hasLocalKubelet?: (inventory: Inventory) => boolean;
-  /** From this version on, kube-proxy is upgraded on all nodes once the whole control plane has the new version. */
-  readonly upgradesAddonsLastSince?: string;
-  /** No upgrade of the control plane or of a node changes kube-proxy. */
-  readonly leavesKubeProxy?: true;
-  readonly roleRename?: RoleRename;
+  /** True if kube-proxy is upgraded on all nodes once the whole control plane has a version. False if no upgrade changes kube-proxy. */
+  readonly upgradesKubeProxy?: (to?: string) => boolean | undefined;
+  readonly renamedRoles?: (from: Version, to: Version) => readonly RoleRename[];
   /** Whether the platform removes a kubelet flag, given as name=value, during an upgrade. */
   readonly removesKubeletFlag?: (flag: string) => boolean;
 

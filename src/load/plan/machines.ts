@@ -4,20 +4,14 @@ import type { ActionStep, NodeTarget, Plan, Step } from '../../model/plan.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { platformDrain } from '../../runbooks/plan/pool-steps.js';
 
-/** Whether a controller drains nodes before replacing them: Cluster API, or the rolling update of kops. */
-function drainsBeforeReplacing(inventory: Inventory): boolean {
-  const keeper = inventory.controlPlane?.keeper ?? '';
-  const platform = registered('platforms').find(({ etcdManager }) => etcdManager?.keeper === keeper) ?? platformOf(inventory);
-  return keeper.endsWith('ControlPlane') || platform?.etcdManager !== undefined;
-}
-
 /**
  * Adds the drain that Cluster API or kops performs before deleting a machine, unless the plan drains the node itself or the machine fails
  * abruptly. Cluster API waits indefinitely, since `nodeDrainTimeout` is unset by default
  * (cluster-api.sigs.k8s.io/tasks/automated-machine-management/machine_deletions; kubernetes/kops, docs/cli/kops_rolling-update_cluster.md).
  */
 export function withReplacementDrains(plan: Plan, inventory: Inventory): Plan {
-  if (!drainsBeforeReplacing(inventory)) return plan;
+  const [keeper, installer] = [inventory.controlPlane?.keeper ?? '', platformOf(inventory)?.name];
+  if (!registered('platforms').some((platform) => platform.drainsBeforeReplacing?.(keeper, installer))) return plan;
   const steps = withPlatformDrains(plan.steps);
   return areSameSteps(steps, plan.steps) ? plan : { ...plan, steps };
 }

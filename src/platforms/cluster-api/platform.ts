@@ -3,6 +3,7 @@ import type { Platform } from '../../kubernetes/platforms/platform.js';
 export const clusterApi: Platform = {
   name: 'cluster-api',
   title: 'Cluster API',
+  drainsBeforeReplacing: (keeper) => keeper.endsWith('ControlPlane'),
   // kubernetes-sigs/cluster-api, MachineRollingUpdateDeployment;
   // https://cluster-api.sigs.k8s.io/tasks/automated-machine-management/machine_deletions
   pools: {

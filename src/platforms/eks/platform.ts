@@ -44,7 +44,7 @@ export const eks: Platform = {
   labelDomains: ['eksctl.io'],
   hasVersionedImages: true,
   // https://docs.aws.amazon.com/eks/latest/userguide/update-cluster.html
-  leavesKubeProxy: true,
+  upgradesKubeProxy: () => false,
   clusterCommand: /aws .*\beks |eksctl /,
   poolUpgradeCommand: /update-nodegroup-version|eksctl upgrade nodegroup/,
   rolloutCommand: /update-nodegroup-version|eksctl .{0,100}upgrade/,

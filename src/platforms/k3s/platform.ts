@@ -1,3 +1,4 @@
+import { isSince } from '../../kubernetes/versions.js';
 import { regex } from '../../model/regex.js';
 import type { Platform } from '../../kubernetes/platforms/platform.js';
 import { GAP, option } from '../../source/secrets/programs.js';
@@ -9,7 +10,7 @@ export const SHARED_WITH_RKE2 = {
   // k3s-io/k3s `pkg/cli/server/server.go`
   bundlesKubelet: true,
   // `pkg/daemons/control/deps/deps.go`, genClientCerts.
-  localControllersSince: '1.20.0',
+  connectsLocally: (component, version) => component === 'controllers' && isSince(version, '1.20.0'),
   // https://docs.k3s.io/architecture, "Fixed Registration Address"
   balancesOnEachNode: true,
   // https://docs.k3s.io/datastore/ha, https://docs.rke2.io/install/ha

@@ -61,7 +61,8 @@ export const kops: Platform = {
   signs: { labels: [INSTANCE_GROUPS.poolLabel] },
   // A new control-plane machine mounts the etcd volume of the old machine, so the member returns (`docs/boot-sequence.md`).
   // etcd-manager adds and removes the members, and backs etcd up every 15 minutes (kubernetes/kops `docs/operations/etcd_backup_restore_encryption.md`).
-  etcdManager: { image: /^etcd-manager/, keeper: 'etcd-manager' },
+  findEtcdManager: (image) => /^etcd-manager/.exec(image)?.[0],
+  drainsBeforeReplacing: (keeper, installer) => keeper === 'etcd-manager' || installer === 'kops',
   // `nodeup/pkg/model/context.go`
   hasLocalKubelet: () => true,
   // `upup/models/cloudup/resources/addons/coredns.addons.k8s.io`

@@ -1,3 +1,4 @@
+import { isSince, parseVersion, reachesVersion, type Version } from '../../kubernetes/versions.js';
 import { CONTROL_PLANE_LABEL, MASTER_LABEL } from '../../model/inventory.js';
 import type { Platform } from '../../kubernetes/platforms/platform.js';
 import { KUBEADM_APPLY, KUBEADM_NODE, kubeadmCommands } from './commands.js';
@@ -15,18 +16,18 @@ export const CERTIFICATES_HEADER = /^CERTIFICATE\s+EXPIRES\s+RESIDUAL TIME\s/;
  * From 1.24.1 on, only nodes with the master taint get the new taint (https://github.com/kubernetes/kubernetes/pull/109840).
  */
 const MASTER_RENAME = { former: MASTER_LABEL, current: CONTROL_PLANE_LABEL, version: '1.24.0' };
+const hasRenamedMaster = (version: Version): boolean => reachesVersion(version, parseVersion(MASTER_RENAME.version)!);
 
 export const kubeadm: Platform = {
   name: 'kubeadm',
   title: 'kubeadm',
   etcdMemberOfLostNode: 'stays',
-  // kubernetes#94398; backported to 1.19 in #94442
-  localControllersSince: '1.20.0',
+  // Controllers: kubernetes#94398; backported to 1.19 in #94442
   // ControlPlaneKubeletLocalMode: kubernetes/enhancements#4471, kubernetes#125780; enabled by default in kubernetes#129956
-  localKubeletSince: '1.33.0',
+  connectsLocally: (component, version) => isSince(version, component === 'kubelet' ? '1.33.0' : '1.20.0'),
   // kubernetes#117660, kubernetes#116570
-  upgradesAddonsLastSince: '1.28.0',
-  roleRename: MASTER_RENAME,
+  upgradesKubeProxy: (to) => isSince(to, '1.28.0') || undefined,
+  renamedRoles: (from, to) => (!hasRenamedMaster(from) && hasRenamedMaster(to) ? [MASTER_RENAME] : []),
   // https://github.com/kubernetes/kubernetes/pull/133778
   removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${FLAGS_FILE}`,
   configMap: KUBEADM_CONFIG_MAP,

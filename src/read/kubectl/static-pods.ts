@@ -1,3 +1,4 @@
+import { findResult } from '../../model/group-by.js';
 import { registered } from '../../model/registry.js';
 import type { ControlPlane } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
@@ -62,10 +63,10 @@ export function readControlPlanePod(pod: ListedPod, spec: Cursor, draft: Draft):
   const flags = flagsOf(container);
   if (component === 'etcd') {
     // The tag of a manager's image is not the version of etcd.
-    const manager = image && registered('platforms').find(({ etcdManager }) => etcdManager?.image.test(image.name))?.etcdManager;
+    const manager = image && findResult(registered('platforms'), ({ findEtcdManager }) => findEtcdManager?.(image.name));
     if (manager) {
       const by = place('image');
-      draft.once.controlPlane.push({ keeper: manager.keeper, at: { ...by, fields: { keeper: by } } });
+      draft.once.controlPlane.push({ keeper: manager, at: { ...by, fields: { keeper: by } } });
     }
     const version = manager ? undefined : image?.version;
     const fields = { name: `${below}/command`, node: 'spec/nodeName', address: 'status/podIP', version: `${below}/image` };

@@ -141,7 +141,7 @@ export function stepsOf(
       ...defined('batch', get<number>('batch')),
       ...defined('maxUnavailable', get<number | string>('maxUnavailable')),
       ...defined('rollout', rollout),
-      ...(rollout && platformNamed(rollout.platform).etcdManager && { keepsEtcdMember: true }),
+      ...(rollout && platformNamed(rollout.platform).findEtcdManager && { keepsEtcdMember: true }),
       ...defined('osImage', get<string>('osImage')),
       ...defined('fault', get<true>('unplanned')),
       ...defined('mode', get<'graceful' | 'abrupt'>('mode')),

@@ -1,5 +1,5 @@
 import type { Inventory } from '../../model/inventory.js';
-import { isSince, parseVersion } from '../../kubernetes/versions.js';
+import { parseVersion } from '../../kubernetes/versions.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import type { ApiAvailability } from '../balancer/api-availability.js';
 import type { Choices } from '../engine/choices.js';
@@ -17,8 +17,7 @@ export function controllersReachApi(
 ): () => boolean {
   const { controlPlane, kubernetesVersion } = inventory;
   const version = controlPlane?.controllerManager?.version ?? kubernetesVersion;
-  const since = platformOf(inventory)?.localControllersSince;
-  const isKnownLocal = since !== undefined && parseVersion(version ?? '') ? isSince(version, since) : undefined;
+  const isKnownLocal = parseVersion(version ?? '') && platformOf(inventory)?.connectsLocally?.('controllers', version);
   const isLocal = () =>
     isKnownLocal ??
     choices.fact({

@@ -2,7 +2,6 @@ import { splitEndpoint } from '../../kubernetes/dependencies/address-index.js';
 import { hostKey, isLoopback } from '../../kubernetes/dependencies/ip-range.js';
 import { registered } from '../../model/registry.js';
 import type { ApiClient, Inventory, Node } from '../../model/inventory.js';
-import { isSince } from '../../kubernetes/versions.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 
 /** The kubeconfig of this node's kubelet, if an input has it. */
@@ -16,7 +15,7 @@ export function usesLocalApiserver(inventory: Inventory, node: Node): boolean | 
   const host = endpoint && splitEndpoint(endpoint).host;
   // A loopback address can also be that of a proxy.
   if (host && !isLoopback(host)) return [name, internalIP].some((own) => own !== undefined && hostKey(own) === hostKey(host));
-  const { hasLocalKubelet, localKubeletSince } = platformOf(inventory) ?? registered('defaultPlatform');
+  const { hasLocalKubelet, connectsLocally } = platformOf(inventory) ?? registered('defaultPlatform');
   const known = kubelet?.featureGates?.ControlPlaneKubeletLocalMode ?? hasLocalKubelet?.(inventory);
-  return known ?? (isSince(kubeletVersion ?? inventory.kubernetesVersion, localKubeletSince) ? undefined : false);
+  return known ?? (connectsLocally?.('kubelet', kubeletVersion ?? inventory.kubernetesVersion) ? undefined : false);
 }
