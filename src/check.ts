@@ -26,6 +26,8 @@ import { resourceRequestsOf } from './judge/rule/requests.js';
 export interface Options extends ReadOptions, SimulationOptions {
   /** Lists the pods of every step, which takes one more run. By default only a plan with a single drain has them. */
   readonly pods?: boolean;
+  /** False skips the second lint of each advised mitigation, so that none is verified. */
+  readonly rechecks?: boolean;
   /** A clock in milliseconds: with one, `costs` says how long each rule took. It changes nothing else. */
   readonly clock?: (() => number) | undefined;
   /** Changes a plan before it is simulated, to add its progress so far or a fault. */
@@ -88,7 +90,7 @@ const mayCount = (rule: Rule): boolean => reportsHarms(rule) || (rule.severity !
 export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): Work<JudgedPair> {
   const pair = { plan: options.adapt?.(written, inventory) ?? written, inventory };
   const result = yield* simulateAndJudge(pair, rules, options);
-  if (!result.timeline.counterfactuals.some(({ helps }) => helps)) return result;
+  if (options.rechecks === false || !result.timeline.counterfactuals.some(({ helps }) => helps)) return result;
   const linted = ({ plan, inventory: cluster }: Pair, { timeline, judged }: JudgedPair): Linted => ({
     timeline,
     findings: [...consistencyProblems(plan, cluster, options.today), ...judged.findings],

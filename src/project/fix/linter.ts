@@ -60,7 +60,8 @@ export function* lintPairs(
   withAdvice = runs === undefined,
 ): Work<LintedVersion> {
   const { today, seed, only } = context.options;
-  const options = { today, changes: withAdvice, ...(seed !== undefined && { seed }), ...(runs !== undefined && { runs }) };
+  // The advice on a generated plan only guides the search, which lints each edit itself.
+  const options = { today, seed, runs, changes: withAdvice, rechecks: !context.isGenerated };
   const judged: JudgedPair[] = [];
   for (const pair of pairs) judged.push(yield* judgePair(pair, selectRules(context.ruleset, only), options));
   const { report } = reportOf(context, { files, pairs, judged });
