@@ -1,13 +1,12 @@
 import { conflictingHostPort } from '../../kubernetes/host-ports.js';
 import { cached } from '../../model/cached.js';
-import type { Budget, Inventory, Pod } from '../../model/inventory.js';
+import type { Budget, Inventory } from '../../model/inventory.js';
 import type { Population } from '../nodes/population.js';
 import { createFreeResources } from '../scheduler/state/free-resources.js';
 import { usesTerminatingEndpoints } from '../service/terminating.js';
 import { dnsFacts, type WorkloadFacts, workloadFacts } from './facts.js';
 import { IndexedPodSet, type PodSetHooks } from './indexed-pod-set.js';
 import type { PodSet } from './pod-set.js';
-import { initialPod } from './pods.js';
 import { fallbackTimeOf } from './serving.js';
 import type { Workloads } from './workloads.js';
 
@@ -30,16 +29,16 @@ export function createWorkloads(facts: readonly WorkloadFacts[], population: Pop
   };
   const hooks: PodSetHooks = {
     fallsBack: (own) => usesTerminatingEndpoints(inventory()) && (own.dns || fallbackTimeOf(initial, own) > 0),
+    hostOf: ({ node = '' }) => population.hosts.get(node)?.name,
     moved: freeResources.account,
     changed: (set) => void changes.push(set),
   };
-  const running = (pod: Pod) => initialPod(pod, pod.node === undefined ? undefined : population.hosts.get(pod.node)?.name);
-  const sets = facts.map((own) => new IndexedPodSet(own, own.pods.map(running), peersOf(own), hooks));
+  const sets = facts.map((own) => new IndexedPodSet(own, peersOf(own), hooks));
   const withPorts = sets.filter((set) => set.facts.hostPorts);
   for (const set of withPorts)
     set.hostPortConflicts = withPorts.filter((other) => other !== set && conflictingHostPort(set.facts.hostPorts, other.facts.hostPorts));
   for (const set of sets) for (const name of set.facts.budget?.others ?? []) byBudget.get(`${set.facts.namespace}/${name}`)?.push(set);
-  for (const set of sets) for (const { host } of set.pods) if (host !== undefined) recordHost(set, host);
+  for (const set of sets) for (const { node = '' } of set.facts.pods) if (population.hosts.has(node)) recordHost(set, node);
   return {
     dns: sets.find((set) => set.facts.dns),
     sets,

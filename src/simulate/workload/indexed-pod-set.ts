@@ -1,11 +1,13 @@
-import { cached } from '../../model/cached.js';
-import type { Budget } from '../../model/inventory.js';
+import { append } from '../../model/group-by.js';
+import type { Budget, Pod } from '../../model/inventory.js';
+import { memoize } from '../../model/memoize.js';
 import type { Cause } from '../../model/timeline.js';
 import type { Mutable } from '../../model/values.js';
 import type { WorkloadFacts } from './facts.js';
 import { MIN_INDEXED_PODS } from './inventory-pod.js';
 import { PodAddresses } from './pod-addresses.js';
 import type { EndpointHealth, PodSet, RunningPod } from './pod-set.js';
+import { initialAddress, initialPod } from './pods.js';
 
 /** How the pod sets of one run are connected to the rest of it. */
 export interface PodSetHooks {
@@ -13,11 +15,26 @@ export interface PodSetHooks {
   readonly fallsBack: (facts: WorkloadFacts) => boolean;
   /** A pod is bound to its node, or has left it. */
   readonly moved: (facts: WorkloadFacts, pod: RunningPod, arrives: boolean) => void;
+  readonly hostOf: (pod: Pod) => string | undefined;
   readonly changed: (set: PodSet) => void;
 }
 
 const HEALTHY: EndpointHealth = { fraction: 0, causes: [] };
 const NONE: readonly never[] = [];
+
+/** The state of a workload before the first step, which all runs of all plans share. The Ready pods start as endpoints. */
+const initialStateOf = memoize((pods: readonly Pod[]) => {
+  const byName = new Map(pods.map((pod) => [pod.name, pod]));
+  const ready = [...byName.values()].filter((pod) => pod.ready !== false);
+  const addresses = new PodAddresses();
+  for (const address of ready.map(initialAddress)) {
+    addresses.count(address, 1, 1);
+    addresses.list(address);
+  }
+  const namesByNode = pods.length >= MIN_INDEXED_PODS ? new Map<string, string[]>() : undefined;
+  if (namesByNode) for (const { node, name } of byName.values()) if (node !== undefined) append(namesByNode, node, name);
+  return { byName, namesByNode, addresses, healthy: ready.length };
+});
 
 /** A pod set that keeps its counts up to date. Rarely used state is allocated on demand: a run can have tens of thousands of sets. */
 export class IndexedPodSet implements PodSet {
@@ -29,30 +46,31 @@ export class IndexedPodSet implements PodSet {
   replicas: number;
   version = 0;
   readonly #hooks: PodSetHooks;
-  readonly #byName = new Map<string, Mutable<RunningPod>>();
-  readonly #namesByHost: Map<string, Set<string>> | undefined;
-  readonly #addresses = new PodAddresses();
+  /** A pod of the inventory gets its running state when the run first asks for it. */
+  readonly #byName: Map<string, RunningPod | Pod>;
+  readonly #namesByHost: Map<string, readonly string[]> | undefined;
+  readonly #addresses: PodAddresses;
   readonly #deleted: RunningPod[] = [];
   #all: readonly RunningPod[] | undefined;
-  #healthy = 0;
+  #healthy: number;
   #terminatingEndpoints: readonly string[] = NONE;
   #failing: Set<string> | undefined;
   #listeners: Parameters<PodSet['watch']>[0][] | undefined;
   #waiting: Map<string, Cause> | undefined;
 
-  /** The Ready ones of `pods` start as endpoints. The set adds itself to `budgetPeers`. */
-  constructor(facts: WorkloadFacts, pods: readonly RunningPod[], budgetPeers: PodSet[], hooks: PodSetHooks) {
+  /** The set adds itself to `budgetPeers`. */
+  constructor(facts: WorkloadFacts, budgetPeers: PodSet[], hooks: PodSetHooks) {
     this.facts = facts;
     this.kind = facts.kind;
     this.budget = facts.budget;
     this.replicas = facts.replicas;
     this.budgetPeers = budgetPeers;
     this.#hooks = hooks;
-    this.#namesByHost = pods.length >= MIN_INDEXED_PODS ? new Map() : undefined;
-    for (const pod of pods) {
-      this.#store(pod, this.#byName.get(pod.name));
-      if (pod.alive) this.#addresses.list(pod.address);
-    }
+    const initial = initialStateOf(facts.pods);
+    this.#byName = new Map(initial.byName);
+    this.#namesByHost = initial.namesByNode && new Map(initial.namesByNode);
+    this.#addresses = initial.addresses.fork();
+    this.#healthy = initial.healthy;
     budgetPeers.push(this);
     this.#changed();
   }
@@ -76,22 +94,20 @@ export class IndexedPodSet implements PodSet {
     this.#byName.set(pod.name, pod);
     this.#all = undefined;
     if (!this.#namesByHost || pod.host === undefined || previous?.host === pod.host) return;
-    const names = cached(this.#namesByHost, pod.host, () => new Set<string>());
-    names.delete(pod.name);
-    names.add(pod.name);
+    this.#namesByHost.set(pod.host, [...(this.#namesByHost.get(pod.host) ?? NONE).filter((name) => name !== pod.name), pod.name]);
   }
 
   /** A new array after each change, so that callers may change the set while they iterate. */
   get pods(): readonly RunningPod[] {
-    return (this.#all ??= [...this.#byName.values()]);
+    return (this.#all ??= [...this.#byName.keys()].map((name) => this.named(name)!));
   }
 
   podsOn(host: string): readonly RunningPod[] {
-    const candidates = this.#namesByHost
-      ? [...(this.#namesByHost.get(host) ?? NONE)].flatMap((name) => this.named(name) ?? [])
-      : this.#byName.values();
     let found: RunningPod[] | undefined;
-    for (const pod of candidates) if (pod.host === host) (found ??= []).push(pod);
+    for (const name of this.#namesByHost ? (this.#namesByHost.get(host) ?? NONE) : this.#byName.keys()) {
+      const pod = this.named(name);
+      if (pod?.host === host) (found ??= []).push(pod);
+    }
     return found ?? NONE;
   }
 
@@ -100,8 +116,12 @@ export class IndexedPodSet implements PodSet {
     (this.#listeners ??= []).push(listener);
   }
 
-  named(name: string): RunningPod | undefined {
-    return this.#byName.get(name);
+  named(name: string): Mutable<RunningPod> | undefined {
+    const known = this.#byName.get(name);
+    if (!known || 'alive' in known) return known;
+    const pod = initialPod(known, this.#hooks.hostOf(known));
+    this.#byName.set(name, pod);
+    return pod;
   }
 
   listed(): readonly string[] {
@@ -134,7 +154,7 @@ export class IndexedPodSet implements PodSet {
   }
 
   add(pod: RunningPod): void {
-    const previous = this.#byName.get(pod.name);
+    const previous = this.named(pod.name);
     if (!previous || previous.host !== pod.host || previous.nodeClass !== pod.nodeClass) {
       if (previous) this.#hooks.moved(this.facts, previous, false);
       this.#hooks.moved(this.facts, pod, true);
@@ -144,7 +164,7 @@ export class IndexedPodSet implements PodSet {
   }
 
   kill(name: string, cause: readonly Cause[]): void {
-    const pod = this.#byName.get(name);
+    const pod = this.named(name);
     if (!pod) return;
     this.#byName.delete(name);
     this.#all = undefined;
@@ -156,7 +176,7 @@ export class IndexedPodSet implements PodSet {
   }
 
   terminate(name: string, cause: readonly Cause[]): void {
-    const pod = this.#byName.get(name);
+    const pod = this.named(name);
     if (!pod) return;
     this.#count(pod, -1);
     pod.terminating = true;
@@ -166,7 +186,7 @@ export class IndexedPodSet implements PodSet {
   }
 
   setFailing(name: string, cause: readonly Cause[] | null): void {
-    const pod = cause || this.#failing ? this.#byName.get(name) : undefined;
+    const pod = cause || this.#failing ? this.named(name) : undefined;
     if (!pod) return;
     this.#count(pod, -1);
     if (cause) {

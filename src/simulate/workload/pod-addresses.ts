@@ -2,6 +2,8 @@ import type { Cause } from '../../model/timeline.js';
 
 /** The state of one pod IP. The `...Order` fields are sequence numbers; 0 means "not in that state". */
 interface Entry {
+  /** Other tables may share the entry, and copy it before they change it. */
+  readonly table: PodAddresses;
   readonly address: string;
   /** Pods that respond at this address. */
   responding: number;
@@ -19,7 +21,7 @@ const NO_CAUSES: readonly Cause[] = [];
 
 /** Which pod IPs of a workload are endpoints, and which respond. Updates take constant time, since a DaemonSet can be large. */
 export class PodAddresses {
-  readonly #entries = new Map<string, Entry>();
+  #entries = new Map<string, Entry>();
   #sequence = 0;
   #listed: readonly string[] | undefined;
   listedCount = 0;
@@ -28,12 +30,28 @@ export class PodAddresses {
   deadCount = 0;
   staleCount = 0;
 
+  /** A table that starts with the same state. This table must not change afterwards. */
+  fork(): PodAddresses {
+    const copy = Object.assign(new PodAddresses(), this);
+    copy.#entries = new Map(this.#entries);
+    copy.#sequence = this.#sequence;
+    return copy;
+  }
+
   #entry(address: string): Entry {
-    let entry = this.#entries.get(address);
-    if (!entry) {
-      entry = { address, responding: 0, healthy: 0, stale: false, listedOrder: 0, droppedOrder: 0, lostOrder: 0, causes: NO_CAUSES };
-      this.#entries.set(address, entry);
-    }
+    const known = this.#entries.get(address);
+    if (known?.table === this) return known;
+    const {
+      responding = 0,
+      healthy = 0,
+      listedOrder = 0,
+      droppedOrder = 0,
+      lostOrder = 0,
+      stale = false,
+      causes = NO_CAUSES,
+    } = known ?? {};
+    const entry = { table: this, address, responding, healthy, stale, listedOrder, droppedOrder, lostOrder, causes };
+    this.#entries.set(address, entry);
     return entry;
   }
 

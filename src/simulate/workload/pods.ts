@@ -10,7 +10,7 @@ import { durationQuestion } from '../engine/questions.js';
 
 export const initialPod = (pod: Pod, host: string | undefined): RunningPod => ({
   name: pod.name,
-  address: pod.ip ?? unknownPodAddress(pod.name),
+  address: initialAddress(pod),
   inventoryEntry: pod,
   host,
   nodeClass: undefined,
@@ -21,6 +21,8 @@ export const initialPod = (pod: Pod, host: string | undefined): RunningPod => ({
   terminating: false,
   readyAt: undefined,
 });
+
+export const initialAddress = ({ ip, name }: Pod): string => ip ?? unknownPodAddress(name);
 
 /** A StatefulSet's new pod has the name of the old one, and waits until that is gone. */
 export const hasStableIdentity = (set: PodSet): boolean => set.kind === 'StatefulSet';
