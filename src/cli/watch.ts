@@ -1,5 +1,6 @@
 import { type FSWatcher, readdirSync, statSync, watch } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { unlessThrows } from '../model/values.js';
 import { readTextFile } from '../project/discovery/files.js';
 import { isDocument } from '../source/file-names.js';
 
@@ -63,11 +64,5 @@ function textNow(file: string): string {
 const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 
 function documentsIn(folder: string): string {
-  try {
-    return readdirSync(folder)
-      .filter((name) => !name.startsWith('.') && isDocument(name))
-      .join('/');
-  } catch {
-    return '';
-  }
+  return (unlessThrows(() => readdirSync(folder)) ?? []).filter((name) => !name.startsWith('.') && isDocument(name)).join('/');
 }

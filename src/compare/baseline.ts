@@ -4,6 +4,7 @@ import type { Place } from '../model/place.js';
 import type { Suppressed } from '../model/suppression.js';
 import type { Timeline } from '../model/timeline.js';
 import { fnv1a } from '../model/fnv1a.js';
+import { definedFields } from '../model/values.js';
 import { printJson } from '../report/formats/json.js';
 import { similarityKey } from '../report/findings/similarity.js';
 import { plural } from '../report/text/phrases.js';
@@ -126,12 +127,10 @@ export function entryOf({ finding, name }: Named, timelines: readonly Timeline[]
     fingerprint: name,
     ...(likeness !== undefined && { likeness }),
     rule,
-    ...(plan !== undefined && { plan }),
-    ...(cluster !== undefined && { cluster }),
+    ...definedFields({ plan, cluster }),
     severity,
     message,
-    ...(count !== undefined && { count }),
-    ...(impact && { impact }),
+    ...definedFields({ count, impact }),
   };
 }
 

@@ -1,4 +1,5 @@
 import type { Finding } from '../model/finding.js';
+import { longestIncreasing } from '../model/sequences.js';
 import type { Locate, Location } from '../source/source.js';
 
 /** The numbers of the added or changed lines of a file. Undefined if the file is not part of the change. */
@@ -62,7 +63,8 @@ function match(sides: Sides, [a, aEnd]: LineRange, [b, bEnd]: LineRange): void {
   while (a < aEnd && b < bEnd && old[aEnd - 1] === now[bEnd - 1]) same(--aEnd, --bEnd);
   if (a === aEnd || b === bEnd) return;
   const [inOld, inNow] = [uniqueLines(old, [a, aEnd]), uniqueLines(now, [b, bEnd])];
-  const anchors = increasing([...inOld].flatMap(([line, i]) => (inNow.has(line) ? [[i, inNow.get(line)!] as const] : [])));
+  const common = [...inOld].flatMap(([line, i]) => (inNow.has(line) ? [[i, inNow.get(line)!] as const] : []));
+  const anchors = longestIncreasing(common, ([, line]) => line);
   if (anchors.length === 0) return;
   for (const [n, [i, j]] of anchors.entries()) {
     same(i, j);
@@ -77,23 +79,4 @@ function uniqueLines(lines: readonly string[], [from, to]: LineRange): ReadonlyM
   const found = new Map<string, number>();
   for (let i = from; i < to; i++) found.set(lines[i]!, found.has(lines[i]!) ? -1 : i);
   return new Map([...found].filter(([, i]) => i >= 0));
-}
-
-/** The longest subsequence of pairs whose second numbers increase, by patience sorting. */
-function increasing(pairs: readonly (readonly [number, number])[]): (readonly [number, number])[] {
-  const piles: number[] = [];
-  const before: number[] = [];
-  for (const [n, [, value]] of pairs.entries()) {
-    let [low, high] = [0, piles.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (pairs[piles[middle]!]![1] < value) low = middle + 1;
-      else high = middle;
-    }
-    before[n] = low === 0 ? -1 : piles[low - 1]!;
-    piles[low] = n;
-  }
-  const found: (readonly [number, number])[] = [];
-  for (let n = piles.at(-1) ?? -1; n >= 0; n = before[n]!) found.push(pairs[n]!);
-  return found.reverse();
 }

@@ -1,5 +1,6 @@
 import type { Inventory } from '../model/inventory.js';
 import { isRecord, type Json } from '../model/values.js';
+import { LISTS } from '../read/join/join.js';
 
 /** An inventory with removed facts put back, and the paths of those facts. */
 export interface RestoredInventory {
@@ -9,8 +10,6 @@ export interface RestoredInventory {
 
 /** Sections in which an absent field is unknown. Elsewhere absence has a meaning: a workload without a budget has none. */
 const PARTS = ['kubernetesVersion', 'nodes', 'etcd', 'loadBalancers', 'dns', 'controlPlane', 'networking', 'requestedApis'] as const;
-/** Lists that are unknown if no input provides them. */
-const LISTS = ['services', 'workloads', 'webhooks', 'certificates'] as const;
 /** Fields that are never restored: bookkeeping, and those whose absence has a meaning. */
 const NOT_RESTORED: ReadonlySet<string> = new Set(['at', 'count', 'budget']);
 /** Maps in which an absent key is unset, not unknown. */

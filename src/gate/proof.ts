@@ -1,9 +1,10 @@
 /** What pods have shown about the nodes that were rebooted, replaced or added. A Ready node may still be unable to start any. */
 import { groupBy } from '../model/group-by.js';
 import { recordsOf, stringOf, valuesAt } from '../model/values.js';
+import { timeOf } from '../read/kubectl/pod-start.js';
 import type { PodState } from './pod-state.js';
 import { isOfHost, type Restart } from './restarts.js';
-import { type ClusterState, type ListedObject, timeOf } from './state.js';
+import { type ClusterState, type ListedObject } from './state.js';
 
 export interface Proof {
   /** Tells this boot of the node from others. */

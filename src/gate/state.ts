@@ -7,6 +7,7 @@ import type { Place } from '../model/place.js';
 import { qualifiedKind, qualifiedName } from '../model/resource.js';
 import { type Json, listAt, recordAt, recordOf, stringOf, textAt } from '../model/values.js';
 import { groupOf } from '../read/kubectl/objects.js';
+import { timeOf } from '../read/kubectl/pod-start.js';
 import { type NodeState, nodeStateOf } from './node-state.js';
 import { type PodState, podStateOf } from './pod-state.js';
 
@@ -47,9 +48,6 @@ export interface ClusterState {
 }
 
 export const DEFINITION = 'CustomResourceDefinition.apiextensions.k8s.io';
-
-/** NaN if the value is not a time. */
-export const timeOf = (value: unknown): number => Date.parse(stringOf(value));
 
 export const idOf = (kind: unknown, namespace: unknown, name: unknown): string =>
   `${stringOf(kind)} ${qualifiedName({ namespace: stringOf(namespace) || undefined, name: stringOf(name) })}`;

@@ -1,8 +1,7 @@
 /** Traces a finding about a rendered object back to the line that a change edited. */
 import { touchedLines } from '../compare/changed-lines.js';
-import { cached } from '../model/cached.js';
 import type { Finding } from '../model/finding.js';
-import { memoize } from '../model/memoize.js';
+import { memoizePerKey } from '../model/memoize.js';
 import { type Place, token, tokens } from '../model/place.js';
 import { type DesiredObject, isWorkload, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
 import { isPodAutoscaler, scaleTargetOf } from './desired/replicas.js';
@@ -86,12 +85,7 @@ function similarityOf({ key, value }: Edit, { path, after }: ValueChange): numbe
   return (sameValue ? 3 : 0) + (key === path.at(-1) || isInline ? 2 : 0);
 }
 
-const editsByFile = memoize((_: RepositoryChange) => new Map<string, readonly Edit[]>());
-
-function editsIn(change: RepositoryChange, file: string): readonly Edit[] {
-  const known = editsByFile(change);
-  return cached(known, file, () => findEdits(change, file));
-}
+const editsIn = memoizePerKey(findEdits);
 
 function findEdits({ base, head }: RepositoryChange, file: string): Edit[] {
   const { documents, source } = head.tree.parsed(file);

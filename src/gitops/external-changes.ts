@@ -1,9 +1,9 @@
 /** Names the changes to Flux and Argo CD objects whose effect the repository does not show, such as another source revision. */
 import { groupBy } from '../model/group-by.js';
 import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
-import { changedValues, omit } from './desired/values.js';
+import { changedValues } from './desired/values.js';
 import { isEqual } from '../model/equal.js';
-import { recordAt } from '../model/values.js';
+import { omit, recordAt } from '../model/values.js';
 import { isApplication, sourcesOf } from './render/argo.js';
 import { fieldsOf } from './fields.js';
 

@@ -1,7 +1,7 @@
 /** Data that exists only in a pod or on its node. */
 import { isPinnedToNode, type Workload } from '../model/inventory.js';
 
-type Mount = NonNullable<Workload['mounts']>[number];
+export type Mount = NonNullable<Workload['mounts']>[number];
 
 /** No field marks scratch space, so names decide. These word lists are the project's own. `istio` covers the volumes of its sidecar. */
 const SCRATCH = /\b(?:tmp|temp|scratch|cache|run|shm|socket|logs?|config|conf|certs?|tls|secrets?|plugins?|shared|static|istio)\b/;

@@ -1,8 +1,7 @@
 /** What happens to the requests for a workload while one of its pods starts or stops. */
-import { cached } from '../model/cached.js';
 import type { Container, Port } from '../model/cluster-object.js';
 import { type Inventory, isDns, type Service, type Workload } from '../model/inventory.js';
-import { memoize } from '../model/memoize.js';
+import { memoize, memoizePerKey } from '../model/memoize.js';
 import { type EntityId, serviceId, workloadId } from './dependencies/entity.js';
 import { referenceEdges } from './dependencies/objects.js';
 import { isPassivePort } from './dependencies/port-use.js';
@@ -49,11 +48,8 @@ function findServing(inventory: Inventory, workload: Workload): Serving | undefi
   };
 }
 
-const servingsOf = memoize((_inventory: Inventory) => new Map<Workload, Serving | undefined>());
-
 /** Undefined if no Service sends requests to the workload, and for cluster DNS, which has its own model. */
-export const servingOf = (inventory: Inventory, workload: Workload): Serving | undefined =>
-  cached(servingsOf(inventory), workload, () => findServing(inventory, workload));
+export const servingOf = memoizePerKey(findServing);
 
 /**
  * The containers that get SIGTERM while nodes still send them requests, because the kubelet and the EndpointSlice controller act at the

@@ -4,7 +4,7 @@ import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import { firstOf } from '../model/list.js';
 import type { Place } from '../model/place.js';
-import type { Plan } from '../model/plan.js';
+import type { Pair, Plan } from '../model/plan.js';
 import { identified, type Wording } from '../model/wording.js';
 import { didYouMean } from '../source/nearest.js';
 import { isPlan } from './documents.js';
@@ -13,11 +13,6 @@ import type { Parsed, Reading } from '../read/fragment.js';
 import { isInventoryOf } from './inventory-files.js';
 import { joinFragments } from '../read/join/join.js';
 import { isNative } from '../read/native/kind.js';
-
-export interface Pair {
-  readonly plan: Plan;
-  readonly inventory: Inventory;
-}
 
 export type FileReading = Reading & { readonly parsed: Parsed };
 

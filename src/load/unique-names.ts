@@ -1,8 +1,7 @@
 import type { Inventory } from '../model/inventory.js';
-import type { Plan } from '../model/plan.js';
+import type { Pair, Plan } from '../model/plan.js';
 import { groupBy } from '../model/group-by.js';
 import { folderOf } from '../source/paths.js';
-import type { Pair } from './pairing.js';
 
 /**
  * Makes the plan and cluster names of each pair unique, because findings are keyed by them. Clusters with the same name get their folder

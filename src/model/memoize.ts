@@ -1,3 +1,5 @@
+import { cached } from './cached.js';
+
 /** Caches a function's result by the identity of its argument, for as long as that object lives. */
 export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) => V {
   const known = new WeakMap<K, { readonly value: V }>();
@@ -9,6 +11,15 @@ export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) =
     }
     return entry.value;
   };
+}
+
+/** Like `memoize` for a function of more arguments. Results are told apart by the second argument, or by `keyOf`. */
+export function memoizePerKey<K extends object, Args extends unknown[], V>(
+  compute: (owner: K, ...args: Args) => V,
+  keyOf?: (...args: NoInfer<Args>) => unknown,
+): (owner: K, ...args: Args) => V {
+  const resultsOf = memoize((_owner: K) => new Map<unknown, V>());
+  return (owner, ...args) => cached(resultsOf(owner), keyOf ? keyOf(...args) : args[0], () => compute(owner, ...args));
 }
 
 /** Computes a value on first use and caches it. */

@@ -1,4 +1,5 @@
 import { findNode, type Inventory, type Node } from './inventory.js';
+import { mergeRanges } from './sequences.js';
 
 /** A single node, or the members `first` to `last` of a node group. `entry` is its name in the inventory. */
 export interface NodePart {
@@ -34,13 +35,7 @@ export const sizeOfMembers = (members: Members): number => members.reduce((sum, 
 
 export function union(a: Members, b: Members): Members {
   if (a.length === 0 || b.length === 0) return a.length === 0 ? b : a;
-  const joined: [number, number][] = [];
-  for (const [first, last] of [...a, ...b].sort((x, y) => x[0] - y[0])) {
-    const open = joined.at(-1);
-    if (open && first <= open[1] + 1) open[1] = Math.max(open[1], last);
-    else joined.push([first, last]);
-  }
-  return joined;
+  return mergeRanges([...a, ...b], 1);
 }
 
 export function without(a: Members, b: Members): Members {

@@ -1,5 +1,6 @@
 import { memoizeRecent } from './memoize.js';
 import type { ControlPlane, Etcd, Node } from './inventory.js';
+import { definedFields } from './values.js';
 
 /**
  * Normalizes a node's values: `docker 20.10.24` becomes `docker://20.10.24`, and the flag `--cloud_config` becomes `cloud-config`. Returns
@@ -13,13 +14,7 @@ export function normalizeNode(node: Node): Node {
   const osImage = node.osImage === undefined ? undefined : normalizeImage(node.osImage);
   if (osImage === node.osImage && spelled === runtime && kubelet === node.kubelet && kubeProxy === node.kubeProxy) return node;
   const { containerRuntimeVersion: _, ...rest } = node;
-  return {
-    ...rest,
-    ...(osImage !== undefined && { osImage }),
-    ...(spelled !== undefined && { containerRuntimeVersion: spelled }),
-    ...(kubelet && { kubelet }),
-    ...(kubeProxy && { kubeProxy }),
-  };
+  return { ...rest, ...definedFields({ osImage, containerRuntimeVersion: spelled, kubelet, kubeProxy }) };
 }
 
 export function normalizeControlPlane(given: ControlPlane): ControlPlane {

@@ -292,3 +292,8 @@ export const simulatedSteps = ({ steps, course }: Plan): Step[] => [
 export function everyStep(steps: readonly Step[]): Step[] {
   return steps.flatMap((step) => (step.kind === 'action' ? [step] : [step, ...everyStep(step.steps)]));
 }
+
+export interface Pair {
+  readonly plan: Plan;
+  readonly inventory: Inventory;
+}

@@ -1,5 +1,6 @@
 /** IANA time zones, from the platform's own database. */
 import { cached } from './cached.js';
+import { unlessThrows } from './values.js';
 
 const DAY = 86_400_000;
 
@@ -51,14 +52,7 @@ export function offsetText(offset: number): string {
   return offset === 0 ? 'Z' : `${offset < 0 ? '-' : '+'}${two(Math.floor(minutes / 60))}:${two(Math.floor(minutes) % 60)}`;
 }
 
-export function isZone(zone: string): boolean {
-  try {
-    formatOf(zone);
-    return true;
-  } catch {
-    return false;
-  }
-}
+export const isZone = (zone: string): boolean => unlessThrows(() => formatOf(zone)) !== undefined;
 
 /** All zone names, for suggestions. */
 export const zoneNames = (): readonly string[] => ['UTC', ...Intl.supportedValuesOf('timeZone')];

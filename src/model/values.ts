@@ -96,11 +96,30 @@ export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 export const jsonOrUndefined = (text: string): unknown => unlessThrows(() => JSON.parse(text));
 
-/** The result of a parser or a system call, or undefined if that call throws. */
-export function unlessThrows<T>(call: () => T): T | undefined {
+/** The result of a parser or a system call, or undefined if that call throws. With `expected`, other errors pass through. */
+export function unlessThrows<T>(call: () => T, expected?: Error | (new (...args: never[]) => Error)): T | undefined {
   try {
     return call();
-  } catch {
-    return undefined;
+  } catch (error) {
+    if (!expected || (typeof expected === 'function' ? error instanceof expected : error === expected)) return undefined;
+    throw error;
   }
+}
+
+/** Makes the fields that may be undefined optional. */
+type DefinedFields<T> = { [K in keyof T as undefined extends T[K] ? never : K]: T[K] } & { [K in keyof T]?: Exclude<T[K], undefined> };
+
+/** Leaves out the fields that are undefined, so that they stay unknown and override nothing. */
+export function definedFields<const T extends object>(fields: T): DefinedFields<T> {
+  const result: Partial<T> = {};
+  for (const key in fields) if (fields[key] !== undefined) result[key] = fields[key];
+  return result as DefinedFields<T>;
+}
+
+export function pick<T extends object, K extends keyof T>(object: T, keys: readonly K[]): DefinedFields<Partial<Pick<T, K>>> {
+  return Object.fromEntries(keys.filter((key) => object[key] != null).map((key) => [key, object[key]])) as never;
+}
+
+export function omit<T extends object, K extends keyof T>(object: T, keys: readonly K[]): Omit<T, K> {
+  return Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key as K))) as Omit<T, K>;
 }

@@ -1,18 +1,13 @@
 import { groupBy } from '../model/group-by.js';
 import type { Inventory } from '../model/inventory.js';
 import { list } from '../model/list.js';
-import { type ActionStep, actionsOf, type Plan, type Step } from '../model/plan.js';
+import { actionsOf, type ActionStep, type Pair, type Plan, type Step } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { newStepCommands } from './paste.js';
 import { settingCommands } from './settings.js';
 import { oneLine } from './shell.js';
 import { nodeNames, siteOf } from './site.js';
 import { defaultNodes } from './stages.js';
-
-interface Version {
-  readonly plan: Plan;
-  readonly inventory: Inventory;
-}
 
 interface Execution {
   readonly step: ActionStep;
@@ -37,7 +32,7 @@ function firstBatches(steps: readonly Step[], inventory: Inventory, site: Site, 
  * The commands of the steps that a change inserts. One that belongs to several places in the plan is given for the first only: pasted
  * together, the stops before three reboots would stop three API servers.
  */
-function insertedCommands(before: Plan, { plan, inventory }: Version): string[] {
+function insertedCommands(before: Plan, { plan, inventory }: Pair): string[] {
   const written = new Set(actionsOf(before.steps).map(({ id }) => id));
   const site = siteOf(inventory, plan);
   const executions = firstBatches(plan.steps, inventory, site);
@@ -56,7 +51,7 @@ function insertedCommands(before: Plan, { plan, inventory }: Version): string[] 
 }
 
 /** The commands for a proposed change: its settings, and the steps that it inserts. */
-export function changeCommands(before: Version, after: Version): string[] {
+export function changeCommands(before: Pair, after: Pair): string[] {
   return [
     ...(after.inventory === before.inventory ? [] : settingCommands(before.inventory, after.inventory)),
     ...(after.plan === before.plan ? [] : insertedCommands(before.plan, after)),

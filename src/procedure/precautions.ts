@@ -1,6 +1,7 @@
 /** What a careful operator does around the steps of a plan: waits for evicted pods, asks the gate, and keeps track of what is done. */
 import { hasTrait } from '../model/actions.js';
 import type { Action } from '../model/plan.js';
+import { splitBefore } from '../model/sequences.js';
 import { shellWord } from '../model/shell-words.js';
 import { type Command, NODE, timeoutOf } from '../kubernetes/platforms/command.js';
 import { oneLine } from './shell.js';
@@ -84,13 +85,7 @@ const preparesLaterStep = (step: StagedStep, unit: readonly StagedStep[]): boole
   unit.slice(unit.indexOf(step) + 1).some((later) => disrupts(later) || later.actions.some((action) => OWN_WORK.has(action)));
 
 /** Consecutive steps, after the last of which nothing is held. */
-function unitsOf(steps: readonly StagedStep[]): StagedStep[][] {
-  const units: StagedStep[][] = [];
-  for (const step of steps)
-    if (step.startsHeld) units.at(-1)!.push(step);
-    else units.push([step]);
-  return units;
-}
+const unitsOf = (steps: readonly StagedStep[]): StagedStep[][] => splitBefore(steps, ({ startsHeld }) => !startsHeld);
 
 const stageOf = (title: string, commands: readonly Command[]): Stage[] =>
   commands.length === 0 ? [] : [{ title, batches: [], tasks: commands.map((command) => ({ command, rollback: [] })), rollback: [] }];

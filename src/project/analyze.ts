@@ -1,7 +1,7 @@
 import { type Checked, buildReport, readInputs } from '../check.js';
 import type { Rule, RuleProblem } from '../judge/rule/rule.js';
+import type { Pair } from '../model/plan.js';
 import type { Report } from '../model/report.js';
-import type { Pair } from '../load/pairing.js';
 import type { Read } from '../load/read.js';
 import { attributeToChange } from './changes/attribution.js';
 import { judgePairs } from './workers/fleet.js';

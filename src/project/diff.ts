@@ -8,7 +8,7 @@ import { grownTolerations } from '../compare/toleration-growth.js';
 import { grownAnnotations } from '../gitops/tolerations.js';
 import { cached } from '../model/cached.js';
 import type { Finding } from '../model/finding.js';
-import type { Pair } from '../load/pairing.js';
+import type { Pair } from '../model/plan.js';
 import { withBaseConfiguration } from './config/base-config.js';
 import { tolerationsOfFiles } from './config/tolerations.js';
 import { isUserFile } from './discovery/drills.js';

@@ -4,11 +4,11 @@ import { setImmediate } from 'node:timers/promises';
 import { type Checked, buildReport, type JudgedPair, judgePair, readInputs } from '../check.js';
 import { lazy, memoize } from '../model/memoize.js';
 import type { Inventory } from '../model/inventory.js';
-import type { Plan } from '../model/plan.js';
+import type { Pair, Plan } from '../model/plan.js';
 import type { Timeline } from '../model/timeline.js';
+import { unlessThrows } from '../model/values.js';
 import type { Parsed } from '../read/fragment.js';
 import { DRILLS } from '../read/native/drills.js';
-import type { Pair } from '../load/pairing.js';
 import type { Read } from '../load/read.js';
 import { parseInput } from '../read/parse.js';
 import { explain } from '../report/rules/explain.js';
@@ -227,12 +227,7 @@ function clustersOf({ inventories }: Read, { parsed }: DiscoveredInputs): Subjec
     name: inventory.name,
     hasPods: hasPlacedPods(inventory),
     select(selector) {
-      try {
-        return selectNodes(inventory, [], selector);
-      } catch (error) {
-        if (error instanceof CommandError) return [];
-        throw error;
-      }
+      return unlessThrows(() => selectNodes(inventory, [], selector), CommandError) ?? [];
     },
   }));
 }

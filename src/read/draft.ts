@@ -1,4 +1,5 @@
 import type { Basis, Origin, Place } from '../model/place.js';
+import { definedFields } from '../model/values.js';
 import type { Given } from './fragment.js';
 
 /** Collects the origins of a model object's fields while it is built. */
@@ -34,10 +35,6 @@ export function origin({ place, fields, basis }: Draft): Origin {
 }
 
 /** An object without the fields that are unknown. */
-export function known<T extends object>(fields: { [K in keyof T]: T[K] | undefined }): T {
-  const result: Partial<T> = {};
-  for (const key of Object.keys(fields) as (keyof T)[]) if (fields[key] !== undefined) result[key] = fields[key];
-  return result as T;
-}
+export const known = <T extends object>(fields: { [K in keyof T]: T[K] | undefined }): T => definedFields(fields) as T;
 
 export const unlessEmpty = <T>(items: T[]): T[] | undefined => (items.length > 0 ? items : undefined);

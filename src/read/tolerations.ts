@@ -4,6 +4,7 @@ import { isSelectorString } from '../kubernetes/selector.js';
 import { milliseconds } from '../model/duration.js';
 import type { Finding } from '../model/finding.js';
 import type { Toleration } from '../model/toleration.js';
+import { definedFields } from '../model/values.js';
 import { identified } from '../model/wording.js';
 import { problem } from './explain/problem.js';
 
@@ -11,9 +12,7 @@ import { problem } from './explain/problem.js';
 export const tolerationsIn = ({ tolerate = [] }: Pick<ConfigDocument, 'tolerate'>, file: string, pointer: string): Toleration[] =>
   tolerate.map(({ namespaces, selector, workloads, downtime, dataLoss, reason, until }, index) => ({
     by: 'toleration',
-    ...(namespaces && { namespaces }),
-    ...(selector !== undefined && { selector }),
-    ...(workloads && { workloads }),
+    ...definedFields({ namespaces, selector, workloads }),
     ...(downtime !== undefined && { downtime: downtime === 'any' ? downtime : milliseconds(downtime)! }),
     ...(dataLoss && { dataLoss }),
     reason,

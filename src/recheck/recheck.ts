@@ -2,6 +2,7 @@
 import { headlineIndices } from '../model/advice/outage.js';
 import { adviceFor } from '../model/advice/ranking.js';
 import { SEVERITY_RANK } from '../model/finding.js';
+import type { Pair } from '../model/plan.js';
 import type { Counterfactual, Timeline } from '../model/timeline.js';
 import type { Work } from '../simulate/explore/work.js';
 import { adaptToPlanInProgress } from '../simulate/mitigations/in-progress.js';
@@ -9,8 +10,6 @@ import type { MitigationContext } from '../simulate/mitigations/mitigation.js';
 import { proposalsOf } from '../simulate/mitigations/registry.js';
 import { affordableRuns } from '../simulate/mitigations/run-limit.js';
 import { type Linted, withRecheck } from './compare.js';
-
-type Pair = Pick<MitigationContext, 'plan' | 'inventory'>;
 
 /** The rechecks of one plan may take this share of the runs that its mitigations may take, and are at most this many. Our own choices. */
 const LIMIT = { share: 0.25, rechecks: 12 };

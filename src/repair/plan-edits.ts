@@ -1,4 +1,5 @@
 import { actionsOf, everyStep, type Plan, type Step } from '../model/plan.js';
+import { longestIncreasing } from '../model/sequences.js';
 import type { Change } from './change.js';
 import { changedKeys, fieldEdits } from './field-edits.js';
 import { applyEdits, type EditFailure, type Outcome, combineEdits, editFailure } from './edit.js';
@@ -79,23 +80,9 @@ function newItem(document: Editable, step: Step, written: readonly Step[]): NewI
 /** As many steps as possible that keep their order. The others are removed and written again, together with their own edits. */
 function unmoved(before: readonly Step[], after: readonly Step[]): Step[] {
   const order = after.map(({ id }) => before.findIndex((step) => step.id === id)).filter((index) => index >= 0);
-  const stay = increasing(order);
+  // Searching from the end keeps the earliest steps in place if there is a choice.
+  const stay = new Set(longestIncreasing([...order.keys()].reverse(), (index) => -order[index]!));
   return order.filter((_, position) => stay.has(position)).map((index) => before[index]!);
-}
-
-/** The indices of a longest increasing subsequence. */
-function increasing(values: readonly number[]): Set<number> {
-  const lengths: number[] = [];
-  const from: number[] = [];
-  for (const [i, value] of values.entries()) {
-    let best = -1;
-    for (let j = 0; j < i; j++) if (values[j]! < value && (best < 0 || lengths[j]! > lengths[best]!)) best = j;
-    lengths.push(best < 0 ? 1 : lengths[best]! + 1);
-    from.push(best);
-  }
-  const found = new Set<number>();
-  for (let at = lengths.indexOf(Math.max(...lengths)); at >= 0; at = from[at]!) found.add(at);
-  return found;
 }
 
 function stepEdits(document: Editable, before: Step, after: Step): Outcome {

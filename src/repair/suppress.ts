@@ -1,4 +1,5 @@
 import { printSuppression } from '../model/suppression.js';
+import { definedFields } from '../model/values.js';
 import type { Source } from '../source/source.js';
 import { applyEdits, combineEdits, type Edit, type EditFailure, editFailure } from './edit.js';
 import { eolOf, lineEnd, lineStart } from './lines.js';
@@ -21,9 +22,7 @@ const fields = ({ rule, paths, reason, owner, ticket, until }: Ignore): Record<s
   rule,
   ...(paths.length > 0 && { paths: paths.length === 1 ? paths[0] : paths }),
   reason,
-  ...(owner !== undefined && { owner }),
-  ...(ticket !== undefined && { ticket }),
-  ...(until !== undefined && { until }),
+  ...definedFields({ owner, ticket, until }),
 });
 
 /** Appends `ignores` entries to a configuration, creating it if necessary. Dates are quoted, so that they stay strings. */
@@ -68,7 +67,7 @@ const lines = (entries: readonly Readonly<Record<string, unknown>>[], pad: strin
   entries.flatMap((entry) => yamlLines(entry).map((line, i) => `${pad}${i === 0 ? '- ' : '  '}${line}${eol}`)).join('');
 
 export const ignoreComment = ({ rule, reason, owner, ticket, until }: Ignore): string =>
-  `# ${printSuppression({ rules: [rule], reason, ...(until !== undefined && { until }), ...(owner !== undefined && { owner }), ...(ticket !== undefined && { ticket }) })}`;
+  `# ${printSuppression({ rules: [rule], reason, ...definedFields({ until, owner, ticket }) })}`;
 
 /** Inserts that comment above the line of an offset, with the same indentation. JSON has no comments. */
 export function ignoreInDocument(source: Source, syntax: string, offset: number, ignore: Ignore): Edit | EditFailure {

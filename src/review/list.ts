@@ -1,3 +1,4 @@
+import { cached } from '../model/cached.js';
 import { type Finding, SEVERITY_RANK } from '../model/finding.js';
 import { memoize } from '../model/memoize.js';
 import type { Listing } from './state.js';
@@ -13,14 +14,9 @@ export interface Item {
 export function itemsOf(subject: Subject, { order, query, least }: Listing, timeline?: number): readonly Item[] {
   const known = lists(subject);
   const key = JSON.stringify([order, query, least, timeline]);
-  let items = known.get(key);
-  if (!items) {
-    items = compute(subject, { order, query, least }, timeline);
-    // Typing a query adds a cache entry for each letter.
-    if (known.size > 8) known.clear();
-    known.set(key, items);
-  }
-  return items;
+  // Typing a query adds a cache entry for each letter.
+  if (known.size > 8 && !known.has(key)) known.clear();
+  return cached(known, key, () => compute(subject, { order, query, least }, timeline));
 }
 
 /** The words of a query, in lower case. */

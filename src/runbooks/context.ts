@@ -1,3 +1,4 @@
+import { unlessThrows } from '../model/values.js';
 import { MAX_RUNBOOK_CHARACTERS } from '../source/limits.js';
 import {
   type Answer,
@@ -88,11 +89,4 @@ export function createContext(
 }
 
 /** Undefined if the runbook is invalid or exceeds a limit. */
-export function unlessRefused<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof RunbookError) return undefined;
-    throw error;
-  }
-}
+export const unlessRefused = <T>(read: () => T): T | undefined => unlessThrows(read, RunbookError);

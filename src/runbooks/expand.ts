@@ -2,7 +2,7 @@
 import { asUnread, type Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import { tokens } from '../model/place.js';
-import type { Plan, Step } from '../model/plan.js';
+import type { Pair, Plan, Step } from '../model/plan.js';
 import type { RunbookReading } from '../model/reading.js';
 import { showUnknown } from '../source/shell.js';
 import { syntaxFinding } from '../read/explain/problem.js';
@@ -15,11 +15,6 @@ import { placeAt, problemFinding, unresolvedFindings } from './problems.js';
 import { guessFinding } from './readings/guesses.js';
 import { needsInventory } from './run-step.js';
 import { RunbookError, type RunbookStep } from './runbook.js';
-
-interface Pair {
-  readonly plan: Plan;
-  readonly inventory: Inventory;
-}
 
 interface Expanded {
   readonly plan?: Plan;

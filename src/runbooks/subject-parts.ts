@@ -101,11 +101,11 @@ declare module '../model/registry.js' {
     readonly platformKubectl: readonly KubectlPart[];
     readonly platformManifests: readonly ManifestsPart[];
     readonly platformMarkdown: readonly MarkdownPart[];
-    readonly platformPrograms: readonly (readonly ProgramGroup[])[];
+    readonly platformPrograms: readonly ProgramGroup[];
     readonly platformQueries: readonly Queries[];
     readonly platformShell: readonly ((state: State, command: SimpleCommand) => SimpleCommand)[];
     readonly platformSteps: readonly PlanRewrite[];
-    readonly platformTerraform: readonly (readonly ResourceModel[])[];
+    readonly platformTerraform: readonly ResourceModel[];
     readonly platformVersions: readonly VersionSources[];
   }
 }

@@ -2,6 +2,7 @@ import { isSimulatedGate } from '../kubernetes/addons/recovery.js';
 import type { Inventory } from '../model/inventory.js';
 import { isOnlyFailures, type Plan } from '../model/plan.js';
 import type { Impact, Lane, Stuck, Timeline, TimelineStep } from '../model/timeline.js';
+import { definedFields } from '../model/values.js';
 import { identityText, worded } from '../model/wording.js';
 import { siteOf } from '../procedure/site.js';
 import { impactsByLane, impactsInTimeOrder } from './results/aggregate.js';
@@ -90,11 +91,7 @@ export function* simulationWork(
     steps: likely.steps.map((step) => withSimulatedChecks(inventory, step)),
     duration: { least: Math.min(...ends, exploration.shortest ?? likely.end), likely: likely.end, most: Math.max(...ends) },
     ...(plan.window && {
-      window: {
-        ...(plan.window.start !== undefined && { start: plan.window.start }),
-        ...(plan.window.duration !== undefined && { duration: plan.window.duration }),
-        ...(plan.window.zone !== undefined && { zone: plan.window.zone }),
-      },
+      window: definedFields({ start: plan.window.start, duration: plan.window.duration, zone: plan.window.zone }),
     }),
     lanes: lanesOf(likely.shares, population),
     impacts,
@@ -121,8 +118,7 @@ export function* simulationWork(
       ...(exploration.seed !== undefined && { seed: exploration.seed }),
       ...(mitigations.tried.length < mitigations.of && { changes: { tried: mitigations.tried.length, of: mitigations.of } }),
     },
-    ...(likely.busiestApiServer && { fullest: likely.busiestApiServer }),
-    ...(likely.members !== undefined && { etcdMembers: likely.members }),
+    ...definedFields({ fullest: likely.busiestApiServer, etcdMembers: likely.members }),
     ...blockedStep(exploration),
   };
 }

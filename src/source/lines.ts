@@ -1,3 +1,4 @@
+import { countLeading } from '../model/sequences.js';
 import type { Span } from './source.js';
 
 const BOM = 0xfeff;
@@ -14,14 +15,7 @@ export function lineStarts(text: string): readonly number[] {
 
 /** The number, from 0, of the line an offset is in. */
 export function lineAt(starts: readonly number[], offset: number): number {
-  let low = 0;
-  let high = starts.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (starts[middle]! <= offset) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  return Math.max(0, countLeading(starts, (start) => start <= offset) - 1);
 }
 
 /** The span of the trimmed line that contains an offset. */

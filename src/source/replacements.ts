@@ -1,3 +1,4 @@
+import { countLeading } from '../model/sequences.js';
 import type { Span } from './source.js';
 
 /** A span of the original text and what the parser sees instead. */
@@ -23,12 +24,7 @@ export function rewrite(original: string, replacements: readonly Replacement[]):
     shifts.push({ from: text.length, by: copied - text.length });
   }
   const originalOffset = (offset: number): number => {
-    let [low, high] = [0, shifts.length];
-    while (high - low > 1) {
-      const middle = (low + high) >> 1;
-      if (shifts[middle]!.from <= offset) low = middle;
-      else high = middle;
-    }
+    const low = Math.max(0, countLeading(shifts, ({ from }) => from <= offset) - 1);
     return Math.min(offset + shifts[low]!.by, original.length);
   };
   return { text: text + original.slice(copied), originalOffset };

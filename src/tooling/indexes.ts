@@ -18,7 +18,7 @@ function registrationOf(subject: string, part: string): string[] {
   const list = subject.replace(/s$/, '') + part.replace(/^./, (letter) => letter.toUpperCase());
   return [
     ...folders.map((folder, index) => `import { ${part} as ${list}${index} } from '../${subject}/${folder}/${part}.js';`),
-    `register({ ${list}: [${folders.map((_, index) => `${list}${index}`).join(', ')}] });\n`,
+    `register({ ${list}: [${folders.map((_, index) => `${list}${index}`).join(', ')}].flat() });\n`,
   ];
 }
 

@@ -5,8 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pick } from '../gitops/desired/values.js';
-import { isRecord, type Json, listAt, recordAt, recordOf, textAt } from '../model/values.js';
+import { isRecord, type Json, listAt, pick, recordAt, recordOf, textAt } from '../model/values.js';
 import { root } from './paths.js';
 
 const STABLE = /^(?:api|apis\/(?:\w+|[\w.]+\.k8s\.io))\/v\d+$/;

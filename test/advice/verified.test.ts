@@ -1,10 +1,10 @@
 /** "Verified" has one meaning: with the change applied to the input, that harm is gone and no other harm is new. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Pair } from '../../src/model/plan.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
-import type { Pair } from '../../src/load/pairing.js';
 import { parseInput } from '../../src/read/parse.js';
 import { propertyTests } from '../property.js';
 import { controlPlaneCase, workerCase } from './generate.js';

@@ -4,6 +4,7 @@
  * in `docs/src/instance_manager.md`.
  */
 import { type ConditionMeaning, PHASE } from '../../model/condition.js';
+import { exactDuration } from '../../model/duration.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
@@ -19,7 +20,7 @@ import type {
   DisruptionReason,
 } from '../../kubernetes/addons/addon.js';
 import type { Symptom } from '../../kubernetes/addons/health.js';
-import { fixedTime, findResource, membersOf, quorumOutages, redundancyOutages } from '../../kubernetes/addons/members.js';
+import { findResource, membersOf, quorumOutages, redundancyOutages } from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 
 const WINDOW = 'spec.nodeMaintenanceWindow';
@@ -182,7 +183,7 @@ function installation(workload: Workload, inventory: Inventory): Installation {
     }
 
     function primaryOutages(lost: Member): Outage[] {
-      if (failoverDelay > 0 && !view.hasElapsed(lost, `the failover of ${name}`, fixedTime(failoverDelay))) {
+      if (failoverDelay > 0 && !view.hasElapsed(lost, `the failover of ${name}`, exactDuration(failoverDelay))) {
         const reason = refusal('the primary is down, and spec.failoverDelay postpones the failover');
         return [{ kind: 'data-unavailable', target, reason, members: [lost], isPossible: false }];
       }
@@ -196,7 +197,8 @@ function installation(workload: Workload, inventory: Inventory): Installation {
     function shutdownOutages(): Outage[] {
       if (!evicted || !isDown(evicted)) return [];
       const members = [evicted];
-      if (view.hasElapsed(evicted, `the shutdown of ${name}`, fixedTime(shutdownSecondsOf(cluster?.content) * 1000))) evicted = undefined;
+      if (view.hasElapsed(evicted, `the shutdown of ${name}`, exactDuration(shutdownSecondsOf(cluster?.content) * 1000)))
+        evicted = undefined;
       const reason = refusal('no budget makes the drain wait for a switchover, and the evicted primary refuses new connections');
       return evicted ? [{ kind: 'data-unavailable', target, reason, members, isPossible: true }] : [];
     }

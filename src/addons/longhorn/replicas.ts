@@ -3,10 +3,11 @@
  * (`datastore/longhorn.go`), shouldEvictReplica (`controller/node_controller.go`) and getDiskCandidates (`scheduler/replica_scheduler.go`).
  */
 import { EXCLUDE_LABEL } from '../../kubernetes/external-load-balancers.js';
+import { exactDuration } from '../../model/duration.js';
 import { placeOf } from '../../model/place.js';
 import type { ClusterView, EvictionVerdict, Member, Operator, Outage, DisruptionReason } from '../../kubernetes/addons/addon.js';
 import { TERMINATING } from '../karpenter/karpenter.js';
-import { ASSUMED_RESYNC_WAIT_MS, fixedTime } from '../../kubernetes/addons/members.js';
+import { ASSUMED_RESYNC_WAIT_MS } from '../../kubernetes/addons/members.js';
 import type { Storage, Volume } from './storage.js';
 
 /** Stands for the nodes that the plan adds. */
@@ -115,7 +116,8 @@ export function simulateReplicas(storage: Storage, view: ClusterView): Operator 
     const blocking = (): Replica[] =>
       [...onNode.get(node)!].filter(({ isErased, volume }) => !isErased && holdsDrain(node, volume, drainPolicy));
     const evictsReplicas = drainPolicy.startsWith('block-for-eviction');
-    const isCopying = evictsReplicas && !view.hasElapsed(manager, 'the eviction of Longhorn replicas', fixedTime(ASSUMED_RESYNC_WAIT_MS));
+    const isCopying =
+      evictsReplicas && !view.hasElapsed(manager, 'the eviction of Longhorn replicas', exactDuration(ASSUMED_RESYNC_WAIT_MS));
     if (evictsReplicas && !isCopying) blocking().forEach(rebuild);
     const [replica] = blocking();
     if (replica) return refusalFor(node, replica.volume, drainPolicy, isCopying);
@@ -144,7 +146,7 @@ export function simulateReplicas(storage: Storage, view: ClusterView): Operator 
   }
 
   function isRebuildDue(replica: Replica): boolean {
-    const delay = fixedTime(rebuildDelay + ASSUMED_RESYNC_WAIT_MS);
+    const delay = exactDuration(rebuildDelay + ASSUMED_RESYNC_WAIT_MS);
     const isDue = isDown(replica) && view.hasElapsed(managersOn(replica.node)[0]!, 'the rebuild of Longhorn replicas', delay);
     return isDue && replica.volume.isAttached && replica.siblings.some((source) => !isDown(source));
   }

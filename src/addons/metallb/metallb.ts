@@ -3,6 +3,7 @@
  * (issue 2274).
  */
 import { EXCLUDE_LABEL } from '../../kubernetes/external-load-balancers.js';
+import { runsImage } from '../../kubernetes/pod-templates.js';
 import { HOSTNAME } from '../../kubernetes/scheduler/topology.js';
 import { labelValue, matchesRequirement } from '../../kubernetes/selector.js';
 import { groupBy } from '../../model/group-by.js';
@@ -12,7 +13,7 @@ import { qualifiedName, type ResourceRequest } from '../../model/resource.js';
 import { stringOf, valuesAt } from '../../model/values.js';
 import { OUTSIDE } from '../../model/timeline.js';
 import type { AddedNode, Addon, ClusterView, Installation, Member, Operator, Outage } from '../../kubernetes/addons/addon.js';
-import { findResource, hasImage, membersOf } from '../../kubernetes/addons/members.js';
+import { findResource, membersOf } from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 import { ADVERTISEMENT_REQUESTS, type Selectors, selectorsOf, selects } from './advertisements.js';
 
@@ -34,7 +35,7 @@ export const metalLb: Addon = {
   containerSettings: ({ image, args }) =>
     SPEAKER_IMAGE.test(stringOf(image)) ? { args: [args].flat().filter((arg) => IGNORE_EXCLUSION_FLAG.test(stringOf(arg))) } : undefined,
   detect(inventory) {
-    const speakers = inventory.workloads.filter((workload) => workload.kind === 'DaemonSet' && hasImage(workload, SPEAKER_IMAGE));
+    const speakers = inventory.workloads.filter((workload) => workload.kind === 'DaemonSet' && runsImage(workload, SPEAKER_IMAGE));
     return speakers.length > 0 ? [installation(speakers, inventory)] : [];
   },
 };

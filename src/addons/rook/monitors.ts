@@ -1,13 +1,12 @@
 /** Follows checkHealth of rook/rook v1.20.6 (`pkg/operator/ceph/cluster/mon/health.go`). */
 import type { HostDirectory } from '../../kubernetes/host-directories.js';
-import { milliseconds } from '../../model/duration.js';
+import { exactDuration, milliseconds } from '../../model/duration.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { placeOfPath, qualifiedName } from '../../model/resource.js';
 import { scalarAt } from '../../model/values.js';
 import type { ClusterView, Installation, Member, Operator } from '../../kubernetes/addons/addon.js';
 import {
-  fixedTime,
   majorityOf,
   membersOf,
   type Redundancy,
@@ -41,8 +40,8 @@ export function monitors({ name, namespace, workloads }: WorkloadGroup, inventor
     /** A monitor that is not scheduled, as after a drain, gets a second timeout. */
     const isDue = (mon: Member): boolean =>
       view.isCordoned(mon.node)
-        ? view.hasElapsed(mon, 'the failover of a drained Ceph monitor', fixedTime(2 * timeout))
-        : view.hasElapsed(mon, 'the failover of a Ceph monitor', fixedTime(timeout));
+        ? view.hasElapsed(mon, 'the failover of a drained Ceph monitor', exactDuration(2 * timeout))
+        : view.hasElapsed(mon, 'the failover of a Ceph monitor', exactDuration(timeout));
     return {
       update() {
         for (const mon of replaced) if (!view.outOfSync.has(mon)) replaced.delete(mon);

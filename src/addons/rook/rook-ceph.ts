@@ -1,4 +1,5 @@
 /** Follows reconcilePDBsForOSDs and updateNoout of rook/rook v1.20.6 (`pkg/operator/ceph/disruption/clusterdisruption/osd.go`). */
+import { runsImage } from '../../kubernetes/pod-templates.js';
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { placeOfPath, qualifiedName } from '../../model/resource.js';
@@ -7,7 +8,6 @@ import type { Addon, ClusterView, EvictionVerdict, Installation, Member, Operato
 import {
   resyncTimeAfterDelay,
   groupWorkloads,
-  hasImage,
   membersOf,
   redundancyOutages,
   resourcesIn,
@@ -52,7 +52,7 @@ export const rookCeph: Addon = {
 
 const daemonsOf = (inventory: Inventory, app: string): WorkloadGroup[] =>
   groupWorkloads(inventory, ({ labels }) => (labels?.['app'] === app ? app : undefined)).filter(
-    ({ namespace, workloads }) => hasImage(workloads[0]!, /ceph/) || resourcesIn(inventory, CLUSTER, namespace).length > 0,
+    ({ namespace, workloads }) => runsImage(workloads[0]!, /ceph/) || resourcesIn(inventory, CLUSTER, namespace).length > 0,
   );
 
 function installation({ name, namespace, workloads }: WorkloadGroup, inventory: Inventory): Installation {

@@ -1,9 +1,10 @@
 /** Follows ValidatingWebhook.webhook and `application.properties` of strimzi/drain-cleaner 1.6.0. */
+import { runsImage } from '../../kubernetes/pod-templates.js';
 import type { Inventory } from '../../model/inventory.js';
 import { type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import { type Json, scalarAt, valuesAt } from '../../model/values.js';
 import { containerVariables } from '../../kubernetes/kept-fields.js';
-import { hasImage, type WorkloadGroup } from '../../kubernetes/addons/members.js';
+import { type WorkloadGroup } from '../../kubernetes/addons/members.js';
 
 const DRAIN_CLEANER_IMAGE = /drain-cleaner/;
 const DRAIN_CLEANER_VARIABLES = /^STRIMZI_(?:DENY_EVICTION|DRAIN_(?:KAFKA|ZOOKEEPER|NAMESPACES))$/;
@@ -24,7 +25,7 @@ export type DrainCleanerMode = 'absent' | 'unknown' | 'denies' | 'legacy';
 
 /** `forbidsEvictions`: the budget allows none, which only the legacy mode needs. It decides if the variables do not. */
 export function drainCleanerMode({ name, namespace }: WorkloadGroup, forbidsEvictions: boolean, inventory: Inventory): DrainCleanerMode {
-  const cleaner = inventory.workloads.find((workload) => hasImage(workload, DRAIN_CLEANER_IMAGE));
+  const cleaner = inventory.workloads.find((workload) => runsImage(workload, DRAIN_CLEANER_IMAGE));
   const knowsWebhooks = !inventory.unsaid?.has('webhooks');
   if (!knowsWebhooks && !cleaner) return 'unknown';
   if (cleaner?.replicas === 0 || (knowsWebhooks && !inventory.webhooks.some((webhook) => webhook.name.includes('drain-cleaner'))))
@@ -40,7 +41,7 @@ export function drainCleanerMode({ name, namespace }: WorkloadGroup, forbidsEvic
   if (variable(name.endsWith('-kafka') ? 'DRAIN_KAFKA' : 'DRAIN_ZOOKEEPER') === 'false' || watched?.includes(namespace ?? '') === false)
     return 'absent';
   // Denial was added in 1.1.0.
-  if (cleaner && hasImage(cleaner, /drain-cleaner:(?:0|1\.0)\./)) return 'legacy';
+  if (cleaner && runsImage(cleaner, /drain-cleaner:(?:0|1\.0)\./)) return 'legacy';
   const denies = variable('DENY_EVICTION');
   return (denies === undefined ? !forbidsEvictions : denies !== 'false') ? 'denies' : 'legacy';
 }

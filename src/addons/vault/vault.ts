@@ -3,13 +3,14 @@
  * `command/status.go`. No operator takes part: a sealed server fails its readiness probe, and the chart's budget does the rest. Without a
  * seal stanza, Vault uses Shamir keys (`website/content/docs/configuration/seal/index.mdx`).
  */
+import { runsImage } from '../../kubernetes/pod-templates.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { placeOfPath, type ResourceRequest } from '../../model/resource.js';
 import { type Json, scalarAt, stringOf, valuesAt } from '../../model/values.js';
 import type { Addon, Installation } from '../../kubernetes/addons/addon.js';
-import { findResource, hasImage, membersOf } from '../../kubernetes/addons/members.js';
+import { findResource, membersOf } from '../../kubernetes/addons/members.js';
 import { shellWord, kubectlIn } from '../../model/shell-words.js';
 import { GAP } from '../../source/secrets/programs.js';
 import { sealSettings, unsealedByOf } from './unsealing.js';
@@ -40,7 +41,7 @@ export function sealTypeOf(config: string): string {
 }
 
 const hasUnsealer = memoize(({ workloads }: Inventory) =>
-  workloads.some((workload) => workload.name.includes('unseal') || hasImage(workload, /unseal/)),
+  workloads.some((workload) => workload.name.includes('unseal') || runsImage(workload, /unseal/)),
 );
 
 /** Whether a seal may also be configured in a Secret, which is never read. */

@@ -1,6 +1,22 @@
 /** The commands that read or query a cluster. */
 import type { Definition } from '../command.js';
-import { cluster, color, config, failOn, help, inventory, noIgnores, only, output, quiet, run, seed, today, tolerate } from './options.js';
+import {
+  cluster,
+  color,
+  config,
+  failOn,
+  format,
+  help,
+  inventory,
+  noIgnores,
+  only,
+  output,
+  quiet,
+  run,
+  seed,
+  today,
+  tolerate,
+} from './options.js';
 
 export const IMPACT: Definition = {
   name: 'impact',
@@ -11,7 +27,7 @@ PATH describes the cluster (default: the configured inventory, or the working di
 
 Exit status: 0 the tree was printed; 2 invalid input, or OBJECT is unknown or ambiguous.`,
   options: [
-    { name: 'format', short: 'f', value: 'FORMAT', choices: ['pretty', 'json'], help: 'output format (default: pretty)' },
+    { ...format, choices: ['pretty', 'json'] },
     output,
     config,
     { ...inventory, help: 'use this inventory or dump instead of PATH' },
@@ -71,7 +87,7 @@ Exit status: 0 continue; 1 not recovered, not safe, or the cluster could not be 
     { name: 'selector', short: 'l', value: 'SELECTOR', help: 'with --watch: the labels of the nodes in the rollout (default: all)' },
     { name: 'current', value: 'FILE', help: 'check this snapshot once instead of the live cluster' },
     ...cluster,
-    { name: 'format', short: 'f', value: 'FORMAT', choices: ['pretty', 'json'], paired: true, help: 'output format (default: pretty)' },
+    { ...format, choices: ['pretty', 'json'], paired: true },
     { ...output, paired: true },
     { name: 'verbose', help: 'print every difference, and the report on the next step' },
     quiet,

@@ -7,6 +7,7 @@ import {
   config,
   failOn,
   failOnUnknown,
+  format,
   help,
   inventory,
   live,
@@ -20,8 +21,6 @@ import {
 } from './options.js';
 
 const from: Option = { name: 'from', value: 'VERSION', help: 'the current version of the API server, if the input lacks it' };
-
-const format: Option = { name: 'format', short: 'f', value: 'FORMAT', help: 'output format (default: pretty)' };
 
 const general: readonly Option[] = [
   { name: 'verbose', help: 'print every row and every detail' },

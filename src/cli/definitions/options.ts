@@ -73,3 +73,4 @@ export const tolerate: Option = {
   repeatable: true,
   help: 'accept 30s, any or data-loss; only there: NAMESPACE[/NAME]=HARM',
 };
+export const format: Option = { name: 'format', short: 'f', value: 'FORMAT', help: 'output format (default: pretty)' };

@@ -7,6 +7,7 @@ import {
   drill,
   failOn,
   failOnUnknown,
+  format,
   help,
   inventory,
   live,
@@ -37,7 +38,7 @@ To write several formats in one run: -f sarif -o a.sarif -f markdown -o b.md
 Exit status: 0 no findings at or above --fail-on; 1 findings at or above it;
 2 invalid input or usage; 70 a bug in premortem.`,
   options: [
-    { name: 'format', short: 'f', value: 'FORMAT', choices: FORMATS, paired: true, help: 'output format (default: pretty)' },
+    { ...format, choices: FORMATS, paired: true },
     { ...output, paired: true },
     { name: 'verbose', help: 'print every finding, location, fix and assumption' },
     quiet,
@@ -75,7 +76,7 @@ export const SIMULATE: Definition = {
   details:
     'During the maintenance, use --started STEP=TIME and --now TIME to align the plan with actual\nprogress. Times are in the time zone of window.start.\n\nExit status: 0 the plan was simulated; 2 it could not be simulated.',
   options: [
-    { name: 'format', short: 'f', value: 'FORMAT', choices: ['pretty', 'json'], help: 'output format (default: pretty)' },
+    { ...format, choices: ['pretty', 'json'] },
     output,
     quiet,
     { name: 'verbose', help: 'with --now, --at or --cards: print every detail instead of a summary' },
@@ -125,7 +126,7 @@ Exit status: 0 the edited plan passes lint, or all nodes become drainable; 1 fin
     selector,
     { name: 'notes', help: 'also add the probes and preStop sleeps whose absence is only a note' },
     ...live,
-    { name: 'format', short: 'f', value: 'FORMAT', choices: ['pretty', 'json'], help: 'format of the patches (default: pretty)' },
+    { ...format, choices: ['pretty', 'json'], help: 'format of the patches (default: pretty)' },
     output,
     { name: 'verbose', help: 'print every command of a prerequisite, and every name' },
     quiet,

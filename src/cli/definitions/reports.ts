@@ -6,6 +6,7 @@ import {
   config,
   failOn,
   failOnUnknown,
+  format,
   help,
   inventory,
   noIgnores,
@@ -33,14 +34,7 @@ Exit status: 0 no finding at or above --fail-on is new or worse, unless accepted
 1 there is such a finding; 2 HEAD is unreadable, or invalid usage.
 Without --fail-on, the stricter failOn of BASE and HEAD applies.`,
   options: [
-    {
-      name: 'format',
-      short: 'f',
-      value: 'FORMAT',
-      choices: ['pretty', 'markdown', 'github', 'json'],
-      paired: true,
-      help: 'output format (default: pretty)',
-    },
+    { ...format, choices: ['pretty', 'markdown', 'github', 'json'], paired: true },
     { ...output, paired: true },
     { name: 'show-diff', help: 'also print the rendered diff and what was not judged (Markdown and JSON always have them)' },
     quiet,
@@ -96,7 +90,7 @@ export const MERGE: Definition = {
   details:
     'Pass each shard of a run exactly once. The output is identical to that of an unsharded run.\n\nExit status: as for an unsharded run; 2 if a shard is missing or belongs to another run.',
   options: [
-    { name: 'format', short: 'f', value: 'FORMAT', choices: FORMATS, paired: true, help: 'output format (default: pretty)' },
+    { ...format, choices: FORMATS, paired: true },
     { ...output, paired: true },
     { name: 'verbose', help: 'print every finding, location, fix and assumption' },
     config,

@@ -3,14 +3,11 @@
  * tty modules, which takes longer than most commands. They are therefore used only for a terminal or a full pipe.
  */
 import { fstatSync, writeSync } from 'node:fs';
+import { unlessThrows } from '../../model/values.js';
 
 export function terminal(which: 'stdout' | 'stderr'): NodeJS.WriteStream | undefined {
-  try {
-    // Nothing else can be a terminal.
-    if (!fstatSync(fd(which)).isCharacterDevice()) return undefined;
-  } catch {
-    return undefined;
-  }
+  // Nothing else can be a terminal.
+  if (!unlessThrows(() => fstatSync(fd(which)).isCharacterDevice())) return undefined;
   const stream = streamOf(which);
   return stream.isTTY ? stream : undefined;
 }

@@ -1,7 +1,6 @@
 /** Objects by the ids that messages use, their owners, and the pods that they own. */
-import { cached } from '../../model/cached.js';
 import { groupBy } from '../../model/group-by.js';
-import { memoize } from '../../model/memoize.js';
+import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { recordsOf, stringOf } from '../../model/values.js';
 import type { PodState } from '../pod-state.js';
 import type { Comparison } from '../recovery/difference.js';
@@ -34,8 +33,7 @@ function findLineage(state: ClusterState, id: string): string[] {
   return [...lineage];
 }
 
-const lineages = memoize((_state: ClusterState) => new Map<string, readonly string[]>());
-const lineageIn = (state: ClusterState, id: string): readonly string[] => cached(lineages(state), id, () => findLineage(state, id));
+const lineageIn = memoizePerKey(findLineage);
 
 /** The id of an object, then those of its owners up to the topmost. A Node is not counted as an owner. */
 export const lineageOf = (id: string, { before, now }: Comparison): readonly string[] =>

@@ -1,10 +1,11 @@
 /** How the maintenance of a node can have reached an object. Each answer is the reason, as a sentence, or undefined if there is none. */
 import { conditionReports } from '../../kubernetes/addons/health.js';
 import { isRecord, recordOf, valuesAt } from '../../model/values.js';
+import { timeOf } from '../../read/kubectl/pod-start.js';
 import { type Comparison, type Difference, START_ALLOWANCE } from '../recovery/difference.js';
 import { isNamed } from '../recovery/leases.js';
 import { groupsOf } from '../recovery/pod-groups.js';
-import { type ListedObject, timeOf } from '../state.js';
+import { type ListedObject } from '../state.js';
 import { dependenciesIn } from './dependencies.js';
 import { lineageOf, nodeOfPod, objectNamed, podsIn, podStateIn } from './ownership.js';
 import type { Subject } from './subject.js';

@@ -7,7 +7,8 @@ import { PHASE } from '../../model/condition.js';
 import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
 import { type Json, recordsOf, stringOf } from '../../model/values.js';
-import { type ClusterState, type ListedObject, timeOf } from '../state.js';
+import { timeOf } from '../../read/kubectl/pod-start.js';
+import { type ClusterState, type ListedObject } from '../state.js';
 import { type Meaning, meaningOf, namesFailure, NOT_UNDERSTOOD } from './condition-meaning.js';
 import { type Comparison, type Difference, differenceOf, type Excuse, START_ALLOWANCE } from './difference.js';
 

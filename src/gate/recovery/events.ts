@@ -3,8 +3,9 @@ import { groupBy } from '../../model/group-by.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { numberAt, recordOf, stringOf, valueAt } from '../../model/values.js';
+import { timeOf } from '../../read/kubectl/pod-start.js';
 import { type PodState, readinessChangeOf } from '../pod-state.js';
-import { type ClusterState, idOf, type ListedObject, timeOf } from '../state.js';
+import { type ClusterState, idOf, type ListedObject } from '../state.js';
 import { blocks, type Comparison, type Difference, isOngoing } from './difference.js';
 import { excusedPods, formerlyHealthy, groupsOf } from './pod-groups.js';
 

@@ -5,6 +5,7 @@ import { firstOf } from '../../model/list.js';
 import { type Line, line } from '../../report/text/paint.js';
 import { plural } from '../../report/text/phrases.js';
 import { hang } from '../../report/text/wrap.js';
+import type { Size } from '../../review/state.js';
 import { inSeconds, timestamp } from '../output/phrases.js';
 import { type Conclusion, describeRecovery } from '../output/text.js';
 import type { Question } from '../verdict.js';
@@ -97,11 +98,6 @@ export function conclusionOf(question: Question, rollout: Rollout, wait: number)
   const oldest = faults.find(({ isOverdue }) => isOverdue);
   const why = oldest ? `a fault has lasted longer than --wait ${inSeconds(wait)}: ${oldest.message}` : 'the cluster does not settle';
   return { word: 'DO NOT CONTINUE', text: `${why} (${describeCounts(nodes)})` };
-}
-
-export interface Size {
-  readonly columns: number;
-  readonly rows: number;
 }
 
 const MOST_POOLS = 3;

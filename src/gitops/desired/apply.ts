@@ -1,6 +1,7 @@
 import { cached } from '../../model/cached.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
+import { omit } from '../../model/values.js';
 import type { Fragment } from '../../read/fragment.js';
 import { joinFragments } from '../../read/join/join.js';
 import { readDocument } from '../../read/kubectl/kubectl.js';
@@ -10,7 +11,6 @@ import { withUpdatedRequests } from './requests.js';
 import { needsRollout, type Rollout, rollOut } from './rollout.js';
 import { RolloutScheduler } from './scheduler.js';
 import { withoutSuperseded } from './supersede.js';
-import { omit } from './values.js';
 import { dumpedWorkloads, observedLookup, type UpdateContext, updateOf } from './workloads.js';
 
 export interface Manifests {

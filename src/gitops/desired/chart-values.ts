@@ -1,6 +1,5 @@
 import { type ChartComponent, KNOWN_CHARTS } from './known-charts.js';
-import { pick } from './values.js';
-import { type Json, recordAt, textAt, valueAt } from '../../model/values.js';
+import { type Json, pick, recordAt, textAt, valueAt } from '../../model/values.js';
 
 export interface ReleaseValues {
   readonly name: string;

@@ -1,5 +1,4 @@
-import { omit, pick } from './values.js';
-import { type Json, numberAt, recordAt, textAt, valueAt } from '../../model/values.js';
+import { type Json, numberAt, omit, pick, recordAt, textAt, valueAt } from '../../model/values.js';
 
 /** One workload of a chart. Its values hold `nodeSelector`, `affinity`, `tolerations` and `topologySpreadConstraints`. */
 export interface ChartComponent {

@@ -11,14 +11,6 @@ export function mergeValues(base: Json, override: Json): Json {
   return Object.fromEntries(merged);
 }
 
-export function pick<T extends object, K extends keyof T>(object: T, keys: readonly K[]): Partial<Pick<T, K>> {
-  return Object.fromEntries(keys.filter((key) => object[key] != null).map((key) => [key, object[key]])) as Partial<Pick<T, K>>;
-}
-
-export function omit<T extends object, K extends keyof T>(object: T, keys: readonly K[]): Omit<T, K> {
-  return Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key as K))) as Omit<T, K>;
-}
-
 export function mapStrings(value: unknown, replace: (text: string) => unknown): unknown {
   if (typeof value === 'string') return replace(value);
   if (Array.isArray(value)) return value.map((item) => mapStrings(item, replace));

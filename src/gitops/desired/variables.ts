@@ -1,6 +1,5 @@
 import { type DesiredObject, isWorkload, kindOf } from '../../read/desired-object.js';
-import { pick } from './values.js';
-import { listAt, recordAt, valueAt } from '../../model/values.js';
+import { listAt, pick, recordAt, valueAt } from '../../model/values.js';
 
 /** Whether a `${VARIABLE}` remains in a field that decides where pods run or whether they can be evicted. */
 export function hasUnresolvedVariables(object: DesiredObject): boolean {

@@ -5,9 +5,8 @@ import { type DesiredObject, keyOf, objectKey } from '../../read/desired-object.
 import { replicasAfterApply, type ScaleRange } from './replicas.js';
 import type { WorkloadUpdate } from './rollout.js';
 import { groupBy } from '../../model/group-by.js';
-import { pick } from './values.js';
 import { isEqual } from '../../model/equal.js';
-import { valueAt } from '../../model/values.js';
+import { pick, valueAt } from '../../model/values.js';
 
 export const workloadKey = ({ kind = 'Deployment', namespace, name }: Workload): string => objectKey(kind, namespace, name);
 

@@ -4,8 +4,8 @@
  */
 import { isEqual } from '../../model/equal.js';
 import { lazy } from '../../model/memoize.js';
-import { isRecord, type Json, recordAt, valueAtKeys } from '../../model/values.js';
-import { mergeValues, pick } from '../desired/values.js';
+import { isRecord, type Json, pick, recordAt, valueAtKeys } from '../../model/values.js';
+import { mergeValues } from '../desired/values.js';
 import type { Release } from '../render/context.js';
 import { type StagedFiles, unlessFailing } from '../render/tools.js';
 import type { Tree } from '../tree.js';

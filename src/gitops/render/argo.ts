@@ -1,8 +1,8 @@
 /** Argo CD Applications. */
 import { posix } from 'node:path';
 import { type DesiredObject, isKind, nameOf, withDefaultNamespace } from '../../read/desired-object.js';
-import { mergeValues, omit, pick } from '../desired/values.js';
-import { isRecord, type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
+import { mergeValues } from '../desired/values.js';
+import { isRecord, type Json, listAt, omit, pick, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { matchesGlob } from '../../source/paths.js';
 import { releaseOf } from './argo-helm.js';
 import { type RenderContext, skip } from './context.js';

@@ -1,8 +1,8 @@
 /** Flux Kustomizations. */
 import { posix } from 'node:path';
 import { apiGroupOf, type DesiredObject, isKind, keyOf, kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
-import { mapStrings, mergeValues, pick, scalarOf } from '../desired/values.js';
-import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
+import { mapStrings, mergeValues, scalarOf } from '../desired/values.js';
+import { type Json, listAt, pick, recordAt, textAt, valueAt } from '../../model/values.js';
 import { variableOverrides } from '../overrides/flux-variables.js';
 import { omitsObjects, receiveValues, type RenderContext, skip } from './context.js';
 import { fieldsOf } from '../fields.js';

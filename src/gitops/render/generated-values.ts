@@ -3,9 +3,8 @@
  * are replaced by constants. A checksum then still changes with everything else that it covers.
  */
 import { isEqual } from '../../model/equal.js';
-import { isRecord, type Json, recordAt, textAt } from '../../model/values.js';
+import { isRecord, type Json, omit, recordAt, textAt } from '../../model/values.js';
 import { keyOf, kindOf, nameOf } from '../../read/desired-object.js';
-import { omit } from '../desired/values.js';
 import { type Replacement, replaceCalls } from './template-calls.js';
 import { type StagedFiles, textOf, unlessRefused } from './tools.js';
 

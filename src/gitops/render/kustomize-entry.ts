@@ -1,5 +1,4 @@
-import { pick } from '../desired/values.js';
-import { type Json, listAt, recordAt, recordOf, textAt } from '../../model/values.js';
+import { type Json, listAt, pick, recordAt, recordOf, textAt } from '../../model/values.js';
 import type { Build } from './kustomize.js';
 import { ENTRY } from './kustomize-layers.js';
 import { localReference, type Stage, stagedName, stageResource } from './kustomize-stage.js';

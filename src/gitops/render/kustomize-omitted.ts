@@ -3,9 +3,9 @@
  * left out, those that name no local object are left out with it, so that the local objects are still rendered.
  */
 import { posix } from 'node:path';
-import { isRecord, type Json, listAt, recordsOf, textAt, valueAt } from '../../model/values.js';
+import { isRecord, type Json, listAt, omit, recordsOf, textAt, valueAt } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
-import { mapStrings, omit } from '../desired/values.js';
+import { mapStrings } from '../desired/values.js';
 import { joinPath } from '../tree.js';
 import { type Layer, layersOf, patchText } from './kustomize-layers.js';
 import type { ObjectName, Stage } from './kustomize-stage.js';

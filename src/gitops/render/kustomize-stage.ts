@@ -3,8 +3,7 @@
  * rewritten, and unknown fields are refused. Fields: https://github.com/kubernetes-sigs/kustomize/blob/master/api/types/kustomization.go
  */
 import { posix } from 'node:path';
-import { omit } from '../desired/values.js';
-import { isRecord, type Json, listAt, textAt, textsAt } from '../../model/values.js';
+import { isRecord, type Json, listAt, omit, textAt, textsAt } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { omitsObjects, type RenderContext, skip, startOf } from './context.js';
 import { withDigests } from './secret-generator.js';

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import { pick } from '../desired/values.js';
-import { type Json, textAt, textsAt } from '../../model/values.js';
+import { type Json, pick, textAt, textsAt } from '../../model/values.js';
 import type { RenderContext } from './context.js';
 import { joinPath } from '../tree.js';
 

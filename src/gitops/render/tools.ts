@@ -1,4 +1,4 @@
-import type { Json } from '../../model/values.js';
+import { type Json, unlessThrows } from '../../model/values.js';
 import { memoize } from '../../model/memoize.js';
 
 /** The repository's content cannot be rendered, or must not be. */
@@ -61,11 +61,4 @@ export function unlessRefused<T>(render: () => T): T | undefined {
 }
 
 /** The result of a render, or undefined if it fails. */
-export function unlessFailing<T>(render: () => T): T | undefined {
-  try {
-    return render();
-  } catch (error) {
-    if (error instanceof RenderError) return undefined;
-    throw error;
-  }
-}
+export const unlessFailing = <T>(render: () => T): T | undefined => unlessThrows(render, RenderError);

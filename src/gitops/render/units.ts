@@ -1,7 +1,6 @@
 import { posix } from 'node:path';
-import { cached } from '../../model/cached.js';
 import { isDocument } from '../../source/file-names.js';
-import { memoize } from '../../model/memoize.js';
+import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { KNOWN_CHARTS } from '../desired/known-charts.js';
 import { type DesiredObject, nameOf } from '../../read/desired-object.js';
 import { isRecord, listAt, textAt, textsAt } from '../../model/values.js';
@@ -95,10 +94,8 @@ export const deploysPaths = (object: DesiredObject): boolean =>
   isFluxKustomization(object) || isApplication(object) || (isApplicationSet(object) && listAt(object.value, 'spec.generators').length > 0);
 
 const DEPLOYER_GROUP = /kustomize\.toolkit\.fluxcd\.io\/v\d|argoproj\.io\/v\d/;
-const deployersByFile = memoize((_tree: Tree) => new Map<string, readonly DesiredObject[]>());
 
 /** The Kustomizations, Applications and ApplicationSets that a file declares. */
-export const deployersIn = (tree: Tree, file: string): readonly DesiredObject[] =>
-  cached(deployersByFile(tree), file, () =>
-    isDocument(file) && DEPLOYER_GROUP.test(tree.text(file) ?? '') ? plainObjects(tree.parsed(file)).filter(deploysPaths) : [],
-  );
+export const deployersIn = memoizePerKey((tree: Tree, file: string): readonly DesiredObject[] =>
+  isDocument(file) && DEPLOYER_GROUP.test(tree.text(file) ?? '') ? plainObjects(tree.parsed(file)).filter(deploysPaths) : [],
+);

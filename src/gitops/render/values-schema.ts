@@ -1,7 +1,6 @@
 /** Lets helm check values against `values.schema.json`, without the references that would make it read URLs or files. */
 import { tokens } from '../../model/place.js';
-import { isRecord } from '../../model/values.js';
-import { pick } from '../desired/values.js';
+import { isRecord, pick } from '../../model/values.js';
 import { type StagedFiles, textOf } from './tools.js';
 
 /** Some file systems ignore the case of a name. */

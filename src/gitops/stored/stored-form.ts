@@ -3,9 +3,8 @@ import { amountOf } from '../../kubernetes/quantity.js';
 import { encodeBase64 } from '../../model/base64.js';
 import { isEqual } from '../../model/equal.js';
 import { memoize } from '../../model/memoize.js';
-import { hasContent, isRecord, type Json, recordAt, recordOf } from '../../model/values.js';
+import { hasContent, isRecord, type Json, omit, recordAt, recordOf } from '../../model/values.js';
 import { apiGroupOf, kindOf } from '../../read/desired-object.js';
-import { omit } from '../desired/values.js';
 import { defaultsAt } from './defaults.js';
 
 /** The groups whose objects have no free-form fields. In a custom resource, null and an empty list may have a meaning. */

@@ -1,7 +1,6 @@
 /** Whether the API server would take the objects of a cluster. */
-import { cached } from '../../model/cached.js';
 import { isEqual } from '../../model/equal.js';
-import { memoize } from '../../model/memoize.js';
+import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { fieldOf, hasContent, type Json, recordAt, textAt, valueAt, valueAtKeys } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import type { DeployedObject } from '../delivery.js';
@@ -122,11 +121,8 @@ function admit(cluster: ClusterChange, side: Side, key: string): Admission {
   return { objections, ...(violated && { violated }) };
 }
 
-const admissions = memoize((_: ClusterChange) => new Map<string, Admission>());
-
 /** Validates one object, and loads the schemas if it is the first. */
-export const admissionOf = (cluster: ClusterChange, side: Side, key: string): Admission =>
-  cached(admissions(cluster), `${side} ${key}`, () => admit(cluster, side, key));
+export const admissionOf = memoizePerKey(admit, (side, key) => `${side} ${key}`);
 
 /**
  * Why the API server refuses an object on one side, whether or not it exists already. Undefined if no reason is known. The base is taken

@@ -1,6 +1,6 @@
 /** What validation adds to model/values.ts: a field collects the faults found in it, and reading a placeholder ends the check. */
 import { parseQuantity } from '../../kubernetes/quantity.js';
-import { fieldOf, isRecord } from '../../model/values.js';
+import { fieldOf, isRecord, unlessThrows } from '../../model/values.js';
 import type { Fault, FaultType, Path } from './fault.js';
 import { isPlaceholder, UNKNOWN } from './placeholders.js';
 
@@ -8,13 +8,7 @@ import { isPlaceholder, UNKNOWN } from './placeholders.js';
 const UNDECIDED = new Error('undecided');
 
 /** Runs a check as far as its values are known. */
-export function attempt(check: () => void): void {
-  try {
-    check();
-  } catch (error) {
-    if (error !== UNDECIDED) throw error;
-  }
-}
+export const attempt = (check: () => void): void => unlessThrows(check, UNDECIDED);
 
 /** As in Go, an absent field reads as the zero value of its type. */
 export class Field {

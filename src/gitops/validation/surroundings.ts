@@ -1,11 +1,11 @@
 /** What a cluster adds to the validity of its objects: definitions, the labels of namespaces and its version. */
 import { memoize } from '../../model/memoize.js';
+import type { GroupKind } from '../../model/resource.js';
 import { fieldOf, type Json, recordAt, stringOf, textAt, valueAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import type { DeployedObject } from '../delivery.js';
 import { apiGroupOf, type DesiredObject, kindOf } from '../../read/desired-object.js';
 import type { PodSecurityPolicy } from './fault.js';
-import type { DefinedKind } from './unknown-kind.js';
 import validateObject from './validate-object.js';
 
 export type Side = 'base' | 'head';
@@ -15,7 +15,7 @@ const definitionsIn = memoize((objects: ClusterChange['head']): ReadonlyMap<stri
   return new Map(definitions.map((value) => [`${textAt(value, 'spec.group')} ${textAt(value, 'spec.names.kind')}`, value]));
 });
 
-export const definedKinds = memoize((objects: ClusterChange['head']): DefinedKind[] =>
+export const definedKinds = memoize((objects: ClusterChange['head']): GroupKind[] =>
   [...definitionsIn(objects).values()].map((value) => ({
     group: textAt(value, 'spec.group') ?? '',
     kind: textAt(value, 'spec.names.kind') ?? '',

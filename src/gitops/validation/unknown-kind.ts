@@ -1,20 +1,16 @@
 /** An object for which there is no schema. Most are custom resources that are defined outside the repository, and have no fault. */
+import type { GroupKind } from '../../model/resource.js';
 import type { Fault } from './fault.js';
 import { dnsLabel, dnsSubdomain } from './formats.js';
 import { isPlaceholder } from './placeholders.js';
 import { BUILT_IN_KINDS } from './schema.js';
 import { typoOf } from './typos.js';
 
-export interface DefinedKind {
-  readonly group: string;
-  readonly kind: string;
-}
-
 const BUILT_IN = Object.keys(BUILT_IN_KINDS).map((key) => key.split(' ') as [apiVersion: string, kind: string]);
 const UNLESS_DEFINED = 'something outside the repository defines it';
 
 /** `defined` are the kinds that the repository has definitions for. Alpha and beta versions of Kubernetes are left to the check of removed APIs. */
-export function unknownKind(apiVersion: string, kind: string, defined: readonly DefinedKind[]): Fault | undefined {
+export function unknownKind(apiVersion: string, kind: string, defined: readonly GroupKind[]): Fault | undefined {
   if (isPlaceholder(apiVersion, false) || isPlaceholder(kind, false)) return undefined;
   const [version = '', group = '', ...more] = apiVersion.split('/').reverse();
   if (more.length > 0 || !dnsLabel.test(version) || (group !== '' && !dnsSubdomain.test(group)))

@@ -1,7 +1,7 @@
 /** The entry to validation. It has just a default export, so that the build can load it, with ajv and the schemas, on its first call. */
 import { uniqueBy } from '../../model/group-by.js';
-import { fieldOf, type Json, listAt, recordAt, stringOf, textAt, valueAt } from '../../model/values.js';
-import { omit } from '../desired/values.js';
+import type { GroupKind } from '../../model/resource.js';
+import { fieldOf, type Json, listAt, omit, recordAt, stringOf, textAt, valueAt } from '../../model/values.js';
 import { checkValues } from './check-values.js';
 import { text } from './checks/check.js';
 import { objectMetadata } from './checks/metadata.js';
@@ -11,14 +11,14 @@ import { attempt, Field } from './field.js';
 import { dnsLabel } from './formats.js';
 import { checkPodSecurity } from './pod-security.js';
 import { asResource, BUILT_IN_KINDS, type Schema, SCHEMA_VERSION } from './schema.js';
-import { type DefinedKind, unknownKind } from './unknown-kind.js';
+import { unknownKind } from './unknown-kind.js';
 
 /** What the validity of an object depends on, besides its manifest. */
 export interface Surroundings {
   /** The CustomResourceDefinition of its kind. */
   readonly definition: Json | undefined;
   /** The kinds of all definitions in the repository. */
-  readonly defined: readonly DefinedKind[];
+  readonly defined: readonly GroupKind[];
   /** The policies of its namespace, the enforced one first. */
   readonly policies: readonly PodSecurityPolicy[];
   /** The manifest that it updates. */

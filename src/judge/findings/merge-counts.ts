@@ -1,3 +1,4 @@
+import { unlessThrows } from '../../model/values.js';
 import type { Budget } from '../cel/evaluate.js';
 import type { Match } from '../join.js';
 import type { Template } from '../cel/template.js';
@@ -43,11 +44,7 @@ function nodesIn(rows: readonly Match['rows'][string]['row'][]): number {
 }
 
 function renderWithoutCount(match: Match, name: string, say: Template, budget: Budget): string | undefined {
-  try {
-    return say(withCount(match, name, PLACEHOLDER_COUNT), budget);
-  } catch {
-    return undefined;
-  }
+  return unlessThrows(() => say(withCount(match, name, PLACEHOLDER_COUNT), budget));
 }
 
 function withCount({ rows }: Match, name: string, count: number): Match['rows'] {

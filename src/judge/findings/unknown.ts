@@ -2,6 +2,7 @@ import type { Evidence, Finding } from '../../model/finding.js';
 import { findNode, type Inventory, nodesIn } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
+import { definedFields } from '../../model/values.js';
 import { commandForFact, defaultForFact, fieldForFact } from './fact-commands.js';
 import type { Fact } from '../relation.js';
 import type { UnusableFact } from '../cel/value.js';
@@ -61,13 +62,7 @@ export function missingFactFindings(questions: readonly MissingFact[], inventory
         remediation: field === undefined ? command : `${command}${command.includes('#') ? '' : ' #'} - then set ${field}`,
       }),
       ...(all.length > 1 && { count: all.length, alike: all.map(({ place }) => ({ place, count: 1 })) }),
-      missing: {
-        fact: `${name}${lack}`,
-        name,
-        rules: [...rules].sort(),
-        ...(command !== undefined && { collect: command }),
-        ...(field !== undefined && { typed: field }),
-      },
+      missing: { fact: `${name}${lack}`, name, rules: [...rules].sort(), ...definedFields({ collect: command, typed: field }) },
     };
   });
 }

@@ -5,6 +5,7 @@ import { contains } from '../../model/memoize.js';
 import { outageSeverity, isBrief, isOnlyOne, isRestored } from '../../model/impacts/severity.js';
 import { type Place, samePlace } from '../../model/place.js';
 import { CERTAINTIES, mostCertain } from '../../model/impacts/certainty.js';
+import { mergeRanges } from '../../model/sequences.js';
 import { sumOf } from '../../model/sum.js';
 import { IMPACT_KINDS, type Impact } from '../../model/timeline.js';
 import { blockingBudgetsOf, drainedNodesOf } from '../findings/blocked-drains.js';
@@ -124,7 +125,8 @@ function rowOf(indices: readonly number[], world: World, stepAt: (place: Place) 
   const alone = flows.every((impact) => impact.alone === true || isOnlyOne(impact, world.inventory, timeline.steps));
   const restored = flows.every((impact) => isRestored(impact, timeline.steps));
   const nodes = nodesOf(flows, timeline.nodes, (impact) => impact.nodes);
-  const intervals = joined(flows.map(({ from, to }) => [from, to ?? Number.POSITIVE_INFINITY]));
+  const periods = flows.map(({ from, to }) => [from, to ?? Number.POSITIVE_INFINITY] as const);
+  const intervals = mergeRanges(periods, 0);
   const hits = intervals.map(([start, end]) => {
     const own = flows.filter(({ from, to }) => from < end && start < (to ?? Number.POSITIVE_INFINITY));
     return { lasts: end - start, nodes: nodesOf(own, timeline.nodes, (impact) => impact.nodes) };
@@ -221,15 +223,4 @@ function nodesOf(impacts: readonly Impact[], total: number, amount: (impact: Imp
   }
   const nodes = sumOf(classes.values(), (count) => count);
   return Math.min(total, nodes);
-}
-
-/** Merges intervals that touch or overlap. */
-function joined(intervals: readonly (readonly [number, number])[]): [number, number][] {
-  const merged: [number, number][] = [];
-  for (const [from, to] of intervals.toSorted(([a], [b]) => a - b)) {
-    const last = merged.at(-1);
-    if (last && from <= last[1]) last[1] = Math.max(last[1], to);
-    else merged.push([from, to]);
-  }
-  return merged;
 }

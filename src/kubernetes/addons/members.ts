@@ -1,5 +1,5 @@
 import type { Requirement } from '../selector.js';
-import type { Range } from '../../model/duration.js';
+import { type Range } from '../../model/duration.js';
 import { groupBy } from '../../model/group-by.js';
 import type { Inventory, Pod, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
@@ -13,8 +13,6 @@ export const RESYNC_TIME: Range = { least: 10_000, likely: 60_000, most: 30 * 60
 /** How long a drain is assumed to wait for data to be copied. The report states this assumption. */
 export const ASSUMED_RESYNC_WAIT_MS = 120_000;
 
-export const fixedTime = (time: number): Range => ({ least: time, likely: time, most: time });
-
 /** The time until a lost replica's data has been copied to other pods, if the copying starts after `delay`. */
 export const resyncTimeAfterDelay = (delay: number): Range => ({
   least: delay + RESYNC_TIME.least,
@@ -24,8 +22,6 @@ export const resyncTimeAfterDelay = (delay: number): Range => ({
 
 export const membersOf = (workloads: readonly Workload[], includes: (pod: Pod) => boolean = () => true): Member[] =>
   workloads.flatMap((workload) => (workload.pods ?? []).filter(includes).map(({ name, node }) => ({ workload, pod: name, node })));
-
-export const hasImage = ({ images }: Workload, pattern: RegExp): boolean => images?.some((image) => pattern.test(image)) ?? false;
 
 export interface WorkloadGroup {
   readonly name: string;

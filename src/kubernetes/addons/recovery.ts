@@ -1,6 +1,6 @@
 import { settleTimeOf } from '../../model/gate-command.js';
 import type { Inventory } from '../../model/inventory.js';
-import { memoize, memoizeRecent } from '../../model/memoize.js';
+import { memoizePerKey, memoizeRecent } from '../../model/memoize.js';
 import type { Gate } from '../../model/plan.js';
 import { parseShell, simpleCommands, type Syntax } from '../../source/shell.js';
 import type { Installation } from './addon.js';
@@ -9,16 +9,12 @@ import { installationsOf } from './installations.js';
 
 const MAX_SCRIPT_DEPTH = 3;
 
-const checkedInstallationsCache = memoize((_inventory: Inventory) => new Map<string, readonly Installation[]>());
-
 /** The installations whose recovery a gate waits for. */
-export function installationsCheckedBy(inventory: Inventory, gate: Gate): readonly Installation[] {
-  if (typeof gate === 'string') return [];
-  const key = JSON.stringify([gate.command, gate.expect]);
-  const cache = checkedInstallationsCache(inventory);
-  if (!cache.has(key)) cache.set(key, canFail(gate.command) ? matchInstallations(installationsOf(inventory), gate) : []);
-  return cache.get(key)!;
-}
+export const installationsCheckedBy = memoizePerKey(
+  (inventory: Inventory, gate: Gate): readonly Installation[] =>
+    typeof gate !== 'string' && canFail(gate.command) ? matchInstallations(installationsOf(inventory), gate) : [],
+  (gate) => typeof gate !== 'string' && JSON.stringify([gate.command, gate.expect]),
+);
 
 /** How long the cluster must stay healthy for a `premortem gate` command to pass. Undefined unless the command checks the whole cluster. */
 export const clusterGateSettleTime = memoizeRecent((command: string): number | undefined =>

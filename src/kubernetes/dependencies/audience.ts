@@ -2,9 +2,8 @@
 import { groupBy } from '../../model/group-by.js';
 import { type Audience, feltRank } from '../../model/impacts/audience.js';
 import type { Inventory, Service, Workload } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { dataEmptyDirOf, holdsData } from '../pod-data.js';
-import { cached } from '../../model/cached.js';
 import { dependentsOf, entryPointRank } from './dependents.js';
 import { type EntityId, entityId, workloadId } from './entity.js';
 import { edgesOf } from './graph.js';
@@ -57,15 +56,12 @@ function audienceOf(inventory: Inventory, id: EntityId, service: Service): Audie
   return knownAudience(inventory, id, backends) ?? audienceByPurpose(inventory, service, backends);
 }
 
-const audiencesOf = memoize((_inventory: Inventory) => new Map<string, Audience | undefined>());
-
 /** `name` is namespace/name. Undefined if the input has no such Service. */
-export const serviceAudience = (inventory: Inventory, name: string): Audience | undefined =>
-  cached(audiencesOf(inventory), name, () => {
-    const id = entityId('Service', name.includes('/') ? undefined : 'default', name);
-    const service = servicesById(inventory).get(id);
-    return service && audienceOf(inventory, id, service);
-  });
+export const serviceAudience = memoizePerKey((inventory: Inventory, name: string): Audience | undefined => {
+  const id = entityId('Service', name.includes('/') ? undefined : 'default', name);
+  const service = servicesById(inventory).get(id);
+  return service && audienceOf(inventory, id, service);
+});
 
 /** How widely the outage of a workload is felt, as `feltRank`. Without a Service, its users are unknown. */
 export function workloadRank(inventory: Inventory, workload: Workload): number {

@@ -3,7 +3,7 @@ import { type Inventory, labelOf } from '../../model/inventory.js';
 import { poolLabels } from '../platforms/rollouts.js';
 import { type EntityId, nameOfEntity, nodeId } from './entity.js';
 
-const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
+export const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 
 /** That of a platform, or one that is named like it, as those of autoscalers and of users are. */
 const isPoolLabel = (key: string): boolean => poolLabels().includes(key) || /(?:^|[/-])(?:node-?)?pool$/.test(key);

@@ -1,7 +1,6 @@
 /** Who notices that a workload without a Service has no Ready pod. */
-import { cached } from '../../model/cached.js';
 import { type Inventory, isDns, type Workload } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { memoizePerKey } from '../../model/memoize.js';
 import { hasDataVolume } from '../pod-data.js';
 import { runtimeEdgesTo } from './dependents.js';
 import { workloadId } from './entity.js';
@@ -40,8 +39,5 @@ function roleOf(inventory: Inventory, workload: Workload): WorkloadRole {
   return mayHaveClients(inventory, workload) ? 'noticed' : 'background';
 }
 
-const rolesOf = memoize((_inventory: Inventory) => new Map<Workload, WorkloadRole>());
-
 /** `workload` is one of `inventory.workloads`. Its Services are not considered: `serviceAudience` judges those. */
-export const workloadRole = (inventory: Inventory, workload: Workload): WorkloadRole =>
-  cached(rolesOf(inventory), workload, () => roleOf(inventory, workload));
+export const workloadRole = memoizePerKey(roleOf);

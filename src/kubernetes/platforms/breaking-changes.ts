@@ -7,7 +7,7 @@ import { BUILT_IN_TABLES } from '../versions/tables.js';
 import type { PlatformChange } from './change.js';
 
 export const breakingChanges = lazy((): readonly PlatformChange[] => [
-  ...registered('platformChanges').flat(),
+  ...registered('platformChanges'),
   ...removedVolumeTypes(BUILT_IN_TABLES)
     .filter(({ name }) => ['cephfs', 'glusterfs', 'rbd'].includes(name))
     .map(

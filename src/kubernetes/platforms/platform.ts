@@ -231,6 +231,6 @@ declare module '../../model/registry.js' {
     readonly platforms: readonly Platform[];
     /** The installer that is assumed if the input shows none. */
     readonly defaultPlatform: Platform;
-    readonly platformChanges: readonly (readonly PlatformChange[])[];
+    readonly platformChanges: readonly PlatformChange[];
   }
 }

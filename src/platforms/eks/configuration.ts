@@ -2,8 +2,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import { type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import type { RolloutOptions } from '../../model/rollout.js';
-import { scalarAt, valuesAt } from '../../model/values.js';
-import { definedOptions } from '../../read/pools/configuration.js';
+import { definedFields, scalarAt, valuesAt } from '../../model/values.js';
 import { readApiFields } from '../../read/pools/settings.js';
 import { SETTINGS } from './settings.js';
 
@@ -14,7 +13,7 @@ export function eksctlOptions(inventory: Inventory, pool: string | undefined): R
     const group = valuesAt(content, 'managedNodeGroups').find((candidate) => scalarAt(candidate, 'name') === pool);
     if (group === undefined) continue;
     const inheritsZones = ['availabilityZones', 'subnets'].every((field) => valuesAt(group, field).length === 0);
-    return definedOptions({
+    return definedFields({
       ...readApiFields({ settings: SETTINGS, surgeIsSeparate: true }, group).options,
       zones: valuesAt(inheritsZones ? content : group, 'availabilityZones').map(String),
     });

@@ -1,8 +1,8 @@
 import type { Inventory, Node } from '../../model/inventory.js';
 import { type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import type { NodeAmount, RolloutOptions } from '../../model/rollout.js';
-import { scalarAt, valuesAt } from '../../model/values.js';
-import { definedOptions, parseAmount } from '../../read/pools/configuration.js';
+import { definedFields, scalarAt, valuesAt } from '../../model/values.js';
+import { parseAmount } from '../../read/pools/configuration.js';
 import { kubeadmLayout } from '../kubeadm/commands.js';
 import type { Platform, PoolTraits } from '../../kubernetes/platforms/platform.js';
 
@@ -35,7 +35,7 @@ function kopsOptions(inventory: Inventory, pool: string | undefined): RolloutOpt
   const amount = (field: string): NodeAmount | undefined =>
     parseAmount(scalarAt(group, `spec.rollingUpdate.${field}`) ?? scalarAt(cluster, `spec.rollingUpdate.${field}`));
   const subnets = valuesAt(cluster, 'spec.subnets').filter((subnet) => valuesAt(group, 'spec.subnets').includes(scalarAt(subnet, 'name')));
-  return definedOptions({
+  return definedFields({
     maxSurge: amount('maxSurge'),
     maxUnavailable: amount('maxUnavailable'),
     zones: subnets.flatMap((subnet) => scalarAt(subnet, 'zone') ?? []),

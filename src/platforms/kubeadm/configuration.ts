@@ -1,4 +1,4 @@
-import { isRecord } from '../../model/values.js';
+import { definedFields, isRecord } from '../../model/values.js';
 import type { ControlPlane, Etcd } from '../../model/inventory.js';
 import { known } from '../../read/draft.js';
 import type { ApiEndpoint } from '../../read/fragment.js';
@@ -6,9 +6,9 @@ import { hostOf, noteApiClient } from '../../read/kubectl/api-clients.js';
 import { child, children, type Cursor, integer, placeAt, pointerOf, text, texts } from '../../model/cursor.js';
 import { type Draft, given } from '../../read/kubectl/draft.js';
 import type { KubeObject } from '../../read/kubectl/objects.js';
+import { SECRET } from '../../read/kubectl/static-pods.js';
 
 const COMPONENTS = { apiServer: 'apiserver', controllerManager: 'controllerManager', scheduler: 'scheduler' } as const;
-const SECRET = /(?:password|token|secret|credentials?)$/;
 
 /**
  * kubeadm's own documents: ClusterConfiguration (MasterConfiguration before 1.12), ClusterStatus, InitConfiguration, JoinConfiguration.
@@ -48,8 +48,7 @@ function readCluster(cursor: Cursor, draft: Draft): void {
   const services = text(networking, 'serviceSubnet');
   if (pods !== undefined || services !== undefined) {
     draft.once.networking.push({
-      ...(pods !== undefined && { podCIDR: pods }),
-      ...(services !== undefined && { serviceCIDR: services }),
+      ...definedFields({ podCIDR: pods, serviceCIDR: services }),
       at: {
         file: cursor.base.file,
         pointer: pointerOf(networking!),

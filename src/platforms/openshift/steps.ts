@@ -1,10 +1,11 @@
+import { NO_TIME } from '../../model/duration.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep, Caveat, Plan, Step } from '../../model/plan.js';
 import { rolloutsAwaitedBy, type BackgroundRollout, waitFor } from '../../runbooks/plan/background-rollouts.js';
 import { selectNodes } from '../../read/pools/groups.js';
 import { backgroundSequence, derivedStep, platformDrain } from '../../runbooks/plan/pool-steps.js';
 import { soleEffect } from '../../runbooks/commands/run-step.js';
-import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from '../../runbooks/commands/resolve/rewrite.js';
+import { inferredEffects, rewriteActions, simulatedAs } from '../../runbooks/commands/resolve/rewrite.js';
 
 const DEFAULT_POOL: Caveat = {
   key: 'machine-config-pool',
@@ -23,7 +24,7 @@ function rebootPool(command: ActionStep, role: string, to: string | undefined): 
   const perNode = [
     platformDrain(step, { onDrainTimeout: 'fail' }),
     derivedStep(step, 'reboot', { mode: 'graceful', gates: role === 'worker' ? ['node-ready'] : ['node-ready', 'etcd-healthy'] }),
-    ...(to === undefined ? [] : [derivedStep(step, 'upgrade', { component: 'kubelet', to, duration: INSTANT })]),
+    ...(to === undefined ? [] : [derivedStep(step, 'upgrade', { component: 'kubelet', to, duration: NO_TIME })]),
     derivedStep(step, 'uncordon'),
   ];
   return backgroundSequence(step, [

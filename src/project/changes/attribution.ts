@@ -4,9 +4,9 @@ import { type ChangedLines, spotIn, touchedLines } from '../../compare/changed-l
 import { cached } from '../../model/cached.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
+import type { Pair } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../read/fragment.js';
-import type { Pair } from '../../load/pairing.js';
 import type { Sources } from '../../report/reporter.js';
 import { relativeToCwd } from '../config/settings.js';
 import { isUserFile } from '../discovery/drills.js';

@@ -64,12 +64,7 @@ export function checkOutRevision(revision: string, asHere: boolean): Checkout {
 
 /** The root of the working tree. Undefined in a bare repository. */
 function topOf(): string | undefined {
-  try {
-    return gitText(['rev-parse', '--show-toplevel']);
-  } catch (error) {
-    if (error instanceof CommandError) return undefined;
-    throw error;
-  }
+  return unlessThrows(() => gitText(['rev-parse', '--show-toplevel']), CommandError);
 }
 
 /** Writes a commit's files and links the ignored ones. Returns the exclude patterns that keep the latter out of folder scans. */

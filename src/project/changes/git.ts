@@ -67,12 +67,8 @@ export interface ChangeSet {
 
 export function changedSince(revision: string): ChangeSet {
   const commit = resolveCommit(revision);
-  let base = commit;
-  try {
-    base = gitText(['merge-base', commit, 'HEAD']);
-  } catch {
-    // A shallow clone has no merge base, so compare with the revision itself.
-  }
+  // A shallow clone has no merge base, so compare with the revision itself.
+  const base = unlessThrows(() => gitText(['merge-base', commit, 'HEAD'])) ?? commit;
   const top = gitText(['rev-parse', '--show-toplevel']);
   const all = [
     ...namesIn(git(['diff', '--name-only', '--no-renames', '-z', base, '--'])),
@@ -87,12 +83,9 @@ export function changedSince(revision: string): ChangeSet {
 
 /** Tracked files that match an ignore pattern, relative to `folder`. Empty if git fails. */
 export function trackedIgnoredFiles(folder: string): string[] {
-  try {
-    return namesIn(git(['-C', folder, 'ls-files', '-z', '--cached', '--ignored', '--exclude-standard']));
-  } catch (error) {
-    if (error instanceof CommandError) return [];
-    throw error;
-  }
+  return (
+    unlessThrows(() => namesIn(git(['-C', folder, 'ls-files', '-z', '--cached', '--ignored', '--exclude-standard'])), CommandError) ?? []
+  );
 }
 
 /** Reads objects in one git call, since each call takes milliseconds. A missing object is undefined. */

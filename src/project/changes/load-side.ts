@@ -6,28 +6,14 @@ import { relativeToCwd, type Settings } from '../config/settings.js';
 import { isUserFile } from '../discovery/drills.js';
 import { canonicalPath, normalizePath } from '../discovery/files.js';
 import { type Analysis, analyzeProject, type AnalysisHooks } from '../analyze.js';
-import { checkOutRevision } from './checkout.js';
+import { type Checkout, checkOutRevision } from './checkout.js';
 import { type AnalyzedSide, missingInputLookup, unreadableFiles } from './sides.js';
 import type { LoadedSide } from './unchanged-pairs.js';
 import type { Progress } from '../progress.js';
 import type { ProjectOptions } from '../options.js';
-import type { StoredFiles } from './stored-files.js';
 
 /** Where one side of a comparison is read. */
-export interface SideLocation {
-  readonly folder: string;
-  readonly paths: readonly string[];
-  /** For a revision, the root of its checkout. */
-  readonly root?: string;
-  /** For a revision, the blobs of its files. */
-  readonly stored?: StoredFiles;
-  /** For a revision, the working tree that its ignored files are linked from. */
-  readonly workingTree?: string | undefined;
-  readonly remarks: readonly string[];
-  /** For a revision, checks out the files that are not named like documents. */
-  readonly complete?: () => void;
-  readonly remove: () => void;
-}
+export type SideLocation = Pick<Checkout, 'folder' | 'remarks' | 'remove'> & Partial<Checkout> & { readonly paths: readonly string[] };
 
 /** Reads one side without simulating or applying rules. */
 export async function readSide(where: SideLocation, options: ProjectOptions, progress: Progress, hooks: AnalysisHooks = {}) {

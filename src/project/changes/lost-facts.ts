@@ -1,7 +1,7 @@
 import type { JudgedPair } from '../../check.js';
 import type { Finding } from '../../model/finding.js';
+import type { Pair } from '../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
-import type { Pair } from '../../load/pairing.js';
 import { read } from '../../load/read.js';
 import { hasClusterData, isRecognized } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';

@@ -1,8 +1,8 @@
 import { restoreRemovedFacts as recalled } from '../../compare/restored-facts.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
+import type { Pair } from '../../model/plan.js';
 import { isNative } from '../../read/native/kind.js';
-import type { Pair } from '../../load/pairing.js';
 import { isUserFile } from '../discovery/drills.js';
 import type { Analysis } from '../analyze.js';
 

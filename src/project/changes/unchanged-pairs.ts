@@ -1,4 +1,4 @@
-import type { Pair } from '../../load/pairing.js';
+import type { Pair } from '../../model/plan.js';
 import type { Analysis } from '../analyze.js';
 
 /** Skipping fewer unchanged pairs does not pay for reading the files first. */

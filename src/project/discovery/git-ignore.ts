@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
 import { memoizeRecent } from '../../model/memoize.js';
+import { unlessThrows } from '../../model/values.js';
 
 /** The patterns of one file, and the folder they apply to. */
 interface Level {
@@ -51,12 +52,8 @@ export function isIgnored(ignores: Ignores, path: string, isFolder: boolean): bo
 }
 
 function patternsOf(file: string): readonly string[] {
-  let text: string;
-  try {
-    text = readFileSync(file, 'utf8');
-  } catch {
-    return [];
-  }
+  const text = unlessThrows(() => readFileSync(file, 'utf8'));
+  if (text === undefined) return [];
   return text.split(/\r?\n/).filter((line) => line.split('*').length - 1 <= STARS);
 }
 

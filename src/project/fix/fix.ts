@@ -1,9 +1,10 @@
 /** Fixes every plan of a project in memory. Both the command and `review` call this. */
 import { groupBy } from '../../model/group-by.js';
+import type { Pair } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Change } from '../../repair/change.js';
-import { compareSafety, type Pair, regresses } from '../../repair/fix/assessment.js';
+import { compareSafety, regresses } from '../../repair/fix/assessment.js';
 import { keepsMaintenance } from '../../repair/fix/maintenance.js';
 import type { PlanFix } from '../../repair/fix/result.js';
 import { type Linter, searchFix } from '../../repair/fix/search.js';

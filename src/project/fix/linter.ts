@@ -1,14 +1,14 @@
 /** Lints edited versions of a plan in memory, under the project's configuration. */
 import { buildReport, type JudgedPair, judgePair, readInputs } from '../../check.js';
 import { samePlace } from '../../model/place.js';
-import type { Plan } from '../../model/plan.js';
+import type { Pair, Plan } from '../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Read } from '../../load/read.js';
 import { parseInput } from '../../read/parse.js';
 import { openRunbook } from '../../runbooks/open.js';
 import type { Change } from '../../repair/change.js';
 import { type EditFailure, editFailure } from '../../repair/edit.js';
-import { assess, type Pair } from '../../repair/fix/assessment.js';
+import { assess } from '../../repair/fix/assessment.js';
 import type { Version } from '../../repair/fix/search.js';
 import type { Work } from '../../simulate/explore/work.js';
 import type { Configuration } from '../config/settings.js';

@@ -1,4 +1,5 @@
 /** Checks that a new script or playbook has every command of what it was made from. */
+import type { Pair } from '../../model/plan.js';
 import { baseName } from '../../source/paths.js';
 import type { Place } from '../../model/place.js';
 import { isRecord } from '../../model/values.js';
@@ -7,7 +8,6 @@ import { apiServerStop } from '../../procedure/api-server.js';
 import { NODE } from '../../kubernetes/platforms/command.js';
 import type { Stage } from '../../procedure/stages.js';
 import type { Parsed } from '../../read/fragment.js';
-import type { Pair } from '../../repair/fix/assessment.js';
 import { runbookSteps } from '../../runbooks/interpret.js';
 import { placeAt } from '../../runbooks/problems.js';
 import { OWN_NODES, traceOfCommand } from '../../runbooks/run-step.js';

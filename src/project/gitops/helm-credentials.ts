@@ -3,10 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
-import { pick } from '../../gitops/desired/values.js';
 import { RenderError } from '../../gitops/render/tools.js';
 import { cached } from '../../model/cached.js';
-import { fieldOf, hasContent, type Json, recordAt, recordOf, recordsOf, stringOf, textAt, unlessThrows } from '../../model/values.js';
+import { fieldOf, hasContent, type Json, pick, recordAt, recordOf, recordsOf, stringOf, textAt, unlessThrows } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 
 /** `Entry` in helm/helm `pkg/repo/v1/chartrepo.go`, without `pass_credentials_all`, which sends them to any host that an index names. */

@@ -1,6 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import { COMMANDS_FILE } from '../../model/plan.js';
+import { unlessThrows } from '../../model/values.js';
 import type { Sources } from '../../report/reporter.js';
 import type { Location } from '../../source/source.js';
 import { repositoryOf } from '../changes/git.js';
@@ -33,10 +34,6 @@ export function withRepositoryPaths(format: string, sources: Sources): Sources {
 /** The working directory relative to `root`. Undefined if it is outside `root`. */
 function below(root: string | undefined): string | undefined {
   if (root === undefined || root === '') return undefined;
-  try {
-    const path = relative(realpathSync(root), realpathSync('.'));
-    return path.startsWith('..') || isAbsolute(path) ? undefined : path;
-  } catch {
-    return undefined;
-  }
+  const path = unlessThrows(() => relative(realpathSync(root), realpathSync('.')));
+  return path && (path.startsWith('..') || isAbsolute(path) ? undefined : path);
 }

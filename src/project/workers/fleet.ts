@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { type JudgedPair, judgePair, type Options } from '../../check.js';
-import type { Pair } from '../../load/pairing.js';
+import type { Pair } from '../../model/plan.js';
 import type { RuleSelection } from '../rules/ruleset.js';
 import { runWork } from './run-work.js';
 import type { Progress } from '../progress.js';

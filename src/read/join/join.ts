@@ -174,7 +174,7 @@ function onceEach(findings: readonly Finding[]): Finding[] {
 
 const certificateKey = ({ name, node = '' }: Certificate): string => `${node}/${name}`;
 
-const LISTS = ['services', 'workloads', 'webhooks', 'certificates'] as const;
+export const LISTS = ['services', 'workloads', 'webhooks', 'certificates'] as const;
 
 /** An object in several dumps counts once. Each manifest counts, because each needs its own correction. */
 function distinct(uses: readonly ApiUse[]): ApiUse[] {

@@ -1,5 +1,6 @@
 import { cached } from '../../model/cached.js';
 import { append, groupBy, uniqueBy } from '../../model/group-by.js';
+import { definedFields, pick } from '../../model/values.js';
 import { withNamespaceLabels } from './namespaces.js';
 import { findByLabels } from '../../kubernetes/label-index.js';
 import { matchesLabelSelector } from '../../kubernetes/selector.js';
@@ -171,25 +172,9 @@ function ofPods(pods: readonly ListedPod[]): Workload {
     ...(first.recreated && { recreated: true }),
     pods: [...pods],
     ...(labels && { labels }),
-    ...(first.images && { images: [...first.images] }),
-    ...(first.tolerations && { tolerations: first.tolerations }),
-    ...(first.nodeSelector && { nodeSelector: first.nodeSelector }),
-    ...(first.requiredLabels && { requiredLabels: first.requiredLabels }),
-    ...(first.nodeAffinity && { nodeAffinity: first.nodeAffinity }),
-    ...(first.requests && { requests: first.requests }),
-    ...(first.priority !== undefined && { priority: first.priority }),
-    ...(first.volumes && { volumes: first.volumes }),
-    ...(first.spreading && { spreading: first.spreading }),
-    ...(first.hostPorts && { hostPorts: first.hostPorts }),
-    ...(first.nodeSkew !== undefined && { nodeSkew: first.nodeSkew }),
-    ...(first.zoneSpreading && { zoneSpreading: first.zoneSpreading }),
-    ...(first.mindsOthers && { mindsOthers: true }),
-    ...(first.scheduling && { scheduling: first.scheduling }),
-    ...(first.minStartSeconds !== undefined && { minStartSeconds: first.minStartSeconds }),
-    ...(first.preStopSeconds !== undefined && { preStopSeconds: first.preStopSeconds }),
-    ...(first.terminationGracePeriodSeconds !== undefined && { terminationGracePeriodSeconds: first.terminationGracePeriodSeconds }),
-    ...(first.execProbeTimeout !== undefined && { execProbeTimeout: first.execProbeTimeout }),
-    ...(first.unsealedBy && { unsealedBy: first.unsealedBy }),
+    ...pick(first, ['images', 'tolerations', 'nodeSelector', 'requiredLabels', 'nodeAffinity', 'requests', 'priority', 'volumes']),
+    ...pick(first, ['spreading', 'hostPorts', 'nodeSkew', 'zoneSpreading', 'mindsOthers', 'scheduling']),
+    ...pick(first, ['minStartSeconds', 'preStopSeconds', 'terminationGracePeriodSeconds', 'execProbeTimeout', 'unsealedBy']),
     at: { file, pointer, fields: { ...first.at.fields, ...(first.owner && POD_FIELDS), pods: { file, pointer } } },
   };
 }
@@ -258,10 +243,7 @@ function budgetOf(listed: ListedBudget, finished: readonly ListedPod[]): Budget 
     name,
     // Where finished pods are why it fails, it does no longer once they are gone.
     ...(own.length > 0 ? { finishedOn: [...new Set(own.map(({ node }) => node!))] } : syncFailed && { syncFailed }),
-    ...(minAvailable !== undefined && { minAvailable }),
-    ...(maxUnavailable !== undefined && { maxUnavailable }),
-    ...(unhealthyPodEvictionPolicy && { unhealthyPodEvictionPolicy }),
-    ...(perNode && { perNode }),
+    ...definedFields({ minAvailable, maxUnavailable, unhealthyPodEvictionPolicy, perNode }),
     at,
   };
 }

@@ -1,11 +1,11 @@
 import type { ApiUse } from '../../model/inventory.js';
 import { removedApisByResource } from '../../kubernetes/versions/removals.js';
 import { BUILT_IN_TABLES } from '../../kubernetes/versions/tables.js';
-import { lazy } from '../../model/memoize.js';
+import { lazy, memoizeRecent } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
 import { systemdDistributions, setupTools } from '../../kubernetes/platforms/names.js';
 import { child, type Cursor, placeAt } from '../../model/cursor.js';
-import { fieldOf, isRecord, type Json, recordsOf, stringOf, valueAt } from '../../model/values.js';
+import { fieldOf, isRecord, type Json, jsonOrUndefined, recordsOf, stringOf, valueAt } from '../../model/values.js';
 import type { Draft } from './draft.js';
 import type { KubeObject } from './objects.js';
 
@@ -63,16 +63,7 @@ const isLive = ({ uid, resourceVersion, creationTimestamp }: Json): boolean =>
   uid != null || resourceVersion != null || creationTimestamp != null;
 
 /** The plural resource name of a kind. */
-export function resourceOf(kind: string): string {
-  let resource = resources.get(kind);
-  if (resource === undefined) {
-    resource = pluralOf(kind.toLowerCase());
-    // A cluster has a few hundred kinds. The limit bounds the memory for other input.
-    if (resources.size < 10_000) resources.set(kind, resource);
-  }
-  return resource;
-}
-const resources = new Map<string, string>();
+export const resourceOf = memoizeRecent((kind) => pluralOf(kind.toLowerCase()), 10_000);
 
 /** As in `ingresses`, `policies` and `gateways`. A kind such as `ResourceClaimParameters` is plural already. */
 function pluralOf(word: string): string {
@@ -85,12 +76,8 @@ function pluralOf(word: string): string {
 function appliedVersion(annotations: unknown, kind: string): string | undefined {
   const text = fieldOf(annotations, APPLIED);
   if (typeof text !== 'string') return undefined;
-  try {
-    const manifest: unknown = JSON.parse(text);
-    return isRecord(manifest) && manifest.kind === kind && typeof manifest.apiVersion === 'string' ? manifest.apiVersion : undefined;
-  } catch {
-    return undefined;
-  }
+  const manifest = jsonOrUndefined(text);
+  return isRecord(manifest) && manifest.kind === kind && typeof manifest.apiVersion === 'string' ? manifest.apiVersion : undefined;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { ZONE_LABELS } from '../../kubernetes/dependencies/node-groups.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import type { Node } from '../../model/inventory.js';
 import { lazy } from '../../model/memoize.js';
@@ -13,7 +14,6 @@ import type { Kind } from './kind.js';
 import { trueSince } from './pod-start.js';
 import { whole } from '../../kubernetes/kept-fields.js';
 
-const ZONES = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 const ROLE = 'node-role.kubernetes.io/';
 /** Labels by which distributions mark a control plane without the usual one. */
 const controlPlaneLabels = lazy(() => fromPlatforms(({ controlPlaneLabel }) => controlPlaneLabel));
@@ -32,7 +32,7 @@ function readNode({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const status = child(cursor, 'status');
   const provider = spec?.value.providerID;
   const info = child(status, 'nodeInfo');
-  const zone = ZONES.find((label) => labels?.[label]);
+  const zone = ZONE_LABELS.find((label) => labels?.[label]);
   const roles = rolesOf(labels ?? {});
   if (roles.some((role) => role === 'control-plane' || role === 'master')) readKeeper(metadata, draft);
   const address = status && addressOf(status, name);

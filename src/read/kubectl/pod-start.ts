@@ -4,7 +4,7 @@ import { type FieldMap, whole } from '../../kubernetes/kept-fields.js';
 
 export const CONTAINER_START: FieldMap = { restartCount: true, state: { running: whole('startedAt') }, lastState: { terminated: {} } };
 
-const timeOf = (value: unknown): number => Date.parse(stringOf(value));
+export const timeOf = (value: unknown): number => Date.parse(stringOf(value));
 
 /** When a condition last became true. NaN if it is not true, or has no time. */
 export const trueSince = (status: unknown, type: string): number =>

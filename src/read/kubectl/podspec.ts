@@ -1,4 +1,5 @@
 import { unsealMethods } from '../../kubernetes/addons/installations.js';
+import type { Toleration } from '../../kubernetes/scheduler/filters/taint-toleration.js';
 import { schedulingOf } from './scheduling.js';
 import type { Workload } from '../../model/inventory.js';
 import { child, childAt, children, type Cursor, integer, list, strings, text } from '../../model/cursor.js';
@@ -111,8 +112,6 @@ function requiredOf(affinity: Affinity): string[] {
   const terms = affinity.map((term) => term.flatMap(({ key, operator }) => (ASKS.has(operator) && key !== 'metadata.name' ? [key] : [])));
   return [...new Set(terms[0])].filter((key) => terms.every((keys) => keys.includes(key)));
 }
-
-type Toleration = NonNullable<Workload['tolerations']>[number];
 
 export const tolerationsOf = (spec: Cursor): Toleration[] =>
   children(spec, 'tolerations').map((toleration) => {

@@ -14,9 +14,7 @@ import { POD_AUTOSCALERS } from '../../kubernetes/scalability.js';
 export const requestedKinds = lazy((): readonly ResourceRequest[] => [
   ...registered('addons').flatMap(({ requests }) => requests),
   ...POD_TEMPLATES,
-  ...registered('platformChanges')
-    .flat()
-    .flatMap(({ request }) => request ?? []),
+  ...registered('platformChanges').flatMap(({ request }) => request ?? []),
   CSI_VOLUMES,
   HOST_VOLUMES,
   IN_TREE_VOLUMES,

@@ -3,6 +3,7 @@ import { registered } from '../../model/registry.js';
 import type { ControlPlane } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
+import { definedFields } from '../../model/values.js';
 import type { ListedPod } from '../fragment.js';
 import { hostOf } from './api-clients.js';
 import { children, type Cursor, stepOf, texts } from '../../model/cursor.js';
@@ -36,7 +37,7 @@ const PER_MEMBER_FLAGS = new Set([
   'listen-peer-urls',
 ]);
 /** Flags whose value is a secret itself, not the name of a file. */
-const SECRET = /(?:password|token|secret|credentials?)$/;
+export const SECRET = /(?:password|token|secret|credentials?)$/;
 
 /** The environment variables that kube-proxy or client-go reads. Others are dropped, because they may hold credentials. */
 export const KUBE_PROXY_ENV = /^(?:HTTP2_|DISABLE_HTTP2$|KUBE_PROXY_)/;
@@ -72,9 +73,7 @@ export function readControlPlanePod(pod: ListedPod, spec: Cursor, draft: Draft):
     const fields = { name: `${below}/command`, node: 'spec/nodeName', address: 'status/podIP', version: `${below}/image` };
     const member = {
       name: flags.name ?? pod.node ?? pod.name,
-      ...(pod.node !== undefined && { node: pod.node }),
-      ...(pod.ip !== undefined && { address: pod.ip }),
-      ...(version !== undefined && { version }),
+      ...definedFields({ node: pod.node, address: pod.ip, version }),
       at: { file, pointer, fields },
     };
     draft.once.etcd.push({

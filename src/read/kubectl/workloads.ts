@@ -2,6 +2,7 @@ import { registered } from '../../model/registry.js';
 import type { Workload } from '../../model/inventory.js';
 import { child, children, type Cursor, integer, intOrString, originOf, placeAt, strings, text, word } from '../../model/cursor.js';
 import { lazy } from '../../model/memoize.js';
+import { definedFields } from '../../model/values.js';
 import type { Draft } from './draft.js';
 import { imageOf } from './image.js';
 import { NAME_FIELDS, type NamedObject, withName } from './objects.js';
@@ -63,10 +64,7 @@ function readWorkload({ cursor, kind, name, metadata }: NamedObject, draft: Draf
     name,
     namespace,
     kind,
-    ...(replicas !== undefined && { replicas }),
-    ...(readyReplicas !== undefined && { readyReplicas }),
-    ...(labels && { labels }),
-    ...(strategy && { strategy }),
+    ...definedFields({ replicas, readyReplicas, labels, strategy }),
     ...(owner && { managedBy: owner.kind }),
     ...(policy && { podManagementPolicy: policy }),
     ...facts,

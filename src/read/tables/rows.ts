@@ -1,5 +1,6 @@
 import type { Node, Service, Workload } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
+import { definedFields } from '../../model/values.js';
 import type { TableRow } from '../../source/kubectl-text.js';
 import type { ListedBudget, ListedPod } from '../fragment.js';
 import { isAddress } from '../join/addresses.js';
@@ -15,10 +16,6 @@ export interface Identity {
 const known = (cell = ''): string | undefined => (/^(?:|<\w+>|N\/A)$/.test(cell) ? undefined : cell);
 const address = (cell = ''): string | undefined => (isAddress(cell) ? cell : undefined);
 
-/** Leaves out the fields that the table does not show, so that they stay unknown. */
-const defined = <T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as never;
-
 /** `a=b,c=d`. The set-based terms of a selector name no single label and are left out. */
 function labelsOf(cell = ''): Record<string, string> | undefined {
   const pairs = cell.split(',').filter((term) => /^[\w./-]+=[\w.-]*$/.test(term));
@@ -32,7 +29,7 @@ export function nodeOf({ name, at }: Identity, cells: Cells): Node {
     name,
     at,
     unschedulable: status.includes('SchedulingDisabled'),
-    ...defined({
+    ...definedFields({
       ready: status.includes('Ready') || (status.includes('NotReady') ? false : undefined),
       roles: known(cells.ROLES)?.split(','),
       kubeletVersion: known(cells.VERSION),
@@ -64,28 +61,32 @@ function isComplete(fraction = '0/0'): boolean {
 export const podOf = (identity: Identity, cells: Cells): ListedPod => ({
   ...identity,
   ready: cells.STATUS === 'Running' && isComplete(cells.READY) && isComplete(known(cells['READINESS GATES'])),
-  ...defined({ node: known(cells.NODE), ip: address(cells.IP), phase: PHASES.get(cells.STATUS!), labels: labelsOf(cells.LABELS) }),
+  ...definedFields({ node: known(cells.NODE), ip: address(cells.IP), phase: PHASES.get(cells.STATUS!), labels: labelsOf(cells.LABELS) }),
 });
 
 export const workloadOf = (identity: Identity, cells: Cells, kind: string): Workload => ({
   ...identity,
   kind,
   replicas: Number(cells.DESIRED ?? cells.READY!.split('/').at(-1)),
-  ...defined({ images: known(cells.IMAGES)?.split(','), labels: labelsOf(cells.SELECTOR), nodeSelector: labelsOf(cells['NODE SELECTOR']) }),
+  ...definedFields({
+    images: known(cells.IMAGES)?.split(','),
+    labels: labelsOf(cells.SELECTOR),
+    nodeSelector: labelsOf(cells['NODE SELECTOR']),
+  }),
 });
 
 const amount = (cell = ''): number | string | undefined => (/^\d+$/.test(cell) ? Number(cell) : known(cell));
 
 export const budgetOf = (identity: Identity, cells: Cells): ListedBudget => ({
   ...identity,
-  ...defined({ minAvailable: amount(cells['MIN AVAILABLE']), maxUnavailable: amount(cells['MAX UNAVAILABLE']) }),
+  ...definedFields({ minAvailable: amount(cells['MIN AVAILABLE']), maxUnavailable: amount(cells['MAX UNAVAILABLE']) }),
 });
 
 const SERVICE_TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'] as const;
 
 export const serviceOf = (identity: Identity, cells: Cells): Service => ({
   ...identity,
-  ...defined({
+  ...definedFields({
     type: SERVICE_TYPES.find((type) => type === cells.TYPE),
     clusterIP: cells['CLUSTER-IP'] === 'None' ? 'None' : address(cells['CLUSTER-IP']),
     protocol: ['UDP', 'TCP', 'SCTP'].find((protocol) => cells['PORT(S)']!.includes(`/${protocol}`)),

@@ -1,14 +1,7 @@
 /** Scores the findings of a plan, so that two versions of it can be compared. */
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
-import type { Inventory } from '../../model/inventory.js';
-import type { Plan } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
-
-export interface Pair {
-  readonly plan: Plan;
-  readonly inventory: Inventory;
-}
 
 /** The size of one rule's findings about one target. */
 interface Harm {

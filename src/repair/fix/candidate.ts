@@ -3,11 +3,11 @@ import { headlineIndices } from '../../model/advice/outage.js';
 import { adviceFor, isExpectedAndSevere, mitigationsAgainst } from '../../model/advice/ranking.js';
 import type { Finding } from '../../model/finding.js';
 import { contains, memoize } from '../../model/memoize.js';
-import type { Plan } from '../../model/plan.js';
+import type { Pair, Plan } from '../../model/plan.js';
 import type { Counterfactual, Timeline } from '../../model/timeline.js';
 import type { MitigationContext } from '../../simulate/mitigations/mitigation.js';
 import { type Proposal, proposalsFor, proposalsOf } from '../../simulate/mitigations/registry.js';
-import type { Assessment, Pair } from './assessment.js';
+import type { Assessment } from './assessment.js';
 import { isPlanEdit } from './plan-edit.js';
 
 export interface Candidate {

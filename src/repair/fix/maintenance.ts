@@ -2,10 +2,9 @@
 import { hasTrait } from '../../model/actions.js';
 import { memoize } from '../../model/memoize.js';
 import { namesOfPart } from '../../model/node-set.js';
-import type { ActionStep } from '../../model/plan.js';
+import type { ActionStep, Pair } from '../../model/plan.js';
 import { executionsOf, leafExecutions } from '../../simulate/plan/executions.js';
 import { stepDocument } from '../step-document.js';
-import type { Pair } from './assessment.js';
 
 /** Fields that say when a step runs. All others say what it does, or state facts such as `mode` and `duration`. */
 const SCHEDULING: ReadonlySet<string> = new Set(['id', 'node', 'nodes', 'batch', 'maxUnavailable', 'gate', 'wait', 'async', 'flags']);

@@ -1,9 +1,8 @@
 /** Tells the edits that `fix` may make from the changes that need a person. */
 import { isControlPlane } from '../../model/inventory.js';
-import { type Action, type ActionStep, actionsOf } from '../../model/plan.js';
+import { type Action, actionsOf, type ActionStep, type Pair } from '../../model/plan.js';
 import type { MitigationCandidate } from '../../simulate/mitigations/mitigation.js';
 import { executionsOf, leafExecutions } from '../../simulate/plan/executions.js';
-import type { Pair } from './assessment.js';
 import { keepsMaintenance } from './maintenance.js';
 
 /** Drain flags that destroy data or pods. Adding one to the user's drain is their decision. */

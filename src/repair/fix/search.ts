@@ -1,9 +1,9 @@
 /** Applies the advice of `lint` edit by edit, and keeps what linting the result confirms. See docs/fix.md. */
-import type { Plan } from '../../model/plan.js';
+import type { Pair, Plan } from '../../model/plan.js';
 import type { Work } from '../../simulate/explore/work.js';
 import type { EditFailure } from '../edit.js';
 import { stepDocument } from '../step-document.js';
-import { type Assessment, compareAssessments, compareSafety, improves, type Pair, regresses, removesError } from './assessment.js';
+import { type Assessment, compareAssessments, compareSafety, improves, regresses, removesError } from './assessment.js';
 import { type BatchSearch, largerBatches, smallerBatches } from './batches.js';
 import { advisedEdits, type Candidate, detourEdits, type Situation, situationOf, unrankedEdits } from './candidate.js';
 import { keepsMaintenance } from './maintenance.js';

@@ -1,4 +1,5 @@
 /** The lines that are put around a command of a script, or of a document whose commands are typed. */
+import { splitBefore } from '../../model/sequences.js';
 import type { Site } from '../../model/site.js';
 import { shellWord } from '../../model/shell-words.js';
 import { literalWords, terminalLines, type Words, wordsFor } from '../../procedure/shell.js';
@@ -12,11 +13,7 @@ function guardedLines(
   node: string,
   print: (task: InsertedTask) => string[],
 ): string[] {
-  const runs: InsertedTask[][] = [];
-  for (const task of tasks)
-    if (runs.at(-1)?.[0]!.nodes.join() === task.nodes.join()) runs.at(-1)!.push(task);
-    else runs.push([task]);
-  return runs.flatMap((run) => {
+  return splitBefore(tasks, (task, previous) => task.nodes.join() !== previous.nodes.join()).flatMap((run) => {
     const [{ nodes }, lines] = [run[0]!, run.flatMap(print)];
     return nodes.length >= all.length
       ? lines

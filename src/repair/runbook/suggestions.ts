@@ -2,7 +2,7 @@
 import { describeDuration } from '../../model/duration.js';
 import { groupBy, uniqueBy } from '../../model/group-by.js';
 import { firstOf } from '../../model/list.js';
-import type { ActionStep, Plan, Step } from '../../model/plan.js';
+import type { ActionStep, Pair, Plan, Step } from '../../model/plan.js';
 import { shellWord } from '../../model/shell-words.js';
 import { drainFlags } from '../../procedure/kubectl.js';
 import { wordsFor } from '../../procedure/shell.js';
@@ -12,7 +12,6 @@ import type { Source } from '../../source/source.js';
 import { isTerraformJson } from '../../source/terraform.js';
 import type { Change } from '../change.js';
 import { applyEdits, type Edit } from '../edit.js';
-import type { Pair } from '../fix/assessment.js';
 import { ansibleEdits, ansibleInsertion, type HostAliases, isRebootModule, taskInsertion } from './ansible.js';
 import { addsLines, type InsertionPlace, insertionPlaces } from './insertions.js';
 import { type Need, needsOf } from './needs.js';

@@ -2,6 +2,7 @@ import { groupBy } from '../../model/group-by.js';
 import { KINDS } from '../../model/impacts/kinds.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { Answers, Break, Faults, Spare, StopAfter, Waits } from '../../model/answers.js';
+import { splitBefore } from '../../model/sequences.js';
 import { hanging, titled } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { firstOf, list } from '../../model/list.js';
@@ -200,12 +201,7 @@ function stepsOf(some: readonly string[], all: readonly string[], every: string,
 
 /** Three and more batches in a row by the first and the last. */
 function runsOf(some: readonly string[], all: readonly string[]): string[] {
-  const runs: string[][] = [];
-  for (const id of some) {
-    const last = runs.at(-1);
-    if (last && all.indexOf(id) === all.indexOf(last.at(-1)!) + 1) last.push(id);
-    else runs.push([id]);
-  }
+  const runs = splitBefore(some, (id, previous) => all.indexOf(id) !== all.indexOf(previous) + 1);
   return runs.flatMap((run) => (run.length > 2 ? [`${run[0]} to ${run.at(-1)}`] : run));
 }
 

@@ -1,6 +1,6 @@
 /** Chooses among tasks whose unknown conditions exclude each other, as for Debian and Red Hat. */
 import { registered } from '../../model/registry.js';
-import { findResult } from '../../model/group-by.js';
+import { findResult, groupBy } from '../../model/group-by.js';
 import { traitsOf } from '../commands/programs.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
@@ -87,8 +87,7 @@ function lesserBranches(tasks: readonly AssumedTask[]): Set<AssumedTask> {
 
 /** The tasks of a finished batch. Branches that differ in what they risk are all simulated. */
 export function chooseBranches({ run, tasks, assumed }: Batch): readonly TaskSteps[] {
-  const byHost = new Map<string, AssumedTask[]>();
-  for (const task of assumed) byHost.set(task.host, [...(byHost.get(task.host) ?? []), task]);
+  const byHost = groupBy(assumed, ({ host }) => host);
   const skipped = new Set([...byHost.values()].flatMap((ofHost) => [...lesserBranches(ofHost)]));
   for (const task of assumed.filter(({ fresh }) => fresh.length > 0)) {
     const outcome = skipped.has(task) ? 'is skipped in favor of another branch' : 'runs';

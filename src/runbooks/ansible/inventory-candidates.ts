@@ -1,5 +1,6 @@
 /** Finds the files that may be Ansible inventories, and ranks them by the nodes of the cluster that they list. */
-import { type FileSpan, type RunbookContext, RunbookError } from '../runbook.js';
+import { unlessRefused } from '../context.js';
+import { type FileSpan, type RunbookContext } from '../runbook.js';
 import { merge, openDocuments } from './documents.js';
 import { readInventoryFile } from './inventory-files.js';
 import { HostInventory } from './inventory.js';
@@ -66,13 +67,8 @@ export const search = (folders: readonly string[], at: FileSpan, context: Runboo
 /** The best match first. */
 export function rank(files: readonly string[], at: FileSpan, context: RunbookContext): Candidate[] {
   const candidates = files.flatMap((file) => {
-    try {
-      const inventory = load([[file]], context);
-      return { file, inventory, nodes: countNodes(inventory, at, context) };
-    } catch (error) {
-      if (error instanceof RunbookError) return [];
-      throw error;
-    }
+    const inventory = unlessRefused(() => load([[file]], context));
+    return (inventory && unlessRefused(() => ({ file, inventory, nodes: countNodes(inventory, at, context) }))) ?? [];
   });
   return candidates.sort((a, b) => b.nodes - a.nodes || Number(EXAMPLE.test(a.file)) - Number(EXAMPLE.test(b.file)));
 }

@@ -124,11 +124,7 @@ const withPipedText = (text: string, commands: ReturnType<typeof simpleCommands>
     return input === undefined ? command : { ...command, input };
   });
 
-const generators = lazy(() =>
-  registered('platformPrograms')
-    .flat()
-    .flatMap(({ generates }) => generates ?? []),
-);
+const generators = lazy(() => registered('platformPrograms').flatMap(({ generates }) => generates ?? []));
 const generatedCommand = (command: SimpleCommand): SimpleCommand | undefined => findResult(generators(), (read) => read(command));
 
 /** A call that prints a command stands for that command, so the shell that it is piped into adds nothing. */

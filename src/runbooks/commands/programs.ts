@@ -53,17 +53,12 @@ const entriesOf = ({ traits, programs }: ProgramGroup): [string, Entry][] =>
 const group = (...args: Parameters<typeof programGroup>): [string, Entry][] => entriesOf(programGroup(...args));
 
 export const platformPatterns = (kind: 'queries' | 'housekeeping'): ArgumentPatterns =>
-  Object.assign(
-    {},
-    ...registered('platformPrograms')
-      .flat()
-      .map((programs) => programs[kind]),
-  );
+  Object.assign({}, ...registered('platformPrograms').map((programs) => programs[kind]));
 
 const programTable = lazy(
   (): ReadonlyMap<string, Entry> =>
     new Map([
-      ...registered('platformPrograms').flat().flatMap(entriesOf),
+      ...registered('platformPrograms').flatMap(entriesOf),
       ...registered('addonCommands').flatMap(({ programs = {} }) => group({}, programs)),
       ...group({ actsRemotely: true, callsApi: true, isKubectl: true, namesNodes: true }, { 'kubectl oc': kubectl }),
       ...group(

@@ -2,12 +2,13 @@
 import { hasTrait } from '../../model/actions.js';
 import { distributionOn } from '../../kubernetes/platforms/components.js';
 import { applySet } from '../../model/configure.js';
+import { NO_TIME } from '../../model/duration.js';
 import { findNode, type Inventory, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { type ActionStep, actionsOf, type NodeTarget, type Plan } from '../../model/plan.js';
 import { targetMatchesNode } from '../../model/targets.js';
 import { isNodeVariable } from '../commands/parse.js';
-import { inferredEffects, INSTANT, rewriteActions } from '../commands/resolve/rewrite.js';
+import { inferredEffects, rewriteActions } from '../commands/resolve/rewrite.js';
 import { applyEdit } from './apply.js';
 import { editingCall } from './commands.js';
 import { type ConfigurationFile, configurationFile, isReadFrom, sectionOf } from './files.js';
@@ -77,7 +78,7 @@ export function withEdits(plan: Plan, initial: Inventory): Plan {
     const at = { ...step.at, fields: { action: 'command', set: placeOf(step, 'command') } };
     return set.size === 0
       ? []
-      : [{ kind: 'action', action: 'configure', id, at, gates: [], duration: INSTANT, unwritten: true, set: Object.fromEntries(set) }];
+      : [{ kind: 'action', action: 'configure', id, at, gates: [], duration: NO_TIME, unwritten: true, set: Object.fromEntries(set) }];
   }
 
   /** The steps that stand for one with an edit. */
@@ -106,7 +107,7 @@ export function withEdits(plan: Plan, initial: Inventory): Plan {
     const applied = file.component === undefined || file.manifest ? configure(entry, `${step.id}/configure`) : [];
     if (step.action !== 'run') return [...applied, remainder ? withCaveat(step, remainder) : step];
     const own: ActionStep = remainder ? withRemainder(step, remainder) : { ...step, affects: {} };
-    if (!file.manifest) return [...applied, { duration: INSTANT, ...own }];
+    if (!file.manifest) return [...applied, { duration: NO_TIME, ...own }];
     const { command: _command, effects: _effects, caveats: _caveats, nodes: _nodes, ...shared } = step;
     const { wait: _wait, batch: _batch, maxUnavailable: _limit, ...command } = own;
     const at = {
@@ -114,7 +115,7 @@ export function withEdits(plan: Plan, initial: Inventory): Plan {
       fields: { ...step.at.fields, action: 'command', component: 'command', ...(target !== step.nodes && { nodes: 'command' }) },
     };
     const restart: ActionStep = { ...shared, id: `${step.id}/restart`, at, unwritten: true, action: 'restart', component: file.component! };
-    return [...applied, { ...command, gates: [], duration: INSTANT }, { ...restart, ...(target && { nodes: target }) }];
+    return [...applied, { ...command, gates: [], duration: NO_TIME }, { ...restart, ...(target && { nodes: target }) }];
   }
 
   /** The changes that a step loads. They apply to all nodes of the edit when the first one loads them. */

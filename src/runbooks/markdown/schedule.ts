@@ -1,6 +1,7 @@
 /** Runs instructions for the nodes of their heading or lead-in. */
 import { registered } from '../../model/registry.js';
 import { findResult, groupBy } from '../../model/group-by.js';
+import { splitBefore } from '../../model/sequences.js';
 import { inBatches, inParallel, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/steps.js';
@@ -9,7 +10,6 @@ import type { Cue } from './cues.js';
 import { isHosted } from './declared/provider.js';
 import { withRequestedUpgrades } from './declared/requests.js';
 import { withoutRepetitions } from './hosts.js';
-import { splitBefore } from './lists.js';
 import { inOrder } from './order.js';
 import { isGiven } from './outline.js';
 import { type Binding, hasNodePlaceholder } from './placeholders.js';
@@ -103,7 +103,7 @@ function runLoop(session: Session, instructions: readonly Instruction[], scope: 
 /** One branch for each node. A wait without nodes follows all steps before it. */
 function byNode(steps: readonly RunbookStep[], at: FileSpan): RunbookStep[] {
   const nodesOf = ({ document }: RunbookStep): string => namedNodes(document).join();
-  const stages = splitBefore(steps, (...pair) => pair.some((step) => onlyWaits(step) && nodesOf(step) === ''));
+  const stages = splitBefore(steps, (next, previous) => [next, previous].some((step) => onlyWaits(step) && nodesOf(step) === ''));
   return stages.flatMap((stage) => inParallel([...groupBy(stage, (step) => nodesOf(step) || step).values()], at));
 }
 

@@ -1,8 +1,8 @@
 /** Separates the commands of a code block from prompts and output. */
+import { splitBefore } from '../../model/sequences.js';
 import { parseShell } from '../../source/shell.js';
 import { isKnownProgram, traitsOf } from '../commands/programs.js';
 import { looksDisruptive } from '../commands/steps.js';
-import { splitBefore } from './lists.js';
 import { type Excerpt, slice, spanOf, textOf } from './session.js';
 import { says } from './words/words.js';
 
@@ -80,13 +80,7 @@ function isIncomplete(lines: readonly Excerpt[]): boolean {
 }
 
 /** Each command with its continuation lines, so that one which is not valid shell does not take the others with it. */
-export function splitCommands(lines: readonly Excerpt[]): Excerpt[][] {
-  const commands: Excerpt[][] = [];
-  for (const line of lines)
-    if (isIncomplete(commands.at(-1) ?? [])) commands.at(-1)!.push(line);
-    else commands.push([line]);
-  return commands;
-}
+export const splitCommands = (lines: readonly Excerpt[]): Excerpt[][] => splitBefore(lines, (_line, _previous, run) => !isIncomplete(run));
 
 /** Whether most lines are neither commands nor comments. A script may call unknown programs. */
 function isMostlyOutput(lines: readonly Excerpt[], isScript: boolean): boolean {

@@ -1,7 +1,7 @@
 /** Commands that stand on lines of their own in a paragraph, without a fence or backticks. */
+import { splitBefore } from '../../model/sequences.js';
 import { startsCommand } from '../commands/programs.js';
 import type { Block } from './blocks.js';
-import { splitBefore } from './lists.js';
 import { type Excerpt, slice, spanOf, textOf } from './session.js';
 import { hasPrompt, isCommand, OUTPUT } from './transcript.js';
 import { says, sourceOf } from './words/words.js';

@@ -1,10 +1,9 @@
 /** The steps that a platform performs to update or delete nodes. */
-import { milliseconds, range } from '../../model/duration.js';
+import { milliseconds, NO_TIME, range } from '../../model/duration.js';
 import { isControlPlane } from '../../model/inventory.js';
 import type { Action, ActionStep, Step } from '../../model/plan.js';
 import type { PoolRollout, RolloutOptions } from '../../model/rollout.js';
 import type { PoolTraits } from '../../kubernetes/platforms/platform.js';
-import { INSTANT } from '../commands/resolve/rewrite.js';
 import { type NodeGroup, sizeOf } from '../../read/pools/groups.js';
 
 export const derivedStep = ({ id, at }: Pick<Step, 'id' | 'at'>, action: Action, fields: Partial<ActionStep> = {}): ActionStep => ({
@@ -86,7 +85,7 @@ function replacementSteps(step: ActionStep): ActionStep[] {
   const { component: _component, to: _to, ...machine } = step;
   const { pool: _pool, mode: _mode, async: _async, ...version } = step;
   const replace: ActionStep = { ...machine, id: `${step.id}/replace`, action: 'replace', mode: 'graceful' };
-  const upgrade = step.action === 'upgrade' ? [{ ...version, id: `${step.id}/upgrade`, duration: INSTANT }] : [];
+  const upgrade = step.action === 'upgrade' ? [{ ...version, id: `${step.id}/upgrade`, duration: NO_TIME }] : [];
   return [replace, ...upgrade];
 }
 

@@ -3,6 +3,7 @@ import { type Range, range } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
 import type { Origin, Place } from '../../model/place.js';
 import type { Action, ActionStep, Gate, NodeTarget, Step, WrittenCommand } from '../../model/plan.js';
+import { definedFields } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { below, problem } from '../../read/explain/problem.js';
 import { commandCaveats } from '../commands/caveats.js';
@@ -135,37 +136,39 @@ export function stepsOf(
       // The source location is an object literal: in V8 11.3, an extended spread gets its own hidden class, which slows each access.
       ...commonFields(filled, { file: origin.file, pointer: origin.pointer, fields }, id),
       action: name,
-      ...(target && { nodes: target }),
-      ...defined('role', name === 'add' ? canonicalRole(get<string>('role')) : undefined),
-      ...defined('join', get<NonNullable<ActionStep['join']>>('join')),
-      ...defined('batch', get<number>('batch')),
-      ...defined('maxUnavailable', get<number | string>('maxUnavailable')),
-      ...defined('rollout', rollout),
-      ...(rollout && platformNamed(rollout.platform).findEtcdManager && { keepsEtcdMember: true }),
-      ...defined('osImage', get<string>('osImage')),
-      ...defined('fault', get<true>('unplanned')),
-      ...defined('mode', get<'graceful' | 'abrupt'>('mode')),
-      ...defined('duration', readRange(filled, 'duration', origin)),
-      ...defined('downtime', readRange(filled, 'downtime', origin)),
-      ...defined('pods', pods === undefined ? undefined : typeof pods === 'string' ? [pods] : (pods as readonly string[])),
-      ...defined('replacement', get<NonNullable<ActionStep['replacement']>>('replacement')),
-      ...defined('component', canonicalComponent(get<string>('component'))),
-      ...defined('to', get<string>('to')),
-      ...defined('workload', get<string>('workload')),
-      ...defined('replicas', get<number>('replicas')),
-      ...defined('manifest', get<string>('manifest')),
-      ...defined('set', get<Readonly<Record<string, unknown>>>('set')),
-      ...defined('loadBalancer', get<string>('loadBalancer')),
-      ...defined('member', get<string>('member')),
-      ...defined('operation', operation === undefined ? undefined : typeof operation === 'string' ? operation : JSON.stringify(operation)),
-      ...defined('flags', get<Readonly<Record<string, unknown>>>('flags')),
-      ...defined('repeats', get<boolean>('repeats')),
-      ...defined('command', get<string>('command')),
-      ...defined('effects', filled['command'] === undefined ? undefined : effects),
-      ...(caveats.length > 0 && { caveats }),
-      ...defined('affects', get<NonNullable<ActionStep['affects']>>('affects')),
-      ...defined('continueAfter', readRange(filled, 'continueAfter', origin)?.likely),
-      ...defined('async', get<boolean>('async')),
+      ...definedFields({
+        nodes: target,
+        role: name === 'add' ? canonicalRole(get<string>('role')) : undefined,
+        join: get<NonNullable<ActionStep['join']>>('join'),
+        batch: get<number>('batch'),
+        maxUnavailable: get<number | string>('maxUnavailable'),
+        rollout,
+        keepsEtcdMember: rollout && platformNamed(rollout.platform).findEtcdManager && true,
+        osImage: get<string>('osImage'),
+        fault: get<true>('unplanned'),
+        mode: get<'graceful' | 'abrupt'>('mode'),
+        duration: readRange(filled, 'duration', origin),
+        downtime: readRange(filled, 'downtime', origin),
+        pods: pods === undefined ? undefined : typeof pods === 'string' ? [pods] : (pods as readonly string[]),
+        replacement: get<NonNullable<ActionStep['replacement']>>('replacement'),
+        component: canonicalComponent(get<string>('component')),
+        to: get<string>('to'),
+        workload: get<string>('workload'),
+        replicas: get<number>('replicas'),
+        manifest: get<string>('manifest'),
+        set: get<Readonly<Record<string, unknown>>>('set'),
+        loadBalancer: get<string>('loadBalancer'),
+        member: get<string>('member'),
+        operation: operation === undefined ? undefined : typeof operation === 'string' ? operation : JSON.stringify(operation),
+        flags: get<Readonly<Record<string, unknown>>>('flags'),
+        repeats: get<boolean>('repeats'),
+        command: get<string>('command'),
+        effects: filled['command'] === undefined ? undefined : effects,
+        caveats: caveats.length > 0 ? caveats : undefined,
+        affects: get<NonNullable<ActionStep['affects']>>('affects'),
+        continueAfter: readRange(filled, 'continueAfter', origin)?.likely,
+        async: get<boolean>('async'),
+      }),
       ...(name === 'reboot' && filled['async'] === undefined && lacksWaitForHost(whole) && { unawaited: true as const }),
     };
     return asKubeProxyRestart(step);
@@ -177,8 +180,7 @@ export function stepsOf(
       id,
       at: origin,
       gates: gate === undefined ? [] : (Array.isArray(gate) ? (gate as Gate[]) : [gate as Gate]).map((item) => plainGate(item)),
-      ...defined('wait', readRange(document, 'wait', origin)),
-      ...defined('rollback', document['rollback'] as string | undefined),
+      ...definedFields({ wait: readRange(document, 'wait', origin), rollback: document['rollback'] as string | undefined }),
     };
   }
 
@@ -217,9 +219,5 @@ function targetOf(document: StepFields): NodeTarget | undefined {
   if (Array.isArray(nodes)) return { names: nodes as string[] };
   const selector = (nodes ?? { role, labels }) as { role?: string; labels?: Record<string, string>; names?: string[] };
   if (selector.role === undefined && selector.labels === undefined && selector.names === undefined) return undefined;
-  return { names: selector.names ?? [], ...defined('role', canonicalRole(selector.role)), ...defined('labels', selector.labels) };
-}
-
-function defined<K extends string, T>(key: K, value: T | undefined): { [P in K]?: T } {
-  return value === undefined ? {} : ({ [key]: value } as { [P in K]: T });
+  return { names: selector.names ?? [], ...definedFields({ role: canonicalRole(selector.role), labels: selector.labels }) };
 }

@@ -1,16 +1,12 @@
 /** What the readers of justfiles and Taskfiles need from the shell interpreter. They are loaded on demand, so they do not import it. */
+import type { Replacement } from '../../source/replacements.js';
 import type { Source, Span } from '../../source/source.js';
 import type { FileSpan, RunbookContext } from '../runbook.js';
 import type { Spend } from '../text/evaluation.js';
 
-/** Expanded text, and the span of the template that produced it. */
-export interface Piece extends Span {
-  readonly text: string;
-}
-
 /** Text for one shell process. */
 export interface Command {
-  readonly pieces: readonly Piece[];
+  readonly pieces: readonly Replacement[];
   /** Maps a span of the template to its file. */
   readonly locate: (span: Span) => FileSpan;
   readonly directory: string;

@@ -57,9 +57,7 @@ const minikube: NodeShell = (own, command) => {
 
 const az: NodeShell = (own) => {
   const { operands, value } = parseArguments(own, 'n= name= g= resource-group= command-id= scripts= c= command= *');
-  const text = registered('platformPrograms')
-    .flat()
-    .some((group) => group.runsInCluster === operands.join(' '))
+  const text = registered('platformPrograms').some((group) => group.runsInCluster === operands.join(' '))
     ? value('c', 'command')
     : undefined;
   if (text !== undefined) return (state) => inSubshell(state, (inner) => runText(inner, text));

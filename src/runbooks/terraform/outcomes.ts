@@ -17,7 +17,7 @@ export type ResourceOutcome = Outcome & { readonly change: ResourceChange };
 const modelsByType = lazy(
   (): ReadonlyMap<string, ResourceModel> =>
     new Map(
-      [...registered('platformTerraform').flat(), OTHER_MACHINES].flatMap((model) =>
+      [...registered('platformTerraform'), OTHER_MACHINES].flatMap((model) =>
         model.types.split(/\s+/).map((type) => [type, model] as const),
       ),
     ),

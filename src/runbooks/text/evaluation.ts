@@ -1,5 +1,5 @@
 /** Shared by the programs whose output is computed. */
-import { lookUp } from '../../model/values.js';
+import { lookUp, unlessThrows } from '../../model/values.js';
 import { hasUnknown } from '../../source/shell.js';
 import { type Arguments, parseArguments } from '../commands/flags.js';
 
@@ -21,14 +21,7 @@ export function giveUp(): never {
   throw NOT_EVALUATED;
 }
 
-export function attempt<T>(evaluate: () => T): T | undefined {
-  try {
-    return evaluate();
-  } catch (error) {
-    if (error === NOT_EVALUATED) return undefined;
-    throw error;
-  }
-}
+export const attempt = <T>(evaluate: () => T): T | undefined => unlessThrows(evaluate, NOT_EVALUATED);
 
 /** Gives up if there is a flag that is not declared. */
 export function knownArguments(words: readonly string[], declared: string): Arguments {

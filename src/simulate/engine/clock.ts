@@ -1,3 +1,5 @@
+import { countLeading } from '../../model/sequences.js';
+
 /** The event queue of one run. Events are ordered by time, rank and insertion, so runs are deterministic. */
 export interface Clock {
   /** Integer milliseconds from the start of the plan. */
@@ -42,12 +44,7 @@ export function startClock(): Clock {
     schedule(time: number, rank: number, action: () => unknown) {
       const at = Math.max(Math.round(time), clock.now);
       const order = at * 8 + rank;
-      let place = 0;
-      for (let end = due.length; place < end; ) {
-        const middle = (place + end) >> 1;
-        if (due[middle]!.order > order) place = middle + 1;
-        else end = middle;
-      }
+      const place = countLeading(due, (other) => other.order > order);
       if (due[place]?.order === order) due[place]!.events.push(action);
       else due.splice(place, 0, { time: at, order, events: [action], done: 0 });
     },

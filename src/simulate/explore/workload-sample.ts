@@ -4,7 +4,7 @@ import { allWorkloads, schedulingProfile } from '../scheduler/constrained-worklo
 import { conflictingHostPort } from '../../kubernetes/host-ports.js';
 import { isEtcdCluster } from '../../kubernetes/pod-data.js';
 import { POD_START } from '../engine/timing.js';
-import { memoize } from '../../model/memoize.js';
+import { memoize, memoizePerKey } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import type { Population } from '../nodes/population.js';
 import type { ServiceFacts } from '../service/services.js';
@@ -30,17 +30,12 @@ export const countMovablePods = memoize(({ workloads, hosts }: Population): numb
   return movable.reduce((sum, { pods }) => sum + pods.filter(({ node }) => hosts.has(node ?? '')).length, 0);
 });
 
-const reducedPopulations = memoize((_population: Population) => new Map<string, Population>());
-
 /** The simulated cluster with only a subset of its workloads. The pods of the others stay where they are and keep their resources. */
-export function reducePopulation(population: Population, plan: Plan, subset: WorkloadSubset): Population {
-  const id = String(subset);
-  const reduced =
-    reducedPopulations(population).get(id) ??
-    restrictToWorkloads(population, [...coreWorkloads(population, plan), ...selectExtraWorkloads(population, subset)]);
-  reducedPopulations(population).set(id, reduced);
-  return reduced;
-}
+export const reducePopulation = memoizePerKey(
+  (population: Population, plan: Plan, subset: WorkloadSubset): Population =>
+    restrictToWorkloads(population, [...coreWorkloads(population, plan), ...selectExtraWorkloads(population, subset)]),
+  (_plan, subset) => String(subset),
+);
 
 function selectExtraWorkloads(population: Population, subset: WorkloadSubset): readonly WorkloadFacts[] {
   if (subset === 'core') return [];

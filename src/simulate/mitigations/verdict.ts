@@ -13,6 +13,7 @@ import {
   type Residue,
   type Timeline,
 } from '../../model/timeline.js';
+import { definedFields } from '../../model/values.js';
 import type { Run } from '../engine/run.js';
 import { type ImpactTotals, impactTotalsOf, outageKey } from '../results/impact-totals.js';
 import { shareStillBlocking } from './blocked-plans.js';
@@ -137,9 +138,7 @@ export function verdict(
     change: change.change,
     kind: change.kind,
     role: change.role,
-    ...(change.proposal && { proposal: change.proposal }),
-    ...(change.commands && { commands: change.commands }),
-    ...(change.atOnce && { atOnce: change.atOnce }),
+    ...definedFields({ proposal: change.proposal, commands: change.commands, atOnce: change.atOnce }),
     ...(change.isSeparateChange && { isSeparateChange: true as const }),
     who: change.who ?? OPERATOR,
     ...(change.shortWho !== undefined && { shortWho: change.shortWho }),

@@ -6,7 +6,7 @@ import { zoneOf } from '../nodes/zones.js';
 import type { World } from '../engine/world.js';
 import { areEvictablePodsKnown } from '../workload/evictable.js';
 
-const NO_RISK: EvictionRisk = { after: null, known: true };
+export const NO_RISK: EvictionRisk = { after: null, known: true };
 
 /**
  * Evictions from hosts that stay down for the grace period plus the shortest toleration of their pods. Drained, replaced and removed hosts

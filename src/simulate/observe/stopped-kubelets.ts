@@ -18,6 +18,7 @@ import {
   UNREACHABLE,
 } from '../workload/tolerations.js';
 import type { Workloads } from '../workload/workloads.js';
+import { NO_RISK } from './hosts.js';
 import type { Observer } from './observer.js';
 import type { TaintingMode } from '../nodes/eviction-policy.js';
 import type { World } from '../engine/world.js';
@@ -168,8 +169,6 @@ function markNotReady(world: World, stop: StoppedKubelets): NotReadyStop {
     class: concurrent === 1 && hosts[0] !== undefined ? { node: hosts[0] } : {},
   };
 }
-
-const NO_RISK: EvictionRisk = { after: null, known: true };
 
 /** `pods.select` leaves these out. */
 const daemonSetPods = (workloads: Workloads, host: string): SelectedPod[] =>

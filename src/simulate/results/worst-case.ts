@@ -1,5 +1,6 @@
 import { memoize } from '../../model/memoize.js';
 import { type OutageInterval, mergeIntervals } from '../../model/impacts/intervals.js';
+import { countLeading } from '../../model/sequences.js';
 import type { Impact } from '../../model/timeline.js';
 import { describeScenario, type Dimension } from '../engine/choices.js';
 import { areSameIntervals, type Interval, NO_INTERVALS } from '../engine/ledger.js';
@@ -166,12 +167,7 @@ function matchVariants(shown: readonly Interval[]): VariantMatcher {
 function nearest(interval: Interval, shown: readonly Interval[], among: readonly number[]): number {
   const overlap = (index: number) => Math.min(endOf(shown[index]!), endOf(interval)) - Math.max(shown[index]!.from, interval.from);
   // A lane's intervals do not overlap, so the search can start just before the first that does not end too early.
-  let [low, high] = [0, among.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (endOf(shown[among[middle]!]!) < interval.from) low = middle + 1;
-    else high = middle;
-  }
+  const low = countLeading(among, (index) => endOf(shown[index]!) < interval.from);
   let best = among[Math.max(0, low - 1)]!;
   for (let at = Math.max(0, low - 1) + 1; at < among.length; at++) {
     const index = among[at]!;

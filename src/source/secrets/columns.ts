@@ -1,11 +1,8 @@
 /** Credentials in tables: the cells below a title such as "Password", and the cell beside such a label. */
+import type { Replacement } from '../replacements.js';
 import type { Span } from '../source.js';
 import { CHINESE_NAME, isSecretVariable } from './names.js';
 import { isOrdinary } from './values.js';
-
-interface Cell extends Span {
-  readonly text: string;
-}
 
 const CELLS: readonly (readonly [string, RegExp])[] = [
   ['|', /(?:^\s*\|{1,2}|\|{1,2}|^)((?:\\\||[^|])*)/g],
@@ -19,7 +16,7 @@ const ROW = /[^\n]*/y;
 const QUOTED_ROW = /(?:"[^"]{0,4000}"|[^\n"]+|")*/y;
 const MAX_ROW = 10_000;
 
-function cellsOf(line: string, offset: number, separator: string, pattern: RegExp): Cell[] {
+function cellsOf(line: string, offset: number, separator: string, pattern: RegExp): Replacement[] {
   // A placeholder, so that an empty first cell is matched.
   const row = separator !== '|' && line.startsWith(separator) ? ` ${line}` : line;
   return [...row.matchAll(pattern)].map((match) => {
@@ -31,7 +28,7 @@ function cellsOf(line: string, offset: number, separator: string, pattern: RegEx
 }
 
 /** A title is a noun phrase. "Rotate the token" and 修改密码 ("change the password") are steps. */
-function isTitle({ text }: Cell, before: Cell | undefined): boolean {
+function isTitle({ text }: Replacement, before: Replacement | undefined): boolean {
   // "Pass" alone is more often the result of a check.
   if (/^pass$/i.test(text)) return /user|login|account/i.test(before?.text ?? '');
   if (CHINESE_NAME.test(text))

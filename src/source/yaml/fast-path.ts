@@ -1,3 +1,4 @@
+import { unlessThrows } from '../../model/values.js';
 import { CHOMPING_MODE, type ChompingMode, COLLECTION_STYLE, EVENT_ID, SCALAR_STYLE } from 'js-yaml';
 import { decode, type Outline, SCHEMA, shapeOf } from './outline.js';
 import { OutlineWriter } from './outline-writer.js';
@@ -26,12 +27,7 @@ const MAX_DEPTH = 40;
  */
 export function parseFastPath(text: string): { readonly value: unknown; readonly outline: Outline } | undefined {
   if (UNUSUAL.test(text)) return undefined;
-  try {
-    return new Reader(text).read();
-  } catch (error) {
-    if (error instanceof UnsupportedSyntax) return undefined;
-    throw error;
-  }
+  return unlessThrows(() => new Reader(text).read(), UnsupportedSyntax);
 }
 
 /** A single-pass parser for one text. */

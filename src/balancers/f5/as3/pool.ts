@@ -2,7 +2,7 @@ import { below } from '../../../model/place.js';
 import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
 import type { Given } from '../../../read/fragment.js';
 import { isAddress } from '../../../read/join/addresses.js';
-import { isRecord } from '../../../model/values.js';
+import { definedFields, isRecord } from '../../../model/values.js';
 import { baseName } from '../../../source/paths.js';
 import { known } from '../../../read/draft.js';
 import { bareAddress } from '../bigip/names.js';
@@ -36,8 +36,7 @@ export function poolOf(pool: ApiObject, path: string, application: Application, 
       isRecord(member) ? membersOf({ value: member, place: below(below(pool.place, 'members'), index) }, path, application, remarks) : [],
     ),
     properties: propertiesOf('pool', pool),
-    ...(action && { serviceDownAction: action }),
-    ...(monitor && { monitor }),
+    ...definedFields({ serviceDownAction: action, monitor }),
   };
 }
 
@@ -62,7 +61,7 @@ function membersOf(entry: ApiObject, pool: string, application: Application, rem
   if (value['enable'] === false) return [];
   const port = numberOf(entry, 'servicePort');
   const monitor = ruleOf(entry, application);
-  const common = { state: stateOf(entry), properties: propertiesOf('member', entry), ...(port && { port }), ...(monitor && { monitor }) };
+  const common = { state: stateOf(entry), properties: propertiesOf('member', entry), ...definedFields({ port, monitor }) };
   const discovery = value['addressDiscovery'];
   const hostname = textOf(entry, 'hostname');
   if (hostname) return [{ ...common, name: hostname.value, place }];
@@ -153,8 +152,7 @@ export function profileOf(json: ApiObject, path: string, type: 'tcp' | 'fastl4')
     place: json.place,
     complete: true,
     type,
-    ...(idleTimeout && { idleTimeout }),
-    ...(keepAliveInterval && { keepAliveInterval }),
+    ...definedFields({ idleTimeout, keepAliveInterval }),
     ...(typeof reset === 'boolean' && { resetOnTimeout: { value: reset, place: below(json.place, 'resetOnTimeout') } }),
     ...(retransmissions && { maxRetransmissions: retransmissions }),
   };

@@ -2,7 +2,7 @@ import { below } from '../../../model/place.js';
 import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
 import type { Given } from '../../../read/fragment.js';
 import { isAddress } from '../../../read/join/addresses.js';
-import { isRecord, lookUp } from '../../../model/values.js';
+import { definedFields, isRecord, lookUp } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import { baseName } from '../../../source/paths.js';
 import { bareAddress } from '../bigip/names.js';
@@ -48,9 +48,7 @@ export function virtualsOf(service: ApiObject, type: string, name: string, appli
     profiles,
     attached,
     properties: propertiesOf('virtual', service),
-    ...(pool && { pool }),
-    ...(port && { port }),
-    ...(protocol !== undefined && { protocol }),
+    ...definedFields({ pool, port, protocol }),
     ...(forwards && { forwards: { value: forwards, place: service.place } }),
     ...(service.value['adminState'] === 'disable' && { disabled: below(service.place, 'adminState') }),
   };

@@ -1,3 +1,4 @@
+import { definedFields } from '../../../model/values.js';
 import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import type { Given } from '../../../read/fragment.js';
 import { isAddress } from '../../../read/join/addresses.js';
@@ -37,8 +38,7 @@ export function virtualOf(block: ApiObject): Omit<Virtual, 'path' | 'place' | 'c
     ...(end?.routeDomain !== undefined && { routeDomain: end.routeDomain }),
     ...(pool && pool.value !== 'none' && { pool }),
     ...(forwards && { forwards: { value: forwards, place: has(block, forwards)! } }),
-    ...(disabled && { disabled }),
-    ...(protocol !== undefined && { protocol }),
+    ...definedFields({ disabled, protocol }),
     ...(persistence && { persistence: { value: persistence.name, place: { ...persistence.block.place, key: true as const } } }),
   };
 }
@@ -50,8 +50,7 @@ export function poolOf(block: ApiObject, path: string): Omit<Pool, 'path' | 'pla
   return {
     properties: propertiesOf('pool', block),
     members: entries(block, 'members').map((entry) => memberOf(entry.name, entry.block, path)),
-    ...(action && { serviceDownAction: action }),
-    ...(monitor && { monitor }),
+    ...definedFields({ serviceDownAction: action, monitor }),
   };
 }
 

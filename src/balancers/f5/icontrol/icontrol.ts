@@ -1,6 +1,6 @@
 import { type ApiObject, numberOf, objectsIn, textOf } from '../../../read/balancers/api-fields.js';
 import { isAddress } from '../../../read/join/addresses.js';
-import { isRecord } from '../../../model/values.js';
+import { definedFields, isRecord } from '../../../model/values.js';
 import { below, type Place } from '../../../model/place.js';
 import { known } from '../../../read/draft.js';
 import { fragmentOf } from '../bigip/fragment.js';
@@ -160,8 +160,7 @@ function virtualOf(json: ApiObject): Omit<Virtual, 'path' | 'place' | 'complete'
     }),
     ...(end && destination && isAddress(end.host) && { address: { value: end.host, place: destination.place } }),
     ...(end?.port !== undefined && destination && { port: { value: end.port, place: destination.place } }),
-    ...(end?.routeDomain !== undefined && { routeDomain: end.routeDomain }),
-    ...(pool && { pool }),
+    ...definedFields({ routeDomain: end?.routeDomain, pool }),
     ...(forwards && { forwards: { value: forwards, place: below(json.place, forwards) } }),
     ...(json.value['disabled'] === true && { disabled: below(json.place, 'disabled') }),
     ...(protocol !== undefined && { protocol }),
@@ -207,8 +206,7 @@ function memberOf(json: ApiObject): PoolMember {
     node: end.portText === '' ? path : path.slice(0, -end.portText.length - 1),
     ...(isAddress(host) && { address: { value: host, place: written?.place ?? place } }),
     ...(end.port !== undefined && { port: { value: end.port, place } }),
-    ...(state && { state }),
-    ...(monitor && { monitor }),
+    ...definedFields({ state, monitor }),
     ...(observed?.value === 'down' && { down: observed.place }),
   };
 }

@@ -2,7 +2,8 @@
 import { groupBy } from '../../../model/group-by.js';
 import { memoize } from '../../../model/memoize.js';
 import { recordsOf, stringOf, valuesAt } from '../../../model/values.js';
-import { type ClusterState, type ListedObject, timeOf } from '../../state.js';
+import { timeOf } from '../../../read/kubectl/pod-start.js';
+import { type ClusterState, type ListedObject } from '../../state.js';
 import { type Comparison, type Difference, differenceOf } from '../difference.js';
 
 interface Run {

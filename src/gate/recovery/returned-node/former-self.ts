@@ -1,7 +1,7 @@
 /** A returned node and the objects about it, compared with the earlier state. */
 import { REDACTED } from '../../../kubernetes/kept-fields.js';
+import { timeOf } from '../../../read/kubectl/pod-start.js';
 import type { NodeState } from '../../node-state.js';
-import { timeOf } from '../../state.js';
 import type { Comparison, Difference } from '../difference.js';
 import { type Description, descriptionsIn, hasNodeDetails, NODE_ROLE } from './descriptions.js';
 import { ANNOTATION, type Fact, type Facts, factsOf } from './facts.js';

@@ -1,4 +1,5 @@
 /** ConfigMaps, Secrets, quotas and limits. */
+import { jsonOrUndefined } from '../../../model/values.js';
 import type { Field } from '../field.js';
 import { base64, dataKey, format, qualifiedName } from '../formats.js';
 import { type Check, type Checks, each, forbidden, is, keys, nonNegativeQuantities, notEmpty, text, unique, when } from './check.js';
@@ -38,11 +39,7 @@ const holdsJson =
     const isEncoded = field.path[0] === 'data';
     if (!field.isSet || (isEncoded && !base64.test(field.text))) return;
     const content = isEncoded ? atob(field.text) : field.text;
-    try {
-      if (!DIGEST.test(content)) JSON.parse(content);
-    } catch {
-      field.refuse('must be JSON');
-    }
+    if (!DIGEST.test(content) && jsonOrUndefined(content) === undefined) field.refuse('must be JSON');
   };
 
 const quotaName = format(

@@ -1,4 +1,5 @@
 /** The schedule and the time zone of a CronJob. */
+import { unlessThrows } from '../../../model/values.js';
 import { format } from '../formats.js';
 
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
@@ -39,10 +40,6 @@ export const schedule = format('five cron fields, with days of the week from 0 t
 
 /** Intl ignores case, and the zone database of the API server does not. */
 export function isTimeZone(name: string): boolean {
-  try {
-    const { timeZone } = new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions();
-    return timeZone === name || timeZone.toLowerCase() !== name.toLowerCase();
-  } catch {
-    return false;
-  }
+  const zone = unlessThrows(() => new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone);
+  return zone !== undefined && (zone === name || zone.toLowerCase() !== name.toLowerCase());
 }

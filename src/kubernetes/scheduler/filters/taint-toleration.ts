@@ -2,7 +2,7 @@ import { isControlPlane, type Node, type Workload } from '../../../model/invento
 import type { Filter, PodTemplate, Taint } from '../framework.js';
 import { compareIntegers } from '../../selector.js';
 
-type Toleration = NonNullable<Workload['tolerations']>[number];
+export type Toleration = NonNullable<Workload['tolerations']>[number];
 
 /** The taint of cordoned nodes (kubernetes `pkg/controller/nodelifecycle`). Plans add and remove it, so NodeUnschedulable checks it. */
 export const CORDON: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { closeSync, fstatSync, openSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { recordOf } from '../../../model/values.js';
+import { recordOf, unlessThrows } from '../../../model/values.js';
 import { withOffsets } from '../../../read/explain/problem.js';
 import type { Parsed } from '../../../read/fragment.js';
 import { SNAPSHOT_KIND } from '../../../read/kubectl/snapshot.js';
@@ -42,14 +42,8 @@ export function readLargeDump(file: string, progress: Progress): Parsed | Unread
   }
 }
 
-function sizeOf(file: string): number {
-  try {
-    return statSync(file).size;
-  } catch {
-    // Reading it as text reports the error.
-    return 0;
-  }
-}
+/** Zero for a file that cannot be read, since reading that file as text reports the error. */
+const sizeOf = (file: string): number => unlessThrows(() => statSync(file).size) ?? 0;
 
 /** Parses JSON Lists one item at a time and keeps the fields that are used. Undefined if the file holds something else. */
 export function streamDump(file: string, progress: Progress): Parsed | Unreadable | undefined {

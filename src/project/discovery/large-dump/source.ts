@@ -1,5 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync, type Stats } from 'node:fs';
 import { memoizeRecent } from '../../../model/memoize.js';
+import { unlessThrows } from '../../../model/values.js';
 import { jsonSource } from '../../../source/json/positions.js';
 import { lineAt } from '../../../source/lines.js';
 import type { Source, Span } from '../../../source/source.js';
@@ -18,12 +19,8 @@ export interface PieceIndex {
 /** Reads a part of a file again; empty if the file has changed or is gone, so that positions fall back on the start of the object. */
 export function rereader(path: string, { size, mtimeMs }: Stats): (start: number, end: number) => string {
   return (start, end) => {
-    let handle: number;
-    try {
-      handle = openSync(path, 'r');
-    } catch {
-      return '';
-    }
+    const handle = unlessThrows(() => openSync(path, 'r'));
+    if (handle === undefined) return '';
     try {
       const current = fstatSync(handle);
       if (current.size !== size || current.mtimeMs !== mtimeMs) return '';

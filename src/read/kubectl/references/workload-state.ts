@@ -1,7 +1,7 @@
 /** What the pods of a workload refer to, and the facts that decide whether they come back as they were. */
 import { DEFAULT_BACKOFF_LIMIT, type Job } from '../../../kubernetes/job-failure.js';
+import type { Mount } from '../../../kubernetes/pod-data.js';
 import type { Container, WorkloadState } from '../../../model/cluster-object.js';
-import type { Workload } from '../../../model/inventory.js';
 import { known } from '../../draft.js';
 import { child, childAt, children, childrenAt, type Cursor, integer, list, text } from '../../../model/cursor.js';
 import { electsLeader } from '../../../kubernetes/leader-election.js';
@@ -13,8 +13,6 @@ import type { DetailReader, Details } from './details.js';
 import { annotationMentions, podMentions } from './mentions.js';
 import { containerPorts, podReferences, portsOf } from './pod-spec.js';
 import { claimTemplateReferences } from './storage.js';
-
-type Mount = NonNullable<Workload['mounts']>[number];
 
 export function podDetails(kind: string, object: Cursor | undefined, template: Cursor | undefined, namespace: string): Details {
   const spec = child(template, 'spec');

@@ -9,11 +9,7 @@ import { changesFiles } from './files.js';
 /** The options of curl(1) that send data or commands, save the response, or read more options from a file. */
 const SENDS_OR_WRITES = /^(?:-[\w#]*[XdFTOoKQ]|--(?:expand-)?(?:quote|request|data|form|upload|output|remote-name|json|config)\b)/;
 
-const readOnlyUrls = lazy(() =>
-  registered('platformPrograms')
-    .flat()
-    .flatMap(({ queryUrls = [] }) => queryUrls),
-);
+const readOnlyUrls = lazy(() => registered('platformPrograms').flatMap(({ queryUrls = [] }) => queryUrls));
 
 /** A call whose only option with an effect is the file that it downloads to. */
 function download(words: readonly string[], flags: string): Reading {

@@ -1,15 +1,16 @@
 /** The steps that the command lines of node pool platforms have in common. */
 import type { RolloutOptions, RolloutSettings } from '../../../model/rollout.js';
 import { poolTraitsOf } from '../../../kubernetes/platforms/rollouts.js';
+import { definedFields } from '../../../model/values.js';
 import { formatCommand, hasUnknown } from '../../../source/shell.js';
-import { definedOptions, type PartialOptions } from '../../../read/pools/configuration.js';
+import { type PartialOptions } from '../../../read/pools/configuration.js';
 import { readFlags } from '../../../read/pools/settings.js';
 import type { Arguments } from '../flags.js';
 import { clusterStep, type Program, type Reading, UNKNOWN } from '../program.js';
 
 type PoolStep = (platform: string, pool: string | undefined, options: PartialOptions) => Reading;
 
-export const rolloutOf = (platform: string, options: PartialOptions): RolloutSettings => ({ platform, ...definedOptions(options) });
+export const rolloutOf = (platform: string, options: PartialOptions): RolloutSettings => ({ platform, ...definedFields(options) });
 
 export const upgrade = (component: string, to: string | undefined, fields: object = {}): Reading =>
   clusterStep({ action: 'upgrade', component, ...(to !== undefined && { to }), ...fields });
@@ -30,7 +31,7 @@ export const deletePool: PoolStep = (platform, pool, options) => onPool(platform
 
 /** Stores settings for the later rollouts of a pool, or of every pool (`*`). */
 export const configurePool: PoolStep = (platform, pool, options) => {
-  if (pool === undefined || Object.keys(definedOptions(options)).length === 0) return UNKNOWN;
+  if (pool === undefined || Object.keys(definedFields(options)).length === 0) return UNKNOWN;
   return clusterStep({
     action: 'configure',
     set: {},

@@ -1,10 +1,11 @@
 /** Steps on a host that has left the cluster. */
+import { NO_TIME } from '../../../model/duration.js';
 import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
 import { lazy } from '../../../model/memoize.js';
 import type { ActionStep, Gate } from '../../../model/plan.js';
 import { fromPlatforms } from '../../../kubernetes/platforms/names.js';
 import { soleEffect } from '../run-step.js';
-import { inferredEffects, INSTANT, simulatedAs } from './rewrite.js';
+import { inferredEffects, simulatedAs } from './rewrite.js';
 
 /** Programs that act only on their own host. */
 const LOCAL_PROGRAM =
@@ -41,5 +42,5 @@ export function isHostCleanup(step: ActionStep): boolean {
 export function withoutEffect({ id, at, gates, wait, rollback, unwritten }: ActionStep): ActionStep {
   const kept = { ...(wait && { wait }), ...(rollback !== undefined && { rollback }), ...(unwritten && { unwritten }) };
   const step: ActionStep = { kind: 'action', action: 'wait', id, at, gates: gates.filter((gate) => !isOfHost(gate)), ...kept };
-  return simulatedAs(step, { action: 'wait', duration: INSTANT });
+  return simulatedAs(step, { action: 'wait', duration: NO_TIME });
 }

@@ -1,4 +1,5 @@
 /** Upgrades that are written as a package or a replaced binary. */
+import { NO_TIME } from '../../../model/duration.js';
 import type { Call, InstalledComponent } from '../../../model/effects.js';
 import { findNode, type Inventory, type Node } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
@@ -8,7 +9,7 @@ import { selectNodes } from '../../../read/pools/groups.js';
 import { resolveHost } from '../../hosts.js';
 import { significantCalls } from '../parse.js';
 import { SERVICE_START } from './distributions.js';
-import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from './rewrite.js';
+import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 
 const UNKNOWN_VERSION: Caveat = {
   key: 'runtime version',
@@ -130,7 +131,7 @@ export function withReplacedBinaries(plan: Plan, inventory: Inventory): Plan {
     if (call) record(step, call, target);
     if (pending.size === 0 || nodesOf(target, inventory).length === 0) return undefined;
     const [runtime] = call ? take(keysOf(target), ({ component }) => OCI_RUNTIMES.includes(component)) : [];
-    if (runtime) return [simulatedAs(step, { action: 'upgrade', component: runtime.component, to: runtime.version, duration: INSTANT })];
+    if (runtime) return [simulatedAs(step, { action: 'upgrade', component: runtime.component, to: runtime.version, duration: NO_TIME })];
     if (step.action === 'restart' && step.operation !== 'stop') {
       const [started] = take(keysOf(target), ({ component }) => runsAs(component, step.component));
       return started && !started.isPackage ? [asUpgrade(step, started)] : undefined;
@@ -145,7 +146,7 @@ export function withReplacedBinaries(plan: Plan, inventory: Inventory): Plan {
       at: step.at,
       gates: [],
       unwritten: true,
-      duration: INSTANT,
+      duration: NO_TIME,
       ...(step.nodes && { nodes: step.nodes }),
     } as const;
     return started.length > 0

@@ -1,4 +1,5 @@
 import { hasTrait } from '../../../model/actions.js';
+import { NO_TIME } from '../../../model/duration.js';
 import { findNode, type Inventory } from '../../../model/inventory.js';
 import { type Action, type ActionStep, type NodeTarget, type Plan } from '../../../model/plan.js';
 import { reachesControlPlane } from '../../../model/targets.js';
@@ -7,7 +8,7 @@ import { hasUnknown } from '../../../source/shell.js';
 import { isNodeVariable } from '../parse.js';
 import { soleEffect } from '../run-step.js';
 import { isHostCleanup, resetsHost, stopsWorker, withoutEffect } from './host-cleanup.js';
-import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from './rewrite.js';
+import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 
 /** Actions that can still target a host after it has left the cluster. */
 const AFTER_REMOVAL: ReadonlySet<Action> = new Set(['add', 'run', 'lb-member', 'etcd-member']);
@@ -61,7 +62,7 @@ export function withRemovedNodes(plan: Plan, inventory: Inventory): Plan {
     const names = step.nodes?.names.filter((name) => reachesControlPlane(inventory, { names: [name] })) ?? [];
     if (names.length > 0) member.nodes = { names };
     return [
-      { ...member, id: `${step.id}/etcd`, action: 'etcd-member', operation: 'remove', gates: [], duration: INSTANT, unwritten: true },
+      { ...member, id: `${step.id}/etcd`, action: 'etcd-member', operation: 'remove', gates: [], duration: NO_TIME, unwritten: true },
       removal,
     ];
   }

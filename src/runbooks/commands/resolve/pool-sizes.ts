@@ -1,6 +1,6 @@
 /** Turns the creation and resizing of node pools into steps that add or remove particular nodes. */
 import { registered } from '../../../model/registry.js';
-import type { Range } from '../../../model/duration.js';
+import { NO_TIME, type Range } from '../../../model/duration.js';
 import { findResult, groupBy } from '../../../model/group-by.js';
 import { type Inventory, namesOfNode } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
@@ -10,7 +10,7 @@ import type { NodeTemplate, RolloutSettings } from '../../../model/rollout.js';
 import { managedPools, poolLabelsOf, poolTraitsOf } from '../../../kubernetes/platforms/rollouts.js';
 import { selectNodes } from '../../../read/pools/groups.js';
 import { templateOfExistingPool, templateOfNewPool, zonesOf } from '../../../read/pools/templates.js';
-import { INSTANT, rewriteActions } from './rewrite.js';
+import { rewriteActions } from './rewrite.js';
 
 /** Beyond this, one name stands for several new nodes. */
 const MAX_NAMES = 50;
@@ -68,7 +68,7 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
 
   function create(step: ActionStep, rollout: RolloutSettings): ActionStep[] {
     const { platform, creates, configuredGroups } = rollout;
-    const configured = findResult(registered('platformPrograms').flat(), (group) => group.configuredPools)!;
+    const configured = findResult(registered('platformPrograms'), (group) => group.configuredPools)!;
     const wanted = creates ? new Map([[rollout.pools![0]!, creates]]) : configured.find(inventory, configuredGroups!);
     if (wanted.size === 0) return [withCaveat(step, configured.caveat)];
     return [...wanted].map(([name, pool], index) => {
@@ -123,5 +123,5 @@ export function withPoolSizes(plan: Plan, inventory: Inventory): Plan {
 const unchanged = ({ nodes: _nodes, rollout: _rollout, role: _role, mode: _mode, ...step }: ActionStep): ActionStep => ({
   ...step,
   action: 'wait',
-  duration: INSTANT,
+  duration: NO_TIME,
 });

@@ -4,7 +4,6 @@ import type { ActionStep, NodeTarget, Plan, Step } from '../../../model/plan.js'
 import { hasUnknown } from '../../../source/shell.js';
 import { isNodeVariable } from '../parse.js';
 
-export const INSTANT = { least: 0, likely: 0, most: 0 };
 const NO_EFFECTS: CommandEffects = { calls: [], flow: 'complex' };
 
 /** The effects of a step's command, unless `affects` overrides them or it runs on an unknown host. */

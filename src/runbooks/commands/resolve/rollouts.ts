@@ -1,6 +1,7 @@
 /** Commands that change pod templates: Helm upgrades, updates of managed add-ons, and kubectl's `set` and `patch`. */
 import { workloadId } from '../../../kubernetes/dependencies/entity.js';
 import { workloadsOwnedBy } from '../../../kubernetes/dependencies/extractors/ownership.js';
+import { NO_TIME } from '../../../model/duration.js';
 import type { RenderedWorkload, Rolled } from '../../../model/edits.js';
 import { type Call, callsOf, isReadOnlyCall } from '../../../model/effects.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
@@ -8,7 +9,7 @@ import type { ActionStep, Plan, Step } from '../../../model/plan.js';
 import { asKubeProxyRestart } from '../../plan/kube-proxy.js';
 import { significantCalls } from '../parse.js';
 import { isWorkloadKind } from '../programs/kubectl/objects.js';
-import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from './rewrite.js';
+import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 import { referenceOf, selectWorkloads } from './workloads.js';
 
 /** The workloads of the default add-ons of EKS, which an inventory may list without their owner. */
@@ -109,7 +110,7 @@ export const withRollouts = (plan: Plan, inventory: Inventory): Plan =>
     const workloads = references.length === 1 ? references[0]! : `${references.length} workloads`;
     const unknownPart = `${description}: the rollout of ${workloads} is simulated${rendered ? " with the chart's images and replicas" : ''}, but what ${rendered ? 'else ' : ''}changes in the pods is unknown`;
     return [
-      { ...command, gates: [], duration: INSTANT, unknownPart, effects: { flow, calls: calls.map(withoutDisruption) } },
+      { ...command, gates: [], duration: NO_TIME, unknownPart, effects: { flow, calls: calls.map(withoutDisruption) } },
       { kind: 'parallel', id: `${step.id}/rollout`, at: step.at, gates, ...(wait && { wait }), unwritten: true, steps },
     ];
   });

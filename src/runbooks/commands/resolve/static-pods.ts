@@ -1,10 +1,11 @@
 import { hasTrait } from '../../../model/actions.js';
+import { NO_TIME } from '../../../model/duration.js';
 import { callsOf, type CommandEffects } from '../../../model/effects.js';
 import { type ActionStep, actionsOf, type Plan } from '../../../model/plan.js';
 import { distributionOn } from '../../../kubernetes/platforms/components.js';
 import { platformOfService } from '../../../kubernetes/platforms/detect.js';
 import { soleEffect } from '../run-step.js';
-import { inferredEffects, INSTANT, rewriteActions, simulatedAs } from './rewrite.js';
+import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 
 /** `stop` or `start` if a command moves all static Pod manifests away or back. */
 export function manifestsOperation({ calls, flow }: CommandEffects): string | undefined {
@@ -20,7 +21,7 @@ export const withManifests = (plan: Plan): Plan =>
     const [first, last] = operation === 'stop' ? (['kube-apiserver', 'etcd'] as const) : (['etcd', 'kube-apiserver'] as const);
     const restart = simulatedAs(step, { action: 'restart', operation, component: last });
     const { wait: _wait, caveats: _caveats, ...before } = restart;
-    return [{ ...before, id: `${step.id}/${first}`, component: first, gates: [], duration: INSTANT, unwritten: true }, restart];
+    return [{ ...before, id: `${step.id}/${first}`, component: first, gates: [], duration: NO_TIME, unwritten: true }, restart];
   });
 
 /** Our own estimate for `systemctl stop kubelet`. The default duration is that of a whole restart, during which the node would go NotReady. */
@@ -55,7 +56,7 @@ export function withUnsupervisedPods(plan: Plan): Plan {
       wait: _wait,
       caveats: _caveats,
       ...start
-    } = { ...step, operation: 'start', gates: [], duration: INSTANT, unwritten: true as const };
+    } = { ...step, operation: 'start', gates: [], duration: NO_TIME, unwritten: true as const };
     return [...stopped.map((component) => ({ ...start, id: `${step.id}/${component}`, component })), step];
   });
 }

@@ -1,7 +1,7 @@
 /** Turns understood clauses into steps. */
+import { splitBefore } from '../../../model/sequences.js';
 import { inBatches, isClusterGate } from '../../groups.js';
 import type { FileSpan, RunbookStep, StepDocument } from '../../runbook.js';
-import { splitBefore } from '../lists.js';
 import { askForNodes, report, type Session } from '../session.js';
 import { changesCluster, type Clause } from './clauses.js';
 import { paceOf, type Target } from './targets.js';

@@ -1,8 +1,8 @@
 /** Parses one justfile (casey/just, GRAMMAR.md). */
+import type { Replacement } from '../../../source/replacements.js';
 import type { Span } from '../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
 import { parsedOnce } from '../files.js';
-import type { Piece } from '../host.js';
 import { type Expression, NAME, Scanner } from './syntax.js';
 
 export interface Attribute {
@@ -24,7 +24,7 @@ export interface Dependency {
   readonly args: readonly Expression[];
 }
 
-export type Line = readonly (Piece | (Span & { readonly expression: Expression }))[];
+export type Line = readonly (Replacement | (Span & { readonly expression: Expression }))[];
 
 export interface Recipe {
   readonly name: string;

@@ -1,8 +1,9 @@
 /** Runs a recipe of a justfile with its dependencies (casey/just, README.md). */
+import type { Replacement } from '../../../source/replacements.js';
 import type { Span } from '../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
 import { splitWords } from '../../text/evaluation.js';
-import type { Command, Host, Piece } from '../host.js';
+import type { Command, Host } from '../host.js';
 import { directoryOf, environmentOf, evaluate, type Scope, settingOf, shellOptions, variable } from './evaluate.js';
 import type { Dependency, Line, Recipe } from './justfile.js';
 import { hasAttribute, isSet, type Module, PLATFORM, takeTarget } from './modules.js';
@@ -47,10 +48,10 @@ function bind(host: Host, { module, recipe, args }: Invocation): Scope {
   return scope;
 }
 
-const expand = (scope: Scope, line: Line): Piece[] =>
+const expand = (scope: Scope, line: Line): Replacement[] =>
   line.map((part) => ('text' in part ? part : { text: evaluate(scope, part.expression), start: part.start, end: part.end }));
 const textOf = (line: Line | undefined): string => (line?.[0] && 'text' in line[0] ? line[0].text : '');
-const newlineAfter = (pieces: readonly Piece[], { end }: Span = pieces.at(-1) ?? { start: 0, end: 0 }): Piece => ({
+const newlineAfter = (pieces: readonly Replacement[], { end }: Span = pieces.at(-1) ?? { start: 0, end: 0 }): Replacement => ({
   text: '\n',
   start: end,
   end,

@@ -1,10 +1,11 @@
 /** The Go templates of a Taskfile. What depends on an unknown value is unknown. */
 import { isList } from '../../../model/values.js';
+import type { Replacement } from '../../../source/replacements.js';
 import type { FileSpan } from '../../runbook.js';
 import { attempt } from '../../text/evaluation.js';
 import { type Dialect, evaluatePipeline, isUnknown, renderTemplate } from '../../text/go-template/evaluate.js';
 import { parseReference, parseTemplate } from '../../text/go-template/parse.js';
-import type { Host, Piece } from '../host.js';
+import type { Host } from '../host.js';
 import { mayHideCommand, unknownFrom } from '../values.js';
 import { callFunction, isMapping, isTrue, member, show, sortedEntries, Unset } from './functions.js';
 
@@ -49,7 +50,7 @@ function parsed<T>({ host }: Scope, text: string, at: Place, parse: (text: strin
   return attempt(() => parse(text)) ?? host.refuse(at(), 'this template is not supported');
 }
 
-export const render = (scope: Scope, text: string, at: Place): Piece[] =>
+export const render = (scope: Scope, text: string, at: Place): Replacement[] =>
   renderTemplate(dialectOf(scope, at), text, parsed(scope, text, at, parseTemplate));
 
 export const renderText = (scope: Scope, text: string, at: Place): string =>

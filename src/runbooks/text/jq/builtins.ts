@@ -51,7 +51,7 @@ function contains(whole: unknown, part: unknown): boolean {
   return typeof part === 'string' ? string(whole).includes(known(part)) : isRecord(part) ? giveUp() : order(whole, part) === 0;
 }
 
-const identity: Query = (input) => [input];
+export const identity: Query = (input) => [input];
 const plain =
   (apply: (input: unknown) => unknown): Builtin =>
   (input, args) => [args.length === 0 ? apply(input) : giveUp()];

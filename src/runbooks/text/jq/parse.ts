@@ -2,7 +2,7 @@
 import { lookUp } from '../../../model/values.js';
 import { giveUp, known, Tokens, unescape } from '../evaluation.js';
 import { asText, itemsOf } from '../fields.js';
-import { BUILTINS, isTrue, operate, type Query, string } from './builtins.js';
+import { BUILTINS, identity, isTrue, operate, type Query, string } from './builtins.js';
 
 /** A string may contain expressions, and these may contain strings. */
 const INTERPOLATED = String.raw`\\\((?:[^()]|\([^()]*\))*\)`;
@@ -11,7 +11,6 @@ const TOKEN = new RegExp(String.raw`"(?:${INTERPOLATED}|\\[^(]|[^"\\])*"|#.*|[.$
 const OPERATORS = [['|'], [','], ['//'], ['or'], ['and'], ['==', '!=', '<', '<=', '>', '>='], ['+', '-'], ['*', '/', '%']];
 const WITHOUT_COMMA = 2;
 
-const identity: Query = (input) => [input];
 const constant =
   (value: unknown): Query =>
   () => [value];
