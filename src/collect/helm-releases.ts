@@ -2,7 +2,7 @@
  * The API versions, kinds and names in the stored manifests of Helm releases. Nothing else of a release is kept: it also holds its values
  * and rendered Secrets. The format is that of helm/helm `pkg/storage/driver/secrets.go`.
  */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { type Json, recordOf, recordsOf, stringOf, textAt } from '../model/values.js';
 import type { HelmRelease } from '../read/kubectl/helm-releases.js';
 import { parseYaml } from '../source/yaml/parse.js';

@@ -1,5 +1,4 @@
-import { unreadNames } from '../model/resource-fields.js';
-import { type FieldDeclarations, isSecretKind, qualifiedKind, type ResourceRequest } from '../model/resource.js';
+import { type FieldDeclarations, isSecretKind, qualifiedKind, type ResourceRequest, unreadNames } from '../model/resource.js';
 import { pathKeys } from '../model/values.js';
 import { withoutSecrets } from '../source/secrets/find.js';
 import { isSecretKey } from '../source/secrets/names.js';

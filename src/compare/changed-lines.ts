@@ -1,5 +1,5 @@
 import type { Finding } from '../model/finding.js';
-import { longestIncreasing } from '../model/sequences.js';
+import { longestIncreasing } from '../model/collections.js';
 import type { Locate, Location } from '../source/source.js';
 
 /** The numbers of the added or changed lines of a file. Undefined if the file is not part of the change. */

@@ -1,5 +1,5 @@
 /** The first screen of a long comment: what restarts or is deleted, and where. */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { firstOf } from '../model/list.js';
 import { MERGE_ACTIONS, type MergeAction, type MergeEffect } from '../model/merge.js';
 import { plural } from '../report/text/phrases.js';

@@ -1,7 +1,7 @@
 import type { Finding } from '../model/finding.js';
 import type { Report } from '../model/report.js';
 import type { Suppressed } from '../model/suppression.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 
 /** The result of one `--shard` run. */
 export interface ShardResult {

@@ -1,5 +1,5 @@
 /** The effect of a merge for the reader: a line of counts for each cluster, and a row for each object. */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { firstOf } from '../model/list.js';
 import { MERGE_ACTIONS, type MergeAction, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../model/merge.js';
 import { plural } from '../report/text/phrases.js';

@@ -4,7 +4,7 @@ import type { Timeline } from '../model/timeline.js';
 import { identityText } from '../model/wording.js';
 import { identityIn, wordsOf } from '../report/fingerprint.js';
 import { similarityKey } from '../report/findings/similarity.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 
 /** A finding of one side, whether it is suppressed there or not. */
 export interface Found {

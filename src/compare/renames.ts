@@ -1,4 +1,4 @@
-import { append, uniqueBy } from '../model/group-by.js';
+import { append, uniqueBy } from '../model/collections.js';
 import type { Inventory } from '../model/inventory.js';
 import { actionsOf, type Plan } from '../model/plan.js';
 import { stepSignature } from '../report/findings/similarity.js';

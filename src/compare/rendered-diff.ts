@@ -1,5 +1,5 @@
 /** The rendered diff of all clusters, and beside it what was not judged. */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import type { MergeEffect, ObjectDiff } from '../model/merge.js';
 import { escape } from '../report/text/escape.js';
 import { fenced, inline } from '../report/text/markdown.js';

@@ -1,8 +1,8 @@
 import { approximateDuration } from '../model/duration.js';
 import type { AcceptedImpactDocument } from '../generated/documents.js';
 import type { Finding } from '../model/finding.js';
+import { sumOf } from '../model/collections.js';
 import { longestOutage } from '../model/impacts/intervals.js';
-import { sumOf } from '../model/sum.js';
 import type { Impact, Timeline } from '../model/timeline.js';
 
 /** A finding's impacts, restricted to its own kind if it has any of that kind. */

@@ -1,6 +1,6 @@
 /** How a user can accept the harms that count. */
 import { counts, type Harm } from '../model/decision.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { shellWord } from '../model/shell-words.js';
 import { type Allowance, combineAllowances, formatAllowance } from '../model/toleration.js';
 

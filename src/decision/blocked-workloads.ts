@@ -1,6 +1,6 @@
 /** A drain that several budgets block has one harm. A change can remove each part of it on its own. */
 import { counts, type Harm } from '../model/decision.js';
-import { uniqueBy } from '../model/group-by.js';
+import { uniqueBy } from '../model/collections.js';
 import type { Timeline } from '../model/timeline.js';
 
 /** The harms of a timeline with its pods, with one harm for each workload whose eviction is refused. */

@@ -3,7 +3,7 @@ import { compareText } from '../model/compare-text.js';
 import { countSteps } from '../model/coverage.js';
 import { type Acceptance, counts, type Decision, type Harm, rankOf, worstResult } from '../model/decision.js';
 import type { Finding } from '../model/finding.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { GUESS_RULE } from '../model/reading.js';
 import type { Report } from '../model/report.js';
 import type { Suppression } from '../model/suppression.js';

@@ -2,7 +2,7 @@
 import type { Doubt, Harm, Result } from '../model/decision.js';
 import { approximateDuration } from '../model/duration.js';
 import type { Finding, Severity } from '../model/finding.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy, sumOf } from '../model/collections.js';
 import { feltRank } from '../model/impacts/audience.js';
 import { mostCertain } from '../model/impacts/certainty.js';
 import { headlineLength, longestOutage } from '../model/impacts/intervals.js';
@@ -10,7 +10,6 @@ import { KINDS, kindHas } from '../model/impacts/kinds.js';
 import { isBrief, isRisk } from '../model/impacts/severity.js';
 import { memoize } from '../model/memoize.js';
 import { namesOfPart } from '../model/node-set.js';
-import { sumOf } from '../model/sum.js';
 import type { Impact, Timeline } from '../model/timeline.js';
 import type { Allowance } from '../model/toleration.js';
 

@@ -1,7 +1,7 @@
 /** Whose harm it is: the workloads and Services that tolerations name. */
 import { backendsOf, workloadsNamed } from '../kubernetes/dependencies/selected-pods.js';
 import type { Harm } from '../model/decision.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { type Inventory, isDns, type Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { qualifiedName } from '../model/resource.js';

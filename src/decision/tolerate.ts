@@ -5,7 +5,7 @@ import { matchesSelectorString } from '../kubernetes/selector.js';
 import { placeBelow } from '../model/cluster-object.js';
 import type { Acceptance, Harm } from '../model/decision.js';
 import type { Finding } from '../model/finding.js';
-import { uniqueBy } from '../model/group-by.js';
+import { uniqueBy } from '../model/collections.js';
 import type { Inventory, Workload } from '../model/inventory.js';
 import { firstOf } from '../model/list.js';
 import { matchesWildcard } from '../model/pattern.js';

@@ -1,6 +1,6 @@
 /** The one meaning of "verified": with a change applied to the input, its harm is gone and no other harm is new. */
 import { counts, type Harm, rankOf } from '../model/decision.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { topicOf } from './decide.js';
 
 /** A harm that lasts longer than this is worse, and not merely shifted in time. The project's own margin. */

@@ -1,5 +1,5 @@
 /** What pods have shown about the nodes that were rebooted, replaced or added. A Ready node may still be unable to start any. */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { recordsOf, stringOf, valuesAt } from '../model/values.js';
 import { timeOf } from '../read/kubectl/pod-start.js';
 import type { PodState } from './pod-state.js';

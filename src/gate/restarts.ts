@@ -1,6 +1,6 @@
 /** The restarts that two states of a cluster reveal. */
 import { healthReports } from '../kubernetes/addons/health.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import type { Place } from '../model/place.js';
 import { qualifiedName } from '../model/resource.js';
 import type { NodeState } from './node-state.js';

@@ -7,7 +7,7 @@ import { qualifiedKind } from '../model/resource.js';
 import { isGraphSource } from '../read/kubectl/snapshot-sources.js';
 import { type Comparison, type Difference } from './recovery/difference.js';
 import { unseenOfNodes } from './recovery/returned-node/descriptions.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { firstOf } from '../model/list.js';
 import { recordOf, stringOf } from '../model/values.js';
 import type { ClusterState } from './state.js';

@@ -1,8 +1,8 @@
 /** A snapshot as the gate compares it. The inventory is of no use here, because it leaves out most of the status. */
 import { GATE_RESOURCES } from '../collect/health.js';
 import { collectedResources } from '../collect/resources.js';
-import { cached } from '../model/cached.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
+import { cached } from '../model/memoize.js';
 import type { Place } from '../model/place.js';
 import { qualifiedKind, qualifiedName } from '../model/resource.js';
 import { type Json, listAt, recordAt, recordOf, stringOf, textAt } from '../model/values.js';

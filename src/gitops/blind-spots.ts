@@ -1,5 +1,5 @@
 /** Tells for an object that only one side shows whether the other side may have it too, in a part that was not rendered. */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import type { DeployedObject, Deployer } from './delivery.js';
 import type { Deployments, OwnedGap } from './deploy.js';
 

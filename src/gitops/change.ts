@@ -1,9 +1,8 @@
-import type { GitOpsSettings, Repository } from './repository.js';
+import { type GitOpsSettings, type Repository, SHARED } from './repository.js';
 import { isDocument } from '../source/file-names.js';
 import { type ClusterChange, clusterChanges } from './clusters.js';
 import type { Deployments } from './deploy.js';
 import { renderReached, type Simulated } from './reach.js';
-import { SHARED } from './target-names.js';
 import { isSnapshotOf, renderRepository } from './targets.js';
 import type { Tools } from './render/tools.js';
 import { mayAffectCluster } from './unjudged.js';

@@ -1,7 +1,6 @@
 import type { Rule } from '../judge/rule/rule.js';
-import { cached } from '../model/cached.js';
 import type { Finding } from '../model/finding.js';
-import { lazy } from '../model/memoize.js';
+import { cached, lazy } from '../model/memoize.js';
 import { identityText } from '../model/wording.js';
 import { type Applied, applyManifests, factsOf } from './desired/apply.js';
 import type { DesiredObject } from '../read/desired-object.js';

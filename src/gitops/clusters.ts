@@ -1,15 +1,14 @@
 import { posix } from 'node:path';
 import { type DesiredObject, isWorkload, keyOf, kindOf, nameOf, namespaceOf, withDefaultNamespace } from '../read/desired-object.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { numberAt, textAt } from '../model/values.js';
 import { workloadKey } from './desired/workloads.js';
-import type { GitOpsSettings, Snapshot } from './repository.js';
+import { type GitOpsSettings, SHARED, type Snapshot, UNNAMED } from './repository.js';
 import { hiddenLookup } from './blind-spots.js';
 import { compareObjects } from './compare-objects.js';
 import type { DeployedObject, Deployer, Move, Removal } from './delivery.js';
 import { type Deployments, isDeployer, type OwnedGap } from './deploy.js';
 import { removalLookup } from './removal.js';
-import { SHARED, UNNAMED } from './target-names.js';
 import { environmentOf, isSnapshotOf, snapshotNames } from './targets.js';
 import type { Finding } from '../model/finding.js';
 import { sharedObjectFindings } from './shared-objects.js';

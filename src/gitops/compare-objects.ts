@@ -1,5 +1,5 @@
 /** Compares the objects of one cluster before and after a change. */
-import { isEqual } from '../model/equal.js';
+import { isEqual } from '../model/values.js';
 import type { ClusterChange } from './clusters.js';
 import type { DeployedObject, Move, Removal } from './delivery.js';
 import { isGoneAfterSync } from './hooks.js';

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
-import { cached } from '../model/cached.js';
+import { cached } from '../model/memoize.js';
+import { isEqual } from '../model/values.js';
 import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from '../read/desired-object.js';
-import { isEqual } from '../model/equal.js';
 import { isApplicationSet } from './render/application-set.js';
 import { isApplication } from './render/argo.js';
 import { BuildSources, SourceTexts } from './render/build-sources.js';
@@ -15,9 +15,9 @@ import { deliveryOf, policyOf } from './policies.js';
 import { isSameOn, type Lookup, ProviderIndex, type Staged } from './postponed.js';
 import { renderUnit } from './render/render-unit.js';
 import type { Tools } from './render/tools.js';
+import { targetOfDeployer } from './repository.js';
 import type { Tree } from './tree.js';
 import type { Unit } from './render/units.js';
-import { targetOfDeployer } from './target-names.js';
 import { follow, type Location, phaseOf, renderOrRecord, startAhead, type Task, unappliedGaps } from './task.js';
 
 export interface OwnedGap extends Gap {

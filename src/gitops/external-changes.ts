@@ -1,9 +1,8 @@
 /** Names the changes to Flux and Argo CD objects whose effect the repository does not show, such as another source revision. */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
 import { changedValues } from './desired/values.js';
-import { isEqual } from '../model/equal.js';
-import { omit, recordAt } from '../model/values.js';
+import { isEqual, omit, recordAt } from '../model/values.js';
 import { isApplication, sourcesOf } from './render/argo.js';
 import { fieldsOf } from './fields.js';
 

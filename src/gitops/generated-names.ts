@@ -1,5 +1,5 @@
 /** A generator of kustomize ends the name of a ConfigMap or Secret in a digest of its content, so an edit replaces the object. */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { memoize } from '../model/memoize.js';
 import type { ClusterChange } from './clusters.js';
 

@@ -2,7 +2,7 @@
 import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
 import { isRecord, type Json, recordOf, textAt, valueAt } from '../model/values.js';
 import type { BuildSources } from './render/build-sources.js';
-import { uniqueBy } from '../model/group-by.js';
+import { uniqueBy } from '../model/collections.js';
 
 export type Relation = (sources: BuildSources) => boolean;
 

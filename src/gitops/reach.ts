@@ -1,15 +1,14 @@
 /** Renders the postponed builds that a change reaches, and those whose objects may relate to a changed one. */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { lazy } from '../model/memoize.js';
 import { regex } from '../model/regex.js';
 import { fromPlatforms } from '../kubernetes/platforms/names.js';
 import { type DesiredObject, isKind, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
-import { isEqual } from '../model/equal.js';
-import { textAt } from '../model/values.js';
+import { isEqual, textAt } from '../model/values.js';
 import { BuildSources, SourceTexts } from './render/build-sources.js';
 import { type Deployments, isDeployer } from './deploy.js';
 import { type Relation, relationsOf } from './object-relations.js';
-import { SHARED } from './target-names.js';
+import { SHARED } from './repository.js';
 
 const versionGroups = lazy(() =>
   fromPlatforms(({ controller, configurationKinds }) => controller?.group ?? configurationKinds?.[0]?.group),

@@ -1,5 +1,5 @@
 import type { Finding } from '../model/finding.js';
-import { uniqueBy } from '../model/group-by.js';
+import { uniqueBy } from '../model/collections.js';
 import { identified } from '../model/wording.js';
 import { problem } from '../read/explain/problem.js';
 import { isDocument } from '../source/file-names.js';

@@ -1,6 +1,8 @@
 import type { Inventory } from '../model/inventory.js';
-import type { Fragment } from '../read/fragment.js';
+import { textAt } from '../model/values.js';
 import type { DesiredObject } from '../read/desired-object.js';
+import type { Fragment } from '../read/fragment.js';
+import { destinationOf } from './render/argo.js';
 import type { Tree } from './tree.js';
 
 /** Which manifests belong to which cluster. Paths are relative to the working directory. */
@@ -28,3 +30,21 @@ export interface Repository {
   /** Plans, snapshots, rules and configuration. */
   readonly ownFiles: ReadonlySet<string>;
 }
+
+/** The target of manifests that belong to every cluster. */
+export const SHARED = '';
+/** The target of a Flux or Argo CD installation whose path does not name a cluster. */
+export const UNNAMED = 'default';
+
+/** The target that a deployer in `host` deploys to. */
+export function targetOfDeployer(object: DesiredObject, host: string): string {
+  const { selector, isListed } = object.registered ?? {};
+  const installation = host === UNNAMED || host === SHARED ? '' : ` of ${host}`;
+  if (selector) return `every cluster${installation} with ${selector}`;
+  // Several installations may list a cluster, although only one of them has it.
+  if (isListed && destinationOf(object) !== undefined) return destinationOf(object) + installation;
+  return destinationOf(object) ?? textAt(object.value, 'spec.kubeConfig.secretRef.name')?.replace(/-kubeconfig$/, '') ?? host;
+}
+
+/** The name that a snapshot of a target's cluster would have. */
+export const clusterOfTarget = (target: string): string => target.replace(/^(\S+) of .*/, '$1');

@@ -1,7 +1,7 @@
 /** Kustomizations that declare the same workload or deployer are alternatives, and stand for separate clusters. */
 import { posix } from 'node:path';
-import { cached } from '../model/cached.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
+import { cached } from '../model/memoize.js';
 import { isRecord, textAt, textsAt } from '../model/values.js';
 import type { Unit } from './render/units.js';
 import { joinPath, type Tree } from './tree.js';

@@ -1,7 +1,6 @@
 /** Objects that several Kustomizations, Applications or releases deploy to one cluster. */
-import { isEqual } from '../model/equal.js';
 import type { Finding } from '../model/finding.js';
-import { groupBy, uniqueBy } from '../model/group-by.js';
+import { groupBy, uniqueBy } from '../model/collections.js';
 import { firstOf } from '../model/list.js';
 import { identified } from '../model/wording.js';
 import { problem } from '../read/explain/problem.js';
@@ -11,7 +10,7 @@ import { keyOf } from '../read/desired-object.js';
 import { isSyncHook } from './hooks.js';
 import { LISTED } from './merge/outcome.js';
 import { shortName } from './merge/sides.js';
-import { valueAt } from '../model/values.js';
+import { isEqual, valueAt } from '../model/values.js';
 
 /** The name of an object that was derived from chart values is a guess, and one with a variable is not known. */
 const isApplied = (object: DeployedObject): boolean =>

@@ -1,7 +1,7 @@
 /** Decides which paths belong to which cluster. */
 import { posix } from 'node:path';
 import { matchesPath } from '../source/paths.js';
-import type { GitOpsSettings, Repository, Snapshot } from './repository.js';
+import { clusterOfTarget, type GitOpsSettings, type Repository, SHARED, type Snapshot, UNNAMED } from './repository.js';
 import { startOf } from './render/context.js';
 import { Deployments, type OwnedGap } from './deploy.js';
 import type { Tools } from './render/tools.js';
@@ -9,7 +9,6 @@ import { isBelow, type Tree } from './tree.js';
 import { allUnits, deploysOwnFolder, type Unit, unitsOf, valuesUnitsOf } from './render/units.js';
 import { bootstrapUnits, deployedUnits } from './unused-units.js';
 import { nameRivals } from './rival-overlays.js';
-import { clusterOfTarget, SHARED, UNNAMED } from './target-names.js';
 import { doubtfulEntries } from './render/entry-points.js';
 import { needsEnvironment, selectEnvironments, valuesName, variantsOf } from './values-files.js';
 

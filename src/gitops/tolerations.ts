@@ -1,7 +1,7 @@
 /** The tolerations that the annotations of changed manifests state. */
 import { grownTolerations } from '../compare/toleration-growth.js';
 import type { Finding } from '../model/finding.js';
-import { uniqueBy } from '../model/group-by.js';
+import { uniqueBy } from '../model/collections.js';
 import { TOLERATE_ANNOTATION, type Toleration } from '../model/toleration.js';
 import { toleranceOf } from '../read/kubectl/owner-annotations.js';
 import type { ClusterChange } from './clusters.js';

@@ -2,10 +2,10 @@
 import { posix } from 'node:path';
 import { NOT_JUDGED, UNDEPLOYED } from '../compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
+import { isEqual } from '../model/values.js';
 import { type DesiredObject } from '../read/desired-object.js';
 import { refusalOf } from './validation/admission.js';
-import { groupBy, uniqueBy } from '../model/group-by.js';
-import { isEqual } from '../model/equal.js';
+import { groupBy, uniqueBy } from '../model/collections.js';
 import { hasUnresolvedVariables } from './desired/variables.js';
 import { matchesPath } from '../source/paths.js';
 import { whyUnjudged } from './merge/merge.js';

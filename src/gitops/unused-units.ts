@@ -1,6 +1,6 @@
 /** Tells what is deployed by itself from what is merely left over, such as a base that no overlay uses. */
 import { posix } from 'node:path';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { memoize } from '../model/memoize.js';
 import { isRecord, textsAt } from '../model/values.js';
 import { entryPoints, hasDeployers } from './render/entry-points.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import type { Conjunct, FieldPath } from './cel/condition.js';
 import type { Budget } from './cel/evaluate.js';
 import type { Bound, Relation } from './relation.js';

@@ -1,8 +1,7 @@
 /** Finds add-ons in a cluster. Mirrors and vendors rename images, so labels, Helm releases and CRDs count too. */
-import { cached } from '../model/cached.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import type { Inventory, Workload } from '../model/inventory.js';
-import { memoize } from '../model/memoize.js';
+import { cached, memoize } from '../model/memoize.js';
 import type { Located } from '../model/place.js';
 import { builderOf, isExcludedFrom, isImageOf } from './addon-images.js';
 import { type Support, supportOf } from './addon-support.js';

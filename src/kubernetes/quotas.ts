@@ -1,7 +1,7 @@
 /** Whether the ResourceQuotas of a namespace admit one more pod (https://kubernetes.io/docs/concepts/policy/resource-quotas/). */
+import { sumOf } from '../model/collections.js';
 import type { Inventory, Workload } from '../model/inventory.js';
 import { type Resource, type ResourceRequest, resourcesOf } from '../model/resource.js';
-import { sumOf } from '../model/sum.js';
 import { recordAt } from '../model/values.js';
 import { workloadId } from './dependencies/entity.js';
 import { amountOf, amountsOf } from './quantity.js';

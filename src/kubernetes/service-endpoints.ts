@@ -1,5 +1,4 @@
-import { findByLabels } from './label-index.js';
-import { hasLabels } from './selector.js';
+import { findByLabels, hasLabels } from './selector.js';
 import type { Pod, Service, Workload } from '../model/inventory.js';
 
 /** A Service's listed endpoints, or else the pods that its selector matches; undefined if the input has neither. */

@@ -1,7 +1,6 @@
 import type { Inventory } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import { compareMinors, parseVersion, type Version } from './versions.js';
-import { supportedKubeletSkew } from './version-skew.js';
+import { compareMinors, parseVersion, supportedKubeletSkew, type Version } from './versions.js';
 
 /**
  * The oldest versions that components of unknown version can have under https://kubernetes.io/releases/version-skew-policy/. Kubelets are

@@ -109,3 +109,6 @@ export function isSince(version: string | undefined, since: string | undefined):
   const [actual, required] = [parseVersion(version ?? ''), parseVersion(since ?? '')];
   return actual !== undefined && required !== undefined && compareVersions(actual, required) >= 0;
 }
+
+/** How many minor versions a kubelet may be behind the API server: https://kubernetes.io/releases/version-skew-policy/#kubelet */
+export const supportedKubeletSkew = ({ major, minor }: Version): number => (major === 1 && minor < 25 ? 2 : 3);

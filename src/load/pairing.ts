@@ -1,8 +1,8 @@
 /** Joins the facts of files into inventories, and pairs each plan with the inventories that it is checked against. */
-import { cached } from '../model/cached.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import { firstOf } from '../model/list.js';
+import { cached } from '../model/memoize.js';
 import type { Place } from '../model/place.js';
 import type { Pair, Plan } from '../model/plan.js';
 import { identified, type Wording } from '../model/wording.js';

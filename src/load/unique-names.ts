@@ -1,6 +1,6 @@
 import type { Inventory } from '../model/inventory.js';
 import type { Pair, Plan } from '../model/plan.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { folderOf } from '../source/paths.js';
 
 /**

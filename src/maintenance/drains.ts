@@ -6,7 +6,7 @@ import { workloadOfPod } from '../decision/pod-harms.js';
 import { isCordoned } from '../kubernetes/scheduler/filters/node-unschedulable.js';
 import { compareNames } from '../model/compare-text.js';
 import { type Harm, rankOf } from '../model/decision.js';
-import { uniqueBy } from '../model/group-by.js';
+import { uniqueBy } from '../model/collections.js';
 import { findNode, type Inventory } from '../model/inventory.js';
 import type { EndedJob, NodeResult } from '../model/maintenance.js';
 import { memoize } from '../model/memoize.js';

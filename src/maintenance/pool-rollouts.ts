@@ -1,6 +1,6 @@
 /** The pools whose nodes a provider or a provisioner replaces, and the settings that each pool accepts. */
 import { provisioners } from '../kubernetes/addons/installations.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { findNode, type Inventory, labelOf, namesOfNode, type Node } from '../model/inventory.js';
 import { describedPoolOf, managedPools, poolTraits } from '../kubernetes/platforms/rollouts.js';
 import { readFlags } from '../read/pools/settings.js';

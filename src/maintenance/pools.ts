@@ -1,5 +1,5 @@
 /** The largest batches in which a provider can safely replace the nodes of a managed pool. */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import type { PoolBatch, PoolSettings } from '../model/maintenance.js';
 import { everyStep, type Plan } from '../model/plan.js';
 import type { Assessor } from './assessor.js';

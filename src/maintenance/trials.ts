@@ -2,10 +2,9 @@
 import { decide } from '../decision/decide.js';
 import { withMargin } from '../decision/verify.js';
 import { workloadsNamed } from '../kubernetes/dependencies/selected-pods.js';
-import { cached } from '../model/cached.js';
 import { type Decision, type Harm, isTolerated } from '../model/decision.js';
 import type { Inventory } from '../model/inventory.js';
-import { lazy } from '../model/memoize.js';
+import { cached, lazy } from '../model/memoize.js';
 import type { Plan } from '../model/plan.js';
 import { likelyTimeline } from '../simulate/likely-timeline.js';
 import { mapSteps } from '../simulate/mitigations/recovery.js';

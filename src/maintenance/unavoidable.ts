@@ -1,9 +1,9 @@
 /** Separates the disruptions that a single drain causes from those that the work on the node, or earlier drains, add. */
 import { topicOf } from '../decision/decide.js';
 import { subjectOf } from '../decision/subjects.js';
-import { cached } from '../model/cached.js';
 import { counts, type Harm } from '../model/decision.js';
 import type { SerialHarms } from '../model/maintenance.js';
+import { cached } from '../model/memoize.js';
 import type { Assessor } from './assessor.js';
 import { summarizeQuickDrain } from './drains.js';
 import { createNewHarmTest } from './trials.js';

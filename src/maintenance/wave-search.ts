@@ -1,6 +1,6 @@
 /** Groups nodes into the fewest waves that respect disruption budgets, quorums and replica counts, and verifies them by simulation. */
 import { compareNames } from '../model/compare-text.js';
-import { sumOf } from '../model/sum.js';
+import { sumOf } from '../model/collections.js';
 import { createUsage, type Members, type Usage } from '../simulate/plan/disruption-limits.js';
 import type { WavesTrial } from './trials.js';
 import type { WaveLayout } from './wave-steps.js';

@@ -120,3 +120,6 @@ export const placesOf = ({ alike, evidence }: Finding): readonly Place[] => alik
 
 /** The rule that accepts the row of `upgradable` about a new node image. */
 export const NODE_IMAGE = 'input/node-image';
+
+/** The most severe first. */
+export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info'];

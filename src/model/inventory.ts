@@ -1,5 +1,5 @@
 import type { VersionTable } from '../generated/versions.js';
-import { sumOf } from './sum.js';
+import { sumOf } from './collections.js';
 import { podReferences, workloadReferences } from './workload-ref.js';
 import type { ClusterObject } from './cluster-object.js';
 import { memoize } from './memoize.js';

@@ -1,5 +1,3 @@
-import { cached } from './cached.js';
-
 /** Caches a function's result by the identity of its argument, for as long as that object lives. */
 export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) => V {
   const known = new WeakMap<K, { readonly value: V }>();
@@ -45,3 +43,12 @@ const setOf = memoize((items: readonly unknown[]): ReadonlySet<unknown> => new S
 
 /** `items.includes(item)` in constant time, for a list that does not change and is searched often. */
 export const contains = <Item>(items: readonly Item[], item: Item): boolean => setOf(items).has(item);
+
+/** The entry of a map, computed on first use. */
+export function cached<K, V>(map: Map<K, V>, key: K, compute: () => V): V {
+  const known = map.get(key);
+  if (known !== undefined || map.has(key)) return known!;
+  const value = compute();
+  map.set(key, value);
+  return value;
+}

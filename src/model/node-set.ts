@@ -1,5 +1,5 @@
+import { mergeRanges } from './collections.js';
 import { findNode, type Inventory, type Node } from './inventory.js';
-import { mergeRanges } from './sequences.js';
 
 /** A single node, or the members `first` to `last` of a node group. `entry` is its name in the inventory. */
 export interface NodePart {

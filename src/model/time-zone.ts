@@ -1,5 +1,5 @@
 /** IANA time zones, from the platform's own database. */
-import { cached } from './cached.js';
+import { cached } from './memoize.js';
 import { unlessThrows } from './values.js';
 
 const DAY = 86_400_000;

@@ -1,14 +1,12 @@
 /** Writes the changes into the plain manifests of a repository, keeping their comments and layout. */
-import { isEqual } from '../model/equal.js';
 import type { ObjectName, Patch, WorkloadChange } from '../model/patches.js';
 import { list } from '../model/list.js';
 import { token } from '../model/place.js';
-import { fieldOf, isRecord, type Json, numberAt, recordOf, recordsOf, textAt, valueAt, valuesAt } from '../model/values.js';
+import { fieldOf, isEqual, isRecord, type Json, numberAt, recordOf, recordsOf, textAt, valueAt, valuesAt } from '../model/values.js';
 import type { Parsed } from '../read/fragment.js';
 import { parseInput } from '../read/parse.js';
 import type { Change } from '../repair/change.js';
-import { applyEdits, combineEdits, editFailure, type Outcome } from '../repair/edit.js';
-import { eolOf } from '../repair/lines.js';
+import { applyEdits, combineEdits, editFailure, eolOf, type Outcome } from '../repair/edit.js';
 import { appendToBlockList, type Editable, removeKey, setValue } from '../repair/mapping.js';
 import { yamlLines } from '../source/yaml/write.js';
 import { idOf, type InputObject, MERGE_KEYS, type Objects, objectsInFile, patched } from './objects.js';

@@ -1,5 +1,5 @@
 /** The Kubernetes objects of the input files, and the same files with other objects. */
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { memoize } from '../model/memoize.js';
 import type { ObjectName } from '../model/patches.js';
 import { type Place, tokens } from '../model/place.js';

@@ -5,7 +5,7 @@ import { exhaustedQuota } from '../kubernetes/quotas.js';
 import { rolloutPace } from '../kubernetes/rolling-update.js';
 import { matchesRequirement, requirementsOf } from '../kubernetes/selector.js';
 import { servingOf } from '../kubernetes/serving.js';
-import { uniqueBy } from '../model/group-by.js';
+import { uniqueBy } from '../model/collections.js';
 import { type Inventory, type Workload, workloadPath } from '../model/inventory.js';
 import type { WorkloadChange } from '../model/patches.js';
 import { textAt, valuesAt } from '../model/values.js';

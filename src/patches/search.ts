@@ -2,11 +2,11 @@
 import { topicOf } from '../decision/decide.js';
 import { subjectOf } from '../decision/subjects.js';
 import { compareHarms } from '../decision/verify.js';
-import { cached } from '../model/cached.js';
 import { counts, type Harm } from '../model/decision.js';
-import { groupBy, uniqueBy } from '../model/group-by.js';
+import { groupBy, uniqueBy } from '../model/collections.js';
 import type { Workload } from '../model/inventory.js';
 import { list } from '../model/list.js';
+import { cached } from '../model/memoize.js';
 import type { DrainHarm, Patches, RemainingHarm } from '../model/patches.js';
 import { qualifiedName } from '../model/resource.js';
 import { idOf } from './objects.js';

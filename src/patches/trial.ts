@@ -1,8 +1,8 @@
 /** Applies changes to the objects of the input, reads those again, and compares the harms of each drain. */
 import { compareHarms } from '../decision/verify.js';
 import { counts, type Harm } from '../model/decision.js';
-import { isEqual } from '../model/equal.js';
 import type { Inventory } from '../model/inventory.js';
+import { isEqual } from '../model/values.js';
 import type { ObjectEdit, Objects } from './objects.js';
 import type { Option } from './options.js';
 import { ARRANGEMENTS, place } from './placement.js';

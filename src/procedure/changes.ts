@@ -1,4 +1,4 @@
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import type { Inventory } from '../model/inventory.js';
 import { list } from '../model/list.js';
 import { actionsOf, type ActionStep, type Pair, type Plan, type Step } from '../model/plan.js';

@@ -1,7 +1,7 @@
 /** What a careful operator does around the steps of a plan: waits for evicted pods, asks the gate, and keeps track of what is done. */
 import { hasTrait } from '../model/actions.js';
+import { splitBefore } from '../model/collections.js';
 import type { Action } from '../model/plan.js';
-import { splitBefore } from '../model/sequences.js';
 import { shellWord } from '../model/shell-words.js';
 import { type Command, NODE, timeoutOf } from '../kubernetes/platforms/command.js';
 import { oneLine } from './shell.js';

@@ -1,7 +1,7 @@
 import type { Difference } from '../compare/difference.js';
 import type { Shown } from '../compare/print.js';
 import type { RuleProblem } from '../judge/rule/rule.js';
-import { uniqueBy } from '../model/group-by.js';
+import { uniqueBy } from '../model/collections.js';
 import type { Inventory } from '../model/inventory.js';
 import type { Plan } from '../model/plan.js';
 import type { Report } from '../model/report.js';

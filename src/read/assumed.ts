@@ -1,4 +1,4 @@
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import type { InferredFact, LoadBalancer, Node } from '../model/inventory.js';
 import { list } from '../model/list.js';
 import { memoize } from '../model/memoize.js';

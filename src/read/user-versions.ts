@@ -1,9 +1,8 @@
 /** Gives each cluster the version tables of the user that apply to it. */
 import type { VersionTable } from '../generated/versions.js';
 import { type VersionTables, versionTablesOf } from '../kubernetes/versions/tables.js';
-import { cached } from '../model/cached.js';
 import type { Inventory } from '../model/inventory.js';
-import { memoize } from '../model/memoize.js';
+import { cached, memoize } from '../model/memoize.js';
 import type { Parsed } from './fragment.js';
 import { holdsVersionTables, validTablesIn } from './version-tables.js';
 

@@ -4,11 +4,10 @@ import { compareHarms } from '../decision/verify.js';
 import { weightOf } from '../model/advice/effect.js';
 import { counts, type Harm } from '../model/decision.js';
 import type { Finding } from '../model/finding.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy, sumOf } from '../model/collections.js';
 import { worstLength } from '../model/impacts/intervals.js';
 import { KINDS } from '../model/impacts/kinds.js';
 import { contains, memoize } from '../model/memoize.js';
-import { sumOf } from '../model/sum.js';
 import type { Counterfactual, Recheck, Residue, Timeline } from '../model/timeline.js';
 import { outageKey } from '../simulate/results/impact-totals.js';
 

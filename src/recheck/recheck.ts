@@ -1,5 +1,5 @@
 /** Verifies advice in the only way that counts: applies each advised mitigation to the input, and lints the result. */
-import { headlineIndices } from '../model/advice/outage.js';
+import { headlineIndices } from '../model/advice/effect.js';
 import { adviceFor } from '../model/advice/ranking.js';
 import { SEVERITY_RANK } from '../model/finding.js';
 import type { Pair } from '../model/plan.js';

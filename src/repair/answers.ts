@@ -3,7 +3,7 @@ import { answerValue } from '../model/answer.js';
 import type { Answer, RunbookReading } from '../model/reading.js';
 import { parseYaml } from '../source/yaml/parse.js';
 import type { Change } from './change.js';
-import { eolOf } from './lines.js';
+import { eolOf } from './edit.js';
 import { yamlFlow } from './write.js';
 
 export interface AnswerEntry {

@@ -1,7 +1,6 @@
 /** Edits the fields of one step. */
 import type { Json } from '../model/values.js';
-import { combineEdits, type Outcome } from './edit.js';
-import { eolOf, lineStart } from './lines.js';
+import { combineEdits, eolOf, lineStart, type Outcome } from './edit.js';
 import { appendToBlockList, type Editable, has, removeKey, renameKey, setValue } from './mapping.js';
 import { jsonFlow, yamlFlow } from './write.js';
 

@@ -1,7 +1,6 @@
 import { token } from '../model/place.js';
 import type { Source } from '../source/source.js';
-import { type Edit, type Outcome, editFailure } from './edit.js';
-import { eolOf, lineEnd, lineStart } from './lines.js';
+import { type Edit, editFailure, eolOf, lineEnd, lineStart, type Outcome } from './edit.js';
 import { jsonFlow, yamlFlow, yamlString } from './write.js';
 
 export interface Editable {

@@ -1,5 +1,5 @@
+import { longestIncreasing } from '../model/collections.js';
 import { actionsOf, everyStep, type Plan, type Step } from '../model/plan.js';
-import { longestIncreasing } from '../model/sequences.js';
 import type { Change } from './change.js';
 import { changedKeys, fieldEdits } from './field-edits.js';
 import { applyEdits, type EditFailure, type Outcome, combineEdits, editFailure } from './edit.js';

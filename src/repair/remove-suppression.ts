@@ -1,7 +1,6 @@
 import type { Place } from '../model/place.js';
 import type { Source } from '../source/source.js';
-import { applyEdits, type Edit, type EditFailure, editFailure } from './edit.js';
-import { eolOf, lineEnd, lineStart } from './lines.js';
+import { applyEdits, type Edit, type EditFailure, editFailure, eolOf, lineEnd, lineStart } from './edit.js';
 import { removeItem } from './sequence.js';
 
 /**

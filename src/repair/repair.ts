@@ -1,6 +1,6 @@
 import { applySet } from '../model/configure.js';
 import { type Difference, differences } from '../model/differences.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import type { Inventory } from '../model/inventory.js';
 import { everyStep, type Plan, type Step } from '../model/plan.js';
 import { didYouMean } from '../source/nearest.js';

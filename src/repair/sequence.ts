@@ -1,7 +1,6 @@
 import type { Json } from '../model/values.js';
 import type { Span } from '../source/source.js';
-import { applyEdits, type Edit, type Outcome, editFailure } from './edit.js';
-import { eolOf, lineEnd, lineStart } from './lines.js';
+import { applyEdits, type Edit, editFailure, eolOf, lineEnd, lineStart, type Outcome } from './edit.js';
 import type { Editable } from './mapping.js';
 import { jsonFlow, listItem, yamlFlow, yamlLines } from './write.js';
 

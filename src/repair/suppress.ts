@@ -1,8 +1,7 @@
 import { printSuppression } from '../model/suppression.js';
 import { definedFields } from '../model/values.js';
 import type { Source } from '../source/source.js';
-import { applyEdits, combineEdits, type Edit, type EditFailure, editFailure } from './edit.js';
-import { eolOf, lineEnd, lineStart } from './lines.js';
+import { applyEdits, combineEdits, type Edit, type EditFailure, editFailure, eolOf, lineEnd, lineStart } from './edit.js';
 import { insertItem } from './sequence.js';
 import { yamlLines } from './write.js';
 

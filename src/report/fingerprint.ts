@@ -1,7 +1,7 @@
 import { compareText } from '../model/compare-text.js';
 import type { Finding } from '../model/finding.js';
 import { fnv1a } from '../model/fnv1a.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { tokens } from '../model/place.js';
 import type { Report } from '../model/report.js';
 import { releasedStepId } from '../model/stand-ins.js';

@@ -1,8 +1,9 @@
+import { cached } from '../model/memoize.js';
+import type { Location } from '../source/source.js';
 import type { Colour } from './text/paint.js';
 import type { Finding } from '../model/finding.js';
 import type { Report } from '../model/report.js';
 import type { Place } from '../model/place.js';
-import type { Location } from '../source/source.js';
 
 /** How a reporter sees sources: it asks for a place's location, and for a line of text to show. */
 export interface Sources {
@@ -73,3 +74,15 @@ export type FullReporter = (report: Report, sources: Sources, look: DisplayOptio
 
 /** For text that does not go to a terminal. */
 export const PLAIN_DISPLAY: DisplayOptions = { colour: false, unicode: false, columns: 100 };
+
+/** Caches `locate`, which may read a large file and is called repeatedly for the same places. */
+export function cacheLocations(sources: Sources): Sources {
+  const known = new Map<string, Location>();
+  return {
+    ...sources,
+    locate: (place) => {
+      const key = `${place.file}\0${place.pointer}\0${place.key ?? false}`;
+      return cached(known, key, () => sources.locate(place));
+    },
+  };
+}

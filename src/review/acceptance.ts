@@ -1,5 +1,5 @@
 import { type Finding, isCountedSeparately, placesOf } from '../model/finding.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { type Place, token } from '../model/place.js';
 import { matches } from '../model/suppression.js';
 import type { Change } from '../repair/change.js';

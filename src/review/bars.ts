@@ -1,5 +1,5 @@
 import type { Timeline, TimelineStep } from '../model/timeline.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { kindHas } from '../model/impacts/kinds.js';
 import { memoize } from '../model/memoize.js';
 import { horizon } from '../report/chart/chart.js';

@@ -1,9 +1,8 @@
 import { impactRows } from '../report/simulation/active-impacts.js';
 import { assess } from '../report/simulation/assessment.js';
-import { NAMED_TARGETS } from '../report/simulation/impact-text.js';
+import { NAMED_TARGETS, OFFSETS } from '../report/simulation/impact-text.js';
 import { rowLines } from '../report/simulation/rows.js';
 import { NAMED_HOSTS, stateRows, stateTitle } from '../report/simulation/state.js';
-import { OFFSETS } from '../report/simulation/times.js';
 import type { Line } from '../report/text/paint.js';
 import type { Subject } from './subject.js';
 

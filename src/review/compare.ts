@@ -1,5 +1,5 @@
 import type { Finding } from '../model/finding.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import type { Timeline } from '../model/timeline.js';
 import { identityText } from '../model/wording.js';
 import type { Subject } from './subject.js';

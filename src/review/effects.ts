@@ -1,6 +1,5 @@
 /** How much a proposed change helps, for the list of changes. */
-import { describeEffect, describeTrade, type Effect, effectOn, SMALLER } from '../model/advice/effect.js';
-import { headlineIndices } from '../model/advice/outage.js';
+import { describeEffect, describeTrade, type Effect, effectOn, headlineIndices, SMALLER } from '../model/advice/effect.js';
 import { approximateDuration } from '../model/duration.js';
 import type { Finding } from '../model/finding.js';
 import { headlineLength, worstLength } from '../model/impacts/intervals.js';

@@ -1,6 +1,6 @@
 /** The guesses of the runbooks under review, and the answers that are not saved yet. */
 import { parseAnswer } from '../model/answer.js';
-import { uniqueBy } from '../model/group-by.js';
+import { uniqueBy } from '../model/collections.js';
 import { findNode } from '../model/inventory.js';
 import type { Answer, Guess, RunbookReading } from '../model/reading.js';
 import { type AnswerEntry, answersChange } from '../repair/answers.js';

@@ -1,6 +1,5 @@
-import { cached } from '../model/cached.js';
 import { type Finding, SEVERITY_RANK } from '../model/finding.js';
-import { memoize } from '../model/memoize.js';
+import { cached, memoize } from '../model/memoize.js';
 import type { Listing } from './state.js';
 import type { Subject } from './subject.js';
 

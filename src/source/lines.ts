@@ -1,4 +1,4 @@
-import { countLeading } from '../model/sequences.js';
+import { countLeading } from '../model/collections.js';
 import type { Span } from './source.js';
 
 const BOM = 0xfeff;

@@ -3,8 +3,7 @@ import { regex } from '../model/regex.js';
 import { fromSubjects } from '../model/registry.js';
 import { findLogs, type Log } from './dump-logs.js';
 import { type Opened, openText } from './open.js';
-import { type Replacement, rewrite } from './replacements.js';
-import type { Span, SyntaxProblem } from './source.js';
+import { type Replacement, rewrite, type Span, type SyntaxProblem } from './source.js';
 
 /** Terminal control sequences (colours, cursor movement) and window titles. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences consist of control characters

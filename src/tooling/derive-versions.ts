@@ -8,7 +8,7 @@ import { compareMinors, parseVersion } from '../kubernetes/versions.js';
 import { lockedGates, removedGates } from '../kubernetes/versions/gates.js';
 import { type Removal, removedApis } from '../kubernetes/versions/removals.js';
 import { BUILT_IN_TABLES } from '../kubernetes/versions/tables.js';
-import { groupBy } from '../model/group-by.js';
+import { groupBy } from '../model/collections.js';
 import { today } from '../project/system/today.js';
 import { GATE_LIST, upstreamApis, upstreamGates } from './upstream.js';
 

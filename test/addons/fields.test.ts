@@ -3,8 +3,7 @@ import { registered } from '../../src/model/registry.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { UPGRADE_PLAN_FIELDS } from '../../src/platforms/system-upgrade-controller/job-settings.js';
-import { namesIn } from '../../src/model/resource-fields.js';
-import { qualifiedKind } from '../../src/model/resource.js';
+import { namesIn, qualifiedKind } from '../../src/model/resource.js';
 import { ceph, longhorn, metalLbObject, pooled, postgres } from './clusters.js';
 import { collected, drain, inputWarnings, type Json, lint, NODES, object } from './helpers.js';
 

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { buildReport, judgePair } from '../../src/check.js';
 import { decide, harmsAfterPolicy, topicOf } from '../../src/decision/decide.js';
 import { compareHarms } from '../../src/decision/verify.js';
-import { headlineIndices } from '../../src/model/advice/outage.js';
+import { headlineIndices } from '../../src/model/advice/effect.js';
 import { counts } from '../../src/model/decision.js';
 import type { Finding } from '../../src/model/finding.js';
 import { actionsOf, type Pair } from '../../src/model/plan.js';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { parseSync } from 'oxc-parser';
-import { groupBy } from '../../src/model/group-by.js';
+import { groupBy } from '../../src/model/collections.js';
 import { parseInput } from '../../src/read/parse.js';
 import { read } from '../../src/load/read.js';
 import { readerFor } from '../../src/project/discovery/runbooks.js';

@@ -1,7 +1,7 @@
+import { healthCheckOf } from '../../src/simulate/connections/clients/traits.js';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clientFacts } from '../../src/kubernetes/client-go.js';
-import { healthCheckOf } from '../../src/simulate/connections/clients/health-check.js';
 
 test('rules and simulation agree that only an integer zero disables the HTTP/2 health check', () => {
   for (const [value, enabled] of Object.entries({ '0': false, '00': false, '5': true, '': true, ' 0': true, '0.0': true, '0s': true })) {

@@ -1,7 +1,7 @@
+import { emptyEvictionProblems } from '../../src/load/validate/consistency.js';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { scaledToZeroIn, NEVER } from '../../src/judge/facts/scaled-to-zero.js';
-import { emptyEvictionProblems } from '../../src/load/validate/empty-evictions.js';
 import { simulate } from '../../src/simulate/simulate.js';
 import { impactsOfKind, pairOf, web, WEB_SERVICE } from '../simulate/small.js';
 

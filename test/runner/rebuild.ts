@@ -34,13 +34,7 @@ export async function regenerateIfStale(): Promise<void> {
   const { metafile } = await build({ ...options, absWorkingDir: root, entryPoints: [GENERATOR] });
   const sources = Object.keys(metafile.inputs).map((input) => input.replace(/ with \{.*$/, ''));
   if (isStale(['src/generated/documents.ts', 'src/generated/validators.js'], [...MANIFESTS, ...sources])) runTool(GENERATOR);
-  const tables = [
-    TABLE_COMPILER,
-    'src/read/version-checks.ts',
-    'src/read/addon-table-problems.ts',
-    'src/generated/validators.js',
-    ...tree('versions'),
-  ];
+  const tables = [TABLE_COMPILER, 'src/read/version-checks.ts', 'src/generated/validators.js', ...tree('versions')];
   if (isStale(['src/generated/versions.ts'], tables)) runTool(TABLE_COMPILER);
 }
 

@@ -4,7 +4,7 @@ import { installationsOf } from '../../kubernetes/addons/installations.js';
 import { findResource } from '../../kubernetes/addons/members.js';
 import { EXCLUDE_LABEL } from '../../kubernetes/external-load-balancers.js';
 import { callsOf } from '../../model/effects.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { placeOf } from '../../model/place.js';

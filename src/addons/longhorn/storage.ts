@@ -1,5 +1,5 @@
 /** Reads the volumes, replicas, nodes and settings of Longhorn. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { qualifiedName, type Resource, type ResourceRequest } from '../../model/resource.js';

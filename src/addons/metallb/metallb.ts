@@ -6,7 +6,7 @@ import { EXCLUDE_LABEL } from '../../kubernetes/external-load-balancers.js';
 import { runsImage } from '../../kubernetes/pod-templates.js';
 import { HOSTNAME } from '../../kubernetes/scheduler/topology.js';
 import { labelValue, matchesRequirement } from '../../kubernetes/selector.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { findNode, type Inventory, type Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName, type ResourceRequest } from '../../model/resource.js';

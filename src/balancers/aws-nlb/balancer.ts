@@ -1,4 +1,4 @@
-import { findResult } from '../../model/group-by.js';
+import { findResult } from '../../model/collections.js';
 import { isRecord } from '../../model/values.js';
 import type { MonitorDocument } from '../../generated/documents.js';
 import type { LoadBalancer, Member } from '../../model/inventory.js';

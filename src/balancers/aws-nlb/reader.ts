@@ -1,4 +1,4 @@
-import { append, groupBy } from '../../model/group-by.js';
+import { append, groupBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { type ApiObject, objectsIn, textOf } from '../../read/balancers/api-fields.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';
 import type { Statement } from '../../source/conf/statement.js';
 import type { Adapter, Fragment } from '../../read/fragment.js';

@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import type { Given } from '../../read/fragment.js';
 import { anyOf, EFFECT, type Unsimulated } from '../../read/balancers/unsimulated.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { identified } from '../../model/wording.js';
 import type { Adapter, Fragment, Given } from '../../read/fragment.js';
 import { Notes, type NoteTemplate } from '../../read/notes.js';

@@ -1,7 +1,7 @@
 import { DEFINITIONS } from '../../collect/health.js';
 import { currentReleases, RELEASE_SECRETS, type Revision, revisionOf } from '../../collect/helm-releases.js';
 import { HELM_SOURCE, type HelmRelease } from '../../read/kubectl/helm-releases.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { maskedMessage } from '../../read/kubectl/allow-lists/messages.js';
 import { type Json, recordOf, stringOf } from '../../model/values.js';
 import { ListParser } from '../../collect/list-parser.js';

@@ -1,11 +1,11 @@
 import '../../registry/all.js';
+import { type DiffFormat, formatDiff } from '../../project/reporting/format-report.js';
 import { writeOutput, note, printRuleProblems } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { addToSummary, stepSummary, SUMMARY_ROOM } from '../step-summary.js';
 import { outputTargets } from '../flags/targets.js';
 import type { Values } from '../command.js';
 import { diffProject } from '../../project/diff.js';
-import { type DiffFormat, formatDiff } from '../../project/reporting/format-diff.js';
 import { optionsOf } from '../flags/options.js';
 
 /** Prints the differences between two versions. The exit status is 1 if a finding at or above the threshold is new or worse. */

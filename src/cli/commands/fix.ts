@@ -1,7 +1,6 @@
 import '../../registry/all.js';
 import { loadConfiguration, relativeToCwd } from '../../project/config/settings.js';
-import { configuredInventories } from '../../project/discovery/ad-hoc-inputs.js';
-import { hasAdHocPlans } from '../../project/discovery/ad-hoc-plans.js';
+import { configuredInventories, hasAdHocPlans } from '../../project/discovery/ad-hoc-plans.js';
 import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
 import { STDIN } from '../../project/discovery/files.js';
 import { discoverPlans } from '../../project/discovery/plans.js';

@@ -1,6 +1,6 @@
 import '../../registry/all.js';
 import type { Cost } from '../../judge/judge.js';
-import { sumOf } from '../../model/sum.js';
+import { sumOf } from '../../model/collections.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import type { Values } from '../command.js';
 import { inputPaths } from '../../project/discovery/discover.js';

@@ -1,5 +1,5 @@
 /** The faults that block, one entry for each cause. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import { singleQuoted } from '../../model/shell-words.js';
 import { acceptPatternOf } from '../accept.js';

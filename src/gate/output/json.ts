@@ -1,4 +1,4 @@
-import { countBy } from '../../model/group-by.js';
+import { countBy } from '../../model/collections.js';
 import { json, printJson } from '../../report/formats/json.js';
 import { decisionJson } from '../../report/maintenance/harms.js';
 import type { DisplayOptions } from '../../report/reporter.js';

@@ -1,7 +1,7 @@
 /** The verdict for a terminal or a log. What blocks comes first, and the conclusion last. */
 import { isTolerated } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
-import { countBy } from '../../model/group-by.js';
+import { countBy } from '../../model/collections.js';
 import { firstOf, list } from '../../model/list.js';
 import { samePlace } from '../../model/place.js';
 import { describeHarm, howToTolerate } from '../../report/maintenance/harms.js';

@@ -2,7 +2,7 @@
 import { DNS } from '../../kubernetes/dependencies/entity.js';
 import { graphOf } from '../../kubernetes/dependencies/graph.js';
 import type { Edge } from '../../model/edge.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { joinFragments } from '../../read/join/join.js';

@@ -1,7 +1,6 @@
 /** The nodes that the maintenance has touched, or may have. */
-import { isEqual } from '../../model/equal.js';
-import { groupBy } from '../../model/group-by.js';
-import { recordOf, stringOf } from '../../model/values.js';
+import { groupBy } from '../../model/collections.js';
+import { isEqual, recordOf, stringOf } from '../../model/values.js';
 import type { NodeState } from '../node-state.js';
 import { isEvictable, type PodState } from '../pod-state.js';
 import { meaningOf, NOT_UNDERSTOOD } from '../recovery/condition-meaning.js';

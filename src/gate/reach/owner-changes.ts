@@ -1,6 +1,5 @@
 /** Whether the owner of an object has changed it since the earlier state. */
-import { isEqual } from '../../model/equal.js';
-import { valueAt } from '../../model/values.js';
+import { isEqual, valueAt } from '../../model/values.js';
 import type { Comparison } from '../recovery/difference.js';
 import type { ListedObject } from '../state.js';
 import { lineageOf, objectNamed, objectsIn, podsIn } from './ownership.js';

@@ -1,5 +1,5 @@
 /** Objects by the ids that messages use, their owners, and the pods that they own. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { recordsOf, stringOf } from '../../model/values.js';
 import type { PodState } from '../pod-state.js';

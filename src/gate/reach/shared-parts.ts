@@ -1,10 +1,9 @@
 /** The parts of a cluster that everything relies on: the control plane, DNS, the network, storage and admission. */
 import { healthReports } from '../../kubernetes/addons/health.js';
-import { isEqual } from '../../model/equal.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import { qualifiedKind } from '../../model/resource.js';
-import { recordOf, stringOf, textAt, valuesAt } from '../../model/values.js';
+import { isEqual, recordOf, stringOf, textAt, valuesAt } from '../../model/values.js';
 import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
 import { timeOf } from '../../read/kubectl/pod-start.js';
 import type { Comparison } from '../recovery/difference.js';

@@ -4,7 +4,7 @@
  */
 import { conditionReports } from '../../kubernetes/addons/health.js';
 import { PHASE } from '../../model/condition.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import { type Json, recordsOf, stringOf } from '../../model/values.js';
 import { timeOf } from '../../read/kubectl/pod-start.js';

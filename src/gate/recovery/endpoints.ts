@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { ClusterState } from '../state.js';
 import { hasLabels, type LabelMap } from '../../kubernetes/selector.js';
 import { memoize } from '../../model/memoize.js';

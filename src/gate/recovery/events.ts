@@ -1,5 +1,5 @@
 /** Warning events: those of a kind that is new are faults, and the latest one of an object explains its other faults. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { numberAt, recordOf, stringOf, valueAt } from '../../model/values.js';

@@ -1,7 +1,7 @@
 /** Whether each node is there and usable. */
 import { isAutoscaler } from '../../kubernetes/addons/autoscaler.js';
 import { approximateDuration } from '../../model/duration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { recordsOf, stringOf, valuesAt } from '../../model/values.js';
 import { providerOf } from '../../kubernetes/platforms/detect.js';
 import type { NodeState } from '../node-state.js';

@@ -1,7 +1,6 @@
 /** The changes that no check has judged: objects that were created or deleted, and every other field. None of them blocks. */
 import { firstOf } from '../../model/list.js';
-import { isEqual } from '../../model/equal.js';
-import { isRecord, recordsOf } from '../../model/values.js';
+import { isEqual, isRecord, recordsOf } from '../../model/values.js';
 import type { ListedObject } from '../state.js';
 import { type Comparison, type Difference, differenceOf } from './difference.js';
 import { treatmentAt, WHOLE_KINDS } from './fields.js';

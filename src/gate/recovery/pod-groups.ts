@@ -1,6 +1,6 @@
 /** The pods of each owner, and which of those that are not ready are ordinary churn. */
 import { rolloutPace } from '../../kubernetes/rolling-update.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { numberAt, recordAt, recordOf, recordsOf, stringOf } from '../../model/values.js';

@@ -1,4 +1,4 @@
-import { isEqual } from '../../model/equal.js';
+import { isEqual } from '../../model/values.js';
 import type { PodState } from '../pod-state.js';
 import { unprovenFor } from '../proof.js';
 import { type Comparison, type Difference, differenceOf } from './difference.js';

@@ -1,6 +1,6 @@
 /** A rollout as lines: a whole screen, or what has changed since the last poll. */
 import { approximateDuration } from '../../model/duration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import { type Line, line } from '../../report/text/paint.js';
 import { plural } from '../../report/text/phrases.js';

@@ -1,7 +1,7 @@
 /** Treats the version bumps and Terraform plans of a change as maintenance plans. */
 import type { Rule } from '../../judge/rule/rule.js';
 import { parseVersion } from '../../kubernetes/versions.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Finding } from '../../model/finding.js';
 import type { Rollout } from '../../runbooks/version-declaration.js';
 import { mayDeclareCluster } from '../versions/sources.js';

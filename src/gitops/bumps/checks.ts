@@ -1,6 +1,5 @@
 /** Version checks for bumps that are not simulated (https://kubernetes.io/releases/version-skew-policy/). */
-import { supportedKubeletSkew } from '../../kubernetes/version-skew.js';
-import { parseVersion } from '../../kubernetes/versions.js';
+import { parseVersion, supportedKubeletSkew } from '../../kubernetes/versions.js';
 import type { Evidence, Finding, Severity } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';

@@ -1,15 +1,14 @@
 /** Pairs the declared versions of both sides, and finds the edited line and the snapshot of each one that changed. */
 import { touchedLines } from '../../compare/changed-lines.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';
 import { offsets } from '../../read/explain/problem.js';
 import { lineOf, locationOf, startsOf } from '../../source/location.js';
 import { matchesPath } from '../../source/paths.js';
 import { changedPlace } from '../blame.js';
 import type { RepositoryChange } from '../change.js';
-import type { Snapshot } from '../repository.js';
-import { UNNAMED } from '../target-names.js';
+import { type Snapshot, UNNAMED } from '../repository.js';
 import { environmentOf, isSnapshotOf, snapshotNames } from '../targets.js';
 import type { DeclaredSides, DeclaredVersion } from './declared.js';
 

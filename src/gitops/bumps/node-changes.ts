@@ -1,6 +1,6 @@
 /** What the Terraform plans that a change adds or edits do to nodes. Their version bumps are found apart from this. */
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { identified } from '../../model/wording.js';
 import { offsets, problem, syntaxFinding } from '../../read/explain/problem.js';
@@ -10,8 +10,7 @@ import { branchesOf, clusterOf, describeUnread, outcomeOf, problemsOf, type Reso
 import { isPlanJson, passive, readChanges, type ResourceChange } from '../../runbooks/terraform/plan.js';
 import { matchesPath } from '../../source/paths.js';
 import type { RepositoryChange } from '../change.js';
-import type { Snapshot } from '../repository.js';
-import { UNNAMED } from '../target-names.js';
+import { type Snapshot, UNNAMED } from '../repository.js';
 import type { Unjudged } from '../unjudged.js';
 import type { DeclaredVersion } from './declared.js';
 import { type Bump, snapshotOf } from './find.js';

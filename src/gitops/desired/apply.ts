@@ -1,6 +1,5 @@
-import { cached } from '../../model/cached.js';
 import type { Inventory } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { omit } from '../../model/values.js';
 import type { Fragment } from '../../read/fragment.js';
 import { joinFragments } from '../../read/join/join.js';

@@ -1,6 +1,5 @@
 /** The fields in which two versions of an object differ, without their values. */
-import { isEqual } from '../../model/equal.js';
-import { isRecord, textAt } from '../../model/values.js';
+import { isEqual, isRecord, textAt } from '../../model/values.js';
 
 /** Keys, and list items as `[name]` or `[index]`. */
 export type FieldPath = readonly string[];

@@ -2,8 +2,7 @@
 import { amountOf } from '../../kubernetes/quantity.js';
 import { parseBase64 } from '../../model/base64.js';
 import { type DesiredObject, keyOf, kindOf } from '../../read/desired-object.js';
-import { isEqual } from '../../model/equal.js';
-import { isRecord, type Json, listAt, omit, pick, recordAt, recordOf, textAt, valueAt } from '../../model/values.js';
+import { isEqual, isRecord, type Json, listAt, omit, pick, recordAt, recordOf, textAt, valueAt } from '../../model/values.js';
 
 export interface ImmutableField {
   readonly kinds: readonly string[];

@@ -1,4 +1,3 @@
-import { cached } from '../../model/cached.js';
 import { constraintsAmong } from '../../kubernetes/scheduler/constraints.js';
 import { NodeAffinity } from '../../kubernetes/scheduler/filters/node-affinity.js';
 import { NodeResourcesFit } from '../../kubernetes/scheduler/filters/node-resources-fit.js';
@@ -10,6 +9,7 @@ import { createPodCounters, increment, type PodListener } from '../../kubernetes
 import { describeRejections, FILTERS, prepareFilters } from '../../kubernetes/scheduler/run-filters.js';
 import { amountsOf } from '../../kubernetes/quantity.js';
 import { type Inventory, isControlPlane, labelOf, type Node, someNodeHasLabels, type Workload } from '../../model/inventory.js';
+import { cached } from '../../model/memoize.js';
 import { podRequests } from './requests.js';
 
 interface Host {

@@ -1,12 +1,11 @@
 import { hasLabels, matchesLabelSelector } from '../../kubernetes/selector.js';
 import type { Budget, Dns, Pod, Service, Workload } from '../../model/inventory.js';
-import { omit, pick } from '../../model/values.js';
+import { isEqual, omit, pick } from '../../model/values.js';
 import type { Fragment } from '../../read/fragment.js';
 import { isDns } from '../../read/join/dns.js';
 import { objectKey } from '../../read/desired-object.js';
 import type { Rollout } from './rollout.js';
-import { groupBy } from '../../model/group-by.js';
-import { isEqual } from '../../model/equal.js';
+import { groupBy } from '../../model/collections.js';
 import { standsFor } from './workloads.js';
 
 export interface Replacements {

@@ -4,9 +4,8 @@ import { isDns } from '../../read/join/dns.js';
 import { type DesiredObject, keyOf, objectKey } from '../../read/desired-object.js';
 import { replicasAfterApply, type ScaleRange } from './replicas.js';
 import type { WorkloadUpdate } from './rollout.js';
-import { groupBy } from '../../model/group-by.js';
-import { isEqual } from '../../model/equal.js';
-import { pick, valueAt } from '../../model/values.js';
+import { groupBy } from '../../model/collections.js';
+import { isEqual, pick, valueAt } from '../../model/values.js';
 
 export const workloadKey = ({ kind = 'Deployment', namespace, name }: Workload): string => objectKey(kind, namespace, name);
 

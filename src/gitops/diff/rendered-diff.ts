@@ -1,13 +1,12 @@
 /** The rendered diff of a cluster, by object and field, without credentials, chart labels and checksums. */
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import type { FieldDiff, ObjectDiff } from '../../model/merge.js';
 import { isRecord, listAt, lookUp, omit, recordAt, recordOf } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { changedFields, childrenOf, type FieldPath, fieldText } from '../desired/changed-fields.js';
 import { kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
 import { replacedKey } from '../generated-names.js';
-import { nameIn } from '../merge/sides.js';
-import { storedSides } from '../merge/stored-changes.js';
+import { nameIn, storedSides } from '../merge/sides.js';
 import { maskFor } from './mask.js';
 import { noiseOf } from './noise.js';
 import { type Secrecy, secrecyOf } from './secrecy.js';

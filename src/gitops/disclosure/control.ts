@@ -2,9 +2,8 @@
  * The control render of a deployment: the same render with other values for all that is private. What both renders agree on does not
  * come from a private value, wherever a template puts that value and however it encodes it.
  */
-import { isEqual } from '../../model/equal.js';
 import { memoize } from '../../model/memoize.js';
-import { isRecord } from '../../model/values.js';
+import { isEqual, isRecord } from '../../model/values.js';
 import type { DeployedObject } from '../delivery.js';
 import type { Deployments } from '../deploy.js';
 import { type DesiredObject, keyOf, kindOf, nameOf } from '../../read/desired-object.js';

@@ -1,6 +1,5 @@
 /** What a report may show of a change, by the origin of each value. See docs/pull-requests.md. */
-import { cached } from '../../model/cached.js';
-import { lazy } from '../../model/memoize.js';
+import { cached, lazy } from '../../model/memoize.js';
 import type { Json } from '../../model/values.js';
 import { createMasker } from '../../source/secrets/masker.js';
 import type { RenderedRepository, RepositoryChange } from '../change.js';

@@ -1,5 +1,5 @@
 /** Masks private values in names and messages, which quote, shorten and join them. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { MASK } from '../diff/mask.js';
 
 export const WORD = /[\p{L}\p{N}]+/gu;

@@ -2,7 +2,7 @@
 import { DNS } from '../../kubernetes/dependencies/entity.js';
 import { workloadsById } from '../../kubernetes/dependencies/objects.js';
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';

@@ -3,7 +3,7 @@ import { memoize } from '../../model/memoize.js';
 import { textsAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { updateMethod } from '../policies.js';
-import { storedChanges } from './stored-changes.js';
+import { storedChanges } from './sides.js';
 
 /** The Applications that become out of sync, without those that apply only what differs (argoproj/argo-cd `controller/sync.go`). */
 const fullySynced = memoize((cluster: ClusterChange): ReadonlySet<string> => {

@@ -1,7 +1,7 @@
 /** What merging a change does to one cluster: the summary, the findings, and what was not judged. */
 import { provisioners } from '../../kubernetes/addons/installations.js';
 import type { Finding } from '../../model/finding.js';
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import { memoize } from '../../model/memoize.js';
 import { MERGE_ACTIONS, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../../model/merge.js';
@@ -19,8 +19,7 @@ import { LISTED, type Outcome } from './outcome.js';
 import { releaseOutcomes } from './releases.js';
 import { deletionOutcomes, leftBehind } from './removals.js';
 import { gatedLimit, type Restart } from './restarts.js';
-import { nameIn, shortName, sidesOf } from './sides.js';
-import { storedChanges } from './stored-changes.js';
+import { nameIn, shortName, sidesOf, storedChanges } from './sides.js';
 import { unknownEffects } from './unknown-effects.js';
 import { opaqueDeployers } from './unknown-sources.js';
 import { unmetNeedsOf } from './unmet-needs.js';

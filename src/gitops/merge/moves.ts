@@ -1,9 +1,8 @@
 /** The effect of an object that changes its owner: the former owner prunes it, unless the new one has applied it by then. */
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
-import { isEqual } from '../../model/equal.js';
-import { listAt, textAt } from '../../model/values.js';
+import { isEqual, listAt, textAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';

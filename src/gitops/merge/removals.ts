@@ -1,6 +1,6 @@
 /** The effect of objects that leave the repository. */
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';

@@ -2,13 +2,16 @@
 import type { EntityId } from '../../kubernetes/dependencies/entity.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
+import { type Json, numberAt, recordAt } from '../../model/values.js';
+import type { ClusterChange } from '../clusters.js';
 import { type Applied, applyManifests, factsOf, type Manifests } from '../desired/apply.js';
 import { type DesiredObject, kindOf } from '../../read/desired-object.js';
-import { isPodAutoscaler } from '../desired/replicas.js';
+import { changedFields, type FieldPath } from '../desired/changed-fields.js';
+import { isPodAutoscaler, scaleRanges } from '../desired/replicas.js';
 import { hasUnresolvedVariables } from '../desired/variables.js';
 import { joinFragments } from '../../read/join/join.js';
-import type { ClusterChange } from '../clusters.js';
 import type { Snapshot } from '../repository.js';
+import { storedForm } from '../stored/stored-form.js';
 
 /** What is applied on one side. Objects with unresolved variables are left out. */
 export function manifestsOf(cluster: ClusterChange, side: 'base' | 'head', snapshot: Snapshot | undefined): Manifests {
@@ -64,3 +67,20 @@ export const shortName = (id: string): string => id.replace(/^(\w+)\.\S+ /, '$1 
 /** The name of a declared object for the reader, with the kind that its manifest has. */
 export const nameIn = ({ base, head }: ClusterChange, key: string): string =>
   key.replace(/^\S+/, () => kindOf((head.get(key) ?? base.get(key))!));
+
+/** The changes of a cluster as the API server sees them: a default that is spelled out, or a quantity in another unit, is none. */
+const autoscaled = memoize(({ head, snapshot }: ClusterChange) => scaleRanges([...(snapshot?.objects ?? []), ...head.values()]));
+
+/** Declaring the replicas of an autoscaled workload resets them, even to the default. */
+function storedIn(cluster: ClusterChange, key: string, { value }: DesiredObject): Json {
+  const [stored, replicas] = [storedForm(value), numberAt(value, 'spec.replicas')];
+  return replicas === 1 && autoscaled(cluster).has(key) ? { ...stored, spec: { ...recordAt(stored, 'spec'), replicas } } : stored;
+}
+
+/** The stored form of an object on both sides. Undefined for a side that lacks it. */
+export function storedSides(cluster: ClusterChange, key: string): readonly [Json | undefined, Json | undefined] {
+  const [old, now] = [cluster.base.get(key), cluster.head.get(key)];
+  return [old && storedIn(cluster, key, old), now && storedIn(cluster, key, now)];
+}
+
+export const storedChanges = (cluster: ClusterChange, key: string): FieldPath[] => changedFields(...storedSides(cluster, key));

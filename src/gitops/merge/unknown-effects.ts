@@ -1,15 +1,13 @@
 /** The changed deployments and sources whose effect is unknown, each with the reason. */
-import { isEqual } from '../../model/equal.js';
-import { groupBy, uniqueBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/collections.js';
 import type { UnknownEffect } from '../../model/merge.js';
-import { textAt } from '../../model/values.js';
+import { isEqual, textAt } from '../../model/values.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import type { ClusterChange } from '../clusters.js';
 import { isDeployer, type OwnedGap } from '../deploy.js';
 import { type DesiredObject, kindOf, nameOf } from '../../read/desired-object.js';
 import { externalChange, isFluxSource } from '../external-changes.js';
-import { shortName } from './sides.js';
-import { storedChanges } from './stored-changes.js';
+import { shortName, storedChanges } from './sides.js';
 
 /** Whether a deployer failed to render on one side. */
 export const isBroken = ({ gaps }: ClusterChange, side: 'base' | 'head', id: string): boolean =>

@@ -2,7 +2,7 @@
 import { type EntityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
 import { addressEdges } from '../../kubernetes/dependencies/extractors/addresses.js';
 import { graphOf } from '../../kubernetes/dependencies/graph.js';
-import { groupBy, uniqueBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import type { ClusterChange } from '../clusters.js';
 import { deletionsOf, isContainment } from './deletions.js';

@@ -17,8 +17,7 @@ import { isSynced } from './forced-syncs.js';
 import { LISTED, type Outcome } from './outcome.js';
 import { dataFindings, describeData } from './removals.js';
 import { hasNewTemplate, type Restart, restartOf, restartOutcome } from './restarts.js';
-import { shortName, sidesOf } from './sides.js';
-import { storedChanges } from './stored-changes.js';
+import { shortName, sidesOf, storedChanges } from './sides.js';
 import { affectedData, observedObjects } from './volumes.js';
 import { isIdleHook, isSyncHook } from '../hooks.js';
 

@@ -1,6 +1,6 @@
 /** What the files of a staged chart say about its values. */
 import { hash } from 'node:crypto';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { type Json, listAt, recordAt, textAt } from '../../model/values.js';
 import { mergeValues } from '../desired/values.js';
 import { isTemplate } from '../render/generated-values.js';

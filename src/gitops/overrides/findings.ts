@@ -1,6 +1,6 @@
 /** Reports the overrides that had an effect in the base and have none in the head, or that are new and have none. */
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';

@@ -2,9 +2,8 @@
  * The values of a release. One has no effect if the chart renders the same without it and with another value in its place.
  * The second render keeps a value that only repeats a default of a template from being reported.
  */
-import { isEqual } from '../../model/equal.js';
 import { lazy } from '../../model/memoize.js';
-import { isRecord, type Json, pick, recordAt, valueAtKeys } from '../../model/values.js';
+import { isEqual, isRecord, type Json, pick, recordAt, valueAtKeys } from '../../model/values.js';
 import { mergeValues } from '../desired/values.js';
 import type { Release } from '../render/context.js';
 import { type StagedFiles, unlessFailing } from '../render/tools.js';

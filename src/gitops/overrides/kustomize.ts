@@ -1,9 +1,8 @@
 /** The patches, image pins and replica counts of a build. kustomize itself tells what they match, by applying a marker in their place. */
 import { hash } from 'node:crypto';
-import { isEqual } from '../../model/equal.js';
 import { lazy } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
-import { isRecord, type Json, listAt, pick, recordAt, textAt, valueAt } from '../../model/values.js';
+import { isEqual, isRecord, type Json, listAt, pick, recordAt, textAt, valueAt } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import type { Build } from '../render/kustomize.js';
 import { type Layer, layersOf, patchText } from '../render/kustomize-layers.js';

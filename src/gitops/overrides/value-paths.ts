@@ -1,7 +1,6 @@
 /** Reads, edits and locates single values of a release. */
-import { isEqual } from '../../model/equal.js';
 import { type Place, token, tokens } from '../../model/place.js';
-import { fieldOf, isRecord, type Json, omit, recordOf, valueAtKeys } from '../../model/values.js';
+import { fieldOf, isEqual, isRecord, type Json, omit, recordOf, valueAtKeys } from '../../model/values.js';
 import { isDocument } from '../../source/file-names.js';
 import { isApiObject } from '../../read/desired-object.js';
 import type { Release } from '../render/context.js';

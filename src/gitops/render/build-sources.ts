@@ -1,9 +1,9 @@
 /** Searches the files of a build without running kustomize or helm. A search may find too much, but never too little. */
 import { posix } from 'node:path';
+import { cached } from '../../model/memoize.js';
 import type { StagedBuild } from './context.js';
 import type { Tree } from '../tree.js';
 import { hash } from 'node:crypto';
-import { cached } from '../../model/cached.js';
 
 /** Prefixes, suffixes, variables and templates assemble names from parts. */
 const ASSEMBLES_NAMES = /[pP]refix|[sS]uffix\W|\$\{|\{\{|delimiter/;

@@ -1,8 +1,7 @@
 /** The units that Flux or Argo CD is bootstrapped from: they deploy other paths, and nothing else deploys them. */
 import { posix } from 'node:path';
-import { cached } from '../../model/cached.js';
-import { groupBy } from '../../model/group-by.js';
-import { memoize } from '../../model/memoize.js';
+import { groupBy } from '../../model/collections.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { textAt } from '../../model/values.js';
 import type { DesiredObject } from '../../read/desired-object.js';
 import { isBelow, joinPath, type Tree } from '../tree.js';

@@ -2,8 +2,7 @@
  * Makes a chart render the same bytes on every run, so that what it generates or looks up is no change. The functions that generate
  * are replaced by constants. A checksum then still changes with everything else that it covers.
  */
-import { isEqual } from '../../model/equal.js';
-import { isRecord, type Json, omit, recordAt, textAt } from '../../model/values.js';
+import { isEqual, isRecord, type Json, omit, recordAt, textAt } from '../../model/values.js';
 import { keyOf, kindOf, nameOf } from '../../read/desired-object.js';
 import { type Replacement, replaceCalls } from './template-calls.js';
 import { type StagedFiles, textOf, unlessRefused } from './tools.js';

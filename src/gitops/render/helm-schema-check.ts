@@ -1,5 +1,5 @@
 /** Records the values that a chart's schema refuses. */
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import { valueAtKeys } from '../../model/values.js';
 import { placeOfValue } from '../overrides/value-paths.js';
 import type { Refusal, Release, RenderContext } from './context.js';

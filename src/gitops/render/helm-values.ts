@@ -1,5 +1,5 @@
 /** Reads chart values as Helm does. */
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import { mergeValues, setValue } from '../desired/values.js';
 import { type Json, recordOf } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';

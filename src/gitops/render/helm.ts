@@ -2,15 +2,14 @@ import { posix } from 'node:path';
 import { isUnderstoodValue, objectsFromValues } from '../desired/chart-values.js';
 import { type DesiredObject, generatedPlace, keyOf, objectsIn, withDefaultNamespace } from '../../read/desired-object.js';
 import { changedValues, mergeValues } from '../desired/values.js';
-import { uniqueBy } from '../../model/group-by.js';
-import { type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
+import { uniqueBy } from '../../model/collections.js';
+import { isEqual, type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { receiveValues, type Release, type RenderContext, skip } from './context.js';
 import { MAX_DEPTH, runHelm, type StagedChart } from './helm-run.js';
 import { readValues, withParameters } from './helm-values.js';
 import { resolveReference } from './kustomize-stage.js';
 import { type RemoteChart, RenderError, textOf } from './tools.js';
 import { joinPath } from '../tree.js';
-import { isEqual } from '../../model/equal.js';
 import { isIdleHook } from '../hooks.js';
 
 interface ChartCopy extends StagedChart {

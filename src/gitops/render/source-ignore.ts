@@ -1,8 +1,7 @@
 /** The files that Flux leaves out of an artifact (fluxcd/source-controller `docs/spec/v1/gitrepositories.md`, "Excluding files"). */
 import { posix } from 'node:path';
 import ignore from 'ignore';
-import { cached } from '../../model/cached.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import type { RenderContext } from './context.js';
 import { joinPath, type Tree } from '../tree.js';
 

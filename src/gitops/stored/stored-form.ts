@@ -1,9 +1,8 @@
 /** Reduces a manifest to what the API server stores of it, so that two spellings of the same object are equal. */
 import { amountOf } from '../../kubernetes/quantity.js';
 import { encodeBase64 } from '../../model/base64.js';
-import { isEqual } from '../../model/equal.js';
 import { memoize } from '../../model/memoize.js';
-import { hasContent, isRecord, type Json, omit, recordAt, recordOf } from '../../model/values.js';
+import { hasContent, isEqual, isRecord, type Json, omit, recordAt, recordOf } from '../../model/values.js';
 import { apiGroupOf, kindOf } from '../../read/desired-object.js';
 import { defaultsAt } from './defaults.js';
 

@@ -1,7 +1,6 @@
 /** Whether the API server would take the objects of a cluster. */
-import { isEqual } from '../../model/equal.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
-import { fieldOf, hasContent, type Json, recordAt, textAt, valueAt, valueAtKeys } from '../../model/values.js';
+import { fieldOf, hasContent, isEqual, type Json, recordAt, textAt, valueAt, valueAtKeys } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import type { DeployedObject } from '../delivery.js';
 import type { Fault, Path, PodSecurityPolicy } from './fault.js';

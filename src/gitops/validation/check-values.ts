@@ -3,8 +3,7 @@ import { fieldOf, isRecord, listAt, recordOf, textAt, textsAt } from '../../mode
 import { required } from './checks/check.js';
 import { CHECKS, NEWER_VALUES, OPTIONAL_FIELDS } from './checks/registry.js';
 import { valueViolation } from './constraints.js';
-import { attempt, type Field } from './field.js';
-import { containsUnknown, UNKNOWN } from './placeholders.js';
+import { attempt, containsUnknown, type Field, UNKNOWN } from './field.js';
 import { violatedRules } from './rules.js';
 import { entrySchema, resolve, type Schema } from './schema.js';
 

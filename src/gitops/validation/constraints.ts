@@ -2,13 +2,13 @@
  * Checks one value against the keywords of its own schema with ajv. Compiling a whole schema takes up to seconds, so each distinct set
  * of keywords is compiled when a value first needs it, and the callers descend.
  */
+import { containsUnknown } from './field.js';
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
 import { RE2JS } from 're2js';
 import { firstOf } from '../../model/list.js';
 import { lazy, memoize, memoizeRecent } from '../../model/memoize.js';
 import { fieldOf, isRecord, pick, recordOf, unlessThrows } from '../../model/values.js';
 import { SCHEMA_FORMATS } from './formats.js';
-import { containsUnknown } from './placeholders.js';
 import type { Schema } from './schema.js';
 
 const MAX_CACHED = 5000;

@@ -2,7 +2,7 @@
 import { isRecord, type Json, recordOf } from '../../model/values.js';
 import { sizeViolation, typeViolation } from './constraints.js';
 import type { Fault, Path } from './fault.js';
-import { isPlaceholder, UNKNOWN } from './placeholders.js';
+import { isPlaceholder, UNKNOWN } from './field.js';
 import { entrySchema, propertiesOf, resolve, type Schema } from './schema.js';
 import { typoOf } from './typos.js';
 

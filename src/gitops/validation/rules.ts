@@ -2,12 +2,11 @@
  * Evaluates the CEL rules of a custom resource (`x-kubernetes-validations`). cel-js only parses, because its evaluator has no step limit
  * and matches patterns by backtracking. A rule that needs anything else than what is implemented here is undecided, and passes.
  */
+import { containsUnknown, UNKNOWN } from './field.js';
 import { type ASTNode, Environment } from '@marcbachmann/cel-js';
-import { isEqual } from '../../model/equal.js';
 import { lazy, memoizeRecent } from '../../model/memoize.js';
-import { fieldOf, isRecord, recordsOf, textAt, unlessThrows } from '../../model/values.js';
+import { fieldOf, isEqual, isRecord, recordsOf, textAt, unlessThrows } from '../../model/values.js';
 import { goPattern } from './constraints.js';
-import { containsUnknown, UNKNOWN } from './placeholders.js';
 import type { Schema } from './schema.js';
 
 /** For one rule and value. The project's own limit. */

@@ -1,6 +1,6 @@
 /** Documents that are meant as manifests, but lack an API version, a kind or a name. Nothing else sees them as objects. */
 import type { Finding } from '../../model/finding.js';
-import { findResult } from '../../model/group-by.js';
+import { findResult } from '../../model/collections.js';
 import { isRecord, type Json, textAt, valueAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';

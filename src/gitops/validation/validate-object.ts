@@ -1,5 +1,5 @@
 /** The entry to validation. It has just a default export, so that the build can load it, with ajv and the schemas, on its first call. */
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import type { GroupKind } from '../../model/resource.js';
 import { fieldOf, type Json, listAt, omit, recordAt, stringOf, textAt, valueAt } from '../../model/values.js';
 import { checkValues } from './check-values.js';

@@ -1,4 +1,5 @@
 /** Plan steps that several sources share. Settings that are undefined take the platform's default. */
+import { poolTraitsOf } from '../../kubernetes/platforms/rollouts.js';
 import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { type Json, valueAt } from '../../model/values.js';
 import type { Rollout } from '../../runbooks/version-declaration.js';
@@ -33,4 +34,17 @@ export function durationAt(root: unknown, path: string, unit = 's'): string | un
   const text = String(valueAt(root, path));
   if (/^\d+$/.test(text)) return text + unit;
   return /^(?:\d+[hms])+$/.test(text) ? text : undefined;
+}
+
+/** The only pool of a cluster has all workers if the snapshot has no pool labels, as in a handwritten inventory. */
+export function upgradeManagedPool(
+  platform: string,
+  { name, isOnly }: { readonly name: string | undefined; readonly isOnly: boolean },
+  to: string,
+  settings: Json,
+  inventory: Inventory,
+): Json[] {
+  const label = poolTraitsOf(platform).poolLabel!;
+  const hasAll = isOnly && inventory.nodes.every((node) => labelOf(node, label) === undefined);
+  return upgradePool(name ?? 'nodes', hasAll ? workersOf(inventory) : nodesLabeled(inventory, label, name), to, { platform, ...settings });
 }

@@ -4,8 +4,7 @@ import { type Json, listAt, textAt, textsAt, valueAt } from '../../model/values.
 import { withoutMarked } from '../../runbooks/terraform/values.js';
 import type { Declaration, ProviderSchema, VersionSource } from '../../runbooks/version-declaration.js';
 import { mayBeManagedBy } from '../../kubernetes/platforms/rollouts.js';
-import { upgradeManagedPool } from './managed.js';
-import { rolloutOf, upgradeControlPlane } from './steps.js';
+import { rolloutOf, upgradeControlPlane, upgradeManagedPool } from './steps.js';
 
 interface Resource {
   readonly entry: unknown;

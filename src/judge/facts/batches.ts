@@ -1,4 +1,4 @@
-import { append } from '../../model/group-by.js';
+import { append } from '../../model/collections.js';
 import { type Inventory, workloadPath } from '../../model/inventory.js';
 import { type NodePart, partNamed } from '../../model/node-set.js';
 import { memoize } from '../../model/memoize.js';

@@ -1,5 +1,5 @@
+import { sumOf } from '../../model/collections.js';
 import { countOf, type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
-import { sumOf } from '../../model/sum.js';
 
 /** The number of control-plane nodes, including the members of groups. */
 export const controlPlaneSize = ({ nodes }: Inventory): number => sumOf(nodes.filter(isControlPlane), countOf);

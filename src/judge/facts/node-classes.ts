@@ -1,7 +1,6 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, sumOf } from '../../model/collections.js';
 import { isControlPlane, type Node } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
-import { sumOf } from '../../model/sum.js';
 import type { Counted } from './reach.js';
 
 /** Inventory entries with equal versions and settings, represented by the first. */

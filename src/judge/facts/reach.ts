@@ -1,8 +1,7 @@
 import { actionsWith } from '../../model/actions.js';
-import { cached } from '../../model/cached.js';
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import { countOf, findNode, type Inventory, type Node } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import type { Action, ActionStep, NodeTarget, Step } from '../../model/plan.js';
 import type { TimelineStep } from '../../model/timeline.js';

@@ -1,4 +1,4 @@
-import { append } from '../../model/group-by.js';
+import { append } from '../../model/collections.js';
 import { findNode, type Inventory } from '../../model/inventory.js';
 import { namesOfPart, type NodePart, NodeSet, partNamed } from '../../model/node-set.js';
 import { memoize } from '../../model/memoize.js';

@@ -1,6 +1,6 @@
 import { alreadyBroken, type Broken } from '../../kubernetes/already-broken.js';
 import { ALREADY_BROKEN, type Evidence, type Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { KINDS } from '../../model/impacts/kinds.js';
 import { firstOf } from '../../model/list.js';
 import { placeOf } from '../../model/place.js';

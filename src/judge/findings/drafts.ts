@@ -1,12 +1,11 @@
 import type { Harm } from '../../model/decision.js';
-import { type Confidence, type Evidence, type Finding, isMoreSevere, type Severity } from '../../model/finding.js';
+import { type Confidence, type Evidence, type Finding, isMoreSevere, SEVERITIES, type Severity } from '../../model/finding.js';
 import { harmRank } from '../../model/impacts/audience.js';
 import { longestOf } from '../../model/impacts/victims.js';
 import { list } from '../../model/list.js';
 import type { Impact } from '../../model/timeline.js';
 import type { Place } from '../../model/place.js';
 import { memoize } from '../../model/memoize.js';
-import { SEVERITIES } from '../../model/severities.js';
 import { withSimilar } from '../../model/wording.js';
 import type { Budget } from '../cel/evaluate.js';
 import { identityTemplate } from '../identity.js';

@@ -1,9 +1,8 @@
 import { compareText } from '../../model/compare-text.js';
-import { isCountedSeparately, type Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { type Finding, isCountedSeparately, SEVERITIES } from '../../model/finding.js';
+import { groupBy } from '../../model/collections.js';
 import { type Place, samePlace } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
-import { SEVERITIES } from '../../model/severities.js';
 import type { Timeline } from '../../model/timeline.js';
 import { identityText } from '../../model/wording.js';
 

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { KINDS } from '../../model/impacts/kinds.js';
 import { approximateDuration } from '../../model/duration.js';
 import { worstTargets } from '../../model/impacts/victims.js';

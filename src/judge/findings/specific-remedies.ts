@@ -2,6 +2,7 @@ import type { Installation } from '../../kubernetes/addons/addon.js';
 import { installationsOf } from '../../kubernetes/addons/installations.js';
 import { budgetsOf, ownedBudgets } from '../../kubernetes/addons/unknown-operators.js';
 import { missingFlags } from '../../model/drain-flags.js';
+import { sumOf } from '../../model/collections.js';
 import { HOLD_REMEDIES } from '../../model/impacts/holds.js';
 import { isOfOnePod } from '../../model/impacts/intervals.js';
 import { isOnlyOne } from '../../model/impacts/severity.js';
@@ -9,7 +10,6 @@ import { countOf, isControlPlane, type Inventory } from '../../model/inventory.j
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { actionsOf, isOnlyFailures } from '../../model/plan.js';
-import { sumOf } from '../../model/sum.js';
 import type { Impact, ImpactKind } from '../../model/timeline.js';
 import type { World } from '../relation.js';
 import { addressOf } from './cause-chain.js';

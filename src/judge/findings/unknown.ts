@@ -6,7 +6,7 @@ import { definedFields } from '../../model/values.js';
 import { commandForFact, defaultForFact, fieldForFact } from './fact-commands.js';
 import type { Fact } from '../relation.js';
 import type { UnusableFact } from '../cel/value.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 
 /** A missing fact, and a rule that could not be decided without it. */
 export interface MissingFact {

@@ -1,6 +1,6 @@
 import { desiredHealthy, hasNoLimit } from '../../kubernetes/disruption-budget.js';
 import { matchesLabelSelector } from '../../kubernetes/selector.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { relation, type Row } from '../relation.js';

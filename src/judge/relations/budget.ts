@@ -3,7 +3,7 @@ import type { Inventory, Pod, Budget } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { relation } from '../relation.js';
 import { nodesOfPods } from '../facts/pods.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 
 export const budget = relation({
   name: 'budget',

@@ -3,7 +3,7 @@ import { isPinnedToNode, type Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { unknownRow, relation } from '../relation.js';
 import { qualifiedName } from '../../model/resource.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 
 const fields = {
   name: { type: 'string', what: 'the workload as namespace/name; for a group, the first name and a count', fact: 'workloads' },

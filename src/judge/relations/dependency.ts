@@ -1,7 +1,7 @@
 import { EDGE_TYPES, type Edge } from '../../model/edge.js';
 import type { EntityId } from '../../kubernetes/dependencies/entity.js';
 import { type Graph, graphOf } from '../../kubernetes/dependencies/graph.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';

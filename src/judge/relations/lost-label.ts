@@ -1,7 +1,7 @@
 import { managedLabelPattern } from '../../kubernetes/node-template.js';
 import { matchesNodeSelection, selectedLabelKeys } from '../../kubernetes/scheduler/filters/node-affinity.js';
 import { untoleratedTaint } from '../../kubernetes/scheduler/filters/taint-toleration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { findNode, type Inventory, type Node, type Workload } from '../../model/inventory.js';
 import { type Place, placeOf, token } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';

@@ -1,6 +1,6 @@
 import { ownedBudgets } from '../../kubernetes/addons/unknown-operators.js';
 import { partNamed, withoutPart } from '../../model/node-set.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { placeOf } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
 import { relation } from '../relation.js';

@@ -1,3 +1,5 @@
+import { SEVERITIES } from '../../model/finding.js';
+import { mergeRanges, sumOf } from '../../model/collections.js';
 import { backgroundUses, feltRank, isBackground } from '../../model/impacts/audience.js';
 import { holdOf } from '../../model/impacts/holds.js';
 import { headlineLength } from '../../model/impacts/intervals.js';
@@ -5,14 +7,11 @@ import { contains } from '../../model/memoize.js';
 import { outageSeverity, isBrief, isOnlyOne, isRestored } from '../../model/impacts/severity.js';
 import { type Place, samePlace } from '../../model/place.js';
 import { CERTAINTIES, mostCertain } from '../../model/impacts/certainty.js';
-import { mergeRanges } from '../../model/sequences.js';
-import { sumOf } from '../../model/sum.js';
 import { IMPACT_KINDS, type Impact } from '../../model/timeline.js';
 import { blockingBudgetsOf, drainedNodesOf } from '../findings/blocked-drains.js';
 import { chainOf, stepsBy } from '../findings/cause-chain.js';
 import { dependentsOfOutage } from '../findings/dependents.js';
 import { relation, type Row, type World } from '../relation.js';
-import { SEVERITIES } from '../../model/severities.js';
 import { serviceOf, groupImpactsByOutage, targetOf } from '../findings/outages.js';
 
 const fields = {

@@ -1,9 +1,9 @@
 import { actionsWith, hasTrait } from '../../model/actions.js';
 import { EFFECT_TAGS, hasTag, tagsOf } from '../../model/effects.js';
+import { sumOf } from '../../model/collections.js';
 import { type Node, countOf, findNode, type Inventory, nodesIn } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { actionsOf } from '../../model/plan.js';
-import { sumOf } from '../../model/sum.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { instantOf } from '../../model/time-zone.js';
 import { serversOf } from '../facts/api-path.js';

@@ -1,5 +1,5 @@
 import { podHarmsOf } from '../../decision/pod-harms.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import { combineAllowances } from '../../model/toleration.js';
 import { relation, type Row, type World } from '../relation.js';

@@ -2,7 +2,7 @@ import { findNode, type Node } from '../../model/inventory.js';
 import { type Counted, REACH_FIELDS, reachFieldsOf, reaching } from '../facts/reach.js';
 import { relation, type World } from '../relation.js';
 import { leastOnNodes, NODE_FIELDS, nodeRows } from './node.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 
 export const reachedNode = relation({
   name: 'reachedNode',

@@ -1,7 +1,7 @@
 import { hasTrait } from '../../model/actions.js';
+import { sumOf } from '../../model/collections.js';
 import { placeOf } from '../../model/place.js';
 import { type ActionStep, actionsOf, type Step } from '../../model/plan.js';
-import { sumOf } from '../../model/sum.js';
 import { relation, type Row } from '../relation.js';
 
 const fields = {

@@ -1,8 +1,7 @@
-import { cached } from '../../model/cached.js';
+import { sumOf } from '../../model/collections.js';
 import { countOf, type Inventory, type Workload } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
-import { sumOf } from '../../model/sum.js';
 import { relation, type Row } from '../relation.js';
 
 const fields = {

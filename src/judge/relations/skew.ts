@@ -1,7 +1,6 @@
 import { registered } from '../../model/registry.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, sumOf } from '../../model/collections.js';
 import { placeOf } from '../../model/place.js';
-import { sumOf } from '../../model/sum.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { compareMinors, compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { platformInPlan } from '../../kubernetes/platforms/detect.js';

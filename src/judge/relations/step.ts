@@ -1,6 +1,6 @@
 import { workloadRank } from '../../kubernetes/dependencies/audience.js';
 import { actionsWith, hasTrait } from '../../model/actions.js';
-import { append } from '../../model/group-by.js';
+import { append } from '../../model/collections.js';
 import { isDns, type Inventory, isPinnedToNode, type Workload, workloadAliases } from '../../model/inventory.js';
 import { NodeSet } from '../../model/node-set.js';
 import { memoize } from '../../model/memoize.js';

@@ -1,6 +1,6 @@
 import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { matchesSelectorString } from '../../kubernetes/selector.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { type Workload, workloadPath } from '../../model/inventory.js';
 import { NodeSet } from '../../model/node-set.js';
 import { placeOf } from '../../model/place.js';

@@ -4,10 +4,9 @@ import { countOf, findNode, type Node } from '../../model/inventory.js';
 import { NodeSet, sizeOfMembers } from '../../model/node-set.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
-import { sumOf } from '../../model/sum.js';
 import { relation, type Row } from '../relation.js';
 import { ofBatch } from '../facts/targets.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, sumOf } from '../../model/collections.js';
 
 const DISRUPTS = new Set<Action>([...actionsWith('stopsHost'), 'drain']);
 

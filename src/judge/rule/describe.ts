@@ -1,6 +1,5 @@
-import type { Severity } from '../../model/finding.js';
+import { SEVERITIES, type Severity } from '../../model/finding.js';
 import type { RuleDescription } from '../../model/rule-description.js';
-import { SEVERITIES } from '../../model/severities.js';
 import { IMPACT_KINDS } from '../../model/timeline.js';
 import { possibleSeverities } from '../../model/impacts/severity.js';
 import { versionsOf } from './defects.js';

@@ -1,5 +1,4 @@
-import type { Confidence, Severity } from '../../model/finding.js';
-import { SEVERITIES } from '../../model/severities.js';
+import { type Confidence, SEVERITIES, type Severity } from '../../model/finding.js';
 import type { ImpactKind } from '../../model/timeline.js';
 import { fieldsIn, type Part } from '../cel/condition.js';
 import { compile, compileLazily } from '../cel/evaluate.js';

@@ -1,7 +1,6 @@
 import { isRecord, lookUp } from '../../model/values.js';
-import type { Confidence, Severity } from '../../model/finding.js';
+import { type Confidence, SEVERITIES, type Severity } from '../../model/finding.js';
 import { token } from '../../model/place.js';
-import { SEVERITIES } from '../../model/severities.js';
 import type { ImpactKind } from '../../model/timeline.js';
 import { locationOf } from '../../source/location.js';
 import { didYouMean } from '../../source/nearest.js';

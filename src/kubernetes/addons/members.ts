@@ -1,6 +1,6 @@
 import type { Requirement } from '../selector.js';
 import { type Range } from '../../model/duration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory, Pod, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type GroupKind, qualifiedName, type Resource, resourcesOf } from '../../model/resource.js';

@@ -1,5 +1,5 @@
 /** Who uses a Service, as far as the input shows. A Service counts as unused by users only on evidence, never for lack of it. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { type Audience, feltRank } from '../../model/impacts/audience.js';
 import type { Inventory, Service, Workload } from '../../model/inventory.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';

@@ -1,5 +1,5 @@
 /** What relies at run time on something that is down. It follows only the edges that it reaches, and never builds the whole graph. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { type Inventory, isDns, type Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';

@@ -1,5 +1,5 @@
 /** The start edges of the graph, in the form that the simulation waits on. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { type Inventory, type Workload, workloadPath } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { interceptsPodCreation } from '../webhooks.js';

@@ -1,5 +1,5 @@
 /** What relies on what in one cluster. See docs/dependencies.md. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Edge } from '../../model/edge.js';

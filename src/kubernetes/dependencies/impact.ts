@@ -1,5 +1,5 @@
 /** What relies on an entity, directly and through others. It is a static view: nothing is rescheduled, and no time passes. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Edge } from '../../model/edge.js';
 import type { Mutable } from '../../model/values.js';

@@ -1,5 +1,5 @@
 /** Declared dependencies and addresses, resolved to the nodes and pods that provide them and the workloads that use them. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { findNode, type Inventory, type Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { resolveAddress } from './address-index.js';

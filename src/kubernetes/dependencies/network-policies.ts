@@ -2,9 +2,8 @@
 import type { ClusterObject, PolicyPeer, PolicyRule } from '../../model/cluster-object.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
-import { findByLabels } from '../label-index.js';
 import { NAMESPACE_NAME } from '../scheduler/selection.js';
-import { type LabelSelector, matchesLabelSelector, requirementsOf } from '../selector.js';
+import { findByLabels, type LabelSelector, matchesLabelSelector, requirementsOf } from '../selector.js';
 import { workloadId } from './entity.js';
 import { isInRange } from './ip-range.js';
 import { objectsOfKind } from './objects.js';

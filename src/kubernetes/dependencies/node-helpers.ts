@@ -1,5 +1,5 @@
 /** The workloads that an operator creates for one node each, in place of a DaemonSet. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { type Inventory, isPinnedToNode, type Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 

@@ -1,6 +1,6 @@
 /** Look-ups that several extractors share. */
 import { type ClusterObject, placeBelow, type Port } from '../../model/cluster-object.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory, Service, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Edge, EdgeType } from '../../model/edge.js';

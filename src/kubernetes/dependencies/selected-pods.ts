@@ -1,10 +1,9 @@
 /** Which pods a Service selects. A pod's own labels decide, so a Service can select one pod of a workload. */
-import { append, groupBy } from '../../model/group-by.js';
+import { append, groupBy } from '../../model/collections.js';
 import type { Inventory, Pod, Service, Workload } from '../../model/inventory.js';
 import { memoize, memoizeRecent } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
-import { findByLabels } from '../label-index.js';
-import { hasLabels, type LabelMap } from '../selector.js';
+import { findByLabels, hasLabels, type LabelMap } from '../selector.js';
 
 export interface Backend {
   readonly workload: Workload;

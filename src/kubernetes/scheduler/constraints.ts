@@ -1,6 +1,5 @@
 import type { PodAffinityTermDocument, TopologySpreadDocument } from '../../generated/documents.js';
-import { memoize } from '../../model/memoize.js';
-import { cached } from '../../model/cached.js';
+import { cached, memoize } from '../../model/memoize.js';
 import type { PodTemplate } from './framework.js';
 import { isPerRevision, onlyItself, selectWorkloads } from './selection.js';
 import { HOSTNAME, ZONE } from './topology.js';

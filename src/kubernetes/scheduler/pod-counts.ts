@@ -1,4 +1,4 @@
-import { cached } from '../../model/cached.js';
+import { cached } from '../../model/memoize.js';
 import type { PodTemplate } from './framework.js';
 import type { Topology } from './topology.js';
 

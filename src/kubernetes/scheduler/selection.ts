@@ -1,7 +1,6 @@
 import type { PodAffinityTermDocument as Term } from '../../generated/documents.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { labelValue, matchesLabelSelector, type Requirement, requirementsOf } from '../selector.js';
-import { cached } from '../../model/cached.js';
 import type { PodTemplate } from './framework.js';
 
 /** Labels that a controller adds to the pods of one revision. No other workload has the same values. */

@@ -1,6 +1,5 @@
 import { labelOf, type NamedNode } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
-import { cached } from '../../model/cached.js';
+import { cached, memoize } from '../../model/memoize.js';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';

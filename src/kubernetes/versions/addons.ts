@@ -1,6 +1,6 @@
 /** The AddonSupport tables, merged by add-on. */
 import type { AddonReleaseRow, AddonRetirement, AddonSupportSpec } from '../../generated/documents.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import { compareVersions, parseVersion, type Version } from '../versions.js';
 import type { VersionTables } from './tables.js';

@@ -1,6 +1,6 @@
 /** The flags, plugins, volume types and APIs that minor versions remove. */
 import type { RemovalRow, RemovedApisSpec } from '../../generated/documents.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import { compareMinors, parseVersion, type Version } from '../versions.js';
 import type { VersionTables } from './tables.js';

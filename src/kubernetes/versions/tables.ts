@@ -1,7 +1,6 @@
 import { BUILT_IN_SPECS, type VersionKind, type VersionSpecs, type VersionTable } from '../../generated/versions.js';
-import { cached } from '../../model/cached.js';
 import type { Inventory } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 
 /** The version data that applies to a cluster. Its identity and that of its lists are stable, so both can be keys for `memoize`. */
 export interface VersionTables {

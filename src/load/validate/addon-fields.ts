@@ -2,12 +2,19 @@ import { installationsOf } from '../../kubernetes/addons/installations.js';
 import type { Addon } from '../../kubernetes/addons/addon.js';
 import { registered } from '../../model/registry.js';
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { lazy } from '../../model/memoize.js';
 import { type Action, actionsOf, everyStep, type Plan } from '../../model/plan.js';
-import { unreadFields } from '../../model/resource-fields.js';
-import { placeOfPath, qualifiedKind, qualifiedName, type Resource, type ResourceRequest, resourcesOf } from '../../model/resource.js';
+import {
+  placeOfPath,
+  qualifiedKind,
+  qualifiedName,
+  type Resource,
+  type ResourceRequest,
+  resourcesOf,
+  unreadFields,
+} from '../../model/resource.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
 import { selectNodes } from '../../read/pools/groups.js';

@@ -1,7 +1,7 @@
 /** Builds the commands and plan steps that protect workloads before a drain: rolling restarts, switchovers and waits for Jobs. */
 import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { findNode, type Inventory, type Workload, workloadPath } from '../../model/inventory.js';
 import type { RemedyKind } from '../../model/maintenance.js';
 import { kubectlIn, shellWord } from '../../model/shell-words.js';

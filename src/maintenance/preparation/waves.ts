@@ -2,7 +2,7 @@
 import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
 import { workloadOfPod } from '../../decision/pod-harms.js';
 import type { Harm } from '../../model/decision.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { findNode, isControlPlane, namesOfNode, workloadPath } from '../../model/inventory.js';
 import type { Waves } from '../../model/maintenance.js';
 import type { Assessor } from '../assessor.js';

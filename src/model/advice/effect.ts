@@ -1,10 +1,11 @@
 /** What a simulated mitigation does to one outage. */
 import { approximateDuration } from '../duration.js';
-import { findResult } from '../group-by.js';
+import type { Finding } from '../finding.js';
+import { findResult, sumOf } from '../collections.js';
 import { worstLength } from '../impacts/intervals.js';
 import { KINDS } from '../impacts/kinds.js';
+import { affectsOnlyReusedPorts } from '../impacts/reused-ports.js';
 import { contains, memoize } from '../memoize.js';
-import { sumOf } from '../sum.js';
 import type { Counterfactual, Impact, Residue, Timeline } from '../timeline.js';
 
 export interface Effect {
@@ -88,4 +89,12 @@ export function describeCertainty({ verified, left, kept, mitigation }: Effect):
   if (mitigation.loses !== undefined) return `may lose ${mitigation.loses}`;
   if (left > 0 || kept !== undefined) return 'partial';
   return addsHarm(mitigation) ? 'trade-off' : 'not verified';
+}
+
+/** The indices of the impacts in a finding's headline: without those that led to it, and without flows that reuse a source port. */
+export function headlineIndices({ rule, impacts: all = [] }: Finding, { impacts }: Pick<Timeline, 'impacts'>): readonly number[] {
+  const known = all.filter((index) => impacts[index] !== undefined);
+  const ofKind = known.filter((index) => rule === `outage/${impacts[index]!.kind}`);
+  const ofMany = ofKind.filter((index) => !affectsOnlyReusedPorts(impacts[index]!));
+  return ofMany.length > 0 ? ofMany : ofKind.length > 0 ? ofKind : known;
 }

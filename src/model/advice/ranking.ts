@@ -1,10 +1,10 @@
 /** The one ranking of mitigations, which every command and format uses. See docs/fix.md. */
+import { sumOf } from '../collections.js';
 import { isBackground } from '../impacts/audience.js';
 import { longestOutage } from '../impacts/intervals.js';
 import { IMPACT_KINDS, KINDS } from '../impacts/kinds.js';
 import { affectsOnlyReusedPorts } from '../impacts/reused-ports.js';
 import { isBrief, outageSeverity } from '../impacts/severity.js';
-import { sumOf } from '../sum.js';
 import { contains, memoize } from '../memoize.js';
 import { type Counterfactual, type Impact, type ImpactKind, OPERATOR, type Timeline } from '../timeline.js';
 import { addsHarm, type Effect, effectOn, SMALLER } from './effect.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../group-by.js';
+import { groupBy } from '../collections.js';
 import { mostCertain } from './certainty.js';
 import { affectsOnlyReusedPorts } from './reused-ports.js';
 import type { Impact } from '../timeline.js';

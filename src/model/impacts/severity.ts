@@ -1,7 +1,7 @@
 import type { Certainty, Severity } from '../finding.js';
+import { sumOf } from '../collections.js';
 import { countOf, type Inventory, isControlPlane, type Node } from '../inventory.js';
 import { memoize } from '../memoize.js';
-import { sumOf } from '../sum.js';
 import type { Impact, ImpactKind, TimelineStep } from '../timeline.js';
 
 /** What decides the severity of a predicted outage. */

@@ -1,4 +1,4 @@
-import { groupBy } from '../group-by.js';
+import { groupBy } from '../collections.js';
 import type { Impact } from '../timeline.js';
 import { harmRank } from './audience.js';
 

@@ -1,8 +1,7 @@
 /** `eksctl upgrade cluster`, followed by `eksctl upgrade nodegroup` for each managed node group. */
 import { isKind, nameOf } from '../../read/desired-object.js';
 import type { Declaration, ProviderSchema, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
-import { upgradeManagedPool } from '../../gitops/versions/managed.js';
-import { rolloutOf, upgradeControlPlane } from '../../gitops/versions/steps.js';
+import { rolloutOf, upgradeControlPlane, upgradeManagedPool } from '../../gitops/versions/steps.js';
 import { listAt, textAt } from '../../model/values.js';
 import { readApiFields, readAttributes } from '../../read/pools/settings.js';
 import { mayBeManagedBy } from '../../kubernetes/platforms/rollouts.js';

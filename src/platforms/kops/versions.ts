@@ -1,7 +1,7 @@
 /**
  * One instance group at a time, starting with the control plane, which cannot surge (kubernetes/kops `docs/operations/rolling-update.md`).
  */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { isKind, nameOf } from '../../read/desired-object.js';
 import type { Declaration, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';

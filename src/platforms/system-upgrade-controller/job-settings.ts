@@ -1,8 +1,7 @@
 /** The fields of a system-upgrade-controller Plan that decide whether and when its Jobs run. */
 import { milliseconds } from '../../model/duration.js';
 import type { Workload } from '../../model/inventory.js';
-import { unreadFields } from '../../model/resource-fields.js';
-import type { FieldDeclarations } from '../../model/resource.js';
+import { type FieldDeclarations, unreadFields } from '../../model/resource.js';
 import { type Cursor, integer, text } from '../../model/cursor.js';
 import { tolerationsOf } from '../../read/kubectl/podspec.js';
 import { JOB_DEADLINE } from './platform.js';

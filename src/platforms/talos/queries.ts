@@ -7,8 +7,7 @@ import { renderJsonPath } from '../../runbooks/text/jsonpath.js';
 import { parseArguments } from '../../runbooks/commands/flags.js';
 import { etcdMember } from '../../runbooks/cluster/etcd-member.js';
 import { procFile } from '../../runbooks/cluster/host.js';
-import { outcome } from '../../runbooks/cluster/outcome.js';
-import { type ClusterView, hasInitialVersions, type Queries } from '../../runbooks/cluster/view.js';
+import { type ClusterView, hasInitialVersions, outcome, type Queries } from '../../runbooks/cluster/view.js';
 
 const machineType = (node: Node): string => (isControlPlane(node) ? 'controlplane' : 'worker');
 

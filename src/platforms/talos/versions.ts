@@ -1,4 +1,5 @@
-/** talhelper's talconfig.yaml and talenv.yaml, and Talos machine configuration. */
+/** talhelper's talconfig.yaml and talenv.yaml, and Talos machine configuration, with the rollouts that they start. */
+import { namesOf, NO_NODES } from '../../gitops/versions/steps.js';
 import type {
   Declaration,
   ObservedCluster,
@@ -8,15 +9,41 @@ import type {
   VersionSources,
 } from '../../runbooks/version-declaration.js';
 import { selectedNodes } from '../../gitops/versions/node-selector.js';
-import { type Inventory, nodesIn } from '../../model/inventory.js';
-import { type Json, numberAt, recordAt, textAt, valueAt } from '../../model/values.js';
+import { type Inventory, type Node, nodesIn } from '../../model/inventory.js';
+import { type Json, numberAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { apiGroupOf, kindOf, nameOf } from '../../read/desired-object.js';
 import { imageOf } from '../../read/kubectl/image.js';
 import { platformOfOs } from '../../kubernetes/platforms/detect.js';
 import { planSource } from '../system-upgrade-controller/versions.js';
 import { talos, TUPPR_GROUP } from './platform.js';
-import { OS_VERSION, talosPlan, upgradeKubernetes, upgradeTalos } from './upgrades.js';
 import { dirName } from '../../source/paths.js';
+
+/** What `talosctl upgrade-k8s` does. */
+export const upgradeKubernetes = (to: string): Rollout => ({ steps: [{ id: 'upgrade-k8s', action: 'upgrade', component: 'cluster', to }] });
+
+/** `talosctl upgrade` for each batch, after any steps of the controller that calls it. */
+export function upgradeTalos(nodes: readonly Node[], batch = 1, preparation: readonly Json[] = [], command = 'talosctl upgrade'): Rollout {
+  if (nodes.length === 0) return NO_NODES;
+  const steps = [...preparation, { id: 'upgrade-talos', action: 'run', command, gate: 'node-ready' }];
+  return { steps: [{ id: 'talos', each: { nodes: namesOf(nodes), batch: Math.max(1, Math.floor(batch)) }, steps }] };
+}
+
+export const OS_VERSION = { scope: 'os', product: talos.title } as const;
+
+/** A Plan of the system-upgrade-controller that runs talosctl or tnu. */
+export function talosPlan({ value }: SourceDocument): Omit<Declaration, 'tool' | 'subject'> | undefined {
+  const image = imageOf(textAt(value, 'spec.upgrade.image') ?? '').name;
+  const args = image === 'talosctl' ? textsAt(value, 'spec.upgrade.args') : [];
+  if (args.includes('upgrade-k8s')) return { scope: 'cluster', field: 'spec.version', rollout: upgradeKubernetes };
+  // tnu, the Talos node updater, only upgrades the operating system.
+  if (!args.includes('upgrade') && image !== 'tnu') return undefined;
+  return {
+    ...OS_VERSION,
+    field: 'spec.version',
+    rollout: (_, { inventory }) =>
+      upgradeTalos(selectedNodes(inventory, recordAt(value, 'spec.nodeSelector')), numberAt(value, 'spec.concurrency')),
+  };
+}
 
 const fits = ({ inventory }: ObservedCluster): boolean =>
   inventory.nodes.some((node) => node.osImage === undefined || platformOfOs(node) === talos);

@@ -1,8 +1,8 @@
 /** For `--changed-since`: which findings the change caused, and the changed lines at which annotations show them. */
 import type { JudgedPair } from '../../check.js';
 import { type ChangedLines, spotIn, touchedLines } from '../../compare/changed-lines.js';
-import { cached } from '../../model/cached.js';
 import type { Finding } from '../../model/finding.js';
+import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import type { Pair } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';

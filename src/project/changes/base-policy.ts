@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { summarize, orderFindings } from '../../judge/findings/order.js';
-import { cached } from '../../model/cached.js';
 import type { Finding } from '../../model/finding.js';
+import { cached } from '../../model/memoize.js';
 import { known } from '../../read/draft.js';
 import { problem } from '../../read/explain/problem.js';
 import { plural } from '../../report/text/phrases.js';

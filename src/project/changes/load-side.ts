@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { cached } from '../../model/cached.js';
 import { firstOf } from '../../model/list.js';
+import { cached } from '../../model/memoize.js';
 import { relativeToCwd, type Settings } from '../config/settings.js';
 import { isUserFile } from '../discovery/drills.js';
 import { canonicalPath, normalizePath } from '../discovery/files.js';

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import type { Finding, Severity } from '../../model/finding.js';
-import { append, countBy } from '../../model/group-by.js';
+import { append, countBy } from '../../model/collections.js';
 import type { Suppression } from '../../model/suppression.js';
 import type { Acceptance, Difference, Side } from '../../compare/difference.js';
 import { plural } from '../../report/text/phrases.js';

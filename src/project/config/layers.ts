@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { ConfigDocument } from '../../generated/documents.js';
 import type { Finding } from '../../model/finding.js';
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { readConfig } from '../../read/config.js';

@@ -1,8 +1,8 @@
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import type { GitOpsSettings } from '../../gitops/repository.js';
 import type { ConfigDocument, IgnoreDocument } from '../../generated/documents.js';
-import { cached } from '../../model/cached.js';
 import type { Finding, Severity } from '../../model/finding.js';
+import { cached } from '../../model/memoize.js';
 import { type Place, token } from '../../model/place.js';
 import type { Suppression } from '../../model/suppression.js';
 import type { Toleration } from '../../model/toleration.js';

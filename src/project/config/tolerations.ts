@@ -1,6 +1,6 @@
 /** The tolerations of configuration files: those that have expired, and those from before a change. */
 import type { Finding } from '../../model/finding.js';
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import { formatAllowance, type Toleration } from '../../model/toleration.js';
 import { identified } from '../../model/wording.js';
 import { readConfig } from '../../read/config.js';

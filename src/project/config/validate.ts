@@ -1,5 +1,5 @@
 import type { Finding } from '../../model/finding.js';
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';
 import { matches, type Suppression } from '../../model/suppression.js';
 import { problem } from '../../read/explain/problem.js';

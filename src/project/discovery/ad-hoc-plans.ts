@@ -1,9 +1,12 @@
 /** Plans that need no file: the commands of `--run` and the drills of `--drill`. */
 import { dirname, join } from 'node:path';
+import type { Configuration } from '../config/settings.js';
 import { CommandError, quoted } from '../errors.js';
+import type { DesiredState } from '../gitops/desired-state.js';
+import type { Progress } from '../progress.js';
 import { describesCluster, inventoriesByFolder, isDrillFile, loadDrill, uniquePlans } from './drills.js';
 import { canonicalPath, normalizePath } from './files.js';
-import type { DiscoveredInputs } from './discover.js';
+import { type DiscoveredInputs, discoverInputs } from './discover.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { COMMANDS_FILE, COMMANDS_PLAN } from '../../model/plan.js';
@@ -12,6 +15,7 @@ import { API_VERSION, isNative } from '../../read/native/kind.js';
 import { read } from '../../load/read.js';
 import { hasClusterData } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
+import { glob, isGlob } from './glob.js';
 
 /** What to simulate instead of the project's plans and configured drills. */
 export interface AdHocPlans {
@@ -86,4 +90,31 @@ function drillPlans(name: string, clusters: readonly Inventory[]): { plans: Pars
   if (first.problems.length === 0 && !first.documents.some((document) => isNative(document, 'Drill')))
     throw new CommandError(`${quoted(name)} contains no document of kind Drill`);
   return { plans, skipped };
+}
+
+/**
+ * The inputs of a run with `--run` or `--drill`. The cluster comes from `--inventory`, else the paths, else the configuration, else the
+ * working directory.
+ */
+export function discoverAdHocInputs(
+  paths: readonly string[],
+  options: AdHocPlans & { readonly inventory?: readonly string[] | undefined },
+  config: Configuration,
+  progress: Progress,
+  desired?: DesiredState,
+): DiscoveredInputs {
+  const discovered =
+    paths.length > 0
+      ? discoverInputs(paths, options.inventory, config, progress, undefined, desired)
+      : discoverInputs(options.inventory ?? configuredInventories(config), undefined, config, progress, undefined, desired);
+  return withAdHocPlans(desired?.overlay(discovered) ?? discovered, options);
+}
+
+/** The paths under `inventory` in the configuration of the working directory. */
+export function configuredInventories(config: Configuration): string[] {
+  return (config.of('.').inventory ?? []).flatMap(({ value }) => {
+    const matches = isGlob(value) ? glob(value) : [];
+    // A pattern without matches is kept, so that it is reported as missing.
+    return matches.length > 0 ? matches : [value || '.'];
+  });
 }

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
-import { groupBy, uniqueBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import type { Place } from '../../model/place.js';

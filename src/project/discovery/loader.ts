@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { cached } from '../../model/cached.js';
 import type { Finding } from '../../model/finding.js';
+import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { identified, type Worded } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';

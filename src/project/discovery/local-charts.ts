@@ -1,5 +1,5 @@
 import { dirname, relative, resolve } from 'node:path';
-import { cached } from '../../model/cached.js';
+import { cached } from '../../model/memoize.js';
 import type { ChartRenderer } from '../../runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
 import { parseInput } from '../../read/parse.js';

@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
-import { findResult } from '../../model/group-by.js';
+import { findResult } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import { lazy } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { cached } from '../../model/cached.js';
+import { cached } from '../../model/memoize.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { inventoryReferences } from '../../load/inventory-files.js';

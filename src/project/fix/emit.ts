@@ -1,7 +1,7 @@
 /** Writes a plan as a new script or playbook, and lints that text as `lint` would. */
 import { basename, dirname, join } from 'node:path';
 import { hasTrait } from '../../model/actions.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import { namesOfPart } from '../../model/node-set.js';
 import type { Pair } from '../../model/plan.js';

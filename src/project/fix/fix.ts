@@ -1,5 +1,5 @@
 /** Fixes every plan of a project in memory. Both the command and `review` call this. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Pair } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../read/fragment.js';

@@ -2,7 +2,7 @@
 import { countSteps } from '../../model/coverage.js';
 import { describeDuration } from '../../model/duration.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Timeline } from '../../model/timeline.js';
 import type { Assessment } from '../../repair/fix/assessment.js';
 import type { Candidate } from '../../repair/fix/candidate.js';

@@ -14,7 +14,7 @@ import { type Comparison, type Difference, isSetAside } from '../../gate/recover
 import { startingPods } from '../../gate/recovery/pod-groups.js';
 import { differencesOf } from '../../gate/recovery/recovery.js';
 import { marksOf } from '../../gate/settle.js';
-import { countBy } from '../../model/group-by.js';
+import { countBy } from '../../model/collections.js';
 import { restartsBetween } from '../../gate/restarts.js';
 import { healthSources, stepSources, unreadSources, unseenIn } from '../../gate/sources.js';
 import { type ClusterState, differenceOfClusters } from '../../gate/state.js';

@@ -11,7 +11,7 @@ import { parseInput } from '../../read/parse.js';
 import type { Sources } from '../../report/reporter.js';
 import { locator } from '../../source/location.js';
 import type { Configuration } from '../config/settings.js';
-import { configuredInventories } from '../discovery/ad-hoc-inputs.js';
+import { configuredInventories } from '../discovery/ad-hoc-plans.js';
 import { type DiscoveredInputs, discoverInputs } from '../discovery/discover.js';
 import { canonicalPath, normalizePath, readTextFile, STDIN, walk } from '../discovery/files.js';
 import { readLargeDump } from '../discovery/large-dump/read.js';

@@ -2,7 +2,7 @@ import type { Rule } from '../../judge/rule/rule.js';
 import type { Finding } from '../../model/finding.js';
 import { isDocument } from '../../source/file-names.js';
 import { mayAffectCluster } from '../../gitops/unjudged.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Parsed } from '../../read/fragment.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';
 import type { DiscoveredInputs, InputFilter } from '../discovery/discover.js';

@@ -1,7 +1,7 @@
 /** The entry points of the GitOps check, for `diff` and for `lint --gitops`. */
 import type { Difference } from '../../compare/difference.js';
 import type { Finding } from '../../model/finding.js';
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { identityOf } from '../../report/fingerprint.js';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { RenderError } from '../../gitops/render/tools.js';
-import { cached } from '../../model/cached.js';
+import { cached } from '../../model/memoize.js';
 import { fieldOf, hasContent, type Json, pick, recordAt, recordOf, recordsOf, stringOf, textAt, unlessThrows } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 

@@ -1,8 +1,7 @@
 import { posix } from 'node:path';
 import type { Repository, Snapshot } from '../../gitops/repository.js';
 import { holdsUpgradePlan } from '../../gitops/versions/sources.js';
-import { cached } from '../../model/cached.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { nameOf } from '../../read/desired-object.js';
 import { recordOf } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';

@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
-import { cached } from '../../model/cached.js';
 import { describeDuration } from '../../model/duration.js';
 import { objectsIn } from '../../read/desired-object.js';
 import type { Json } from '../../model/values.js';
@@ -18,7 +17,7 @@ import {
   unlessFailing,
 } from '../../gitops/render/tools.js';
 import { asYaml11 } from '../../gitops/render/yaml-1-1.js';
-import { lazy, memoize } from '../../model/memoize.js';
+import { cached, lazy, memoize } from '../../model/memoize.js';
 import { unpackChart } from './chart-archive.js';
 import { ChartCache, type HelmSession } from './chart-cache.js';
 import { HelmCredentials } from './helm-credentials.js';

@@ -1,16 +1,14 @@
 import { type Dirent, existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { type FileRole, onlyDeclaresObjects, roleOf } from '../../gitops/desired/classify.js';
-import { isEqual } from '../../model/equal.js';
-import { unlessThrows } from '../../model/values.js';
+import { isEqual, unlessThrows } from '../../model/values.js';
 import type { Parsed } from '../../read/fragment.js';
 import { bundleOf } from '../discovery/bundles.js';
 import { isSkippedName, normalizePath, readTextFile } from '../discovery/files.js';
 import { isDocument } from '../../source/file-names.js';
 import { type Ignores, ignoresOf, inFolder, isIgnored } from '../discovery/git-ignore.js';
 import { trackedIgnoredFiles } from '../changes/git.js';
-import { cached } from '../../model/cached.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { isKustomization, joinPath, KUSTOMIZATION_NAMES, NORMALIZED, type PathKind, type Tree, type TreeReads } from '../../gitops/tree.js';
 import type { Parser } from '../../gitops/parser.js';
 import { readStoredText, type StoredFiles } from '../changes/stored-files.js';

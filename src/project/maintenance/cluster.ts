@@ -13,7 +13,7 @@ import type { Parsed } from '../../read/fragment.js';
 import { holdsVersionTables } from '../../read/version-tables.js';
 import { didYouMean } from '../../source/nearest.js';
 import { loadConfiguration, relativeToCwd } from '../config/settings.js';
-import { configuredInventories } from '../discovery/ad-hoc-inputs.js';
+import { configuredInventories } from '../discovery/ad-hoc-plans.js';
 import { type DiscoveredInputs, discoverInputs } from '../discovery/discover.js';
 import { describesCluster } from '../discovery/drills.js';
 import { CommandError, quoted } from '../errors.js';

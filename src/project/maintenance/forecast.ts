@@ -2,7 +2,7 @@
 import { compareHarms } from '../../decision/verify.js';
 import { plainHarm } from '../../decision/harms.js';
 import type { Harm } from '../../model/decision.js';
-import { sumOf } from '../../model/sum.js';
+import { sumOf } from '../../model/collections.js';
 import { numberAt, recordOf, recordsOf, stringOf } from '../../model/values.js';
 import { parseInput } from '../../read/parse.js';
 import { locator } from '../../source/location.js';

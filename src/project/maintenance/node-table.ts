@@ -1,8 +1,7 @@
 /** The decisions of `drainable` for `review`, which must keep answering keys meanwhile. */
 import { existsSync, statSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
-import { cached } from '../../model/cached.js';
-import { lazy } from '../../model/memoize.js';
+import { cached, lazy } from '../../model/memoize.js';
 import type { DrainAnswer, DrainQuestion, ReviewHost } from '../../review/host.js';
 import { isUserFile } from '../discovery/drills.js';
 import { CommandError } from '../errors.js';

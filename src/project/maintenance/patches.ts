@@ -1,8 +1,7 @@
 /** Searches the permanent changes for a cluster. Each is verified by deciding the drains as `drainable` would on the changed input. */
-import { cached } from '../../model/cached.js';
 import type { Harm } from '../../model/decision.js';
 import { namesOfNode, type Workload } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import type { DrainHarm, ForGood, Patches } from '../../model/patches.js';
 import { indexObjects, type Objects, withObjectEdits } from '../../patches/objects.js';
 import { searchPatches } from '../../patches/search.js';

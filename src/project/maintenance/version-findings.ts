@@ -3,7 +3,7 @@ import type { Rule } from '../../judge/rule/rule.js';
 import type { InstalledAddon } from '../../kubernetes/installed-addons.js';
 import { UPGRADE_STEP_ID, pathIndexOf } from '../../maintenance/upgrade-path.js';
 import type { Evidence, Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { identityText } from '../../model/wording.js';

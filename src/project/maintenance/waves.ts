@@ -10,10 +10,9 @@ import { upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-orde
 import { buildWaveSteps, type NodeWork } from '../../maintenance/wave-steps.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
-import { uniqueBy } from '../../model/group-by.js';
+import { sumOf, uniqueBy } from '../../model/collections.js';
 import type { Part, Wave, Waves } from '../../model/maintenance.js';
 import type { Report } from '../../model/report.js';
-import { sumOf } from '../../model/sum.js';
 import { type Work, withLikelyRun } from '../../simulate/explore/work.js';
 import { type Emitted, emitPlan, type Language } from '../fix/emit.js';
 import { fixPlan } from '../fix/fix.js';

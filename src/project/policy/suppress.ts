@@ -1,5 +1,5 @@
 import { type Finding, placesOf } from '../../model/finding.js';
-import { append } from '../../model/group-by.js';
+import { append } from '../../model/collections.js';
 import { type Place, samePlace } from '../../model/place.js';
 import { matches, type Suppressed, type Suppression } from '../../model/suppression.js';
 import { identified } from '../../model/wording.js';

@@ -1,4 +1,4 @@
-import { cached } from '../../model/cached.js';
+import { cached } from '../../model/memoize.js';
 import type { Json } from '../../model/values.js';
 import { findSecrets, maskSpans } from '../../source/secrets/find.js';
 import { isSecretKey, isSecretName } from '../../source/secrets/names.js';

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { cached } from '../../model/cached.js';
+import { cached } from '../../model/memoize.js';
 import { COMMANDS_FILE } from '../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Sources } from '../../report/reporter.js';

@@ -1,6 +1,6 @@
 import { registered } from '../../model/registry.js';
 import type { PodBalancer } from '../balancers/reading.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { findNode, isControlPlane, type LoadBalancer, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { mergeSources, type InputSource } from '../merge.js';

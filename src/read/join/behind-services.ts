@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory, Service, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 

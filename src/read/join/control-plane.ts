@@ -1,4 +1,4 @@
-import { groupBy, uniqueBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/collections.js';
 import { type ControlPlane, isControlPlane, type Node } from '../../model/inventory.js';
 import { type Place, placeOf, samePlace } from '../../model/place.js';
 import { isLoopback } from '../../kubernetes/dependencies/ip-range.js';

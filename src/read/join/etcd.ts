@@ -1,4 +1,4 @@
-import { countBy } from '../../model/group-by.js';
+import { countBy } from '../../model/collections.js';
 import { type ControlPlane, type Etcd, isControlPlane, type Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';

@@ -1,5 +1,5 @@
 /** The certificates and API clients in the reports of the host script. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import {
   type ApiClient,
   type Certificate,

@@ -1,5 +1,5 @@
 /** Matches the reports of the host script to nodes, and adds their facts. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { countOf, findNode, type Node } from '../../model/inventory.js';
 import { basisOf, type Place, placeOf } from '../../model/place.js';
 import type { Given } from '../fragment.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { platformOfVersion } from '../../kubernetes/platforms/detect.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Service, Webhook } from '../../model/inventory.js';
 import type { Located } from '../../model/place.js';
 import { mergeSources, type InputSource } from '../merge.js';

@@ -1,4 +1,4 @@
-import { append } from '../../model/group-by.js';
+import { append } from '../../model/collections.js';
 import type { Node } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';

@@ -1,6 +1,6 @@
 /** The pods of all dumps of a cluster, and which of them cannot be deleted. */
 import { thirdPartyFinalizers } from '../../kubernetes/finalizers.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { type Node, TERMINAL_PHASES } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';

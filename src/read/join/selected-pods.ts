@@ -1,4 +1,4 @@
-import { findByLabels } from '../../kubernetes/label-index.js';
+import { findByLabels } from '../../kubernetes/selector.js';
 import { known } from '../draft.js';
 import { type Cluster, listed } from './facts.js';
 import { TERMINAL_PHASES, type Pod, type Service, type Workload } from '../../model/inventory.js';

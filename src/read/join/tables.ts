@@ -1,4 +1,4 @@
-import { append, uniqueBy } from '../../model/group-by.js';
+import { append, uniqueBy } from '../../model/collections.js';
 import { placeOf } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';

@@ -1,5 +1,5 @@
 import { vendorsDeployedAs, runsAs } from '../../kubernetes/balancers/vendors.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory, LoadBalancer, Node } from '../../model/inventory.js';
 import { regexWith } from '../../model/regex.js';
 import type { VrrpInstance } from '../../model/virtual-ip.js';

@@ -1,9 +1,8 @@
-import { cached } from '../../model/cached.js';
-import { append, groupBy, uniqueBy } from '../../model/group-by.js';
+import { append, groupBy, uniqueBy } from '../../model/collections.js';
+import { cached } from '../../model/memoize.js';
 import { definedFields, pick } from '../../model/values.js';
 import { withNamespaceLabels } from './namespaces.js';
-import { findByLabels } from '../../kubernetes/label-index.js';
-import { matchesLabelSelector } from '../../kubernetes/selector.js';
+import { findByLabels, matchesLabelSelector } from '../../kubernetes/selector.js';
 import { hasNoScale, isRelative } from '../../kubernetes/disruption-budget.js';
 import { observedStartOf } from '../../kubernetes/start-times.js';
 import { placeOf } from '../../model/place.js';

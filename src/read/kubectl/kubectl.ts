@@ -17,7 +17,7 @@ import { clusterObjectOf, hasDetails, podObjectOf } from './references/object.js
 import { isSnapshot, readSnapshot, snapshotErrors } from './snapshot.js';
 import { isVersion, readVersion } from './version.js';
 import { keepResource, withWholeResources } from './resources.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 
 /** The documents that are no API objects. */
 const otherDocuments = lazy(() => [

@@ -8,7 +8,7 @@ import { placeAt } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { groupOf, type KubeObject } from './objects.js';
 import { requestedKinds } from './requested-kinds.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 
 /** `collect` lists quotas with the kinds of `gate`. */
 const byKind = lazy(() =>

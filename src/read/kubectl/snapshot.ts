@@ -14,7 +14,7 @@ import { kubeletOf } from './kubelet-config.js';
 import { isGraphSource, NAME_SOURCES, readGraphSources } from './snapshot-sources.js';
 import { readVersion } from './version.js';
 import { listableKinds } from './kinds.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 
 export const SNAPSHOT_KIND = 'ClusterSnapshot';
 

@@ -1,4 +1,4 @@
-import { findResult } from '../../model/group-by.js';
+import { findResult } from '../../model/collections.js';
 import { registered } from '../../model/registry.js';
 import type { ControlPlane } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';

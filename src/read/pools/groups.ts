@@ -1,9 +1,8 @@
 /** Splits the nodes of a rollout into the groups that a platform processes in order, and sizes their batches. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, sumOf } from '../../model/collections.js';
 import { countOf, findNode, type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import type { NodeTarget } from '../../model/plan.js';
 import type { NodeAmount, RolloutOptions } from '../../model/rollout.js';
-import { sumOf } from '../../model/sum.js';
 import { targetMatchesNode } from '../../model/targets.js';
 import type { PoolTraits } from '../../kubernetes/platforms/platform.js';
 

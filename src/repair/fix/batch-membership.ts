@@ -1,5 +1,5 @@
 /** Chooses which nodes share a batch. This is a heuristic on the initial placement: the simulation decides whether it is safe. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { findNode, type Inventory, labelOf } from '../../model/inventory.js';
 import { createUsage, limitsOf, membersByNode } from '../../simulate/plan/disruption-limits.js';
 

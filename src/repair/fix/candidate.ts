@@ -1,5 +1,5 @@
 /** The edits that `fix` tries on a version of a plan, from the same library and in the same order as the advice of `lint`. */
-import { headlineIndices } from '../../model/advice/outage.js';
+import { headlineIndices } from '../../model/advice/effect.js';
 import { adviceFor, isExpectedAndSevere, mitigationsAgainst } from '../../model/advice/ranking.js';
 import type { Finding } from '../../model/finding.js';
 import { contains, memoize } from '../../model/memoize.js';

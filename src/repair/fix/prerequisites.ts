@@ -1,9 +1,8 @@
 /** The advice of `lint` that `fix` cannot write into the plan. */
-import { describeCertainty, describeEffect, describeTrade, type Effect, effectOn } from '../../model/advice/effect.js';
-import { headlineIndices } from '../../model/advice/outage.js';
+import { describeCertainty, describeEffect, describeTrade, type Effect, effectOn, headlineIndices } from '../../model/advice/effect.js';
 import { adviceFor } from '../../model/advice/ranking.js';
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { changeCommands } from '../../procedure/changes.js';
 import { proposalBehind, type Situation, situationOf, tradeOffs } from './candidate.js';
 import { isPlanEdit } from './plan-edit.js';

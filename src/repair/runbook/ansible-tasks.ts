@@ -5,8 +5,7 @@ import { ADDRESS, type Command, isPerNode, needsShell, NODE } from '../../kubern
 import { INTERVAL, oneLine, remoteWords, SSH, withWords } from '../../procedure/shell.js';
 import { listItem, yamlFlow, yamlLines } from '../write.js';
 import { directive } from './directive.js';
-import { SKIP } from './script-functions.js';
-import { PROMPT_TIMEOUT } from './script-lines.js';
+import { PROMPT_TIMEOUT, SKIP } from './script-lines.js';
 
 export interface TaskScope {
   readonly site: Site;

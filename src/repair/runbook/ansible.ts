@@ -2,8 +2,7 @@
 import type { Step } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
 import type { Source, Span } from '../../source/source.js';
-import type { Edit } from '../edit.js';
-import { insertLines, lineEnd } from '../lines.js';
+import { type Edit, insertLines, lineEnd } from '../edit.js';
 import { taskLines, type TaskScope, withRescue } from './ansible-tasks.js';
 import type { InsertedTask, Insertion, InsertionPlace } from './insertions.js';
 import type { Need } from './needs.js';

@@ -1,6 +1,6 @@
 /** The commands to put around each line of a runbook. A line in a loop is one step for each iteration, and their commands are merged. */
 import { hasTrait } from '../../model/actions.js';
-import { groupBy, uniqueBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep, Plan, Step } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';

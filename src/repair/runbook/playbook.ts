@@ -1,5 +1,5 @@
 /** A whole plan as a new playbook, with one play for each stage. */
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import type { Site } from '../../model/site.js';
 import { linesOf } from '../../procedure/paste.js';
 import { oneLine } from '../../procedure/shell.js';
@@ -7,7 +7,7 @@ import type { Progress, Stage, StageTask } from '../../procedure/stages.js';
 import { identityOf } from '../../procedure/tasks.js';
 import { listItem, yamlLines } from '../write.js';
 import { literal, nested, taskLines, type TaskScope, withRescue } from './ansible-tasks.js';
-import { SKIP } from './script-functions.js';
+import { SKIP } from './script-lines.js';
 
 const play = (fields: Record<string, unknown>, tasks: readonly string[], comments: readonly string[] = []): string[] => [
   '',

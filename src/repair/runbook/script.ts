@@ -4,8 +4,7 @@ import { ADDRESS, isPerNode } from '../../kubernetes/platforms/command.js';
 import { shellWord } from '../../model/shell-words.js';
 import { literalWords, oneLine, SSH } from '../../procedure/shell.js';
 import type { Progress, Stage, StageTask } from '../../procedure/stages.js';
-import { helperFunction, pendingFunction } from './script-functions.js';
-import { prelude, scriptLines, type ScriptStyle, simpleLine, trapLine } from './script-lines.js';
+import { helperFunction, pendingFunction, prelude, scriptLines, type ScriptStyle, simpleLine, trapLine } from './script-lines.js';
 
 const ssh = (host: string): string => `remote ${host}`;
 const indented = (lines: readonly string[]): string[] => lines.map((line) => line && `  ${line}`);

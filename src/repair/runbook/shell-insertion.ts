@@ -1,5 +1,5 @@
 /** The lines that are put around a command of a script, or of a document whose commands are typed. */
-import { splitBefore } from '../../model/sequences.js';
+import { splitBefore } from '../../model/collections.js';
 import type { Site } from '../../model/site.js';
 import { shellWord } from '../../model/shell-words.js';
 import { literalWords, terminalLines, type Words, wordsFor } from '../../procedure/shell.js';

@@ -1,5 +1,5 @@
 /** Writes needs as lines of a shell script. */
-import { findResult } from '../../model/group-by.js';
+import { findResult } from '../../model/collections.js';
 import { findNode, type Inventory } from '../../model/inventory.js';
 import type { Step } from '../../model/plan.js';
 import { shellWord } from '../../model/shell-words.js';
@@ -7,8 +7,7 @@ import { drainFlags } from '../../procedure/kubectl.js';
 import { SSH, type Words, wordsFor } from '../../procedure/shell.js';
 import { parseShell, replaceUnknown, staticValue, type Syntax, unknownNames, visitShell } from '../../source/shell.js';
 import type { Source, Span } from '../../source/source.js';
-import type { Edit } from '../edit.js';
-import { insertLines, lineEnd, lineStart } from '../lines.js';
+import { type Edit, insertLines, lineEnd, lineStart } from '../edit.js';
 import type { InsertionPlace } from './insertions.js';
 import type { Need } from './needs.js';
 import { endOfWaits, followingStatements } from './own-waits.js';

@@ -1,6 +1,6 @@
 /** The lines to add to a runbook, or change in it, so that it reads as a fixed plan. */
 import { describeDuration } from '../../model/duration.js';
-import { groupBy, uniqueBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import type { ActionStep, Pair, Plan, Step } from '../../model/plan.js';
 import { shellWord } from '../../model/shell-words.js';

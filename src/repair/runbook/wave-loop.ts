@@ -5,8 +5,7 @@ import { timeoutOf } from '../../kubernetes/platforms/command.js';
 import type { NodeCycle, Opening } from '../../procedure/node-cycle.js';
 import { oneLine, withWords } from '../../procedure/shell.js';
 import { yamlFlow } from '../write.js';
-import { SKIP } from './script-functions.js';
-import { RETRY } from './script-lines.js';
+import { RETRY, SKIP } from './script-lines.js';
 
 export interface WaveLoop {
   readonly cluster: string;

@@ -1,8 +1,8 @@
 /** The playbook of `waves`. Ansible has no `while`, so a play with `serial: 1` runs on one pseudo host for each round of the loop. */
 import { listItem, yamlLines } from '../write.js';
 import { literal, nested } from './ansible-tasks.js';
-import { SKIP } from './script-functions.js';
 import * as bash from './wave-loop.js';
+import { SKIP } from './script-lines.js';
 import { bashTask, commandTasks, flowTask, promptFields, textLines } from './wave-tasks.js';
 
 /** A lookup runs in a child of a worker, which is a child of ansible-playbook. */

@@ -4,8 +4,7 @@ import { ADDRESS, type Command } from '../../kubernetes/platforms/command.js';
 import type { LoopTask } from '../../procedure/node-cycle.js';
 import { SSH } from '../../procedure/shell.js';
 import { addressTable, styleOf } from './script.js';
-import { definition, helperFunction, SKIP, unread } from './script-functions.js';
-import { indented, prelude, RETRY, scriptLines, type ScriptStyle } from './script-lines.js';
+import { definition, helperFunction, indented, prelude, RETRY, scriptLines, type ScriptStyle, SKIP, unread } from './script-lines.js';
 import * as bash from './wave-loop.js';
 
 /** A wait shares its line with its timeout. */

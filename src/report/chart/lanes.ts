@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { kindHas, KINDS } from '../../model/impacts/kinds.js';
 import { victimsOf } from '../../model/impacts/victims.js';
 import { IMPACT_KINDS, type ClassKey, type Impact, type ImpactKind, type Lane, type Timeline } from '../../model/timeline.js';

@@ -1,5 +1,5 @@
+import { sumOf } from '../../model/collections.js';
 import { list } from '../../model/list.js';
-import { sumOf } from '../../model/sum.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { plural } from '../text/phrases.js';
 

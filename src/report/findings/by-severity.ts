@@ -1,5 +1,4 @@
-import type { Finding } from '../../model/finding.js';
-import { SEVERITIES } from '../../model/severities.js';
+import { type Finding, SEVERITIES } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 import type { Report } from '../../model/report.js';
 import { feltRank } from '../../model/impacts/audience.js';

@@ -1,5 +1,5 @@
 import { feltRank } from '../../model/impacts/audience.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { mostCertain } from '../../model/impacts/certainty.js';
 import type { Finding } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';

@@ -1,12 +1,12 @@
+import { headlineIndices } from '../../model/advice/effect.js';
+import { sumOf } from '../../model/collections.js';
 import { kindHas, KINDS } from '../../model/impacts/kinds.js';
-import { headlineIndices } from '../../model/advice/outage.js';
 import { isBackground } from '../../model/impacts/audience.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { mergeIntervals, worstAround } from '../../model/impacts/intervals.js';
 import { mostCertain } from '../../model/impacts/certainty.js';
-import { sumOf } from '../../model/sum.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import { outcomesDiffer } from '../sections/unknowns.js';
 import type { OutageWithCauses } from './grouping.js';

@@ -1,11 +1,10 @@
-import { ALREADY_BROKEN, type Finding, isCountedSeparately, isMoreSevere } from '../../model/finding.js';
+import { ALREADY_BROKEN, type Finding, isCountedSeparately, isMoreSevere, SEVERITIES } from '../../model/finding.js';
 import { feltRank } from '../../model/impacts/audience.js';
 import { leadImpacts } from './description.js';
 import type { Report } from '../../model/report.js';
-import { SEVERITIES } from '../../model/severities.js';
 import type { Suppressed } from '../../model/suppression.js';
 import type { Timeline } from '../../model/timeline.js';
-import { append, groupBy } from '../../model/group-by.js';
+import { append, groupBy } from '../../model/collections.js';
 
 /** A predicted outage and the distinct findings that cause it. */
 export interface OutageWithCauses {

@@ -6,7 +6,7 @@ import type { Sources } from '../reporter.js';
 import { impactsOf } from './description.js';
 import { list } from '../../model/list.js';
 import { plural, formatOffset } from '../text/phrases.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 
 const MAX_LOCATIONS = 16;
 

@@ -1,9 +1,8 @@
 /** The advice for a predicted outage, in the words of every format. */
-import { describeCertainty, describeEffect, describeTrade, type Effect } from '../../model/advice/effect.js';
+import { describeCertainty, describeEffect, describeTrade, type Effect, headlineIndices } from '../../model/advice/effect.js';
 import { adviceFor } from '../../model/advice/ranking.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
-import { headlineIndices } from '../../model/advice/outage.js';
 import { type Counterfactual, OPERATOR, type Timeline } from '../../model/timeline.js';
 
 export interface SimulatedFix {

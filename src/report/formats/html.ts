@@ -2,7 +2,7 @@ import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import { unknownsSection } from '../sections/unknowns.js';
-import { escape } from '../text/escape.js';
+import { escape, markup } from '../text/escape.js';
 import { fingerprintsOf } from '../fingerprint.js';
 import { frame } from '../text/frame.js';
 import { gates } from '../sections/checks-before-steps.js';
@@ -25,12 +25,10 @@ import { missingFacts } from '../sections/missing-facts.js';
 import type { Line } from '../text/paint.js';
 import { type Places, placesAlone, placesOf, type Shown } from '../findings/places.js';
 import { withReadableNames } from '../findings/readable-names.js';
-import { cacheLocations } from '../cached-sources.js';
-import { type FullReporter, PLAIN_DISPLAY, type Sources, type ToolInfo } from '../reporter.js';
+import { cacheLocations, type FullReporter, PLAIN_DISPLAY, type Sources, type ToolInfo } from '../reporter.js';
 import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { unreadSection } from '../sections/unread.js';
 import { overallOf, verdictOf } from '../sections/verdict.js';
-import { markup } from '../text/xml.js';
 
 /** The width of source excerpts on a phone screen. page.css shows either these or the wide ones. */
 const NARROW = 44;

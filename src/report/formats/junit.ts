@@ -1,15 +1,13 @@
 import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
-import { escape } from '../text/escape.js';
+import { attribute, escape, markup } from '../text/escape.js';
 import { type Group, groupsOf, type OutageWithCauses, type ReportEntry } from '../findings/grouping.js';
 import { groupSimilar } from '../findings/places.js';
-import { cacheLocations } from '../cached-sources.js';
-import type { Reporter, Sources } from '../reporter.js';
+import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
 import { describeOutage, describeFinding, withCount } from '../findings/description.js';
 import { sentence } from '../sections/verdict.js';
 import { formatOffset } from '../text/phrases.js';
-import { attribute, markup } from '../text/xml.js';
 
 /**
  * JUnit XML with a suite for each plan and cluster, and a case for each finding. Errors and warnings fail, notes pass, unreadable

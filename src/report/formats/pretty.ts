@@ -1,9 +1,8 @@
 import type { Finding } from '../../model/finding.js';
-import { cacheLocations } from '../cached-sources.js';
 import { entriesOf } from '../findings/category.js';
 import { type Group, groupsOf } from '../findings/grouping.js';
 import { withReadableNames } from '../findings/readable-names.js';
-import type { Reporter } from '../reporter.js';
+import { cacheLocations, type Reporter } from '../reporter.js';
 import { alreadyBrokenSection } from '../sections/already-broken.js';
 import { guessSection, standsAlone } from '../sections/guesses.js';
 import { planTitle } from '../sections/header.js';

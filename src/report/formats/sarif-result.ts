@@ -1,7 +1,6 @@
-import { describeEffect } from '../../model/advice/effect.js';
-import { headlineIndices } from '../../model/advice/outage.js';
+import { describeEffect, headlineIndices } from '../../model/advice/effect.js';
 import { adviceThenOthers } from '../../model/advice/ranking.js';
-import { append, groupBy } from '../../model/group-by.js';
+import { append, groupBy } from '../../model/collections.js';
 import { splitSheet } from '../../source/sheets.js';
 import type { ArtifactLocation, Fix, Location, Message, PhysicalLocation, Result, ThreadFlow } from 'sarif';
 import { isCountedSeparately, type Finding, isMoreSevere } from '../../model/finding.js';

@@ -10,8 +10,7 @@ import { guessSection, standsAlone, lineStatusText } from '../sections/guesses.j
 import { inferredFactLines, header } from '../sections/header.js';
 import { mitigationsSection } from '../sections/mitigations.js';
 import { joinSections, type Line, line, paint } from '../text/paint.js';
-import { cacheLocations } from '../cached-sources.js';
-import type { DisplayOptions, Reporter, Sources } from '../reporter.js';
+import { cacheLocations, type DisplayOptions, type Reporter, type Sources } from '../reporter.js';
 import type { Shown } from '../findings/places.js';
 import { findingSection, outageSection } from '../sections/outage.js';
 import { missingFacts } from '../sections/missing-facts.js';

@@ -1,5 +1,5 @@
 /** The output of `fix` for a cluster: a script, or a diff if a repository has the objects. All prose is in comments. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf, list } from '../../model/list.js';
 import type { ClusterFix, DrainHarm, PlacedChange, RemainingHarm, VerifiedChange } from '../../model/patches.js';
 import { qualifiedName } from '../../model/resource.js';

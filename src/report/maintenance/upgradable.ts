@@ -1,6 +1,6 @@
 /** The default output of `upgradable`: the path, one row for each finding, what was checked, and the verdict. */
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import type { Readiness } from '../../model/readiness.js';
 import type { Report } from '../../model/report.js';

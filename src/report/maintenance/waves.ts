@@ -1,9 +1,9 @@
 /** The output of `waves`. */
 import { counts, type Harm } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
+import { sumOf } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import type { ControlPlaneUpgrade, Part, PoolBatch, PoolSettings, SerialHarms, Wave, Waves } from '../../model/maintenance.js';
-import { sumOf } from '../../model/sum.js';
 import type { DisplayOptions } from '../reporter.js';
 import { escapeJson } from '../text/escape.js';
 import { joinSections, type Line, line } from '../text/paint.js';

@@ -1,5 +1,5 @@
 import type { CatalogueEntry } from './catalogue.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 
 /** The Markdown of `rules/README.md`: the rules by area, with links relative to that file. */
 export function ruleIndex(rules: readonly CatalogueEntry[]): string {

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { list } from '../../model/list.js';
 
 /** A name with a digit or a namespace, and an optional remark: `w-12`, `shop/web`, `coredns-abc-0 (moved 2)`. */

@@ -1,6 +1,6 @@
 import { deletesOf, isReadOnly } from '../../model/effects.js';
 import { describeDurationRange, describeDuration, type Range } from '../../model/duration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { ActionStep, Gate } from '../../model/plan.js';
 import type { Timeline, TimelineStep } from '../../model/timeline.js';
 import { firstOf, list } from '../../model/list.js';

@@ -1,6 +1,6 @@
 import type { Finding } from '../../model/finding.js';
 import { isOpaque } from '../../model/effects.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { list } from '../../model/list.js';
 import type { Place } from '../../model/place.js';
 import type { Assumption, Pivot, Timeline } from '../../model/timeline.js';

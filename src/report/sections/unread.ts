@@ -1,6 +1,6 @@
 /** The lines of a Markdown runbook or a step table that could not be read. */
 import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Location } from '../../source/source.js';
 import { type Group, isUnreadText } from '../findings/grouping.js';
 import type { Sources } from '../reporter.js';

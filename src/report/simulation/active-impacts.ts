@@ -1,15 +1,13 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, sumOf } from '../../model/collections.js';
 import { KINDS } from '../../model/impacts/kinds.js';
 import { memoize } from '../../model/memoize.js';
-import { sumOf } from '../../model/sum.js';
 import type { Impact } from '../../model/timeline.js';
 import { affectedNodeNames } from '../findings/description.js';
 import { fractionOf } from '../text/phrases.js';
 import type { Assessment, Standing } from './assessment.js';
 import { describeHazard, hazardsBy } from './hazards.js';
-import { describeActiveImpact, describeAssumed, describeTargets, nodesToMention, similarityOf } from './impact-text.js';
+import { describeActiveImpact, describeAssumed, describeTargets, nodesToMention, similarityOf, type Times } from './impact-text.js';
 import type { Row } from './rows.js';
-import type { Times } from './times.js';
 
 /** The impacts of one kind at a moment, extended by those that follow without a gap. */
 export interface ActiveImpact {

@@ -1,8 +1,7 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, splitBefore } from '../../model/collections.js';
 import { KINDS } from '../../model/impacts/kinds.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { Answers, Break, Faults, Spare, StopAfter, Waits } from '../../model/answers.js';
-import { splitBefore } from '../../model/sequences.js';
 import { hanging, titled } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { firstOf, list } from '../../model/list.js';

@@ -1,9 +1,9 @@
 import type { Timeline } from '../../model/timeline.js';
 import { titled } from '../text/frame.js';
 import type { Line } from '../text/paint.js';
+import { clockTimes, OFFSETS, type Times } from './impact-text.js';
 import { type Row, rowLines } from './rows.js';
 import type { StepCard } from './step-cards.js';
-import { clockTimes, OFFSETS, type Times } from './times.js';
 
 const VERDICTS: Readonly<Record<StepCard['start'], string | undefined>> = {
   no: 'DO NOT START AS WRITTEN',

@@ -7,13 +7,12 @@ import { columnsOf } from '../text/wrap.js';
 import { impactRows } from './active-impacts.js';
 import type { Assessment } from './assessment.js';
 import { cardLines } from './card-text.js';
-import { NAMED_TARGETS } from './impact-text.js';
+import { clockTimes, NAMED_TARGETS, OFFSETS } from './impact-text.js';
 import { nowRows, nowTitle, type Present } from './now.js';
 import { rehearsalLines, rehearsals } from './rehearsal.js';
 import { fitRows, type Row, rowLines } from './rows.js';
 import { NAMED_HOSTS, stateRows, stateTitle } from './state.js';
 import { BEFORE_THE_CHANGE, stepCards } from './step-cards.js';
-import { clockTimes, OFFSETS } from './times.js';
 
 /** What was requested instead of the timeline, for use before or during the maintenance. */
 export interface Live {

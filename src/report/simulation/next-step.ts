@@ -6,8 +6,8 @@ import { nounOf } from '../text/phrases.js';
 import type { ActiveImpact } from './active-impacts.js';
 import type { Assessment } from './assessment.js';
 import { describeHazard, type Hazard, isCausedByStep } from './hazards.js';
+import type { Times } from './impact-text.js';
 import type { Row } from './rows.js';
-import type { Times } from './times.js';
 import { blamedFor } from './triggers.js';
 
 /** What is known at the current time. */

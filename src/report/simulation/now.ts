@@ -1,5 +1,5 @@
 import { describeDuration } from '../../model/duration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf, list } from '../../model/list.js';
 import type { Hold } from '../../model/plan.js';
 import type { Impact, Timeline, TimelineStep } from '../../model/timeline.js';
@@ -10,10 +10,9 @@ import { describeBlockedPlan, formatOffset, plural } from '../text/phrases.js';
 import { type ActiveImpact, activeImpacts, impactRows } from './active-impacts.js';
 import type { Assessment } from './assessment.js';
 import { hazardsBy } from './hazards.js';
-import { describeWithCertainty, similarityOf } from './impact-text.js';
+import { clockTimes, describeWithCertainty, similarityOf, type Times } from './impact-text.js';
 import { nextStepRows } from './next-step.js';
 import type { Row } from './rows.js';
-import { clockTimes, type Times } from './times.js';
 
 /**
  * The progress of a plan: the current time in milliseconds from its start, the assumptions about unreported step times, and what delays

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf, list } from '../../model/list.js';
 import type { SeenClients, SeenEndpoint, State } from '../../model/state.js';
 import type { Timeline } from '../../model/timeline.js';
@@ -6,8 +6,8 @@ import type { Sources } from '../reporter.js';
 import { titled } from '../text/frame.js';
 import type { Line } from '../text/paint.js';
 import { amount, formatOffset } from '../text/phrases.js';
+import { clockTimes, type Times } from './impact-text.js';
 import type { Row } from './rows.js';
-import { clockTimes, type Times } from './times.js';
 
 /** When the screen is full, rows go in this order: causes, what is healthy, what is not. */
 const [CAUSE, HEALTHY, UNHEALTHY] = [0, 1, 3];

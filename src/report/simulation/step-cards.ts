@@ -1,6 +1,6 @@
 import { hasTrait } from '../../model/actions.js';
 import { describeDuration } from '../../model/duration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { list } from '../../model/list.js';
 import type { Place } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
@@ -10,9 +10,8 @@ import { nounOf } from '../text/phrases.js';
 import { withSuccessors } from './active-impacts.js';
 import type { Assessment, Standing } from './assessment.js';
 import { describeHazard, isCausedByStep, withoutBatch } from './hazards.js';
-import { describeSimilar, describeWithCertainty, NAMED_TARGETS, similarityOf } from './impact-text.js';
+import { describeSimilar, describeWithCertainty, NAMED_TARGETS, OFFSETS, similarityOf, type Times } from './impact-text.js';
 import { type CardCommands, cardCommands } from './card-commands.js';
-import { OFFSETS, type Times } from './times.js';
 import { blamedFor } from './triggers.js';
 
 /** What to have beside the keyboard while a step runs. Its fields are part of the JSON output. */

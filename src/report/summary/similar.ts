@@ -1,5 +1,5 @@
 import type { Finding } from '../../model/finding.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { harmRank } from '../../model/impacts/audience.js';
 import { longestOutage } from '../../model/impacts/intervals.js';
 import type { Impact, Timeline } from '../../model/timeline.js';

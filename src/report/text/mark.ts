@@ -1,6 +1,5 @@
-import type { Severity } from '../../model/finding.js';
+import { SEVERITIES, type Severity } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
-import { SEVERITIES } from '../../model/severities.js';
 import type { Location } from '../../source/source.js';
 import type { Sources } from '../reporter.js';
 

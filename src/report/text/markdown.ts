@@ -1,5 +1,4 @@
-import { escape, shorten } from './escape.js';
-import { markup } from './xml.js';
+import { escape, markup, shorten } from './escape.js';
 
 /** A placeholder for a break. Escaped text has no control characters, so it cannot collide. */
 const HERE = '\0';

@@ -1,6 +1,6 @@
 /** The rendered diff of an object as lines that start with `-`, `+` or a space. They are escaped, and safe to print. */
-import { isEqual } from '../../model/equal.js';
 import type { FieldDiff, ObjectDiff } from '../../model/merge.js';
+import { isEqual } from '../../model/values.js';
 import { yamlLines } from '../../source/yaml/write.js';
 import { inert, present } from './escape.js';
 import { type Change, changes } from './line-diff.js';

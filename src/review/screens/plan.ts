@@ -1,7 +1,7 @@
 import type { Timeline, TimelineStep } from '../../model/timeline.js';
 import { assess } from '../../report/simulation/assessment.js';
 import { cardLines } from '../../report/simulation/card-text.js';
-import { OFFSETS } from '../../report/simulation/times.js';
+import { OFFSETS } from '../../report/simulation/impact-text.js';
 import { paint } from '../../report/text/paint.js';
 import { columnsOf } from '../../report/text/wrap.js';
 import {

@@ -1,5 +1,4 @@
-import { describeEffect } from '../../model/advice/effect.js';
-import { headlineIndices } from '../../model/advice/outage.js';
+import { describeEffect, headlineIndices } from '../../model/advice/effect.js';
 import { adviceThenOthers } from '../../model/advice/ranking.js';
 import { memoize } from '../../model/memoize.js';
 import type { Finding } from '../../model/finding.js';

@@ -1,6 +1,5 @@
-import { cached } from '../../model/cached.js';
 import { approximateDuration } from '../../model/duration.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import type { Finding } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 import { horizon } from '../../report/chart/chart.js';

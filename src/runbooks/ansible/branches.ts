@@ -1,6 +1,6 @@
 /** Chooses among tasks whose unknown conditions exclude each other, as for Debian and Red Hat. */
 import { registered } from '../../model/registry.js';
-import { findResult, groupBy } from '../../model/group-by.js';
+import { findResult, groupBy } from '../../model/collections.js';
 import { traitsOf } from '../commands/programs.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';

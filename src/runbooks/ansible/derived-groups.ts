@@ -7,11 +7,10 @@ import { baseName } from '../../source/paths.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { nodesOf } from '../hosts.js';
 import type { RunbookContext } from '../runbook.js';
-import type { Located } from './documents.js';
+import { joinPath, type Located } from './documents.js';
 import { type Members, membersByName, qualifierOf } from './group-names.js';
 import { HostInventory, isLocalhost } from './inventory.js';
 import { listOf, mappingOf, textOf, wordSet } from './jinja/values.js';
-import { joinPath } from './paths.js';
 
 /** Defined even if no file names them, because scripts, options and well-known roles may. */
 const conventionalGroups = lazy(() =>

@@ -1,13 +1,15 @@
 /** The YAML files of an Ansible project, with source positions. */
 import { token } from '../../model/place.js';
 import { isList, lookUp } from '../../model/values.js';
+import { resolve } from '../../source/paths.js';
 import { unknownValue } from '../../source/shell.js';
 import type { Source } from '../../source/source.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { runbookTooLarge } from '../../source/limits.js';
 import { type FileSpan, type RunbookContext, RunbookError } from '../runbook.js';
 import { isMapping, type Mapping, mappingOf } from './jinja/values.js';
-import { joinPath } from './paths.js';
+
+export const joinPath = (folder: string, path: string): string => resolve('', path.startsWith('/') ? path : `${folder}/${path}`) || '.';
 
 /** A value and where it was written. */
 export interface Located {

@@ -1,11 +1,10 @@
 /** Finds the files that may be Ansible inventories, and ranks them by the nodes of the cluster that they list. */
 import { unlessRefused } from '../context.js';
 import { type FileSpan, type RunbookContext } from '../runbook.js';
-import { merge, openDocuments } from './documents.js';
+import { joinPath, merge, openDocuments } from './documents.js';
 import { readInventoryFile } from './inventory-files.js';
 import { HostInventory } from './inventory.js';
 import { nodeByAlias } from './node-names.js';
-import { joinPath } from './paths.js';
 import { dirName } from '../../source/paths.js';
 
 export const EXAMPLE = /example|sample|template|\.(?:dist|tpl|tmpl|tftpl|j2)$/i;

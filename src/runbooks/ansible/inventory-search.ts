@@ -2,12 +2,12 @@
 import { showUnknown } from '../../source/shell.js';
 import { type FileSpan, type RunbookContext, RunbookError } from '../runbook.js';
 import { deriveInventory, deriveVariableGroups } from './derived-groups.js';
+import { joinPath } from './documents.js';
 import { membersByName } from './group-names.js';
 import { type Candidate, countNodes, EXAMPLE, filesOf, load, rank, search } from './inventory-candidates.js';
 import { isDynamic } from './inventory-files.js';
 import type { HostInventory } from './inventory.js';
 import { namesOf } from './jinja/values.js';
-import { joinPath } from './paths.js';
 import { dirName } from '../../source/paths.js';
 
 export interface InventorySources {

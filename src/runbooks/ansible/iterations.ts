@@ -5,8 +5,18 @@ import { LIMITS } from '../context.js';
 import { RunbookError } from '../runbook.js';
 import { asList } from './inputs.js';
 import { type Environment, render } from './jinja/evaluate.js';
-import { candidatesOf } from './jinja/selections.js';
-import { isUnknown, listOf, mappingOf, namesOf, type OpenMapping, partlyKnown, Selection, textOf, unknownFrom } from './jinja/values.js';
+import {
+  candidatesOf,
+  isUnknown,
+  listOf,
+  mappingOf,
+  namesOf,
+  type OpenMapping,
+  partlyKnown,
+  Selection,
+  textOf,
+  unknownFrom,
+} from './jinja/values.js';
 import type { Scope, Target } from './state.js';
 import { shortName, type Task } from './task.js';
 import { environmentOf, unknownConditions } from './variables.js';

@@ -3,7 +3,7 @@ import { hasUnknown, showUnknown } from '../../source/shell.js';
 import { ancestorsOf } from '../folders.js';
 import { type FileSpan, type RunbookContext, RunbookError, type RunbookProblem } from '../runbook.js';
 import { deriveGroupsOf } from './derived-groups.js';
-import { cached, type Documents, merge, openDocuments, parseDocument } from './documents.js';
+import { cached, type Documents, joinPath, merge, openDocuments, parseDocument } from './documents.js';
 import { typed } from './inputs.js';
 import { findInventory } from './inventory-search.js';
 import { type HostInventory, matchHosts } from './inventory.js';
@@ -11,7 +11,6 @@ import { type Mapping, mappingOf, partlyKnown } from './jinja/values.js';
 import { keyValues, unquote } from './key-values.js';
 import { hostsForNodes } from './node-names.js';
 import type { Options } from './options.js';
-import { joinPath } from './paths.js';
 import { dirName } from '../../source/paths.js';
 
 export interface Project {

@@ -1,12 +1,11 @@
 /** Loads roles with their dependencies, variables and handlers. */
 import { LIMITS } from '../context.js';
 import { type FileSpan, RunbookError } from '../runbook.js';
-import { child, children, type Located, spanOf } from './documents.js';
+import { child, children, joinPath, type Located, spanOf } from './documents.js';
 import { modelledRole } from './galaxy/galaxy.js';
 import { matchesTags } from './iterations.js';
 import { render } from './jinja/evaluate.js';
 import { type Mapping, mappingOf, textOf } from './jinja/values.js';
-import { joinPath } from './paths.js';
 import { findFiles, findRole } from './search.js';
 import { report, type Scope, targetOf } from './state.js';
 import { argumentsOf, enter, KEYWORDS, parseTask } from './task.js';

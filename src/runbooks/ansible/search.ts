@@ -1,10 +1,10 @@
 /** Finds included files and roles. */
 import { hasUnknown, replaceUnknown } from '../../source/shell.js';
 import type { FileSpan } from '../runbook.js';
+import { joinPath } from './documents.js';
 import { type Environment, render } from './jinja/evaluate.js';
 import { textOf } from './jinja/values.js';
 import { ALTERNATIVE } from './lookups.js';
-import { joinPath } from './paths.js';
 import { dirName, baseName, matchesGlob } from '../../source/paths.js';
 import type { Scope } from './state.js';
 

@@ -5,8 +5,7 @@ import { attempt, giveUp, joinLines, known } from '../text/evaluation.js';
 import { asText } from '../text/fields.js';
 import { valuesAt } from '../text/jsonpath.js';
 import { parseArguments } from '../commands/flags.js';
-import { outcome } from './outcome.js';
-import type { Queries } from './view.js';
+import { outcome, type Queries } from './view.js';
 
 export function poolNames({ nodes }: Inventory, labels: readonly string[]): string[] {
   const workers = nodes.filter((node) => !isControlPlane(node));

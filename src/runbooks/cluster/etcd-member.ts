@@ -1,6 +1,5 @@
 import type { Output } from '../text/evaluation.js';
-import { outcome } from './outcome.js';
-import type { ClusterView } from './view.js';
+import { type ClusterView, outcome } from './view.js';
 
 /**
  * A health check of the etcd member on one node. It stands for a check of all members only on a node that the script has disrupted, because

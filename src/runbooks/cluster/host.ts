@@ -3,9 +3,8 @@ import { unitsOf } from '../../kubernetes/platforms/names.js';
 import type { Output } from '../text/evaluation.js';
 import { OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
 import { parseArguments } from '../commands/flags.js';
-import { outcome } from './outcome.js';
 import { distributionUnitOf, hasFile, isInstalledByRole, roleOf, runsUnit } from './roles.js';
-import { bootIdOf, bootsOf, type ClusterView, EPOCH } from './view.js';
+import { bootIdOf, bootsOf, type ClusterView, EPOCH, outcome } from './view.js';
 
 /** Longer than any uptime for which a script would skip a node. */
 const INITIAL_UPTIME = 100_000_000;

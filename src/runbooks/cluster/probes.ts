@@ -1,6 +1,6 @@
 /** Commands that look at the cluster or at a host, and what they print. */
 import { registered } from '../../model/registry.js';
-import { findResult } from '../../model/group-by.js';
+import { findResult } from '../../model/collections.js';
 import { lookUp } from '../../model/values.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
@@ -14,9 +14,8 @@ import { OMITTED_LINES } from '../text/fields.js';
 import { probeHost } from './host.js';
 import { kubectlGet, kubectlOptions } from './kubectl-get.js';
 import { type Listed, listNodes } from './objects.js';
-import { outcome } from './outcome.js';
 import { etcdMember } from './etcd-member.js';
-import type { ClusterView } from './view.js';
+import { type ClusterView, outcome } from './view.js';
 
 const controlPlaneOf = memoize((inventory: Inventory) =>
   nodesOf(inventory).flatMap(({ name, node }) => (isControlPlane(node) ? name : [])),

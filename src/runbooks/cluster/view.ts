@@ -1,5 +1,6 @@
 /** What a script can see of its cluster: the inventory, and the changes that its own steps have made. */
 import type { Inventory } from '../../model/inventory.js';
+import { unknownValue } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
 import { namedNodes } from '../groups.js';
 import { resolveHost } from '../hosts.js';
@@ -119,3 +120,9 @@ export const hasStaleStatus = (changes: ClusterView['changes'], node: string): b
 
 /** What a platform's `queries.ts` exports: the output of a call, by program. Undefined if it cannot be computed. */
 export type Queries = Readonly<Record<string, (args: readonly string[], view: ClusterView) => Output | undefined>>;
+
+/** The result of a check. By default, what it prints on success is unknown. */
+export const outcome = (holds: boolean, text = unknownValue('output'), otherwise = ''): Output => ({
+  text: holds ? text : otherwise,
+  status: Number(!holds),
+});

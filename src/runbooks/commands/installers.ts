@@ -1,6 +1,6 @@
 /** What the platforms know about their install scripts and packages. */
 import { registered } from '../../model/registry.js';
-import { findResult } from '../../model/group-by.js';
+import { findResult } from '../../model/collections.js';
 import { lazy } from '../../model/memoize.js';
 import type { Reading } from './program.js';
 

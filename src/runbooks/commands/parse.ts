@@ -1,7 +1,7 @@
 /** Parses a command into typed effects. Variables and control flow are not evaluated here: that is the job of `runbooks/shell/`. */
 import { registered } from '../../model/registry.js';
 import type { Call, CommandEffects } from '../../model/effects.js';
-import { findResult } from '../../model/group-by.js';
+import { findResult } from '../../model/collections.js';
 import { simulatedCommand } from '../../kubernetes/platforms/stand-ins.js';
 import { lazy } from '../../model/memoize.js';
 import {

@@ -3,7 +3,7 @@
  * (https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/).
  */
 import { registered } from '../../model/registry.js';
-import { findResult } from '../../model/group-by.js';
+import { findResult } from '../../model/collections.js';
 import type { ApiClient } from '../../model/inventory.js';
 import { IN_MANIFESTS } from '../commands/node-paths.js';
 import { CONFIG_MAP, environmentFile, type Format, staticPod, YAML_FILE } from './formats.js';

@@ -1,11 +1,11 @@
 /** The sections and blocks that are not steps, by their titles and lead-ins. */
+import { upTo } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { RunbookStep } from '../runbook.js';
 import type { Label, Reason } from './accounting/labels.js';
 import type { Block } from './blocks.js';
 import { disruptionsOf } from './disruptions.js';
 import { inEnglish } from './languages.js';
-import { upTo } from './lists.js';
 import { isImperative, isRollback, isTitled, PROHIBITION } from './prose/vocabulary.js';
 import {
   blocksUnder,

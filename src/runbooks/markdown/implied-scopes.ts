@@ -1,8 +1,8 @@
 /** Completes the scopes of instructions with what the commands and the rest of the document imply. */
 import { setupTools } from '../../kubernetes/platforms/names.js';
+import { upTo } from '../../model/collections.js';
 import { lazy } from '../../model/memoize.js';
 import type { Cue } from './cues.js';
-import { upTo } from './lists.js';
 import { givenPart, isGiven, isSameNodes } from './outline.js';
 import { hasNodePlaceholder } from './placeholders.js';
 import { targetOf } from './prose/targets.js';

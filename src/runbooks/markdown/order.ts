@@ -1,8 +1,8 @@
 /** The order of nodes that a runbook states apart from its steps, as in "Workers first" or a list under "Order". */
+import { upTo } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { contains } from '../../model/memoize.js';
 import type { Block } from './blocks.js';
-import { upTo } from './lists.js';
 import { namedTarget, targetOf } from './prose/targets.js';
 import { outsideRollback } from './sections.js';
 import { pattern } from './words/words.js';

@@ -1,7 +1,6 @@
 /** Runs instructions for the nodes of their heading or lead-in. */
 import { registered } from '../../model/registry.js';
-import { findResult, groupBy } from '../../model/group-by.js';
-import { splitBefore } from '../../model/sequences.js';
+import { findResult, groupBy, splitBefore } from '../../model/collections.js';
 import { inBatches, inParallel, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/steps.js';

@@ -1,10 +1,9 @@
 /** The pieces of a document that have a label: sections, paragraphs with their code, and the lines below a comment. */
+import { splitBefore, upTo } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
-import { splitBefore } from '../../model/sequences.js';
 import { parseShell } from '../../source/shell.js';
 import type { Block } from './blocks.js';
 import { inEnglish } from './languages.js';
-import { upTo } from './lists.js';
 import { isRollback, isTitled } from './prose/vocabulary.js';
 import { type Sentence, sentencesOf } from './sentences.js';
 import { type Excerpt, textOf } from './session.js';

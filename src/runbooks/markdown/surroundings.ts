@@ -1,11 +1,11 @@
 /** What stands around a sentence: the commands that it introduces, and the part of the document that it is in. */
+import { upTo } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { lazy, memoize } from '../../model/memoize.js';
 import { regex } from '../../model/regex.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import type { Block } from './blocks.js';
 import { kindsNamed } from './disruptions.js';
-import { upTo } from './lists.js';
 import type { Frame } from './outline.js';
 import { changesCluster, clausesOf } from './prose/clauses.js';
 import { DISRUPTION } from './prose/vocabulary.js';

@@ -1,5 +1,5 @@
 /** Separates the commands of a code block from prompts and output. */
-import { splitBefore } from '../../model/sequences.js';
+import { splitBefore } from '../../model/collections.js';
 import { parseShell } from '../../source/shell.js';
 import { isKnownProgram, traitsOf } from '../commands/programs.js';
 import { looksDisruptive } from '../commands/steps.js';

@@ -1,5 +1,5 @@
 /** Commands that stand on lines of their own in a paragraph, without a fence or backticks. */
-import { splitBefore } from '../../model/sequences.js';
+import { splitBefore } from '../../model/collections.js';
 import { startsCommand } from '../commands/programs.js';
 import type { Block } from './blocks.js';
 import { type Excerpt, slice, spanOf, textOf } from './session.js';

@@ -1,6 +1,5 @@
 /** What the readers of justfiles and Taskfiles need from the shell interpreter. They are loaded on demand, so they do not import it. */
-import type { Replacement } from '../../source/replacements.js';
-import type { Source, Span } from '../../source/source.js';
+import type { Replacement, Source, Span } from '../../source/source.js';
 import type { FileSpan, RunbookContext } from '../runbook.js';
 import type { Spend } from '../text/evaluation.js';
 

@@ -1,7 +1,7 @@
 /** The node pools of managed services. Their steps are those of the provider's own commands, and Terraform waits for each. */
+import { sumOf } from '../../model/collections.js';
 import { countOf, type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
-import { sumOf } from '../../model/sum.js';
 import { type Json, scalarAt } from '../../model/values.js';
 import { isInPool, poolLabelsOf, poolNameOf, poolTraitsOf, mayBeManagedBy } from '../../kubernetes/platforms/rollouts.js';
 import { attributeOf, readFields } from '../../read/pools/settings.js';

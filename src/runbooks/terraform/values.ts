@@ -1,6 +1,5 @@
 /** The values of a resource. A nested block is a list of objects, and marks such as `after_unknown` have the shape of the values. */
-import { isEqual } from '../../model/equal.js';
-import { fieldOf, hasContent, isRecord, pathKeys, recordOf } from '../../model/values.js';
+import { fieldOf, hasContent, isEqual, isRecord, pathKeys, recordOf } from '../../model/values.js';
 
 export function withoutMarked(value: unknown, marks: unknown): unknown {
   if (marks === true) return undefined;

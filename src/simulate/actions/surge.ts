@@ -6,8 +6,7 @@ import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
 import type { World } from '../engine/world.js';
-import { reasonFromStep } from '../workload/disruption-reason.js';
-import type { PodSet, SelectedPod } from '../workload/pod-set.js';
+import { type PodSet, reasonFromStep, type SelectedPod } from '../workload/pod-set.js';
 import type { ActionHandler } from './handler.js';
 import { cordon } from './pods.js';
 

@@ -1,8 +1,8 @@
 import type { Taint } from '../../kubernetes/scheduler/framework.js';
+import { reasonFromStep } from '../workload/pod-set.js';
 import { noExecuteTolerationTime } from '../workload/tolerations.js';
 import type { ActionStep } from '../../model/plan.js';
 import { EVENT_RANK } from '../engine/clock.js';
-import { reasonFromStep } from '../workload/disruption-reason.js';
 import type { ActionHandler } from './handler.js';
 import { OUT_OF_SERVICE_TAINT } from '../workload/volume-attachment.js';
 

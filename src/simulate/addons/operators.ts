@@ -1,7 +1,7 @@
 import type { EvictionVerdict, Member, DisruptionReason } from '../../kubernetes/addons/addon.js';
 import { installationsCheckedBy } from '../../kubernetes/addons/recovery.js';
 import { installationsOf } from '../../kubernetes/addons/installations.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { workloadPath } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';

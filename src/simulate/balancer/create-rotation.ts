@@ -1,6 +1,6 @@
 import { runsAs } from '../../kubernetes/balancers/vendors.js';
-import { cached } from '../../model/cached.js';
 import type { Inventory } from '../../model/inventory.js';
+import { cached } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import { withoutItems } from '../engine/lists.js';

@@ -1,5 +1,5 @@
 /** Records the clients whose own endpoint is down while the API is available. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import type { LedgerEntry } from '../engine/ledger.js';
 import type { World } from '../engine/world.js';

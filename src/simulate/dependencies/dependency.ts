@@ -1,8 +1,7 @@
 import type { Webhook } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
-import type { DisruptionReason } from '../workload/disruption-reason.js';
-import type { PodSet, RunningPod } from '../workload/pod-set.js';
+import type { DisruptionReason, PodSet, RunningPod } from '../workload/pod-set.js';
 
 /** A pod that is about to be created, or to start on its node. */
 export interface PodRequest {

@@ -2,7 +2,7 @@
 import type { EntityId } from '../../kubernetes/dependencies/entity.js';
 import { workloadKey } from '../../kubernetes/dependencies/start-dependency.js';
 import { isReadByKubelet, missingReferencesOf, type StartReference } from '../../kubernetes/dependencies/start-references.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { actionsOf } from '../../model/plan.js';
 import type { Choices } from '../engine/choices.js';

@@ -2,7 +2,7 @@
 import { describeBasis } from '../../model/edge.js';
 import { needsOf, type Provider, type ResolvedNeed } from '../../kubernetes/dependencies/needs.js';
 import { workloadKey } from '../../kubernetes/dependencies/start-dependency.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { qualifiedName } from '../../model/resource.js';

@@ -1,7 +1,7 @@
 import { cniAgentsOf, hostNetworkWorkloads } from '../../kubernetes/dependencies/extractors/cni.js';
 import { type Inventory, workloadPath } from '../../model/inventory.js';
+import type { FeasibleNodes } from '../scheduler/volumes.js';
 import type { PodSet } from '../workload/pod-set.js';
-import type { FeasibleNodes } from '../scheduler/possible-locations.js';
 import { type Dependency, isOnAddedNode, type PodRequest, type PodStart } from './dependency.js';
 
 const ADDED_NODES = '+';

@@ -9,8 +9,7 @@ import type { Cause } from '../../model/timeline.js';
 import type { Machine, Machines } from '../nodes/machines.js';
 import type { ServiceFacts } from '../service/services.js';
 import { originalPodName } from '../workload/pod-names.js';
-import type { PodSet } from '../workload/pod-set.js';
-import type { Workloads } from '../workload/workloads.js';
+import type { PodSet, Workloads } from '../workload/pod-set.js';
 
 export interface ProviderContext {
   readonly inventory: Inventory;

@@ -1,15 +1,12 @@
 import { webhookBackends } from '../../kubernetes/dependencies/extractors/api-extensions.js';
 import { workloadKey } from '../../kubernetes/dependencies/start-dependency.js';
 import { interceptsPodCreation } from '../../kubernetes/webhooks.js';
-import { cached } from '../../model/cached.js';
 import type { Inventory, Webhook } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import type { Choices } from '../engine/choices.js';
 import type { ServiceFacts } from '../service/services.js';
-import type { DisruptionReason } from '../workload/disruption-reason.js';
-import type { PodSet } from '../workload/pod-set.js';
-import type { Workloads } from '../workload/workloads.js';
+import type { DisruptionReason, PodSet, Workloads } from '../workload/pod-set.js';
 import { type Dependency, hasReadyPod } from './dependency.js';
 
 /**

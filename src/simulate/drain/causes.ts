@@ -2,7 +2,7 @@
 import { startsSlowly } from '../workload/start-time.js';
 import { DRAIN_FLAGS } from '../../model/drain-flags.js';
 import { describeDuration } from '../../model/duration.js';
-import { groupBy, uniqueBy } from '../../model/group-by.js';
+import { groupBy, uniqueBy } from '../../model/collections.js';
 import { list } from '../../model/list.js';
 import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';

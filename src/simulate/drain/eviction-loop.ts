@@ -1,7 +1,7 @@
 import { matchesSelectorString } from '../../kubernetes/selector.js';
 import { compareText } from '../../model/compare-text.js';
 import { milliseconds } from '../../model/duration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { identified, type Wording } from '../../model/wording.js';
 import { isEvictionAllowed } from '../addons/evictions.js';
 import { EVENT_RANK } from '../engine/clock.js';

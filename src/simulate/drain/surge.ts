@@ -9,8 +9,7 @@ import type { World } from '../engine/world.js';
 import type { Batch } from '../plan/batches.js';
 import { hasLocalVolume } from '../scheduler/volumes.js';
 import { replacementPodName } from '../workload/pod-names.js';
-import type { SelectedPod } from '../workload/pod-set.js';
-import { UNKNOWN_HOST } from '../workload/workloads.js';
+import { type SelectedPod, UNKNOWN_HOST } from '../workload/pod-set.js';
 import type { Drain } from './types.js';
 
 const SURGE_NODE = 'a surge node';

@@ -3,7 +3,7 @@ import type { Place } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { World } from '../engine/world.js';
 import type { Batch } from '../plan/batches.js';
-import type { DisruptionReason } from '../workload/disruption-reason.js';
+import type { DisruptionReason } from '../workload/pod-set.js';
 
 /** One execution of a drain step. */
 export interface Drain {

@@ -1,7 +1,6 @@
-import { cached } from '../../model/cached.js';
 import { increment } from '../../kubernetes/scheduler/pod-counts.js';
 import type { Inventory } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import type { Step } from '../../model/plan.js';
 import type { Population } from '../nodes/population.js';
 import { batchesOf } from '../plan/batches.js';

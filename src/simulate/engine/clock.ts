@@ -1,4 +1,4 @@
-import { countLeading } from '../../model/sequences.js';
+import { countLeading } from '../../model/collections.js';
 
 /** The event queue of one run. Events are ordered by time, rank and insertion, so runs are deterministic. */
 export interface Clock {

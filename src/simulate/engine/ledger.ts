@@ -2,7 +2,7 @@ import { compareText } from '../../model/compare-text.js';
 import { memoize } from '../../model/memoize.js';
 import { samePlace } from '../../model/place.js';
 import { type Cause, type ClassKey, type Impact, IMPACT_KINDS, type ImpactKind } from '../../model/timeline.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Mutable } from '../../model/values.js';
 
 /** A period of an outage or other impact in one simulation run. `Impact` documents the fields that the two types share. */

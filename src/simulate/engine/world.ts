@@ -1,5 +1,6 @@
 import type { Inventory } from '../../model/inventory.js';
 import type { Assumption, Cause, BusiestApiServer } from '../../model/timeline.js';
+import type { Workloads } from '../workload/pod-set.js';
 import type { RunAssumptions } from './run-assumptions.js';
 import type { DownNodes } from '../nodes/down-nodes.js';
 import type { Choices } from './choices.js';
@@ -20,7 +21,6 @@ import type { RunningService } from '../service/services.js';
 import type { StoppedKubelets } from '../nodes/stopped-kubelets.js';
 import type { StoppedProcess } from '../actions/stopped-processes.js';
 import type { NodeState, Pods } from '../workload/pod-lifecycle.js';
-import type { Workloads } from '../workload/workloads.js';
 
 /** The simulated cluster of one run. */
 export interface World {

@@ -1,4 +1,4 @@
-import { cached } from '../../model/cached.js';
+import { cached } from '../../model/memoize.js';
 import type { Dimension } from '../engine/choices.js';
 
 /** A scenario, as the index of the value chosen for each unknown fact or duration. An absent unknown has its most likely value. */

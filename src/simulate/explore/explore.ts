@@ -1,6 +1,6 @@
-import { cached } from '../../model/cached.js';
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
+import { cached } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import { type Dimension, LIKELY_SCENARIO, type Scenario, varyOneFactAtATime } from '../engine/choices.js';
 import {

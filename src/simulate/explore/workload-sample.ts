@@ -1,5 +1,5 @@
 import { withDependencies } from '../../kubernetes/scheduler/constraints.js';
-import { append } from '../../model/group-by.js';
+import { append } from '../../model/collections.js';
 import { allWorkloads, schedulingProfile } from '../scheduler/constrained-workloads.js';
 import { conflictingHostPort } from '../../kubernetes/host-ports.js';
 import { isEtcdCluster } from '../../kubernetes/pod-data.js';

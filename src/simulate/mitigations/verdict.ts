@@ -1,7 +1,7 @@
 /** Compares the runs of a mitigation with those of the plan as written. */
 import { SMALLER } from '../../model/advice/effect.js';
 import { isExpectedAndSevere, isSevere } from '../../model/advice/ranking.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { memoize } from '../../model/memoize.js';
 import {

@@ -1,5 +1,4 @@
 import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
-import { cached } from '../../model/cached.js';
 import { constrainedWorkloads } from '../scheduler/constrained-workloads.js';
 import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import {
@@ -20,7 +19,7 @@ import { ownEndpointsOf, plannedEndpointsOf } from '../balancer/own-endpoints.js
 import { kubeletTraits } from '../connections/clients/kubelet.js';
 import { kubeProxyTraits } from '../connections/clients/kube-proxy.js';
 import { endpointNode } from '../../kubernetes/api-endpoint.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { watcherTraits } from '../connections/clients/watcher.js';
 import { affectedServices } from '../service/affected-services.js';
 import { dnsFacts, type WorkloadFacts } from '../workload/facts.js';

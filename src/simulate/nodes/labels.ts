@@ -1,8 +1,8 @@
 import { matchesNodeSelection, selectedLabelKeys } from '../../kubernetes/scheduler/filters/node-affinity.js';
+import { cached } from '../../model/memoize.js';
 import type { Mutable } from '../../model/values.js';
 import { constraintsKey } from '../scheduler/static-filters.js';
 import type { SchedulingConstraints } from '../workload/facts.js';
-import { cached } from '../../model/cached.js';
 import { countOf, findNode, type Inventory, labelOf, type Node } from '../../model/inventory.js';
 import type { Cause } from '../../model/timeline.js';
 import type { Population } from './population.js';

@@ -1,4 +1,4 @@
-import { append } from '../../model/group-by.js';
+import { append } from '../../model/collections.js';
 import type { Clock } from '../engine/clock.js';
 import type { ZoneHealth } from './zone-health.js';
 import type { Leaders } from '../control-plane/leader-election.js';

@@ -1,5 +1,5 @@
 import type { Range } from '../../model/duration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { StaleEpisode } from '../connections/stale-episodes.js';

@@ -1,8 +1,7 @@
 import type { Ledger } from '../engine/ledger.js';
 import { budgetStatus, isBudgetViolated } from '../drain/disruption-budget.js';
 import type { WorkloadFacts } from '../workload/facts.js';
-import type { PodSet } from '../workload/pod-set.js';
-import type { Workloads } from '../workload/workloads.js';
+import type { PodSet, Workloads } from '../workload/pod-set.js';
 import type { Observer } from './observer.js';
 
 /** Workloads that the plan takes below their PodDisruptionBudget. Pods that were unhealthy at the start do not count. */

@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../model/group-by.js';
+import { uniqueBy } from '../../model/collections.js';
 import type { DownBatch } from '../nodes/down-nodes.js';
 import type { Population } from '../nodes/population.js';
 import { stopCause, type Machine } from '../nodes/machines.js';

@@ -10,7 +10,7 @@ import type { PodSet } from '../workload/pod-set.js';
 import { servicesOf } from '../service/running.js';
 import type { Observer } from './observer.js';
 import type { World } from '../engine/world.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 
 /**
  * Pods that stay Pending. A lack of resources is always reported. Other reasons, such as a local volume on a rebooted node, are reported if

@@ -7,8 +7,7 @@ import type { LedgerEntry, Ledger } from '../engine/ledger.js';
 import { type DnsLookups, evaluateDnsLookups } from '../service/dns-lookups.js';
 import { evaluateEndpoints, servicesOf } from '../service/running.js';
 import type { RunningService } from '../service/services.js';
-import type { PodSet } from '../workload/pod-set.js';
-import type { Workloads } from '../workload/workloads.js';
+import type { PodSet, Workloads } from '../workload/pod-set.js';
 import type { StaleWatchClass } from './stale-watch-class.js';
 import type { Observer } from './observer.js';
 

@@ -1,5 +1,5 @@
-import { cached } from '../../model/cached.js';
-import { sumOf } from '../../model/sum.js';
+import { sumOf } from '../../model/collections.js';
+import { cached } from '../../model/memoize.js';
 import type { Cause } from '../../model/timeline.js';
 import { notReadyAfter, type StoppedKubelets } from '../nodes/stopped-kubelets.js';
 import { EMPTY_BATCH } from '../plan/batches.js';
@@ -7,8 +7,7 @@ import { mainZoneOf, zoneOf } from '../nodes/zones.js';
 import type { Taint } from '../../kubernetes/scheduler/framework.js';
 import type { Nodes } from '../actions/stopped-processes.js';
 import { isBarePod, hasStableIdentity } from '../workload/pods.js';
-import type { DisruptionReason } from '../workload/disruption-reason.js';
-import type { SelectedPod } from '../workload/pod-set.js';
+import type { DisruptionReason, SelectedPod, Workloads } from '../workload/pod-set.js';
 import {
   type EvictionRisk,
   evictionRiskOf,
@@ -17,7 +16,6 @@ import {
   NOT_READY,
   UNREACHABLE,
 } from '../workload/tolerations.js';
-import type { Workloads } from '../workload/workloads.js';
 import { NO_RISK } from './hosts.js';
 import type { Observer } from './observer.js';
 import type { TaintingMode } from '../nodes/eviction-policy.js';

@@ -2,8 +2,7 @@ import { majorityOf } from '../../kubernetes/addons/members.js';
 import { isEtcdCluster } from '../../kubernetes/pod-data.js';
 import type { Ledger } from '../engine/ledger.js';
 import { budgetStatus } from '../drain/disruption-budget.js';
-import type { PodSet } from '../workload/pod-set.js';
-import type { Workloads } from '../workload/workloads.js';
+import type { PodSet, Workloads } from '../workload/pod-set.js';
 import type { Observer } from './observer.js';
 
 /** Kinds that give each pod a stable name and its own data: StatefulSet, Strimzi's StrimziPodSet (Kafka), KubeBlocks' InstanceSet. */

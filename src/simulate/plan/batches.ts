@@ -1,7 +1,6 @@
-import { cached } from '../../model/cached.js';
 import { findNode, type Inventory, type Node } from '../../model/inventory.js';
 import { nameOfPart, type NodePart, partNamed, sizeOfPart, withoutPart } from '../../model/node-set.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import type { NodeTarget } from '../../model/plan.js';
 import { targetMatchesNode } from '../../model/targets.js';
 import type { NodeClass, Population } from '../nodes/population.js';

@@ -1,10 +1,9 @@
 /** How many members of a budget, a quorum or a workload may be down together. It ignores capacity, so only a simulation can confirm a batch. */
 import { desiredHealthy } from '../../kubernetes/disruption-budget.js';
-import { cached } from '../../model/cached.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, sumOf } from '../../model/collections.js';
 import { type Inventory, isControlPlane, namesOfNode } from '../../model/inventory.js';
+import { cached } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
-import { sumOf } from '../../model/sum.js';
 import { dnsFacts, type WorkloadFacts, workloadFacts } from '../workload/facts.js';
 
 /** At most `allowed` of these members may be down together. A node is listed once for each member on it. */

@@ -2,7 +2,7 @@
 import { serviceAudience } from '../../kubernetes/dependencies/audience.js';
 import { dataEmptyDirOf } from '../../kubernetes/pod-data.js';
 import { compareText } from '../../model/compare-text.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { feltRank } from '../../model/impacts/audience.js';
 import { findNode, type Inventory, type Service } from '../../model/inventory.js';
 import { list } from '../../model/list.js';
@@ -19,7 +19,7 @@ import type { Interval } from '../engine/ledger.js';
 import { type Run, simulateRun } from '../engine/run.js';
 import type { World } from '../engine/world.js';
 import type { Population } from '../nodes/population.js';
-import type { PossibleNodes } from '../scheduler/possible-locations.js';
+import type { PossibleNodes } from '../scheduler/volumes.js';
 import { servicesOf } from '../service/running.js';
 import { hasPeers } from '../workload/losses.js';
 import { originalPodName } from '../workload/pod-names.js';

@@ -1,8 +1,8 @@
 /** Follows each pod that stops during a run until it, or its replacement, is Ready again. It only reads the world. */
-import { cached } from '../../model/cached.js';
 import { matchesSelectorString } from '../../kubernetes/selector.js';
 import { hasTrait } from '../../model/actions.js';
-import { append, groupBy } from '../../model/group-by.js';
+import { append, groupBy } from '../../model/collections.js';
+import { cached } from '../../model/memoize.js';
 import { namesOfPart, NodeSet } from '../../model/node-set.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import type { World } from '../engine/world.js';

@@ -17,7 +17,7 @@ import {
   worstCasesOf,
 } from './worst-case.js';
 import { assumedConditions } from './conditions.js';
-import { append, groupBy } from '../../model/group-by.js';
+import { append, groupBy } from '../../model/collections.js';
 
 export type RunSample = Pick<Exploration, 'likely' | 'runs' | 'dimensions' | 'covers' | 'depends'>;
 

@@ -1,5 +1,5 @@
 /** The assumed facts on which an impact of the likely scenario rests. */
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import { describeOption, type Dimension } from '../engine/choices.js';
 import type { Run } from '../engine/run.js';

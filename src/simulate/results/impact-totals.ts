@@ -1,5 +1,4 @@
-import { cached } from '../../model/cached.js';
-import { lazy, memoize } from '../../model/memoize.js';
+import { cached, lazy, memoize } from '../../model/memoize.js';
 import type { ClassKey, Impact, ImpactKind } from '../../model/timeline.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { mergeIntervals } from '../../model/impacts/intervals.js';
@@ -8,8 +7,7 @@ import { isMaskedByRetries } from './aggregate.js';
 import { type Interval, groupByLane } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 import { intervalWeight } from './worst-case.js';
-import { sumOf } from '../../model/sum.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy, sumOf } from '../../model/collections.js';
 
 /** The worst-case weight of the impacts in some runs, for comparing two plans. */
 export interface ImpactTotals {

@@ -9,7 +9,7 @@ import { withAudience } from './audiences.js';
 import { isBackground } from '../../model/impacts/audience.js';
 import type { Exploration } from '../explore/explore.js';
 import type { Run } from '../engine/run.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { describeOption } from '../engine/choices.js';
 
 /**

@@ -1,11 +1,10 @@
 import { memoize } from '../../model/memoize.js';
 import { type OutageInterval, mergeIntervals } from '../../model/impacts/intervals.js';
-import { countLeading } from '../../model/sequences.js';
 import type { Impact } from '../../model/timeline.js';
 import { describeScenario, type Dimension } from '../engine/choices.js';
 import { areSameIntervals, type Interval, NO_INTERVALS } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
-import { groupBy } from '../../model/group-by.js';
+import { countLeading, groupBy } from '../../model/collections.js';
 
 /** A run and its intervals of one lane, in time order. */
 export interface RunIntervals {

@@ -1,14 +1,13 @@
 import { fitsTemplate } from '../../kubernetes/node-template.js';
 import { amountsOf } from '../../kubernetes/quantity.js';
+import { sumOf } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { NodeTemplate } from '../../model/rollout.js';
-import { sumOf } from '../../model/sum.js';
 import { inventoryPod } from '../workload/inventory-pod.js';
 import { originalPodName } from '../workload/pod-names.js';
 import type { PodSet, RunningPod, SelectedPod } from '../workload/pod-set.js';
-import type { PodLocation } from './possible-locations.js';
 import type { AddedNodes, SchedulingRequest } from './types.js';
-import { volumeZoneOf } from './volumes.js';
+import { type PodLocation, volumeZoneOf } from './volumes.js';
 
 /** The nodes of one step, and what has been placed on them. */
 interface Pool {

@@ -1,16 +1,15 @@
-import { cached } from '../../model/cached.js';
 import { ignoresCordons } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import type { ClusterView, PodTemplate, Taint } from '../../kubernetes/scheduler/framework.js';
 import { createPodCounters, type PodListener } from '../../kubernetes/scheduler/pod-counts.js';
 import { individualNodes, type NamedNode } from '../../model/inventory.js';
-import { lazy } from '../../model/memoize.js';
+import { cached, lazy } from '../../model/memoize.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { hasRunningPodOn } from '../workload/tolerations.js';
 import { allWorkloads } from './constrained-workloads.js';
-import type { SchedulerContext } from './context.js';
 import { capacityOf, podRequestsOf, requestsExtendedResource } from './state/node-capacity.js';
 import { constraintsKey, staticFilter } from './static-filters.js';
+import type { SchedulerContext } from './types.js';
 
 const UNREACHABLE: Taint = { key: 'node.kubernetes.io/unreachable', effect: 'NoSchedule' };
 

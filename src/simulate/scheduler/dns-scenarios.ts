@@ -1,12 +1,11 @@
 import { increment } from '../../kubernetes/scheduler/pod-counts.js';
-import type { DisruptionReason } from '../workload/disruption-reason.js';
+import type { DisruptionReason } from '../workload/pod-set.js';
 import { isExploredPerPod } from '../workload/pods.js';
-import type { SchedulerContext } from './context.js';
 import type { NodeSearch } from './node-search.js';
-import type { PodLocation } from './possible-locations.js';
 import { staticFilter } from './static-filters.js';
-import type { SchedulingRequest } from './types.js';
+import type { SchedulerContext, SchedulingRequest } from './types.js';
 import { OPTION_PLACEHOLDER } from '../engine/questions.js';
+import type { PodLocation } from './volumes.js';
 
 type Choice = (request: SchedulingRequest, reason: DisruptionReason, checkResources: boolean) => PodLocation | undefined;
 

@@ -5,7 +5,7 @@ import { volumeBoundTo } from '../../kubernetes/scheduler/filters/volume-binding
 import type { IncomingPod } from '../../kubernetes/scheduler/framework.js';
 import { describeRejections, FILTERS, prepareFilters } from '../../kubernetes/scheduler/run-filters.js';
 import { HOSTNAME, ZONE } from '../../kubernetes/scheduler/topology.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { type Inventory, labelOf } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Population } from '../nodes/population.js';
@@ -13,12 +13,11 @@ import { inventoryPod } from '../workload/inventory-pod.js';
 import { originalPodName } from '../workload/pod-names.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { createClusterViews } from './cluster-view.js';
-import type { SchedulerContext } from './context.js';
 import { hasGroupNodes } from './group-nodes.js';
 import { maxColocatedReplicas } from './group-spreading.js';
 import { podRequestsOf } from './state/node-capacity.js';
 import { staticFilter } from './static-filters.js';
-import type { SchedulingRequest } from './types.js';
+import type { SchedulerContext, SchedulingRequest } from './types.js';
 import { volumeHostOf, volumeZoneOf } from './volumes.js';
 
 /** Runs kube-scheduler's filters on the hosts of a run. */

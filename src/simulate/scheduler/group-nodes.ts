@@ -1,7 +1,6 @@
 /** Hosts are simulated individually; group nodes are only counted, by class. Every control-plane node is a host. */
-import { cached } from '../../model/cached.js';
 import { countOf, type Inventory } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { nameOfPart, type NodePart } from '../../model/node-set.js';
 import type { Population } from '../nodes/population.js';
 import type { Batch } from '../plan/batches.js';

@@ -1,17 +1,14 @@
 /** Places pods on group nodes. These pass the static filters; cordons, ports, spreading and resources are applied by counting. */
-import { cached } from '../../model/cached.js';
 import { countOf, findNode, type Node } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { sizeOfMembers } from '../../model/node-set.js';
 import type { Population } from '../nodes/population.js';
 import type { PodSet } from '../workload/pod-set.js';
-import type { SchedulerContext } from './context.js';
 import { eligibleGroupNodes, hasGroupNodes } from './group-nodes.js';
 import { maxColocatedReplicas } from './group-spreading.js';
-import type { FeasibleNodes, PodLocation } from './possible-locations.js';
 import { constraintsKey, staticFilter } from './static-filters.js';
-import type { Zones } from './types.js';
-import { nodesByZone } from './volumes.js';
+import type { SchedulerContext, Zones } from './types.js';
+import { type FeasibleNodes, nodesByZone, type PodLocation } from './volumes.js';
 
 const classesBySize = memoize(({ classes }: Population) =>
   classes.filter(({ host }) => host === undefined).sort((a, b) => b.count - a.count),

@@ -1,14 +1,12 @@
 /** Applies `spreading`, `nodeSkew`, `zoneSpreading` and zonal volumes by counting, for runs in which some pods are on group nodes. */
-import { cached } from '../../model/cached.js';
 import { matchesNodeSelection } from '../../kubernetes/scheduler/filters/node-affinity.js';
+import { sumOf } from '../../model/collections.js';
 import { countOf, findNode, type Inventory, type Node } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
-import { sumOf } from '../../model/sum.js';
+import { cached, memoize } from '../../model/memoize.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { PodSet } from '../workload/pod-set.js';
-import type { SchedulerContext } from './context.js';
 import { constraintsKey, staticFilter } from './static-filters.js';
-import type { SchedulingRequest, Zones } from './types.js';
+import type { SchedulerContext, SchedulingRequest, Zones } from './types.js';
 import { nodesByZone, volumeZoneOf, zoneOfPod } from './volumes.js';
 
 const selections = memoize((_inventory: Inventory) => new Map<string, { nodes: ReadonlySet<Node | undefined>; total: number }>());

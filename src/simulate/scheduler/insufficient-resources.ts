@@ -1,17 +1,14 @@
-import type { DisruptionReason } from '../workload/disruption-reason.js';
 import type { WorkloadFacts } from '../workload/facts.js';
-import type { PodSet } from '../workload/pod-set.js';
+import type { DisruptionReason, PodSet } from '../workload/pod-set.js';
 import { constrainedWorkloads } from './constrained-workloads.js';
-import type { SchedulerContext } from './context.js';
 import { mayTolerateControlPlane } from './dns-scenarios.js';
 import type { Filtering } from './filtering.js';
 import { findGroupNode, schedulableShare } from './group-placement.js';
 import type { NodeSearch } from './node-search.js';
-import type { PodLocation } from './possible-locations.js';
 import { canPreempt } from './preemption.js';
 import { constraintsKey } from './static-filters.js';
-import type { Preemptor, ResourceCandidates, ResourceShortage, SchedulingRequest } from './types.js';
-import { hasLocalVolume, hasZonalVolume, volumeHostOf, volumeZoneOf } from './volumes.js';
+import type { Preemptor, ResourceCandidates, ResourceShortage, SchedulerContext, SchedulingRequest } from './types.js';
+import { hasLocalVolume, hasZonalVolume, type PodLocation, volumeHostOf, volumeZoneOf } from './volumes.js';
 
 /** What happens to a pod for which no node has enough free resources. */
 export interface InsufficientResources {

@@ -1,15 +1,13 @@
 import { lazy } from '../../model/memoize.js';
-import type { SchedulerContext } from './context.js';
 import type { Filtering } from './filtering.js';
 import { hasGroupNodes } from './group-nodes.js';
 import { findGroupNode, findGroupNodeInZones } from './group-placement.js';
 import { eligibleZones } from './group-spreading.js';
 import { rankLeastAllocated } from './least-allocated.js';
-import type { PodLocation } from './possible-locations.js';
 import { hostPenalty } from './scoring.js';
 import { constraintsKey, staticFilter } from './static-filters.js';
-import type { SchedulingRequest, Zones } from './types.js';
-import { volumeHostOf } from './volumes.js';
+import type { SchedulerContext, SchedulingRequest, Zones } from './types.js';
+import { type PodLocation, volumeHostOf } from './volumes.js';
 import { orderHosts } from './host-order.js';
 
 /** Filters and scores the nodes for a pod. */

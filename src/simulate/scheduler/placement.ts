@@ -3,20 +3,17 @@ import { shortageReason } from '../../kubernetes/scheduler/filters/node-resource
 import { ignoresCordons } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import { toleratesControlPlane } from '../../kubernetes/scheduler/filters/taint-toleration.js';
 import type { Cause } from '../../model/timeline.js';
-import type { DisruptionReason } from '../workload/disruption-reason.js';
-import type { PodSet, RunningPod } from '../workload/pod-set.js';
+import type { DisruptionReason, PodSet, RunningPod } from '../workload/pod-set.js';
 import { createAddedNodes } from './added-nodes.js';
-import type { SchedulerContext } from './context.js';
 import { createDnsScenarios } from './dns-scenarios.js';
 import { createFiltering, type Filtering } from './filtering.js';
 import { findGroupNode, namedLocation } from './group-placement.js';
 import { createInsufficientResources } from './insufficient-resources.js';
 import { createNodeSearch, onHost } from './node-search.js';
-import type { PodLocation } from './possible-locations.js';
 import { staticFilter } from './static-filters.js';
-import type { AddedNodes, Cordon, Preemptor, ResourceShortage, SchedulingRequest } from './types.js';
+import type { AddedNodes, Cordon, Preemptor, ResourceShortage, SchedulerContext, SchedulingRequest } from './types.js';
 import { unschedulableReason, withSchedulerMessage } from './unschedulable-reason.js';
-import { hasLocalVolume, volumeHostOf } from './volumes.js';
+import { hasLocalVolume, type PodLocation, volumeHostOf } from './volumes.js';
 
 /** The scheduler of one run. */
 export interface Placement {

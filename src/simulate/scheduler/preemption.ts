@@ -3,10 +3,9 @@ import { insufficientResources } from '../../kubernetes/scheduler/filters/node-r
 import { findNode, type Inventory } from '../../model/inventory.js';
 import { memoize, memoizeRecent } from '../../model/memoize.js';
 import { hasUnknownPlacement, workloadFacts } from '../workload/facts.js';
-import type { SchedulerContext } from './context.js';
 import { capacityOf, podRequestsOf, requestsByNode } from './state/node-capacity.js';
 import { staticFilter } from './static-filters.js';
-import type { SchedulingRequest } from './types.js';
+import type { SchedulerContext, SchedulingRequest } from './types.js';
 
 /** The requests of lower-priority pods by node; undefined if a node or request is unknown. DaemonSet pods would return at once. */
 const lowerPriorityRequests = memoize((inventory: Inventory) =>

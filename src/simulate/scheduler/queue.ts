@@ -1,15 +1,13 @@
 import { isAutoscaler } from '../../kubernetes/addons/autoscaler.js';
 import type { Range } from '../../model/duration.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { type Inventory, type Workload, workloadPath } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import type { PodSet, RunningPod } from '../workload/pod-set.js';
-import type { SchedulerContext } from './context.js';
-import type { PodLocation } from './possible-locations.js';
-import type { ResourceShortage, UnschedulablePod } from './types.js';
-import { hasLocalVolume, hasZonalVolume } from './volumes.js';
+import type { ResourceShortage, SchedulerContext, UnschedulablePod } from './types.js';
+import { hasLocalVolume, hasZonalVolume, type PodLocation } from './volumes.js';
 import { durationQuestion } from '../engine/questions.js';
 
 export interface QueuedPod extends UnschedulablePod {

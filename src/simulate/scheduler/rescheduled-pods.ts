@@ -1,7 +1,6 @@
-import { cached } from '../../model/cached.js';
 import { increment } from '../../kubernetes/scheduler/pod-counts.js';
 import { findNode } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { type NodePart, sizeOfPart } from '../../model/node-set.js';
 import { batchKey } from '../drain/drained-nodes.js';
 import type { Batch } from '../plan/batches.js';
@@ -9,8 +8,8 @@ import { hasUnknownPlacement } from '../workload/facts.js';
 import type { PodSet, SelectedPod } from '../workload/pod-set.js';
 import type { RunContext } from '../workload/run-context.js';
 import { groupNodeParts } from './group-nodes.js';
-import type { FeasibleNodes, PossibleNodes } from './possible-locations.js';
 import { OPTION_PLACEHOLDER } from '../engine/questions.js';
+import type { FeasibleNodes, PossibleNodes } from './volumes.js';
 
 /** How many of a pod's possible nodes the plan has not reached, and the probability that the pod is on one of those. */
 interface Estimate {

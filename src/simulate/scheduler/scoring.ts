@@ -5,9 +5,8 @@
  */
 import { probabilityAllInBatch, NEGLIGIBLE_PROBABILITY } from '../drain/upcoming-batches.js';
 import type { PodSet } from '../workload/pod-set.js';
-import type { SchedulerContext } from './context.js';
 import { hasGroupNodes } from './group-nodes.js';
-import type { SchedulingRequest } from './types.js';
+import type { SchedulerContext, SchedulingRequest } from './types.js';
 import { nodesByZone } from './volumes.js';
 
 /** What one replica in a domain costs (`podtopologyspread/scoring.go`, topologyNormalizingWeight). maxSkew only adds a constant. */

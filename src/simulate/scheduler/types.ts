@@ -3,11 +3,14 @@ import type { Node } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import type { NodeTemplate } from '../../model/rollout.js';
 import type { Cause } from '../../model/timeline.js';
+import type { UpcomingBatches } from '../drain/upcoming-batches.js';
 import type { Batch } from '../plan/batches.js';
-import type { DisruptionReason } from '../workload/disruption-reason.js';
 import type { WorkloadFacts } from '../workload/facts.js';
-import type { PodSet, RunningPod, SelectedPod } from '../workload/pod-set.js';
-import type { PodLocation } from './possible-locations.js';
+import type { DisruptionReason, PodSet, RunningPod, SelectedPod } from '../workload/pod-set.js';
+import type { RunContext } from '../workload/run-context.js';
+import type { ReplicaCounts } from './replica-counts.js';
+import type { CordonsAndTaints } from './state/cordons-and-taints.js';
+import type { PodLocation } from './volumes.js';
 
 export type Zones = ReadonlySet<string>;
 
@@ -127,4 +130,11 @@ export interface FreeResources {
   readonly whenChanged: (listener: (host: string) => void) => void;
   /** `host` is undefined for a group node. */
   readonly whenFreed: (listener: (host: string | undefined) => void) => void;
+}
+
+/** The state that the parts of the scheduler share. */
+export interface SchedulerContext extends RunContext {
+  readonly cordonsAndTaints: CordonsAndTaints;
+  readonly replicas: ReplicaCounts;
+  readonly upcomingBatches: UpcomingBatches;
 }

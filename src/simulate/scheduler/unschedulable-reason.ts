@@ -1,18 +1,16 @@
 import { conflictingHostPort, formatHostPort } from '../../kubernetes/host-ports.js';
-import { cached } from '../../model/cached.js';
 import { BUILT_IN_NODE_LABELS, matchesNodeSelection } from '../../kubernetes/scheduler/filters/node-affinity.js';
 import { untoleratedTaint } from '../../kubernetes/scheduler/filters/taint-toleration.js';
 import type { Taint } from '../../kubernetes/scheduler/framework.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
 import { list } from '../../model/list.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import type { Cause } from '../../model/timeline.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { areConstraintsSimulated } from './constrained-workloads.js';
-import type { SchedulerContext } from './context.js';
 import { constraintsKey, staticFilter } from './static-filters.js';
-import type { SchedulingRequest } from './types.js';
+import type { SchedulerContext, SchedulingRequest } from './types.js';
 import { volumeHostOf, volumeZoneOf } from './volumes.js';
 
 /** `event` follows "a pod of WORKLOAD". */

@@ -1,4 +1,4 @@
-import { append } from '../../model/group-by.js';
+import { append } from '../../model/collections.js';
 import { countOf, findNode, type Inventory, type Node } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { NodeTarget, Step } from '../../model/plan.js';

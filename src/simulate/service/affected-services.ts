@@ -1,6 +1,5 @@
-import { findByLabels } from '../../kubernetes/label-index.js';
-import { hasLabels } from '../../kubernetes/selector.js';
-import { append, groupBy } from '../../model/group-by.js';
+import { findByLabels, hasLabels } from '../../kubernetes/selector.js';
+import { append, groupBy } from '../../model/collections.js';
 import { hostAddresses, type Inventory, type Pod, type Service } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';

@@ -1,7 +1,6 @@
-import { cached } from '../../model/cached.js';
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import type { Choices } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
 import { isBoundToOneNode } from '../scheduler/single-node.js';

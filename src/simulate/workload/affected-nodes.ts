@@ -1,7 +1,6 @@
-import { cached } from '../../model/cached.js';
 import { isBoundToContainerd, isDocker } from '../../kubernetes/platforms/components.js';
 import { findNode, type Inventory, type Node, workloadPath } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { type ActionStep, actionsOf, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
 import { EVERY_NODE, targetMatchesNode } from '../../model/targets.js';
 import { affectedServices } from '../service/affected-services.js';

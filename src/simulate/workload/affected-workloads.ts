@@ -2,7 +2,7 @@ import { alsoSelects } from '../../kubernetes/disruption-budget.js';
 import { conflictingHostPort } from '../../kubernetes/host-ports.js';
 import { normalizeReference, podReferences, workloadReferences } from '../../model/workload-ref.js';
 import { deletesOf } from '../../model/effects.js';
-import { append, groupBy } from '../../model/group-by.js';
+import { append, groupBy } from '../../model/collections.js';
 import { hostAddresses, type Inventory, type Pod } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { actionsOf, type Plan } from '../../model/plan.js';

@@ -1,12 +1,12 @@
 import { drainedNodes } from '../drain/drained-nodes.js';
 import { createUpcomingBatches } from '../drain/upcoming-batches.js';
-import type { SchedulerContext } from '../scheduler/context.js';
 import { assumedControlPlaneHosts } from '../scheduler/control-plane-placement.js';
 import { onHost } from '../scheduler/node-search.js';
 import { createPlacement } from '../scheduler/placement.js';
 import { createSchedulingQueue } from '../scheduler/queue.js';
 import { createReplicaCounts } from '../scheduler/replica-counts.js';
 import { CordonsAndTaints } from '../scheduler/state/cordons-and-taints.js';
+import type { SchedulerContext } from '../scheduler/types.js';
 import { placeVolumeBoundPods } from '../scheduler/volume-placement.js';
 import { hasVolumeAffinity } from '../scheduler/volumes.js';
 import { hasUnknownPlacement } from './facts.js';
@@ -17,10 +17,10 @@ import { createPodCreation } from './pod-creation.js';
 import type { NodeState, Pods } from './pod-lifecycle.js';
 import { createPodOperations } from './pod-operations.js';
 import { createPodQueries } from './pod-queries.js';
+import { UNKNOWN_HOST } from './pod-set.js';
 import { createPodStarts } from './pod-startup.js';
 import { createPodTerminations } from './pod-termination.js';
 import type { PodEffects, RunContext as Run } from './run-context.js';
-import { UNKNOWN_HOST } from './workloads.js';
 
 export function createPodLifecycle(
   workloads: Run['workloads'],

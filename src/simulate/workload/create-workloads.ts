@@ -1,14 +1,13 @@
 import { conflictingHostPort } from '../../kubernetes/host-ports.js';
-import { cached } from '../../model/cached.js';
 import type { Budget, Inventory } from '../../model/inventory.js';
+import { cached } from '../../model/memoize.js';
 import type { Population } from '../nodes/population.js';
 import { createFreeResources } from '../scheduler/state/free-resources.js';
 import { usesTerminatingEndpoints } from '../service/terminating.js';
 import { dnsFacts, type WorkloadFacts, workloadFacts } from './facts.js';
 import { IndexedPodSet, type PodSetHooks } from './indexed-pod-set.js';
-import type { PodSet } from './pod-set.js';
+import type { PodSet, Workloads } from './pod-set.js';
 import { fallbackTimeOf } from './serving.js';
-import type { Workloads } from './workloads.js';
 
 /** The initial pod sets of a run. `inventory` returns the current one. */
 export function createWorkloads(facts: readonly WorkloadFacts[], population: Population, inventory: () => Inventory): Workloads {

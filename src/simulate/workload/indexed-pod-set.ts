@@ -1,4 +1,4 @@
-import { append } from '../../model/group-by.js';
+import { append } from '../../model/collections.js';
 import type { Budget, Pod } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Cause } from '../../model/timeline.js';

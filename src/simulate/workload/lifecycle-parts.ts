@@ -1,7 +1,7 @@
 import type { DrainedNodes } from '../drain/drained-nodes.js';
-import type { SchedulerContext } from '../scheduler/context.js';
 import type { Placement } from '../scheduler/placement.js';
 import type { SchedulingQueue } from '../scheduler/queue.js';
+import type { SchedulerContext } from '../scheduler/types.js';
 import type { NodeOutages } from './node-outages.js';
 import type { PodCreation } from './pod-creation.js';
 import type { PodStarts } from './pod-startup.js';

@@ -1,4 +1,4 @@
-import { cached } from '../../model/cached.js';
+import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { restartTimeOf } from './start-time.js';

@@ -1,5 +1,4 @@
-import { cached } from '../../model/cached.js';
-import { memoize } from '../../model/memoize.js';
+import { cached, memoize } from '../../model/memoize.js';
 import type { Clock } from '../engine/clock.js';
 import type { WorkloadFacts } from './facts.js';
 import type { PodSet } from './pod-set.js';

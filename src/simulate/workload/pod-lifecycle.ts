@@ -4,8 +4,7 @@ import type { ActionStep } from '../../model/plan.js';
 import type { HostStop } from '../nodes/machines.js';
 import type { Batch } from '../plan/batches.js';
 import type { AddedNodes, Cordon, GroupCapacity, Preemptor, UnschedulablePod } from '../scheduler/types.js';
-import type { DisruptionReason } from './disruption-reason.js';
-import type { PodSet, SelectedPod } from './pod-set.js';
+import type { DisruptionReason, PodSet, SelectedPod } from './pod-set.js';
 
 /** `startTime` is how long a replacement takes to be Ready, in milliseconds, if the plan says so. */
 export interface PodOperations {

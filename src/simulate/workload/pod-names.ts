@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/group-by.js';
+import { groupBy } from '../../model/collections.js';
 import { normalizeReference, refersToWorkload } from '../../model/workload-ref.js';
 import { refersToDns } from '../../kubernetes/platforms/cluster-dns.js';
 import { memoize } from '../../model/memoize.js';

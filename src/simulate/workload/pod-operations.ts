@@ -1,13 +1,12 @@
-import { cached } from '../../model/cached.js';
 import { describeDuration } from '../../model/duration.js';
+import { cached } from '../../model/memoize.js';
 import { POD_HANDOVER_MARGIN, POD_START } from '../engine/timing.js';
 import { hasVolumeAffinity } from '../scheduler/volumes.js';
-import { type DisruptionReason, reasonFromStep } from './disruption-reason.js';
 import { REPLACES_AT_ONCE } from './facts.js';
 import type { LifecycleParts } from './lifecycle-parts.js';
 import type { PodOperations } from './pod-lifecycle.js';
 import { replacementPodName } from './pod-names.js';
-import type { PodSet, RunningPod, SelectedPod } from './pod-set.js';
+import { type DisruptionReason, type PodSet, reasonFromStep, type RunningPod, type SelectedPod } from './pod-set.js';
 import { hasStableIdentity, isBarePod, startTimeOf, wasTerminating } from './pods.js';
 import type { RunContext } from './run-context.js';
 import { fallbackTimeOf } from './serving.js';

@@ -4,9 +4,8 @@ import { hasUnknownPlacement } from './facts.js';
 import type { LifecycleParts } from './lifecycle-parts.js';
 import type { PodQueries } from './pod-lifecycle.js';
 import { findPodSet, refersToPod } from './pod-names.js';
-import type { PodSet, SelectedPod } from './pod-set.js';
+import { type PodSet, type SelectedPod, UNKNOWN_HOST } from './pod-set.js';
 import type { RunContext } from './run-context.js';
-import { UNKNOWN_HOST } from './workloads.js';
 import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
 /**

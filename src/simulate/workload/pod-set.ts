@@ -1,7 +1,9 @@
-import type { Budget, Pod } from '../../model/inventory.js';
-import type { Place } from '../../model/place.js';
+import type { Budget, Inventory, Pod } from '../../model/inventory.js';
+import { type Place, placeOf } from '../../model/place.js';
+import type { ActionStep } from '../../model/plan.js';
 import type { Cause } from '../../model/timeline.js';
-import type { PossibleNodes } from '../scheduler/possible-locations.js';
+import type { FreeResources } from '../scheduler/types.js';
+import type { PossibleNodes } from '../scheduler/volumes.js';
 import type { WorkloadFacts } from './facts.js';
 
 export interface RunningPod {
@@ -87,3 +89,50 @@ export interface PodSet {
   setBudget(budget: Budget | undefined): void;
   scale(replicas: number): void;
 }
+
+/** Stands for the host of pods whose node is unknown. */
+export const UNKNOWN_HOST = '';
+
+/** The pod sets of one run: cluster DNS first, then those that the plan can affect. */
+export interface Workloads {
+  readonly dns: PodSet | undefined;
+  readonly sets: readonly PodSet[];
+  readonly freeResources: FreeResources;
+  /** The set of each change, in order. */
+  readonly changes: readonly PodSet[];
+  /** The sets that have or had a pod on a host. */
+  readonly on: (host: string) => readonly PodSet[];
+  readonly hasRunOn: (set: PodSet, host: string) => boolean;
+  readonly recordHost: (set: PodSet, host: string) => void;
+  /** Sets whose operator has allowed evictions against their budget, which no longer applies. */
+  readonly budgetExempt: Set<PodSet>;
+  readonly reloadBudgets: (inventory: Inventory) => void;
+}
+
+/** Why a pod is replaced: a step, or a consequence of one. */
+export interface DisruptionReason {
+  /** The step's id, or a name that no step has. */
+  readonly id: string;
+  readonly place: Place;
+  /** Where the plan describes the replacement, if it does. */
+  readonly replacementPlace?: Place;
+  readonly replacement?: ActionStep['replacement'];
+  /** When a drain began. Cordons from then on are its own, and not left over from an earlier step. */
+  readonly begun?: number;
+  /** The pod is deleted directly, not through the Eviction API, so it gets no DisruptionTarget condition. */
+  readonly isDeletion?: true;
+  /** No node has cached the images of the new pods, unless they are those of an earlier revision. */
+  readonly newImages?: true | 'earlier';
+  /** A grace period that overrides the pods' own, milliseconds. */
+  readonly grace?: number;
+  /** Called for a pod that is still in the API when its containers should have stopped. */
+  readonly onLate?: (pod: SelectedPod) => void;
+}
+
+export const reasonFromStep = (step: ActionStep): DisruptionReason => ({
+  id: step.id,
+  place: placeOf(step, step.pods ? 'pods' : 'action'),
+  ...((step.action === 'delete' || step.flags?.['disableEviction'] === true) && { isDeletion: true }),
+  ...(step.newImages && { newImages: step.newImages }),
+  ...(step.replacement && { replacementPlace: placeOf(step, 'replacement'), replacement: step.replacement }),
+});

@@ -1,15 +1,14 @@
 import { unsealMethods } from '../../kubernetes/addons/installations.js';
-import { cached } from '../../model/cached.js';
-import { countBy } from '../../model/group-by.js';
+import { countBy } from '../../model/collections.js';
+import { cached } from '../../model/memoize.js';
 import type { Cause } from '../../model/timeline.js';
 import type { PodStart } from '../dependencies/dependency.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { createOrderedReadyQueue, type OrderedReadyQueue } from './ordered-ready.js';
 import { originalPodName } from './pod-names.js';
-import type { PodSet, RunningPod, SelectedPod } from './pod-set.js';
+import { type PodSet, type RunningPod, type SelectedPod, UNKNOWN_HOST } from './pod-set.js';
 import type { RunContext } from './run-context.js';
 import { watchUnprobedPods } from './unprobed-pods.js';
-import { UNKNOWN_HOST } from './workloads.js';
 
 /** Pods that are wanted and not Ready yet, each represented by its set. */
 interface PendingPods {

@@ -1,16 +1,15 @@
-import { cached } from '../../model/cached.js';
 import { describeDuration, milliseconds } from '../../model/duration.js';
 import { isControlPlane, type Node } from '../../model/inventory.js';
+import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { maxTerminationTime, POD_GRACE, estimateTermination } from '../engine/timing.js';
 import type { HostStop } from '../nodes/machines.js';
 import { endpointsLag } from '../service/sync.js';
-import type { DisruptionReason } from './disruption-reason.js';
 import { lameduckOf } from './lameduck.js';
 import { describePod } from './pod-names.js';
-import type { PodSet, RunningPod, SelectedPod } from './pod-set.js';
+import type { DisruptionReason, PodSet, RunningPod, SelectedPod } from './pod-set.js';
 import type { RunContext } from './run-context.js';
 import { durationQuestion } from '../engine/questions.js';
 import { fallbackTimeOf } from './serving.js';

@@ -2,9 +2,8 @@ import type { Pod } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { Choices } from '../engine/choices.js';
 import { POD_START } from '../engine/timing.js';
-import type { DisruptionReason } from './disruption-reason.js';
 import { unknownPodAddress } from './pod-names.js';
-import type { PodSet, RunningPod } from './pod-set.js';
+import type { DisruptionReason, PodSet, RunningPod } from './pod-set.js';
 import { startTimeFor } from './start-time.js';
 import { durationQuestion } from '../engine/questions.js';
 

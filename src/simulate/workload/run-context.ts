@@ -10,7 +10,7 @@ import type { Lifecycle } from '../nodes/lifecycle-controller.js';
 import type { Machines } from '../nodes/machines.js';
 import type { Population } from '../nodes/population.js';
 import type { Losses } from './losses.js';
-import type { Workloads } from './workloads.js';
+import type { Workloads } from './pod-set.js';
 
 /** What a pod needs from others, and what is lost with it. */
 export interface PodEffects {

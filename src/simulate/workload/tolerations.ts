@@ -1,8 +1,7 @@
 import { tolerates } from '../../kubernetes/scheduler/filters/taint-toleration.js';
 import type { Taint } from '../../kubernetes/scheduler/framework.js';
 import { hasUnknownPlacement, type WorkloadFacts } from './facts.js';
-import type { PodSet } from './pod-set.js';
-import type { Workloads } from './workloads.js';
+import type { PodSet, Workloads } from './pod-set.js';
 
 /** The taints for a Ready condition of Unknown and False (kubernetes `pkg/controller/nodelifecycle`, doNoExecuteTaintingPass). */
 export const UNREACHABLE: Taint = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' };

@@ -3,8 +3,8 @@
  * (https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#types-of-probe). Whether they listen by then is unknown. While another
  * replica serves, only some requests fail, which is a note. The question is therefore asked only once a workload has no other pod.
  */
-import { cached } from '../../model/cached.js';
 import { describeDuration } from '../../model/duration.js';
+import { cached } from '../../model/memoize.js';
 import type { Cause } from '../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { POD_START } from '../engine/timing.js';

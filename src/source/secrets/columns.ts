@@ -1,6 +1,5 @@
 /** Credentials in tables: the cells below a title such as "Password", and the cell beside such a label. */
-import type { Replacement } from '../replacements.js';
-import type { Span } from '../source.js';
+import type { Replacement, Span } from '../source.js';
 import { CHINESE_NAME, isSecretVariable } from './names.js';
 import { isOrdinary } from './values.js';
 

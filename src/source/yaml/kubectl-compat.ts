@@ -1,6 +1,6 @@
+import { type Replacement, rewrite } from '../source.js';
 import { type Event, parseEvents, YAMLException } from 'js-yaml';
 import { MAX_NESTING } from './aliases.js';
-import { type Replacement, rewrite } from '../replacements.js';
 
 /** Each under-indented line costs one more parse. These are the project's own limits on that work. */
 const MAX_PARSED_CHARACTERS = 50_000_000;

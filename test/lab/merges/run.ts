@@ -1,6 +1,6 @@
 /** `npm run lab:merges -- FIRST COUNT`: compares the stated effect of generated merges with what a control plane does. */
 import '../../../src/registry/all.js';
-import { countBy } from '../../../src/model/group-by.js';
+import { countBy } from '../../../src/model/collections.js';
 import { comparePair, startPlane } from './compare.js';
 
 const [first = 1, count = 100] = process.argv.slice(2).map(Number);

@@ -14,7 +14,7 @@ import { transportOf } from './profile.js';
 import { noteAssumedTimers, tcpOf } from './tcp.js';
 import type { WithUnsimulated } from '../../../read/balancers/unsimulated.js';
 import { unsimulatedOf } from './unsimulated.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 
 type Action = NonNullable<LoadBalancerDocument['serviceDownAction']>;
 const ACTIONS: readonly string[] = ['none', 'reset', 'drop', 'reselect'] satisfies Action[];

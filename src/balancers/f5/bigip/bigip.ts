@@ -1,4 +1,4 @@
-import { findResult } from '../../../model/group-by.js';
+import { findResult } from '../../../model/collections.js';
 import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import { isAddress } from '../../../read/join/addresses.js';
 import { identified } from '../../../model/wording.js';

@@ -1,5 +1,5 @@
 import type { Finding } from '../../../model/finding.js';
-import { append } from '../../../model/group-by.js';
+import { append } from '../../../model/collections.js';
 import { Remarks } from '../../../model/remarks.js';
 import type { Given } from '../../../read/fragment.js';
 import { contradiction, keepsClients } from '../../../read/merge.js';

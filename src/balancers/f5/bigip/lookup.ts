@@ -1,4 +1,4 @@
-import { append } from '../../../model/group-by.js';
+import { append } from '../../../model/collections.js';
 import { candidates } from './names.js';
 import type { F5Node, F5Object, F5Objects, MemberList, Monitor, Pool, PoolMember, Profile, Virtual } from './objects.js';
 

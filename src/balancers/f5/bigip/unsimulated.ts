@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../../model/group-by.js';
+import { uniqueBy } from '../../../model/collections.js';
 import { below } from '../../../model/place.js';
 import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import { anyOf, EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../../read/balancers/unsimulated.js';

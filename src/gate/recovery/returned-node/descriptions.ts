@@ -3,7 +3,7 @@ import { GATE_RESOURCES } from '../../../collect/health.js';
 import { nodesNamedBy, owningNode } from '../../../collect/node-references.js';
 import { SIGNING_REQUESTS } from '../../../collect/signing-requests.js';
 import { isCustomGroup } from '../../../kubernetes/dependencies/entity.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 import { stringOf } from '../../../model/values.js';
 import { groupOf } from '../../../read/kubectl/objects.js';

@@ -1,5 +1,5 @@
 /** Pods that run to completion and fail on a returned node, although they succeeded before or succeed elsewhere. */
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 import { recordsOf, stringOf, valuesAt } from '../../../model/values.js';
 import { timeOf } from '../../../read/kubectl/pod-start.js';

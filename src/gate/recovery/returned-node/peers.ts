@@ -1,7 +1,6 @@
 /** The second reference of a returned node: what the other nodes of its pool have in common. */
-import { cached } from '../../../model/cached.js';
-import { groupBy } from '../../../model/group-by.js';
-import { memoize } from '../../../model/memoize.js';
+import { groupBy } from '../../../model/collections.js';
+import { cached, memoize } from '../../../model/memoize.js';
 import { poolNameOf } from '../../../kubernetes/platforms/rollouts.js';
 import { recordOf } from '../../../model/values.js';
 import { timeOf } from '../../../read/kubectl/pod-start.js';

@@ -1,6 +1,6 @@
 /** Whether the kubelet of a returned node has got the certificates that it asked for. Without its serving certificate, logs, exec and metrics fail. */
 import { NODE_USER, SIGNING_REQUESTS, STORED_RESULT } from '../../../collect/signing-requests.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 import { qualifiedKind } from '../../../model/resource.js';
 import { stringOf } from '../../../model/values.js';

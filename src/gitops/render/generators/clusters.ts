@@ -4,7 +4,7 @@ import { type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../../
 import { joinPath, type Tree } from '../../tree.js';
 import { foldersOf } from './git.js';
 import { fill, PARAMETER } from './parameters.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 
 /** The parameter of a set that stands for all clusters that a selector matches. Its value is that selector as text, which may be empty. */

@@ -1,5 +1,5 @@
 /** The parameter sets of a generator, as in argoproj/argo-cd `applicationset/generators`. */
-import { uniqueBy } from '../../../model/group-by.js';
+import { uniqueBy } from '../../../model/collections.js';
 import { isRecord, type Json, listAt, pick, recordAt, textAt, textsAt, valueAt } from '../../../model/values.js';
 import { mapStrings, mergeValues } from '../../desired/values.js';
 import type { RenderContext } from '../context.js';

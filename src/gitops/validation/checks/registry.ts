@@ -1,4 +1,4 @@
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { ACCESS } from './access.js';
 import type { Check } from './check.js';
 import { CONFIGURATION } from './configuration.js';

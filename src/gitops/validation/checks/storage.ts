@@ -1,7 +1,6 @@
 /** Volumes, claims and storage classes. */
-import type { Field } from '../field.js';
+import { containsUnknown, type Field } from '../field.js';
 import { absolutePath, dnsLabel, dnsSubdomain, format, noBacksteps, qualifiedName, relativePath } from '../formats.js';
-import { containsUnknown } from '../placeholders.js';
 import {
   atMostOne,
   type Check,

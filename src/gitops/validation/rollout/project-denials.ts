@@ -1,6 +1,5 @@
 /** What an AppProject denies to one Application. */
-import { isEqual } from '../../../model/equal.js';
-import { type Json, textAt, valueAt } from '../../../model/values.js';
+import { isEqual, type Json, textAt, valueAt } from '../../../model/values.js';
 import type { DeployedObject } from '../../delivery.js';
 import { apiGroupOf, type DesiredObject, kindOf, nameOf } from '../../../read/desired-object.js';
 import { sourcesOf } from '../../render/argo.js';

@@ -1,10 +1,9 @@
 /** The Applications that Argo CD stops syncing, because their AppProject does not permit them. */
-import { isEqual } from '../../../model/equal.js';
 import type { Finding } from '../../../model/finding.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { firstOf } from '../../../model/list.js';
 import { memoize } from '../../../model/memoize.js';
-import { textAt } from '../../../model/values.js';
+import { isEqual, textAt } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import { problem } from '../../../read/explain/problem.js';
 import { isDocument } from '../../../source/file-names.js';
@@ -15,7 +14,7 @@ import { type DesiredObject, isKind, keyOf, nameOf, objectsIn } from '../../../r
 import { placeIn } from '../../merge/manifest-needs.js';
 import { shortName } from '../../merge/sides.js';
 import { isApplication } from '../../render/argo.js';
-import { isPlaceholder } from '../placeholders.js';
+import { isPlaceholder } from '../field.js';
 import { definitionOf, type Side } from '../surroundings.js';
 import { type Content, type Denial, denialsOf } from './project-denials.js';
 

@@ -5,7 +5,7 @@ import { registered } from '../../../model/registry.js';
 import type { Edge } from '../../../model/edge.js';
 import { addressId, nameOfEntity } from '../../../kubernetes/dependencies/entity.js';
 import { edgesOf } from '../../../kubernetes/dependencies/graph.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { placeOf } from '../../../model/place.js';
 import { nodeOfMember } from '../api-path.js';
 import { changesName, type Retirement, type Retirements, type StaleReference } from './retirements.js';

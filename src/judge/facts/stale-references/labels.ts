@@ -3,7 +3,7 @@ import { nameOfEntity } from '../../../kubernetes/dependencies/entity.js';
 import { edgesOf } from '../../../kubernetes/dependencies/graph.js';
 import { workloadsById } from '../../../kubernetes/dependencies/objects.js';
 import { HOSTNAME } from '../../../kubernetes/scheduler/topology.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { isPinnedToNode, type Workload } from '../../../model/inventory.js';
 import { qualifiedName } from '../../../model/resource.js';
 import type { Impact } from '../../../model/timeline.js';

@@ -13,7 +13,7 @@ import {
   matchesPort,
 } from '../../../kubernetes/dependencies/network-policies.js';
 import { workloadsById } from '../../../kubernetes/dependencies/objects.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
 import type { TimelineStep } from '../../../model/timeline.js';

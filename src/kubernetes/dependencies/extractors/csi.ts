@@ -1,5 +1,5 @@
 /** A CSI volume moves to another node only while its driver's attacher runs: https://github.com/kubernetes-csi/external-attacher */
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { lazy } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';

@@ -1,5 +1,5 @@
 /** The network file systems that nodes mount themselves, to their servers. */
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
 import { placeOf } from '../../../model/place.js';

@@ -1,6 +1,6 @@
 /** The nodes that pods run on, and the node labels that they require. */
 import { placeBelow } from '../../../model/cluster-object.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { type Inventory, isDns, labelOf, type Pod, type Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import type { Edge } from '../../../model/edge.js';

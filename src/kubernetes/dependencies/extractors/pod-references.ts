@@ -1,5 +1,5 @@
 /** What pods name: ConfigMaps, Secrets, ServiceAccounts, classes and claims, and the volumes behind the claims. */
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import type { Edge } from '../../../model/edge.js';

@@ -1,5 +1,5 @@
 /** Image registries that run in the cluster that pulls from them. */
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { qualifiedName, type ResourceRequest, resourcesOf } from '../../../model/resource.js';

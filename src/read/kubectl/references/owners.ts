@@ -1,7 +1,7 @@
 /** What deploys or generates an object, by the labels and annotations that each tool writes. */
 import { entityId, entityKind } from '../../../kubernetes/dependencies/entity.js';
 import type { Reference } from '../../../model/cluster-object.js';
-import { findResult } from '../../../model/group-by.js';
+import { findResult } from '../../../model/collections.js';
 import { lazy } from '../../../model/memoize.js';
 import { token } from '../../../model/place.js';
 import { fromPlatforms } from '../../../kubernetes/platforms/names.js';

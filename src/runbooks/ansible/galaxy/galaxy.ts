@@ -1,6 +1,6 @@
 /** Built-in models of well-known Galaxy roles and playbooks, for projects that do not have them installed. */
 import { registered } from '../../../model/registry.js';
-import { findResult } from '../../../model/group-by.js';
+import { findResult } from '../../../model/collections.js';
 import { lazy } from '../../../model/memoize.js';
 import { lookUp } from '../../../model/values.js';
 import type { FileSpan } from '../../runbook.js';

@@ -1,8 +1,7 @@
 /** What a template changes while it is rendered: its own variables, and the lists and namespaces that it has created. */
 import { isList } from '../../../model/values.js';
 import type { Expression } from './parse.js';
-import { candidatesOf, someOf } from './selections.js';
-import { checkSize, isMapping, textOf } from './values.js';
+import { candidatesOf, checkSize, isMapping, someOf, textOf } from './values.js';
 
 /** Thrown where it is unknown what a template assigns, which makes its whole result unknown. */
 export class UnknownAssignment extends Error {}

@@ -6,9 +6,10 @@ import { hasEffect, isMutatingMethod, mutable, mutate, setAttribute, UnknownAssi
 import { applyFilter, takesList } from './filters.js';
 import { applyOperator } from './operators.js';
 import { type Expression, parseTemplate } from './parse.js';
-import { candidatesOf, either } from './selections.js';
 import {
+  candidatesOf,
   checkSize,
+  either,
   isMapping,
   isUnknown,
   itemsOf,

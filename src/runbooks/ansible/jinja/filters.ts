@@ -1,16 +1,17 @@
 /** Common Jinja and Ansible filters, and Python methods. Undefined stands for an unknown result. */
-import { uniqueBy } from '../../../model/group-by.js';
+import { uniqueBy } from '../../../model/collections.js';
 import { isList, jsonOrUndefined, lookUp } from '../../../model/values.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { negate } from '../../text/evaluation.js';
 import { lookup } from '../lookups.js';
 import { jsonQuery } from './json-query.js';
 import { applyTest, compare, compareVersions, keyOf } from './operators.js';
-import { candidatesOf, either, someOf } from './selections.js';
 import { type Filters, join, ON_TEXT } from './text-filters.js';
 import {
+  candidatesOf,
   checkSize,
   containsUnknown,
+  either,
   isMapping,
   isUnknown,
   isWhollyUnknown,
@@ -24,6 +25,7 @@ import {
   Missing,
   numberOf,
   Selection,
+  someOf,
   textOf,
   truthOf,
   wordSet,

@@ -2,9 +2,9 @@
 import { isList, lookUp } from '../../../model/values.js';
 import { negate } from '../../text/evaluation.js';
 import { boundedRegex } from './regex.js';
-import { candidatesOf, someOf } from './selections.js';
 import { ON_TEXT } from './text-filters.js';
 import {
+  candidatesOf,
   containsUnknown,
   isMapping,
   isUnknown,
@@ -17,6 +17,7 @@ import {
   numberOf,
   OpenMapping,
   Selection,
+  someOf,
   textOf,
   truthOf,
 } from './values.js';

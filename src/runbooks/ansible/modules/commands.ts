@@ -1,14 +1,14 @@
 /** The command, shell, raw and script modules. */
 import { registered } from '../../../model/registry.js';
-import { findResult } from '../../../model/group-by.js';
+import { findResult } from '../../../model/collections.js';
 import { hasUnknown, simpleCommands } from '../../../source/shell.js';
 import { isTool } from '../../commands/programs.js';
 import { gatesOf, inParallel, onlyWaits } from '../../groups.js';
 import type { RunbookStep } from '../../runbook.js';
+import { joinPath } from '../documents.js';
 import { runtimeOf } from '../facts.js';
 import { quote } from '../jinja/filters.js';
 import { isWhollyUnknown, textOf } from '../jinja/values.js';
-import { joinPath } from '../paths.js';
 import { nodeSelection } from '../queries.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';

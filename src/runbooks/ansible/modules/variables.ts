@@ -1,12 +1,10 @@
 /** Modules that change variables and the inventory. */
 import { hasUnknown, replaceUnknown, unknownValue } from '../../../source/shell.js';
 import type { FileSpan } from '../../runbook.js';
-import { merge } from '../documents.js';
+import { joinPath, merge } from '../documents.js';
 import { render } from '../jinja/evaluate.js';
-import { either } from '../jinja/selections.js';
-import { isUnknown, isYes, type Mapping, mappingOf, Missing, namesOf, textOf } from '../jinja/values.js';
+import { either, isUnknown, isYes, type Mapping, mappingOf, Missing, namesOf, textOf } from '../jinja/values.js';
 import { ALTERNATIVE } from '../lookups.js';
-import { joinPath } from '../paths.js';
 import { findFiles } from '../search.js';
 import { report, type Run, type Scope } from '../state.js';
 import type { Task } from '../task.js';

@@ -1,6 +1,6 @@
 /** Infers versions that a playbook looks up at run time from its own text. `x` is an unknown patch version. */
 import { registered } from '../../../model/registry.js';
-import { findResult } from '../../../model/group-by.js';
+import { findResult } from '../../../model/collections.js';
 import { lazy } from '../../../model/memoize.js';
 import { regex } from '../../../model/regex.js';
 import { kubeletPackages } from '../../../kubernetes/platforms/names.js';

@@ -1,7 +1,7 @@
 /** Turns the creation and resizing of node pools into steps that add or remove particular nodes. */
 import { registered } from '../../../model/registry.js';
 import { NO_TIME, type Range } from '../../../model/duration.js';
-import { findResult, groupBy } from '../../../model/group-by.js';
+import { findResult, groupBy } from '../../../model/collections.js';
 import { type Inventory, namesOfNode } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { lazy } from '../../../model/memoize.js';

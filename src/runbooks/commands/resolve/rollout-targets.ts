@@ -1,6 +1,6 @@
 /** Resolves the nodes that the upgrade of a cluster or a pool reaches. */
 import { describedPoolOf, poolTraitsOf } from '../../../kubernetes/platforms/rollouts.js';
-import { uniqueBy } from '../../../model/group-by.js';
+import { uniqueBy } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import type { ActionStep, Caveat, NodeTarget, Plan, Step } from '../../../model/plan.js';

@@ -1,5 +1,5 @@
 /** Turns understood clauses into steps. */
-import { splitBefore } from '../../../model/sequences.js';
+import { splitBefore } from '../../../model/collections.js';
 import { inBatches, isClusterGate } from '../../groups.js';
 import type { FileSpan, RunbookStep, StepDocument } from '../../runbook.js';
 import { askForNodes, report, type Session } from '../session.js';

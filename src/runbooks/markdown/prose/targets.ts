@@ -1,8 +1,7 @@
 /** The nodes, the pace and the duration that a phrase names, in English or Chinese. */
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy, sumOf } from '../../../model/collections.js';
 import { type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
-import { sumOf } from '../../../model/sum.js';
 import { distributionOf } from '../../../kubernetes/platforms/detect.js';
 import { unitsOf } from '../../../kubernetes/platforms/names.js';
 import { nodesOf, resolveHost } from '../../hosts.js';

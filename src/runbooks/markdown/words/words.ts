@@ -2,7 +2,7 @@
  * The languages whose sentences are parsed. An entry is a pattern, or a list of whole words and phrases separated by commas. In a list, a
  * space also matches a hyphen or nothing, `*` ends a stem, and `^` ties a phrase to the start of the text. Case is ignored.
  */
-import { cached } from '../../../model/cached.js';
+import { cached } from '../../../model/memoize.js';
 import { en } from './en.js';
 import { zh } from './zh.js';
 

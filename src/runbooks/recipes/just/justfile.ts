@@ -1,6 +1,5 @@
 /** Parses one justfile (casey/just, GRAMMAR.md). */
-import type { Replacement } from '../../../source/replacements.js';
-import type { Span } from '../../../source/source.js';
+import type { Replacement, Span } from '../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
 import { parsedOnce } from '../files.js';
 import { type Expression, NAME, Scanner } from './syntax.js';

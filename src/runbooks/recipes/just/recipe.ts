@@ -1,6 +1,5 @@
 /** Runs a recipe of a justfile with its dependencies (casey/just, README.md). */
-import type { Replacement } from '../../../source/replacements.js';
-import type { Span } from '../../../source/source.js';
+import type { Replacement, Span } from '../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
 import { splitWords } from '../../text/evaluation.js';
 import type { Command, Host } from '../host.js';

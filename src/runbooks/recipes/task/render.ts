@@ -1,6 +1,6 @@
 /** The Go templates of a Taskfile. What depends on an unknown value is unknown. */
 import { isList } from '../../../model/values.js';
-import type { Replacement } from '../../../source/replacements.js';
+import type { Replacement } from '../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
 import { attempt } from '../../text/evaluation.js';
 import { type Dialect, evaluatePipeline, isUnknown, renderTemplate } from '../../text/go-template/evaluate.js';

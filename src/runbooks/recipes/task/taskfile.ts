@@ -1,5 +1,5 @@
 /** Merges a Taskfile with those that it includes (go-task/task, taskfile/ast/taskfile.go and tasks.go). */
-import { findResult } from '../../../model/group-by.js';
+import { findResult } from '../../../model/collections.js';
 import { captureWildcards } from '../../../model/pattern.js';
 import type { Input } from '../../../read/fragment.js';
 import { firstFile, parentOf } from '../files.js';

@@ -3,9 +3,8 @@ import { memoize } from '../../../model/memoize.js';
 import { compareMinors, parseVersion } from '../../../kubernetes/versions.js';
 import { oldestBySkew } from '../../../kubernetes/skew-policy.js';
 import { placeOf } from '../../../model/place.js';
-import { healthCheckOf, componentVersionOf } from './health-check.js';
 import { tcpOf } from './tcp.js';
-import type { ClientTraits } from './traits.js';
+import { type ClientTraits, componentVersionOf, healthCheckOf } from './traits.js';
 import { kubernetesVersionOf } from './watcher.js';
 
 /**

@@ -2,9 +2,8 @@ import { clientFacts, closesConnectionsOnHeartbeatFailure } from '../../../kuber
 import type { Inventory, Node } from '../../../model/inventory.js';
 import { oldestBySkew } from '../../../kubernetes/skew-policy.js';
 import { compareVersions, parseVersion } from '../../../kubernetes/versions.js';
-import { healthCheckOf, componentVersionOf } from './health-check.js';
 import { heartbeatIntervalOf, secondHeartbeatFailureTime, tcpOf } from './tcp.js';
-import type { ClientTraits } from './traits.js';
+import { type ClientTraits, componentVersionOf, healthCheckOf } from './traits.js';
 
 /**
  * The kubelet sends a heartbeat every 10 s, so it notices a dead connection. Depending on its version, it then closes all connections or

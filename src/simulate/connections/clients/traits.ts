@@ -1,5 +1,8 @@
+import { isHealthCheckDisabled, pingTimeout, readIdleTimeout } from '../../../kubernetes/client-go-environment.js';
+import { clientFacts } from '../../../kubernetes/client-go.js';
 import type { Range } from '../../../model/duration.js';
-import type { Place } from '../../../model/place.js';
+import type { Node } from '../../../model/inventory.js';
+import { type Place, placeOf } from '../../../model/place.js';
 import type { ClientTcp } from './tcp.js';
 
 /** A component with long-lived API connections. `client/` names one of the inventory's other clients. */
@@ -39,4 +42,31 @@ export interface ClientTraits {
   readonly path: string | undefined;
   /** The worst case was assumed for a missing fact, so its impacts are at most `possible`. */
   readonly guessed: boolean;
+}
+
+/** Whether and how soon a client detects a connection that died without FIN or RST. `least` is a lower bound for its version. */
+export function healthCheckOf(
+  version: string | undefined,
+  environment: Readonly<Record<string, string>> | undefined,
+  least?: string,
+): Pick<ClientTraits, 'healthCheck' | 'healthCheckTime' | 'pingTimeout' | 'checkMayHang' | 'checkOff'> {
+  const idle = readIdleTimeout(environment);
+  const ping = pingTimeout(environment);
+  const { healthCheck, checkMayHang = false } = clientFacts(version, environment, least);
+  return {
+    checkMayHang,
+    checkOff: isHealthCheckDisabled(environment) && clientFacts(version, undefined, least).healthCheck === true,
+    healthCheck,
+    // The last frame arrived between just before the failure and a full read-idle time earlier, in which case the PING is already due.
+    healthCheckTime: { least: ping, likely: idle + ping, most: idle + ping },
+    pingTimeout: ping,
+  };
+}
+
+export function componentVersionOf(
+  node: Node,
+  field: 'kubeletVersion' | 'kubeProxyVersion',
+): { readonly version: string | undefined; readonly place: Place } {
+  if (node[field] !== undefined && node[field] !== '') return { version: node[field], place: placeOf(node, field) };
+  return { version: undefined, place: placeOf(node) };
 }

@@ -1,8 +1,7 @@
 import type { Client } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
-import { healthCheckOf } from './health-check.js';
 import { tcpOf } from './tcp.js';
-import type { ClientTraits } from './traits.js';
+import { type ClientTraits, healthCheckOf } from './traits.js';
 
 /**
  * Any other API client, such as a CNI agent, ingress controller or operator. Like kube-proxy it only watches, so it depends on the HTTP/2

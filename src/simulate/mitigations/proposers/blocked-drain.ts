@@ -26,7 +26,7 @@ import {
 } from '../workload-groups.js';
 import { installationsByWorkload } from '../../../kubernetes/addons/installations.js';
 import { isOperatorBudget } from '../../../kubernetes/addons/unknown-operators.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 
 type Guarded = WorkloadFacts & { readonly budget: Budget };
 

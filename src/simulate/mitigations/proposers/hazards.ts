@@ -1,6 +1,5 @@
 /** Edits for the findings of rules that predict no outage. */
-import { supportedKubeletSkew } from '../../../kubernetes/version-skew.js';
-import { parseVersion } from '../../../kubernetes/versions.js';
+import { parseVersion, supportedKubeletSkew } from '../../../kubernetes/versions.js';
 import { type ActionStep, actionsOf, type Step } from '../../../model/plan.js';
 import { insertedStep, type MitigationCandidate, type MitigationContext, propose, type Proposer, rewriteSteps } from '../mitigation.js';
 import { DISRUPTIVE, isBlamed, withGates } from '../recovery.js';

@@ -1,6 +1,6 @@
 /** Edits that finish the work on one node before the next begins, or add nodes before others leave. */
 import { hasTrait } from '../../../model/actions.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { type ActionStep, actionsOf, type EachStep, type Step } from '../../../model/plan.js';
 import { formatStepIds, insertedStep, type MitigationCandidate, type MitigationContext, propose, type Proposer } from '../mitigation.js';
 import { isBlamed, withGates, withRecoveryGates } from '../recovery.js';

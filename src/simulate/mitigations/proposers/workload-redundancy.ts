@@ -1,5 +1,5 @@
 import { exactDuration } from '../../../model/duration.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { feltRank } from '../../../model/impacts/audience.js';
 import type { Action, Step } from '../../../model/plan.js';
 import { type Budget, type Inventory, workloadPath } from '../../../model/inventory.js';

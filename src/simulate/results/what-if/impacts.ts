@@ -5,7 +5,7 @@ import type { Interval } from '../../engine/ledger.js';
 import type { Run } from '../../engine/run.js';
 import { isMaskedByRetries } from '../aggregate.js';
 import { UNBOUNDED_DURATION } from '../../../model/advice/effect.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 
 /** The user-visible impacts of a run that retries do not mask, including possible ones. */
 export const noticeableImpacts = (run: Run): Interval[] =>

@@ -11,7 +11,7 @@ import type { Run } from '../../engine/run.js';
 import type { Work } from '../../explore/work.js';
 import { type StepGap, remainingStepGaps } from './step-gaps.js';
 import { definiteImpacts, noticeableImpacts, impactWeightFrom } from './impacts.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 
 /** Longer than any simulated outage that ends by itself, except for idle timeouts of hours. */
 const LONG = 4 * 3_600_000;

@@ -11,7 +11,7 @@ import type { Work } from '../../explore/work.js';
 import { remainingStepGaps } from './step-gaps.js';
 import { definiteImpacts, impactWeightFrom, worsenedImpacts } from './impacts.js';
 import { describeLeftoverState } from './leftover-state.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 
 /** If continuing has impacts of its own, stopping must be this many times worse to be called worse. Our own threshold. */
 const WORSE_FACTOR = 3;

@@ -1,8 +1,7 @@
-import { cached } from '../../../model/cached.js';
 import { isCordoned } from '../../../kubernetes/scheduler/filters/node-unschedulable.js';
 import type { Taint } from '../../../kubernetes/scheduler/framework.js';
 import { countOf, findNode, type Inventory, type Node } from '../../../model/inventory.js';
-import { memoize } from '../../../model/memoize.js';
+import { cached, memoize } from '../../../model/memoize.js';
 import { nameOfPart, type NodePart, NodeSet, partNamed, sizeOfMembers, withoutPart } from '../../../model/node-set.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import type { NodeLabels } from '../../nodes/labels.js';

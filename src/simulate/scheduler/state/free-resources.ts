@@ -1,7 +1,7 @@
 import type { Amounts } from '../../../kubernetes/quantity.js';
-import { cached } from '../../../model/cached.js';
 import { insufficientResources } from '../../../kubernetes/scheduler/filters/node-resources-fit.js';
 import { increment } from '../../../kubernetes/scheduler/pod-counts.js';
+import { cached } from '../../../model/memoize.js';
 import type { Population } from '../../nodes/population.js';
 import type { WorkloadFacts } from '../../workload/facts.js';
 import type { FreeResources, ResourceCandidates, ResourceShortage } from '../types.js';

@@ -1,9 +1,8 @@
 import { type Amounts, amountsOf } from '../../../kubernetes/quantity.js';
-import { cached } from '../../../model/cached.js';
 import { STANDARD_RESOURCES } from '../../../kubernetes/scheduler/filters/node-resources-fit.js';
-import { groupBy } from '../../../model/group-by.js';
+import { groupBy } from '../../../model/collections.js';
 import { countOf, findNode, type Inventory, type Node, type Pod, type Workload } from '../../../model/inventory.js';
-import { memoize, memoizeRecent } from '../../../model/memoize.js';
+import { cached, memoize, memoizeRecent } from '../../../model/memoize.js';
 import type { Population } from '../../nodes/population.js';
 import type { WorkloadFacts } from '../../workload/facts.js';
 import { constraintsKey, staticFilter } from '../static-filters.js';

@@ -1,7 +1,6 @@
 import type { Amounts } from '../../../kubernetes/quantity.js';
-import { cached } from '../../../model/cached.js';
 import { increment } from '../../../kubernetes/scheduler/pod-counts.js';
-import { memoize } from '../../../model/memoize.js';
+import { cached, memoize } from '../../../model/memoize.js';
 import type { RunningPod } from '../../workload/pod-set.js';
 import type { Zones } from '../types.js';
 import { addAmounts, type SpareCapacity, type Totals } from './node-capacity.js';

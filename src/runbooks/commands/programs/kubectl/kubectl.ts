@@ -1,6 +1,6 @@
 /** kubectl and oc. Flags follow `kubectl options` and `kubectl SUBCOMMAND --help` of 1.34. */
 import { registered } from '../../../../model/registry.js';
-import { findResult } from '../../../../model/group-by.js';
+import { findResult } from '../../../../model/collections.js';
 import { lazy } from '../../../../model/memoize.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import { type Arguments, parseArguments } from '../../flags.js';
