@@ -1,7 +1,7 @@
 /** Renders the postponed builds that a change reaches, and those whose objects may relate to a changed one. */
 import { groupBy } from '../model/collections.js';
 import { lazy } from '../model/memoize.js';
-import { regex } from '../model/regex.js';
+import { lazyRegex } from '../model/regex.js';
 import { fromPlatforms } from '../kubernetes/platforms/names.js';
 import { type DesiredObject, isKind, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
 import { isEqual, textAt } from '../model/values.js';
@@ -14,7 +14,7 @@ const versionGroups = lazy(() =>
   fromPlatforms(({ controller, configurationKinds }) => controller?.group ?? configurationKinds?.[0]?.group),
 );
 /** What any object of a cluster may depend on: DNS and the version of Kubernetes. */
-const clusterWidePattern = lazy(() => regex`coredns|kube-dns|dns\S*autoscaler|${versionGroups()}`);
+const clusterWidePattern = lazyRegex`coredns|kube-dns|dns\S*autoscaler|${versionGroups}`;
 
 /** The kinds that pass a change on: a budget selects a workload, which another budget or an autoscaler selects too. */
 const passesOn = (object: DesiredObject): boolean =>

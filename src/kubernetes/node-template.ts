@@ -1,7 +1,6 @@
 /** Scheduling on nodes that do not exist yet. What their template does not say is assumed to suit a pod. */
 import type { Workload } from '../model/inventory.js';
-import { lazy } from '../model/memoize.js';
-import { regex } from '../model/regex.js';
+import { lazyRegex } from '../model/regex.js';
 import type { NodeTemplate } from '../model/rollout.js';
 import { fromPlatforms } from './platforms/names.js';
 import { untoleratedTaint } from './scheduler/filters/taint-toleration.js';
@@ -11,10 +10,7 @@ import { labelValue, matchesExtendedRequirement, type Requirement } from './sele
 type Constraints = { readonly [Key in 'nodeSelector' | 'nodeAffinity' | 'tolerations']: Workload[Key] };
 
 /** Labels that the kubelet, a cloud provider or a node agent sets. */
-export const managedLabelPattern = lazy(
-  () =>
-    regex`(?:^|\.)(?:kubernetes\.io|k8s\.io|${fromPlatforms(({ labelDomains }) => labelDomains)}|k8s\.aws|(?:amazonaws|aws|google|azure|nvidia)\.com)/`,
-);
+export const managedLabelPattern = lazyRegex`(?:^|\.)(?:kubernetes\.io|k8s\.io|${() => fromPlatforms(({ labelDomains }) => labelDomains)}|k8s\.aws|(?:amazonaws|aws|google|azure|nvidia)\.com)/`;
 const ZONE_LABEL = /[./]zone$/;
 
 function satisfies({ labels, hasOtherLabels, zones }: NodeTemplate, requirement: Requirement): boolean {

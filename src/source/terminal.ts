@@ -1,5 +1,4 @@
-import { lazy } from '../model/memoize.js';
-import { regex } from '../model/regex.js';
+import { lazyRegex } from '../model/regex.js';
 import { fromSubjects } from '../model/registry.js';
 import { findLogs, type Log } from './dump-logs.js';
 import { type Opened, openText } from './open.js';
@@ -18,9 +17,7 @@ const PROMPTS = [
   /^[^\s"{}#-][^"]{0,200}[$#%>❯✗] +(?:sudo )?(?:kubectl|oc|k) [a-z-]/,
   /^[┌└╭╰]─/,
 ];
-const kubectlCallPattern = lazy(
-  () => regex`^(?:[#>+] ?)?(?:sudo )?(?:${fromSubjects((one) => one.kubectlSubcommands && one.name)}[ .])?(?:kubectl|oc|k) [a-z-]`,
-);
+const kubectlCallPattern = lazyRegex`^(?:[#>+] ?)?(?:sudo )?(?:${() => fromSubjects((one) => one.kubectlSubcommands && one.name)}[ .])?(?:kubectl|oc|k) [a-z-]`;
 
 /** Messages that do not mean that output is missing. */
 const NOTICES = [

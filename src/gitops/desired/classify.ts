@@ -1,6 +1,6 @@
 import { registered } from '../../model/registry.js';
 import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { setupApiGroups } from '../../kubernetes/platforms/names.js';
 import { inputAdapters } from '../../load/adapters.js';
 import type { Parsed } from '../../read/fragment.js';
@@ -20,7 +20,7 @@ const MANIFEST_KEYS = [/(?:^|")apiVersion"?:/m, /(?:^|")kind"?:/m];
 const PLACEHOLDER = /\{\{|\{%|<%|^\s*(?:%\{|#@)/m;
 const WHOLLY_ENCRYPTED = /^(?:\$ANSIBLE_VAULT|.GITCRYPT|-----BEGIN (?:AGE|PGP))/;
 /** Component configuration, which describes the cluster and is not applied to it. */
-const configurationGroupPattern = lazy(() => regex`(?:${setupApiGroups()}|(?:kubelet|kubeproxy)\.config\.k8s\.io)$`);
+const configurationGroupPattern = lazyRegex`(?:${setupApiGroups}|(?:kubelet|kubeproxy)\.config\.k8s\.io)$`;
 
 export function roleOf(parsed: Parsed): FileRole {
   const { text } = parsed.source;
@@ -41,9 +41,7 @@ export function roleOf(parsed: Parsed): FileRole {
 const OTHER_TOP_LEVEL =
   /^(?![ \r\n#]|$|- |---\s*$|(?:apiVersion|kind|metadata|spec|data|stringData|binaryData|type|immutable|rules|subjects|roleRef|webhooks):)/m;
 const balancerGroups = lazy(() => registered('balancerReader').flatMap(({ apiGroup }) => apiGroup ?? []));
-const mayBeObservedPattern = lazy(
-  () => regex`(?:^|\n)kind\W+(?:Node|Config|\w*List)\b|premortem\.|${setupApiGroups()}|\.config\.k8s|${balancerGroups()}`,
-);
+const mayBeObservedPattern = lazyRegex`(?:^|\n)kind\W+(?:Node|Config|\w*List)\b|premortem\.|${setupApiGroups}|\.config\.k8s|${balancerGroups}`;
 const OBSERVED_FIELD = /\b(?:uid|resourceVersion|nodeName)\b/;
 
 /** Whether `metadata` or `spec` may have such a field itself. Dashboards and schemas have them further down. */

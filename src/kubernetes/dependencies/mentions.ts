@@ -1,9 +1,9 @@
 /** The possible addresses that each object uses. Those in a ConfigMap count for the workloads that read it. */
 import { type ClusterObject, type Mention, placeBelow } from '../../model/cluster-object.js';
 import type { Inventory } from '../../model/inventory.js';
-import { lazy, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { fromPlatforms } from '../platforms/names.js';
 import type { EntityId } from './entity.js';
 
@@ -14,9 +14,7 @@ export interface UsedMention extends Mention {
 }
 
 /** These hold the endpoints in `Inventory.apiClients`. */
-const apiClientConfigurationPattern = lazy(
-  () => regex`^ConfigMap (?:kube-system/(?:${fromPlatforms(({ configMap }) => configMap)}|kube-proxy)|kube-public/cluster-info)$`,
-);
+const apiClientConfigurationPattern = lazyRegex`^ConfigMap (?:kube-system/(?:${() => fromPlatforms(({ configMap }) => configMap)}|kube-proxy)|kube-public/cluster-info)$`;
 
 export const mentionsOf = memoize(({ objects }: Inventory): readonly UsedMention[] => {
   if (!objects) return [];

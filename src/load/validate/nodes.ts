@@ -8,7 +8,7 @@ import { type Place, placeOf } from '../../model/place.js';
 import type { ActionStep, NodeTarget, Plan, Step } from '../../model/plan.js';
 import { machinesOf } from '../../model/machines.js';
 import { isPattern } from '../../model/pattern.js';
-import { regexWith } from '../../model/regex.js';
+import { lazyRegexWith } from '../../model/regex.js';
 import { isControlRole, targetMatchesNode } from '../../model/targets.js';
 import { identified, type Wording } from '../../model/wording.js';
 import { didYouMean, nearest } from '../../source/nearest.js';
@@ -185,9 +185,7 @@ function nodeMissing(name: string, place: Place, inventory: Inventory): Finding 
 const hostlessBalancerVendors = lazy((): ReadonlySet<string | undefined> => new Set(vendorsDeployedAs('managed', 'pod')));
 
 const applianceMakers = lazy(() => appliances().map(({ maker }) => maker));
-const balancerHostPattern = lazy(
-  () => regexWith('i')`(?:^|[^a-z])(?:s?lb|${applianceMakers()}|vip)(?![a-z])|balanc|proxy|${balancerServices()}`,
-);
+const balancerHostPattern = lazyRegexWith('i')`(?:^|[^a-z])(?:s?lb|${applianceMakers}|vip)(?![a-z])|balanc|proxy|${balancerServices}`;
 
 /** A hint for a name that may be a balancer host, which no cluster dump contains. */
 function balancerHostHint(name: string, { loadBalancers }: Inventory): string {

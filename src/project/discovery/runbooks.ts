@@ -4,8 +4,7 @@ import { basename, isAbsolute, join, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import { findResult } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
-import { lazy } from '../../model/memoize.js';
-import { regexWith } from '../../model/regex.js';
+import { lazyRegexWith } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
 import { setupTools } from '../../kubernetes/platforms/names.js';
 import { isPlan } from '../../load/documents.js';
@@ -109,7 +108,7 @@ export function withRunbookOptions(
 }
 
 const RUNBOOK_NAME = /\.(?:sh|bash|md|markdown|csv|tsv|ya?ml)$|plan[^/]*\.json$/i;
-const maintenancePattern = lazy(() => regexWith('i')`\b(?:drain|cordon|reboot|${setupTools()} upgrade|k8s_drain)\b|重启`);
+const maintenancePattern = lazyRegexWith('i')`\b(?:drain|cordon|reboot|${setupTools} upgrade|k8s_drain)\b|重启`;
 const MAX_ENTRIES_SEARCHED = 2_000;
 
 function likelyRunbooks(folder: string): string[] {

@@ -2,8 +2,7 @@ import { lstatSync } from 'node:fs';
 import { basename } from 'node:path';
 import { appliances, balancerServices } from '../../kubernetes/balancers/vendors.js';
 import type { Finding } from '../../model/finding.js';
-import { lazy } from '../../model/memoize.js';
-import { regexWith } from '../../model/regex.js';
+import { lazyRegexWith } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { looksLikeInput, isRecognized } from '../../load/documents.js';
@@ -46,7 +45,7 @@ export function isUnrelated({ file, source: { text } }: Parsed): boolean {
   return FIRST_KEY.test(content) && !/:\s*[[{]$/.test(content.trimEnd()) && !INPUT_KEY.test(text) && !INPUT_NAME.test(basename(file));
 }
 
-const balancerNamePattern = lazy(() => regexWith('i')`${balancerServices()}|${appliances().map(({ variable }) => variable)}`);
+const balancerNamePattern = lazyRegexWith('i')`${balancerServices}|${() => appliances().map(({ variable }) => variable)}`;
 const FAILED_COMMAND = /^\S+: .*(?:Permission denied|No such file or directory|command not found)/;
 
 /** A finding about a skipped file beside the input that was probably meant to be part of it. Skipping it silently could hide an outage. */

@@ -1,6 +1,5 @@
 import { registered } from '../../model/registry.js';
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { textStart } from '../../source/lines.js';
 import type { Source, SyntaxProblem } from '../../source/source.js';
 import { blankTerminalText, isPasted } from '../../source/terminal.js';
@@ -25,7 +24,7 @@ export interface ParsedConfiguration {
 /** How many characters are examined to detect the format. */
 const LOOK_AHEAD = 65_536;
 
-const balancerStatementPattern = lazy(() => regex`^[\s\d]*${registered('balancerSyntax').map(({ statement }) => statement)}`);
+const balancerStatementPattern = lazyRegex`^[\s\d]*${() => registered('balancerSyntax').map(({ statement }) => statement)}`;
 
 /** Whether a text contains load balancer configuration, even if it cannot be parsed. */
 export const mentionsBalancer = (text: string): boolean =>

@@ -1,7 +1,6 @@
 import { compareText } from '../../model/compare-text.js';
 import { type LoadBalancer, type Member, type Node } from '../../model/inventory.js';
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
 import { platformsWith } from '../../kubernetes/platforms/names.js';
 import { canonical } from './addresses.js';
@@ -9,7 +8,7 @@ import type { ListedConnection } from '../fragment.js';
 import { type Cluster, withFacts, withInferred } from './facts.js';
 import { evidence, some } from '../../model/remarks.js';
 
-const kubeProxyProgramPattern = lazy(() => regex`^(?:kube-proxy|hyperkube|${platformsWith(({ bundlesKubelet }) => bundlesKubelet)}.*)$`);
+const kubeProxyProgramPattern = lazyRegex`^(?:kube-proxy|hyperkube|${() => platformsWith(({ bundlesKubelet }) => bundlesKubelet)}.*)$`;
 
 /** The load balancer members that the kubelet and kube-proxy of one node are connected to. */
 interface NodeConnections {

@@ -1,8 +1,8 @@
 import type { ApiUse } from '../../model/inventory.js';
 import { removedApisByResource } from '../../kubernetes/versions/removals.js';
 import { BUILT_IN_TABLES } from '../../kubernetes/versions/tables.js';
-import { lazy, memoizeRecent } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { memoizeRecent } from '../../model/memoize.js';
+import { lazyRegex } from '../../model/regex.js';
 import { systemdDistributions, setupTools } from '../../kubernetes/platforms/names.js';
 import { child, type Cursor, placeAt } from '../../model/cursor.js';
 import { fieldOf, isRecord, type Json, jsonOrUndefined, recordsOf, stringOf, valueAt } from '../../model/values.js';
@@ -13,10 +13,7 @@ import type { KubeObject } from './objects.js';
 const APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** Field managers that are upgraded with the control plane, or that use the server's preferred version, like `kubectl edit` and `scale`. */
-const currentManagersPattern = lazy(
-  () =>
-    regex`^(?:kube-(?:apiserver|controller-manager|scheduler|proxy)|kubelet|${setupTools()}|cloud-controller-manager|hyperkube|${systemdDistributions()}|api-priority-and-fairness-config-.*|kubectl-(?!create$|replace$|client-side-apply$).*)$`,
-);
+const currentManagersPattern = lazyRegex`^(?:kube-(?:apiserver|controller-manager|scheduler|proxy)|kubelet|${setupTools}|cloud-controller-manager|hyperkube|${systemdDistributions}|api-priority-and-fairness-config-.*|kubectl-(?!create$|replace$|client-side-apply$).*)$`;
 
 /**
  * Records an object's uses of API versions that some release removes, and returns whether there were any. A server prints objects in the

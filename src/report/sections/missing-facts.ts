@@ -1,8 +1,7 @@
 import { appliances } from '../../kubernetes/balancers/vendors.js';
 import { compareText } from '../../model/compare-text.js';
 import type { Finding } from '../../model/finding.js';
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import type { Report } from '../../model/report.js';
 import { nodePrograms } from '../../kubernetes/platforms/names.js';
 import { commandLines, hanging } from '../text/frame.js';
@@ -80,10 +79,7 @@ export function collectAdvice(facts: readonly NonNullable<Finding['missing']>[])
 }
 
 /** Distinguishes a shell command from an instruction to the reader. */
-const commandPattern = lazy(
-  () =>
-    regex`^(?:premortem|kubectl|${nodePrograms()}|etcdctl|${appliances().map(({ program }) => program)}|aws|grep|cat|networkctl|systemctl|swapon|stat|echo|ps) `,
-);
+const commandPattern = lazyRegex`^(?:premortem|kubectl|${nodePrograms}|etcdctl|${() => appliances().map(({ program }) => program)}|aws|grep|cat|networkctl|systemctl|swapon|stat|echo|ps) `;
 
 /** Tells the user whether to pass the commands' output to premortem, type it in, or both. */
 function whatToDo(commands: readonly Collecting[]): string {

@@ -1,6 +1,5 @@
 /** Finds the variables that the operator must set, from the `assert` and `fail` tasks that they trip. */
-import { lazy } from '../../model/memoize.js';
-import { regexWith } from '../../model/regex.js';
+import { lazyRegexWith } from '../../model/regex.js';
 import { kubeletPackages } from '../../kubernetes/platforms/names.js';
 import type { FileSpan } from '../runbook.js';
 import { isUnset } from './inputs.js';
@@ -60,9 +59,7 @@ export function noteFailingCheck(task: Task, scope: Scope, first: Target): void 
 }
 
 const VARIABLE = /\{\{ *(\w+) *(?:\| *default\((?:''|"")\) *)?\}\}/;
-const operandPattern = lazy(
-  () => regexWith('g')`(?:^|\b(?:drain|cordon|delete node|upgrade apply) +['"]?v?|\b${kubeletPackages()}[=-])${VARIABLE}`,
-);
+const operandPattern = lazyRegexWith('g')`(?:^|\b(?:drain|cordon|delete node|upgrade apply) +['"]?v?|\b${kubeletPackages}[=-])${VARIABLE}`;
 
 /** A variable that stands for a node, a version or the hosts of a play cannot be empty. `template` starts with it, or is a command. */
 export function requireOperands(template: string, scope: Scope, target: Target, at: FileSpan): void {

@@ -1,7 +1,7 @@
 /** Fills Ansible groups with the nodes of the cluster, for a project whose inventory is missing, dynamic or only an example. */
 import { registered } from '../../model/registry.js';
 import { lazy } from '../../model/memoize.js';
-import { regexWith } from '../../model/regex.js';
+import { lazyRegexWith } from '../../model/regex.js';
 import { systemdDistributions } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
@@ -24,7 +24,7 @@ const conventionalGroups = lazy(() =>
 const FEW_HOSTS = /(?:^|[-_])(?:del|delete|remove|decom\w*|replace|add|new|old|none)(?:[-_]|$)/i;
 /** These are machines of any kind, unless the playbook speaks of node roles or of a distribution that has servers and agents. */
 const ANY_SERVERS = /^(?:all[-_])?servers$/;
-const nodeRolesPattern = lazy(() => regexWith('i')`agent|worker|master|control[-_ ]?plane|${systemdDistributions()}`);
+const nodeRolesPattern = lazyRegexWith('i')`agent|worker|master|control[-_ ]?plane|${systemdDistributions}`;
 export const CREATES_GROUPS = /add_host|group_by/;
 const MAX_NAMES = 200;
 

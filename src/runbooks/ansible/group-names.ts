@@ -1,6 +1,6 @@
 /** What the name of an Ansible group says about the roles of its hosts. The vocabulary is our own. */
 import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { distributionNames, fromPlatforms, nodePrograms, osNames, setupTools } from '../../kubernetes/platforms/names.js';
 import { wordSet } from './jinja/values.js';
 
@@ -20,9 +20,7 @@ export const OPTIONAL_GROUPS = wordSet('bastion calico_rr calico-rr');
 
 const vocabulary = lazy(() => [clusterWords(), CONTROL_PLANE, WORKERS, FIRST, OTHERS, NEUTRAL]);
 
-const boundaryPattern = lazy(
-  () => regex`[-_]|(?<=[a-z])(?=[A-Z]|nodes?$)|(?<=^(?!kubernetes|${setupTools()})(?:k8s|kube|${distributionNames()}))`,
-);
+const boundaryPattern = lazyRegex`[-_]|(?<=[a-z])(?=[A-Z]|nodes?$)|(?<=^(?!kubernetes|${setupTools})(?:k8s|kube|${distributionNames}))`;
 const wordsOf = (name: string): string[] => name.split(boundaryPattern()).map((word) => word.toLowerCase());
 const isIn = (set: ReadonlySet<string>, word: string): boolean => set.has(word) || set.has(word.replace(/s$/, ''));
 const isKnown = (word: string): boolean => word === 'etcd' || vocabulary().some((set) => isIn(set, word));

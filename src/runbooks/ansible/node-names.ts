@@ -1,7 +1,6 @@
 /** Matches Ansible hosts to the nodes of the cluster. */
 import type { Inventory } from '../../model/inventory.js';
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { distributionNames } from '../../kubernetes/platforms/names.js';
 import { resolveHost } from '../hosts.js';
 import type { HostInventory } from './inventory.js';
@@ -9,10 +8,7 @@ import { type Mapping, textOf } from './jinja/values.js';
 
 const ALIASES = ['kube_override_hostname', 'ansible_host', 'ansible_ssh_host', 'ip'];
 /** Variables by which projects give a host its node name or internal address. */
-const namingPattern = lazy(
-  () =>
-    regex`^(?:(?:k8s|${distributionNames()}|kube|kubernetes|host|new|ansible)_)?(?:node_?name|hostname|node_ip|(?:private|internal)_ip)$`,
-);
+const namingPattern = lazyRegex`^(?:(?:k8s|${distributionNames}|kube|kubernetes|host|new|ansible)_)?(?:node_?name|hostname|node_ip|(?:private|internal)_ip)$`;
 
 /** `own`: the variables of the host itself, without those of its groups. */
 export function nodeByAlias(cluster: Inventory | undefined, host: string, own: Mapping): string | undefined {

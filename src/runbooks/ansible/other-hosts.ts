@@ -1,6 +1,5 @@
 /** Hosts of the Ansible inventory that are not part of the cluster, such as hypervisors and file servers. */
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { nodePrograms } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { machinesOf } from '../../model/machines.js';
@@ -16,8 +15,8 @@ import type { Call } from './modules/call.js';
 import { report } from './state.js';
 import { nodeOf } from './variables.js';
 
-const nodeSoftwarePattern = lazy(() => regex`kubelet|${nodePrograms()}|k8s|etcd|kube-|/etc/kubernetes`);
-const nodeGroupPattern = lazy(() => regex`k8s|kube|worker|${platformWords()}`);
+const nodeSoftwarePattern = lazyRegex`kubelet|${nodePrograms}|k8s|etcd|kube-|/etc/kubernetes`;
+const nodeGroupPattern = lazyRegex`k8s|kube|worker|${platformWords}`;
 const ACTS_ON_HOST: ReadonlySet<unknown> = new Set(['reboot', 'shutdown', 'start', 'restart', 'run', 'gate']);
 /** Names that many inventories give to machines of any kind. */
 const GENERIC_GROUP = /^(?:(?:all_)?(?:servers?|nodes?)|cluster)$/;

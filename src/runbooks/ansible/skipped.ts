@@ -1,6 +1,5 @@
 /** Tracks the disruptive tasks that tags or variables skip on every host, and says which `--var` would run them. */
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { distributionNames, fromPlatforms } from '../../kubernetes/platforms/names.js';
 import type { FileSpan } from '../runbook.js';
 import { joinPath } from './documents.js';
@@ -27,10 +26,10 @@ export interface SkippedTask {
 }
 
 const STOPS_WORKLOADS = /\bdrain[\s'",]|(?<![\w-])(?:reboot|shutdown|poweroff)(?![\w-])/;
-const changesNodePattern = lazy(() => regex`delete node|member remove|${fromPlatforms(({ nodeCommand }) => nodeCommand)}`);
+const changesNodePattern = lazyRegex`delete node|member remove|${() => fromPlatforms(({ nodeCommand }) => nodeCommand)}`;
 /** In the arguments of a package module: all packages, or a version of the kubelet. */
 const UPGRADES_NODE = /\bupgrade\W+(?:dist|full|safe|yes|true)|\bname\W+\*|\bkubelet[=-]/i;
-const nodeUnitPattern = lazy(() => regex`\b(?:kubelet|${distributionNames()}|containerd|crio)\b`);
+const nodeUnitPattern = lazyRegex`\b(?:kubelet|${distributionNames}|containerd|crio)\b`;
 /** A line of a task file that calls a disruptive module or command. */
 const DISRUPTIVE_LINE = /^[ -]*(?:\w+\.)*(?:reboot|shutdown|k8s_drain):|\b(?:kubectl|oc)\b.* drain\s|state[:=] *['"]?restarted/;
 /** Tags that undo the procedure are not proposed together with the others. */

@@ -1,7 +1,6 @@
 /** Commands that download the binary of a component, or put it in place. `resolve/installations.ts` makes upgrades of them. */
 import type { Call } from '../../model/effects.js';
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { OCI_RUNTIMES } from '../../kubernetes/platforms/components.js';
 import { distributionNames } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
@@ -10,10 +9,7 @@ import { parseArguments } from './flags.js';
 import { outputsOf } from './outputs.js';
 import { absolutePath } from './programs/files.js';
 
-const installedPattern = lazy(
-  () =>
-    regex`^/(?:usr/(?:local/)?|opt/)?(?:s?bin|libexec/crio)/(kubelet|kube-(?:apiserver|controller-manager|scheduler|proxy)|etcd|containerd|crio|dockerd|${OCI_RUNTIMES}|${distributionNames()})$`,
-);
+const installedPattern = lazyRegex`^/(?:usr/(?:local/)?|opt/)?(?:s?bin|libexec/crio)/(kubelet|kube-(?:apiserver|controller-manager|scheduler|proxy)|etcd|containerd|crio|dockerd|${OCI_RUNTIMES}|${distributionNames})$`;
 /** The release archive has `bin/containerd` (containerd/containerd `docs/getting-started.md`). */
 const RUNTIME_ARCHIVE = /^(?:cri-)?containerd(?:-cni|-static)?-\d/;
 const VERSION = /(?<![\d.])v?(\d+\.\d+\.\d+(?:\+[a-z]\w*(?:\.\d+)?)?)(?!\.?\d)/;

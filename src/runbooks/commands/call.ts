@@ -1,7 +1,7 @@
 /** Reads one unwrapped program call. */
 import { addonAdminTools } from '../../kubernetes/addons/installations.js';
 import { lazy } from '../../model/memoize.js';
-import { regexWith } from '../../model/regex.js';
+import { lazyRegexWith } from '../../model/regex.js';
 import { setupTools } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { networkPluginNamedIn } from '../../kubernetes/network-plugins.js';
@@ -110,12 +110,9 @@ function withOutputs(reading: Reading, program: string, { words, environment }: 
 }
 
 /** Words that suggest that a script or a program acts on more than its host. */
-const beyondHostPattern = lazy(
-  () =>
-    regexWith(
-      'i',
-    )`(?<![a-z])(?:cluster|etcd\w*|${setupTools()}|nodes|hosts|masters|workers|servers|fleet|rolling|drain|failover|${toolboxPrograms()})(?![a-z])|^[^-].*(?<![a-z])all\b`,
-);
+const beyondHostPattern = lazyRegexWith(
+  'i',
+)`(?<![a-z])(?:cluster|etcd\w*|${setupTools}|nodes|hosts|masters|workers|servers|fleet|rolling|drain|failover|${toolboxPrograms})(?![a-z])|^[^-].*(?<![a-z])all\b`;
 
 const staysOnHost = (program: string, words: readonly string[]): boolean =>
   !words.some((word) => beyondHostPattern().test(word) || word.split(/[\s/]+/).some((name) => traitsOf(name).actsRemotely)) &&

@@ -1,17 +1,14 @@
 /** A heuristic for commands that cannot be simulated: do their words, or the names of the scripts that they call, suggest a disruption? */
 import { balancerServices } from '../../kubernetes/balancers/vendors.js';
 import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex, regex } from '../../model/regex.js';
 import { distributionNames, platformFolders, snapPlatforms } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/));
 
 /** Components without which a node, its network or the API is gone. */
-const vitalPattern = lazy(
-  () =>
-    regex`kubelet|etcd|containerd|cri-?o|docker|${distributionNames()}|${balancerServices()}|kube-(?:apiserver|proxy|controller-manager|scheduler)`,
-);
+const vitalPattern = lazyRegex`kubelet|etcd|containerd|cri-?o|docker|${distributionNames}|${balancerServices}|kube-(?:apiserver|proxy|controller-manager|scheduler)`;
 const dataFolders = lazy(() => platformFolders().filter((folder) => folder.startsWith('/var/')));
 /** Words of commands that stop hosts, their network, components or pods, or take away what these run on. */
 const stopPatterns = lazy(() => [

@@ -1,6 +1,5 @@
 /** Calls that are not simulated, but that can cut a node off or keep it from working. The patterns follow the manual pages. */
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex, regex } from '../../model/regex.js';
 import { nodePrograms } from '../../kubernetes/platforms/names.js';
 import { matcherOf } from './argument-patterns.js';
 import { parseArguments } from './flags.js';
@@ -66,10 +65,7 @@ const hostName = matcherOf({ hostname: /^(?:-b )?(?:[^-\s]|-F|--file)/, hostname
  */
 const swap = matcherOf({ swapon: /(?:^| )(?:-a|--all|\/)/ });
 
-const nodePackage = lazy(
-  () =>
-    regex`kubelet|kubernetes(?:-cni|-node)?|kube(?:rnetes)?\S?\*|containerd(?:\.io)?|cri-o|runc|docker(?:-ce|\.io)?|etcd(?:-server)?|${nodePrograms()}(?:-server|-agent|-common)?|k8s`,
-);
+const nodePackage = lazyRegex`kubelet|kubernetes(?:-cni|-node)?|kube(?:rnetes)?\S?\*|containerd(?:\.io)?|cri-o|runc|docker(?:-ce|\.io)?|etcd(?:-server)?|${nodePrograms}(?:-server|-agent|-common)?|k8s`;
 /** `removal` is a verb or a flag. apt also removes a package whose name ends in a minus sign. */
 const removing = (removal: RegExp): RegExp =>
   regex`(?:^| )${removal} (?:.* )?${nodePackage()}(?:\*|[=:]\S+|-\d\S*|-\*)?(?: |$)|\binstall (?:.* )?${nodePackage()}-(?: |$)`;

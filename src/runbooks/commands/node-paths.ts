@@ -5,7 +5,7 @@
  */
 import { balancerOnlyServices } from '../../kubernetes/balancers/vendors.js';
 import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { distributionNames, platformFolders, setupTools } from '../../kubernetes/platforms/names.js';
 import { resolve } from '../../source/paths.js';
 
@@ -22,14 +22,8 @@ const standardRoots = lazy(
 );
 const nodeRoots = lazy(() => [...standardRoots().split(/\s+/), ...platformFolders()]);
 
-const componentPattern = lazy(
-  () =>
-    regex`kubelet|kube-(?:apiserver|controller-manager|scheduler|proxy)|etcd|containerd(?:-shim[\w-]*)?|crio|runc|dockerd?|${distributionNames()}`,
-);
-const binaryOrUnitPattern = lazy(
-  () =>
-    regex`^/(?:usr/(?:local/)?|opt/)?s?bin/${componentPattern()}\*?$|/systemd/system/${componentPattern()}(?:-?(?:server|agent|worker|controller))?(?:\.service|\*)`,
-);
+const componentPattern = lazyRegex`kubelet|kube-(?:apiserver|controller-manager|scheduler|proxy)|etcd|containerd(?:-shim[\w-]*)?|crio|runc|dockerd?|${distributionNames}`;
+const binaryOrUnitPattern = lazyRegex`^/(?:usr/(?:local/)?|opt/)?s?bin/${componentPattern}\*?$|/systemd/system/${componentPattern}(?:-?(?:server|agent|worker|controller))?(?:\.service|\*)`;
 const DISK = /^\/dev\/(?:[shv]d[a-z]|xvd[a-z]|nvme\d|mmcblk\d|md\d|dm-\d|mapper\/|disk\/)/;
 /** Kernel settings without which pods have no network, also as paths below /proc/sys. */
 export const NETWORK_SETTING = /\bnet[./](?:ipv[46][./](?:ip_forward|conf[./][\w-]+[./](?:forwarding|rp_filter|disable_ipv6))|bridge[./])/;
@@ -39,10 +33,7 @@ export const IN_MANIFESTS = /^\/etc\/kubernetes\/manifests(?:\/(?!\.)[^/]*)?$/;
 const BACKUP =
   /(?<![a-z])(?:bak|backups?|bkp|old|orig|save|snapshots?|tmp)(?![a-z])|\.(?:conf|ya?ml|toml|json|crt|key)[._~-][^/]*$|\.log$/i;
 /** The files of administrators, manifests that are set aside, etcd snapshots, and images for an air-gapped upgrade. */
-const notInUsePattern = lazy(
-  () =>
-    regex`^/etc/kubernetes/(?:(?:super-)?admin\.conf|(?:${setupTools()}[\w-]*|etcd|kube-(?:apiserver|controller-manager|scheduler))\.ya?ml)$|^/var/lib/etcd/[^/]+\.db$|/agent/images(?:/|$)`,
-);
+const notInUsePattern = lazyRegex`^/etc/kubernetes/(?:(?:super-)?admin\.conf|(?:${setupTools}[\w-]*|etcd|kube-(?:apiserver|controller-manager|scheduler))\.ya?ml)$|^/var/lib/etcd/[^/]+\.db$|/agent/images(?:/|$)`;
 
 /** Whether changing a path can break a node. A pattern counts if it may match such a path, and a folder if it holds one. */
 export function isNodePath(written: string): boolean {

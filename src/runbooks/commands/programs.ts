@@ -2,7 +2,7 @@
 import { appliances } from '../../kubernetes/balancers/vendors.js';
 import { registered } from '../../model/registry.js';
 import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { platformOfService } from '../../kubernetes/platforms/detect.js';
 import { setupTools } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
@@ -196,7 +196,7 @@ export const traitsOf = (program: string): Traits => programTable().get(program)
 export const isKnownProgram = (word: string): boolean =>
   programReaders().has(word) || programTable().get(word)?.unwrap !== undefined || startsCommand(word) || traitsOf(word).fansOut === true;
 
-const installedPattern = lazy(() => regex`bin/[^/]+$|/(?:\w+ctl|etcdutl|${setupTools()})$`);
+const installedPattern = lazyRegex`bin/[^/]+$|/(?:\w+ctl|etcdutl|${setupTools})$`;
 
 /** The name under which the table lists the program of a command. A script such as `./reboot` is not the program of that name. */
 export function programOf({ words: [name = ''] }: Pick<SimpleCommand, 'words'>): string {

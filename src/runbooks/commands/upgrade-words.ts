@@ -1,17 +1,16 @@
 /** A heuristic for programs that are not known: do the words of a call say that the call upgrades a cluster? */
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { distributionNames } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { OTHER_SERVICES } from '../other-services.js';
 
 /** Providers abbreviate their Kubernetes Engine or Kubernetes Service. */
-const clusterPattern = lazy(() => regex`^(?:clusters?|kubernetes|kube|k8s|${distributionNames()}|[a-z]?k[es]|(?:node)?pools?)$`);
+const clusterPattern = lazyRegex`^(?:clusters?|kubernetes|kube|k8s|${distributionNames}|[a-z]?k[es]|(?:node)?pools?)$`;
 const UPGRADE = /^(?:upgrades?|recycle)$/;
 /** These verbs also change names and sizes. */
 const UPDATE = /^(?:update|modify|apply)$/;
 const FILLER = /^(?:all|nodes?|rolling|start|version|sh|py)$/;
-const versionFlagPattern = lazy(() => regex`^--(?:\w+-)?(?:kubernetes|kube|k8s|${distributionNames()})[-_]version\b`);
+const versionFlagPattern = lazyRegex`^--(?:\w+-)?(?:kubernetes|kube|k8s|${distributionNames})[-_]version\b`;
 const ONLY_READS =
   /(?:^|[-_])(?:get|list|ls|show|describe|status|plan|(?:pre)?checks?|available|history|wait|cancel|help|h|dry-run)(?:$|[-_.]|=(?!false))/;
 

@@ -1,6 +1,5 @@
 /** Finds the command that another command runs, here or on another host. */
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { kubectlSubcommandsOf, systemdDistributions, snapPlatforms } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { type SimpleCommand, unknownValue } from '../../source/shell.js';
@@ -13,7 +12,7 @@ import { KUBECTL_FLAGS } from './programs/kubectl/kubectl.js';
 export const SSH_FLAGS = 'B= b= c= D= E= e= F= I= i= J= L= l= m= o= p= R= S= 4 6 A a C f g K k n q T t v X x Y y';
 export const XARGS_FLAGS = 'n|max-args= P|max-procs= I= L= d= s= E= r|no-run-if-empty t 0';
 const EXEC_FLAGS = `${declaredFlags(KUBECTL_FLAGS)} c|container= i|stdin t|tty T|no-tty q|quiet image= to-namespace=`;
-const distributionScriptPattern = lazy(() => regex`bin/${systemdDistributions()}-[\w-]+\.sh$`);
+const distributionScriptPattern = lazyRegex`bin/${systemdDistributions}-[\w-]+\.sh$`;
 
 /** What a wrapper runs: a command, or text for a shell. */
 export interface Wrapped {

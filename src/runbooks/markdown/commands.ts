@@ -1,6 +1,5 @@
 /** Hands commands to the shell interpreter, with their placeholders filled in. */
-import { lazy } from '../../model/memoize.js';
-import { regexWith } from '../../model/regex.js';
+import { lazyRegexWith } from '../../model/regex.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { poolNameOf } from '../../kubernetes/platforms/rollouts.js';
 import { parseShell, simpleCommands } from '../../source/shell.js';
@@ -17,7 +16,7 @@ import { asPasted, startBefore } from './reboots.js';
 import { type Excerpt, remember, report, type Session, setAside, spanOf, textOf } from './session.js';
 import { isComment, isDisruptiveLine, LOGIN, LOGOUT, splitCommands } from './transcript.js';
 
-const upgradesPoolPattern = lazy(() => regexWith('g')`\b${fromPlatforms(({ poolUpgradeCommand }) => poolUpgradeCommand)}\b.*`);
+const upgradesPoolPattern = lazyRegexWith('g')`\b${() => fromPlatforms(({ poolUpgradeCommand }) => poolUpgradeCommand)}\b.*`;
 const ASSIGNMENT = /\b(\w+)=(?!["']?[<{])|\b(?:for|read(?: -r)?) (\w+)/g;
 
 /** Maps to whole lines, so that a step has the same place whatever the length of its node's name. */

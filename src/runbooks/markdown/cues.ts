@@ -1,6 +1,5 @@
 /** What a code block says about the nodes of its commands: in a comment, in a placeholder, or by the service that it names. */
-import { lazy } from '../../model/memoize.js';
-import { regex, regexWith } from '../../model/regex.js';
+import { lazyRegex, lazyRegexWith } from '../../model/regex.js';
 import { agentUnits, distributionNames, osNames } from '../../kubernetes/platforms/names.js';
 import { installerPatterns } from '../commands/installers.js';
 import { inEnglish } from './languages.js';
@@ -25,14 +24,11 @@ interface CuedLines {
 }
 
 /** The words of a comment that is about nothing but its nodes, as in "Upgrade the agents (one at a time)". */
-const besideNodesPattern = lazy(
-  () =>
-    regexWith(
-      'gi',
-    )`\b(?:upgrad(?:e|ing)|updat(?:e|ing)|patch|reboot|restart|drain|run|do|only|last|each|${distributionNames()}|${osNames()}|kubernetes|k8s|kubelet|components)\b|\bv?\d+\.[\dx.]+|\([^()]*\)`,
-);
+const besideNodesPattern = lazyRegexWith(
+  'gi',
+)`\b(?:upgrad(?:e|ing)|updat(?:e|ing)|patch|reboot|restart|drain|run|do|only|last|each|${distributionNames}|${osNames}|kubernetes|k8s|kubelet|components)\b|\bv?\d+\.[\dx.]+|\([^()]*\)`;
 
-const agentPattern = lazy(() => regex`\b${agentUnits()}\b|${installerPatterns().map(({ installsAgent }) => installsAgent)}`);
+const agentPattern = lazyRegex`\b${agentUnits}\b|${() => installerPatterns().map(({ installsAgent }) => installsAgent)}`;
 
 function cueOfComment({ inventory }: Session, comment: string, { at }: Excerpt, visited: readonly string[]): Cue | undefined {
   if (comment.length > 200) return undefined;

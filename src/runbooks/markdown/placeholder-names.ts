@@ -1,7 +1,6 @@
 /** The many ways to write a placeholder, and what its name says about the node that it stands for. Names are in upper case. */
 import type { Inventory } from '../../model/inventory.js';
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { nodeApiClients } from '../../kubernetes/platforms/names.js';
 import { nodeNamed, targetOf } from './prose/targets.js';
 
@@ -43,10 +42,7 @@ export const isPoolName = (name: string): boolean =>
   /^(?:(?:YOUR|MY|MANAGED|WORKER|TARGET)_)?(?:(?:NODE_?|AGENT_?)?POOL|NODE_?GROUP|NG)(?:_?NAME)?$/.test(name);
 
 /** The text before an operand that can only be a node. */
-const nodeOperandPattern = lazy(
-  () =>
-    regex`(?:\b(?:(?:un)?cordon|drain|(?:delete|describe|get) nodes?)(?: --[\w-]+=\S+| --(?:force|ignore-daemonsets|delete-\w+-data))* +(?:nodes?/)?|(?:\b${nodeApiClients()}\b.* -n|(?:\b${nodeApiClients()}\b.* |^\s*)--nodes)[ =])["']?$`,
-);
+const nodeOperandPattern = lazyRegex`(?:\b(?:(?:un)?cordon|drain|(?:delete|describe|get) nodes?)(?: --[\w-]+=\S+| --(?:force|ignore-daemonsets|delete-\w+-data))* +(?:nodes?/)?|(?:\b${nodeApiClients}\b.* -n|(?:\b${nodeApiClients}\b.* |^\s*)--nodes)[ =])["']?$`;
 /** The text before a machine that is usually a node. */
 const HOST_OPERAND = /(?:\bssh |\bssh .*@|\b(?:task|just|make) .*\b(?:IP|NODE|HOST(?:NAME)?)=)["']?$/i;
 

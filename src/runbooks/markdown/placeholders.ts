@@ -1,6 +1,6 @@
 /** Fills in the placeholders of commands: `<node-name>`, `{{ node }}`, `NODE_NAME`, an unset `$NODE`, and versions such as `1.34.x`. */
 import { lazy } from '../../model/memoize.js';
-import { regex, regexWith } from '../../model/regex.js';
+import { lazyRegex, lazyRegexWith } from '../../model/regex.js';
 import { distributionNames, fromPlatforms, kubeletPackages, nodeApiClients, platformsWith } from '../../kubernetes/platforms/names.js';
 import { unknownValue } from '../../source/shell.js';
 import {
@@ -31,21 +31,18 @@ export interface Binding {
 
 const PLACEHOLDER =
   /(?<!<)<(\p{L}(?:[\p{L}\d_ ./+-]{0,60}[\p{L}\d])?)>|\{\{ ?((?!end|else)[a-zA-Z][\w-]*) ?\}\}|\$\{(\w+)\}|\$(\w+)|(?<=[ /@=])[[{]?((?:NODE|WORKER)(?:[_-]?(?:NAME|IP))?|node[_-](?:name|ip))[\]}]?(?=\s|$)/gu;
-const partialVersionPattern = lazy(
-  () =>
-    regexWith(
-      'gi',
-    )`(${fromPlatforms(({ installerImage }) => installerImage)}[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b`,
-);
+const partialVersionPattern = lazyRegexWith(
+  'gi',
+)`(${() => fromPlatforms(({ installerImage }) => installerImage)}[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b`;
 
 /** A longer line is data. Our own limit, stated in docs/inputs.md. */
 const MAX_LINE = 2_000;
 
 const products = lazy(() => ['k8s', 'kube', 'kubernetes', ...distributionNames()].map((name) => name.toUpperCase()));
-const versionNamePattern = lazy(() => regex`^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:${products()}_)?VERSION)$`);
-const packageVersionPrefixPattern = lazy(() => regexWith('g')`(?<=\b(?:${kubeletPackages()}|kubectl)[=-]['"]?)v(?=1\.\d)`);
+const versionNamePattern = lazyRegex`^V?(?:[1X]_[\dXY]+_[XYZ]|(?:(?:NEW|NEXT|TARGET|DESIRED)_)?(?:${products}_)?VERSION)$`;
+const packageVersionPrefixPattern = lazyRegexWith('g')`(?<=\b(?:${kubeletPackages}|kubectl)[=-]['"]?)v(?=1\.\d)`;
 const KUBECTL_ALIAS = /^(\s*)k (?=get|drain|(?:un)?cordon|delete|taint|label|rollout|scale|apply|-n)/;
-const takesNodeListPattern = lazy(() => regex`\b${nodeApiClients()} |--nodes`);
+const takesNodeListPattern = lazyRegex`\b${nodeApiClients} |--nodes`;
 
 interface Placeholder {
   readonly whole: string;

@@ -1,6 +1,6 @@
 /** The sentences of a paragraph, with their inline commands. */
-import { lazy, memoize } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { memoize } from '../../model/memoize.js';
+import { lazyRegex } from '../../model/regex.js';
 import { setupTools } from '../../kubernetes/platforms/names.js';
 import { isDirective } from '../directive.js';
 import { blank, type Block } from './blocks.js';
@@ -39,7 +39,7 @@ export const directiveIn = (source: Excerpt): Excerpt | undefined => matchesIn(s
 export const ignoredIn = (source: Excerpt): Excerpt[] => [...matchesIn(source, COMMENT), ...matchesIn(source, STRUCK)];
 export const withoutComments = (text: string): string => text.replaceAll(COMMENT, blank);
 
-const withoutOperandsPattern = lazy(() => regex`^(?:kubectl \w+(?: -[fk])?|${setupTools()} \w+(?: apply)?)$`);
+const withoutOperandsPattern = lazyRegex`^(?:kubectl \w+(?: -[fk])?|${setupTools} \w+(?: apply)?)$`;
 /** `kubectl drain` without a node is a reference and not a command, and so is a program's name alone. */
 export const isReference = (command: string): boolean => withoutOperandsPattern().test(command.trim());
 

@@ -1,8 +1,8 @@
 /** What stands around a sentence: the commands that it introduces, and the part of the document that it is in. */
 import { upTo } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
-import { lazy, memoize } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { memoize } from '../../model/memoize.js';
+import { lazyRegex } from '../../model/regex.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import type { Block } from './blocks.js';
 import { kindsNamed } from './disruptions.js';
@@ -57,7 +57,7 @@ function detailsOf(block: Block, inventory: Inventory): string {
 /** Such a command is either simulated or reported, so that a description of it adds nothing. */
 export const runsProcedure = (line: Excerpt): boolean =>
   /^[^#]*\bansible-playbook /.test(line.text) || (/^[^#]*\.sh\b|^\W*(?:make|just|task) /.test(line.text) && isDisruptiveLine(line));
-const doesSeveralStepsPattern = lazy(() => regex`\b${fromPlatforms(({ rolloutCommand }) => rolloutCommand)}`);
+const doesSeveralStepsPattern = lazyRegex`\b${() => fromPlatforms(({ rolloutCommand }) => rolloutCommand)}`;
 
 export function surveyOf(blocks: readonly Block[], inventory: Inventory): Survey {
   const steps = outsideRollback(blocks);

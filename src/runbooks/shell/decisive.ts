@@ -1,7 +1,7 @@
 /** Distinguishes the values that decide what a command disrupts from others, such as a resource group or an image. */
 import type { Inventory } from '../../model/inventory.js';
 import { lazy } from '../../model/memoize.js';
-import { regex, regexWith } from '../../model/regex.js';
+import { lazyRegex, lazyRegexWith } from '../../model/regex.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { formatCommand, hasUnknown, replaceUnknown, type SimpleCommand, unknownNames, unknownValue } from '../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
@@ -10,7 +10,7 @@ import { kubectlOptions } from '../cluster/kubectl-get.js';
 
 const configOptions = lazy(() => fromPlatforms(({ commands }) => commands?.nodeApi?.configOption));
 /** Options of a node API's client, whose effect lists them all. */
-const irrelevantPattern = lazy(() => regex`^(?:image|from|${configOptions()}|endpoints|context|cluster|timeout|wait-timeout)$`);
+const irrelevantPattern = lazyRegex`^(?:image|from|${configOptions}|endpoints|context|cluster|timeout|wait-timeout)$`;
 
 /** The parts of a recognized command that select its targets and actions. An unknown version is reported with the plan. */
 export function decisiveValues(command: SimpleCommand): string {
@@ -43,12 +43,9 @@ export function missesAllWorkloads({ words }: SimpleCommand, inventory: Inventor
 }
 
 /** Options that say where the cluster is, and not what happens to it. */
-const accountPattern = lazy(
-  () =>
-    regexWith(
-      'g',
-    )`(?<= )(?:-g|--(?:resource-group|cluster(?:-name)?|region|zone|location|project|profile|subscription|kubeconfig|context|${configOptions()}))[ =]\S+`,
-);
+const accountPattern = lazyRegexWith(
+  'g',
+)`(?<= )(?:-g|--(?:resource-group|cluster(?:-name)?|region|zone|location|project|profile|subscription|kubeconfig|context|${configOptions}))[ =]\S+`;
 
 export const withoutAccount = (line: string): string =>
   traitsOf(line.split(' ', 1)[0]!).actsRemotely && hasUnknown(line.replaceAll(accountPattern(), ''))

@@ -1,7 +1,7 @@
 /** Scripts that serve several roles or distributions try what a node has. */
 import { registered } from '../../model/registry.js';
 import { lazy } from '../../model/memoize.js';
-import { regexWith } from '../../model/regex.js';
+import { lazyRegexWith } from '../../model/regex.js';
 import { nodePrograms, platformsWith, setupTools } from '../../kubernetes/platforms/names.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import { distributionUnitOf, type NodeRole, roleOf, runsUnit } from '../cluster/roles.js';
@@ -22,7 +22,7 @@ export function triesOtherUnit(state: State, { words: [program, ...args] }: Simp
 
 /** A distribution that leaves no sign on its nodes may be there unnoticed. */
 const detectablePlatforms = lazy(() => [...setupTools(), ...platformsWith(({ services, signs }) => services && signs)]);
-const distributionCheckPattern = lazy(() => regexWith('g')`(?:command -v|which) (${nodePrograms()})\b`);
+const distributionCheckPattern = lazyRegexWith('g')`(?:command -v|which) (${nodePrograms})\b`;
 
 /** Whether a script that tells distributions apart by their programs looks for one that the node does not have. */
 export function lacksDistribution(state: State, program: string): boolean {

@@ -1,6 +1,5 @@
 /** Adds the steps of a program call to the plan. */
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { nodePrograms } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { findNode } from '../../model/inventory.js';
@@ -30,7 +29,7 @@ const NOTIFIES =
 const succeeds = (program: string): boolean => Boolean(traitsOf(program).managesPackages ?? traitsOf(program).succeeds);
 
 /** A host on which a command mentions these is probably a node under another name. */
-const nodeSoftwarePattern = lazy(() => regex`kubelet|containerd|${nodePrograms()}|/etc/kubernetes`);
+const nodeSoftwarePattern = lazyRegex`kubelet|containerd|${nodePrograms}|/etc/kubernetes`;
 /** Logging functions from a library that is not available. */
 const LOGS =
   /^(?:(?:log|print|echo)[_:]*)?(?:log|info|warn|warning|err|error|debug|success|ok|msg|note|step|header|confirm)$|^(?:log|print|echo)_\w+$/;

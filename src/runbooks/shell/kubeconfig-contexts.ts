@@ -1,6 +1,5 @@
 /** Every step is simulated on one cluster, so a script that goes on to another kubeconfig, context or cluster is reported. */
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { fromPlatforms, platformFolders } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, type SimpleCommand, unknownValue } from '../../source/shell.js';
 import { traitsOf } from '../commands/programs.js';
@@ -41,8 +40,8 @@ export function noteContext(state: State, command: SimpleCommand, hasActed: () =
 
 const DEFAULT_FILE = '~/.kube/config';
 /** The files in which a node keeps the credentials for its own cluster. */
-const nodeFilePattern = lazy(() => regex`^(?:/etc/kubernetes|${platformFolders()})/`);
-const providerCommandPattern = lazy(() => regex`^${fromPlatforms(({ clusterCommand }) => clusterCommand)}`);
+const nodeFilePattern = lazyRegex`^(?:/etc/kubernetes|${platformFolders})/`;
+const providerCommandPattern = lazyRegex`^${() => fromPlatforms(({ clusterCommand }) => clusterCommand)}`;
 
 /** Call it for commands that change the cluster. Whatever runs on a node, or uses a node's own file, stays in that node's cluster. */
 export function noteKubeconfig(state: State, { words: [program = '', ...args] }: SimpleCommand, hasActed: () => boolean): void {

@@ -1,19 +1,15 @@
 /** An address, a name or an instance ID that a script looks up for a node stands for that node. */
 import { findNode } from '../../model/inventory.js';
-import { lazy } from '../../model/memoize.js';
-import { regexWith } from '../../model/regex.js';
+import { lazyRegexWith } from '../../model/regex.js';
 import { osNames } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, replaceUnknown, type Syntax } from '../../source/shell.js';
 import { addressOf, resolveHost } from '../hosts.js';
 import { report, type State } from './state.js';
 import { outputName, referencesIn } from './unknowns.js';
 
-const identifierPattern = lazy(
-  () =>
-    regexWith(
-      'i',
-    )`^(?:(?:node|target|host|ssh|public|private|internal|external|ec2|vm|${osNames()}|k8s|kube|worker|agent|master|cp|current)_?)*(?:(ip|ip_?addr(?:ess)?|addr(?:ess)?)|host|(?:host|node|instance|vm|k8s|kube)_?name|fqdn|node|(?:instance|provider|vm)_?id|instance|iid)$`,
-);
+const identifierPattern = lazyRegexWith(
+  'i',
+)`^(?:(?:node|target|host|ssh|public|private|internal|external|ec2|vm|${osNames}|k8s|kube|worker|agent|master|cp|current)_?)*(?:(ip|ip_?addr(?:ess)?|addr(?:ess)?)|host|(?:host|node|instance|vm|k8s|kube)_?name|fqdn|node|(?:instance|provider|vm)_?id|instance|iid)$`;
 /** Programs and functions that print the address of their argument. */
 const RESOLVER =
   /^[$(`\s]*(?:dig|getent|nslookup|(?:(?:get|node|host|lookup|find)_)+(?:ip|addr|address)\w*|ip_(?:of|for)\w*|resolve_(?:ip|host|node)\w*)\s/i;

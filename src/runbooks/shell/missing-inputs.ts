@@ -1,6 +1,5 @@
 /** Finds out why a command cannot be simulated as it stands. */
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { nodeApiClients, nodeUpgradeCommands } from '../../kubernetes/platforms/names.js';
 import { baseName } from '../../source/paths.js';
 import { formatCommand, hasUnknown, showUnknown, type SimpleCommand, unknownValue } from '../../source/shell.js';
@@ -41,7 +40,7 @@ function takesLocalIds(command: SimpleCommand): boolean {
   return !actsOnHost && !changesFiles && parseCommand(formatCommand(command)).calls.every((call) => call.staysOnHost);
 }
 
-const namesNodePattern = lazy(() => regex`\b(?:drain|(?:un)?cordon|delete nodes?|${nodeApiClients()}|instances?|vm|qm|virsh)\b`);
+const namesNodePattern = lazyRegex`\b(?:drain|(?:un)?cordon|delete nodes?|${nodeApiClients}|instances?|vm|qm|virsh)\b`;
 
 /** Why the steps of a command cannot be simulated, and what to do about it. */
 export function missingInput(

@@ -1,6 +1,6 @@
 /** Many files that end in `.sh` are notes, whose lines a person pastes into shells on several hosts. */
 import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, type Syntax } from '../../source/shell.js';
 import { resolveHost } from '../hosts.js';
@@ -46,9 +46,7 @@ export function logOut(state: State): boolean {
 const DRAIN = /^(?:sudo )?kubectl drain (?:-\S+ )*([a-z][\w.-]*)(?:\s|$)/i;
 const UNCORDON = /^(?:sudo )?kubectl uncordon /;
 const upgradeCommands = lazy(() => fromPlatforms(({ setupTool }) => setupTool && [setupTool.upgradeFirst, setupTool.upgradeOthers]));
-const actsOnHostPattern = lazy(
-  () => regex`^(?:sudo )?(?:systemctl restart kubelet|${upgradeCommands()}|reboot)\b|&& (?:sudo )?systemctl restart kubelet`,
-);
+const actsOnHostPattern = lazyRegex`^(?:sudo )?(?:systemctl restart kubelet|${upgradeCommands}|reboot)\b|&& (?:sudo )?systemctl restart kubelet`;
 
 /**
  * Notes without ssh may have a part for each node, which drains that node and then restarts it.

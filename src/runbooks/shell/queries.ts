@@ -1,6 +1,5 @@
 /** Programs that only compute output. Loops repeat them with the same input, so their results are cached. */
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { systemdDistributions, nodeApiClients } from '../../kubernetes/platforms/names.js';
 import { lookUp } from '../../model/values.js';
 import { hasUnknown, unknownValue } from '../../source/shell.js';
@@ -35,7 +34,7 @@ function run(state: State, program: string, args: readonly string[], text: strin
   return output;
 }
 
-const unitPattern = lazy(() => regex`^[\^ ]*${systemdDistributions()}[\w\\.-]*$`);
+const unitPattern = lazyRegex`^[\^ ]*${systemdDistributions}[\w\\.-]*$`;
 
 /** Whether a pattern finds only lines that are present in partial output of `kubectl describe` or `-o yaml`. */
 const searchesKnownLines = (pattern: string, input = ''): boolean =>

@@ -1,5 +1,4 @@
-import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { nodeApiClients } from '../../kubernetes/platforms/names.js';
 import { hasUnknown, replaceUnknown, unknownValue } from '../../source/shell.js';
 import { markVariable } from '../secrets.js';
@@ -43,9 +42,7 @@ export function scalarOf(state: State, name: string): string | undefined {
   return typeof value === 'object' ? value.get('0') : value;
 }
 
-const programPattern = lazy(
-  () => regex`^(KUBECTL|OC|${nodeApiClients().map((name) => name.toUpperCase())}|SSH)(?:_BIN|_BINARY|_CMD|_COMMAND|_PATH)?$`,
-);
+const programPattern = lazyRegex`^(KUBECTL|OC|${() => nodeApiClients().map((name) => name.toUpperCase())}|SSH)(?:_BIN|_BINARY|_CMD|_COMMAND|_PATH)?$`;
 const OPTIONAL = /(?:^|_)(?:OPTS?|OPTIONS|ARGS|FLAGS|SUDO|DRY_?RUN|DEBUG|VERBOSE|TRACE)$/i;
 
 /** A variable that is not set is empty if it is the script's own, and unknown if it comes from the environment. */

@@ -1,13 +1,12 @@
 import { osNames } from '../../kubernetes/platforms/names.js';
-import { lazy } from '../../model/memoize.js';
 import { type Filter, giveUp, joinLines, splitLines, knownArguments, expressionsOf } from './evaluation.js';
 import { UNKNOWN_FIELD } from './fields.js';
 import { fromBasic, regexFor } from './patterns.js';
-import { escapeRegex, regexWith } from '../../model/regex.js';
+import { escapeRegex, lazyRegexWith } from '../../model/regex.js';
 
 /** What a table of nodes may show in a cell that is unknown. */
 const VERSION = /v\d+\\?\.\d|(?<![\d.])1\\?\.\d\d(?!\d)/;
-const nodeInfoPattern = lazy(() => regexWith('i')`ubuntu|debian|${osNames()}|flatcar|coreos|linux|containerd|docker|cri-o`);
+const nodeInfoPattern = lazyRegexWith('i')`ubuntu|debian|${osNames}|flatcar|coreos|linux|containerd|docker|cri-o`;
 
 /** The matching lines and those around them. `--` separates groups. */
 function withContext(lines: readonly string[], hits: readonly number[], before: number, after: number): string[] {

@@ -3,11 +3,11 @@ import { vendorsDeployedAs } from '../../kubernetes/balancers/vendors.js';
 import { apiEndpointsOf } from '../../kubernetes/dependencies/api-endpoints.js';
 import { hostKey } from '../../kubernetes/dependencies/ip-range.js';
 import { findNode, type Inventory, isControlPlane } from '../../model/inventory.js';
-import { lazy, memoize } from '../../model/memoize.js';
-import { regexWith } from '../../model/regex.js';
+import { memoize } from '../../model/memoize.js';
+import { lazyRegexWith } from '../../model/regex.js';
 import type { VirtualIp } from '../../model/virtual-ip.js';
 
-const proxyPattern = lazy(() => regexWith('i')`proxy|envoy|${vendorsDeployedAs('proxy')}`);
+const proxyPattern = lazyRegexWith('i')`proxy|envoy|${() => vendorsDeployedAs('proxy')}`;
 
 /** The default of kube-apiserver's `--secure-port`. */
 const SECURE_PORT = 6443;

@@ -1,6 +1,6 @@
 /** Credentials that a program takes as a short option, as an operand or on its standard input. */
 import { lazy } from '../../model/memoize.js';
-import { regex } from '../../model/regex.js';
+import { lazyRegex } from '../../model/regex.js';
 import { fromSubjects } from '../../model/registry.js';
 import type { Span } from '../source.js';
 import { isOrdinary, valueAt, withoutHost } from './values.js';
@@ -78,7 +78,7 @@ export function* optionValues(text: string): Generator<Span> {
 
 /** Programs that read a password from their standard input. */
 const PROMPT = /\b(?:ch|smb)?passwd\b(?<!\/passwd)|\bkinit\b|\bcryptsetup\b|--pass(?:word|phrase)-(?:stdin|fd)\b|--with-token\b/;
-const promptPattern = lazy(() => regex`${[PROMPT, ...fromSubjects(({ credentialPrompt }) => credentialPrompt)]}`);
+const promptPattern = lazyRegex`${() => [PROMPT, ...fromSubjects(({ credentialPrompt }) => credentialPrompt)]}`;
 /** It passes the lines after the first on to its command. */
 const SUDO = /\bsudo(?:[ \t]+-\w+){0,5}?[ \t]+(?:-[a-zA-Z]*S|--stdin)/;
 

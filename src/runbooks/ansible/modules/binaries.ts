@@ -1,7 +1,7 @@
 /** Follows the binary of the kubelet or a distribution from its download to the place where it is installed. */
 import { registered } from '../../../model/registry.js';
 import { lazy } from '../../../model/memoize.js';
-import { regex } from '../../../model/regex.js';
+import { lazyRegex } from '../../../model/regex.js';
 import { baseName } from '../../../source/paths.js';
 import { simpleCommands } from '../../../source/shell.js';
 import type { RunbookStep } from '../../runbook.js';
@@ -9,8 +9,8 @@ import type { Call } from './call.js';
 import { runEquivalent } from './shell.js';
 
 const binaries = lazy(() => registered('platformAnsible').flatMap(({ binary }) => binary ?? []));
-const binaryPattern = lazy(() => regex`bin/(kubelet|${binaries().map(({ name }) => name)})$`);
-const versionPattern = lazy(() => regex`(?<![\d.])1\.\d+\.\d+${binaries().map(({ build }) => build)}?`);
+const binaryPattern = lazyRegex`bin/(kubelet|${() => binaries().map(({ name }) => name)})$`;
+const versionPattern = lazyRegex`(?<![\d.])1\.\d+\.\d+${() => binaries().map(({ build }) => build)}?`;
 
 /** A download or copy to `path`. The version is in the address that the file first came from. */
 export function placeFile(call: Call, path: string, source: string): readonly RunbookStep[] {

@@ -1,7 +1,6 @@
 /** Modules that change a host: reboots, services and files. */
 import { balancerServices } from '../../../kubernetes/balancers/vendors.js';
-import { lazy } from '../../../model/memoize.js';
-import { regexWith } from '../../../model/regex.js';
+import { lazyRegexWith } from '../../../model/regex.js';
 import { distributionNames, componentByUnitAlias } from '../../../kubernetes/platforms/names.js';
 import { lookUp } from '../../../model/values.js';
 import { baseName } from '../../../source/paths.js';
@@ -25,12 +24,9 @@ const LONGEST_IGNORED_DELAY = 60;
 const POWERS_OFF = /\b(?:poweroff|halt|shutdown +-[hHP])\b/;
 const VERBS = { restarted: 'restart', stopped: 'stop', started: 'start', reloaded: 'reload' };
 /** Units that a node, its network, its storage or the API depends on. */
-export const vitalUnitPattern = lazy(
-  () =>
-    regexWith(
-      'i',
-    )`kube|k8s|${distributionNames()}|etcd|containerd|cri-?o|docker|${balancerServices()}|envoy|network|firewall|tables|calico|flannel|vswitch|wg-quick|iscsi|nfs|ceph|gluster|\.target$`,
-);
+export const vitalUnitPattern = lazyRegexWith(
+  'i',
+)`kube|k8s|${distributionNames}|etcd|containerd|cri-?o|docker|${balancerServices}|envoy|network|firewall|tables|calico|flannel|vswitch|wg-quick|iscsi|nfs|ceph|gluster|\.target$`;
 
 /** The module returns when the host has booted and `test_command` succeeds. */
 export function reboot(call: Call): Outcome {

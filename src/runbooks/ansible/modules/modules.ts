@@ -1,7 +1,7 @@
 /** The table of Ansible modules. */
 import { balancerVendors } from '../../../kubernetes/balancers/vendors.js';
 import { lazy } from '../../../model/memoize.js';
-import { regex } from '../../../model/regex.js';
+import { lazyRegex } from '../../../model/regex.js';
 import { providerNames } from '../../../kubernetes/platforms/names.js';
 import { lookUp } from '../../../model/values.js';
 import { showUnknown } from '../../../source/shell.js';
@@ -60,10 +60,7 @@ const PASSIVE = wordSet(`debug assert fail setup find slurp fetch getent set_sta
 const DISRUPTIVE = /reboot|restart|shutdown|power|stop|reset|drain|terminate|rollback|offline|failover|\boff\b|\bdown\b/i;
 const balancerModules = lazy(() => balancerVendors().flatMap(({ ansibleModules }) => ansibleModules ?? []));
 /** Modules that manage machines, load balancers or releases. */
-const infrastructurePattern = lazy(
-  () =>
-    regex`^(?:ec2|elb|autoscaling|${providerNames()}|azure|gcp|vmware|proxmox(?!_snap|_backup)|virt|ovirt|hcloud|os_|server|ipmi|redfish|${balancerModules()}|terraform|helm|k8s|nmcli)`,
-);
+const infrastructurePattern = lazyRegex`^(?:ec2|elb|autoscaling|${providerNames}|azure|gcp|vmware|proxmox(?!_snap|_backup)|virt|ovirt|hcloud|os_|server|ipmi|redfish|${balancerModules}|terraform|helm|k8s|nmcli)`;
 
 export const isPassive = (module: string): boolean => PASSIVE.has(module) || (/_(?:facts|info)$/.test(module) && !lookUp(MODULES, module));
 

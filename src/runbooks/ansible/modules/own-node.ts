@@ -1,7 +1,6 @@
 /** Playbooks often look up the node name of their host at run time, and then drain that node. */
 import { findNode, isControlPlane } from '../../../model/inventory.js';
-import { lazy } from '../../../model/memoize.js';
-import { regex, regexWith } from '../../../model/regex.js';
+import { lazyRegex, lazyRegexWith } from '../../../model/regex.js';
 import { nodeApiClients } from '../../../kubernetes/platforms/names.js';
 import { unknownNames } from '../../../source/shell.js';
 import { containsUnknown, isYes, textOf } from '../jinja/values.js';
@@ -10,14 +9,11 @@ import type { Task } from '../task.js';
 import { nodeOf } from '../variables.js';
 import { adviceFor, type Call } from './call.js';
 
-const nodeOperandPattern = lazy(
-  () =>
-    regexWith(
-      'g',
-    )`(\b(?:(?:drain|cordon|uncordon)(?: +--[\w-]+(?:=\S+)?){0,9} +|nodes?[ /=]|${nodeApiClients()} [^\n]{0,200} -n +|${nodeApiClients()} -n +)['"]?)(\uFDD0\w+\uFDD1)(?=['"]?(?:[\s;]|$))`,
-);
+const nodeOperandPattern = lazyRegexWith(
+  'g',
+)`(\b(?:(?:drain|cordon|uncordon)(?: +--[\w-]+(?:=\S+)?){0,9} +|nodes?[ /=]|${nodeApiClients} [^\n]{0,200} -n +|${nodeApiClients} -n +)['"]?)(\uFDD0\w+\uFDD1)(?=['"]?(?:[\s;]|$))`;
 
-const namesNodesPattern = lazy(() => regex`\b(?:kubectl|oc|${nodeApiClients()})\b`);
+const namesNodesPattern = lazyRegex`\b(?:kubectl|oc|${nodeApiClients})\b`;
 const ABOUT_HOST = /hostname|uname -n|ansible_(?:host|nodename|fqdn)\b|ipv4|ansible_ec2/;
 
 /** Whether a task uses the name or address of its host, or a variable that derives from them. */

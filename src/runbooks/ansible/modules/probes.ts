@@ -1,7 +1,7 @@
 /** Installers check whether a host is already set up. For a node of the cluster, the answer is known. */
 import { findNode, type Node } from '../../../model/inventory.js';
 import { lazy } from '../../../model/memoize.js';
-import { regex, regexWith } from '../../../model/regex.js';
+import { lazyRegex, lazyRegexWith } from '../../../model/regex.js';
 import { agentUnits, fromPlatforms, platformsWith, serverUnits } from '../../../kubernetes/platforms/names.js';
 import { simpleCommands, unknownNames } from '../../../source/shell.js';
 import { isTool } from '../../commands/programs.js';
@@ -19,10 +19,7 @@ const roleAt = (call: Call): NodeRole | undefined => memberOf(call) && roleOf(ca
 
 export const localKubeconfigs = lazy(() => fromPlatforms(({ localKubeconfigFolder }) => localKubeconfigFolder));
 /** One request, to the server in the default or the distribution's kubeconfig. */
-const asksApiPattern = lazy(
-  () =>
-    regex`^(?!.*(?:--server(?!=https://127\.0\.0\.1:)|--context| -s |--kubeconfig[ =](?!${localKubeconfigs()})))(?:sudo )?(?:PATH=\S+ )?(?:\S*${platformsWith(({ kubectlSubcommands }) => kubectlSubcommands)} )?\S*kubectl (?:--kubeconfig[ =]\S+ )?get [^|;&\n]+$`,
-);
+const asksApiPattern = lazyRegex`^(?!.*(?:--server(?!=https://127\.0\.0\.1:)|--context| -s |--kubeconfig[ =](?!${localKubeconfigs})))(?:sudo )?(?:PATH=\S+ )?(?:\S*${() => platformsWith(({ kubectlSubcommands }) => kubectlSubcommands)} )?\S*kubectl (?:--kubeconfig[ =]\S+ )?get [^|;&\n]+$`;
 
 /** Without a kubeconfig that points at its own host, any API server may answer. */
 export function asksOwnApiServer(call: Call, command: string): boolean {
@@ -48,9 +45,9 @@ export function distributionUnit(call: Call, written: string): string | undefine
   return unit;
 }
 
-const unitAsValuePattern = lazy(
-  () => regexWith('g')`(?<![\w/.-])${[...serverUnits(), ...agentUnits()]}(?=(?:\.service)?['"]? *(?:[,\]}\n]|$|state=))`,
-);
+const unitAsValuePattern = lazyRegexWith(
+  'g',
+)`(?<![\w/.-])${() => [...serverUnits(), ...agentUnits()]}(?=(?:\.service)?['"]? *(?:[,\]}\n]|$|state=))`;
 
 /** Playbooks try the units of both servers and agents, or choose by an unknown condition. Only the one that the node runs has an effect. */
 export function isUnitOfOtherRole(call: Call, unit: string): boolean {

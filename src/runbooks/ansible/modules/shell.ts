@@ -1,9 +1,8 @@
 /** Runs the command of a task, or the command that is equivalent to its module, in the shell interpreter. */
 import { clusterGateSettleTime } from '../../../kubernetes/addons/recovery.js';
 import { registered } from '../../../model/registry.js';
-import { lazy } from '../../../model/memoize.js';
 import { jsonOrUndefined } from '../../../model/values.js';
-import { regex } from '../../../model/regex.js';
+import { lazyRegex } from '../../../model/regex.js';
 import { distributionNames } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { hasTag } from '../../../model/effects.js';
@@ -34,7 +33,7 @@ const SCRIPT = /^(?:(?:ba)?sh )?\S+(?<!ctl)\.sh(?: |$)/;
 export const upgradesPackages = (command: string): boolean =>
   hasTag({ effects: parseCommand(command) }, 'upgrades-packages') ||
   simpleCommands(command).some(({ words }) => NODE_PACKAGES.test(words.join(' ').replace(/^sudo /, '')));
-const readsEnvironmentPattern = lazy(() => regex`\$|${distributionNames()}|\.sh\b`);
+const readsEnvironmentPattern = lazyRegex`\$|${distributionNames}|\.sh\b`;
 const CHECKED_BY_RULES = /\bsnapshot save\b|\bcerts renew\b/;
 
 /** It does not matter on which host such a command runs. */

@@ -1,8 +1,7 @@
 /** Infers versions that a playbook looks up at run time from its own text. `x` is an unknown patch version. */
 import { registered } from '../../../model/registry.js';
 import { findResult } from '../../../model/collections.js';
-import { lazy } from '../../../model/memoize.js';
-import { regex } from '../../../model/regex.js';
+import { lazyRegex } from '../../../model/regex.js';
 import { kubeletPackages } from '../../../kubernetes/platforms/names.js';
 import { unknownValue } from '../../../source/shell.js';
 import { looksDisruptive } from '../../commands/steps.js';
@@ -13,9 +12,7 @@ import { report } from '../state.js';
 import { argumentsOf, type Task } from '../task.js';
 import { adviceFor, type Call, type Outcome } from './call.js';
 
-const searchPattern = lazy(
-  () => regex`^(?:set -[\w -]+[;\n]\s*)?(?:apt-cache (?:madison|policy|show)|(?:apt|dnf|yum) [^|]*list) [^|]*${kubeletPackages()}\b[^|]*\|`,
-);
+const searchPattern = lazyRegex`^(?:set -[\w -]+[;\n]\s*)?(?:apt-cache (?:madison|policy|show)|(?:apt|dnf|yum) [^|]*list) [^|]*${kubeletPackages}\b[^|]*\|`;
 
 /** A search for a version of a package finds it, and kubeadm has the version that was installed. Conditions do not rely on either. */
 export function versionProbe(call: Call, command: string): Outcome | undefined {

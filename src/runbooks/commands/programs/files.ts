@@ -2,8 +2,7 @@
  * Programs that change files. The kubelet stops a static Pod when its manifest is removed, starts it when it is added, and restarts it
  * when it changes (https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/#dynamic-addition-and-removal-of-static-pods).
  */
-import { lazy } from '../../../model/memoize.js';
-import { regex } from '../../../model/regex.js';
+import { lazyRegex } from '../../../model/regex.js';
 import { nodeApiClients, setupTools } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import type { Effect } from '../../../model/effects.js';
@@ -21,7 +20,7 @@ const DATASTORE = /\/server\/db\b|^\/var\/lib\/etcd(?:\/|$)/;
 /** Temporary files, logs, backups, home directories, package sources, and settings that are read at boot. */
 const UNUSED_BY_CLUSTER =
   /^(?:\/(?:tmp|root|home|backups?|var\/(?:tmp|log|backups|cache))(?:\/|$)|~\/|\uFDD0HOME\uFDD1\/|\/etc\/(?:apt|yum\.repos\.d|modules-load\.d)\/|\/usr\/share\/keyrings\/)/;
-const clientBinaryPattern = lazy(() => regex`/bin/(?:kubectl|${setupTools()}|${nodeApiClients()}|helm|etcdctl|etcdutl|crictl)$`);
+const clientBinaryPattern = lazyRegex`/bin/(?:kubectl|${setupTools}|${nodeApiClients}|helm|etcdctl|etcdutl|crictl)$`;
 const BACKUP_COPY = /\.(?:bak|backup|old|orig)\b[^/]*$/;
 
 /** Whether nothing that is running reads a file. */

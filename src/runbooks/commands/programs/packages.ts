@@ -1,6 +1,5 @@
 /** Package managers. */
-import { lazy } from '../../../model/memoize.js';
-import { regex } from '../../../model/regex.js';
+import { lazyRegex } from '../../../model/regex.js';
 import { kubeletPackages, setupTools } from '../../../kubernetes/platforms/names.js';
 import { distributionPackage } from '../installers.js';
 import {
@@ -20,11 +19,8 @@ import { versionIn } from '../versions.js';
 /** Packages and units that upgrade a host on a schedule. */
 export const AUTOMATIC_UPGRADES = /^(?:apt-daily|unattended-upgrades|dnf-automatic|yum-cron)/;
 /** Packages that have no service. */
-const clientToolPattern = lazy(
-  () =>
-    regex`^(?:${setupTools()}|kubectl)(?:$|[=-])|^(?:apt-transport-https|ca-certificates|cri-tools|curl|(?:dnf|yum)-utils|etcd-client|git|gnupg2?|gpg|htop|jq|software-properties-common|unzip|vim|wget)$`,
-);
-const withVersionPattern = lazy(() => regex`^${kubeletPackages()}[=-]\d`);
+const clientToolPattern = lazyRegex`^(?:${setupTools}|kubectl)(?:$|[=-])|^(?:apt-transport-https|ca-certificates|cri-tools|curl|(?:dnf|yum)-utils|etcd-client|git|gnupg2?|gpg|htop|jq|software-properties-common|unzip|vim|wget)$`;
+const withVersionPattern = lazyRegex`^${kubeletPackages}[=-]\d`;
 /** The packages of container runtimes, with an optional epoch and version. */
 const RUNTIME =
   /^(?:(containerd)(?:\.io)?|(cri-o)|(cri-dockerd)|(docker)(?:-ce|\.io|-engine)?)(?:$|=|-(?=[\d\uFDD0]))(?:\d+:)?(\d+\.\d+(?:\.\d+)?)?/;

@@ -1,14 +1,11 @@
 /** https://developer.hashicorp.com/terraform/cli/commands/apply. The configuration is not evaluated. */
-import { lazy } from '../../../model/memoize.js';
-import { regexWith } from '../../../model/regex.js';
+import { lazyRegexWith } from '../../../model/regex.js';
 import { providerNames } from '../../../kubernetes/platforms/names.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { INERT, type Program, UNKNOWN } from '../program.js';
 import { versionIn } from '../versions.js';
 
-const clusterVersionPattern = lazy(
-  () => regexWith('i')`^(?:--?var=|TF_VAR_)?(?:\w+_)?(?:cluster|kubernetes|k8s|${providerNames()})_version=(.+)$`,
-);
+const clusterVersionPattern = lazyRegexWith('i')`^(?:--?var=|TF_VAR_)?(?:\w+_)?(?:cluster|kubernetes|k8s|${providerNames})_version=(.+)$`;
 
 export const terraform: Program = (args, { environment }) => {
   if (!args.includes('apply')) return UNKNOWN;

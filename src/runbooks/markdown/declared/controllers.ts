@@ -1,7 +1,7 @@
 /** The upgrade that a platform's controller performs once its manifest is deployed. */
 import { registered } from '../../../model/registry.js';
 import { lazy } from '../../../model/memoize.js';
-import { regex } from '../../../model/regex.js';
+import { lazyRegex } from '../../../model/regex.js';
 import { upgradePlanGroups, upgradeControllers } from '../../../kubernetes/platforms/names.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import { isRecord, textAt } from '../../../model/values.js';
@@ -65,9 +65,7 @@ export function controllerUpgrades(session: Session, requests: readonly UpgradeR
 }
 
 const upgradeKinds = lazy(() => upgradeControllers().flatMap(({ kinds }) => kinds.filter((kind) => kind !== 'Plan')));
-const startsUpgradePattern = lazy(
-  () => regex`^\s*(?:apiVersion: ["']?${upgradePlanGroups()}/|kind: ["']?(?:${upgradeKinds()}|NodeMaintenance)\b)`,
-);
+const startsUpgradePattern = lazyRegex`^\s*(?:apiVersion: ["']?${upgradePlanGroups}/|kind: ["']?(?:${upgradeKinds}|NodeMaintenance)\b)`;
 
 export const startsUpgrade = ({ text }: Excerpt): boolean => startsUpgradePattern().test(text);
 

@@ -1,6 +1,6 @@
 /** Places in a runbook that ask a provider or a controller for an upgrade. What they do is decided once all other steps are known. */
-import { lazy, memoize } from '../../../model/memoize.js';
-import { regex } from '../../../model/regex.js';
+import { memoize } from '../../../model/memoize.js';
+import { lazyRegex } from '../../../model/regex.js';
 import { providerNames, setupApiGroups } from '../../../kubernetes/platforms/names.js';
 import { BY_PROVIDER } from '../../commands/resolve/rollout-targets.js';
 import { leavesOf } from '../../groups.js';
@@ -39,12 +39,9 @@ function requestUpgrade(outline: Outline, request: UpgradeRequest): void {
 }
 
 /** A variable of Terraform or a similar tool. Names in upper case belong to the shell. */
-const settingPattern = lazy(
-  () =>
-    regex`\b(?:TF_VAR_)?(?:[a-z\d]+_)*?(?:cluster|kubernetes|k8s|kube|${providerNames()}|control_plane|master|node|node_?group|node_?pool|orchestrator)(?:_v| v|V)ersion\b`,
-);
+const settingPattern = lazyRegex`\b(?:TF_VAR_)?(?:[a-z\d]+_)*?(?:cluster|kubernetes|k8s|kube|${providerNames}|control_plane|master|node|node_?group|node_?pool|orchestrator)(?:_v| v|V)ersion\b`;
 /** In a substitution, the new value is the last. */
-const assignmentPattern = lazy(() => regex`^(?![-#]).{0,500}${settingPattern()}\s*[=:]\s*\\?["']?v?(?:(1\.\d+(?:\.\d+)?)|[<$])`);
+const assignmentPattern = lazyRegex`^(?![-#]).{0,500}${settingPattern}\s*[=:]\s*\\?["']?v?(?:(1\.\d+(?:\.\d+)?)|[<$])`;
 const NODES = /\b(?:node ?groups?|(?:node ?)?pools?|nodes?|workers?|data[- ]plane)\b|节点/i;
 
 export const declaresVersion = ({ text }: Excerpt): boolean => assignmentPattern().test(text);

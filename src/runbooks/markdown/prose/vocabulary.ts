@@ -1,7 +1,6 @@
 /** The verbs, objects and conditions of instructions, and what tells them from statements. Their words are in `../words/`. */
 import { balancerOnlyServices } from '../../../kubernetes/balancers/vendors.js';
-import { lazy } from '../../../model/memoize.js';
-import { regexWith } from '../../../model/regex.js';
+import { lazyRegexWith } from '../../../model/regex.js';
 import { agentUnits, serverUnits } from '../../../kubernetes/platforms/names.js';
 import { en } from '../words/en.js';
 import { type Concept, pattern, says, sourceIn, sourceOf } from '../words/words.js';
@@ -39,12 +38,9 @@ export const VERBS: readonly Verb[] = (Object.keys(COMMANDS) as Concept[]).map((
   command: COMMANDS[action]!,
 }));
 
-export const componentPattern = lazy(
-  () =>
-    regexWith(
-      'gi',
-    )`\b(?:kubelet|containerd|container runtime|docker|cri-o|${[...serverUnits(), ...agentUnits()]}|${balancerOnlyServices()}|etcd|kube-proxy|(?:kube-)?(?:api[- ]?server|scheduler|controller-manager))\b`,
-);
+export const componentPattern = lazyRegexWith(
+  'gi',
+)`\b(?:kubelet|containerd|container runtime|docker|cri-o|${() => [...serverUnits(), ...agentUnits()]}|${balancerOnlyServices}|etcd|kube-proxy|(?:kube-)?(?:api[- ]?server|scheduler|controller-manager))\b`;
 export const namesSoftware = (text: string): boolean => says(text, 'software') || text.search(componentPattern()) >= 0;
 
 const FILLER = new RegExp(pattern('filler'), 'gi');

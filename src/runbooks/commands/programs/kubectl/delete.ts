@@ -1,6 +1,5 @@
 import { registered } from '../../../../model/registry.js';
-import { lazy } from '../../../../model/memoize.js';
-import { regexWith } from '../../../../model/regex.js';
+import { lazyRegexWith } from '../../../../model/regex.js';
 import { upgradePlanGroups } from '../../../../kubernetes/platforms/names.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
@@ -17,12 +16,9 @@ const ADDONS: ReadonlyMap<string | undefined, string> = new Map([
 ]);
 
 /** Kinds whose deletion stops no long-running pod and removes no route to one. */
-const withoutPodsPattern = lazy(
-  () =>
-    regexWith(
-      'i',
-    )`^(?:(?:cluster)?role(?:binding)?s?|(?:cron)?jobs?|secrets?|configmaps?|cm|events?|csr|certificatesigningrequests?|plans?\.${upgradePlanGroups()})$`,
-);
+const withoutPodsPattern = lazyRegexWith(
+  'i',
+)`^(?:(?:cluster)?role(?:binding)?s?|(?:cron)?jobs?|secrets?|configmaps?|cm|events?|csr|certificatesigningrequests?|plans?\.${upgradePlanGroups})$`;
 
 export const deleteObjects: Subcommand = {
   modelled: 'l|selector= field-selector= all A|all-namespaces cascade f|filename= k|kustomize=',
