@@ -17,7 +17,7 @@ import { windowProblems } from './load/validate/window.js';
 import { type Read, read, type ReadOptions } from './load/read.js';
 import { isSingleDrain, podsOfSteps } from './simulate/pods/step-pods.js';
 import { type SimulationOptions, simulationWork } from './simulate/simulate.js';
-import { runToCompletion, type Work } from './simulate/explore/work.js';
+import { runToCompletion, type SimulationTask } from './simulate/explore/work.js';
 import type { Source } from './source/source.js';
 import { coverageOf } from './runbooks/plan/unrecognized.js';
 import { resourceRequestsOf } from './judge/rule/requests.js';
@@ -51,7 +51,7 @@ export const check = (files: readonly Parsed[], rules: readonly Rule[], options:
   runToCompletion(checkIncrementally(files, rules, options));
 
 /** The same as a generator of batches of runs, which the caller may execute on other threads. */
-export function* checkIncrementally(files: readonly Parsed[], rules: readonly Rule[], options: Options = {}): Work<Checked> {
+export function* checkIncrementally(files: readonly Parsed[], rules: readonly Rule[], options: Options = {}): SimulationTask<Checked> {
   const inputs = readInputs(files, options, rules);
   const judged: JudgedPair[] = [];
   for (const pair of inputs.pairs) judged.push(yield* judgePair(pair, rules, options));
@@ -86,7 +86,7 @@ export const reportsHarms = ({ id, for: [first] }: Rule): boolean => id.startsWi
 const mayCount = (rule: Rule): boolean => reportsHarms(rule) || (rule.severity !== 'warning' && rule.severity !== 'info');
 
 /** The second step: simulates one plan on one cluster, applies the rules to the result, and verifies the advice. */
-export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): Work<JudgedPair> {
+export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): SimulationTask<JudgedPair> {
   const pair = { plan: options.adapt?.(written, inventory) ?? written, inventory };
   const result = yield* simulateAndJudge(pair, rules, options);
   if (options.rechecks === false || !result.timeline.counterfactuals.some(({ helps }) => helps)) return result;
@@ -94,13 +94,13 @@ export function* judgePair({ plan: written, inventory }: Pair, rules: readonly R
     timeline,
     findings: [...consistencyProblems(plan, cluster, options.today), ...judged.findings],
   });
-  function* lint(changed: Pair): Work<Linted> {
+  function* lint(changed: Pair): SimulationTask<Linted> {
     return linted(changed, yield* simulateAndJudge(changed, rules.filter(mayCount), { ...options, changes: false, answers: false }));
   }
   return { ...result, timeline: yield* recheckAdvice(pair, linted(pair, result), lint) };
 }
 
-function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): Work<JudgedPair> {
+function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> {
   const { pods, today, clock } = options;
   const simulated = yield* simulationWork(inventory, plan, options);
   const listsPods = pods ?? isSingleDrain(simulated.steps);

@@ -9,8 +9,8 @@ import type { ActionStep, Pair, Plan, Step, StepProgress } from '../model/plan.j
 import type { Impact, Timeline } from '../model/timeline.js';
 import { API_VERSION } from '../read/native/kind.js';
 import { coverageOf } from '../runbooks/plan/unrecognized.js';
-import { DURATIONS } from '../simulate/engine/timing.js';
-import type { Work } from '../simulate/explore/work.js';
+import { DEFAULT_ACTION_DURATIONS } from '../simulate/engine/timing.js';
+import type { SimulationTask } from '../simulate/explore/work.js';
 import { isOfHost, type Restart } from './restarts.js';
 
 /** The text of a plan that runs the commands, on the node if they need a host, or else drains and reboots the node. */
@@ -36,8 +36,8 @@ export interface PastRestart extends Restart {
 const SHORTEST_DOWNTIME = 30_000;
 
 function downtimeOf(restart: PastRestart): number {
-  if (!isOfHost(restart)) return DURATIONS.restart.least;
-  return restart.isExact ? SHORTEST_DOWNTIME : DURATIONS.reboot.least;
+  if (!isOfHost(restart)) return DEFAULT_ACTION_DURATIONS.restart.least;
+  return restart.isExact ? SHORTEST_DOWNTIME : DEFAULT_ACTION_DURATIONS.reboot.least;
 }
 
 /**
@@ -66,7 +66,7 @@ function actionOf(restart: Restart): Pick<ActionStep, 'id' | 'action' | 'compone
   if (isOfHost(restart)) return { id: `earlier-${what}-of-${node}`, action: 'reboot' };
   if (pod === undefined)
     return { id: `earlier-restart-of-${what}${node === undefined ? '' : `-on-${node}`}`, action: 'restart', component: what };
-  const { least } = DURATIONS.restart;
+  const { least } = DEFAULT_ACTION_DURATIONS.restart;
   return {
     id: `earlier-restart-of-${pod.replace('/', '-')}`,
     action: 'evict',
@@ -99,7 +99,7 @@ export function* judgeNextStep(
   start: number,
   rules: readonly Rule[],
   options: Options,
-): Work<JudgedPair> {
+): SimulationTask<JudgedPair> {
   if (restarts.length === 0) return yield* judgePair({ plan, inventory }, rules, options);
   const stops = restarts.map((restart) => restart.time - downtimeOf(restart));
   const origin = Math.min(...stops);
@@ -112,7 +112,7 @@ export function* judgeNextStep(
   );
   const next = start - origin;
   const earlier: Step = { kind: 'parallel', id: 'earlier', steps: past, gates: [], at: past[0]!.at, unwritten: true };
-  const simulate = (steps: readonly Step[]): Work<JudgedPair> =>
+  const simulate = (steps: readonly Step[]): SimulationTask<JudgedPair> =>
     judgePair({ plan: { ...plan, steps: [earlier, ...steps], course: { known, next } }, inventory }, [], options);
   const { timeline: whole } = yield* simulate(plan.steps);
   // What the restarts alone would cause is left out: the observed state shows whether it happened. A chain of causes may omit the plan's

@@ -17,12 +17,12 @@ import { simulateRun } from '../simulate/engine/run.js';
 import { likelyTimeline } from '../simulate/likely-timeline.js';
 import { buildDrainPopulation } from '../simulate/nodes/build-population.js';
 import { simulateWithPods } from '../simulate/pods/step-pods.js';
-import type { Assessor } from './assessor.js';
-import { DRAIN, drainsFile, loadPlan, planText } from './plans.js';
+import type { ClusterWithPolicy } from './assessor.js';
+import { DRAIN_STEP, drainsFile, loadPlan, planText } from './plans.js';
 
 /** A plan with one drain step, which is parsed once and reused for every node. */
 const readDrainTemplate = memoize((inventory: Inventory): Plan => {
-  const text = planText('drain', [{ id: 'drain', ...DRAIN, nodes: { labels: {} } }]);
+  const text = planText('drain', [{ id: 'drain', ...DRAIN_STEP, nodes: { labels: {} } }]);
   return loadPlan(inventory, text, drainsFile(inventory)).plan;
 });
 
@@ -69,7 +69,7 @@ export function summarizeDrain(inventory: Inventory, nodes: readonly string[], t
 }
 
 /** Judges a node's drain with likely durations, varying one unknown fact at a time. The cost hardly grows with the cluster. */
-export function simulateQuickDrain({ inventory, findingsOf }: Assessor, name: string): JudgedPlan {
+export function simulateQuickDrain({ inventory, findingsOf }: ClusterWithPolicy, name: string): JudgedPlan {
   const plan = planDrain(inventory, [name]);
   const population = buildDrainPopulation(inventory, plan, name);
   const watched = simulateWithPods(inventory, plan, population);
@@ -78,7 +78,7 @@ export function simulateQuickDrain({ inventory, findingsOf }: Assessor, name: st
   return { timeline, findings: findingsOf(plan, timeline) };
 }
 
-export function summarizeQuickDrain(assessor: Assessor, name: string): NodeResult {
+export function summarizeQuickDrain(assessor: ClusterWithPolicy, name: string): NodeResult {
   const { timeline, findings } = simulateQuickDrain(assessor, name);
   return summarizeDrain(assessor.inventory, [name], timeline, findings);
 }

@@ -22,7 +22,7 @@ export interface ChosenWave {
 }
 
 /** Once a wave has a node, at most this many more simulations try to enlarge it. The project's own limit. */
-const MAX_ENLARGEMENTS = 8;
+const MAX_WAVE_ENLARGEMENTS = 8;
 
 function proposeWave({ members, maxWave }: WaveChoice, candidates: readonly string[]): string[] {
   const usage = createUsage(members);
@@ -43,7 +43,7 @@ export function chooseWave(choice: WaveChoice): ChosenWave {
   function admitNodes(proposed: readonly string[], check: WaveCheck): readonly string[] {
     let kept: readonly string[] = [];
     const groups = proposed.length > 0 ? [proposed] : [];
-    for (let enlargements = 0; groups.length > 0 && enlargements < MAX_ENLARGEMENTS; ) {
+    for (let enlargements = 0; groups.length > 0 && enlargements < MAX_WAVE_ENLARGEMENTS; ) {
       const group = groups.shift()!;
       if (kept.length > 0) enlargements++;
       const together = [...kept, ...group].sort(compareNames);

@@ -11,17 +11,17 @@ import type { TimelineStep } from '../model/timeline.js';
 import { worded } from '../model/wording.js';
 import type { Run } from '../simulate/engine/run.js';
 import { type Members, membersByNode } from '../simulate/plan/disruption-limits.js';
-import type { Assessor } from './assessor.js';
+import type { ClusterWithPolicy } from './assessor.js';
 import { summarizeQuickDrain } from './drains.js';
 import type { GeneratedPlan } from './plans.js';
-import { runSerialTrial, createNewHarmTest, limitsUnderPolicy, type Trial, type WavesTrial, createWavesSimulator } from './trials.js';
+import { runSerialTrial, createNewHarmTest, limitsUnderPolicy, type PlanTrial, type WavesTrial, createWavesSimulator } from './trials.js';
 import { splitSerialHarms } from './unavoidable.js';
-import { type Search, searchWaves } from './wave-search.js';
-import { findWorkloadsAtRisk, isControlPlaneNode, type WaveLayout, type NodeWork } from './wave-steps.js';
+import { type WaveSearch, searchWaves } from './wave-search.js';
+import { findWorkloadsAtRisk, isControlPlaneNode, type WaveLayout, type NodeMaintenance } from './wave-steps.js';
 
 export interface OrderRequest {
   readonly nodes: readonly string[];
-  readonly work: NodeWork;
+  readonly work: NodeMaintenance;
   readonly maxWave: number | undefined;
   readonly onProgress: (stage: string) => void;
 }
@@ -59,7 +59,7 @@ function preventsNodeMaintenance({ result, accepted, lasts, isPossible, kind }: 
 }
 
 /** The drains of a run with one node at a time, each with the downtime, data loss or blocks that begin before the next drain. */
-function harmsByDrain({ run, decide }: Trial): { readonly drain: TimelineStep; readonly harms: readonly Harm[] }[] {
+function harmsByDrain({ run, decide }: PlanTrial): { readonly drain: TimelineStep; readonly harms: readonly Harm[] }[] {
   const drains = run.steps.filter(({ action }) => action === 'drain');
   return drains.map((drain, index) => ({ drain, harms: decide(drain.from, drains[index + 1]?.from).harms }));
 }
@@ -72,7 +72,7 @@ interface SerialBaseline {
 }
 
 /** Simulates maintaining one node at a time, as the baseline for larger waves. Leaves out the nodes that cannot be maintained. */
-function simulateSerialOrder(assessor: Assessor, { nodes: selected, work, onProgress }: OrderRequest): SerialBaseline {
+function simulateSerialOrder(assessor: ClusterWithPolicy, { nodes: selected, work, onProgress }: OrderRequest): SerialBaseline {
   const { inventory } = assessor;
   const leftOut = selected.flatMap((name) => excludeIfOutOfService(inventory, name));
   for (;;) {
@@ -99,7 +99,7 @@ function simulateSerialOrder(assessor: Assessor, { nodes: selected, work, onProg
 const MAX_NODES_SIMULATED_SEPARATELY = 10;
 
 /** Sorts nodes to choose the one to maintain first. That node should run pods, to test the patch, but few that users would miss. */
-function rankForFirstWave(assessor: Assessor, nodes: readonly string[], { byNode }: SerialBaseline, members: Members): string[] {
+function rankForFirstWave(assessor: ClusterWithPolicy, nodes: readonly string[], { byNode }: SerialBaseline, members: Members): string[] {
   const harmsOf = (node: string): readonly Harm[] =>
     nodes.length > MAX_NODES_SIMULATED_SEPARATELY ? (byNode.get(node) ?? []) : summarizeQuickDrain(assessor, node).harms;
   const harms = new Map(nodes.map((node) => [node, harmsOf(node)]));
@@ -115,14 +115,14 @@ function rankForFirstWave(assessor: Assessor, nodes: readonly string[], { byNode
 }
 
 /** The inputs of the search that groups worker nodes into waves, with the result of maintaining one node at a time as a baseline. */
-interface PreparedSearch extends Omit<Search, 'onObstacle'> {
+interface PreparedSearch extends Omit<WaveSearch, 'onObstacle'> {
   readonly baseline: SerialBaseline;
   readonly isNew: (harm: Harm) => boolean;
-  /** Simulates maintaining the given waves of nodes. Unlike `Search.simulate`, accepts control-plane nodes and returns the full result. */
+  /** Simulates maintaining the given waves of nodes. Unlike `WaveSearch.simulate`, accepts control-plane nodes and returns the full result. */
   readonly simulate: (layout: WaveLayout) => WavesTrial;
 }
 
-export function prepareSearch(assessor: Assessor, request: OrderRequest): PreparedSearch {
+export function prepareSearch(assessor: ClusterWithPolicy, request: OrderRequest): PreparedSearch {
   const { inventory } = assessor;
   const baseline = simulateSerialOrder(assessor, request);
   const members = membersByNode(limitsUnderPolicy(assessor));
@@ -145,7 +145,7 @@ export interface SimulatedPlan {
   readonly run: Run;
 }
 
-export function findOrder(assessor: Assessor, request: OrderRequest): Order & { readonly simulated?: SimulatedPlan } {
+export function findOrder(assessor: ClusterWithPolicy, request: OrderRequest): Order & { readonly simulated?: SimulatedPlan } {
   const { inventory } = assessor;
   const { baseline, isNew, ...prepared } = prepareSearch(assessor, request);
   const { leftOut, duration: takesOneAtATime } = baseline;
@@ -153,7 +153,7 @@ export function findOrder(assessor: Assessor, request: OrderRequest): Order & { 
   const obstacles = new Map<string, number>();
   let tried = 0;
   let last: { readonly layout: WaveLayout; readonly trial: WavesTrial } | undefined;
-  const search: Search = {
+  const search: WaveSearch = {
     ...prepared,
     onObstacle: (name) => void obstacles.set(name, (obstacles.get(name) ?? 0) + 1),
     simulate(layout) {

@@ -16,7 +16,7 @@ import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
 export type StepDocument = Readonly<Record<string, unknown>> & { readonly steps?: readonly StepDocument[] };
 
 /** The drain step of generated plans. It omits `--force`, which would delete pods that nothing recreates. */
-export const DRAIN = { action: 'drain', flags: { ignoreDaemonsets: true, deleteEmptydirData: true } } as const;
+export const DRAIN_STEP = { action: 'drain', flags: { ignoreDaemonsets: true, deleteEmptydirData: true } } as const;
 
 function stepLines({ steps, ...step }: StepDocument): string[] {
   if (!steps) return [`- ${yamlFlow(step)}`];

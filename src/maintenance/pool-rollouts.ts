@@ -15,7 +15,7 @@ export interface RolloutOffer {
   readonly refusal?: string;
 }
 
-export interface Pool {
+export interface NodePool {
   readonly name: string;
   readonly provider: string;
   /** All nodes of the pool, selected or not. */
@@ -31,7 +31,7 @@ function groupByPoolLabel(inventory: Inventory, selected: readonly string[], lab
 }
 
 /** The provider-managed node pools that contain a selected node. Proposed batch sizes are parsed as flags of the provider's CLI. */
-export const findManagedPools = (inventory: Inventory, selected: readonly string[]): Pool[] =>
+export const findManagedPools = (inventory: Inventory, selected: readonly string[]): NodePool[] =>
   managedPools().flatMap((traits) =>
     groupByPoolLabel(inventory, selected, traits.poolLabel!).map(([name, nodes]) => {
       const platform = Object.keys(poolTraits()).find((key) => poolTraits()[key] === traits);
@@ -49,7 +49,7 @@ export const findManagedPools = (inventory: Inventory, selected: readonly string
   );
 
 /** The pools of provisioners such as Karpenter that contain a selected node. Skips pools whose nodes are not listed individually. */
-const findProvisionedPools = (inventory: Inventory, selected: readonly string[]): Pool[] =>
+const findProvisionedPools = (inventory: Inventory, selected: readonly string[]): NodePool[] =>
   provisioners().flatMap(({ title, poolLabel, rolloutWith }) =>
     groupByPoolLabel(inventory, selected, poolLabel)
       .filter(([, nodes]) => nodes.every(({ count }) => count === undefined))
@@ -64,7 +64,7 @@ const findProvisionedPools = (inventory: Inventory, selected: readonly string[])
   );
 
 /** The pools that have a selected node. A node of a provisioner is in no managed pool, whatever its other labels say. */
-export function findPools(inventory: Inventory, selected: readonly string[]): Pool[] {
+export function findPools(inventory: Inventory, selected: readonly string[]): NodePool[] {
   const provisioned = findProvisionedPools(inventory, selected);
   const taken = new Set(provisioned.flatMap(({ nodes }) => nodes));
   const others = selected.filter((name) => !taken.has(name));

@@ -2,14 +2,17 @@
 import { groupBy } from '../model/collections.js';
 import type { PoolBatch, PoolSettings } from '../model/maintenance.js';
 import { everyStep, type Plan } from '../model/plan.js';
-import type { Assessor } from './assessor.js';
+import type { ClusterWithPolicy } from './assessor.js';
 import { loadPlan, planText } from './plans.js';
-import type { RolloutOffer, Pool } from './pool-rollouts.js';
+import type { RolloutOffer, NodePool } from './pool-rollouts.js';
 import { createNewHarmTest, limitsUnderPolicy, describeObstacle, runTrial } from './trials.js';
 import { splitSerialHarms } from './unavoidable.js';
 
 /** The largest batch that, in any order of nodes, stops no more pods than each workload without a budget can spare. */
-function boundBatchSize(assessor: Assessor, { nodes, maxBatch }: Pool): { readonly most: number; readonly limitedBy: string | undefined } {
+function boundBatchSize(
+  assessor: ClusterWithPolicy,
+  { nodes, maxBatch }: NodePool,
+): { readonly most: number; readonly limitedBy: string | undefined } {
   const inPool = new Set(nodes);
   let largestBatch = { most: Math.min(nodes.length, maxBatch ?? nodes.length), limitedBy: undefined as string | undefined };
   for (const { name, nodes: members, allowed, isBudget } of limitsUnderPolicy(assessor)) {
@@ -26,11 +29,11 @@ function boundBatchSize(assessor: Assessor, { nodes, maxBatch }: Pool): { readon
   return largestBatch;
 }
 
-const planRollout = ({ inventory }: Assessor, { step }: RolloutOffer): Plan =>
+const planRollout = ({ inventory }: ClusterWithPolicy, { step }: RolloutOffer): Plan =>
   loadPlan(inventory, planText('pool', [{ id: 'update', ...step }])).plan;
 
 /** Finds a node pool's largest batch sizes, with and without surge, that disrupt no more than a rollout with one surge node does. */
-export function findPoolSettings(assessor: Assessor, pool: Pool): PoolSettings {
+export function findPoolSettings(assessor: ClusterWithPolicy, pool: NodePool): PoolSettings {
   const plan = planRollout(assessor, pool.offer(1, true));
   const singleSurgeTrial = runTrial(assessor, plan);
   const { harms } = singleSurgeTrial.decide();

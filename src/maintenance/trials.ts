@@ -12,17 +12,17 @@ import { buildPopulation } from '../simulate/nodes/build-population.js';
 import type { Population } from '../simulate/nodes/population.js';
 import { type Limit, limitsOf, type Members, membersByNode, type MovedPods } from '../simulate/plan/disruption-limits.js';
 import { simulateWithPods, type WatchedRun } from '../simulate/pods/step-pods.js';
-import type { Assessor } from './assessor.js';
+import type { ClusterWithPolicy } from './assessor.js';
 import { type GeneratedPlan, loadPlan, planText } from './plans.js';
-import { isControlPlaneNode, type WaveLayout, buildWaveSteps, parseWaveIndex, type NodeWork } from './wave-steps.js';
+import { isControlPlaneNode, type WaveLayout, buildWaveSteps, parseWaveIndex, type NodeMaintenance } from './wave-steps.js';
 
 /** One simulation of a maintenance plan, with the most likely value for every unknown fact and duration. */
-export interface Trial extends WatchedRun {
+export interface PlanTrial extends WatchedRun {
   /** The verdict on the downtime, data loss and blocked drains that begin between two times, by default in the whole simulation. */
   readonly decide: (from?: number, to?: number) => Decision;
 }
 
-export function runTrial({ inventory, findingsOf }: Assessor, plan: Plan, population?: Population): Trial {
+export function runTrial({ inventory, findingsOf }: ClusterWithPolicy, plan: Plan, population?: Population): PlanTrial {
   const watched = simulateWithPods(inventory, plan, population && { ...population, steps: plan.steps });
   const timeline = likelyTimeline(plan, watched);
   const findings = lazy(() => findingsOf(plan, timeline));
@@ -33,14 +33,14 @@ export function runTrial({ inventory, findingsOf }: Assessor, plan: Plan, popula
 }
 
 /** How many pods may be down at once. A workload whose downtime the user tolerates is limited only by its disruption budget. */
-export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: Assessor, moved?: MovedPods): Limit[] =>
+export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: ClusterWithPolicy, moved?: MovedPods): Limit[] =>
   limitsOf(inventory, moved).filter(({ isBudget, workload }) => {
     const own = isBudget || !workload ? [] : workloadsNamed(inventory, workload.label);
     return own.length === 0 || !own.every(toleratesAnyDowntime);
   });
 
 /** A plan that maintains one node at a time. Workers go first, so that a bad patch shows before it reaches the control plane. */
-export function serialPlan(inventory: Inventory, work: NodeWork, nodes: readonly string[]): Plan {
+export function serialPlan(inventory: Inventory, work: NodeMaintenance, nodes: readonly string[]): Plan {
   const layout = [false, true].flatMap((isControlPlane) =>
     nodes.flatMap((name) => (isControlPlaneNode(inventory, name) === isControlPlane ? [[name]] : [])),
   );
@@ -55,11 +55,11 @@ const withDrainTimeouts = (plan: Plan): Plan => ({
   ),
 });
 
-export const runSerialTrial = (assessor: Assessor, work: NodeWork, nodes: readonly string[]): Trial =>
+export const runSerialTrial = (assessor: ClusterWithPolicy, work: NodeMaintenance, nodes: readonly string[]): PlanTrial =>
   runTrial(assessor, withDrainTimeouts(serialPlan(assessor.inventory, work, nodes)));
 
 /** A disruption or a blocked step that occurs when nodes are maintained together, but not with one node at a time. */
-export interface Regression {
+export interface WaveRegression {
   /** The index of the wave of nodes during which the added harm or the blocked step begins. */
   readonly wave: number;
   /** What limits the wave, as a noun phrase such as "the availability of shop/web". */
@@ -68,11 +68,11 @@ export interface Regression {
   readonly isCapacity: boolean;
 }
 
-export interface WavesTrial extends Trial {
+export interface WavesTrial extends PlanTrial {
   readonly generated: GeneratedPlan;
   /** When each wave starts, followed by the end of the last wave. */
   readonly starts: readonly number[];
-  readonly regressions: readonly Regression[];
+  readonly regressions: readonly WaveRegression[];
   /** How many pods or members of each disruption budget, quorum or workload are on each node after the last wave. */
   readonly membersAfter: () => Members;
 }
@@ -97,7 +97,7 @@ export function describeObstacle({ kind, target, message, heldBy }: Harm): strin
 }
 
 /** When each wave starts. A wave that the plan never reaches starts at its end. */
-function findWaveStarts({ run: { steps, end } }: Trial, count: number): number[] {
+function findWaveStarts({ run: { steps, end } }: PlanTrial, count: number): number[] {
   const starts = new Map<number, number>();
   for (const { id, from } of steps) cached(starts, parseWaveIndex(id), () => from);
   return Array.from({ length: count + 1 }, (_, index) => starts.get(index) ?? end);
@@ -105,8 +105,8 @@ function findWaveStarts({ run: { steps, end } }: Trial, count: number): number[]
 
 /** Returns a function that simulates waves of nodes, and finds the disruptions that one node at a time would not cause (`isNew`). */
 export function createWavesSimulator(
-  assessor: Assessor,
-  work: NodeWork,
+  assessor: ClusterWithPolicy,
+  work: NodeMaintenance,
   nodes: readonly string[],
   isNew: (harm: Harm) => boolean,
 ): (layout: WaveLayout) => WavesTrial {
@@ -119,7 +119,7 @@ export function createWavesSimulator(
     const starts = findWaveStarts(trial, layout.length);
     const { stuck } = trial.run;
     const firstParallel = layout.findIndex((wave) => wave.length > 1);
-    const regressions = layout.flatMap((_, index): Regression[] => {
+    const regressions = layout.flatMap((_, index): WaveRegression[] => {
       // Waves before the first with several nodes cannot be worse than maintaining one node at a time.
       const harms =
         firstParallel < 0 || index < firstParallel

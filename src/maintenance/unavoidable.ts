@@ -4,14 +4,14 @@ import { subjectOf } from '../decision/subjects.js';
 import { counts, type Harm } from '../model/decision.js';
 import type { SerialHarms } from '../model/maintenance.js';
 import { cached } from '../model/memoize.js';
-import type { Assessor } from './assessor.js';
+import type { ClusterWithPolicy } from './assessor.js';
 import { summarizeQuickDrain } from './drains.js';
 import { createNewHarmTest } from './trials.js';
 
-const isLonger = (one: Harm, other: Harm): boolean => other.lasts !== null && (one.lasts === null || one.lasts > other.lasts);
+const lastsLonger = (one: Harm, other: Harm): boolean => other.lasts !== null && (one.lasts === null || one.lasts > other.lasts);
 
 /** Splits the disruptions of maintaining one node at a time into those that a single drain causes too (unavoidable), and the rest. */
-export function splitSerialHarms(assessor: Assessor, nodes: readonly string[], harms: readonly Harm[]): SerialHarms {
+export function splitSerialHarms(assessor: ClusterWithPolicy, nodes: readonly string[], harms: readonly Harm[]): SerialHarms {
   const selected = new Set(nodes);
   const drained = new Map<string, readonly Harm[]>();
   function causedByOneDrain(harm: Harm): Harm | undefined {
@@ -26,8 +26,8 @@ export function splitSerialHarms(assessor: Assessor, nodes: readonly string[], h
   const [unavoidable, alsoOneAtATime]: [Harm[], Harm[]] = [[], []];
   for (const harm of harms.filter(({ result }) => result !== 'unknown')) {
     const alone = counts(harm) ? causedByOneDrain(harm) : harm;
-    if (alone) unavoidable.push(isLonger(harm, alone) ? alone : harm);
-    if (!alone || (isLonger(harm, alone) && createNewHarmTest([alone])(harm))) alsoOneAtATime.push(harm);
+    if (alone) unavoidable.push(lastsLonger(harm, alone) ? alone : harm);
+    if (!alone || (lastsLonger(harm, alone) && createNewHarmTest([alone])(harm))) alsoOneAtATime.push(harm);
   }
   return { unavoidable, alsoOneAtATime };
 }

@@ -3,11 +3,11 @@ import { isSince } from '../kubernetes/versions.js';
 import { findNode, type Inventory, isControlPlane, namesOfNode } from '../model/inventory.js';
 import type { ControlPlaneUpgrade } from '../model/maintenance.js';
 import { platformOf } from '../kubernetes/platforms/detect.js';
-import type { Assessor } from './assessor.js';
+import type { ClusterWithPolicy } from './assessor.js';
 import { loadPlan, planText, type StepDocument } from './plans.js';
 import { runTrial } from './trials.js';
 import { clusterVersion, isManaged } from './upgrade-path.js';
-import { batchSteps, isControlPlaneNode, type NodeWork } from './wave-steps.js';
+import { batchSteps, isControlPlaneNode, type NodeMaintenance } from './wave-steps.js';
 
 export interface UpgradeOrder {
   /** The steps that upgrade the control plane, before the first wave of nodes. */
@@ -18,7 +18,7 @@ export interface UpgradeOrder {
   readonly nodes: readonly string[];
 }
 
-function controlPlaneUpgradeSteps(inventory: Inventory, work: NodeWork, to: string, servers: readonly string[]): StepDocument[] {
+function controlPlaneUpgradeSteps(inventory: Inventory, work: NodeMaintenance, to: string, servers: readonly string[]): StepDocument[] {
   const upgrade = { id: 'upgrade-control-plane', action: 'upgrade', component: 'control-plane', to };
   if (isManaged(inventory)) return [upgrade];
   const inTurn = platformOf(inventory)?.bundlesKubelet
@@ -28,7 +28,7 @@ function controlPlaneUpgradeSteps(inventory: Inventory, work: NodeWork, to: stri
 }
 
 /** Plans the control plane's upgrade and lists the nodes to upgrade next. Skips up-to-date nodes, so that an upgrade can be resumed. */
-export function upgradeOrder(assessor: Assessor, work: NodeWork, to: string, selected: readonly string[]): UpgradeOrder {
+export function upgradeOrder(assessor: ClusterWithPolicy, work: NodeMaintenance, to: string, selected: readonly string[]): UpgradeOrder {
   const { inventory } = assessor;
   const outdated = selected.filter((name) => !isSince(findNode(inventory, name)!.kubeletVersion, to));
   const isBundled = platformOf(inventory)?.bundlesKubelet === true;

@@ -12,7 +12,7 @@ export const clusterVersion = ({ controlPlane, kubernetesVersion }: Inventory): 
 export const isManaged = (inventory: Inventory): boolean =>
   inventory.controlPlane?.managed === true || platformOf(inventory)?.isManaged === true;
 
-export const hasPatch = ({ text }: Version): boolean => /^v?\d+\.\d+\.\d/.test(text);
+export const hasPatchVersion = ({ text }: Version): boolean => /^v?\d+\.\d+\.\d/.test(text);
 
 /** The version to install for a minor release: its newest known patch, or only the minor if a provider chooses the patch. */
 const recommendedPatch = (inventory: Inventory, minor: string): string =>
@@ -23,7 +23,7 @@ export function upgradePath(inventory: Inventory, from: Version, target: Version
   const between = Array.from({ length: Math.max(0, target.minor - from.minor - 1) }, (_, index) => from.minor + index + 1);
   return [
     ...between.map((minor) => recommendedPatch(inventory, `${from.major}.${minor}`)),
-    hasPatch(target) ? target.text.replace(/^v/, '') : recommendedPatch(inventory, `${target.major}.${target.minor}`),
+    hasPatchVersion(target) ? target.text.replace(/^v/, '') : recommendedPatch(inventory, `${target.major}.${target.minor}`),
   ];
 }
 

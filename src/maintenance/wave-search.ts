@@ -5,7 +5,7 @@ import { createUsage, type Members, type Usage } from '../simulate/plan/disrupti
 import type { WavesTrial } from './trials.js';
 import type { WaveLayout } from './wave-steps.js';
 
-export interface Search {
+export interface WaveSearch {
   /** The workers, in order of preference for the first wave, which has one node. */
   readonly nodes: readonly string[];
   /** How many members of each budget, quorum or workload each node has before the first wave. */
@@ -20,10 +20,10 @@ export interface Search {
 const MAX_SUBSET_NODES = 10;
 const MAX_RUNS = 400;
 /** How many times the search halves unsafe waves of nodes before it lowers the maximum size of all waves. */
-const MAX_SPLITS = 3;
+const MAX_WAVE_SPLITS = 3;
 
-export const searchWaves = (search: Search): WaveLayout =>
-  search.nodes.length <= MAX_SUBSET_NODES ? searchSubsets(search) : searchSizes(search);
+export const searchWaves = (search: WaveSearch): WaveLayout =>
+  search.nodes.length <= MAX_SUBSET_NODES ? searchNodeSubsets(search) : searchWaveSizes(search);
 
 /** The name of the first disruption budget, quorum or workload that would lose too many members if `nodes` were down together. */
 function exceededLimit(members: Members, nodes: readonly string[]): string | undefined {
@@ -37,7 +37,7 @@ function exceededLimit(members: Members, nodes: readonly string[]): string | und
 }
 
 /** Finds the fewest safe waves by branch and bound over all subsets of the nodes, which are represented as bit masks. */
-function searchSubsets({ nodes, members, maxWave, simulate, onObstacle }: Search): WaveLayout {
+function searchNodeSubsets({ nodes, members, maxWave, simulate, onObstacle }: WaveSearch): WaveLayout {
   const all = 2 ** nodes.length - 1;
   const namesBySet = Array.from({ length: all + 1 }, (_, set) => nodes.filter((_node, index) => set & (1 << index)).sort(compareNames));
   const largestFirst = [...namesBySet.keys()].slice(1).sort((a, b) => namesBySet[b]!.length - namesBySet[a]!.length || a - b);
@@ -78,7 +78,7 @@ function searchSubsets({ nodes, members, maxWave, simulate, onObstacle }: Search
 }
 
 /** Packs nodes into waves of at most `size` by first fit, starting with the nodes that conflict with most others. */
-function packWaves({ nodes: [first, ...others], members, onObstacle }: Search, size: number): string[][] {
+function packWaves({ nodes: [first, ...others], members, onObstacle }: WaveSearch, size: number): string[][] {
   const conflicts = new Map(
     others.map((node) => [
       node,
@@ -99,9 +99,9 @@ function packWaves({ nodes: [first, ...others], members, onObstacle }: Search, s
   return [[first!], ...waves.map(({ nodes }) => nodes.sort(compareNames))];
 }
 
-/** Halves unsafe waves of nodes until the simulation passes. Undefined if evicted pods lack room, or after `MAX_SPLITS` rounds. */
-function splitFailingWaves({ simulate, onObstacle }: Search, proposed: WaveLayout): WaveLayout | undefined {
-  for (let [layout, splits] = [proposed, 0]; splits <= MAX_SPLITS; splits++) {
+/** Halves unsafe waves of nodes until the simulation passes. Undefined if evicted pods lack room, or after `MAX_WAVE_SPLITS` rounds. */
+function splitFailingWaves({ simulate, onObstacle }: WaveSearch, proposed: WaveLayout): WaveLayout | undefined {
+  for (let [layout, splits] = [proposed, 0]; splits <= MAX_WAVE_SPLITS; splits++) {
     // A wave of one node cannot be halved, so its disruptions are left for the report, unless they show a lack of capacity.
     const regressions = simulate(layout).regressions.filter(({ wave, isCapacity }) => isCapacity || (layout[wave]?.length ?? 1) > 1);
     if (regressions.length === 0) return layout;
@@ -117,7 +117,7 @@ function splitFailingWaves({ simulate, onObstacle }: Search, proposed: WaveLayou
 }
 
 /** Packs the nodes into waves, and bisects the size of the largest wave if the simulation rejects the result. */
-function searchSizes(search: Search): WaveLayout {
+function searchWaveSizes(search: WaveSearch): WaveLayout {
   const unlimited = packWaves(search, search.maxWave);
   const whole = splitFailingWaves(search, unlimited);
   if (whole) return whole;

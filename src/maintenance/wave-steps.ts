@@ -2,16 +2,16 @@ import { formatDuration } from '../model/duration.js';
 import { findNode, type Inventory, isControlPlane, type Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { platformOf } from '../kubernetes/platforms/detect.js';
-import { POD_START } from '../simulate/engine/timing.js';
+import { POD_START_TIME } from '../simulate/engine/timing.js';
 import { type Limit, limitsOf, membersByNode } from '../simulate/plan/disruption-limits.js';
 import { type WorkloadFacts, workloadFacts } from '../simulate/workload/facts.js';
 import { isReadyBeforeServing } from '../simulate/workload/serving.js';
-import { DRAIN, type StepDocument } from './plans.js';
+import { DRAIN_STEP, type StepDocument } from './plans.js';
 import { buildPlacementCommands, buildPlacementSteps, surgeSteps, workloadsWithRemedy } from './preparation/commands.js';
 import type { Remedy } from './preparation/remedies.js';
 
 /** What is done to each node between its drain and its uncordon. */
-export interface NodeWork {
+export interface NodeMaintenance {
   readonly commands: readonly string[];
   readonly reboots: boolean;
   /** The version of Kubernetes to install, after the commands. */
@@ -42,7 +42,7 @@ const findUnprobedWorkloads = memoize((inventory: Inventory): readonly WorkloadF
 );
 
 /** The pause before the next drain that lets pods without a readiness probe start, since their status does not show when they serve. */
-const POD_STARTUP_PAUSE = { wait: formatDuration(POD_START.most) };
+const POD_STARTUP_PAUSE = { wait: formatDuration(POD_START_TIME.most) };
 
 /** The name by which a generated plan step refers to a workload. Cluster DNS may have only a product name, without a namespace. */
 const workloadReference = ({ dns, key, label, name, namespace }: WorkloadFacts): string =>
@@ -67,7 +67,7 @@ export function findWorkloadsAtRisk(inventory: Inventory, layout: WaveLayout): s
 }
 
 /** The steps after a drain, up to the uncordon. A control-plane node must also serve again before the next one stops. */
-function workSteps(inventory: Inventory, work: NodeWork, suffix: string, isOnServer: boolean, pauses: boolean): StepDocument[] {
+function workSteps(inventory: Inventory, work: NodeMaintenance, suffix: string, isOnServer: boolean, pauses: boolean): StepDocument[] {
   const { commands, reboots, upgradesTo: to, awaitedOnServer: awaited = [] } = work;
   const gate = ['node-ready', ...(isOnServer ? ['apiserver-ready', 'etcd-healthy'] : [])];
   const component = platformOf(inventory)?.bundlesKubelet ? 'kubernetes' : 'kubelet';
@@ -93,13 +93,13 @@ interface WavePrecautions {
 /** The plan steps that drain, maintain and uncordon `nodes`, `batch` nodes at a time. */
 export function batchSteps(
   inventory: Inventory,
-  work: NodeWork,
+  work: NodeMaintenance,
   suffix: string,
   nodes: readonly string[],
   batch: number,
   { waitsFor = [], surges = [], pauses = false }: WavePrecautions = {},
 ): StepDocument[] {
-  const drain = { id: `drain-${suffix}`, ...DRAIN };
+  const drain = { id: `drain-${suffix}`, ...DRAIN_STEP };
   const rest = workSteps(inventory, work, suffix, isControlPlaneNode(inventory, nodes[0]!), pauses);
   if (waitsFor.length === 0)
     return [{ id: `wave-${suffix}`, each: { nodes, batch }, steps: [...surgeSteps(surges, suffix), drain, ...rest] }];
@@ -113,7 +113,13 @@ export function batchSteps(
 }
 
 /** Builds the plan steps for waves of nodes. Consecutive waves of one size and role share a loop. Step ids end in their wave numbers. */
-export function buildWaveSteps(inventory: Inventory, work: NodeWork, layout: WaveLayout, from = 0, to = layout.length): StepDocument[] {
+export function buildWaveSteps(
+  inventory: Inventory,
+  work: NodeMaintenance,
+  layout: WaveLayout,
+  from = 0,
+  to = layout.length,
+): StepDocument[] {
   const { remedies = [] } = work;
   const exposed = findWorkloadsAtRisk(inventory, layout);
   const fixed = buildPlacementCommands(inventory, remedies, layout);

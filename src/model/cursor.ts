@@ -12,11 +12,11 @@ export interface Cursor {
   /** The key in the parent, and the index if that key holds a list, or else -1. */
   readonly key: string;
   readonly index: number;
-  readonly base: Base;
+  readonly base: CursorDocument;
 }
 
 /** The document that contains a mapping. */
-export interface Base {
+export interface CursorDocument {
   readonly file: string;
   readonly pointer: string;
   /** The document is embedded in a scalar, like YAML in a ConfigMap. All of its fields are located at that scalar. */
@@ -24,9 +24,9 @@ export interface Base {
   readonly remarks: Pick<Remarks, 'add'>;
 }
 
-export const cursorOf = (value: Json, base: Base): Cursor => ({ value, parent: undefined, key: '', index: -1, base });
+export const cursorOf = (value: Json, base: CursorDocument): Cursor => ({ value, parent: undefined, key: '', index: -1, base });
 
-const UNREPORTED_DOCUMENT: Base = { file: '', pointer: '', remarks: { add: () => undefined } };
+const UNREPORTED_DOCUMENT: CursorDocument = { file: '', pointer: '', remarks: { add: () => undefined } };
 
 /** A cursor that reports nothing, for an object whose errors another reader reports. Its pointers are relative to the object. */
 export const quietCursor = (value: Json): Cursor => cursorOf(value, UNREPORTED_DOCUMENT);
@@ -155,7 +155,7 @@ export const reportInvalidValue = (cursor: Cursor | undefined, key: string, valu
   value === undefined || !cursor ? undefined : reportMismatch(cursor, key, token(key), value, expected);
 
 /** The invalid fields of a document that were reported already, since several readers may read the same field. */
-const reportedFields = memoize((_: Base) => new Set<string>());
+const reportedFields = memoize((_: CursorDocument) => new Set<string>());
 
 /** Reports a value of the wrong type. `below` is its pointer relative to the cursor: `key`, or an item of that list. */
 function reportMismatch(cursor: Cursor, key: string, below: string, value: unknown, expected: string): undefined {

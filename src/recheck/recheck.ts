@@ -4,7 +4,7 @@ import { adviceFor } from '../model/advice/ranking.js';
 import { SEVERITY_RANK } from '../model/finding.js';
 import type { Pair } from '../model/plan.js';
 import type { Counterfactual, Timeline } from '../model/timeline.js';
-import type { Work } from '../simulate/explore/work.js';
+import type { SimulationTask } from '../simulate/explore/work.js';
 import { adaptToPlanInProgress } from '../simulate/mitigations/in-progress.js';
 import type { MitigationContext } from '../simulate/mitigations/mitigation.js';
 import { proposalsOf } from '../simulate/mitigations/registry.js';
@@ -37,7 +37,7 @@ function nextToRecheck({ findings }: Linted, timeline: Timeline): Counterfactual
  * The timeline of `written`, in which the advised mitigations have a `recheck`. A mitigation that fails drops in the ranking, and the
  * next is rechecked. `lint` must judge a pair as `written` was judged, without mitigations.
  */
-export function* recheckAdvice(pair: Pair, written: Linted, lint: (changed: Pair) => Work<Linted>): Work<Timeline> {
+export function* recheckAdvice(pair: Pair, written: Linted, lint: (changed: Pair) => SimulationTask<Linted>): SimulationTask<Timeline> {
   let { timeline } = written;
   let mitigation = nextToRecheck(written, timeline);
   if (!mitigation) return timeline;

@@ -11,7 +11,7 @@ export interface ObservedCluster {
 export type Rollout = { readonly steps: readonly Json[] } | { readonly manifest: Json } | { readonly notSimulated: string };
 
 /** A version that a document asks for, and how its tool rolls it out. */
-export interface Declaration {
+export interface VersionDeclaration {
   readonly tool: string;
   /** Names it in messages, and pairs it with the declaration before the change. */
   readonly subject: string;
@@ -49,7 +49,7 @@ export interface SourceDocument {
   readonly others: () => readonly SourceDocument[];
 }
 
-export type VersionSource = (document: SourceDocument) => Declaration[];
+export type VersionSource = (document: SourceDocument) => VersionDeclaration[];
 
 /** What a platform's `versions.ts` exports. */
 export interface VersionSources {

@@ -24,8 +24,8 @@ export function likelyTimeline(
   others: readonly Run[] = [],
 ): Timeline {
   const runs = [run, ...others];
-  const dimensions = new Map(others.length === 0 ? [] : runs.flatMap(({ asked }) => asked.map((one) => [one.key, one] as const)));
-  const sample = { likely: run, runs, dimensions, covers: () => false, depends: () => undefined };
+  const uncertainties = new Map(others.length === 0 ? [] : runs.flatMap(({ asked }) => asked.map((one) => [one.key, one] as const)));
+  const sample = { likely: run, runs, uncertainties, covers: () => false, depends: () => undefined };
   return {
     plan: plan.name,
     cluster: before.name,

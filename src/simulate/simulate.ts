@@ -21,7 +21,7 @@ import { isWorthScreening, screenScenarios } from './explore/screening.js';
 import { type BisectedExploration, bisectTimeRanges } from './explore/bisect.js';
 import { withAudience } from './results/audiences.js';
 import { withAffectedNames } from './results/affected-names.js';
-import { runToCompletion, type Work } from './explore/work.js';
+import { runToCompletion, type SimulationTask } from './explore/work.js';
 import { buildPopulation } from './nodes/build-population.js';
 
 /**
@@ -59,7 +59,7 @@ export function* simulationWork(
   inventory: Inventory,
   plan: Plan,
   { runs: maxRuns, answers, seed, changes: withMitigations = true }: SimulationOptions = {},
-): Work<Timeline> {
+): SimulationTask<Timeline> {
   const population = buildPopulation(inventory, plan);
   // Bisecting durations and searching around the worst case may each add a quarter, and an explicit limit includes them.
   const limit = maxRuns === undefined ? defaultRunLimit(inventory, plan) : Math.max(1, Math.floor((maxRuns * 2) / 3));
@@ -108,7 +108,7 @@ export function* simulationWork(
       timings,
       exhaustive: exploration.exhaustive,
       runs: runs.length,
-      unknowns: exploration.dimensions.size,
+      unknowns: exploration.uncertainties.size,
       ...(exploration.screened !== undefined && { screened: exploration.screened }),
       ...(exploration.ranges > 0 &&
         runs.length > 1 &&
@@ -123,7 +123,7 @@ export function* simulationWork(
   };
 }
 
-function* searchScenarios(inventory: Inventory, plan: Plan, limit: number, options: ExploreOptions): Work<BisectedExploration> {
+function* searchScenarios(inventory: Inventory, plan: Plan, limit: number, options: ExploreOptions): SimulationTask<BisectedExploration> {
   const explored = yield* bisectTimeRanges(yield* explore(inventory, plan, limit, options), inventory, plan, limit);
   return yield* searchAroundWorst(explored, inventory, plan, limit);
 }
@@ -168,22 +168,22 @@ function blockedStep({ likely, runs, exhaustive }: Exploration): { readonly stuc
 }
 
 /** Describes which scenarios a non-exhaustive exploration covered. */
-function describeCoverage({ runs, dimensions, extremes, seed, screened }: Exploration): string {
+function describeCoverage({ runs, uncertainties, extremes, seed, screened }: Exploration): string {
   if (screened !== undefined)
-    return `${runs.length} runs over ${dimensions.size} unknowns with all workloads, selected from ${screened} runs with a sample of the workloads`;
+    return `${runs.length} runs over ${uncertainties.size} unknowns with all workloads, selected from ${screened} runs with a sample of the workloads`;
   const covered = [
     'the likely scenario',
     ...(extremes ? ['minimum and maximum durations'] : []),
     ...(runs.length > (extremes ? 3 : 1) ? ['sampled combinations and variations of the worst'] : []),
   ];
   const chosen = seed === undefined ? '' : `, chosen with seed ${seed}`;
-  return `${runs.length} ${runs.length === 1 ? 'run' : 'runs'} over ${dimensions.size} unknowns: ${covered.join(', ')}${covered.length === 1 ? ' alone' : ''}${chosen}`;
+  return `${runs.length} ${runs.length === 1 ? 'run' : 'runs'} over ${uncertainties.size} unknowns: ${covered.join(', ')}${covered.length === 1 ? ' alone' : ''}${chosen}`;
 }
 
-/** A key for the options that a run chose for one kind of dimension. */
-function choicesKey({ dimensions }: Exploration, { taken }: Run, kind: 'fact' | 'timing'): string {
+/** A key for the options that a run chose for one kind of uncertainty. */
+function choicesKey({ uncertainties }: Exploration, { taken }: Run, kind: 'fact' | 'timing'): string {
   return [...taken]
-    .filter(([key, option]) => dimensions.get(key)?.kind === kind && dimensions.get(key)?.likely !== option)
+    .filter(([key, option]) => uncertainties.get(key)?.kind === kind && uncertainties.get(key)?.likely !== option)
     .map(([key, option]) => `${key}=${option}`)
     .sort()
     .join(' ');

@@ -3,7 +3,7 @@ import { check, readInputs } from '../../src/check.js';
 import type { Report } from '../../src/model/report.js';
 import type { Timeline } from '../../src/model/timeline.js';
 import { parseInput } from '../../src/read/parse.js';
-import { simulateJob } from '../../src/simulate/explore/work.js';
+import { simulateRequest } from '../../src/simulate/explore/work.js';
 import { simulationWork } from '../../src/simulate/simulate.js';
 import { catalogueRules as rules } from '../judge/rules.js';
 import { clusterObjects, type ClusterShape, planOf, rollingPatch } from './production-cluster.js';
@@ -65,7 +65,7 @@ export function compareMitigations(shape: ClusterShape, steps: readonly object[]
         if (!withAll && (job.plan !== plan || job.inventory !== inventory)) reducedRuns++;
         return withAll ? { ...job, subset: undefined } : job;
       });
-      step = work.next(jobs.map(simulateJob));
+      step = work.next(jobs.map(simulateRequest));
     }
     return step.value;
   }

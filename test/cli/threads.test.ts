@@ -11,7 +11,7 @@ import { startThread } from '../../src/project/workers/start.js';
 import { type WorkerResponse, openPool, type WorkerRequest } from '../../src/project/workers/pool.js';
 import { simulatedSteps } from '../../src/model/plan.js';
 import { simulationWork } from '../../src/simulate/simulate.js';
-import { runToCompletion, type Job, simulateJob } from '../../src/simulate/explore/work.js';
+import { runToCompletion, type RunRequest, simulateRequest } from '../../src/simulate/explore/work.js';
 import { readPair } from '../properties/generate.js';
 
 const test = suite('threads');
@@ -59,7 +59,7 @@ test('the report does not depend on which thread simulates the runs', async () =
   assert.ok(alone.scope.runs! > 2);
 });
 
-const jobs: Job[] = [0, 1, 2, 3].map((number) => ({
+const jobs: RunRequest[] = [0, 1, 2, 3].map((number) => ({
   inventory,
   plan,
   scenario: { picks: new Map([[`x${number}`, 0]]), bias: 'likely' },
@@ -77,7 +77,7 @@ test('a worker simulates the jobs that it receives', async () => {
       thread.postMessage(told);
     const [{ number, run }] = (await answered) as [WorkerResponse];
     assert.is(number, 7);
-    const mine = simulateJob(jobs[1]!);
+    const mine = simulateRequest(jobs[1]!);
     assert.equal(run.intervals, mine.intervals);
     assert.equal(
       run.steps.map(({ step }) => simulatedSteps(plan)[step]),
@@ -94,12 +94,12 @@ async function assertWorkersSimulateJobs(chunk: string): Promise<void> {
   const progress: number[] = [];
   try {
     for (let batch = 0; batch < 2; batch++) {
-      const runs = await pool.simulate(jobs, simulateJob, (done) => progress.push(done));
+      const runs = await pool.simulate(jobs, simulateRequest, (done) => progress.push(done));
       assert.equal(
         runs.map(({ scenario }) => [...scenario.picks.keys()]),
         [['x0'], ['x1'], ['x2'], ['x3']],
       );
-      const mine = simulateJob(jobs[0]!);
+      const mine = simulateRequest(jobs[0]!);
       for (const run of runs) {
         assert.equal(run.intervals, mine.intervals);
         assert.ok(run.steps.length > 0 && run.steps.every(({ step }, index) => step === mine.steps[index]!.step));

@@ -1,6 +1,6 @@
 /** Small random inventories, with budgets, quorums and little spare capacity. The same seed gives the same cluster. */
 import { judgeTimeline, reportsHarms } from '../../src/check.js';
-import type { Assessor } from '../../src/maintenance/assessor.js';
+import type { ClusterWithPolicy } from '../../src/maintenance/assessor.js';
 import type { Inventory } from '../../src/model/inventory.js';
 import { parseInput } from '../../src/read/parse.js';
 import { read } from '../../src/load/read.js';
@@ -17,7 +17,7 @@ export function inventoryOf(text: string) {
 }
 
 /** Decides by the rules alone, as for a user without any configuration. */
-export function withoutPolicy(inventory: Inventory): Assessor {
+export function withoutPolicy(inventory: Inventory): ClusterWithPolicy {
   const rules = catalogueRules.filter(reportsHarms);
   return {
     inventory,

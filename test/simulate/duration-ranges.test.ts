@@ -55,7 +55,7 @@ test('if the outcome changes within a range, both sides of the threshold are sim
   const { inventory, plan } = pairOf({ least: '1m', likely: '2m', most: '20m' }, 'v1.18.6');
   const base = runToCompletion(explore(inventory, plan, 256));
   const found = runToCompletion(bisectTimeRanges(base, inventory, plan, 256));
-  const range = [...found.dimensions.values()].find(({ key }) => key === 'duration one')!;
+  const range = [...found.uncertainties.values()].find(({ key }) => key === 'duration one')!;
   assert.equal(range.values!.slice(0, 3), [60_000, 120_000, 1_200_000]);
   const evicted = (ms: number) =>
     found.runs

@@ -5,7 +5,7 @@ import { startClock } from '../../src/simulate/engine/clock.js';
 import type { Connections } from '../../src/simulate/connections/connections.js';
 import type { StaleEpisode } from '../../src/simulate/connections/stale-episodes.js';
 import { taintDelay, taintingMode } from '../../src/simulate/nodes/eviction-policy.js';
-import { createLedger } from '../../src/simulate/engine/ledger.js';
+import { createImpactLedger } from '../../src/simulate/engine/ledger.js';
 import { watchStaleKubelets } from '../../src/simulate/observe/stale-kubelets.js';
 import { impactsOfKind, simulateSmall, web, WEB_SERVICE } from './small.js';
 import { of, span, timelineOf } from './timeline.js';
@@ -196,7 +196,7 @@ test('replacement pods also wait until the API accepts writes', () => {
 
 test('taints are removed once all nodes are NotReady', () => {
   const clock = startClock();
-  const ledger = createLedger(() => clock.now);
+  const ledger = createImpactLedger(() => clock.now);
   const episode = (backend: string, weight: number) =>
     ({
       component: 'kubelet',

@@ -9,7 +9,7 @@ function describe(picks, ask) {
   const scenario = { picks: new Map(Object.entries(picks)), bias: 'likely' };
   const choices = createChoices(scenario);
   ask(choices);
-  return describeScenario({ scenario, taken: choices.taken }, new Map(choices.asked.map((dimension) => [dimension.key, dimension])));
+  return describeScenario({ scenario, taken: choices.taken }, new Map(choices.asked.map((uncertainty) => [uncertainty.key, uncertainty])));
 }
 
 test("the condition for a step's duration is phrased correctly, whatever the step is called", () => {

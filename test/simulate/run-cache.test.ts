@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import type { Scenario } from '../../src/simulate/engine/choices.js';
 import { createRunCache } from '../../src/simulate/explore/run-cache.js';
 import { simulationWork } from '../../src/simulate/simulate.js';
-import { runToCompletion, type Job, simulateJob } from '../../src/simulate/explore/work.js';
+import { runToCompletion, type RunRequest, simulateRequest } from '../../src/simulate/explore/work.js';
 import { readPair } from '../properties/generate.js';
 
 const test = suite('run cache');
@@ -41,7 +41,7 @@ const pair = readPair(
 test('cached runs give the same result as simulating each scenario', () => {
   const work = simulationWork(pair.inventory, pair.plan);
   let step = work.next();
-  while (!step.done) step = work.next(step.value.map(simulateJob));
+  while (!step.done) step = work.next(step.value.map(simulateRequest));
   assert.equal(JSON.stringify(runToCompletion(simulationWork(pair.inventory, pair.plan))), JSON.stringify(step.value));
 });
 
@@ -49,11 +49,11 @@ test('only scenarios with the same choices share a run', () => {
   const recall = createRunCache();
   let simulations = 0;
   const run = (picks: Scenario['picks'], watch?: true) => {
-    const job: Job = { ...pair, scenario: { picks, bias: 'likely' }, ...(watch && { watch }) };
+    const job: RunRequest = { ...pair, scenario: { picks, bias: 'likely' }, ...(watch && { watch }) };
     const known = recall.get(job);
     if (known) return known;
     simulations++;
-    return recall.set(job, simulateJob(job));
+    return recall.set(job, simulateRequest(job));
   };
   const first = run(new Map());
   const same = run(new Map([['nobody asks this', 1]]));

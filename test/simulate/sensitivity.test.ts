@@ -2,13 +2,13 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { ImpactKind } from '../../src/model/timeline.js';
 import type { Exploration } from '../../src/simulate/explore/explore.js';
-import { type Interval, laneOf } from '../../src/simulate/engine/ledger.js';
+import { type ImpactInterval, impactKeyOf } from '../../src/simulate/engine/ledger.js';
 import { impactsByLane } from '../../src/simulate/results/aggregate.js';
 import { analyzeSensitivity } from '../../src/simulate/results/sensitivity.js';
 
 const test = suite('sensitivity');
 
-const outageInterval = (kind: ImpactKind): Interval => ({
+const outageInterval = (kind: ImpactKind): ImpactInterval => ({
   kind,
   key: kind,
   class: {},
@@ -24,7 +24,7 @@ const outageInterval = (kind: ImpactKind): Interval => ({
 
 /** One run for each shutdown mode. The second has no DNS outage, and the etcd impact does not depend on the mode. */
 function explored(besides: readonly ImpactKind[]): Exploration {
-  const dimension = {
+  const uncertainty = {
     key: 'mode',
     kind: 'fact',
     options: ['abrupt', 'graceful'],
@@ -37,11 +37,11 @@ function explored(besides: readonly ImpactKind[]): Exploration {
     intervals: [...(option === 0 ? [outageInterval('dns-resolution')] : []), ...besides.map(outageInterval)],
   });
   const runs = [run(0), run(1)];
-  const hangs = laneOf(outageInterval('dns-resolution'));
+  const hangs = impactKeyOf(outageInterval('dns-resolution'));
   return {
     likely: runs[0],
     runs,
-    dimensions: new Map([['mode', dimension]]),
+    uncertainties: new Map([['mode', uncertainty]]),
     covers: () => true,
     depends: (lane: string) => new Set(lane === hangs ? ['mode'] : []),
   } as unknown as Exploration;
@@ -77,7 +77,7 @@ test('an unavoidable outage is not an error under any value', () => {
 
 test('the sensitivity analysis does not merge outages of runs with different timings', () => {
   const place = { file: 'plan.yaml', pointer: '' };
-  const dimension = (key: string, kind: string) => ({ key, kind, options: ['a', 'b'], likely: 0, what: key, place });
+  const uncertainty = (key: string, kind: string) => ({ key, kind, options: ['a', 'b'], likely: 0, what: key, place });
   // All lookups fail first, then some: for 100 s in all, or for 130 s.
   const courses = [
     [0, 80_000, 100_000],
@@ -104,9 +104,9 @@ test('the sensitivity analysis does not merge outages of runs with different tim
   const [pivot] = ranking({
     likely: runs[0],
     runs,
-    dimensions: new Map([
-      ['leader', dimension('leader', 'fact')],
-      ['pace', dimension('pace', 'timing')],
+    uncertainties: new Map([
+      ['leader', uncertainty('leader', 'fact')],
+      ['pace', uncertainty('pace', 'timing')],
     ]),
     covers: () => false,
     depends: () => new Set(['leader', 'pace']),
@@ -119,8 +119,8 @@ test('the sensitivity analysis does not merge outages of runs with different tim
 
 test('unknown facts are ranked by how much their values change the outcome, with endless outages first', () => {
   const place = { file: 'plan.yaml', pointer: '' };
-  const dimension = (key: string) => ({ key, kind: 'fact', options: ['worse', 'better'], likely: 0, what: key, place });
-  const lasting = (kind: ImpactKind, to: number | null): Interval => ({ ...outageInterval(kind), to });
+  const uncertainty = (key: string) => ({ key, kind: 'fact', options: ['worse', 'better'], likely: 0, what: key, place });
+  const lasting = (kind: ImpactKind, to: number | null): ImpactInterval => ({ ...outageInterval(kind), to });
   /** Each fact sets the length of its own lane under the worse and the better value. 0 is no outage. */
   const lanes: Readonly<Record<string, readonly [ImpactKind, number | null, number]>> = {
     'a little': ['api-unavailable', 660_000, 600_000],
@@ -141,11 +141,11 @@ test('unknown facts are ranked by how much their values change the outcome, with
     const runs = [all, ...keys.map((_, one) => all.map((_, index) => (index === one ? 1 : 0)))].map((answers) =>
       run(new Map(keys.map((key, index) => [key, answers[index]!]))),
     );
-    const depends = (lane: string) => new Set(keys.filter((key) => lane === laneOf(outageInterval(lanes[key]![0]))));
+    const depends = (lane: string) => new Set(keys.filter((key) => lane === impactKeyOf(outageInterval(lanes[key]![0]))));
     return ranking({
       likely: runs[0],
       runs,
-      dimensions: new Map(keys.map((key) => [key, dimension(key)])),
+      uncertainties: new Map(keys.map((key) => [key, uncertainty(key)])),
       covers: () => true,
       depends,
     } as unknown as Exploration).map(({ fact }) => fact);

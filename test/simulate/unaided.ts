@@ -3,7 +3,7 @@ import type { Plan } from '../../src/model/plan.js';
 import type { Timeline } from '../../src/model/timeline.js';
 import { simulationWork } from '../../src/simulate/simulate.js';
 import { createRunCache } from '../../src/simulate/explore/run-cache.js';
-import { simulateJob } from '../../src/simulate/explore/work.js';
+import { simulateRequest } from '../../src/simulate/explore/work.js';
 
 /** Simulates a plan. Mitigations are most of the work, so they are only simulated when a test reads them. */
 export function simulateLazily(inventory: Inventory, plan: Plan): Timeline {
@@ -12,7 +12,7 @@ export function simulateLazily(inventory: Inventory, plan: Plan): Timeline {
   function simulateWith(changes: boolean): Timeline {
     const work = simulationWork(inventory, plan, { changes });
     let step = work.next();
-    while (!step.done) step = work.next(step.value.map((job) => cache.get(job) ?? cache.set(job, simulateJob(job))));
+    while (!step.done) step = work.next(step.value.map((job) => cache.get(job) ?? cache.set(job, simulateRequest(job))));
     return step.value;
   }
   let whole: Timeline | undefined;

@@ -1,15 +1,15 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { aggregateImpacts } from '../../src/simulate/results/aggregate.js';
-import { type Dimension, LIKELY_SCENARIO, type Scenario } from '../../src/simulate/engine/choices.js';
-import type { Interval } from '../../src/simulate/engine/ledger.js';
+import { type Uncertainty, LIKELY_SCENARIO, type Scenario } from '../../src/simulate/engine/choices.js';
+import type { ImpactInterval } from '../../src/simulate/engine/ledger.js';
 import type { Run } from '../../src/simulate/engine/run.js';
 import { longestOutage } from '../../src/model/impacts/intervals.js';
 
 const test = suite('worst cases');
 
 const place = (pointer: string) => ({ file: 'plan.yaml', pointer });
-const late: Dimension = {
+const late: Uncertainty = {
   key: 'monitor',
   kind: 'timing',
   options: ['11s', '16s'],
@@ -19,7 +19,7 @@ const late: Dimension = {
 };
 const slow: Scenario = { picks: new Map([['monitor', 0]]), bias: 'likely' };
 
-function interval(from: number, to: number | null, step: number, more: Partial<Interval> = {}): Interval {
+function interval(from: number, to: number | null, step: number, more: Partial<ImpactInterval> = {}): ImpactInterval {
   return {
     kind: 'api-unavailable',
     key: 'some',
@@ -35,7 +35,7 @@ function interval(from: number, to: number | null, step: number, more: Partial<I
     ...more,
   };
 }
-const run = (scenario: Scenario, intervals: readonly Interval[]): Run => ({
+const run = (scenario: Scenario, intervals: readonly ImpactInterval[]): Run => ({
   scenario,
   intervals,
   failureDetections: [],
@@ -49,7 +49,7 @@ const run = (scenario: Scenario, intervals: readonly Interval[]): Run => ({
 });
 const impactsOf = (...runs: Run[]) =>
   aggregateImpacts(
-    { likely: runs[0]!, runs, dimensions: new Map([[late.key, late]]), covers: () => true, depends: () => undefined },
+    { likely: runs[0]!, runs, uncertainties: new Map([[late.key, late]]), covers: () => true, depends: () => undefined },
     9,
   ).map(({ from, to, worst }) => ({
     shown: [from / 1000, to === null ? null : to / 1000],
@@ -88,7 +88,7 @@ test('an interval that occurs only in the worst run is merged into the outage th
 test('an unrelated outage of another run is reported separately from the certain one', () => {
   const all = (...runs: Run[]) =>
     aggregateImpacts(
-      { likely: runs[0]!, runs, dimensions: new Map([[late.key, late]]), covers: () => true, depends: () => undefined },
+      { likely: runs[0]!, runs, uncertainties: new Map([[late.key, late]]), covers: () => true, depends: () => undefined },
       9,
     ).map(({ from, to, certainty, worst }) => [from / 1000, to! / 1000, certainty, worst.when]);
   const whole = { fraction: 1 };
@@ -111,7 +111,7 @@ test('of two outages on the same node class, the one in every run is certain, an
   const second = interval(900, 1000, 4, { fraction: 1 });
   const certainties = (...runs: Run[]) =>
     aggregateImpacts(
-      { likely: runs[0]!, runs, dimensions: new Map([[late.key, late]]), covers: () => true, depends: () => undefined },
+      { likely: runs[0]!, runs, uncertainties: new Map([[late.key, late]]), covers: () => true, depends: () => undefined },
       9,
     ).map(({ certainty }) => certainty);
   assert.equal(certainties(run(LIKELY_SCENARIO, [first, second]), run(slow, [first])), ['certain', 'likely']);
@@ -127,7 +127,7 @@ test('of two outages on the same node class, the one in every run is certain, an
 
 test('an impact that is noticeable only in the worst run is possible', () => {
   const runs = [run(LIKELY_SCENARIO, [interval(0, 20, 0)]), run(slow, [interval(0, 200, 0)])];
-  const all = { likely: runs[0]!, runs, dimensions: new Map([[late.key, late]]), covers: () => true, depends: () => undefined };
+  const all = { likely: runs[0]!, runs, uncertainties: new Map([[late.key, late]]), covers: () => true, depends: () => undefined };
   const [impact] = aggregateImpacts(all, 9);
   assert.is(impact!.covered, undefined);
   assert.is(impact!.certainty, 'possible');
@@ -138,7 +138,7 @@ test('an impact that is noticeable only in the worst run is possible', () => {
 test('an impact on less than half a node on average is only possible', () => {
   const certainty = (nodes: number, exact: boolean) => {
     const runs = [run(LIKELY_SCENARIO, [interval(0, 200, 0, { fraction: 1, nodes, exact })])];
-    return aggregateImpacts({ likely: runs[0]!, runs, dimensions: new Map(), covers: () => true, depends: () => undefined }, 9)[0]!
+    return aggregateImpacts({ likely: runs[0]!, runs, uncertainties: new Map(), covers: () => true, depends: () => undefined }, 9)[0]!
       .certainty;
   };
   assert.is(certainty(0.4, false), 'possible');
@@ -147,13 +147,13 @@ test('an impact on less than half a node on average is only possible', () => {
 });
 
 test('the condition of a worst case names only the unknowns that matter', () => {
-  const other: Dimension = { ...late, key: 'other', what: 'something else' };
+  const other: Uncertainty = { ...late, key: 'other', what: 'something else' };
   const both: Scenario = { picks: new Map([...slow.picks, ['other', 0]]), bias: 'likely' };
   const found = aggregateImpacts(
     {
       likely: run(LIKELY_SCENARIO, []),
       runs: [run(LIKELY_SCENARIO, []), run(slow, [interval(0, 40, 0)]), run(both, [interval(0, 40, 0), interval(100, 140, 2)])],
-      dimensions: new Map([
+      uncertainties: new Map([
         [late.key, late],
         [other.key, other],
       ]),

@@ -1,7 +1,7 @@
 /** Lists the versions that one side of a change declares. */
 import type { Place } from '../../model/place.js';
 import { setupApiGroups } from '../../kubernetes/platforms/names.js';
-import type { Declaration, SourceDocument, VersionSource } from '../../runbooks/version-declaration.js';
+import type { VersionDeclaration, SourceDocument, VersionSource } from '../../runbooks/version-declaration.js';
 import { fileSources, mayBeFileSource, objectSources } from '../versions/sources.js';
 import { apiGroupOf, isApiObject, keyOf } from '../../read/desired-object.js';
 import { isRecord, type Json, textAt, valueAt } from '../../model/values.js';
@@ -12,7 +12,7 @@ import type { RepositoryChange } from '../change.js';
 import type { ClusterChange } from '../clusters.js';
 import { isKustomization, isVariablesFile, type Tree } from '../tree.js';
 
-export interface DeclaredVersion extends Declaration {
+export interface DeclaredVersion extends VersionDeclaration {
   readonly version: string;
   readonly place: Place;
   readonly imagePlace: Place | undefined;

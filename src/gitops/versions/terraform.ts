@@ -2,7 +2,7 @@
 import { isSince } from '../../kubernetes/versions.js';
 import { type Json, listAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { withoutMarked } from '../../runbooks/terraform/values.js';
-import type { Declaration, ProviderSchema, VersionSource } from '../../runbooks/version-declaration.js';
+import type { VersionDeclaration, ProviderSchema, VersionSource } from '../../runbooks/version-declaration.js';
 import { mayBeManagedBy } from '../../kubernetes/platforms/rollouts.js';
 import { rolloutOf, upgradeControlPlane, upgradeManagedPool } from './steps.js';
 
@@ -22,7 +22,7 @@ export const terraformSource =
   ({ value }) => {
     const resources = [...plannedResources(value), ...storedResources(valueAt(value, 'values.root_module'), 'values.root_module')];
     const managed = resources.filter(({ entry }) => textAt(entry, 'mode') !== 'data');
-    const declarations = (isOnlyPool: boolean): Declaration[] =>
+    const declarations = (isOnlyPool: boolean): VersionDeclaration[] =>
       managed.flatMap((resource) => schemas.flatMap((schema) => declarationsOf({ ...resource, isOnlyPool }, schema)));
     return declarations(declarations(false).filter(({ scope }) => scope === 'nodes').length === 1);
   };
@@ -47,13 +47,13 @@ const storedResources = (module: unknown, path: string): Resource[] => [
   ...listAt(module, 'child_modules').flatMap((child, index) => storedResources(child, `${path}.child_modules.${index}`)),
 ];
 
-function declarationsOf(resource: Resource, schema: ProviderSchema): Declaration[] {
+function declarationsOf(resource: Resource, schema: ProviderSchema): VersionDeclaration[] {
   const { entry, path, before, after } = resource;
   const type = textAt(entry, 'type');
   if (type === schema.pool.type) return [nodePool(resource, schema, textAt(after, schema.pool.cluster)?.split('/').at(-1))];
   if (type !== schema.cluster.type) return [];
   const { pools = '' } = schema.cluster;
-  const inline = listAt(after, pools).map((pool, index): Declaration => {
+  const inline = listAt(after, pools).map((pool, index): VersionDeclaration => {
     const name = textAt(pool, 'name');
     const old = listAt(before, pools).find((other) => textAt(other, 'name') === name);
     const declaration = nodePool(
@@ -70,7 +70,7 @@ const versionAttribute = (
   { entry, path, before, after }: Resource,
   attribute: string,
   provider: string,
-): Omit<Declaration, 'scope' | 'rollout'> => ({
+): Omit<VersionDeclaration, 'scope' | 'rollout'> => ({
   tool: 'Terraform',
   subject: textAt(entry, 'address') ?? provider,
   field: `${path}.${attribute}`,
@@ -79,7 +79,7 @@ const versionAttribute = (
   fits: ({ inventory }) => mayBeManagedBy(provider, inventory),
 });
 
-function controlPlane(resource: Resource, { provider, cluster, isMinimumVersion }: ProviderSchema): Declaration {
+function controlPlane(resource: Resource, { provider, cluster, isMinimumVersion }: ProviderSchema): VersionDeclaration {
   const declared = versionAttribute(resource, cluster.version, provider);
   // Automatic upgrades move a cluster past its configured version, which may be only a minimum.
   const running = textAt(resource.before, cluster.running ?? cluster.version) ?? declared.previous;
@@ -94,7 +94,7 @@ function controlPlane(resource: Resource, { provider, cluster, isMinimumVersion 
   };
 }
 
-const nodePool = (resource: Resource, { provider, pool, settings }: ProviderSchema, cluster: string | undefined): Declaration => ({
+const nodePool = (resource: Resource, { provider, pool, settings }: ProviderSchema, cluster: string | undefined): VersionDeclaration => ({
   ...versionAttribute(resource, pool.version, provider),
   scope: 'nodes',
   cluster,

@@ -5,7 +5,7 @@ import type { Preparation } from '../../model/maintenance.js';
 import type { Plan } from '../../model/plan.js';
 import { qualifiedName } from '../../model/resource.js';
 import { harmsByWorkload, type JudgedPlan } from '../drains.js';
-import { DRAIN, drainsFile, loadPlan, planText } from '../plans.js';
+import { DRAIN_STEP, drainsFile, loadPlan, planText } from '../plans.js';
 import { commandsBeforeDrain, buildPlacementCommands, buildPlacementSteps, surgeSteps, workloadsWithRemedy } from './commands.js';
 import { chooseRemedies } from './remedies.js';
 
@@ -20,7 +20,7 @@ export function prepareDrain(
     const steps = [
       ...buildPlacementSteps(buildPlacementCommands(inventory, candidates, [nodes])[0]!, nodes, '1'),
       ...surgeSteps(workloadsWithRemedy(candidates, 'surge'), '1', nodes),
-      { id: 'drain', ...DRAIN, nodes },
+      { id: 'drain', ...DRAIN_STEP, nodes },
     ];
     // The plan keeps the name and file of the unprepared drain, so that the user's baselines and ignore entries still match.
     const { plan } = loadPlan(inventory, planText('drain', steps), drainsFile(inventory));

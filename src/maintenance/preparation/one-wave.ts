@@ -1,9 +1,9 @@
 /** Builds the plan that maintains one wave of nodes in the cluster's current state, and the commands that precede its drain. */
 import { type Inventory, workloadPath } from '../../model/inventory.js';
 import { shellWord } from '../../model/shell-words.js';
-import type { Assessor } from '../assessor.js';
+import type { ClusterWithPolicy } from '../assessor.js';
 import { type GeneratedPlan, loadPlan, planText } from '../plans.js';
-import { buildWaveSteps, type NodeWork } from '../wave-steps.js';
+import { buildWaveSteps, type NodeMaintenance } from '../wave-steps.js';
 import { commandsBeforeDrain, rolloutStatus } from './commands.js';
 import { addDrainPrecautions } from './waves.js';
 
@@ -20,8 +20,8 @@ function controlPlaneDrainCommands({ workloads }: Inventory, awaited: readonly s
 
 /** Builds the plan and the pre-drain commands for one wave of nodes. Without `runsCommands`, the plan only drains, works and uncordons. */
 export function prepareWave(
-  assessor: Assessor,
-  given: NodeWork,
+  assessor: ClusterWithPolicy,
+  given: NodeMaintenance,
   nodes: readonly string[],
   runsCommands: boolean,
   prepares: boolean,

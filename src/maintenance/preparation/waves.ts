@@ -5,16 +5,16 @@ import type { Harm } from '../../model/decision.js';
 import { groupBy } from '../../model/collections.js';
 import { findNode, isControlPlane, namesOfNode, workloadPath } from '../../model/inventory.js';
 import type { Waves } from '../../model/maintenance.js';
-import type { Assessor } from '../assessor.js';
-import { runSerialTrial, type Trial } from '../trials.js';
-import { isControlPlaneNode, type NodeWork } from '../wave-steps.js';
+import type { ClusterWithPolicy } from '../assessor.js';
+import { runSerialTrial, type PlanTrial } from '../trials.js';
+import { isControlPlaneNode, type NodeMaintenance } from '../wave-steps.js';
 import { chooseRemedies } from './remedies.js';
 
 /**
  * The workloads whose evicted pods must be Ready before the only API server stops, since no pod becomes an endpoint while it is down. Omits
  * those that need the node back. If the node has no taint, includes the pods that earlier drains may move there.
  */
-function findWorkloadsToAwait(assessor: Assessor, work: NodeWork, nodes: readonly string[]): string[] {
+function findWorkloadsToAwait(assessor: ClusterWithPolicy, work: NodeMaintenance, nodes: readonly string[]): string[] {
   const { inventory } = assessor;
   const [server, ...others] = inventory.nodes.filter(isControlPlane).flatMap(namesOfNode);
   if (others.length > 0 || !nodes.some((name) => isControlPlaneNode(inventory, name)) || !(work.reboots || work.upgradesTo)) return [];
@@ -36,14 +36,14 @@ const countAsDowntime = (harm: Harm): Harm => (harm.cause === 'terminating-pod' 
 
 /** Adds waits for evicted pods to each node's maintenance and, with `usesRemedies`, rolling restarts, switchovers and waits for Jobs. */
 export function addDrainPrecautions(
-  assessor: Assessor,
-  given: NodeWork,
+  assessor: ClusterWithPolicy,
+  given: NodeMaintenance,
   nodes: readonly string[],
   usesRemedies: boolean,
-): { readonly work: NodeWork; readonly preparation: Waves['preparation'] } {
+): { readonly work: NodeMaintenance; readonly preparation: Waves['preparation'] } {
   const work = { ...given, awaitedOnServer: findWorkloadsToAwait(assessor, given, nodes) };
   if (!usesRemedies || nodes.length === 0) return { work, preparation: undefined };
-  const collectHarms = (trial: Trial): Harm[] => withBlockedWorkloads(trial.decide().harms.map(countAsDowntime), trial);
+  const collectHarms = (trial: PlanTrial): Harm[] => withBlockedWorkloads(trial.decide().harms.map(countAsDowntime), trial);
   const { remedies, ...preparation } = chooseRemedies(
     assessor.inventory,
     collectHarms(runSerialTrial(assessor, work, nodes)),

@@ -3,7 +3,7 @@ import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { apiGroupOf, isKind, kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
 import type {
-  Declaration,
+  VersionDeclaration,
   ObservedCluster,
   Rollout,
   SourceDocument,
@@ -24,12 +24,12 @@ import { type Json, listAt, recordAt, recordOf, textAt, valueAt } from '../../mo
 
 const GROUP = 'cluster.x-k8s.io';
 
-type Details = Omit<Declaration, 'tool' | 'subject'>;
+type Details = Omit<VersionDeclaration, 'tool' | 'subject'>;
 
 const clusterApi: VersionSource = (document) => {
   const details = detailsOf(document);
   if (!details) return [];
-  const fits: Declaration['fits'] = (observed, previous) => mayBeWorkloadCluster(details.cluster, observed, previous);
+  const fits: VersionDeclaration['fits'] = (observed, previous) => mayBeWorkloadCluster(details.cluster, observed, previous);
   return [{ ...details, tool: 'Cluster API', subject: `${kindOf(document)} ${namespaceOf(document)}/${nameOf(document)}`, fits }];
 };
 

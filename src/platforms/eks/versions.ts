@@ -1,6 +1,6 @@
 /** `eksctl upgrade cluster`, followed by `eksctl upgrade nodegroup` for each managed node group. */
 import { isKind, nameOf } from '../../read/desired-object.js';
-import type { Declaration, ProviderSchema, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
+import type { VersionDeclaration, ProviderSchema, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
 import { rolloutOf, upgradeControlPlane, upgradeManagedPool } from '../../gitops/versions/steps.js';
 import { listAt, textAt } from '../../model/values.js';
 import { readApiFields, readAttributes } from '../../read/pools/settings.js';
@@ -9,16 +9,16 @@ import { NODE_GROUPS } from './platform.js';
 
 const eksctl: VersionSource = (document) => {
   if (!isKind(document, 'eksctl.io', 'ClusterConfig')) return [];
-  const fits: Declaration['fits'] = ({ inventory }) => mayBeManagedBy('eks', inventory);
+  const fits: VersionDeclaration['fits'] = ({ inventory }) => mayBeManagedBy('eks', inventory);
   const common = { tool: 'eksctl', field: 'metadata.version', cluster: nameOf(document), fits };
   const groups = listAt(document.value, 'managedNodeGroups');
-  const controlPlane: Declaration = {
+  const controlPlane: VersionDeclaration = {
     ...common,
     subject: `ClusterConfig ${common.cluster}`,
     scope: 'control-plane',
     rollout: (to) => ({ steps: [upgradeControlPlane(to)] }),
   };
-  const rollout: Declaration['rollout'] = (to, { inventory }) =>
+  const rollout: VersionDeclaration['rollout'] = (to, { inventory }) =>
     rolloutOf(
       groups.flatMap((group) => {
         const { options } = readApiFields(NODE_GROUPS, group);

@@ -4,7 +4,7 @@
 import { groupBy } from '../../model/collections.js';
 import { isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { isKind, nameOf } from '../../read/desired-object.js';
-import type { Declaration, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
+import type { VersionDeclaration, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
 import { amountAt, controlPlaneOf, rolloutOf, upgradePool, workersOf } from '../../gitops/versions/steps.js';
 import { type Json, recordAt } from '../../model/values.js';
 
@@ -12,12 +12,12 @@ const GROUP = 'kops.k8s.io';
 
 const kops: VersionSource = (document) => {
   if (!isKind(document, GROUP, 'Cluster')) return [];
-  const rollout: Declaration['rollout'] = (to, { inventory }) => {
+  const rollout: VersionDeclaration['rollout'] = (to, { inventory }) => {
     const groups = groupBy([...controlPlaneOf(inventory), ...workersOf(inventory)], instanceGroupOf);
     return rolloutOf([...groups].flatMap(([name, nodes]) => upgradeGroup(document, name, nodes, to)));
   };
   const cluster = nameOf(document);
-  const fits: Declaration['fits'] = ({ inventory }) => inventory.controlPlane?.managed !== true;
+  const fits: VersionDeclaration['fits'] = ({ inventory }) => inventory.controlPlane?.managed !== true;
   return [
     {
       tool: 'kops',

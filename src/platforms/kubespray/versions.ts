@@ -1,6 +1,6 @@
 /** Order and defaults: kubernetes-sigs/kubespray `playbooks/upgrade_cluster.yml` and `roles/upgrade/pre-upgrade`. */
 import { countOf, type Inventory, type Node } from '../../model/inventory.js';
-import type { Declaration, Rollout, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
+import type { VersionDeclaration, Rollout, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
 import { controlPlaneOf, durationAt, namesOf, rolloutOf, workersOf } from '../../gitops/versions/steps.js';
 import { type Json, numberAt, textAt, valueAt } from '../../model/values.js';
 
@@ -15,7 +15,7 @@ const inventoryFolderOf = (file: string): string => file.replace(/(?:^|\/)(?:gro
 
 const kubespray: VersionSource = (document) =>
   PREFIXES.filter((prefix) => valueAt(document.value, `${prefix}kube_version`) !== undefined).map(
-    (prefix): Declaration => ({
+    (prefix): VersionDeclaration => ({
       tool: 'kubespray',
       subject: 'kube_version',
       scope: 'cluster',

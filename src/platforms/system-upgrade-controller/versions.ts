@@ -4,7 +4,7 @@ import { isKind, nameOf } from '../../read/desired-object.js';
 import { mergeValues } from '../../gitops/desired/values.js';
 import { recordAt, textAt, valueAt } from '../../model/values.js';
 import { imageOf } from '../../read/kubectl/image.js';
-import type { Declaration, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
+import type { VersionDeclaration, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
 import { hasNodeOfSelectedRole, mayTargetControlPlane } from '../../gitops/versions/node-selector.js';
 import { NO_NODES } from '../../gitops/versions/steps.js';
 import { PLAN_GROUP } from './platform.js';
@@ -13,13 +13,13 @@ const isUpgradePlan = (document: Pick<SourceDocument, 'value'>): boolean => isKi
 
 /** The source for the Plans whose job `detailsOf` understands. */
 export const planSource =
-  (detailsOf: (plan: SourceDocument) => Omit<Declaration, 'tool' | 'subject'> | undefined): VersionSource =>
+  (detailsOf: (plan: SourceDocument) => Omit<VersionDeclaration, 'tool' | 'subject'> | undefined): VersionSource =>
   (document) => {
     const details = isUpgradePlan(document) && detailsOf(document);
     return details ? [{ tool: 'system-upgrade-controller', subject: `Plan ${nameOf(document)}`, startsWhenAdded: true, ...details }] : [];
   };
 
-function distributionPlan({ value, file }: SourceDocument): Omit<Declaration, 'tool' | 'subject'> | undefined {
+function distributionPlan({ value, file }: SourceDocument): Omit<VersionDeclaration, 'tool' | 'subject'> | undefined {
   const plan = factsOf({ value, place: { file, pointer: '' }, inputs: [], owners: [] })[0]?.upgradePlans?.[0];
   if (!plan) return undefined;
   const isPinnedByImage = imageOf(textAt(value, 'spec.upgrade.image') ?? '').version !== undefined;

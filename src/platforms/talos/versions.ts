@@ -1,7 +1,7 @@
 /** talhelper's talconfig.yaml and talenv.yaml, and Talos machine configuration, with the rollouts that they start. */
 import { namesOf, NO_NODES } from '../../gitops/versions/steps.js';
 import type {
-  Declaration,
+  VersionDeclaration,
   ObservedCluster,
   Rollout,
   SourceDocument,
@@ -31,7 +31,7 @@ export function upgradeTalos(nodes: readonly Node[], batch = 1, preparation: rea
 export const OS_VERSION = { scope: 'os', product: talos.title } as const;
 
 /** A Plan of the system-upgrade-controller that runs talosctl or tnu. */
-export function talosPlan({ value }: SourceDocument): Omit<Declaration, 'tool' | 'subject'> | undefined {
+export function talosPlan({ value }: SourceDocument): Omit<VersionDeclaration, 'tool' | 'subject'> | undefined {
   const image = imageOf(textAt(value, 'spec.upgrade.image') ?? '').name;
   const args = image === 'talosctl' ? textsAt(value, 'spec.upgrade.args') : [];
   if (args.includes('upgrade-k8s')) return { scope: 'cluster', field: 'spec.version', rollout: upgradeKubernetes };
@@ -48,7 +48,7 @@ export function talosPlan({ value }: SourceDocument): Omit<Declaration, 'tool' |
 const fits = ({ inventory }: ObservedCluster): boolean =>
   inventory.nodes.some((node) => node.osImage === undefined || platformOfOs(node) === talos);
 const KUBERNETES = { scope: 'cluster', fits, rollout: upgradeKubernetes } as const;
-const TALOS: Pick<Declaration, 'scope' | 'product' | 'fits' | 'rollout'> = {
+const TALOS: Pick<VersionDeclaration, 'scope' | 'product' | 'fits' | 'rollout'> = {
   ...OS_VERSION,
   fits,
   rollout: (_, { inventory }) => upgradeTalos(inventory.nodes),

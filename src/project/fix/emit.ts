@@ -15,7 +15,7 @@ import type { PlanFix } from '../../repair/fix/result.js';
 import { locationOf } from '../../source/location.js';
 import { playbookOf } from '../../repair/runbook/playbook.js';
 import { scriptOf } from '../../repair/runbook/script.js';
-import type { Work } from '../../simulate/explore/work.js';
+import type { SimulationTask } from '../../simulate/explore/work.js';
 import { executionsOf, leafExecutions } from '../../simulate/plan/executions.js';
 import { normalizePath } from '../discovery/files.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
@@ -82,7 +82,7 @@ function describeObstacles(obstacles: readonly Obstacle[], { read }: Files): str
   return firsts.sort((a, b) => (a.file === b.file ? a.line - b.line : 0)).map(({ file, line, what }) => `${file}:${line}: ${what}`);
 }
 
-export function* emitPlan(context: FixContext, fixed: Files, pair: Pair, fix: Edits, language: Language): Work<Emitted> {
+export function* emitPlan(context: FixContext, fixed: Files, pair: Pair, fix: Edits, language: Language): SimulationTask<Emitted> {
   const { noun, extension, reader, write, abort } = LANGUAGES[language];
   const { plan, inventory } = pair;
   const { parsed } = fixed;

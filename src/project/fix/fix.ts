@@ -12,7 +12,7 @@ import { planChange } from '../../repair/plan-edits.js';
 import { suggest, type Suggestions } from '../../repair/runbook/suggestions.js';
 import type { Sources } from '../../report/reporter.js';
 import type { Runbook } from '../../runbooks/open.js';
-import type { Work } from '../../simulate/explore/work.js';
+import type { SimulationTask } from '../../simulate/explore/work.js';
 import { hasAdHocPlans } from '../discovery/ad-hoc-plans.js';
 import { isUserFile } from '../discovery/drills.js';
 import { CommandError } from '../errors.js';
@@ -58,7 +58,7 @@ function* runbookFix(
   { reader: { format }, aliases }: Runbook,
   original: LintedVersion,
   fixed: LintedVersion,
-): Work<Pick<PlanFix, 'runbook' | 'after'>> {
+): SimulationTask<Pick<PlanFix, 'runbook' | 'after'>> {
   const pair = original.pairs[0]!;
   const suggestions = (asDiff: boolean): Suggestions =>
     suggest(pair, fixed.pairs[0]!.plan, original.files.read.sources, { format, aliases }, asDiff);
@@ -79,7 +79,7 @@ function* runbookFix(
 export function* fixPlan(
   context: FixContext,
   original: LintedVersion,
-): Work<{ fix: PlanFix; version: LintedVersion; best: LintedVersion }> {
+): SimulationTask<{ fix: PlanFix; version: LintedVersion; best: LintedVersion }> {
   const { file, runbook } = fileOf(original.files, original.pairs[0]!);
   const { version, ...search } = yield* searchFix(original, linterOf(context), !runbook && original.pairs.length === 1);
   const fix = { ...search, file, before: original.assessment, after: version.assessment };
@@ -88,7 +88,7 @@ export function* fixPlan(
 }
 
 /** With `language`, the one plan is also written as a new runbook. */
-export function* fixProject(context: FixContext, language?: Language): Work<ProjectFix> {
+export function* fixProject(context: FixContext, language?: Language): SimulationTask<ProjectFix> {
   const isAdHoc = hasAdHocPlans(context.options);
   const written = readFiles(context, context.inputs.parsed);
   const { report: inputReport, sources: unpaired, hasPolicyErrors } = reportOf(context, { files: written, pairs: [], judged: [] });

@@ -10,7 +10,7 @@ import type { Change } from '../../repair/change.js';
 import { type EditFailure, editFailure } from '../../repair/edit.js';
 import { assess } from '../../repair/fix/assessment.js';
 import type { Version } from '../../repair/fix/search.js';
-import type { Work } from '../../simulate/explore/work.js';
+import type { SimulationTask } from '../../simulate/explore/work.js';
 import type { Configuration } from '../config/settings.js';
 import type { DiscoveredInputs } from '../discovery/discover.js';
 import type { RunOptions } from '../options.js';
@@ -58,7 +58,7 @@ export function* lintPairs(
   pairs: readonly Pair[],
   runs?: number,
   withAdvice = runs === undefined,
-): Work<LintedVersion> {
+): SimulationTask<LintedVersion> {
   const { today, seed, only } = context.options;
   // The advice on a generated plan only guides the search, which lints each edit itself.
   const options = { today, seed, runs, changes: withAdvice, rechecks: !context.isGenerated };
@@ -83,7 +83,7 @@ export function* lintChanges(
   version: LintedVersion,
   changes: readonly Change[],
   withAdvice = true,
-): Work<LintedVersion | EditFailure> {
+): SimulationTask<LintedVersion | EditFailure> {
   const files = readFiles(
     context,
     version.files.parsed.map((parsed) => withChanges(parsed, changes)),

@@ -2,7 +2,7 @@
 import { judgeTimeline, reportsHarms } from '../../check.js';
 import type { Findings } from '../../decision/decide.js';
 import { toleratesAnyDowntime } from '../../decision/tolerate.js';
-import type { Assessor } from '../../maintenance/assessor.js';
+import type { ClusterWithPolicy } from '../../maintenance/assessor.js';
 import { planDrain } from '../../maintenance/drains.js';
 import type { Finding } from '../../model/finding.js';
 import { namesOfNode } from '../../model/inventory.js';
@@ -13,7 +13,7 @@ import { relativeToCwd } from '../config/settings.js';
 import { applyPolicy, tolerationsFor } from '../policy/apply-policy.js';
 import type { Cluster } from './cluster.js';
 
-export interface ClusterAssessor extends Assessor {
+export interface ClusterAssessor extends ClusterWithPolicy {
   /** Applies the policy to the findings of any rules, and to what the input leaves in doubt. */
   readonly applyPolicy: (timeline: Timeline, findings: readonly Finding[]) => Findings;
 }

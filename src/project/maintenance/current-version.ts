@@ -1,6 +1,6 @@
 /** The version that an upgrade starts from, if the input lacks that of the API server. */
 import { compareMinors, compareVersions, parseVersion, type Version } from '../../kubernetes/versions.js';
-import { clusterVersion, hasPatch } from '../../maintenance/upgrade-path.js';
+import { clusterVersion, hasPatchVersion } from '../../maintenance/upgrade-path.js';
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { basisOf, type Place, placeOf } from '../../model/place.js';
 import type { VersionSource } from '../../model/readiness.js';
@@ -41,7 +41,8 @@ function knownVersion(inventory: Inventory): CurrentVersion | undefined {
 }
 
 /** A version without a patch agrees with every patch of its minor. */
-const agree = (a: Version, b: Version): boolean => (hasPatch(a) && hasPatch(b) ? compareVersions(a, b) : compareMinors(a, b)) === 0;
+const agree = (a: Version, b: Version): boolean =>
+  (hasPatchVersion(a) && hasPatchVersion(b) ? compareVersions(a, b) : compareMinors(a, b)) === 0;
 
 function currentVersion(inventory: Inventory, option: string | undefined): CurrentVersion {
   const given = option === undefined ? undefined : parseVersion(option);

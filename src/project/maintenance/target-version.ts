@@ -1,6 +1,6 @@
 /** Checks the version that the user wants to upgrade to. */
 import { compareMinors, compareVersions, parseVersion } from '../../kubernetes/versions.js';
-import { hasPatch, isManaged, upgradePath } from '../../maintenance/upgrade-path.js';
+import { hasPatchVersion, isManaged, upgradePath } from '../../maintenance/upgrade-path.js';
 import { isControlPlaneNode } from '../../maintenance/wave-steps.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { CommandError, quoted } from '../errors.js';
@@ -14,7 +14,7 @@ export function pathTo({ inventory, current: { version: from } }: VersionedClust
   const target = parseVersion(wanted ?? `${from.major}.${from.minor + 1}`);
   if (!target || compareMinors(target, from) > MAX_MINORS)
     throw new CommandError(`${quoted(wanted!)} is not a version of Kubernetes`, `write it like ${from.major}.${from.minor + 1}`);
-  if ((hasPatch(target) ? compareVersions(target, from) : compareMinors(target, from)) < 0)
+  if ((hasPatchVersion(target) ? compareVersions(target, from) : compareMinors(target, from)) < 0)
     throw new CommandError(`${target.text} is older than ${from.text}, which the cluster runs`, 'lint checks a plan that downgrades');
   const path = upgradePath(inventory, from, target);
   // A cluster may be ahead of the newest known patch of its own minor.

@@ -2,7 +2,7 @@
 import { loadPlan, planText, type StepDocument } from '../../maintenance/plans.js';
 import { workloadsWithRemedy } from '../../maintenance/preparation/commands.js';
 import type { UpgradeOrder } from '../../maintenance/upgrade-order.js';
-import { batchSteps, isControlPlaneNode, type NodeWork } from '../../maintenance/wave-steps.js';
+import { batchSteps, isControlPlaneNode, type NodeMaintenance } from '../../maintenance/wave-steps.js';
 import { workloadPath } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import { recordOf, recordsOf, stringOf } from '../../model/values.js';
@@ -65,7 +65,7 @@ export interface WindowOrder {
   /** The upgrade, if its steps for the control plane open this window. */
   readonly upgrade: UpgradeOrder | undefined;
   /** The remedies of the forecast. */
-  readonly remedies: NodeWork['remedies'];
+  readonly remedies: NodeMaintenance['remedies'];
 }
 
 const WRITERS = { shell: waveScriptOf, ansible: wavePlaybookOf } as const;

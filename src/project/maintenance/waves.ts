@@ -7,13 +7,13 @@ import { findPoolSettings } from '../../maintenance/pools.js';
 import { hasRemedy } from '../../maintenance/preparation/remedies.js';
 import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
 import { upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
-import { buildWaveSteps, type NodeWork } from '../../maintenance/wave-steps.js';
+import { buildWaveSteps, type NodeMaintenance } from '../../maintenance/wave-steps.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import { sumOf, uniqueBy } from '../../model/collections.js';
 import type { Part, Wave, Waves } from '../../model/maintenance.js';
 import type { Report } from '../../model/report.js';
-import { type Work, withLikelyRun } from '../../simulate/explore/work.js';
+import { type SimulationTask, withLikelyRun } from '../../simulate/explore/work.js';
 import { type Emitted, emitPlan, type Language } from '../fix/emit.js';
 import { fixPlan } from '../fix/fix.js';
 import { type LintedVersion, lintPairs, reportOf } from '../fix/linter.js';
@@ -28,7 +28,7 @@ export interface WavesRequest {
   readonly nodes: readonly string[];
   /** The arguments that select the nodes, if kubectl takes them too. */
   readonly selection?: readonly string[] | undefined;
-  readonly work: NodeWork;
+  readonly work: NodeMaintenance;
   readonly maxWave: number | undefined;
   readonly window: number | undefined;
   /** The nodes of managed pools are maintained like any other. */
@@ -71,7 +71,7 @@ function* lintPart(
   cluster: Cluster,
   text: string,
   simulated: SimulatedPlan | undefined,
-): Work<{ version: LintedVersion } & Pick<Part, 'edits' | 'findings' | 'passes' | 'harms' | 'isIncomplete'>> {
+): SimulationTask<{ version: LintedVersion } & Pick<Part, 'edits' | 'findings' | 'passes' | 'harms' | 'isIncomplete'>> {
   const { context, inventory } = cluster;
   const known = simulated?.generated.parsed.source.text === text ? simulated : undefined;
   const generated = known?.generated ?? loadPlan(inventory, text);

@@ -2,14 +2,14 @@ import { existsSync } from 'node:fs';
 import type { Inventory } from '../../model/inventory.js';
 import { type ActionStep, type Plan, simulatedSteps, type Step } from '../../model/plan.js';
 import type { Run } from '../../simulate/engine/run.js';
-import type { Job } from '../../simulate/explore/work.js';
+import type { RunRequest } from '../../simulate/explore/work.js';
 import { startThread } from './start.js';
 
 /** An inventory or plan, which the worker numbers in order of arrival, or a job that refers to them by number. */
 export type WorkerRequest =
   | { readonly newInventory: Inventory }
   | { readonly newPlan: Plan }
-  | (Pick<Job, 'scenario' | 'watch' | 'subset'> & { readonly number: number; readonly inventory: number; readonly plan: number });
+  | (Pick<RunRequest, 'scenario' | 'watch' | 'subset'> & { readonly number: number; readonly inventory: number; readonly plan: number });
 
 /** A job's result. Steps are sent as indices, because they are compared by identity. */
 export interface WorkerResponse {
@@ -40,7 +40,7 @@ function linked({ steps, stuck, ...run }: Unlinked, all: readonly Step[]): Run {
 /** Worker threads that simulate alongside the main thread. */
 export interface Pool {
   /** Simulates independent jobs on all threads and returns the runs in order. `here` runs one on this thread. */
-  readonly simulate: (jobs: readonly Job[], here: (job: Job) => Run, onProgress: (done: number) => void) => Promise<Run[]>;
+  readonly simulate: (jobs: readonly RunRequest[], here: (job: RunRequest) => Run, onProgress: (done: number) => void) => Promise<Run[]>;
   readonly close: () => Promise<void>;
 }
 
@@ -61,7 +61,7 @@ export function openPool(chunk: string, threads: number): Pool | undefined {
     worker.on('error', (error) => failed(error));
   }
 
-  function send(which: number, number: number, { inventory, plan, ...options }: Job): void {
+  function send(which: number, number: number, { inventory, plan, ...options }: RunRequest): void {
     const { worker, inventories, plans } = workers[which]!;
     const post = (request: WorkerRequest) => worker.postMessage(request);
     if (!inventories.has(inventory)) {

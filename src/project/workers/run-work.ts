@@ -1,6 +1,6 @@
 import { createRunCache } from '../../simulate/explore/run-cache.js';
 import type { Run } from '../../simulate/engine/run.js';
-import { type Job, simulateJob, type Work } from '../../simulate/explore/work.js';
+import { type RunRequest, simulateRequest, type SimulationTask } from '../../simulate/explore/work.js';
 import { elapsed } from '../system/elapsed.js';
 import type { Progress } from '../progress.js';
 import type { Pool } from './pool.js';
@@ -15,7 +15,8 @@ const MAX_THREADS = 7;
 
 /** Larger inventories stay on one thread: copying and indexing one takes longer than a run, and multiplies the memory. */
 const MAX_COPIED_PODS = 10_000;
-export const countPods = ({ workloads }: Job['inventory']): number => workloads.reduce((sum, { pods }) => sum + (pods?.length ?? 0), 0);
+export const countPods = ({ workloads }: RunRequest['inventory']): number =>
+  workloads.reduce((sum, { pods }) => sum + (pods?.length ?? 0), 0);
 
 /** The workers' chunk, their number, and the remaining milliseconds that justify them. */
 export interface WorkerSettings {
@@ -41,7 +42,7 @@ const defaultSettings = (): WorkerSettings => ({
  * runs: its promise is awaited, and an exception cancels the work.
  */
 export async function runWork<T>(
-  work: Work<T>,
+  work: SimulationTask<T>,
   progress: Progress,
   threads: WorkerSettings = defaultSettings(),
   pause: () => Promise<void> | undefined = () => undefined,
@@ -51,9 +52,9 @@ export async function runWork<T>(
   /** Set once threads turn out to be unavailable. */
   let staysOnThisThread = false;
   let [completed, spent] = [0, 0];
-  const runHere = (job: Job): Run => {
+  const runHere = (job: RunRequest): Run => {
     const started = elapsed();
-    const run = cache.set(job, simulateJob(job));
+    const run = cache.set(job, simulateRequest(job));
     spent += elapsed() - started;
     completed++;
     return run;
@@ -62,7 +63,7 @@ export async function runWork<T>(
   const isWorthThreads = (runs: number) =>
     !staysOnThisThread && ((runs - 1) * Math.max(0, spent - WARM_UP)) / Math.max(1, completed) >= threads.minRemaining;
   /** Simulates the uncached jobs on all threads, if enough of them remain. */
-  async function runOnAllThreads(jobs: readonly Job[]): Promise<void> {
+  async function runOnAllThreads(jobs: readonly RunRequest[]): Promise<void> {
     const uncached = jobs.filter((job) => cache.get(job) === undefined);
     if (uncached.length < 2 || !isWorthThreads(uncached.length)) return;
     staysOnThisThread = countPods(uncached[0]!.inventory) > MAX_COPIED_PODS;

@@ -3,7 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import '../../registry/all.js';
 import type { Inventory } from '../../model/inventory.js';
 import { type Plan, simulatedSteps } from '../../model/plan.js';
-import { simulateJob } from '../../simulate/explore/work.js';
+import { simulateRequest } from '../../simulate/explore/work.js';
 import { type WorkerResponse, type WorkerRequest, serializeRun } from './pool.js';
 
 const inventories: Inventory[] = [];
@@ -15,7 +15,7 @@ parentPort!.on('message', (request: WorkerRequest) => {
   else {
     const { number, inventory, plan, ...options } = request;
     const jobPlan = plans[plan]!;
-    const run = simulateJob({ inventory: inventories[inventory]!, plan: jobPlan, ...options });
+    const run = simulateRequest({ inventory: inventories[inventory]!, plan: jobPlan, ...options });
     const answer: WorkerResponse = { number, run: serializeRun(run, simulatedSteps(jobPlan)) };
     parentPort!.postMessage(answer);
   }

@@ -6,7 +6,7 @@ import { identified } from '../../model/wording.js';
 import type { Adapter, Parsed, Reading } from '../fragment.js';
 import { evidence, Remarks, some } from '../../model/remarks.js';
 import { noteApiUses } from './api-uses.js';
-import { type Base, type Cursor, cursorOf, placeAt } from '../../model/cursor.js';
+import { type CursorDocument, type Cursor, cursorOf, placeAt } from '../../model/cursor.js';
 import { type Draft, fragmentsOf, newDraft } from './draft.js';
 import { isMemberList, readMemberList } from './etcd-members.js';
 import { builtInKinds } from './kinds.js';
@@ -69,7 +69,7 @@ function keepOwnersOfPods({ objects, firstPods }: Draft): void {
 
 export function readDocument(document: unknown, at: Place, wanted?: Pick<Parsed, 'ruleKinds' | 'versionTables'>): Reading {
   const draft = newDraft(new Remarks(), wanted);
-  const base: Base = { ...at, remarks: draft.remarks };
+  const base: CursorDocument = { ...at, remarks: draft.remarks };
   if (isSnapshot(document)) return readSnapshotDocument(cursorOf(document, base), draft);
   const other = isRecord(document) && otherDocuments().find(({ accepts }) => accepts(document));
   if (other) other.read(cursorOf(document, base), draft);

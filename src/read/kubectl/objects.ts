@@ -1,7 +1,7 @@
 import { token } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { evidence } from '../../model/remarks.js';
-import { type Base, child, children, type Cursor, cursorOf, placeAt, text } from '../../model/cursor.js';
+import { type CursorDocument, child, children, type Cursor, cursorOf, placeAt, text } from '../../model/cursor.js';
 import { isRecord, type Json } from '../../model/values.js';
 import type { Draft } from './draft.js';
 
@@ -42,7 +42,7 @@ export const withName =
 const DEPTH = 4;
 
 /** Every object of a document: a single one, a List, a typed list (whose items may lack their kind), a bare array. */
-export function objectsOf(document: unknown, base: Base): KubeObject[] {
+export function objectsOf(document: unknown, base: CursorDocument): KubeObject[] {
   const found: KubeObject[] = [];
   const visit = (value: unknown, pointer: string): void => {
     if (isRecord(value)) collect(cursorOf(value, { ...base, pointer }), undefined, undefined, 0, found);

@@ -1,7 +1,7 @@
 /** Searches for the batch size of each rolling step by bisection. */
 import { namesOfPart } from '../../model/node-set.js';
 import { type ActionStep, actionsOf, type EachStep, everyStep, type Plan, type Step } from '../../model/plan.js';
-import type { Work } from '../../simulate/explore/work.js';
+import type { SimulationTask } from '../../simulate/explore/work.js';
 import { batchesOf } from '../../simulate/plan/batches.js';
 import { type Assessment, compareSafety, isAsSafe } from './assessment.js';
 import { orderIntoBatches } from './batch-membership.js';
@@ -19,7 +19,7 @@ interface Roll {
 
 export interface BatchSearch {
   readonly situation: Situation;
-  readonly estimate: (plan: Plan) => Work<Assessment>;
+  readonly estimate: (plan: Plan) => SimulationTask<Assessment>;
   /** Whether a selector may be replaced by a list of names. */
   readonly mayListNodes: boolean;
 }
@@ -68,7 +68,7 @@ function* bisect(
   roll: Roll,
   sizes: readonly number[],
   goal: { reference: Assessment; awaitPods: boolean; suffices: (result: Assessment) => boolean },
-): Work<Candidate[]> {
+): SimulationTask<Candidate[]> {
   const layout = (size: number, regroup: boolean): Candidate => resized(search, roll, { size, regroup, awaitPods: goal.awaitPods });
   let best: number | undefined;
   let isSufficient = false;
@@ -87,7 +87,7 @@ function* bisect(
   return [...(keepsOrder ? [layout(best, false)] : []), layout(best, true), layout(Math.ceil(best / 2), true)];
 }
 
-function* shrink(search: BatchSearch, roll: Roll): Work<Candidate[]> {
+function* shrink(search: BatchSearch, roll: Roll): SimulationTask<Candidate[]> {
   const serial = (awaitPods: boolean): Candidate => resized(search, roll, { size: 1, regroup: false, awaitPods });
   const plain = yield* search.estimate(serial(false).plan);
   const lacksPods = plain.timelines[0]!.impacts.some((one) => !one.covered && !isOfOnePod(one) && kindHas(one.kind, 'needsReadyPods'));
@@ -107,12 +107,12 @@ const mayGrow = (situation: Situation, { step }: Roll): boolean =>
   !actionsOf([step]).some(({ action }) => action === 'run' || action === 'apply') &&
   situation.inventory.workloads.some(({ pods }) => pods?.length);
 
-function* grow(search: BatchSearch, roll: Roll, reference: Assessment): Work<Candidate[]> {
+function* grow(search: BatchSearch, roll: Roll, reference: Assessment): SimulationTask<Candidate[]> {
   const sizes = usefulSizes(roll).filter((size) => size > roll.size && size < roll.nodes.length);
   return yield* bisect(search, roll, sizes, { reference, awaitPods: true, suffices: ({ overrun }) => overrun === 0 });
 }
 
-export function* smallerBatches(search: BatchSearch): Work<Candidate[]> {
+export function* smallerBatches(search: BatchSearch): SimulationTask<Candidate[]> {
   const { situation } = search;
   const candidates: Candidate[] = [];
   for (const roll of rollsOf(situation))
@@ -121,7 +121,7 @@ export function* smallerBatches(search: BatchSearch): Work<Candidate[]> {
 }
 
 /** Larger batches, if the plan exceeds its window. */
-export function* largerBatches(search: BatchSearch): Work<Candidate[]> {
+export function* largerBatches(search: BatchSearch): SimulationTask<Candidate[]> {
   const { situation } = search;
   const { window, duration } = situation.timeline;
   if (duration.likely <= (window?.duration ?? Infinity)) return [];

@@ -1,6 +1,6 @@
 /** Applies the advice of `lint` edit by edit, and keeps what linting the result confirms. See docs/fix.md. */
 import type { Pair, Plan } from '../../model/plan.js';
-import type { Work } from '../../simulate/explore/work.js';
+import type { SimulationTask } from '../../simulate/explore/work.js';
 import type { EditFailure } from '../edit.js';
 import { stepDocument } from '../step-document.js';
 import { type Assessment, compareAssessments, compareSafety, improves, regresses, removesError } from './assessment.js';
@@ -17,9 +17,9 @@ export interface Version {
 
 export interface Linter<V extends Version> {
   /** Simulates only the likely scenario. */
-  readonly estimate: (pair: Pair, version: V) => Work<Assessment>;
+  readonly estimate: (pair: Pair, version: V) => SimulationTask<Assessment>;
   /** Edits a version so that it reads as `plan` on one of its clusters, and lints it on all. */
-  readonly apply: (version: V, cluster: number, plan: Plan) => Work<V | EditFailure>;
+  readonly apply: (version: V, cluster: number, plan: Plan) => SimulationTask<V | EditFailure>;
 }
 
 /** The project's own limits. */
@@ -59,7 +59,7 @@ interface Round<V> {
 }
 
 /** Candidates in the order in which they are tried. */
-type Source = (search: BatchSearch, assessment: Assessment) => Work<readonly Candidate[]>;
+type Source = (search: BatchSearch, assessment: Assessment) => SimulationTask<readonly Candidate[]>;
 
 const keyOf = (plan: Plan, cluster: number): string => cluster + JSON.stringify(plan.steps.map(stepDocument));
 
@@ -104,7 +104,7 @@ class Search<V extends Version> {
 
   private batchSearch(version: V, situation: Situation, cluster: number): BatchSearch {
     const { estimates, linter, mayListNodes } = this;
-    function* estimate(plan: Plan): Work<Assessment> {
+    function* estimate(plan: Plan): SimulationTask<Assessment> {
       const key = keyOf(plan, cluster);
       if (!estimates.has(key)) estimates.set(key, yield* linter.estimate({ ...version.pairs[cluster]!, plan }, version));
       return estimates.get(key)!;
@@ -112,7 +112,7 @@ class Search<V extends Version> {
     return { situation, estimate, mayListNodes };
   }
 
-  private *firstImprovement(round: Round<V>, cluster: number, candidates: readonly Candidate[]): Work<Path<V> | undefined> {
+  private *firstImprovement(round: Round<V>, cluster: number, candidates: readonly Candidate[]): SimulationTask<Path<V> | undefined> {
     const { version, edits } = round.path;
     let linted = 0;
     for (const candidate of candidates) {
@@ -135,7 +135,7 @@ class Search<V extends Version> {
   }
 
   /** Extends a path by one edit, or by two that only help together. */
-  *advance(round: Round<V>): Work<Path<V> | undefined> {
+  *advance(round: Round<V>): SimulationTask<Path<V> | undefined> {
     const { version, edits } = round.path;
     const situations = version.pairs.map((pair, cluster) => situationOf(pair, version.assessment, cluster));
     for (const { timeline } of situations) this.mitigations += timeline.counterfactuals.length;
@@ -161,7 +161,7 @@ class Search<V extends Version> {
 const roundOf = <V>(path: Path<V>, goal: Assessment): Round<V> => ({ path, goal, tried: new Set(), unwritable: [], blocked: [] });
 
 /** Adds edits until none helps. That depends only on the plan reached, so a second run changes nothing. */
-export function* searchFix<V extends Version>(original: V, linter: Linter<V>, mayListNodes: boolean): Work<SearchResult<V>> {
+export function* searchFix<V extends Version>(original: V, linter: Linter<V>, mayListNodes: boolean): SimulationTask<SearchResult<V>> {
   const search = new Search(linter, mayListNodes);
   let round = roundOf({ version: original, edits: [] }, original.assessment);
   while (round.path.edits.length < BOUND.edits) {

@@ -6,7 +6,7 @@ import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import type { Batch } from '../plan/batches.js';
-import { DURATIONS } from '../engine/timing.js';
+import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
 import { groupNodeParts } from '../scheduler/group-nodes.js';
 import type { World } from '../engine/world.js';
 import type { ActionHandler } from './handler.js';
@@ -27,7 +27,7 @@ export const restartDocker: ActionHandler = {
     const stop = (duration: number) => stopContainers(world, step, own, { ...execution, duration });
     if (step.action !== 'upgrade') return stop(execution.duration);
     return () => {
-      const { likely } = DURATIONS.restart;
+      const { likely } = DEFAULT_ACTION_DURATIONS.restart;
       const start = stop(likely);
       if (typeof start === 'function') world.clock.schedule(world.clock.now + likely, EVENT_RANK.world, () => start());
     };

@@ -4,7 +4,7 @@ import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { Batch } from '../plan/batches.js';
 import type { World } from '../engine/world.js';
-import { POD_START } from '../engine/timing.js';
+import { POD_START_TIME } from '../engine/timing.js';
 import { startDrain } from '../drain/drain.js';
 import { areEvictablePodsKnown } from '../workload/evictable.js';
 import type { WorkloadFacts } from '../workload/facts.js';
@@ -109,8 +109,8 @@ function replacedPods(pods: readonly SelectedPod[], { action }: ActionStep): rea
 
 /** How long a new pod takes to become Ready, in milliseconds. A step's duration only gives an upper bound for each round. */
 function readyWithin({ choices }: World, { id, duration, at }: ActionStep, facts: WorkloadFacts, turns: number): number {
-  const most = duration === undefined ? POD_START.most : Math.round(duration.most / turns);
-  const range = { least: Math.min(POD_START.least, most), likely: Math.min(POD_START.likely, most), most };
+  const most = duration === undefined ? POD_START_TIME.most : Math.round(duration.most / turns);
+  const range = { least: Math.min(POD_START_TIME.least, most), likely: Math.min(POD_START_TIME.likely, most), most };
   const pick = (): number => choices.range(`start ${id}`, range, durationQuestion('pods', 'take', ` to start at ${id}`), at);
   return duration === undefined && facts.observedStart ? startTimeFor(choices, facts, pick) : pick();
 }

@@ -10,7 +10,7 @@ import { kubeletTraits } from '../connections/clients/kubelet.js';
 import { kubeProxyTraits } from '../connections/clients/kube-proxy.js';
 import type { ClientTraits } from '../connections/clients/traits.js';
 import { EVENT_RANK } from '../engine/clock.js';
-import { DURATIONS } from '../engine/timing.js';
+import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
 import type { ClientSelection } from '../connections/connections.js';
 import { type Batch, batchesOf, clientsOfBatch } from '../plan/batches.js';
 import type { World } from '../engine/world.js';
@@ -241,7 +241,7 @@ export const restart: ActionHandler = {
     if (step.operation !== 'start' || step.component !== 'kube-apiserver') return undefined;
     const stopping = world.stoppedProcesses.filter(({ component }) => component === step.component);
     if (!hosts.some((host) => world.machines.get(host)?.serving && stopping.some((one) => one.hosts.has(host)))) return undefined;
-    const [delay, { least, likely, most }] = [shutdownDelay(world, step), DURATIONS.restart];
+    const [delay, { least, likely, most }] = [shutdownDelay(world, step), DEFAULT_ACTION_DURATIONS.restart];
     return { least: least + delay, likely: likely + delay, most: most + delay };
   },
   begin(world, step, batch, execution) {

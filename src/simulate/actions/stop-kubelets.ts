@@ -3,7 +3,7 @@ import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { StoppedKubelets } from '../nodes/stopped-kubelets.js';
 import type { Batch } from '../plan/batches.js';
-import { DURATIONS } from '../engine/timing.js';
+import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 import type { Nodes } from './stopped-processes.js';
 
@@ -22,7 +22,7 @@ export function stopKubelets(
   const nodes = hosts.filter((host) => !world.population.hosts.get(host)?.appliance);
   const count = countNodes({ hosts: nodes, classes });
   const downtime = duration / rounds;
-  if (count === 0 || step.action === 'upgrade' || (step.affects === undefined && downtime <= DURATIONS.restart.most))
+  if (count === 0 || step.action === 'upgrade' || (step.affects === undefined && downtime <= DEFAULT_ACTION_DURATIONS.restart.most))
     return () => undefined;
   if (
     (step.component === 'kubelet' || isRuntime(step.component)) &&

@@ -5,7 +5,7 @@ import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import { withoutItems } from '../engine/lists.js';
 import type { Balancer, BalancerState } from './balancers.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
 import { type Clock, EVENT_RANK } from '../engine/clock.js';
 import type { HostStop, Machines } from '../nodes/machines.js';
@@ -40,7 +40,7 @@ export function createRotation(
   inventory: Inventory,
   population: Population,
   clock: Clock,
-  choices: Choices,
+  choices: ScenarioChoices,
   machines: Machines,
   listener: RotationListener,
 ): Rotation {

@@ -1,7 +1,7 @@
 /** Records the clients whose own endpoint is down while the API is available. */
 import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
-import type { LedgerEntry } from '../engine/ledger.js';
+import type { ImpactState } from '../engine/ledger.js';
 import type { World } from '../engine/world.js';
 import { stopCause } from '../nodes/machines.js';
 import type { Balancer } from './balancers.js';
@@ -27,7 +27,7 @@ export function trackDisconnectedClients(world: Pick<World, 'machines' | 'rotati
   };
 }
 
-function impactOf({ machines, clock }: Pick<World, 'machines' | 'clock'>, host: string, paths: readonly Balancer[]): LedgerEntry {
+function impactOf({ machines, clock }: Pick<World, 'machines' | 'clock'>, host: string, paths: readonly Balancer[]): ImpactState {
   const [first, ...others] = paths.toSorted((a, b) => rankOf(a) - rankOf(b)) as [Balancer, ...Balancer[]];
   const { role, target } = first.own!;
   const clients = [first, ...others].map(({ own }) => own!).filter((own) => own === first.own || own.role !== 'unknown');

@@ -1,8 +1,8 @@
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
 import type { Clock } from '../engine/clock.js';
 import type { Connections } from '../connections/connections.js';
-import type { Interval } from '../engine/ledger.js';
+import type { ImpactInterval } from '../engine/ledger.js';
 import { type Machines, stopCause } from '../nodes/machines.js';
 import type { Balancer } from './balancers.js';
 import { RECONNECT_DELAY } from '../engine/timing.js';
@@ -17,10 +17,10 @@ export function markDownServingMember(
   host: string,
   machines: Machines,
   connections: Connections,
-  choices: Choices,
+  choices: ScenarioChoices,
   population: Population,
   clock: Clock,
-  expose: (interval: Interval) => void,
+  expose: (interval: ImpactInterval) => void,
 ): void {
   if (!closesAtMarkDown(choices, balancer)) return;
   const cause = {

@@ -2,7 +2,7 @@ import type { LoadBalancer } from '../../model/inventory.js';
 import { lazy } from '../../model/memoize.js';
 import type { Cause } from '../../model/timeline.js';
 import { vendorsDeployedAs, balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import { type Clock, EVENT_RANK } from '../engine/clock.js';
 import type { Machines, HostStop } from '../nodes/machines.js';
 import type { Peer } from '../connections/teardown/dead-connection.js';
@@ -48,7 +48,7 @@ export function createHaInstances(
   members: readonly string[],
   machines: Machines,
   clock: Clock,
-  choices: Choices,
+  choices: ScenarioChoices,
   changed: () => void,
 ): HaInstances {
   const { name } = balancer;

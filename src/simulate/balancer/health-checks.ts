@@ -3,7 +3,7 @@ import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import { readyzPanics } from '../../kubernetes/versions.js';
 import type { Balancer } from './balancers.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import type { Rotation, RotationContext } from './rotation.js';
 import { durationQuestion } from '../engine/questions.js';
@@ -94,7 +94,7 @@ export function healthChecks(
 }
 
 /** Whether the `/readyz` defect of the initial version appears after a restart, although the member was healthy before. */
-function readyzFailsAtStart(inventory: Inventory, version: string | undefined, choices: Choices): boolean {
+function readyzFailsAtStart(inventory: Inventory, version: string | undefined, choices: ScenarioChoices): boolean {
   if (!readyzPanics(version)) return false;
   const field = inventory.controlPlane?.apiserver?.version === undefined ? 'kubernetesVersion' : 'controlPlane/apiserver/version';
   const index = choices.fact({
@@ -118,7 +118,7 @@ const readyzFailure = (inventory: Inventory, version: string | undefined, host: 
   place: placeOf(inventory, 'spec/kubernetesVersion'),
 });
 
-const passesPortCheck = (balancer: Balancer, host: string, choices: Choices): boolean =>
+const passesPortCheck = (balancer: Balancer, host: string, choices: ScenarioChoices): boolean =>
   balancer.traits.detection !== undefined &&
   balancer.checksPortOnly &&
   choices.fact({

@@ -2,7 +2,7 @@ import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { Cause } from '../../model/timeline.js';
 import type { Balancer, BalancerState } from './balancers.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Clock } from '../engine/clock.js';
 import type { Peer } from '../connections/teardown/dead-connection.js';
 import type { Machines, HostStop } from '../nodes/machines.js';
@@ -60,7 +60,7 @@ export interface Rotation {
 export interface RotationContext {
   readonly state: BalancerState;
   readonly clock: Clock;
-  readonly choices: Choices;
+  readonly choices: ScenarioChoices;
   readonly machines: Machines;
   readonly listener: RotationListener;
   readonly named: Rotation['named'];

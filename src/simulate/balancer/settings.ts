@@ -1,11 +1,11 @@
 import type { BalancerSetting } from '../../kubernetes/balancers/traits.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import { isDirectApiPath } from '../nodes/population.js';
 import type { Balancer } from './balancers.js';
 
 /** The declared value of a setting, or else the option that this scenario explores. */
 export function resolveSetting<T extends boolean | number | 'none'>(
-  choices: Choices,
+  choices: ScenarioChoices,
   balancer: Balancer,
   setting: BalancerSetting<T>,
   options: readonly T[],
@@ -26,7 +26,7 @@ export function resolveSetting<T extends boolean | number | 'none'>(
   return options[index]!;
 }
 
-export function closesAtMarkDown(choices: Choices, balancer: Balancer): boolean {
+export function closesAtMarkDown(choices: ScenarioChoices, balancer: Balancer): boolean {
   const { closes } = balancer.traits;
   return resolveSetting(choices, balancer, closes, [false, true], [closes.words.false ?? 'keeps them', closes.words.true ?? 'closes them']);
 }

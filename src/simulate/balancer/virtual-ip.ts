@@ -3,7 +3,7 @@ import type { LoadBalancer } from '../../model/inventory.js';
 import { lazy } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { balancerServices, balancerTraitsOf, runsAs, vrrpVendor } from '../../kubernetes/balancers/vendors.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { HostStop } from '../nodes/machines.js';
 import { TRACK_SCRIPT_FAILOVER, STANDBY_TAKEOVER } from '../engine/timing.js';
 import { OPTION_PLACEHOLDER, delayQuestion } from '../engine/questions.js';
@@ -17,7 +17,7 @@ const FIND_HOLDER = 'ip -br address, on each control-plane node: look for the vi
 const vrrpServices = lazy((): ReadonlySet<string> => new Set(balancerServices()));
 
 /** Whether the first host reclaims the virtual IP when it returns. */
-export const reclaimsAddress = ({ name, takesBack: given, hosts, vendor, at }: LoadBalancer, choices: Choices): boolean =>
+export const reclaimsAddress = ({ name, takesBack: given, hosts, vendor, at }: LoadBalancer, choices: ScenarioChoices): boolean =>
   given ??
   (hosts !== undefined &&
     vrrpServices().has(vendor ?? '') &&
@@ -34,7 +34,7 @@ export const reclaimsAddress = ({ name, takesBack: given, hosts, vendor, at }: L
     }) === 0);
 
 /** The index of the host that holds the virtual IP at the start of the plan. */
-export const initialHolder = (balancer: LoadBalancer, hosts: readonly string[], choices: Choices): number =>
+export const initialHolder = (balancer: LoadBalancer, hosts: readonly string[], choices: ScenarioChoices): number =>
   hosts.length < 2
     ? 0
     : choices.fact({
@@ -47,7 +47,7 @@ export const initialHolder = (balancer: LoadBalancer, hosts: readonly string[], 
       });
 
 /** Whether a host that stops holds the virtual IP, if the holder is still undecided. */
-export const isStoppingHolder = (balancer: LoadBalancer, choices: Choices): boolean =>
+export const isStoppingHolder = (balancer: LoadBalancer, choices: ScenarioChoices): boolean =>
   choices.fact({
     key: `holder ${balancer.name}`,
     options: ['on the host that stops', 'on another host'],
@@ -58,7 +58,7 @@ export const isStoppingHolder = (balancer: LoadBalancer, choices: Choices): bool
   }) === 0;
 
 /** The first of `candidates` is assumed to take over, which is the worst case for a plan that visits hosts in order. */
-export function nextHolder(balancer: LoadBalancer, candidates: readonly string[], choices: Choices): string | undefined {
+export function nextHolder(balancer: LoadBalancer, candidates: readonly string[], choices: ScenarioChoices): string | undefined {
   if (candidates.length < 2) return candidates[0];
   const index = choices.fact({
     key: `successor ${balancer.name}`,
@@ -83,7 +83,7 @@ export const needsVrrpCheck = ({ vendor }: LoadBalancer, stop: HostStop): boolea
 export const keepsAddress = ({ addressStays }: LoadBalancer, stop: HostStop): boolean => addressStays === true && stopsOnlyProxy(stop);
 
 /** The time from a stop of the active instance until the standby answers. */
-export function takeoverTime(balancer: LoadBalancer, stop: HostStop, choices: Choices): number {
+export function takeoverTime(balancer: LoadBalancer, stop: HostStop, choices: ScenarioChoices): number {
   const { name } = balancer;
   if (needsVrrpCheck(balancer, stop)) {
     const given = range(balancer.checkFailover);

@@ -1,5 +1,5 @@
 import type { Cause } from '../../model/timeline.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
 import type { Clock } from '../engine/clock.js';
 import { closeAtMarkDown, closeUntrackedFlow, KEEPS_CONNECTIONS_RULE, keepsAtMarkDown, keptByOldProcess } from './teardown/mark-down.js';
@@ -22,7 +22,7 @@ export function createConnections(
   rotation: Rotation,
   machines: Machines,
   clock: Clock,
-  choices: Choices,
+  choices: ScenarioChoices,
   listener: ConnectionListener,
   shares: ReadonlyMap<string, Readonly<Record<string, number>>>,
 ): Connections {
@@ -146,7 +146,7 @@ function applyMarkDown(
   balancer: Balancer,
   host: string,
   clock: Clock,
-  choices: Choices,
+  choices: ScenarioChoices,
 ): void {
   for (const episode of [...episodes]) {
     if (episode.disconnected || episode.balancer !== balancer.name || (episode.hangsOn ?? episode.backend) !== host) continue;

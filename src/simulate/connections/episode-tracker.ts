@@ -1,5 +1,5 @@
 import type { Cause } from '../../model/timeline.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { ClientTraits } from './clients/traits.js';
 import { type Clock, NO_EFFECT, EVENT_RANK } from '../engine/clock.js';
 import type { DeadConnection, Peer } from './teardown/dead-connection.js';
@@ -27,7 +27,7 @@ export function trackEpisodes(
   rotation: Rotation,
   machines: Machines,
   clock: Clock,
-  choices: Choices,
+  choices: ScenarioChoices,
   listener: ConnectionListener,
 ) {
   const episodes: StaleEpisode[] = [];

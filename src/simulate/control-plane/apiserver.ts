@@ -4,7 +4,7 @@ import type { ActionStep } from '../../model/plan.js';
 import type { Cause } from '../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import type { Machine } from '../nodes/machines.js';
-import { APISERVER_START } from '../engine/timing.js';
+import { APISERVER_START_TIME } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 
 /**
@@ -38,17 +38,17 @@ export function resolvePendingApiserverStarts(world: World, stopping: string, st
   const { clock, machines, choices } = world;
   if (world.readySince.size === 0) return;
   for (const [host, since] of world.readySince)
-    if (since + APISERVER_START.most <= clock.now || !machines.get(host)?.serving) world.readySince.delete(host);
+    if (since + APISERVER_START_TIME.most <= clock.now || !machines.get(host)?.serving) world.readySince.delete(host);
   const isEstablished = ({ host, serving }: Machine) =>
     host.controlPlane && serving && host.name !== stopping && !world.readySince.has(host.name);
   if (machines.all.some(isEstablished)) return;
   for (const [host, since] of world.readySince) {
-    const left = since + APISERVER_START.most - clock.now;
+    const left = since + APISERVER_START_TIME.most - clock.now;
     const late = choices.pick({
       key: `start ${host} ${step.id}`,
       kind: 'timing',
       options: ['it is serving by then', `only ${describeDuration(left)} later`],
-      likely: clock.now - since >= APISERVER_START.likely ? 0 : 1,
+      likely: clock.now - since >= APISERVER_START_TIME.likely ? 0 : 1,
       what: `whether kube-apiserver on the restarted node ${host} is serving when ${step.id} begins`,
       clauses: [
         `kube-apiserver on the restarted node ${host} is serving when ${step.id} begins`,

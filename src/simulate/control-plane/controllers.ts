@@ -2,7 +2,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { parseVersion } from '../../kubernetes/versions.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import type { ApiAvailability } from '../balancer/api-availability.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { StaleEpisode } from '../connections/stale-episodes.js';
 
 /**
@@ -13,7 +13,7 @@ export function controllersReachApi(
   inventory: Inventory,
   { isReached, serves, isFailingOver: takesOver }: ApiAvailability,
   episodes: () => readonly StaleEpisode[],
-  choices: Choices,
+  choices: ScenarioChoices,
 ): () => boolean {
   const { controlPlane, kubernetesVersion } = inventory;
   const version = controlPlane?.controllerManager?.version ?? kubernetesVersion;

@@ -2,11 +2,11 @@ import type { Inventory } from '../../model/inventory.js';
 import { milliseconds, NO_TIME, range } from '../../model/duration.js';
 import { type Place, placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
 import type { Clock } from '../engine/clock.js';
 import { etcdMembers, possibleEtcdMembers } from './etcd-members.js';
-import { ELECTION_TIMEOUT, ETCD_REJOIN } from '../engine/timing.js';
+import { ETCD_ELECTION_TIMEOUT, ETCD_REJOIN_TIME } from '../engine/timing.js';
 import { type MemberState, createQuorum } from './etcd-quorum.js';
 import type { Etcd } from './etcd.js';
 
@@ -15,7 +15,7 @@ export function createEtcd(
   inventory: Inventory,
   population: Population,
   clock: Clock,
-  choices: Choices,
+  choices: ScenarioChoices,
   down: ReadonlyMap<string, Cause>,
 ): Etcd | undefined {
   const declared = inventory.etcd;
@@ -25,11 +25,11 @@ export function createEtcd(
     hosts.map((host) => [host, { host, cause: down.get(host), rejoin: down.has(host) ? undefined : null, stops: 0, hostReadyAt: 0 }]),
   );
   const membership = { members, version: 0 };
-  const rejoinDelay = declared ? (range(declared.rejoin) ?? ETCD_REJOIN) : NO_TIME;
+  const rejoinDelay = declared ? (range(declared.rejoin) ?? ETCD_REJOIN_TIME) : NO_TIME;
   const place: Place = declared
     ? placeOf(declared, declared.rejoin === undefined ? undefined : 'rejoin')
     : { file: inventory.at.file, pointer: `${inventory.at.pointer}/spec/etcd` };
-  const electionTimeout = milliseconds(declared?.electionTimeout ?? '') ?? ELECTION_TIMEOUT;
+  const electionTimeout = milliseconds(declared?.electionTimeout ?? '') ?? ETCD_ELECTION_TIMEOUT;
   const { isIn, ...quorum } = createQuorum(membership, declared === undefined, place, clock, choices);
   let knownLeader: string | undefined;
   let areReplacedMembersRemoved = false;

@@ -2,7 +2,7 @@ import { majorityOf } from '../../kubernetes/addons/members.js';
 import { describeDuration, type Range } from '../../model/duration.js';
 import type { Place } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Clock } from '../engine/clock.js';
 import type { Etcd } from './etcd.js';
 
@@ -41,7 +41,7 @@ export function createQuorum(
   isUndeclared: boolean,
   place: Place,
   clock: Clock,
-  choices: Choices,
+  choices: ScenarioChoices,
 ): Quorum & { readonly isIn: (member: MemberState) => boolean } {
   const { members } = membership;
   const all = () => [...members.values()];
@@ -106,7 +106,7 @@ export function createQuorum(
 }
 
 /** Only two times matter: just in time, or as late as possible. */
-function chooseRejoinTime({ host, stops, hostReadyAt, rejoin }: MemberState, now: number, choices: Choices, place: Place): number {
+function chooseRejoinTime({ host, stops, hostReadyAt, rejoin }: MemberState, now: number, choices: ScenarioChoices, place: Place): number {
   const { least, likely, most } = rejoin!;
   const late = choices.pick({
     key: `etcd ${host} ${stops}`,
@@ -124,7 +124,7 @@ function chooseRejoinTime({ host, stops, hostReadyAt, rejoin }: MemberState, now
 }
 
 /** Whether the members of replaced machines are left in the member list. One choice applies to the whole plan. */
-const staysListed = (choices: Choices, { place }: Cause): boolean =>
+const staysListed = (choices: ScenarioChoices, { place }: Cause): boolean =>
   choices.fact({
     key: 'dead etcd members',
     options: ['removed before the new member joins', 'not removed, and counted toward quorum'],
@@ -137,7 +137,7 @@ const staysListed = (choices: Choices, { place }: Cause): boolean =>
     collect: 'etcdctl member list -w table, after the first machine was replaced',
   }) === 1;
 
-const isExternal = (choices: Choices, place: Place): boolean =>
+const isExternal = (choices: ScenarioChoices, place: Place): boolean =>
   choices.fact({
     key: 'where etcd runs',
     options: ['on the control-plane nodes (stacked)', 'elsewhere (external)'],

@@ -1,9 +1,9 @@
 import { milliseconds } from '../../model/duration.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Clock } from '../engine/clock.js';
-import { LEASE_DURATION, RETRY_PERIOD } from '../engine/timing.js';
+import { LEADER_LEASE_DURATION, LEADER_RETRY_PERIOD } from '../engine/timing.js';
 
 /** The leaders of kube-controller-manager and kube-scheduler. Their work pauses from the loss of a leader until the next is elected. */
 export interface Leaders {
@@ -20,10 +20,10 @@ export interface Leaders {
  * `tools/leaderelection`). kube-controller-manager does not release it on exit, and a restarted process is just another candidate. One
  * choice applies to all stops of a plan. `wakes`: the delays after a takeover at which observers must run.
  */
-export function watchLeaders(inventory: Inventory, clock: Clock, choices: Choices, wakes: readonly number[]): Leaders {
+export function watchLeaders(inventory: Inventory, clock: Clock, choices: ScenarioChoices, wakes: readonly number[]): Leaders {
   const flags = inventory.controlPlane?.controllerManager?.flags;
   const time = (flag: string, fallback: number) => milliseconds(flags?.[flag] ?? '') ?? fallback;
-  const takeover = time('leader-elect-lease-duration', LEASE_DURATION) + time('leader-elect-retry-period', RETRY_PERIOD);
+  const takeover = time('leader-elect-lease-duration', LEADER_LEASE_DURATION) + time('leader-elect-retry-period', LEADER_RETRY_PERIOD);
   let until = Number.NEGATIVE_INFINITY;
   let place: Place | undefined;
   let woken = until;

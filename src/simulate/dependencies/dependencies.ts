@@ -5,7 +5,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import type { Assumption } from '../../model/timeline.js';
 import type { ControllerWrites } from '../control-plane/controller-writes.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Clock } from '../engine/clock.js';
 import type { Machines } from '../nodes/machines.js';
 import type { ServiceFacts } from '../service/services.js';
@@ -40,7 +40,7 @@ export function createDependencies(
   services: readonly ServiceFacts[],
   machines: Machines,
   clock: Clock,
-  choices: Choices,
+  choices: ScenarioChoices,
   writes: ControllerWrites,
   assume: (assumption: Omit<Assumption, 'explored'>) => void,
   others: readonly Dependency[],

@@ -5,7 +5,7 @@ import { isReadByKubelet, missingReferencesOf, type StartReference } from '../..
 import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { actionsOf } from '../../model/plan.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { NodeLabels } from '../nodes/labels.js';
 import type { Population } from '../nodes/population.js';
 import type { Dependency } from './dependency.js';
@@ -29,7 +29,7 @@ function missingFromTheStart(inventory: Inventory, objects: ObjectChanges): Depe
 }
 
 /** Secrets are often deleted so that a controller issues new ones, and only their names are known. */
-const staysDeleted = (id: EntityId, { place }: StartReference, choices: Choices): boolean =>
+const staysDeleted = (id: EntityId, { place }: StartReference, choices: ScenarioChoices): boolean =>
   !id.startsWith('Secret ') ||
   choices.fact({
     key: `regeneration of ${id}`,
@@ -63,7 +63,7 @@ function removedLabels({ workloads, steps }: Population, labels: NodeLabels): De
   });
 }
 
-export function missingObjects(population: Population, objects: ObjectChanges, labels: NodeLabels, choices: Choices): Dependency[] {
+export function missingObjects(population: Population, objects: ObjectChanges, labels: NodeLabels, choices: ScenarioChoices): Dependency[] {
   const { inventory, steps } = population;
   const deleted = deletedObjectsOf(inventory)(steps).filter(({ references }) => references.length > 0);
   return [

@@ -7,7 +7,7 @@ import type { Inventory, Workload } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { Cause } from '../../model/timeline.js';
-import type { Ledger } from '../engine/ledger.js';
+import type { ImpactLedger } from '../engine/ledger.js';
 import type { Observer } from '../observe/observer.js';
 import type { PodSet } from '../workload/pod-set.js';
 import type { Dependency } from './dependency.js';
@@ -30,7 +30,7 @@ const NO_NEEDS: Needs = { toStart: [], whenStopped: (_, onGone) => onGone(), obs
 const nameOf = (provider: Provider, inventory: Inventory): string =>
   'node' in provider ? provider.node : `${workloadKey(inventory, provider.workload)} ${provider.pods?.join()}`;
 
-export function createNeeds(context: ProviderContext, now: () => number, ledger: Ledger): Needs {
+export function createNeeds(context: ProviderContext, now: () => number, ledger: ImpactLedger): Needs {
   const { inventory, workloads, machines } = context;
   if (needsOf(inventory).length === 0) return NO_NEEDS;
   const sets = new Map(workloads.sets.map((set) => [set.facts.key, set]));

@@ -10,7 +10,7 @@ import { cached, memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { type ActionStep, actionsOf, type Step } from '../../model/plan.js';
 import type { Cause, TimelineStep } from '../../model/timeline.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 
 /** A named object. Without a namespace in the command, it is the one object of that name, or the one in `default`. */
 function idOf(inventory: Inventory, word: string, name: string, namespace: string | undefined): EntityId | undefined {
@@ -119,7 +119,7 @@ export interface ObjectChanges {
   readonly isJobOver: (namespace: string, name: string) => boolean;
 }
 
-export function createObjectChanges(inventory: Inventory, choices: Choices): ObjectChanges {
+export function createObjectChanges(inventory: Inventory, choices: ScenarioChoices): ObjectChanges {
   /** `since` is the number of creating steps before the deletion. */
   const deletions = new Map<EntityId, { readonly cause: Cause; readonly since: number }>();
   const finished = new Set<EntityId>();

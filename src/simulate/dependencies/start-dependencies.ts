@@ -4,7 +4,7 @@ import { startDependenciesOf } from '../../kubernetes/dependencies/detect.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { type Dependency, hasReadyPod, type PodStart } from './dependency.js';
@@ -12,7 +12,7 @@ import { type Dependency, hasReadyPod, type PodStart } from './dependency.js';
 const initialNodes = memoize(({ pods }: WorkloadFacts): ReadonlySet<string> => new Set(pods.flatMap(({ node }) => node ?? [])));
 
 /** The detected dependencies that the plan can make unavailable: those whose providers are all simulated. */
-export function startDependencies(inventory: Inventory, sets: readonly PodSet[], choices: Choices): Dependency[] {
+export function startDependencies(inventory: Inventory, sets: readonly PodSet[], choices: ScenarioChoices): Dependency[] {
   /** Nodes have run the earlier revision, but the kubelet may have removed its images since. */
   function hasEarlierImages(place: Place): boolean {
     const clauses = ['still have', 'no longer have'].map((verb) => `nodes ${verb} the images of the earlier revision`);

@@ -4,7 +4,7 @@ import { interceptsPodCreation } from '../../kubernetes/webhooks.js';
 import type { Inventory, Webhook } from '../../model/inventory.js';
 import { cached, memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { ServiceFacts } from '../service/services.js';
 import type { DisruptionReason, PodSet, Workloads } from '../workload/pod-set.js';
 import { type Dependency, hasReadyPod } from './dependency.js';
@@ -18,7 +18,7 @@ export function webhookDependencies(
   inventory: Inventory,
   workloads: Workloads,
   services: readonly ServiceFacts[],
-  choices: Choices,
+  choices: ScenarioChoices,
 ): (webhooks: readonly Webhook[]) => readonly Dependency[] {
   /** A simulated Service may have endpoints that belong to no known workload, so it goes first. */
   function findBackends(service: string): readonly PodSet[] {

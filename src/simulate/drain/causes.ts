@@ -8,7 +8,7 @@ import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import { denyEvictions } from '../addons/denials.js';
 import { isRefusedTemporarily, operatorRefusal } from '../addons/evictions.js';
-import type { LedgerEntry } from '../engine/ledger.js';
+import type { ImpactState } from '../engine/ledger.js';
 import { blockingCordonCause } from '../scheduler/cordon-causes.js';
 import type { PodSet, SelectedPod } from '../workload/pod-set.js';
 import { budgetRefusal } from './disruption-budget.js';
@@ -16,7 +16,7 @@ import type { Hold } from './holds.js';
 import { budgetNamesOf } from './operators/switchover.js';
 import type { Drain, DrainRefusal } from './types.js';
 
-type Details = Pick<LedgerEntry, 'class' | 'asks' | 'refused' | 'onlyIfEndless' | 'exposure'>;
+type Details = Pick<ImpactState, 'class' | 'asks' | 'refused' | 'onlyIfEndless' | 'exposure'>;
 
 /** The ledger's key for the holds of a drain, which can be open together with a refusal by a budget. */
 const holdKey = (id: string, isPossible: boolean): string => `${id}\n${isPossible ? 'may be held' : 'held'}`;

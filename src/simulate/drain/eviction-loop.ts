@@ -5,7 +5,7 @@ import { groupBy } from '../../model/collections.js';
 import { identified, type Wording } from '../../model/wording.js';
 import { isEvictionAllowed } from '../addons/evictions.js';
 import { EVENT_RANK } from '../engine/clock.js';
-import { EVICTION_RETRY } from '../engine/timing.js';
+import { EVICTION_RETRY_DELAY } from '../engine/timing.js';
 import { isKubeletStopped } from '../nodes/stopped-kubelets.js';
 import type { PodSet, RunningPod, SelectedPod } from '../workload/pod-set.js';
 import { hasStableIdentity } from '../workload/pods.js';
@@ -86,7 +86,7 @@ export class EvictionLoop {
       return !pod || this.#isAllowed(set, pod);
     });
     if (!canProceed) return;
-    this.#nextRetry = at + Math.ceil((clock.now - at + 1) / EVICTION_RETRY) * EVICTION_RETRY;
+    this.#nextRetry = at + Math.ceil((clock.now - at + 1) / EVICTION_RETRY_DELAY) * EVICTION_RETRY_DELAY;
     clock.schedule(this.#nextRetry, EVENT_RANK.control, () => !this.#hasFailed && this.#evict(this.#refused));
   }
 

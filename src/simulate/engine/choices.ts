@@ -4,7 +4,7 @@ import type { Impact } from '../../model/timeline.js';
 import { type UncertaintyWording, OPTION_PLACEHOLDER } from './questions.js';
 
 /** An unknown of the simulation: a fact that the input does not give, or a duration. */
-export interface Dimension extends UncertaintyWording {
+export interface Uncertainty extends UncertaintyWording {
   readonly key: string;
   readonly kind: 'fact' | 'timing';
   readonly options: readonly string[];
@@ -19,14 +19,14 @@ export interface Dimension extends UncertaintyWording {
 }
 
 /** Supplies one simulation run with values for unknown facts and durations, and records which it needed, so that only those are varied. */
-export interface Choices {
-  readonly pick: (dimension: Dimension) => number;
+export interface ScenarioChoices {
+  readonly pick: (uncertainty: Uncertainty) => number;
   /** Chooses the value of an unknown fact. The first option is the likely one. */
-  readonly fact: (fact: Omit<Dimension, 'kind' | 'likely'>) => number;
+  readonly fact: (fact: Omit<Uncertainty, 'kind' | 'likely'>) => number;
   /** This run's value of an uncertain duration: its minimum, likely value or maximum. `longest` replaces the label of the maximum. */
   readonly range: (key: string, range: Range, question: UncertaintyWording, place: Place, longest?: string) => number;
   /** The unknown facts and durations that the simulation run has needed so far, in order. */
-  readonly asked: readonly Dimension[];
+  readonly asked: readonly Uncertainty[];
   /** The index of the value that this run chose for each unknown fact or duration, by key. */
   readonly taken: ReadonlyMap<string, number>;
   /** Whether this run uses the most likely value of every unknown fact and duration. */
@@ -44,31 +44,26 @@ export interface Scenario {
 export const LIKELY_SCENARIO: Scenario = { picks: new Map(), bias: 'likely' };
 
 /** The choices of every scenario that differs from the most likely scenario in exactly one unknown fact. */
-export const varyOneFactAtATime = (asked: readonly Dimension[]): Map<string, number>[] =>
+export const varyOneFactAtATime = (asked: readonly Uncertainty[]): Map<string, number>[] =>
   asked.flatMap(({ key, kind, options, likely }) =>
     kind === 'fact' ? options.flatMap((_, option) => (option === likely ? [] : [new Map([[key, option]])])) : [],
   );
 
-export function chosenOption({ picks, bias }: Scenario, { key, kind, options, likely }: Dimension): number {
+export function chosenOption({ picks, bias }: Scenario, { key, kind, options, likely }: Uncertainty): number {
   const last = options.length - 1;
   const fallback = kind === 'fact' || bias === 'likely' ? likely : bias === 'least' ? 0 : last;
   return Math.min(picks.get(key) ?? fallback, last);
 }
 
-/** Extends a list of durations with copies of `time` until it has an item at `index`. */
-function padDurations(values: number[], index: number, time: number): void {
-  while (values.length <= index) values.push(time);
-}
-
-export function createChoices(scenario: Scenario): Choices {
-  const asked: Dimension[] = [];
+export function createChoices(scenario: Scenario): ScenarioChoices {
+  const asked: Uncertainty[] = [];
   const taken = new Map<string, number>();
-  function pick(dimension: Dimension): number {
-    const known = taken.get(dimension.key);
+  function pick(uncertainty: Uncertainty): number {
+    const known = taken.get(uncertainty.key);
     if (known !== undefined) return known;
-    asked.push(dimension);
-    const index = chosenOption(scenario, dimension);
-    taken.set(dimension.key, index);
+    asked.push(uncertainty);
+    const index = chosenOption(scenario, uncertainty);
+    taken.set(uncertainty.key, index);
     return index;
   }
   return {
@@ -84,7 +79,7 @@ export function createChoices(scenario: Scenario): Choices {
       // Fast path: thousands of pods may ask for the same range.
       if (answered !== undefined) return answered === 0 ? least : answered === 1 && likely !== least ? likely : most;
       const values = [...new Set([least, likely, most])];
-      if (time !== undefined) padDurations(values, scenario.picks.get(key)!, time);
+      if (time !== undefined) while (values.length <= scenario.picks.get(key)!) values.push(time);
       const index =
         taken.get(key) ??
         pick({
@@ -102,7 +97,7 @@ export function createChoices(scenario: Scenario): Choices {
 }
 
 /** The wording in reports for one value of an unknown fact or duration. Undefined if the unknown defines no wording. */
-export function describeOption({ clauses, clause, zeroClause, options, values }: Dimension, option: number): string | undefined {
+export function describeOption({ clauses, clause, zeroClause, options, values }: Uncertainty, option: number): string | undefined {
   return (
     clauses?.[option] ?? (values?.[option] === 0 ? zeroClause : undefined) ?? clause?.split(OPTION_PLACEHOLDER).join(options[option] ?? '?')
   );
@@ -111,17 +106,17 @@ export function describeOption({ clauses, clause, zeroClause, options, values }:
 /** Describes how a run differs from the likely scenario. `only` limits this to the unknowns that matter. */
 export function describeScenario(
   { scenario, taken }: { readonly scenario: Scenario; readonly taken: ReadonlyMap<string, number> },
-  dimensions: ReadonlyMap<string, Dimension>,
+  uncertainties: ReadonlyMap<string, Uncertainty>,
   only?: ReadonlySet<string>,
 ): Pick<Impact['worst'], 'when' | 'conditions'> {
   if (only?.size === 0) return {};
   const given = only === undefined ? scenario.picks : new Map([...taken].filter(([key]) => only.has(key)));
   const parts = [...given].flatMap(([key, index]) => {
-    const dimension = dimensions.get(key);
-    if (!dimension || dimension.likely === index || !taken.has(key)) return [];
-    const option = dimension.options[index] ?? '?';
-    const clause = dimension.conditions?.[index] ?? describeOption(dimension, index) ?? `${dimension.what} is ${option}`;
-    return [{ text: `${dimension.what}: ${option}`, clause }];
+    const uncertainty = uncertainties.get(key);
+    if (!uncertainty || uncertainty.likely === index || !taken.has(key)) return [];
+    const option = uncertainty.options[index] ?? '?';
+    const clause = uncertainty.conditions?.[index] ?? describeOption(uncertainty, index) ?? `${uncertainty.what} is ${option}`;
+    return [{ text: `${uncertainty.what}: ${option}`, clause }];
   });
   if (only === undefined && scenario.bias !== 'likely') {
     const text = `every duration is at its ${scenario.bias === 'least' ? 'minimum' : 'maximum'}`;

@@ -3,7 +3,7 @@ import { watchApiAvailability } from '../balancer/api-availability.js';
 import { createRunAssumptions } from './run-assumptions.js';
 import { assumeEtcdPlacement, assumeUntrackedPods, initiallyDownHosts } from '../nodes/initial-state.js';
 import { createDownNodes } from '../nodes/down-nodes.js';
-import type { Choices } from './choices.js';
+import type { ScenarioChoices } from './choices.js';
 import { clientOn, type Population, balancerNamed, type NodeClass } from '../nodes/population.js';
 import type { ClientTraits, Component } from '../connections/clients/traits.js';
 import { startClock } from './clock.js';
@@ -12,10 +12,10 @@ import { controllersReachApi } from '../control-plane/controllers.js';
 import { markDownServingMember } from '../balancer/graceful-mark-down.js';
 import { etcdMembers } from '../control-plane/etcd-members.js';
 import { defaultToleration, notReadyDelay } from '../nodes/eviction-policy.js';
-import { createExposures } from './exposures.js';
+import { createPossibleImpacts } from './exposures.js';
 import { createNodeLabels } from '../nodes/labels.js';
 import { watchLeaders } from '../control-plane/leader-election.js';
-import { createLedger } from './ledger.js';
+import { createImpactLedger } from './ledger.js';
 import { type Lifecycle, watchLifecycle } from '../nodes/lifecycle-controller.js';
 import { createMachines } from '../nodes/machines.js';
 import { watchStaleClients } from '../observe/stale-clients.js';
@@ -41,16 +41,16 @@ import { createRotation } from '../balancer/create-rotation.js';
 import { createConnections } from '../connections/create-connections.js';
 
 /** Builds the cluster as it is before the first step, and connects its parts. */
-export function createWorld(inventory: Inventory, population: Population, choices: Choices): World {
+export function createWorld(inventory: Inventory, population: Population, choices: ScenarioChoices): World {
   const clock = startClock();
   let current = inventory;
   const now = () => current;
   const grace = notReadyDelay(inventory);
   const toleration = defaultToleration(inventory);
-  const ledger = createLedger(() => clock.now);
+  const ledger = createImpactLedger(() => clock.now);
   const versions = trackClientUpgrades(population);
   const { assume, all: assumed } = createRunAssumptions();
-  const { expose, all: exposed } = createExposures(clock);
+  const { expose, all: exposed } = createPossibleImpacts(clock);
 
   const machines = createMachines(population.hosts, choices);
   const initiallyDown = initiallyDownHosts(population, etcdMembers(inventory, population), choices);

@@ -1,21 +1,23 @@
 import type { Cause } from '../../model/timeline.js';
 import type { Clock } from './clock.js';
-import type { Interval } from './ledger.js';
+import type { ImpactInterval } from './ledger.js';
 
 /** Impacts that may occur but that the simulation cannot confirm. Their certainty is at most `possible`. */
-export interface Exposures {
-  readonly all: readonly Interval[];
+export interface PossibleImpacts {
+  readonly all: readonly ImpactInterval[];
   /** Records the start of a possible outage, unless one with the same key is in progress. Returns the function that ends it. */
-  readonly expose: (interval: Interval) => (why: Cause) => void;
+  readonly expose: (interval: ImpactInterval) => (why: Cause) => void;
 }
 
 /** Builds the record of an outage that the simulation cannot confirm. By default, the outage is total and never ends. */
-export function possibleImpact(fields: Pick<Interval, 'kind' | 'key' | 'nodes' | 'from' | 'causes'> & Partial<Interval>): Interval {
+export function possibleImpact(
+  fields: Pick<ImpactInterval, 'kind' | 'key' | 'nodes' | 'from' | 'causes'> & Partial<ImpactInterval>,
+): ImpactInterval {
   return { class: {}, exact: true, to: null, fraction: 1, pinned: false, exposure: true, ...fields };
 }
 
-export function createExposures(clock: Clock): Exposures {
-  const all: Interval[] = [];
+export function createPossibleImpacts(clock: Clock): PossibleImpacts {
+  const all: ImpactInterval[] = [];
   return {
     all,
     expose(interval) {

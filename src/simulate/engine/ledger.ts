@@ -6,7 +6,7 @@ import { groupBy } from '../../model/collections.js';
 import type { Mutable } from '../../model/values.js';
 
 /** A period of an outage or other impact in one simulation run. `Impact` documents the fields that the two types share. */
-export interface Interval {
+export interface ImpactInterval {
   readonly kind: ImpactKind;
   /** Identifies what is affected, among impacts of one kind. The intervals with the same kind and key are called a lane. */
   readonly key: string;
@@ -34,52 +34,52 @@ export interface Interval {
 }
 
 /** The key (called a lane) that identifies the same impact in different runs: its kind and what it affects, regardless of time. */
-export const laneOf = ({ kind, key, exposure }: Interval): string => `${kind}|${key}|${exposure}`;
+export const impactKeyOf = ({ kind, key, exposure }: ImpactInterval): string => `${kind}|${key}|${exposure}`;
 
 /** Groups the impact intervals of a run by their kind and what they affect. Each group is in time order. */
-export const groupByLane = memoize(
-  (intervals: readonly Interval[]): ReadonlyMap<string, readonly Interval[]> => groupBy(intervals, laneOf),
+export const groupByImpact = memoize(
+  (intervals: readonly ImpactInterval[]): ReadonlyMap<string, readonly ImpactInterval[]> => groupBy(intervals, impactKeyOf),
 );
 
 /** Whether two lists of impact intervals have the same start times, end times and affected fractions. */
-export const areSameIntervals = (some: readonly Interval[], others: readonly Interval[]): boolean =>
+export const areSameIntervals = (some: readonly ImpactInterval[], others: readonly ImpactInterval[]): boolean =>
   some.length === others.length &&
   some.every(({ from, to, fraction, pinned }, index) => {
     const other = others[index]!;
     return from === other.from && to === other.to && fraction === other.fraction && pinned === other.pinned;
   });
 
-type OpenInterval = Mutable<Interval>;
+type OpenInterval = Mutable<ImpactInterval>;
 
 /** The current extent and causes of one impact. By default, it is total, exact, confirmed and not about particular nodes. */
-export type LedgerEntry = Partial<Omit<Interval, 'kind' | 'key' | 'from' | 'to' | 'endedBy'>> & Pick<Interval, 'causes'>;
+export type ImpactState = Partial<Omit<ImpactInterval, 'kind' | 'key' | 'from' | 'to' | 'endedBy'>> & Pick<ImpactInterval, 'causes'>;
 
 /** Records impacts while a run is simulated. */
-export interface Ledger {
+export interface ImpactLedger {
   /** Records the current state of an impact, or ends it with `null`. A changed fraction, target or cause starts a new interval. */
-  readonly state: (kind: ImpactKind, key: string, impact: LedgerEntry | null, endedBy?: Cause) => void;
+  readonly state: (kind: ImpactKind, key: string, impact: ImpactState | null, endedBy?: Cause) => void;
   /** Returns the outages that exist before the plan starts, and omits them from the results unless they worsen or get a new cause. */
-  readonly takeInitial: () => readonly Interval[];
+  readonly takeInitial: () => readonly ImpactInterval[];
   /** Returns all impact intervals that the run has recorded. Those that have not ended have `to: null`. */
-  readonly close: () => readonly Interval[];
+  readonly close: () => readonly ImpactInterval[];
 }
 
 /** Tolerance for comparing expected node counts, which are fractional. */
-const EPSILON = 1e-6;
+const NODE_COUNT_TOLERANCE = 1e-6;
 
-export function createLedger(now: () => number): Ledger {
+export function createImpactLedger(now: () => number): ImpactLedger {
   /** The impacts in progress, by kind and key. Their intervals are mutated in place. */
   const open = new Map<ImpactKind, Map<string, OpenInterval>>(IMPACT_KINDS.map((kind) => [kind, new Map()]));
-  const done: Interval[] = [];
-  const initial = new Set<Interval>();
+  const done: ImpactInterval[] = [];
+  const initial = new Set<ImpactInterval>();
   const allOpen = (): OpenInterval[] => [...open.values()].flatMap((lanes) => [...lanes.values()]);
   /**
    * Whether an impact's new state extends its current interval. Appended causes do, while other causes or more affected nodes start a new
    * interval. Nodes that recover early stay counted: an interval gives the number affected at its start.
    */
-  function continues(before: Interval, impact: LedgerEntry): boolean {
+  function continues(before: ImpactInterval, impact: ImpactState): boolean {
     if (
-      (impact.nodes ?? 0) > before.nodes + EPSILON ||
+      (impact.nodes ?? 0) > before.nodes + NODE_COUNT_TOLERANCE ||
       before.fraction !== (impact.fraction ?? 1) ||
       before.pinned !== (impact.pinned ?? false) ||
       before.target !== impact.target ||
@@ -157,4 +157,4 @@ export function createLedger(now: () => number): Ledger {
   };
 }
 
-export const NO_INTERVALS: readonly Interval[] = [];
+export const NO_INTERVALS: readonly ImpactInterval[] = [];

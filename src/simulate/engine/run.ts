@@ -2,10 +2,10 @@ import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import type { Spare } from '../../model/answers.js';
 import type { Assumption, BusiestApiServer, TimelineStep } from '../../model/timeline.js';
-import { createChoices, type Dimension, type Scenario } from './choices.js';
+import { createChoices, type Uncertainty, type Scenario } from './choices.js';
 import type { Population } from '../nodes/population.js';
 import type { FailureDetection } from '../connections/stale-episodes.js';
-import type { Interval } from './ledger.js';
+import type { ImpactInterval } from './ledger.js';
 import { watchRedundancy } from '../observe/redundancy.js';
 import { executeSteps, type PlanExecution } from '../plan/executor.js';
 import type { World } from './world.js';
@@ -16,7 +16,7 @@ import { createWorld } from './create-world.js';
 /** The result of simulating one scenario. Plain data, so that it can cross threads. */
 export interface Run {
   readonly scenario: Scenario;
-  readonly asked: readonly Dimension[];
+  readonly asked: readonly Uncertainty[];
   /** The index of the value that this run chose for each unknown fact or duration, by key. */
   readonly taken: ReadonlyMap<string, number>;
   readonly steps: readonly TimelineStep[];
@@ -24,9 +24,9 @@ export interface Run {
   readonly end: number;
   /** The number of clock steps. It measures the work, and must not depend on the number of equivalent nodes. */
   readonly events: number;
-  readonly intervals: readonly Interval[];
+  readonly intervals: readonly ImpactInterval[];
   /** The outages that precede the plan. They are not among `intervals`. */
-  readonly initial: readonly Interval[];
+  readonly initial: readonly ImpactInterval[];
   /** The smallest free share of a node's resource after a pod moved there. See `FreeResources.headroom`. */
   readonly headroom: number;
   readonly assumed: readonly Assumption[];

@@ -29,14 +29,14 @@ function listStoppedNodes({ parts, nodeCount, from, to, rounds = 1, turn = nodeC
 }
 
 /** A simulation that advances on demand and keeps its history, so that the cluster's state at any time can be queried. */
-export interface Replay {
+export interface SimulationReplay {
   /** The state `at` milliseconds after the start of the plan. The result does not depend on earlier calls. */
   readonly stateAt: (at: number) => State;
   /** Simulates the events of the next point in time, before a query needs them. Returns false once the simulation has ended. */
   readonly advance: () => boolean;
 }
 
-export function createReplay(inventory: Inventory, plan: Plan, scenario: Scenario = LIKELY_SCENARIO): Replay {
+export function createReplay(inventory: Inventory, plan: Plan, scenario: Scenario = LIKELY_SCENARIO): SimulationReplay {
   const population = buildPopulation(inventory, plan);
   const world = createWorld(inventory, population, createChoices(scenario));
   const execution = executeSteps(world, plan);

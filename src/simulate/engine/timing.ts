@@ -13,7 +13,7 @@ const min = 60 * s;
 /** client-go dials with a TCP keepalive of 30 s (`client-go/transport/cache.go`); Go sets idle and interval to it, Linux sends 9 probes. */
 export const CLIENT_KEEPALIVE = 30 * s;
 /** kubelet `nodeLeaseDurationSeconds` (kubelet configuration types). */
-export const NODE_LEASE = 40 * s;
+export const NODE_LEASE_DURATION = 40 * s;
 
 /** `--node-monitor-grace-period`: 40 s up to 1.31, 50 s from 1.32.0 (kubernetes#126287). */
 export const nodeMonitorGracePeriodFor = (minor: number): number => (minor >= 32 ? 50 * s : 40 * s);
@@ -33,23 +33,23 @@ export const DEFAULT_TOLERATION = 300 * s;
  * kube-controller-manager exits if it cannot renew its lease for this long (`--leader-elect-renew-deadline`, kubernetes
  * `component-base/config`).
  */
-export const RENEW_DEADLINE = 10 * s;
+export const LEADER_RENEW_DEADLINE = 10 * s;
 
 /**
  * `--leader-elect-lease-duration` and `--leader-elect-retry-period` of kube-controller-manager and kube-scheduler (kubernetes
  * `component-base/config`). Retries are jittered, so a takeover may take a few seconds longer.
  */
-export const LEASE_DURATION = 15 * s;
-export const RETRY_PERIOD = 2 * s;
+export const LEADER_LEASE_DURATION = 15 * s;
+export const LEADER_RETRY_PERIOD = 2 * s;
 
 /** How long an endpoint change takes to reach kube-proxy: the EndpointSlice controller plus `minSyncPeriod` of 1 s. An estimate. */
 export const ENDPOINTS_LAG = 1 * s;
 /** How long after its Ready timestamp a new pod may first get requests: 1 s for rounding, plus the time for kube-proxy to update. */
 export const POD_HANDOVER_MARGIN = 1 * s + ENDPOINTS_LAG;
 /** CoreDNS's `health { lameduck 5s }` of kubeadm's default Corefile (kubernetes 1.17 and later). */
-export const LAMEDUCK = 5 * s;
+export const COREDNS_LAMEDUCK = 5 * s;
 /** From a pod's creation until it is Ready. An estimate. */
-export const POD_START: Range = { least: 3 * s, likely: 15 * s, most: 60 * s };
+export const POD_START_TIME: Range = { least: 3 * s, likely: 15 * s, most: 60 * s };
 
 /**
  * The longest that a pod takes to terminate. A grace period of a day or more means "until done": RabbitMQ's operator sets a week to let
@@ -57,7 +57,7 @@ export const POD_START: Range = { least: 3 * s, likely: 15 * s, most: 60 * s };
  */
 export const maxTerminationTime = (grace: number): number => (grace >= 86_400 * s ? 3600 * s : grace);
 
-export const POD_GRACE = DEFAULT_GRACE_SECONDS * s;
+export const POD_GRACE_PERIOD = DEFAULT_GRACE_SECONDS * s;
 /**
  * From SIGTERM until the pod is gone: between almost at once and the whole grace period. The likely value is that of a program that exits
  * at once, as measured with real kubelets (docs/lab.md).
@@ -68,19 +68,19 @@ export const estimateTermination = (grace: number): Range => ({
   most: grace,
 });
 /** kubectl drain retries a refused eviction after this time (kubectl `pkg/cmd/drain`, EvictErrorRetryDelay). */
-export const EVICTION_RETRY = 5 * s;
+export const EVICTION_RETRY_DELAY = 5 * s;
 
 /**
  * From a node becoming Ready until its etcd member counts toward quorum. An estimate: usually it has rejoined by then, and
  * cluster-etcd-operator#1663 reports cases in which it has not.
  */
-export const ETCD_REJOIN: Range = { least: 0, likely: 0, most: 60 * s };
+export const ETCD_REJOIN_TIME: Range = { least: 0, likely: 0, most: 60 * s };
 
 /**
  * From a node becoming Ready until its kube-apiserver serves. An estimate: a static pod starts within seconds, but kubeadm's startup probe
  * allows minutes.
  */
-export const APISERVER_START: Range = { least: 0, likely: 10 * s, most: 60 * s };
+export const APISERVER_START_TIME: Range = { least: 0, likely: 10 * s, most: 60 * s };
 
 /**
  * How long an upgrade takes an API server or etcd member down. kubeadm says that it "might take a minute or longer" and gives up after 5
@@ -89,10 +89,10 @@ export const APISERVER_START: Range = { least: 0, likely: 10 * s, most: 60 * s }
 export const STATIC_POD_UPGRADE_DOWNTIME: Range = { least: 5 * s, likely: 20 * s, most: 60 * s };
 
 /** etcd's `--election-timeout`. Followers start an election after one to two timeouts, at random (etcd tuning guide). */
-export const ELECTION_TIMEOUT = 1 * s;
+export const ETCD_ELECTION_TIMEOUT = 1 * s;
 
 /** The node count from which reconnect storms are reported. They were seen with 1,000 nodes (kubernetes#97991) and 5,000 (#65954). */
-export const LARGE_CLUSTER = 1000;
+export const LARGE_CLUSTER_NODES = 1000;
 /**
  * From an API server's start until its watch caches are initialized: "tens of seconds or even above a minute" with much data (KEP-4568).
  */
@@ -128,7 +128,7 @@ export const BRIEF_BUDGET_WAIT = 5 * min;
 export const UDP_TIMEOUT = 30 * s;
 /** Linux `nf_conntrack_udp_timeout_stream`, for a flow with replies. The value before Linux 5.0 is unverified. */
 export const UDP_STREAM_TIMEOUT = 120 * s;
-export const UDP_STREAM_TIMEOUT_BEFORE_5 = 180 * s;
+export const UDP_STREAM_TIMEOUT_LINUX_4 = 180 * s;
 /** The IPVS timeout of an idle UDP flow (ipvsadm(8) `--set`). kube-proxy's `--ipvs-udp-timeout` of 0 leaves it unchanged. */
 export const IPVS_UDP_TIMEOUT = 300 * s;
 
@@ -142,7 +142,7 @@ export const READINESS_REPROBE: Range = { least: 0, likely: 5 * s, most: 10 * s 
 export const QUICK_COMMAND_DURATION: Range = { least: 1 * s, likely: 5 * s, most: 5 * min };
 
 /** The duration of each action if the plan gives none. These estimates are wide on purpose: the verdict covers the whole range. */
-export const DURATIONS: Readonly<Record<Action, Range>> = {
+export const DEFAULT_ACTION_DURATIONS: Readonly<Record<Action, Range>> = {
   reboot: { least: 2 * min, likely: 5 * min, most: 15 * min },
   shutdown: { least: 10 * s, likely: 30 * s, most: 2 * min },
   start: { least: 1 * min, likely: 3 * min, most: 10 * min },

@@ -3,17 +3,17 @@ import type { Assumption, Cause, BusiestApiServer } from '../../model/timeline.j
 import type { Workloads } from '../workload/pod-set.js';
 import type { RunAssumptions } from './run-assumptions.js';
 import type { DownNodes } from '../nodes/down-nodes.js';
-import type { Choices } from './choices.js';
+import type { ScenarioChoices } from './choices.js';
 import type { NodeClass, Population } from '../nodes/population.js';
 import type { ClientTraits, Component } from '../connections/clients/traits.js';
 import type { Clock } from './clock.js';
 import type { Connections, ClientSelection } from '../connections/connections.js';
 import type { Etcd } from '../control-plane/etcd.js';
 import type { ObjectChanges } from '../dependencies/object-changes.js';
-import type { Exposures } from './exposures.js';
+import type { PossibleImpacts } from './exposures.js';
 import type { NodeLabels } from '../nodes/labels.js';
 import type { Leaders } from '../control-plane/leader-election.js';
-import type { Interval, Ledger } from './ledger.js';
+import type { ImpactInterval, ImpactLedger } from './ledger.js';
 import type { Lifecycle } from '../nodes/lifecycle-controller.js';
 import type { Machines, HostStop } from '../nodes/machines.js';
 import type { Rotation } from '../balancer/rotation.js';
@@ -25,7 +25,7 @@ import type { NodeState, Pods } from '../workload/pod-lifecycle.js';
 /** The simulated cluster of one run. */
 export interface World {
   readonly clock: Clock;
-  readonly choices: Choices;
+  readonly choices: ScenarioChoices;
   readonly population: Population;
   readonly machines: Machines;
   /** The load balancers, and which of their members get new connections. */
@@ -48,10 +48,10 @@ export interface World {
   readonly recoveredHosts: Set<string>;
   /** Processes that a step has stopped and no step has started again. */
   readonly stoppedProcesses: StoppedProcess[];
-  readonly ledger: Ledger;
+  readonly ledger: ImpactLedger;
   /** Returns the outages that may occur but that the simulation cannot confirm. */
-  readonly exposures: () => readonly Interval[];
-  readonly expose: Exposures['expose'];
+  readonly exposures: () => readonly ImpactInterval[];
+  readonly expose: PossibleImpacts['expose'];
   /** Tells the simulation that kubelets have restarted, and so have dropped any broken connection to the API server. */
   readonly kubeletsRestarted: (who: ClientSelection, cause: Cause) => void;
   /** How long a node may be silent before it is marked NotReady. */

@@ -2,11 +2,11 @@ import { describeDuration } from '../../model/duration.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
-import { type Dimension, LIKELY_SCENARIO, type Scenario } from '../engine/choices.js';
+import { type Uncertainty, LIKELY_SCENARIO, type Scenario } from '../engine/choices.js';
 import { type Exploration, extraRunLimit } from './explore.js';
-import { groupByLane } from '../engine/ledger.js';
+import { groupByImpact } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
-import type { Work } from './work.js';
+import type { SimulationTask } from './work.js';
 import { causeSignature } from '../results/worst-case.js';
 
 /** How precisely bisection locates the duration at which a plan's outcome changes, in milliseconds. */
@@ -25,7 +25,7 @@ interface DurationSample {
 
 /** A bisection in progress: two values of a duration (`whole`), and the narrower pair between which the outcome changes (`between`). */
 interface BisectionRange {
-  readonly dimension: Dimension;
+  readonly uncertainty: Uncertainty;
   readonly whole: readonly [DurationSample, DurationSample];
   readonly between: readonly [DurationSample, DurationSample];
 }
@@ -35,9 +35,9 @@ interface BisectionRange {
  * value, and keeps the runs on both sides. Between thresholds, times shift steadily, so the worst case is at a threshold or an end. It
  * misses changes that cancel out between two values, and those that need two ranges at once.
  */
-export function* bisectTimeRanges(base: Exploration, inventory: Inventory, plan: Plan, limit: number): Work<BisectedExploration> {
+export function* bisectTimeRanges(base: Exploration, inventory: Inventory, plan: Plan, limit: number): SimulationTask<BisectedExploration> {
   const ranges = base.likely.asked.filter(({ values }) => values !== undefined);
-  const rangeCount = [...base.dimensions.values()].filter(({ values }) => values !== undefined).length;
+  const rangeCount = [...base.uncertainties.values()].filter(({ values }) => values !== undefined).length;
   if (ranges.length === 0) return { ...base, ranges: rangeCount, turned: rangeCount === 0 };
   let runsLeft = extraRunLimit(limit);
   if (runsLeft < ranges.length * 2) return { ...base, ranges: rangeCount, turned: false };
@@ -46,38 +46,38 @@ export function* bisectTimeRanges(base: Exploration, inventory: Inventory, plan:
     values!.map((_, option) => job({ ...LIKELY_SCENARIO, picks: new Map([[key, option]]) })),
   );
   let at = 0;
-  let open = ranges.flatMap((dimension): BisectionRange[] => {
-    const points = dimension.values!.map((time): DurationSample => ({ time, run: ends[at++]! })).sort((a, b) => a.time - b.time);
-    return points.slice(1).map((point, index) => ({ dimension, whole: [points[index]!, point], between: [points[index]!, point] }));
+  let open = ranges.flatMap((uncertainty): BisectionRange[] => {
+    const points = uncertainty.values!.map((time): DurationSample => ({ time, run: ends[at++]! })).sort((a, b) => a.time - b.time);
+    return points.slice(1).map((point, index) => ({ uncertainty, whole: [points[index]!, point], between: [points[index]!, point] }));
   });
   runsLeft -= ends.length;
-  const thresholds = new Map<Dimension, DurationSample[]>();
+  const thresholds = new Map<Uncertainty, DurationSample[]>();
   const lanes = new Map<string, Set<string>>();
   for (;;) {
     open = open.flatMap(narrowSegment);
     if (open.length === 0 || runsLeft < open.length) break;
     runsLeft -= open.length;
     const middles = open.map(({ between: [low, high] }) => Math.round((low.time + high.time) / 2));
-    const middleRuns = yield open.map(({ dimension: { key, values } }, index) =>
+    const middleRuns = yield open.map(({ uncertainty: { key, values } }, index) =>
       job({ picks: new Map([[key, values!.length]]), times: new Map([[key, middles[index]!]]), bias: 'likely' }),
     );
-    open = open.map(({ dimension, whole, between: [low, high] }, index) => {
+    open = open.map(({ uncertainty, whole, between: [low, high] }, index) => {
       const middle: DurationSample = { time: middles[index]!, run: middleRuns[index]! };
-      return { dimension, whole, between: summarizeOutcome(middle.run) === summarizeOutcome(low.run) ? [middle, high] : [low, middle] };
+      return { uncertainty, whole, between: summarizeOutcome(middle.run) === summarizeOutcome(low.run) ? [middle, high] : [low, middle] };
     });
   }
 
   /** Returns the part of a duration range that is left to bisect. Once a change of outcome is located, the search continues above it. */
   function narrowSegment(segment: BisectionRange): BisectionRange[] {
-    const { dimension, whole, between } = segment;
+    const { uncertainty, whole, between } = segment;
     const [low, high] = between;
     if (summarizeOutcome(low.run) === summarizeOutcome(high.run)) return [];
     if (high.time - low.time > THRESHOLD_PRECISION) return [segment];
-    thresholds.set(dimension, [...(thresholds.get(dimension) ?? []), low, high]);
+    thresholds.set(uncertainty, [...(thresholds.get(uncertainty) ?? []), low, high]);
     for (const lane of new Set([...summarizeImpacts(low.run).keys(), ...summarizeImpacts(high.run).keys()]))
       if (summarizeImpacts(low.run).get(lane) !== summarizeImpacts(high.run).get(lane))
-        lanes.set(lane, (lanes.get(lane) ?? new Set()).add(dimension.key));
-    return high === whole[1] ? [] : narrowSegment({ dimension, whole: [high, whole[1]], between: [high, whole[1]] });
+        lanes.set(lane, (lanes.get(lane) ?? new Set()).add(uncertainty.key));
+    return high === whole[1] ? [] : narrowSegment({ uncertainty, whole: [high, whole[1]], between: [high, whole[1]] });
   }
   return { ...addThresholdRuns(base, thresholds, lanes), ranges: rangeCount, turned: open.length === 0 };
 }
@@ -86,7 +86,7 @@ export function* bisectTimeRanges(base: Exploration, inventory: Inventory, plan:
 const summarizeImpacts = memoize(
   (run: Run): ReadonlyMap<string, string> =>
     new Map(
-      [...groupByLane(run.intervals)].map(([lane, intervals]) => [
+      [...groupByImpact(run.intervals)].map(([lane, intervals]) => [
         lane,
         intervals.map((interval) => `${interval.fraction} ${causeSignature(interval)}`).join('\n'),
       ]),
@@ -102,31 +102,31 @@ const summarizeOutcome = memoize((run: Run): string =>
 /** Adds the runs on both sides of each duration at which an outage changes. `lanes` maps each outage to the durations that change it. */
 function addThresholdRuns(
   base: Exploration,
-  thresholds: ReadonlyMap<Dimension, readonly DurationSample[]>,
+  thresholds: ReadonlyMap<Uncertainty, readonly DurationSample[]>,
   lanes: ReadonlyMap<string, ReadonlySet<string>>,
 ): Exploration {
   if (thresholds.size === 0) return base;
-  const dimensions = new Map(base.dimensions);
+  const uncertainties = new Map(base.uncertainties);
   const runs = [...base.runs];
-  for (const [dimension, points] of thresholds) {
-    const { key } = dimension;
-    const values = [...dimension.values!];
+  for (const [uncertainty, points] of thresholds) {
+    const { key } = uncertainty;
+    const values = [...uncertainty.values!];
     for (const { time, run } of [...points].sort((a, b) => a.time - b.time)) {
       if (values.includes(time)) continue;
       const option = values.push(time) - 1;
       const scenario: Scenario = { ...run.scenario, picks: new Map([[key, option]]) };
       runs.push({ ...run, scenario, taken: new Map([...run.taken, [key, option]]) });
     }
-    dimensions.set(key, {
-      ...dimension,
+    uncertainties.set(key, {
+      ...uncertainty,
       values,
-      options: values.map((value, option) => dimension.options[option] ?? describeDuration(value)),
+      options: values.map((value, option) => uncertainty.options[option] ?? describeDuration(value)),
     });
   }
   return {
     ...base,
     runs,
-    dimensions,
+    uncertainties,
     depends(lane) {
       const own = base.depends(lane);
       return own && new Set([...own, ...(lanes.get(lane) ?? [])]);

@@ -1,41 +1,41 @@
 import { cached } from '../../model/memoize.js';
-import type { Dimension } from '../engine/choices.js';
+import type { Uncertainty } from '../engine/choices.js';
 
 /** A scenario, as the index of the value chosen for each unknown fact or duration. An absent unknown has its most likely value. */
-export type OptionVector = ReadonlyMap<string, number>;
+export type ChosenOptions = ReadonlyMap<string, number>;
 
 /** A set of unknown facts and durations whose values must be simulated in every combination. */
-export type CoverageTarget = readonly Dimension[];
+export type CoverageTarget = readonly Uncertainty[];
 
 /** The most value combinations that a set of unknowns may have for the covering array to include it. Larger sets are skipped. */
 export const MAX_COMBINATIONS = 4096;
 
 export const countCombinations = (target: CoverageTarget): number => target.reduce((product, { options }) => product * options.length, 1);
 
-export const optionInVector = (vector: OptionVector, { key, likely }: Dimension): number => vector.get(key) ?? likely;
+export const chosenOrLikelyOption = (vector: ChosenOptions, { key, likely }: Uncertainty): number => vector.get(key) ?? likely;
 
 /** Given a set of unknowns, returns the index of the combination of their values that each simulated scenario has. */
 export type CoverageIndex = (target: CoverageTarget) => readonly number[];
 
 /** Builds a lookup of the value combinations that the given scenarios cover. It caches the values of each unknown. */
-export function indexCoverage(vectors: readonly OptionVector[]): CoverageIndex {
+export function indexCoverage(vectors: readonly ChosenOptions[]): CoverageIndex {
   const columns = new Map<string, readonly number[]>();
-  const columnOf = (dimension: Dimension) =>
-    cached(columns, dimension.key, () => vectors.map((vector) => optionInVector(vector, dimension)));
+  const columnOf = (uncertainty: Uncertainty) =>
+    cached(columns, uncertainty.key, () => vectors.map((vector) => chosenOrLikelyOption(vector, uncertainty)));
   return (target) => {
     const indexes = vectors.map(() => 0);
-    for (const dimension of target) {
-      const column = columnOf(dimension);
-      const count = dimension.options.length;
+    for (const uncertainty of target) {
+      const column = columnOf(uncertainty);
+      const count = uncertainty.options.length;
       for (let at = 0; at < indexes.length; at++) indexes[at] = indexes[at]! * count + column[at]!;
     }
     return indexes;
   };
 }
 
-function combinationIndex(target: CoverageTarget, vector: OptionVector): number {
+function combinationIndex(target: CoverageTarget, vector: ChosenOptions): number {
   let index = 0;
-  for (const dimension of target) index = index * dimension.options.length + optionInVector(vector, dimension);
+  for (const uncertainty of target) index = index * uncertainty.options.length + chosenOrLikelyOption(vector, uncertainty);
   return index;
 }
 
@@ -48,7 +48,7 @@ export function buildCoveringArray(
   existing: CoverageIndex,
   maxVectors: number,
   shuffle?: <T>(list: readonly T[]) => T[],
-): OptionVector[] {
+): ChosenOptions[] {
   const wanted = targets
     .filter((target) => countCombinations(target) <= MAX_COMBINATIONS)
     .map((target) => {
@@ -60,7 +60,7 @@ export function buildCoveringArray(
     .filter(({ missing }) => missing.size > 0)
     .sort((a, b) => b.missing.size - a.missing.size);
   let open = shuffle ? shuffle(wanted) : wanted;
-  const newVectors: OptionVector[] = [];
+  const newVectors: ChosenOptions[] = [];
   while (newVectors.length < maxVectors && open.length > 0) {
     const vector = new Map<string, number>();
     for (const { target, missing } of open) placeFirstCompatible(target, missing, vector);

@@ -2,26 +2,26 @@ import { uniqueBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { cached } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
-import { type Dimension, LIKELY_SCENARIO, type Scenario, varyOneFactAtATime } from '../engine/choices.js';
+import { type Uncertainty, LIKELY_SCENARIO, type Scenario, varyOneFactAtATime } from '../engine/choices.js';
 import {
   countCombinations,
   buildCoveringArray,
   isTargetCovered,
   indexCoverage,
   type CoverageTarget,
-  optionInVector,
-  type OptionVector,
+  chosenOrLikelyOption,
+  type ChosenOptions,
 } from './covering-array.js';
-import { differingDimensions, createInfluence, type Influence, nonDefaultChoices } from './influence.js';
+import { differingUncertainties, createInfluence, type ImpactInfluences, nonDefaultChoices } from './influence.js';
 import type { Run } from '../engine/run.js';
 import { seededShuffler } from './shuffle.js';
-import type { Work } from './work.js';
+import type { SimulationTask } from './work.js';
 
 /** The simulation runs of a plan, with the most likely scenario first, and which combinations of unknown values they cover. */
 export interface Exploration {
   readonly likely: Run;
   readonly runs: readonly Run[];
-  readonly dimensions: ReadonlyMap<string, Dimension>;
+  readonly uncertainties: ReadonlyMap<string, Uncertainty>;
   /** Whether every combination of values was simulated: of all unknowns or, if `factorised`, of those that affect the same impact. */
   readonly exhaustive: boolean;
   readonly factorised: boolean;
@@ -53,35 +53,40 @@ export interface ExploreOptions {
 }
 
 /** The runs of one search, and the unknowns that arose in them. */
-interface ScenarioSearch extends Pick<Exploration, 'likely' | 'runs' | 'dimensions'> {
-  readonly simulate: (scenarios: readonly Scenario[]) => Work<readonly Run[]>;
+interface ScenarioSearch extends Pick<Exploration, 'likely' | 'runs' | 'uncertainties'> {
+  readonly simulate: (scenarios: readonly Scenario[]) => SimulationTask<readonly Run[]>;
 }
 
 export function continueSearch(inventory: Inventory, plan: Plan, earlier: Omit<ScenarioSearch, 'simulate'>): ScenarioSearch {
-  const [{ likely }, runs, dimensions] = [earlier, [...earlier.runs], new Map(earlier.dimensions)];
-  function* simulate(scenarios: readonly Scenario[]): Work<readonly Run[]> {
+  const [{ likely }, runs, uncertainties] = [earlier, [...earlier.runs], new Map(earlier.uncertainties)];
+  function* simulate(scenarios: readonly Scenario[]): SimulationTask<readonly Run[]> {
     const made = yield scenarios.map((scenario) => ({ inventory, plan, scenario }));
     for (const run of made) {
       runs.push(run);
-      for (const dimension of run.asked) if (!dimensions.has(dimension.key)) dimensions.set(dimension.key, dimension);
+      for (const uncertainty of run.asked) if (!uncertainties.has(uncertainty.key)) uncertainties.set(uncertainty.key, uncertainty);
     }
     return made;
   }
-  return { likely, runs, dimensions, simulate };
+  return { likely, runs, uncertainties, simulate };
 }
 
 /**
  * Simulates the most likely scenario, then other values of the unknowns in at most `limit` runs. All combinations are run if they fit,
  * unless half as many runs cover every impact and the plan's end. Otherwise only unknowns that interact are combined. Deterministic.
  */
-export function* explore(inventory: Inventory, plan: Plan, limit: number, { seed, always }: ExploreOptions = {}): Work<Exploration> {
+export function* explore(
+  inventory: Inventory,
+  plan: Plan,
+  limit: number,
+  { seed, always }: ExploreOptions = {},
+): SimulationTask<Exploration> {
   const likely = (yield [{ inventory, plan, scenario: LIKELY_SCENARIO }])[0]!;
   const product = countCombinations(likely.asked);
-  const start = { likely, runs: [likely], dimensions: new Map(likely.asked.map((dimension) => [dimension.key, dimension])) };
+  const start = { likely, runs: [likely], uncertainties: new Map(likely.asked.map((uncertainty) => [uncertainty.key, uncertainty])) };
   const search = continueSearch(inventory, plan, start);
   if (always !== 'factorised' && product <= limit) {
     if (always !== 'product' && product > FEW_SCENARIOS) {
-      const shorter = yield* factorise(
+      const shorter = yield* exploreInteractingUnknowns(
         continueSearch(inventory, plan, start),
         product >> 1,
         createInfluence({ tracksEnd: true }),
@@ -89,15 +94,15 @@ export function* explore(inventory: Inventory, plan: Plan, limit: number, { seed
       );
       if (shorter.exhaustive) return shorter;
     }
-    const { runs, dimensions } = search;
+    const { runs, uncertainties } = search;
     if (yield* runAllCombinations(search, limit))
-      return { likely, runs, dimensions, exhaustive: true, factorised: false, covers: () => true, depends: () => undefined };
+      return { likely, runs, uncertainties, exhaustive: true, factorised: false, covers: () => true, depends: () => undefined };
   }
-  return yield* factorise(search, limit, createInfluence({ tracksEnd: false }), seed);
+  return yield* exploreInteractingUnknowns(search, limit, createInfluence({ tracksEnd: false }), seed);
 }
 
 /** Simulates all combinations of the unknowns breadth-first, or returns false at `limit`. Each is varied only in runs that need it. */
-function* runAllCombinations({ likely, runs, simulate }: ScenarioSearch, limit: number): Work<boolean> {
+function* runAllCombinations({ likely, runs, simulate }: ScenarioSearch, limit: number): SimulationTask<boolean> {
   let level: { run: Run; after: number }[] = [{ run: likely, after: 0 }];
   while (level.length > 0) {
     const candidates = level.flatMap(({ run, after }) => varyOneMoreUnknown(run, after));
@@ -110,12 +115,12 @@ function* runAllCombinations({ likely, runs, simulate }: ScenarioSearch, limit: 
 
 /** The scenarios that change one more unknown than `run` does, at position `after` or later so that none is generated twice. */
 function varyOneMoreUnknown(run: Run, after: number): { scenario: Scenario; position: number }[] {
-  return run.asked.flatMap((dimension, position) => {
-    if (position < after || run.scenario.picks.has(dimension.key)) return [];
-    return dimension.options.flatMap((_, option) =>
-      option === dimension.likely
+  return run.asked.flatMap((uncertainty, position) => {
+    if (position < after || run.scenario.picks.has(uncertainty.key)) return [];
+    return uncertainty.options.flatMap((_, option) =>
+      option === uncertainty.likely
         ? []
-        : [{ scenario: { picks: new Map([...run.scenario.picks, [dimension.key, option]]), bias: 'likely' as const }, position }],
+        : [{ scenario: { picks: new Map([...run.scenario.picks, [uncertainty.key, option]]), bias: 'likely' as const }, position }],
     );
   });
 }
@@ -126,15 +131,15 @@ function varyOneMoreUnknown(run: Run, after: number): { scenario: Scenario; posi
  * impact's dependencies are run with each value of every other unknown, until nothing new appears. The search misses an impact that changes
  * only if two unknowns change together under one combination of others.
  */
-function* factorise(
-  { likely, runs, dimensions, simulate }: ScenarioSearch,
+function* exploreInteractingUnknowns(
+  { likely, runs, uncertainties, simulate }: ScenarioSearch,
   limit: number,
-  influence: Influence,
+  influence: ImpactInfluences,
   seed: number | undefined,
-): Work<Exploration> {
+): SimulationTask<Exploration> {
   // The scenario sets every unknown explicitly, because the most likely value of one can depend on the values of others.
-  const toScenario = (vector: OptionVector): Scenario => ({
-    picks: new Map([...dimensions.values()].map((dimension) => [dimension.key, optionInVector(vector, dimension)])),
+  const toScenario = (vector: ChosenOptions): Scenario => ({
+    picks: new Map([...uncertainties.values()].map((uncertainty) => [uncertainty.key, chosenOrLikelyOption(vector, uncertainty)])),
     bias: 'likely',
   });
   const shuffle = seed === undefined ? undefined : seededShuffler(seed);
@@ -143,21 +148,21 @@ function* factorise(
   const learn = () => {
     for (; learnedRuns < runs.length; learnedRuns++) influence.learn(runs[learnedRuns]!);
   };
-  const coverage = () => indexCoverage(runs.map((run) => nonDefaultChoices(run, dimensions)));
+  const coverage = () => indexCoverage(runs.map((run) => nonDefaultChoices(run, uncertainties)));
   const runsLeft = () => limit - runs.length;
-  const buildTarget = (keys: Iterable<string>): CoverageTarget => [...influence.closure(keys)].map((key) => dimensions.get(key)!);
+  const buildTarget = (keys: Iterable<string>): CoverageTarget => [...influence.closure(keys)].map((key) => uncertainties.get(key)!);
 
   /** The sets of unknowns to simulate in every combination for one impact: those that affect it, plus each other unknown in turn. */
   const buildLaneTargets = (lane: string): CoverageTarget[] => {
     const own = buildTarget(influence.of(lane));
-    const others = [...dimensions.values()].filter((dimension) => !own.includes(dimension));
-    return dimensions.size > MAX_PAIRED_UNKNOWNS || others.length === 0
+    const others = [...uncertainties.values()].filter((uncertainty) => !own.includes(uncertainty));
+    return uncertainties.size > MAX_PAIRED_UNKNOWNS || others.length === 0
       ? [own]
       : others.map(({ key }) => buildTarget([...influence.of(lane), key]));
   };
   const pairs = (): CoverageTarget[] => {
-    const all = [...dimensions.values()];
-    if (all.length > MAX_PAIRED_UNKNOWNS) return all.map((dimension) => [dimension]);
+    const all = [...uncertainties.values()];
+    if (all.length > MAX_PAIRED_UNKNOWNS) return all.map((uncertainty) => [uncertainty]);
     return all.flatMap((one, index) => all.slice(index + 1).map((other) => [one, other]));
   };
   /** The keys of the impacts, keeping only one of those that depend on the same set of unknowns. */
@@ -179,13 +184,13 @@ function* factorise(
     for (let conflict = influence.conflict(); conflict && runsLeft() > 0; conflict = influence.conflict()) {
       const { lane, one, other } = conflict;
       // Bisects the differences between the two runs to find the unknown that changes the impact.
-      const steps = differingDimensions(one, other, dimensions);
+      const steps = differingUncertainties(one, other, uncertainties);
       let [lastSame, firstDifferent] = [0, steps.length];
       while (firstDifferent - lastSame > 1 && runsLeft() > 0) {
         const half = (lastSame + firstDifferent) >> 1;
         const picks = new Map([
-          ...nonDefaultChoices(one, dimensions),
-          ...steps.slice(0, half).map(({ dimension, option }) => [dimension.key, option] as const),
+          ...nonDefaultChoices(one, uncertainties),
+          ...steps.slice(0, half).map(({ uncertainty, option }) => [uncertainty.key, option] as const),
         ]);
         const [run] = yield* simulate([toScenario(picks)]);
         learn();
@@ -193,7 +198,7 @@ function* factorise(
         else firstDifferent = half;
       }
       if (firstDifferent - lastSame > 1) break;
-      influence.add(lane, steps[lastSame]!.dimension.key);
+      influence.add(lane, steps[lastSame]!.uncertainty.key);
     }
     if (influence.conflict()) break;
     const before = coverage();
@@ -209,7 +214,7 @@ function* factorise(
   }
   const made = coverage();
   const arePairsCovered =
-    dimensions.size <= MAX_PAIRED_UNKNOWNS && !influence.conflict() && pairs().every((target) => isTargetCovered(target, made));
+    uncertainties.size <= MAX_PAIRED_UNKNOWNS && !influence.conflict() && pairs().every((target) => isTargetCovered(target, made));
   const covered = new Map(
     influence.lanes().map((lane) => [lane, arePairsCovered && buildLaneTargets(lane).every((target) => isTargetCovered(target, made))]),
   );
@@ -218,7 +223,7 @@ function* factorise(
   return {
     likely,
     runs,
-    dimensions,
+    uncertainties,
     exhaustive,
     factorised: true,
     covers: (lane) => covered.get(lane) ?? false,

@@ -1,6 +1,6 @@
-import type { Dimension } from '../engine/choices.js';
-import { type OptionVector, optionInVector } from './covering-array.js';
-import { areSameIntervals, groupByLane, NO_INTERVALS } from '../engine/ledger.js';
+import type { Uncertainty } from '../engine/choices.js';
+import { type ChosenOptions, chosenOrLikelyOption } from './covering-array.js';
+import { areSameIntervals, groupByImpact, NO_INTERVALS } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 
 /** Two runs in which an impact differs although they agree on all unknowns known to affect it, so a further unknown must affect it. */
@@ -11,7 +11,7 @@ export interface InfluenceConflict {
 }
 
 /** Which unknown facts and durations affect each impact (identified by `lane`), as learned from the simulation runs so far. */
-export interface Influence {
+export interface ImpactInfluences {
   readonly lanes: () => readonly string[];
   readonly of: (lane: string) => ReadonlySet<string>;
   /** The unknowns in `keys`, plus the unknowns whose values decide whether a simulation needs the former at all. */
@@ -27,7 +27,7 @@ const UNKNOWN_USED_PREFIX = 'asked\0';
 const PLAN_END_KEY = '\0end';
 
 /** Creates the tracker of which unknowns affect each impact. An impact is assumed to depend on none until two runs contradict that. */
-export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }): Influence {
+export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }): ImpactInfluences {
   const runs: Run[] = [];
   const depends = new Map<string, Set<string>>();
   const runsByChoices = new Map<string, Map<string, Run>>();
@@ -38,7 +38,10 @@ export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }):
     // Whether a run needs an unknown is tracked like an impact, to find the other unknowns that decide that.
     if (lane.startsWith(UNKNOWN_USED_PREFIX))
       return one.taken.has(lane.slice(UNKNOWN_USED_PREFIX.length)) === other.taken.has(lane.slice(UNKNOWN_USED_PREFIX.length));
-    return areSameIntervals(groupByLane(one.intervals).get(lane) ?? NO_INTERVALS, groupByLane(other.intervals).get(lane) ?? NO_INTERVALS);
+    return areSameIntervals(
+      groupByImpact(one.intervals).get(lane) ?? NO_INTERVALS,
+      groupByImpact(other.intervals).get(lane) ?? NO_INTERVALS,
+    );
   }
 
   /** Indexes a run by its values of the unknowns that affect an impact. Records a conflict if the same values gave another result. */
@@ -81,7 +84,7 @@ export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }):
       for (const lane of known) indexRun(lane, run);
       for (const lane of [
         ...(tracksEnd ? [PLAN_END_KEY] : []),
-        ...groupByLane(run.intervals).keys(),
+        ...groupByImpact(run.intervals).keys(),
         ...[...run.taken.keys()].map((key) => UNKNOWN_USED_PREFIX + key),
       ]) {
         if (depends.has(lane)) continue;
@@ -94,22 +97,22 @@ export function createInfluence({ tracksEnd }: { readonly tracksEnd: boolean }):
 }
 
 /** The unknown facts and durations whose values differ between two runs, in order of first use, each with its value in `other`. */
-export function differingDimensions(
+export function differingUncertainties(
   one: Run,
   other: Run,
-  dimensions: ReadonlyMap<string, Dimension>,
-): { dimension: Dimension; option: number }[] {
+  uncertainties: ReadonlyMap<string, Uncertainty>,
+): { uncertainty: Uncertainty; option: number }[] {
   const keys = new Set([...one.taken.keys(), ...other.taken.keys()]);
   return [...keys].flatMap((key) => {
-    const dimension = dimensions.get(key)!;
-    const option = optionInVector(other.taken, dimension);
-    return optionInVector(one.taken, dimension) === option ? [] : [{ dimension, option }];
+    const uncertainty = uncertainties.get(key)!;
+    const option = chosenOrLikelyOption(other.taken, uncertainty);
+    return chosenOrLikelyOption(one.taken, uncertainty) === option ? [] : [{ uncertainty, option }];
   });
 }
 
 /** The values that a run chose for unknown facts and durations, where they differ from the most likely values. */
-export function nonDefaultChoices(run: Run, dimensions: ReadonlyMap<string, Dimension>): OptionVector {
+export function nonDefaultChoices(run: Run, uncertainties: ReadonlyMap<string, Uncertainty>): ChosenOptions {
   const full = new Map([...run.scenario.picks, ...run.taken]);
-  for (const [key, option] of full) if (dimensions.get(key)?.likely === option) full.delete(key);
+  for (const [key, option] of full) if (uncertainties.get(key)?.likely === option) full.delete(key);
   return full;
 }

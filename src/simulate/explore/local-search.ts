@@ -6,16 +6,16 @@ import type { Scenario } from '../engine/choices.js';
 import { continueSearch, type Exploration, extraRunLimit } from './explore.js';
 import { impactTotalsOf } from '../results/impact-totals.js';
 import type { Run } from '../engine/run.js';
-import type { Work } from './work.js';
+import type { SimulationTask } from './work.js';
 
 /**
  * Hill climbing after a non-exhaustive exploration. For each outage kind, it starts at the run with the longest outage and changes one
  * choice at a time while that makes it longer. It misses a worse case that needs two changes at once.
  */
-export function* searchAroundWorst<T extends Exploration>(base: T, inventory: Inventory, plan: Plan, limit: number): Work<T> {
+export function* searchAroundWorst<T extends Exploration>(base: T, inventory: Inventory, plan: Plan, limit: number): SimulationTask<T> {
   let runsLeft = extraRunLimit(limit);
-  if (base.exhaustive || base.runs.every((run) => countNeighbours(run) > runsLeft)) return base;
-  const { runs, dimensions, simulate } = continueSearch(inventory, plan, base);
+  if (base.exhaustive || base.runs.every((run) => countAdjacentScenarios(run) > runsLeft)) return base;
+  const { runs, uncertainties, simulate } = continueSearch(inventory, plan, base);
   const outageDuration = (run: Run, kind: ImpactKind): number => measureLongestOutages(run).get(kind) ?? 0;
   const findWorstRun = (among: readonly Run[], kind: ImpactKind) =>
     among.reduce((worst, run) => (outageDuration(run, kind) > outageDuration(worst, kind) ? run : worst));
@@ -24,15 +24,15 @@ export function* searchAroundWorst<T extends Exploration>(base: T, inventory: In
       let worst = findWorstRun(runs, kind);
       outageDuration(worst, kind) > 0 && outageDuration(worst, kind) < Number.POSITIVE_INFINITY;
     ) {
-      if (countNeighbours(worst) > runsLeft) break;
-      const near = listNeighbours(worst);
+      if (countAdjacentScenarios(worst) > runsLeft) break;
+      const near = listAdjacentScenarios(worst);
       runsLeft -= near.length;
       const next = findWorstRun([worst, ...(yield* simulate(near))], kind);
       if (next === worst) break;
       worst = next;
     }
   }
-  return { ...base, runs, dimensions };
+  return { ...base, runs, uncertainties };
 }
 
 const measureLongestOutages = memoize((run: Run): ReadonlyMap<ImpactKind, number> => {
@@ -42,10 +42,10 @@ const measureLongestOutages = memoize((run: Run): ReadonlyMap<ImpactKind, number
 });
 
 /** Counts the scenarios that differ from a run in one choice. Building them is costly, since each moved pod can add an unknown. */
-const countNeighbours = ({ asked, taken }: Run): number =>
+const countAdjacentScenarios = ({ asked, taken }: Run): number =>
   asked.reduce((sum, { key, options }) => sum + options.length - (taken.has(key) ? 1 : 0), 0);
 
-const listNeighbours = ({ scenario, asked, taken }: Run): Scenario[] =>
+const listAdjacentScenarios = ({ scenario, asked, taken }: Run): Scenario[] =>
   asked.flatMap(({ key, options }) =>
     options.flatMap((_, option) => (option === taken.get(key) ? [] : [{ ...scenario, picks: new Map([...taken, [key, option]]) }])),
   );

@@ -1,18 +1,18 @@
 import { memoize } from '../../model/memoize.js';
-import { chosenOption, type Dimension } from '../engine/choices.js';
+import { chosenOption, type Uncertainty } from '../engine/choices.js';
 import type { Run } from '../engine/run.js';
-import type { Job } from './work.js';
+import type { RunRequest } from './work.js';
 
 /** A node of a decision tree: an unknown, and the next unknown or the finished run for each option. */
 interface DecisionNode {
-  readonly asks: Dimension;
+  readonly asks: Uncertainty;
   readonly after: Map<number, DecisionNode | Run>;
 }
 
 export interface RunCache {
   /** Returns a cached simulation run that chose the same value for every unknown as the requested scenario would. */
-  readonly get: (job: Job) => Run | undefined;
-  readonly set: (job: Job, run: Run) => Run;
+  readonly get: (job: RunRequest) => Run | undefined;
+  readonly set: (job: RunRequest, run: Run) => Run;
 }
 
 /** The decision trees of cached runs, one for each combination of a job's `watch` and `subset` options. */
@@ -21,8 +21,8 @@ type CachedRunTrees = Record<string, DecisionNode | Run | undefined>;
 /** Creates a cache of simulation runs. Scenarios share a run if they agree on all the unknowns that the run needed. */
 export function createRunCache(): RunCache {
   const byPlan = memoize((_plan: object) => memoize((_inventory: object): CachedRunTrees => ({})));
-  const rootsOf = ({ plan, inventory }: Job): CachedRunTrees => byPlan(plan)(inventory);
-  const variantKey = ({ watch, subset }: Job): string => `${watch} ${String(subset)}`;
+  const rootsOf = ({ plan, inventory }: RunRequest): CachedRunTrees => byPlan(plan)(inventory);
+  const variantKey = ({ watch, subset }: RunRequest): string => `${watch} ${String(subset)}`;
   return {
     get(job) {
       const { scenario } = job;

@@ -1,15 +1,15 @@
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
-import { type Dimension, LIKELY_SCENARIO, type Scenario } from '../engine/choices.js';
-import { type Interval, groupByLane } from '../engine/ledger.js';
+import { type Uncertainty, LIKELY_SCENARIO, type Scenario } from '../engine/choices.js';
+import { type ImpactInterval, groupByImpact } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 import type { Population } from '../nodes/population.js';
 import { isMaskedByRetries } from '../results/aggregate.js';
 import { causeSignature, exceedsWeight, intervalWeight } from '../results/worst-case.js';
 import type { BisectedExploration } from './bisect.js';
 import type { Exploration } from './explore.js';
-import type { Work } from './work.js';
+import type { SimulationTask } from './work.js';
 import { countMovablePods, reducePopulation } from './workload-sample.js';
 
 /** From this many movable pods, scenarios are first tried on a workload sample. Fewer take seconds (`npm run bench -- production`). */
@@ -31,11 +31,11 @@ export function isWorthScreening(population: Population, plan: Plan): boolean {
  * extremes do not bound the other scenarios, which must then all be simulated in full.
  */
 export function* screenScenarios(
-  search: Work<BisectedExploration>,
+  search: SimulationTask<BisectedExploration>,
   inventory: Inventory,
   plan: Plan,
   limit: number,
-): Work<BisectedExploration | undefined> {
+): SimulationTask<BisectedExploration | undefined> {
   const job = (scenario: Scenario) => ({ inventory, plan, scenario });
   const extremes = yield UNSCREENED_SCENARIOS.map(job);
   if (mayPlanStopEarly(extremes)) return undefined;
@@ -54,7 +54,7 @@ export function* screenScenarios(
     ...sample,
     likely,
     runs,
-    dimensions: collectDimensions(runs, sample),
+    uncertainties: collectUncertainties(runs, sample),
     exhaustive: false,
     extremes: true,
     covers: () => false,
@@ -64,7 +64,7 @@ export function* screenScenarios(
   };
 }
 
-function* runOnSample<T>(work: Work<T>): Work<T> {
+function* runOnSample<T>(work: SimulationTask<T>): SimulationTask<T> {
   let step = work.next();
   while (!step.done) step = work.next(yield step.value.map((job) => ({ ...job, subset: 'sample' as const })));
   return step.value;
@@ -74,7 +74,7 @@ function* runOnSample<T>(work: Work<T>): Work<T> {
 const mayPlanStopEarly = (runs: readonly Run[]): boolean =>
   runs.some(({ stuck, steps, intervals }) => stuck?.failed || steps.length !== runs[0]!.steps.length || intervals.some(isFailedDrain));
 
-const isFailedDrain = ({ kind, endedBy }: Interval): boolean =>
+const isFailedDrain = ({ kind, endedBy }: ImpactInterval): boolean =>
   kind === 'drain-failed' || (kind === 'drain-blocked' && endedBy !== undefined);
 
 /** A scenario that differs from the run `base` only in the value of the unknown fact `key`. */
@@ -99,19 +99,19 @@ function varyWorkloadFacts(runs: readonly Run[], core: Run): ScenarioVariation[]
 }
 
 /** The unknown facts and durations of the runs with all workloads. A duration keeps the values that were tried on the workload sample. */
-function collectDimensions(runs: readonly Run[], sample: Exploration): ReadonlyMap<string, Dimension> {
-  const dimensions = new Map<string, Dimension>();
-  for (const dimension of runs.flatMap(({ asked }) => asked))
-    if (!dimensions.has(dimension.key))
-      dimensions.set(dimension.key, (dimension.values && sample.dimensions.get(dimension.key)) ?? dimension);
-  return dimensions;
+function collectUncertainties(runs: readonly Run[], sample: Exploration): ReadonlyMap<string, Uncertainty> {
+  const uncertainties = new Map<string, Uncertainty>();
+  for (const uncertainty of runs.flatMap(({ asked }) => asked))
+    if (!uncertainties.has(uncertainty.key))
+      uncertainties.set(uncertainty.key, (uncertainty.values && sample.uncertainties.get(uncertainty.key)) ?? uncertainty);
+  return uncertainties;
 }
 
 /** Scores the reportable outcomes of a run for comparison: the size of each impact, each distinct cause of it, and a blocked plan. */
 const weighOutcomes = memoize(({ intervals, stuck }: Run): ReadonlyMap<string, number> => {
   const outcomes = new Map<string, number>();
   if (stuck) outcomes.set(`stuck ${stuck.step.id} ${stuck.gate}`, 1);
-  for (const [lane, own] of groupByLane(intervals))
+  for (const [lane, own] of groupByImpact(intervals))
     for (const interval of own) {
       if (isMaskedByRetries(interval, (interval.to ?? Number.POSITIVE_INFINITY) - interval.from)) continue;
       outcomes.set(lane, (outcomes.get(lane) ?? 0) + intervalWeight(interval));
@@ -141,7 +141,7 @@ const impactKindOf = (lane: string): string => lane.slice(0, lane.indexOf('|'));
 
 /** Estimates which unknowns affect each impact: those found on the workload sample, and each fact that changes it with all workloads. */
 function inferDependencies(sample: Exploration, variations: readonly ScenarioVariation[], varied: readonly Run[]): Exploration['depends'] {
-  const sampleLanes = new Set(sample.runs.flatMap(({ intervals }) => [...groupByLane(intervals).keys()]));
+  const sampleLanes = new Set(sample.runs.flatMap(({ intervals }) => [...groupByImpact(intervals).keys()]));
   const byKind = new Map<string, ReadonlySet<string>>();
   for (const lane of sampleLanes)
     byKind.set(impactKindOf(lane), new Set([...(byKind.get(impactKindOf(lane)) ?? []), ...(sample.depends(lane) ?? [])]));

@@ -7,7 +7,7 @@ import { simulateRun, type Run } from '../engine/run.js';
 import { buildPopulation } from '../nodes/build-population.js';
 
 /** A request to simulate one scenario of a plan. Plain data, so that it can be sent to a worker thread. */
-export interface Job {
+export interface RunRequest {
   readonly inventory: Inventory;
   readonly plan: Plan;
   readonly scenario: Scenario;
@@ -17,25 +17,29 @@ export interface Job {
 }
 
 /** A generator that yields batches of simulation requests and receives their results in order, so the caller chooses the threads. */
-export type Work<T> = Generator<readonly Job[], T, readonly Run[]>;
+export type SimulationTask<T> = Generator<readonly RunRequest[], T, readonly Run[]>;
 
 /** Simulates one requested scenario. Requests with the same inventory and plan share one model of the nodes and workloads. */
-export function simulateJob({ inventory, plan, scenario, watch, subset }: Job): Run {
+export function simulateRequest({ inventory, plan, scenario, watch, subset }: RunRequest): Run {
   const population = buildPopulation(inventory, plan);
   return simulateRun(inventory, plan, scenario, subset ? reducePopulation(population, plan, subset) : population, watch ?? false);
 }
 
 /** Runs every simulation that the generator requests on this thread, with caching, and returns the generator's result. */
-export function runToCompletion<T>(work: Work<T>): T {
+export function runToCompletion<T>(work: SimulationTask<T>): T {
   const cache = createRunCache();
   let step = work.next();
-  while (!step.done) step = work.next(step.value.map((job) => cache.get(job) ?? cache.set(job, simulateJob(job))));
+  while (!step.done) step = work.next(step.value.map((job) => cache.get(job) ?? cache.set(job, simulateRequest(job))));
   return step.value;
 }
 
 /** Wraps a generator of simulation requests so that an existing `run` is reused for the plan's most likely scenario. */
-export function* withLikelyRun<T>(work: Work<T>, { inventory, plan }: Pick<Job, 'inventory' | 'plan'>, run: Run): Work<T> {
-  const isKnown = (job: Job): boolean =>
+export function* withLikelyRun<T>(
+  work: SimulationTask<T>,
+  { inventory, plan }: Pick<RunRequest, 'inventory' | 'plan'>,
+  run: Run,
+): SimulationTask<T> {
+  const isKnown = (job: RunRequest): boolean =>
     job.inventory === inventory && job.plan === plan && job.scenario === LIKELY_SCENARIO && !job.watch && !job.subset;
   let step = work.next();
   while (!step.done) {

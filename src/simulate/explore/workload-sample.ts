@@ -3,7 +3,7 @@ import { append } from '../../model/collections.js';
 import { allWorkloads, schedulingProfile } from '../scheduler/constrained-workloads.js';
 import { conflictingHostPort } from '../../kubernetes/host-ports.js';
 import { isEtcdCluster } from '../../kubernetes/pod-data.js';
-import { POD_START } from '../engine/timing.js';
+import { POD_START_TIME } from '../engine/timing.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import type { Population } from '../nodes/population.js';
@@ -82,19 +82,19 @@ const selectRepresentatives = memoize((population: Population): readonly Workloa
   return population.workloads.filter((facts) => {
     const services = servicesByWorkload(population.services).get(facts.key) ?? [];
     if (facts.kind === 'DaemonSet' && services.length === 0) return false;
-    const profile = computeProfile(facts, services, population);
+    const profile = workloadSimilarityKey(facts, services, population);
     counts.set(profile, (counts.get(profile) ?? 0) + 1);
     return counts.get(profile)! <= WORKLOADS_PER_PROFILE;
   });
 });
 
-/** The workload fields that are not compared verbatim when grouping similar workloads: names, and what `computeProfile` summarizes. */
+/** The workload fields that are not compared verbatim when grouping similar workloads: names, and what `workloadSimilarityKey` summarizes. */
 const SUMMARIZED_FIELDS: ReadonlySet<string> = new Set(
   'key label name namespace namespaceLabels scheduling labels pods replicas requests volumes images observedStart'.split(' '),
 );
 
 /** A key that is equal for workloads that react to a disruption in the same way. */
-function computeProfile(facts: WorkloadFacts, services: readonly ServiceFacts[], { hosts, inventory }: Population): string {
+function workloadSimilarityKey(facts: WorkloadFacts, services: readonly ServiceFacts[], { hosts, inventory }: Population): string {
   const { budget, pods, replicas } = facts;
   const spare = typeof budget?.minAvailable === 'number' ? replicas - budget.minAvailable : 0;
   const summary = [
@@ -103,7 +103,7 @@ function computeProfile(facts: WorkloadFacts, services: readonly ServiceFacts[],
     [Object.keys(facts.requests ?? {}), [...new Set(facts.volumes?.map(({ type }) => type))]],
     services.map(({ udp, local, selections }) => [udp, local, selections?.get(facts.key)?.successor]),
     schedulingProfile(inventory, facts),
-    [isEtcdCluster(facts), Math.ceil((facts.observedStart?.longest ?? 0) / POD_START.most)],
+    [isEtcdCluster(facts), Math.ceil((facts.observedStart?.longest ?? 0) / POD_START_TIME.most)],
   ];
   const ownNames = [facts.key, facts.label, facts.name, facts.namespace, budget?.name, ...Object.values(facts.labels ?? {})];
   let profile = JSON.stringify(summary);

@@ -11,7 +11,7 @@ import type { Exploration } from '../explore/explore.js';
 import { type PairedRun, runnerForAffectedWorkloads, runnerForAllWorkloads } from './paired-runs.js';
 import type { Run } from '../engine/run.js';
 import { type ImpactTotals, impactTotalsOf } from '../results/impact-totals.js';
-import type { Work } from '../explore/work.js';
+import type { SimulationTask } from '../explore/work.js';
 import { intervalWeight } from '../results/worst-case.js';
 import { blockingBudgets, hasAddedBlocker, stopsEarlier } from './blocked-plans.js';
 import { affordableRuns } from './run-limit.js';
@@ -24,7 +24,7 @@ const MIN_MITIGATIONS = 2;
  * less was tried. These are the likely scenario, those in which the predicted outages occur and are worst, and the extremes of all
  * durations. For a long plan, it drops the later mitigations rather than the worst scenarios.
  */
-export function* evaluateMitigations(situation: MitigationContext, base: Exploration): Work<Evaluation> {
+export function* evaluateMitigations(situation: MitigationContext, base: Exploration): SimulationTask<Evaluation> {
   if (!situation.impacts.some((impact) => !impact.covered)) return { tried: [], of: 0, written: {} };
   const { inventory, plan } = situation;
   const most = affordableRuns(situation);
@@ -52,7 +52,7 @@ export function* evaluateMitigations(situation: MitigationContext, base: Explora
   const simulate = base.screened === undefined ? runnerForAllWorkloads(full) : yield* runnerForAffectedWorkloads(situation, full);
   const likely = scenarios[0]!;
 
-  function* evaluate(some: readonly Numbered[]): Work<Counterfactual[]> {
+  function* evaluate(some: readonly Numbered[]): SimulationTask<Counterfactual[]> {
     const first = yield* simulate(some.map((change) => ({ change, scenario: likely })));
     const others = first.map(({ run }) => scenarios.slice(1).filter((scenario) => differs(scenario, run)));
     const rest = yield* simulate(some.flatMap((change, index) => others[index]!.map((scenario) => ({ change, scenario }))));
@@ -98,8 +98,8 @@ export function* evaluateMitigations(situation: MitigationContext, base: Explora
 function* retryWithSubset(
   { role, proposal }: Numbered,
   { names, only: narrowed }: NonNullable<Proposal['members']>,
-  evaluate: (some: readonly Numbered[]) => Work<Counterfactual[]>,
-): Work<Counterfactual | undefined> {
+  evaluate: (some: readonly Numbered[]) => SimulationTask<Counterfactual[]>,
+): SimulationTask<Counterfactual | undefined> {
   const only = (members: readonly number[]): Numbered => ({ ...narrowed(members), role, proposal: { ...proposal, members } });
   const alone = yield* evaluate(names.map((_, number) => only([number])));
   const good = alone.flatMap(({ helps, worsens }, number) => (helps && !worsens ? [number] : []));

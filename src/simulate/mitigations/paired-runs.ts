@@ -3,7 +3,7 @@ import { memoize } from '../../model/memoize.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
 import type { Scenario } from '../engine/choices.js';
 import type { Run } from '../engine/run.js';
-import type { Work } from '../explore/work.js';
+import type { SimulationTask } from '../explore/work.js';
 import { countMovablePods, reducePopulation } from '../explore/workload-sample.js';
 import { impactTotalsOf } from '../results/impact-totals.js';
 import { disruptsNodesOrPods } from '../workload/disruptive-steps.js';
@@ -22,7 +22,7 @@ export interface PairedRun {
   readonly written: ReadonlyMap<Scenario, Run>;
 }
 
-export type TrialRunner = (trials: readonly Trial[]) => Work<PairedRun[]>;
+export type TrialRunner = (trials: readonly Trial[]) => SimulationTask<PairedRun[]>;
 
 /** The share of each resource that must stay free on the nodes that pods move to. The project's own margin. */
 const MIN_HEADROOM = 0.2;
@@ -38,7 +38,7 @@ export const runnerForAllWorkloads = (written: ReadonlyMap<Scenario, Run>): Tria
  * of `full`. All workloads take part where the rest could matter: when resources are scarce, when a mitigation adds a step that moves
  * pods, and when an edited step has to fit a window.
  */
-export function* runnerForAffectedWorkloads(situation: MitigationContext, full: ReadonlyMap<Scenario, Run>): Work<TrialRunner> {
+export function* runnerForAffectedWorkloads(situation: MitigationContext, full: ReadonlyMap<Scenario, Run>): SimulationTask<TrialRunner> {
   const { inventory, plan } = situation;
   const withAll = runnerForAllWorkloads(full);
   const subset = [...full.values()].every(({ stuck, headroom }) => !stuck && headroom >= MIN_HEADROOM) && affectedSubset(situation);

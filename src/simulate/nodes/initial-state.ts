@@ -1,7 +1,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import { MOST_POD_HOSTS } from './build-population.js';
 import type { Population } from './population.js';
 import { etcdMembers } from '../control-plane/etcd-members.js';
@@ -12,7 +12,11 @@ import { OPTION_PLACEHOLDER } from '../engine/questions.js';
  * The control-plane and etcd hosts that do not serve when the plan begins. The API server and etcd member of a NotReady node may still
  * work: unless their pods are known to be Ready, both cases are explored, with "down" as the likely one.
  */
-export function initiallyDownHosts(population: Population, members: readonly string[], choices: Choices): ReadonlyMap<string, Cause> {
+export function initiallyDownHosts(
+  population: Population,
+  members: readonly string[],
+  choices: ScenarioChoices,
+): ReadonlyMap<string, Cause> {
   const down = new Map<string, Cause>();
   for (const { name, node, controlPlane } of population.hosts.values()) {
     if (node.ready !== false || node.controlPlaneReady || !(controlPlane || members.includes(name))) continue;

@@ -2,7 +2,7 @@ import { append } from '../../model/collections.js';
 import type { Clock } from '../engine/clock.js';
 import type { ZoneHealth } from './zone-health.js';
 import type { Leaders } from '../control-plane/leader-election.js';
-import { RENEW_DEADLINE } from '../engine/timing.js';
+import { LEADER_RENEW_DEADLINE } from '../engine/timing.js';
 
 /** The node lifecycle controller. While it can write to the API, it marks nodes NotReady and evicts their pods. */
 export interface Lifecycle extends ZoneHealth {
@@ -68,7 +68,7 @@ export function watchLifecycle(
         return;
       }
       if (failingSince === undefined) return;
-      if (clock.now - failingSince >= RENEW_DEADLINE) from = clock.now;
+      if (clock.now - failingSince >= LEADER_RENEW_DEADLINE) from = clock.now;
       failingSince = undefined;
       for (const delay of [grace, toleration, grace + toleration]) clock.wake(clock.now + delay);
       const due = deferred;

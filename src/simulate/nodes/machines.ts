@@ -2,7 +2,7 @@ import type { Range } from '../../model/duration.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Host } from './population.js';
 import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
@@ -66,7 +66,7 @@ export interface Halt {
  * All hosts start up, except those that the plan adds, which are down and have no `stop`. In `stop()`, `kernel` is the time from the stop
  * until the kernel responds, or undefined if the step leaves the host down.
  */
-export function createMachines(hosts: ReadonlyMap<string, Host>, choices: Choices): Machines {
+export function createMachines(hosts: ReadonlyMap<string, Host>, choices: ScenarioChoices): Machines {
   const machines = new Map<string, ReturnType<typeof startMachine>>();
   for (const host of hosts.values()) machines.set(host.name, startMachine(host, choices));
   const idle = new Set<Machine>([...machines.values()].filter(({ serving }) => !serving));
@@ -143,7 +143,7 @@ export const describeStopped = (host: string, { process }: HostStop): string => 
 const stopCauses = new WeakMap<Machine, { readonly stop: HostStop; readonly causes: readonly Cause[] }>();
 const NO_CAUSES: readonly Cause[] = [];
 
-function startMachine(host: Host, choices: Choices) {
+function startMachine(host: Host, choices: ScenarioChoices) {
   /** The remaining range for the time at which the kernel responds again. */
   let kernel: { least: number; likely: number; most: number } | undefined;
   let waiting: (() => void)[] = [];

@@ -5,7 +5,7 @@ import type { Balancer } from '../balancer/balancers.js';
 import { trackDisconnectedClients } from '../balancer/disconnected-clients.js';
 import { ENDPOINT_HAZARD } from '../balancer/own-endpoints.js';
 import { KUBERNETES_SERVICE_PATH } from '../connections/clients/watcher.js';
-import type { LedgerEntry } from '../engine/ledger.js';
+import type { ImpactState } from '../engine/ledger.js';
 import { BRIEF_IMPACT_THRESHOLD, TLS_HANDSHAKE_TIMEOUT } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 import { type Machine, type Machines, stopCause } from '../nodes/machines.js';
@@ -120,7 +120,7 @@ export function observeApi({ population, machines, rotation, etcd, clock, ledger
         ...(silent.length > 0 && (balancer.isDirect || silent.at(-1)!.hazard === ENDPOINT_HAZARD) && { endpoint: balancer.name }),
       };
       const nodes = nodesByPath.get(balancer.name) ?? 0;
-      const impact = (fraction: number, causes: readonly Cause[]): LedgerEntry => ({ class: kind, nodes, fraction, causes });
+      const impact = (fraction: number, causes: readonly Cause[]): ImpactState => ({ class: kind, nodes, fraction, causes });
       const causes = () => {
         if (lost && !out) return quorum!.causes;
         if (silent.length > 0) return silent;
@@ -168,7 +168,7 @@ export function observeApi({ population, machines, rotation, etcd, clock, ledger
 /** Loss of quorum, and leader elections. The leader is unknown, so an election is only a possible impact. Brief ones are not reported. */
 export function observeEtcd({ population, etcd, clock, ledger }: World): Observer {
   let awaited = 0;
-  const harm = (exposure: boolean, causes: readonly Cause[]): LedgerEntry => ({ nodes: population.total, exposure, causes });
+  const harm = (exposure: boolean, causes: readonly Cause[]): ImpactState => ({ nodes: population.total, exposure, causes });
   return () => {
     const quorum = etcd?.quorum();
     const lost = quorum !== undefined && !quorum.has;

@@ -1,11 +1,11 @@
-import type { Ledger } from '../engine/ledger.js';
+import type { ImpactLedger } from '../engine/ledger.js';
 import { budgetStatus, isBudgetViolated } from '../drain/disruption-budget.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { PodSet, Workloads } from '../workload/pod-set.js';
 import type { Observer } from './observer.js';
 
 /** Workloads that the plan takes below their PodDisruptionBudget. Pods that were unhealthy at the start do not count. */
-export function observeBudgets({ sets: all, dns: own, changes, budgetExempt }: Workloads, ledger: Ledger): Observer | undefined {
+export function observeBudgets({ sets: all, dns: own, changes, budgetExempt }: Workloads, ledger: ImpactLedger): Observer | undefined {
   const sets = all.filter(({ facts }) => facts.dns || facts.budget !== undefined);
   if (sets.length === 0) return undefined;
   const before = new Map(sets.map((set) => [set, budgetStatus(set).healthy]));

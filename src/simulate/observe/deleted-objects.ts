@@ -8,7 +8,7 @@ import { qualifiedName } from '../../model/resource.js';
 import type { Cause } from '../../model/timeline.js';
 import { type DeletedObject, deletedObjectsOf } from '../dependencies/object-changes.js';
 import type { Blocked } from '../dependencies/wait-list.js';
-import type { LedgerEntry } from '../engine/ledger.js';
+import type { ImpactState } from '../engine/ledger.js';
 import type { World } from '../engine/world.js';
 import type { Observer } from './observer.js';
 
@@ -20,7 +20,7 @@ export function observeDeletedObjects(world: World, blocked: Blocked): Observer 
   const sets = new Map(workloads.sets.map((set) => [set.facts.key, set]));
   const isWanted = (workload: Workload): boolean => (sets.get(workloadKey(inventory, workload)) ?? workload).replicas !== 0;
 
-  function atNextRestart({ id, references }: DeletedObject, deletion: Cause): LedgerEntry | null {
+  function atNextRestart({ id, references }: DeletedObject, deletion: Cause): ImpactState | null {
     const left = references.filter(({ workload }) => isWanted(workload));
     if (!left[0] || [...blocked.keys()].some(({ name }) => name === id)) return null;
     const users = firstOf([...new Set(left.map(({ workload }) => qualifiedName(workload)))], 3);
@@ -35,7 +35,7 @@ export function observeDeletedObjects(world: World, blocked: Blocked): Observer 
   }
 
   /** Storage stays until its pods are gone, and the outage of a deleted workload is observed in its pods. */
-  function atOnce({ id }: DeletedObject, deletion: Cause): LedgerEntry | null {
+  function atOnce({ id }: DeletedObject, deletion: Cause): ImpactState | null {
     const edges = workloadsById(inventory).has(id) ? [] : runtimeEdgesTo(inventory, id);
     const users = edges.filter((edge) => edge.type !== 'storage' && remains(edge));
     const edge = users.find(({ basis }) => basis === 'stated') ?? users[0];

@@ -3,7 +3,7 @@ import { list } from '../../model/list.js';
 import type { Cause, ImpactKind } from '../../model/timeline.js';
 import type { Dependency } from '../dependencies/dependency.js';
 import type { Blocked } from '../dependencies/wait-list.js';
-import type { Ledger } from '../engine/ledger.js';
+import type { ImpactLedger } from '../engine/ledger.js';
 import type { Observer } from './observer.js';
 
 const kindOf = ({ webhook, absence }: Dependency): ImpactKind =>
@@ -11,7 +11,7 @@ const kindOf = ({ webhook, absence }: Dependency): ImpactKind =>
 const targetOf = ({ webhook, name }: Dependency): string => webhook?.name ?? name;
 
 /** Records the periods in which pods wait for a dependency. */
-export function observeDependencies(blocked: Blocked, now: () => number, ledger: Ledger): Observer {
+export function observeDependencies(blocked: Blocked, now: () => number, ledger: ImpactLedger): Observer {
   /** Later causes are appended, so that a period stays one interval. */
   const open = new Map<string, { readonly dependency: Dependency; readonly causes: Set<Cause>; hasLoop: boolean }>();
 

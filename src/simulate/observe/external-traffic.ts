@@ -8,7 +8,7 @@ import { markSinglePodImpact } from '../service/running.js';
 import type { RunningService } from '../service/services.js';
 import type { PodSet, RunningPod } from '../workload/pod-set.js';
 import type { Observer } from './observer.js';
-import type { LedgerEntry } from '../engine/ledger.js';
+import type { ImpactState } from '../engine/ledger.js';
 import type { World } from '../engine/world.js';
 import { nodeExclusionOf } from '../addons/excluded-nodes.js';
 
@@ -33,7 +33,7 @@ export function observeExternalTraffic(world: World, running: RunningService): O
   const proxiesToTerminating = compareTo(inventory, '1.26') >= 0;
   const servingPods = () => sets.flatMap((set) => servingPodsOf(running, set));
   const losses = () => sets.flatMap((set) => set.losses());
-  const report = (lane: string, impact: LedgerEntry | null) =>
+  const report = (lane: string, impact: ImpactState | null) =>
     ledger.state(
       'service-unreachable',
       lane,
@@ -56,7 +56,7 @@ export function observeExternalTraffic(world: World, running: RunningService): O
     for (const [host, until] of undetected) if (current.has(host) || until <= clock.now) undetected.delete(host);
   }
 
-  function partialOutage(serving: number): LedgerEntry {
+  function partialOutage(serving: number): ImpactState {
     const hosts = [...undetected.keys()];
     const event = `${balancer!.name} keeps sending traffic to ${hosts.slice(0, 3).join(', ')}, where no pod of ${key} remains, until its health check fails`;
     const place = placeOf(balancer!, traits!.detectionField);
@@ -67,7 +67,7 @@ export function observeExternalTraffic(world: World, running: RunningService): O
     };
   }
 
-  function fullOutage(isCordonedOut: boolean): LedgerEntry {
+  function fullOutage(isCordonedOut: boolean): ImpactState {
     const event = isCordonedOut
       ? `all remaining pods of ${key} are on cordoned nodes, which the load balancer excludes`
       : `no node that receives external traffic for ${key} runs one of its pods`;

@@ -5,10 +5,10 @@ import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import type { Clock } from '../engine/clock.js';
 import type { Population } from '../nodes/population.js';
 import type { ClientTraits } from '../connections/clients/traits.js';
-import type { Interval } from '../engine/ledger.js';
+import type { ImpactInterval } from '../engine/ledger.js';
 import { type Machines, stopCause } from '../nodes/machines.js';
 import type { Rotation } from '../balancer/rotation.js';
-import { LARGE_CLUSTER, WATCH_CACHE_WARMUP } from '../engine/timing.js';
+import { LARGE_CLUSTER_NODES, WATCH_CACHE_WARMUP } from '../engine/timing.js';
 import type { Observer } from './observer.js';
 import { possibleImpact } from '../engine/exposures.js';
 
@@ -42,9 +42,9 @@ export function watchReconnectStorms(
   clock: Clock,
   inventory: () => Inventory,
   connected: (() => { readonly backend: string; readonly weight: number } | undefined) | undefined,
-  expose: (interval: Interval) => void,
+  expose: (interval: ImpactInterval) => void,
 ): ReconnectStorms {
-  if (population.total < LARGE_CLUSTER) return { moved() {}, observe() {}, busiest: () => undefined };
+  if (population.total < LARGE_CLUSTER_NODES) return { moved() {}, observe() {}, busiest: () => undefined };
   const servers = machines.all.filter(({ host }) => host.controlPlane);
   /** The start times of the API servers that started during the plan. */
   const started = new Map<string, number>();
@@ -89,7 +89,7 @@ export function watchReconnectStorms(
     const members = path ? rotation.servingMembers(path) : [];
     if (members.length === 0) return;
     // Extrapolates from one API server to all. Only kubelets that close their connections count.
-    if (closer && closing * (members.length + 1) >= LARGE_CLUSTER)
+    if (closer && closing * (members.length + 1) >= LARGE_CLUSTER_NODES)
       return report(`reconnects ${from}`, null, [
         ...(stops.get(from) ?? []),
         {

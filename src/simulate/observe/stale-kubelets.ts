@@ -4,7 +4,7 @@ import type { Clock } from '../engine/clock.js';
 import type { Connections, ClientSelection } from '../connections/connections.js';
 import type { StaleEpisode } from '../connections/stale-episodes.js';
 import type { TaintingMode } from '../nodes/eviction-policy.js';
-import type { Interval, Ledger } from '../engine/ledger.js';
+import type { ImpactInterval, ImpactLedger } from '../engine/ledger.js';
 import { NODE_MONITOR_PERIOD, NODE_STATUS_UPDATE_PERIOD } from '../engine/timing.js';
 import type { Lifecycle } from '../nodes/lifecycle-controller.js';
 import type { StaleWatchClass } from './stale-watch-class.js';
@@ -17,7 +17,7 @@ export interface StaleKubelets {
   readonly onStale: (episode: StaleEpisode) => void;
   readonly recovered: (episode: StaleEpisode, why: Cause) => void;
   /** Nodes that may be NotReady, though the simulation cannot confirm it. */
-  readonly exposures: readonly Interval[];
+  readonly exposures: readonly ImpactInterval[];
   /** Reports restarted kubelets. An exposure to a broken connection ends once all kubelets have restarted since it began. */
   readonly restarted: (selection: ClientSelection, cause: Cause) => void;
 }
@@ -29,12 +29,12 @@ export function watchStaleKubelets(
   connections: () => Connections,
   of: StaleWatchClass,
   clock: Clock,
-  ledger: Ledger,
+  ledger: ImpactLedger,
   lifecycle: Lifecycle,
   classes: readonly NodeClass[],
 ): StaleKubelets {
   const { grace, toleration } = lifecycle;
-  const exposures: Interval[] = [];
+  const exposures: ImpactInterval[] = [];
   const restarts = trackRestarts(classes);
   /** The exposures that only a restart ends, oldest first. */
   const open: { readonly index: number; readonly haveAllRestarted: () => boolean }[] = [];

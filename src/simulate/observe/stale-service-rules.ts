@@ -3,7 +3,7 @@ import type { Cause } from '../../model/timeline.js';
 import type { Mutable } from '../../model/values.js';
 import type { Connections } from '../connections/connections.js';
 import type { StaleEpisode } from '../connections/stale-episodes.js';
-import type { LedgerEntry, Ledger } from '../engine/ledger.js';
+import type { ImpactState, ImpactLedger } from '../engine/ledger.js';
 import { type DnsLookups, evaluateDnsLookups } from '../service/dns-lookups.js';
 import { evaluateEndpoints, servicesOf } from '../service/running.js';
 import type { RunningService } from '../service/services.js';
@@ -31,7 +31,7 @@ export function watchStaleServiceRules(
   { dns, changes }: Workloads,
   services: readonly RunningService[],
   inventory: () => Inventory,
-  ledger: Ledger,
+  ledger: ImpactLedger,
 ): StaleServiceRules {
   const seen = new Map<StaleEpisode, Evaluated>();
   const reported = new Map<StaleEpisode, Set<RunningService>>();
@@ -85,8 +85,8 @@ export function watchStaleServiceRules(
     causes: readonly Cause[],
     target?: string,
     afterRetries?: DnsLookups['afterRetries'],
-  ): LedgerEntry => {
-    const made: Mutable<LedgerEntry> = {
+  ): ImpactState => {
+    const made: Mutable<ImpactState> = {
       class: of.classOf(episode),
       nodes: episode.weight,
       exact: episode.exact,

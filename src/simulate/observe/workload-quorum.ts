@@ -1,6 +1,6 @@
 import { majorityOf } from '../../kubernetes/addons/members.js';
 import { isEtcdCluster } from '../../kubernetes/pod-data.js';
-import type { Ledger } from '../engine/ledger.js';
+import type { ImpactLedger } from '../engine/ledger.js';
 import { budgetStatus } from '../drain/disruption-budget.js';
 import type { PodSet, Workloads } from '../workload/pod-set.js';
 import type { Observer } from './observer.js';
@@ -21,7 +21,7 @@ function mayNeedQuorum(set: PodSet): boolean {
 }
 
 /** Stateful workloads that lose a majority of their pods, unless a violated PodDisruptionBudget already shows that. */
-export function observeWorkloadQuorum({ sets: all, changes }: Workloads, ledger: Ledger): Observer | undefined {
+export function observeWorkloadQuorum({ sets: all, changes }: Workloads, ledger: ImpactLedger): Observer | undefined {
   const sets = new Set(all.filter((set) => mayNeedQuorum(set) && set.healthy() >= majorityOf(set.replicas)));
   if (sets.size === 0) return undefined;
   let read = changes.length;

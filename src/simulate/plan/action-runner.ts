@@ -6,7 +6,7 @@ import { ACTION_HANDLERS } from '../actions/handlers.js';
 import type { OngoingAction } from '../actions/handler.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { type Batch, batchesOf, batchWithout } from './batches.js';
-import { DURATIONS } from '../engine/timing.js';
+import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 import { waitTime, type Blockers } from './blockers.js';
 import { durationQuestion } from '../engine/questions.js';
@@ -67,7 +67,7 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
   function begin(step: ActionStep, batch: Batch, id: string, done: () => void): void {
     const known = course?.known?.get(id);
     const handler = ACTION_HANDLERS[step.action];
-    const range = known?.lasts ?? step.duration ?? handler.lasts?.(world, step, batch) ?? DURATIONS[step.action];
+    const range = known?.lasts ?? step.duration ?? handler.lasts?.(world, step, batch) ?? DEFAULT_ACTION_DURATIONS[step.action];
     const name = known?.lasts ? id : step.id;
     const once = choices.range(
       `duration ${name}`,

@@ -13,7 +13,7 @@ import {
 } from '../../model/plan.js';
 import type { Population } from '../nodes/population.js';
 import { type Batch, batchesOf, EMPTY_BATCH } from './batches.js';
-import { DURATIONS } from '../engine/timing.js';
+import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
 import { buildPopulation } from '../nodes/build-population.js';
 
 /** An action on one batch of nodes, or a parallel group. Listing nodes one by one and rolling over them give the same executions. */
@@ -171,7 +171,7 @@ export function likelyDurationOf({ step, batch, branches }: StepExecution): numb
   if (step.kind === 'parallel')
     return Math.max(0, ...branches.map((planned) => planned.reduce((sum, execution) => sum + likelyDurationOf(execution), 0)));
   const rounds = Math.max(1, batch.rounds);
-  return (step.duration ?? DURATIONS[step.action]).likely * rounds + (step.wait?.likely ?? 0) * (rounds - 1);
+  return (step.duration ?? DEFAULT_ACTION_DURATIONS[step.action]).likely * rounds + (step.wait?.likely ?? 0) * (rounds - 1);
 }
 
 /** An execution that a name refers to, and the id of its first matching batch, which may be merged with others (`Course.apart`). */

@@ -2,7 +2,7 @@ import { exactDuration, type Range } from '../../model/duration.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { StepProgress, Plan } from '../../model/plan.js';
 import { leafExecutions, likelyDurationOf, type StepExecution, executionsOf } from './executions.js';
-import { DURATIONS } from '../engine/timing.js';
+import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
 
 /** The reported start and end times by execution id, and the current time, in milliseconds from the start of the plan. */
 export interface ReportedProgress {
@@ -110,7 +110,7 @@ function recordLatest([first, ...others]: readonly StepExecution[], from: number
   }
   const { known, assumed, startedGroups, now } = anchoring;
   const ended = anchoring.ended.get(id);
-  const usual = step.duration ?? DURATIONS[step.action];
+  const usual = step.duration ?? DEFAULT_ACTION_DURATIONS[step.action];
   const assume = (how: AssumedProgress['how']) => assumed.push({ id, how, taken: now - from, likely: usual.likely });
   if (ended !== undefined)
     known.set(id, { from, lasts: exactDuration(Math.floor((ended - from) / Math.max(1, first!.batch.rounds))), ended: true });

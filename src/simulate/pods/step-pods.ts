@@ -15,7 +15,7 @@ import type { TimelineStep } from '../../model/timeline.js';
 import { drainOfKey } from '../drain/causes.js';
 import { isOverdue } from '../drain/eviction-loop.js';
 import { LIKELY_SCENARIO } from '../engine/choices.js';
-import type { Interval } from '../engine/ledger.js';
+import type { ImpactInterval } from '../engine/ledger.js';
 import { type Run, simulateRun } from '../engine/run.js';
 import type { World } from '../engine/world.js';
 import type { Population } from '../nodes/population.js';
@@ -80,7 +80,7 @@ function describeSteps({ steps, intervals }: Run, world: World, watch: PodWatch,
   });
 }
 
-const stopsDrain = ({ kind, to, endedBy, exposure }: Interval): boolean =>
+const stopsDrain = ({ kind, to, endedBy, exposure }: ImpactInterval): boolean =>
   !exposure && (kind === 'drain-failed' || (kind === 'drain-blocked' && (to === null || endedBy !== undefined)));
 
 /** Ranks a workload like an outage of its Services. */

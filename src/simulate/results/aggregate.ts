@@ -4,8 +4,8 @@ import type { Impact, ImpactKind } from '../../model/timeline.js';
 import type { OutageInterval } from '../../model/impacts/intervals.js';
 import type { Mutable } from '../../model/values.js';
 import type { Exploration } from '../explore/explore.js';
-import { type Interval, groupByLane } from '../engine/ledger.js';
-import { BRIEF_BUDGET_WAIT, BRIEF_IMPACT_THRESHOLD, DIAL_TIMEOUT, RENEW_DEADLINE, RETRY_PERIOD } from '../engine/timing.js';
+import { type ImpactInterval, groupByImpact } from '../engine/ledger.js';
+import { BRIEF_BUDGET_WAIT, BRIEF_IMPACT_THRESHOLD, DIAL_TIMEOUT, LEADER_RENEW_DEADLINE, LEADER_RETRY_PERIOD } from '../engine/timing.js';
 import {
   unrelatedIntervals,
   exceedsWeight,
@@ -19,7 +19,7 @@ import {
 import { assumedConditions } from './conditions.js';
 import { append, groupBy } from '../../model/collections.js';
 
-export type RunSample = Pick<Exploration, 'likely' | 'runs' | 'dimensions' | 'covers' | 'depends'>;
+export type RunSample = Pick<Exploration, 'likely' | 'runs' | 'uncertainties' | 'covers' | 'depends'>;
 
 /**
  * Merges the runs of an exploration into impacts. Intervals come from the likely run, or from the worst run if the likely one lacks the
@@ -44,10 +44,10 @@ export function impactsInTimeOrder(lanes: readonly LaneImpacts[]): Impact[] {
 /** The impacts of each lane. Those of the likely run that do not occur in all name the assumed facts on which they rest. */
 export function impactsByLane(sample: RunSample, total: number): readonly LaneImpacts[] {
   const isLikely = ({ certainty, covered }: Impact): boolean => certainty === 'likely' && !covered;
-  const isNoticed = (interval: Interval): boolean => !isMaskedByRetries(interval, lengthOf(interval));
+  const isNoticed = (interval: ImpactInterval): boolean => !isMaskedByRetries(interval, lengthOf(interval));
   return aggregateLanes(sample, total).map(({ lane, impacts }) => {
     if (!impacts.some(isLikely)) return { lane, impacts };
-    const occursIn = new Set(sample.runs.filter(({ intervals }) => groupByLane(intervals).get(lane)?.some(isNoticed)));
+    const occursIn = new Set(sample.runs.filter(({ intervals }) => groupByImpact(intervals).get(lane)?.some(isNoticed)));
     const assumes = occursIn.size < sample.runs.length ? assumedConditions(sample, sample.depends(lane), occursIn) : [];
     return { lane, impacts: assumes.length === 0 ? impacts : impacts.map((one) => (isLikely(one) ? { ...one, assumes } : one)) };
   });
@@ -55,13 +55,13 @@ export function impactsByLane(sample: RunSample, total: number): readonly LaneIm
 
 /** Lanes are aggregated independently of each other. */
 function aggregateLanes(
-  { likely, runs, dimensions, covers, depends }: RunSample,
+  { likely, runs, uncertainties, covers, depends }: RunSample,
   total: number,
   counts: (lane: string, kind: ImpactKind) => boolean = () => true,
 ): readonly LaneImpacts[] {
   const lanes = new Map<string, RunIntervals[] | null>();
   for (const run of runs) {
-    for (const [id, intervals] of groupByLane(run.intervals)) {
+    for (const [id, intervals] of groupByImpact(run.intervals)) {
       const seen = lanes.get(id);
       if (seen) seen.push({ run, intervals });
       else if (seen === undefined) lanes.set(id, counts(id, intervals[0]!.kind) ? [{ run, intervals }] : null);
@@ -75,13 +75,13 @@ function aggregateLanes(
     found.push({ lane, impacts });
     const matters = depends(lane);
     // Runs closest to the likely one come first, because they give the simplest condition for the worst case.
-    const sorted = matters === undefined || matters.size === 0 ? unsorted : fewestFirst(unsorted, matters, dimensions);
+    const sorted = matters === undefined || matters.size === 0 ? unsorted : fewestFirst(unsorted, matters, uncertainties);
     const shown = (unlikely ? undefined : sorted.find(({ run }) => run === likely)) ?? worstRun(sorted);
     const inLikely = shown.run === likely;
     const { related, unrelated } = splitUnrelated(shown, sorted);
     const everywhere = !unlikely && covers(lane) && sorted.length === runs.length ? occursInEveryRun(shown, related) : undefined;
     for (const seen of unrelated) open.push({ lane, seen, unlikely: true });
-    const worst = worstCasesOf(shown, related, dimensions, matters);
+    const worst = worstCasesOf(shown, related, uncertainties, matters);
     for (const [index, interval] of shown.intervals.entries()) {
       const bad = worst[index]!;
       const mild = isMaskedByRetries(interval, lengthOf(interval));
@@ -151,9 +151,13 @@ function splitUnrelated(
   return { related, unrelated: unrelated.values() };
 }
 
-function fewestFirst(byRun: readonly RunIntervals[], matters: ReadonlySet<string>, dimensions: Exploration['dimensions']): RunIntervals[] {
+function fewestFirst(
+  byRun: readonly RunIntervals[],
+  matters: ReadonlySet<string>,
+  uncertainties: Exploration['uncertainties'],
+): RunIntervals[] {
   return byRun
-    .map((seen) => ({ seen, count: deviationFromLikely(seen.run, dimensions, matters) }))
+    .map((seen) => ({ seen, count: deviationFromLikely(seen.run, uncertainties, matters) }))
     .sort((a, b) => a.count - b.count)
     .map(({ seen }) => seen);
 }
@@ -173,12 +177,13 @@ const lengthOf = ({ from, to }: OutageInterval): number => (to === null ? Number
  * Whether an impact is too brief to notice: rules that are stale for one health check while no pod moves, or a new connection that hangs
  * until the client's dial timeout.
  */
-export function isMaskedByRetries(interval: Interval, length: number, fraction = interval.fraction): boolean {
+export function isMaskedByRetries(interval: ImpactInterval, length: number, fraction = interval.fraction): boolean {
   // A drain that waits for a budget and then continues is normal. One that gives up has failed, however soon.
   if (interval.kind === 'drain-blocked') return interval.endedBy === undefined && length <= BRIEF_BUDGET_WAIT;
   if (length <= BRIEF_IMPACT_THRESHOLD) return true;
   // In a full outage, controller leaders give up first. Their last attempt is one retry period before the renew deadline.
-  if (interval.kind === 'api-unavailable') return fraction < 1 ? length <= DIAL_TIMEOUT : length < RENEW_DEADLINE - RETRY_PERIOD;
+  if (interval.kind === 'api-unavailable')
+    return fraction < 1 ? length <= DIAL_TIMEOUT : length < LEADER_RENEW_DEADLINE - LEADER_RETRY_PERIOD;
   if (interval.kind === 'client-stale' || interval.kind === 'client-disconnected') return length <= 60_000;
   return interval.kind === 'service-routing-stale' && interval.target === undefined && length <= 60_000;
 }

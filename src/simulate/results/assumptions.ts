@@ -72,17 +72,17 @@ export function collectAssumptions(
   inventory: Inventory,
   plan: Plan,
   { workloads }: Population,
-  { dimensions, runs }: Exploration,
+  { uncertainties, runs }: Exploration,
 ): Assumption[] {
-  const facts = [...dimensions.values()].flatMap((dimension): Assumption[] =>
-    dimension.kind === 'fact'
+  const facts = [...uncertainties.values()].flatMap((uncertainty): Assumption[] =>
+    uncertainty.kind === 'fact'
       ? [
           {
-            fact: dimension.what,
-            isNoun: describeOption(dimension, dimension.likely) === undefined,
-            assumed: dimension.options[dimension.likely]!,
+            fact: uncertainty.what,
+            isNoun: describeOption(uncertainty, uncertainty.likely) === undefined,
+            assumed: uncertainty.options[uncertainty.likely]!,
             why: 'not specified; the other values were also simulated, within the stated scope',
-            place: dimension.place,
+            place: uncertainty.place,
             explored: true,
           },
         ]
@@ -126,7 +126,7 @@ export function collectAssumptions(
       place: { file: inventory.at.file, pointer: `${inventory.at.pointer}/spec/dns` },
       explored: false,
     });
-  if (!inventory.etcd && !inventory.controlPlane?.managed && !dimensions.has('where etcd runs'))
+  if (!inventory.etcd && !inventory.controlPlane?.managed && !uncertainties.has('where etcd runs'))
     missing.push({
       fact: 'where etcd runs',
       assumed: 'unknown, so quorum is checked only when a majority of three or more control-plane nodes is down at once',

@@ -4,7 +4,7 @@ import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { mergeIntervals } from '../../model/impacts/intervals.js';
 import { UNBOUNDED_DURATION } from '../../model/advice/effect.js';
 import { isMaskedByRetries } from './aggregate.js';
-import { type Interval, groupByLane } from '../engine/ledger.js';
+import { type ImpactInterval, groupByImpact } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 import { intervalWeight } from './worst-case.js';
 import { groupBy, sumOf } from '../../model/collections.js';
@@ -30,18 +30,18 @@ export interface ImpactTotals {
 export const outageKey = (hit: Pick<Impact, 'kind' | 'target' | 'fraction' | 'pinned'>): string =>
   `${hit.kind}|${hit.target}|${affectsOnlyReusedPorts(hit)}|${hit.kind === 'api-unavailable' && hit.fraction === 1}`;
 
-type Lane = { readonly first: Interval; readonly outage: string; weight: number };
+type Lane = { readonly first: ImpactInterval; readonly outage: string; weight: number };
 
 /** A loss that may be none at all adds nothing to a sum, so that it does not outweigh the outage that a drain prevents. */
-const isPossibleLoss = ({ kind, exposure }: Interval): boolean => kind === 'irreversible-loss' && exposure;
+const isPossibleLoss = ({ kind, exposure }: ImpactInterval): boolean => kind === 'irreversible-loss' && exposure;
 
 /** Ignores impacts that retries mask. */
 export function impactTotalsOf(runs: readonly Run[]): ImpactTotals {
   const lanes = new Map<string, Lane>();
   const longest = new Map<string, number | null>();
   for (const run of runs) {
-    const outages = new Map<string, Interval[]>();
-    for (const [id, intervals] of groupByLane(run.intervals)) {
+    const outages = new Map<string, ImpactInterval[]>();
+    for (const [id, intervals] of groupByImpact(run.intervals)) {
       const counted = intervals.filter(isNoticed);
       const first = counted[0];
       if (!first) continue;
@@ -88,7 +88,8 @@ export function impactTotalsOf(runs: readonly Run[]): ImpactTotals {
   };
 }
 
-const isNoticed = (interval: Interval): boolean => !isMaskedByRetries(interval, (interval.to ?? Number.POSITIVE_INFINITY) - interval.from);
+const isNoticed = (interval: ImpactInterval): boolean =>
+  !isMaskedByRetries(interval, (interval.to ?? Number.POSITIVE_INFINITY) - interval.from);
 
 /** Each outage in its worst run. */
 function outagesOf(runs: readonly Run[]): ReadonlyMap<string, { weight: number; longest: number | null }> {
@@ -110,7 +111,7 @@ const textOf = memoize((hit: ClassKey): string => JSON.stringify(hit));
 type Affected = Pick<Impact, 'kind' | 'target' | 'class' | 'fraction'>;
 
 /** Whether two impacts on one target match. Changing a version or load balancer can add or remove fields of the class. */
-function sameLane(one: Affected, other: Affected & Pick<Interval, 'exposure'>): boolean {
+function sameLane(one: Affected, other: Affected & Pick<ImpactInterval, 'exposure'>): boolean {
   if (one.kind !== other.kind) return false;
   // Flows that may stay on a dead endpoint are a different impact from temporarily failing lookups.
   if (one.fraction > 0 && other.exposure && other.fraction === 0) return false;

@@ -10,7 +10,7 @@ import type { Assumption } from '../../model/timeline.js';
 import { balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
 import { etcdMembers } from '../control-plane/etcd-members.js';
 import type { Population } from '../nodes/population.js';
-import { ETCD_REJOIN } from '../engine/timing.js';
+import { ETCD_REJOIN_TIME } from '../engine/timing.js';
 import { hasUnknownMembers } from '../../model/unknown-members.js';
 import { haInstanceHosts } from '../balancer/ha-instances.js';
 import { describeStartTimes } from '../workload/start-time.js';
@@ -153,7 +153,7 @@ function rejoin({ etcd: given }: Inventory): Assumption[] {
     {
       fact: 'etcd.rejoin',
       isNoun: true,
-      assumed: `up to ${describeDuration(ETCD_REJOIN.most)} after the node is Ready`,
+      assumed: `up to ${describeDuration(ETCD_REJOIN_TIME.most)} after the node is Ready`,
       why: 'built-in estimate',
       place: placeOf(given, 'rejoin'),
       explored: true,

@@ -30,17 +30,17 @@ export function analyzeSensitivity(exploration: Exploration, total: number, lane
   const unlikely = new Map<Run, number>();
   for (const run of exploration.runs) {
     let count = 0;
-    for (const [key, option] of run.taken) if (exploration.dimensions.get(key)?.likely !== option) count++;
+    for (const [key, option] of run.taken) if (exploration.uncertainties.get(key)?.likely !== option) count++;
     unlikely.set(run, count);
   }
   /** Whether an error occurs regardless of a fact. This uses all runs, because those with one value are a biased sample of the rest. */
   const hasOtherError = (dependsOnFact: (lane: string) => boolean): boolean => hit.some((lane) => !dependsOnFact(lane));
-  const found = [...exploration.dimensions.values()].flatMap((dimension): Pivot[] => {
-    if (dimension.kind !== 'fact') return [];
-    const dependsOnFact = (lane: string) => exploration.depends(lane)?.has(dimension.key) ?? true;
+  const found = [...exploration.uncertainties.values()].flatMap((uncertainty): Pivot[] => {
+    if (uncertainty.kind !== 'fact') return [];
+    const dependsOnFact = (lane: string) => exploration.depends(lane)?.has(uncertainty.key) ?? true;
     if (!lanes.some(({ lane }) => dependsOnFact(lane))) return [];
-    const values = dimension.options.flatMap((value, option) => {
-      const answered = exploration.runs.filter((run) => run.taken.get(dimension.key) === option);
+    const values = uncertainty.options.flatMap((value, option) => {
+      const answered = exploration.runs.filter((run) => run.taken.get(uncertainty.key) === option);
       if (answered.length === 0) return [];
       const sample = { ...exploration, likely: nearest(answered, unlikely), runs: answered, covers: () => false };
       const impacts = aggregateImpacts(sample, total, (lane, kind) => kindHas(kind, 'isUserVisible') && dependsOnFact(lane)).filter(
@@ -53,10 +53,12 @@ export function analyzeSensitivity(exploration: Exploration, total: number, lane
           own.length === 1 ? longestOutage(own) : longestInOne(answered, own),
         ]),
       );
-      return [{ value, clause: describeOption(dimension, option), lengths, error: impacts.some(isError) || hasOtherError(dependsOnFact) }];
+      return [
+        { value, clause: describeOption(uncertainty, option), lengths, error: impacts.some(isError) || hasOtherError(dependsOnFact) },
+      ];
     });
     if (values.length < 2) return [];
-    const assumedClause = describeOption(dimension, dimension.likely);
+    const assumedClause = describeOption(uncertainty, uncertainty.likely);
     const same = (lane: string) => new Set(values.map(({ lengths }) => (lengths.has(lane) ? lengths.get(lane) : 'none'))).size === 1;
     const worst = (lengths: ReadonlyMap<string, number | null>) => {
       const differing = [...lengths].filter(([lane]) => !same(lane)).map(([, length]) => length);
@@ -64,18 +66,18 @@ export function analyzeSensitivity(exploration: Exploration, total: number, lane
     };
     return [
       {
-        fact: dimension.what,
-        place: dimension.place,
-        assumed: dimension.options[dimension.likely]!,
+        fact: uncertainty.what,
+        place: uncertainty.place,
+        assumed: uncertainty.options[uncertainty.likely]!,
         ...(assumedClause !== undefined && { assumedClause }),
-        ...(dimension.negation !== undefined && { negation: dimension.negation }),
+        ...(uncertainty.negation !== undefined && { negation: uncertainty.negation }),
         values: values.map(({ value, clause, lengths, error }) => ({
           value,
           ...(clause !== undefined && { clause }),
           worst: worst(lengths),
           error,
         })),
-        ...(dimension.collect !== undefined && { collect: dimension.collect }),
+        ...(uncertainty.collect !== undefined && { collect: uncertainty.collect }),
         ...(!exploration.exhaustive && { sampled: true as const }),
       },
     ];

@@ -1,15 +1,15 @@
 import { memoize } from '../../model/memoize.js';
 import { type OutageInterval, mergeIntervals } from '../../model/impacts/intervals.js';
 import type { Impact } from '../../model/timeline.js';
-import { describeScenario, type Dimension } from '../engine/choices.js';
-import { areSameIntervals, type Interval, NO_INTERVALS } from '../engine/ledger.js';
+import { describeScenario, type Uncertainty } from '../engine/choices.js';
+import { areSameIntervals, type ImpactInterval, NO_INTERVALS } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';
 import { countLeading, groupBy } from '../../model/collections.js';
 
 /** A run and its intervals of one lane, in time order. */
 export interface RunIntervals {
   readonly run: Run;
-  readonly intervals: readonly Interval[];
+  readonly intervals: readonly ImpactInterval[];
 }
 
 /** The length of an interval times the fraction that fails. An endless one outweighs all others. */
@@ -26,20 +26,20 @@ export const exceedsWeight = (one: number, other: number): boolean => one > othe
 export function worstCasesOf(
   shown: RunIntervals,
   byRun: readonly RunIntervals[],
-  dimensions: ReadonlyMap<string, Dimension>,
+  uncertainties: ReadonlyMap<string, Uncertainty>,
   matters: ReadonlySet<string> | undefined,
 ): Impact['worst'][] {
-  const conditionOf = ({ run }: RunIntervals) => describeScenario(run, dimensions, matters);
+  const conditionOf = ({ run }: RunIntervals) => describeScenario(run, uncertainties, matters);
   const ordinary = conditionOf(shown);
   const worst: Impact['worst'][] = shown.intervals.map(({ from, to, fraction }) => ({ from, to, fraction, ...ordinary }));
-  const least = deviationFromLikely(shown.run, dimensions, matters);
+  const least = deviationFromLikely(shown.run, uncertainties, matters);
   const simplest = shown.intervals.map(() => least);
   const variantsIn = matchVariants(shown.intervals);
   for (const seen of byRun) {
     // The usual case: the run has the same intervals, and no simpler condition.
     if (seen === shown || (least === 0 && areSameIntervals(seen.intervals, shown.intervals))) continue;
     let cachedDeviation: number | undefined;
-    const deviation = () => (cachedDeviation ??= deviationFromLikely(seen.run, dimensions, matters));
+    const deviation = () => (cachedDeviation ??= deviationFromLikely(seen.run, uncertainties, matters));
     for (const [index, variants] of variantsIn(seen.intervals)) {
       for (const stretch of variants.length === 1 ? variants : mergeIntervals(variants)) {
         const known = worst[index]!;
@@ -75,20 +75,20 @@ export function occursInEveryRun({ intervals: own }: RunIntervals, byRun: readon
 /** The number of choices in which a run differs from the likely one, counting only `matters` if given. */
 export function deviationFromLikely(
   { scenario, taken }: Run,
-  dimensions: ReadonlyMap<string, Dimension>,
+  uncertainties: ReadonlyMap<string, Uncertainty>,
   matters: ReadonlySet<string> | undefined,
 ): number {
   if (matters === undefined) return scenario.picks.size + (scenario.bias === 'likely' ? 0 : 1);
   let count = 0;
   for (const key of matters) {
     const option = taken.get(key);
-    if (option !== undefined && option !== dimensions.get(key)?.likely) count++;
+    if (option !== undefined && option !== uncertainties.get(key)?.likely) count++;
   }
   return count;
 }
 
 /** The places that caused an interval, without times and without the cause of its end. */
-export const causeSignature = memoize(({ causes, endedBy }: Interval): string =>
+export const causeSignature = memoize(({ causes, endedBy }: ImpactInterval): string =>
   [...new Set(causes.slice(0, endedBy === undefined ? undefined : -1).map(({ place: { file, pointer } }) => `${file}\0${pointer}`))].join(
     '\n',
   ),
@@ -101,14 +101,17 @@ const touches = (one: OutageInterval, other: OutageInterval): boolean => one.fro
  * Finds the separate outages among another run's intervals, which must be in time order. They have other causes than the shown ones and
  * overlap none of them, nor an impact of the same kind and class in another lane, such as a partial API outage.
  */
-export function unrelatedIntervals({ run, intervals: own }: RunIntervals): (intervals: readonly Interval[]) => readonly Interval[] {
+export function unrelatedIntervals({
+  run,
+  intervals: own,
+}: RunIntervals): (intervals: readonly ImpactInterval[]) => readonly ImpactInterval[] {
   let known: ReadonlySet<string> | undefined;
   return (intervals) => {
     if (allOverlap(own, intervals)) return NO_INTERVALS;
     known ??= new Set(own.map(causeSignature));
     const shown = impactsByKindAndClass(run.intervals).get(kindAndClassOf(own[0]!)) ?? NO_INTERVALS;
-    const unrelated: Interval[] = [];
-    let stretch: Interval[] = [];
+    const unrelated: ImpactInterval[] = [];
+    let stretch: ImpactInterval[] = [];
     let [end, alone] = [Number.NEGATIVE_INFINITY, false];
     const close = () => {
       if (alone) unrelated.push(...stretch);
@@ -133,7 +136,7 @@ export function unrelatedIntervals({ run, intervals: own }: RunIntervals): (inte
 }
 
 /** Fast path: whether each of `others` overlaps one of `own`. Both are in time order. */
-function allOverlap(own: readonly Interval[], others: readonly Interval[]): boolean {
+function allOverlap(own: readonly ImpactInterval[], others: readonly ImpactInterval[]): boolean {
   let at = 0;
   for (const other of others) {
     while (at < own.length && endOf(own[at]!) < other.from) at++;
@@ -142,20 +145,20 @@ function allOverlap(own: readonly Interval[], others: readonly Interval[]): bool
   return true;
 }
 
-const kindAndClassOf = ({ kind, class: hit }: Interval): string => `${kind} ${JSON.stringify(hit)}`;
+const kindAndClassOf = ({ kind, class: hit }: ImpactInterval): string => `${kind} ${JSON.stringify(hit)}`;
 
 /** A run's confirmed impacts by kind and class, over all lanes. */
-const impactsByKindAndClass = memoize((intervals: readonly Interval[]) =>
+const impactsByKindAndClass = memoize((intervals: readonly ImpactInterval[]) =>
   groupBy(
     intervals.filter(({ exposure }) => !exposure),
     kindAndClassOf,
   ),
 );
 
-type VariantMatcher = (intervals: readonly Interval[]) => ReadonlyMap<number, readonly Interval[]>;
+type VariantMatcher = (intervals: readonly ImpactInterval[]) => ReadonlyMap<number, readonly ImpactInterval[]>;
 
 /** Assigns the intervals of another run to the indexes of the shown ones. */
-function matchVariants(shown: readonly Interval[]): VariantMatcher {
+function matchVariants(shown: readonly ImpactInterval[]): VariantMatcher {
   if (shown.length === 1) return (intervals) => new Map([[0, intervals]]);
   const all = [...shown.keys()];
   const byCause = groupBy(all, (index) => causeSignature(shown[index]!));
@@ -163,7 +166,7 @@ function matchVariants(shown: readonly Interval[]): VariantMatcher {
 }
 
 /** The index in `among` of the interval that overlaps most or is nearest. Ties go to the earliest. */
-function nearest(interval: Interval, shown: readonly Interval[], among: readonly number[]): number {
+function nearest(interval: ImpactInterval, shown: readonly ImpactInterval[], among: readonly number[]): number {
   const overlap = (index: number) => Math.min(endOf(shown[index]!), endOf(interval)) - Math.max(shown[index]!.from, interval.from);
   // A lane's intervals do not overlap, so the search can start just before the first that does not end too early.
   const low = countLeading(among, (index) => endOf(shown[index]!) < interval.from);

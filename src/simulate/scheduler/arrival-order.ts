@@ -1,5 +1,5 @@
 import type { Inventory } from '../../model/inventory.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import { type Clock, EVENT_RANK } from '../engine/clock.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { coupledWorkloads } from './constrained-workloads.js';
@@ -8,7 +8,11 @@ import { coupledWorkloads } from './constrained-workloads.js';
  * Pods that are evicted together reach the scheduler in any order, and one can take the only node that suits another. Where workloads
  * constrain each other, the reverse order is explored too.
  */
-export function createArrivalOrder(inventory: Inventory, clock: Clock, choices: Choices): (set: PodSet, schedule: () => void) => void {
+export function createArrivalOrder(
+  inventory: Inventory,
+  clock: Clock,
+  choices: ScenarioChoices,
+): (set: PodSet, schedule: () => void) => void {
   const coupled = coupledWorkloads(inventory);
   const arrived: (() => void)[] = [];
   const isReversed = ({ facts }: PodSet): boolean =>

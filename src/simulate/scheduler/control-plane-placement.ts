@@ -1,7 +1,7 @@
 import { toleratesControlPlane } from '../../kubernetes/scheduler/filters/taint-toleration.js';
 import { memoize } from '../../model/memoize.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
-import type { Choices, Dimension } from '../engine/choices.js';
+import type { ScenarioChoices, Uncertainty } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import { eligibleGroupNodes } from './group-nodes.js';
@@ -12,9 +12,9 @@ import { staticFilter } from './static-filters.js';
  * One control-plane host for each unlisted pod that runs there in this scenario. It is only explored if the plan disrupts such a host,
  * and workers could run the pods too.
  */
-export function assumedControlPlaneHosts(population: Population, choices: Choices, facts: WorkloadFacts): readonly string[] {
+export function assumedControlPlaneHosts(population: Population, choices: ScenarioChoices, facts: WorkloadFacts): readonly string[] {
   const scenario = scenarios(population)(facts);
-  return scenario && choices.pick(scenario.dimension) === 1 ? scenario.hosts : [];
+  return scenario && choices.pick(scenario.uncertainty) === 1 ? scenario.hosts : [];
 }
 
 const scenarios = memoize((population: Population) => memoize((facts: WorkloadFacts) => scenarioOf(population, facts)));
@@ -23,7 +23,7 @@ const scenarios = memoize((population: Population) => memoize((facts: WorkloadFa
  * DNS pods start while the first control-plane host is the only node, and can all stay there (kubernetes/kubeadm#1931). Other pods only
  * run on an untainted control plane, and are spread over all nodes.
  */
-function scenarioOf(population: Population, facts: WorkloadFacts): { dimension: Dimension; hosts: readonly string[] } | undefined {
+function scenarioOf(population: Population, facts: WorkloadFacts): { uncertainty: Uncertainty; hosts: readonly string[] } | undefined {
   const { dns, pods, place, spreading } = facts;
   const defaults = platformOf(population.inventory)?.dns;
   // CoreDNS usually tolerates the taint (kubernetes `cmd/kubeadm/app/phases/addons/dns/manifests.go`, k3s `manifests/coredns.yaml`).
@@ -40,8 +40,8 @@ function scenarioOf(population: Population, facts: WorkloadFacts): { dimension: 
   const subject = dns ? 'DNS pods' : 'pods';
   const likely = !dns && pods.length * servers.length * 2 >= nodes ? 1 : 0;
   return {
-    dimension: {
-      // Workloads with the same likely option share a dimension.
+    uncertainty: {
+      // Workloads with the same likely option share an uncertainty.
       key: `${subject} on the control plane, ${likely}`,
       kind: 'fact',
       options: ['on other nodes', colocated ? `on ${first}` : 'some on the control plane'],

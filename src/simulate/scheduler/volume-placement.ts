@@ -19,9 +19,9 @@ export function placeVolumeBoundPods(
   const count = facts.pods.length;
   const unplaced = Array.from({ length: count }, () => undefined);
   if (disrupted.length === 0) return unplaced;
-  // Workloads with the same options share a dimension.
+  // Workloads with the same options share an uncertainty.
   const profile = `${count} pods ${hasLocalVolume(facts) ? 'on nodes' : 'in zones'} ${facts.spreading ?? ''} ${constraintsKey(facts)}`;
-  const dimension = { kind: 'fact', place: facts.place, collect: 'kubectl get pods -A -o wide' } as const;
+  const uncertainty = { kind: 'fact', place: facts.place, collect: 'kubectl get pods -A -o wide' } as const;
   const sizes = disrupted.map(({ size }) => size);
   const all = sizes.reduce((sum, size) => sum + size, unaffected);
   const mayBeUnaffected = unaffected > 0 && (facts.spreading !== 'required' || unaffected >= count);
@@ -30,7 +30,7 @@ export function placeVolumeBoundPods(
     options.length === 1
       ? 0
       : choices.pick({
-          ...dimension,
+          ...uncertainty,
           key: `home of ${profile}`,
           options,
           // A disrupted location is likely once at least one pod is there with a probability of 50%.
@@ -52,7 +52,7 @@ export function placeVolumeBoundPods(
     location.largestBatch > 1 &&
     probabilityAllInBatch(count, location.largestBatch, location.size) >= NEGLIGIBLE_PROBABILITY &&
     choices.pick({
-      ...dimension,
+      ...uncertainty,
       key: `turns of ${profile}`,
       options: ['they are not', 'they are'],
       likely: 0,

@@ -1,7 +1,7 @@
 import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { cached, memoize } from '../../model/memoize.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
 import { isBoundToOneNode } from '../scheduler/single-node.js';
 import type { EndpointHealth, PodSet } from '../workload/pod-set.js';
@@ -9,14 +9,18 @@ import { watchSelectedEndpoints } from './selected-endpoints.js';
 import type { EndpointsView, RunningService, ServiceFacts } from './services.js';
 
 /** `all` must be in the order of the population's workloads. */
-export const createRunningServices = (population: Population, all: readonly PodSet[], choices: Choices): readonly RunningService[] =>
+export const createRunningServices = (
+  population: Population,
+  all: readonly PodSet[],
+  choices: ScenarioChoices,
+): readonly RunningService[] =>
   workloadIndexes(population).map((indexes, service) => {
     const facts = population.services[service]!;
     const sets = indexes.map((index) => all[index]!);
     return { facts, sets, selected: facts.selections && watchSelections(facts, sets, choices) };
   });
 
-function watchSelections(facts: ServiceFacts, sets: readonly PodSet[], choices: Choices): RunningService['selected'] {
+function watchSelections(facts: ServiceFacts, sets: readonly PodSet[], choices: ScenarioChoices): RunningService['selected'] {
   return new Map(
     sets.flatMap((set) => {
       const selection = facts.selections!.get(set.facts.key);

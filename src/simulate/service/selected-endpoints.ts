@@ -2,7 +2,7 @@
 import { list } from '../../model/list.js';
 import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import { originalPodName } from '../workload/pod-names.js';
 import type { PodSet } from '../workload/pod-set.js';
 import type { Selection } from './selection.js';
@@ -17,7 +17,12 @@ export interface SelectedEndpoints {
   readonly size: number;
 }
 
-export function watchSelectedEndpoints(facts: ServiceFacts, set: PodSet, selection: Selection, choices: Choices): SelectedEndpoints {
+export function watchSelectedEndpoints(
+  facts: ServiceFacts,
+  set: PodSet,
+  selection: Selection,
+  choices: ScenarioChoices,
+): SelectedEndpoints {
   const { key, service } = facts;
   const { pods, successor } = selection;
   const { label } = set.facts;

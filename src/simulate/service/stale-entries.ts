@@ -4,7 +4,7 @@ import type { Node } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { FIXES } from '../../kubernetes/versions/defects.js';
 import { sysctl } from '../../model/tcp-timers.js';
-import { IPVS_UDP_TIMEOUT, UDP_STREAM_TIMEOUT, UDP_STREAM_TIMEOUT_BEFORE_5, UDP_TIMEOUT } from '../engine/timing.js';
+import { IPVS_UDP_TIMEOUT, UDP_STREAM_TIMEOUT, UDP_STREAM_TIMEOUT_LINUX_4, UDP_TIMEOUT } from '../engine/timing.js';
 import { type EndpointChange, staleConntrackDefect, type ServiceAccess } from './conntrack.js';
 import { ipvsPortReuseReason } from './reused-ports.js';
 
@@ -48,7 +48,7 @@ export function udpTimeouts(node: Node): UdpTimeouts {
   };
   const old = isKernelBelow(node.kernelVersion, 5, 0);
   return {
-    stream: timer(kubeProxy?.udpStreamTimeout, 'nf_conntrack_udp_timeout_stream', old ? UDP_STREAM_TIMEOUT_BEFORE_5 : UDP_STREAM_TIMEOUT),
+    stream: timer(kubeProxy?.udpStreamTimeout, 'nf_conntrack_udp_timeout_stream', old ? UDP_STREAM_TIMEOUT_LINUX_4 : UDP_STREAM_TIMEOUT),
     unreplied: timer(kubeProxy?.udpTimeout, 'nf_conntrack_udp_timeout', UDP_TIMEOUT),
     ipvs: milliseconds(kubeProxy?.flags?.['ipvs-udp-timeout'] ?? '') || IPVS_UDP_TIMEOUT,
   };

@@ -2,7 +2,7 @@ import { describeDuration, milliseconds } from '../../model/duration.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import { ENDPOINTS_LAG } from '../engine/timing.js';
 import { OPTION_PLACEHOLDER } from '../engine/questions.js';
 
@@ -20,7 +20,7 @@ const slowest = memoize((nodes: readonly Node[]): { readonly node: Node; readonl
  * The delay from an endpoint change to kube-proxy's rules. In a busy cluster it is the whole `minSyncPeriod`
  * (https://kubernetes.io/docs/reference/networking/virtual-ips/#minsyncperiod). The slowest node stands for all.
  */
-export function endpointsLag({ nodes }: Inventory, choices: Choices): number {
+export function endpointsLag({ nodes }: Inventory, choices: ScenarioChoices): number {
   const slow = slowest(nodes);
   if (!slow) return ENDPOINTS_LAG;
   return choices.range(

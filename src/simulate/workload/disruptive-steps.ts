@@ -1,7 +1,7 @@
 import { hasTrait } from '../../model/actions.js';
 import { distributionOn, isDocker, isRuntime } from '../../kubernetes/platforms/components.js';
 import type { ActionStep } from '../../model/plan.js';
-import { DURATIONS } from '../engine/timing.js';
+import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
 
 /** Whether a step restarts kubelets, which briefly removes their pods from Services. */
 export const restartsKubelets = ({ action, component, operation }: ActionStep): boolean =>
@@ -13,4 +13,4 @@ export const disruptsNodesOrPods = ({ action, component, operation, duration }: 
   (hasTrait(action, 'restartsProcess') && isDocker(component)) ||
   (action === 'restart' &&
     (component === 'kubelet' || isRuntime(component) || distributionOn(component) !== undefined) &&
-    (operation === 'stop' || (duration !== undefined && duration.most > DURATIONS.restart.most)));
+    (operation === 'stop' || (duration !== undefined && duration.most > DEFAULT_ACTION_DURATIONS.restart.most)));

@@ -16,7 +16,7 @@ import { type Place, placeOf } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
 import { dnsNames, dnsNamespaces, runsOnEveryNode } from '../../kubernetes/platforms/cluster-dns.js';
 import { defaultToleration } from '../nodes/eviction-policy.js';
-import { POD_GRACE } from '../engine/timing.js';
+import { POD_GRACE_PERIOD } from '../engine/timing.js';
 
 type CopiedField =
   | 'budget'
@@ -114,7 +114,7 @@ function factsOf(inventory: Inventory, workload: Workload, pods: readonly Pod[])
     selectorIsKnown: someNodeHasLabels(inventory, workload.nodeSelector),
     priority: workload.priority ?? 0,
     daemons: daemonsWith(inventory, workload.hostPorts),
-    grace: grace === undefined ? POD_GRACE : Math.min(grace, shutdownSeconds) * 1000,
+    grace: grace === undefined ? POD_GRACE_PERIOD : Math.min(grace, shutdownSeconds) * 1000,
     dns: false,
     pods,
     place: placeOf(workload),

@@ -8,7 +8,7 @@ import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import type { ObjectChanges } from '../dependencies/object-changes.js';
-import type { Ledger } from '../engine/ledger.js';
+import type { ImpactLedger } from '../engine/ledger.js';
 import type { Observer } from '../observe/observer.js';
 import type { ServiceFacts } from '../service/services.js';
 import { trackJob } from './job-failures.js';
@@ -17,7 +17,7 @@ import type { RunContext } from './run-context.js';
 
 export interface LossContext extends Pick<RunContext, 'inventory' | 'workloads' | 'machines' | 'choices' | 'assume'> {
   readonly services: readonly ServiceFacts[];
-  readonly ledger: Ledger;
+  readonly ledger: ImpactLedger;
   readonly objects: ObjectChanges;
 }
 

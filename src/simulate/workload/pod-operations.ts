@@ -1,6 +1,6 @@
 import { describeDuration } from '../../model/duration.js';
 import { cached } from '../../model/memoize.js';
-import { POD_HANDOVER_MARGIN, POD_START } from '../engine/timing.js';
+import { POD_HANDOVER_MARGIN, POD_START_TIME } from '../engine/timing.js';
 import { hasVolumeAffinity } from '../scheduler/volumes.js';
 import { REPLACES_AT_ONCE } from './facts.js';
 import type { LifecycleParts } from './lifecycle-parts.js';
@@ -26,7 +26,7 @@ function startBesideSleep({ inventory, assume }: RunContext, { set, pod }: Selec
   const { observedStart, minStartSeconds = 0 } = facts;
   const sleep = REPLACES_AT_ONCE.has(facts.kind) && !facts.attachedVolume ? fallbackTimeOf(inventory, facts) : 0;
   if (sleep === 0 || set.pods.some(({ alive, terminating, host }) => alive && !terminating && host !== pod.host)) return time;
-  const longest = observedStart ? Math.max(observedStart.longest, POD_START.least) : minStartSeconds * 1000 + POD_START.most;
+  const longest = observedStart ? Math.max(observedStart.longest, POD_START_TIME.least) : minStartSeconds * 1000 + POD_START_TIME.most;
   if (longest + POD_HANDOVER_MARGIN > sleep) return Math.max(time, sleep + POD_HANDOVER_MARGIN);
   if (observedStart)
     assume({

@@ -4,7 +4,7 @@ import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
-import { maxTerminationTime, POD_GRACE, estimateTermination } from '../engine/timing.js';
+import { maxTerminationTime, POD_GRACE_PERIOD, estimateTermination } from '../engine/timing.js';
 import type { HostStop } from '../nodes/machines.js';
 import { endpointsLag } from '../service/sync.js';
 import { lameduckOf } from './lameduck.js';
@@ -39,7 +39,7 @@ function terminationTime({ inventory, choices, assume }: RunContext, { facts }: 
   const grace = reason.grace ?? facts.grace;
   const longest = maxTerminationTime(grace);
   if (facts.dns) return Math.min(lameduckOf(inventory).time, longest);
-  const usual = reason.grace ?? POD_GRACE;
+  const usual = reason.grace ?? POD_GRACE_PERIOD;
   const what = durationQuestion('pods', 'take', ` to terminate at ${reason.id}`);
   const time = choices.range(`termination ${reason.id}`, estimateTermination(usual), what, reason.place, 'their whole grace period');
   const preStop = (facts.preStopSeconds ?? 0) * 1000;

@@ -1,7 +1,7 @@
 import type { Pod } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
-import type { Choices } from '../engine/choices.js';
-import { POD_START } from '../engine/timing.js';
+import type { ScenarioChoices } from '../engine/choices.js';
+import { POD_START_TIME } from '../engine/timing.js';
 import { unknownPodAddress } from './pod-names.js';
 import type { DisruptionReason, PodSet, RunningPod } from './pod-set.js';
 import { startTimeFor } from './start-time.js';
@@ -40,10 +40,15 @@ const MOST_EXPLORED_DNS_PODS = 16;
 export const isExploredPerPod = ({ facts, replicas }: PodSet): boolean => facts.dns && replicas <= MOST_EXPLORED_DNS_PODS;
 
 /** Milliseconds from scheduling the replacement of a pod until it is Ready. */
-export function startTimeOf(choices: Choices, set: PodSet, pod: RunningPod, { id, place }: DisruptionReason): number {
+export function startTimeOf(choices: ScenarioChoices, set: PodSet, pod: RunningPod, { id, place }: DisruptionReason): number {
   return startTimeFor(choices, set.facts, () =>
     isExploredPerPod(set)
-      ? choices.range(`start ${id} ${pod.name}`, POD_START, durationQuestion(`the replacement of ${pod.name}`, 'takes', ' to start'), place)
-      : choices.range(`start ${id}`, POD_START, durationQuestion('pods', 'take', ` to start at ${id}`), place),
+      ? choices.range(
+          `start ${id} ${pod.name}`,
+          POD_START_TIME,
+          durationQuestion(`the replacement of ${pod.name}`, 'takes', ' to start'),
+          place,
+        )
+      : choices.range(`start ${id}`, POD_START_TIME, durationQuestion('pods', 'take', ` to start at ${id}`), place),
   );
 }

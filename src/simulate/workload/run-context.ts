@@ -3,7 +3,7 @@ import type { Assumption } from '../../model/timeline.js';
 import type { ControllerWrites } from '../control-plane/controller-writes.js';
 import type { Dependencies } from '../dependencies/dependencies.js';
 import type { Needs } from '../dependencies/needs.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { Clock } from '../engine/clock.js';
 import type { NodeLabels } from '../nodes/labels.js';
 import type { Lifecycle } from '../nodes/lifecycle-controller.js';
@@ -27,7 +27,7 @@ export interface RunContext extends PodEffects {
   readonly population: Population;
   readonly machines: Machines;
   readonly clock: Clock;
-  readonly choices: Choices;
+  readonly choices: ScenarioChoices;
   readonly writes: ControllerWrites;
   readonly lifecycle: Lifecycle;
   readonly assume: (assumption: Omit<Assumption, 'explored'>) => void;

@@ -2,41 +2,41 @@
 import { approximateDuration } from '../../model/duration.js';
 import type { InferredFact } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import { durationQuestion } from '../engine/questions.js';
-import { POD_START } from '../engine/timing.js';
+import { POD_START_TIME } from '../engine/timing.js';
 import type { WorkloadFacts } from './facts.js';
 
 const delayOf = ({ minStartSeconds = 0 }: WorkloadFacts): number => minStartSeconds * 1000;
 
 /** Whether some pod took longer than the default range allows. */
-const exceedsDefault = (facts: WorkloadFacts): boolean => (facts.observedStart?.longest ?? 0) > delayOf(facts) + POD_START.most;
+const exceedsDefault = (facts: WorkloadFacts): boolean => (facts.observedStart?.longest ?? 0) > delayOf(facts) + POD_START_TIME.most;
 
-export const startsSlowly = (facts: WorkloadFacts): boolean => delayOf(facts) >= POD_START.most || exceedsDefault(facts);
+export const startsSlowly = (facts: WorkloadFacts): boolean => delayOf(facts) >= POD_START_TIME.most || exceedsDefault(facts);
 
 /**
- * `pickDefault` chooses from `POD_START`. An observed time replaces its likely value, and extends it if it is longer. It never lowers the
+ * `pickDefault` chooses from `POD_START_TIME`. An observed time replaces its likely value, and extends it if it is longer. It never lowers the
  * maximum, because the next node may have to pull the image.
  */
-export function startTimeFor(choices: Choices, facts: WorkloadFacts, pickDefault: () => number): number {
+export function startTimeFor(choices: ScenarioChoices, facts: WorkloadFacts, pickDefault: () => number): number {
   const { observedStart: observed, key, label } = facts;
   const delay = delayOf(facts);
   if (!observed) return delay + pickDefault();
   // Timestamps have whole seconds, so a quick start may read as none, which would hide its gap.
-  const median = Math.max(observed.median, POD_START.least);
-  const least = Math.min(delay + POD_START.least, median);
+  const median = Math.max(observed.median, POD_START_TIME.least);
+  const least = Math.min(delay + POD_START_TIME.least, median);
   if (exceedsDefault(facts)) {
     const range = { least: Math.min(Math.max(least, observed.warmUp), median), likely: median, most: observed.longest };
     return choices.range(`start of ${key}`, range, durationQuestion(`pods of ${label}`, 'take', ' to start'), observed.place);
   }
   // Quick workloads share one unknown, whose three values stand for their own.
   const time = pickDefault();
-  const [end, ownEnd] = time < POD_START.likely ? [POD_START.least, least] : [POD_START.most, delay + POD_START.most];
-  return Math.round(median + ((ownEnd - median) * (time - POD_START.likely)) / (end - POD_START.likely));
+  const [end, ownEnd] = time < POD_START_TIME.likely ? [POD_START_TIME.least, least] : [POD_START_TIME.most, delay + POD_START_TIME.most];
+  return Math.round(median + ((ownEnd - median) * (time - POD_START_TIME.likely)) / (end - POD_START_TIME.likely));
 }
 
 /** After a reboot, the image is on the node. */
-export const restartTimeOf = ({ observedStart }: WorkloadFacts): number => Math.max(POD_START.likely, observedStart?.warmUp ?? 0);
+export const restartTimeOf = ({ observedStart }: WorkloadFacts): number => Math.max(POD_START_TIME.likely, observedStart?.warmUp ?? 0);
 
 const MAX_NAMED = 3;
 

@@ -7,7 +7,7 @@ import { describeDuration } from '../../model/duration.js';
 import { cached } from '../../model/memoize.js';
 import type { Cause } from '../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
-import { POD_START } from '../engine/timing.js';
+import { POD_START_TIME } from '../engine/timing.js';
 import { describePod } from './pod-names.js';
 import type { PodSet, RunningPod, SelectedPod } from './pod-set.js';
 import type { RunContext } from './run-context.js';
@@ -16,7 +16,7 @@ import { isReadyBeforeServing } from './serving.js';
 /** Call when a pod has become an endpoint. */
 export type UnprobedPods = (pod: SelectedPod) => void;
 
-const LONGEST = describeDuration(POD_START.most);
+const LONGEST = describeDuration(POD_START_TIME.most);
 
 export function watchUnprobedPods({ inventory, clock, choices }: RunContext): UnprobedPods {
   /** By address, for the pods that may not listen yet: when they do at the latest. */
@@ -60,7 +60,7 @@ export function watchUnprobedPods({ inventory, clock, choices }: RunContext): Un
 
   return ({ set, pod }) => {
     if (!isReadyBeforeServing(inventory, set.facts)) return;
-    cached(deadlines, set, () => watch(set)).set(pod.address, clock.now + POD_START.most);
+    cached(deadlines, set, () => watch(set)).set(pod.address, clock.now + POD_START_TIME.most);
     check(set);
   };
 }

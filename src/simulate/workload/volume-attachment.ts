@@ -1,7 +1,7 @@
 /** A ReadWriteOnce volume is attached to one node at a time. */
 import type { Range } from '../../model/duration.js';
 import type { Cause } from '../../model/timeline.js';
-import type { Choices } from '../engine/choices.js';
+import type { ScenarioChoices } from '../engine/choices.js';
 import type { WorkloadFacts } from './facts.js';
 import { OPTION_PLACEHOLDER, durationQuestion } from '../engine/questions.js';
 
@@ -12,7 +12,7 @@ export const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
 /** It depends on the driver. The project's own estimate. */
 const REATTACH: Range = { least: 5000, likely: 15_000, most: 60_000 };
 
-export function reattachTime({ attachedVolume }: WorkloadFacts, choices: Choices): number {
+export function reattachTime({ attachedVolume }: WorkloadFacts, choices: ScenarioChoices): number {
   return attachedVolume
     ? choices.range('reattach', REATTACH, durationQuestion('a volume', 'takes', ' to detach and attach'), attachedVolume)
     : 0;
@@ -21,7 +21,7 @@ export function reattachTime({ attachedVolume }: WorkloadFacts, choices: Choices
 /** Why a surge pod never starts: the old pod keeps the volume until the new one is Ready. Undefined if they share a node. */
 export function multiAttachError(
   { attachedVolume: place, label, nodeSelector }: WorkloadFacts,
-  choices: Choices,
+  choices: ScenarioChoices,
   at: number,
 ): Cause | undefined {
   if (!place || nodeSelector?.['kubernetes.io/hostname'] !== undefined) return undefined;

@@ -1,7 +1,7 @@
 import type { Inventory } from '../../../src/model/inventory.js';
 import type { Plan } from '../../../src/model/plan.js';
 import { explore } from '../../../src/simulate/explore/explore.js';
-import type { Interval } from '../../../src/simulate/engine/ledger.js';
+import type { ImpactInterval } from '../../../src/simulate/engine/ledger.js';
 import { runToCompletion } from '../../../src/simulate/explore/work.js';
 import { read } from '../../../src/load/read.js';
 import { parseInput } from '../../../src/read/parse.js';
@@ -21,7 +21,7 @@ const SHORT = 2500;
  * every ten seconds (`--node-eviction-rate`), and which is first is chance.
  */
 const COMPARED = /^(pod-eviction|workload-below-budget|service-unreachable|drain-blocked|drain-failed)\b/;
-const keyOf = ({ kind, class: hit, target }: Interval): string =>
+const keyOf = ({ kind, class: hit, target }: ImpactInterval): string =>
   kind.startsWith('drain-') || kind === 'pod-eviction' ? kind : `${kind}|${target ?? hit['workload']}`;
 
 /** What a plan did to its cluster, and the dump from before. */
@@ -80,7 +80,7 @@ export function contradictions(given: Case, { dump, sights, drained, nameOf, lag
   const within = WITHIN + 2 * lag;
   const predicted = new Map<string, Span[]>();
   for (const run of runs) {
-    const lanes = new Map<string, Interval[]>();
+    const lanes = new Map<string, ImpactInterval[]>();
     for (const interval of run.intervals) lanes.set(keyOf(interval), [...(lanes.get(keyOf(interval)) ?? []), interval]);
     for (const [key, intervals] of lanes)
       if (COMPARED.test(key)) predicted.set(key, [...(predicted.get(key) ?? []), overallSpan(intervals)]);

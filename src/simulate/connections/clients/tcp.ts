@@ -1,7 +1,7 @@
 import { milliseconds, type Range } from '../../../model/duration.js';
 import type { Node } from '../../../model/inventory.js';
 import { type KeepAlive, TCP_RETRIES2, sysctl } from '../../../model/tcp-timers.js';
-import { CLIENT_KEEPALIVE, NODE_LEASE, NODE_STATUS_UPDATE_PERIOD, TLS_HANDSHAKE_TIMEOUT } from '../../engine/timing.js';
+import { CLIENT_KEEPALIVE, NODE_LEASE_DURATION, NODE_STATUS_UPDATE_PERIOD, TLS_HANDSHAKE_TIMEOUT } from '../../engine/timing.js';
 
 /** The TCP settings of a client's socket. */
 export interface ClientTcp {
@@ -41,6 +41,6 @@ export function secondHeartbeatFailureTime(node: Node): Range {
 }
 
 const heartbeats = ({ kubelet }: Node) => ({
-  lease: kubelet?.nodeLeaseDurationSeconds === undefined ? NODE_LEASE : kubelet.nodeLeaseDurationSeconds * 1000,
+  lease: kubelet?.nodeLeaseDurationSeconds === undefined ? NODE_LEASE_DURATION : kubelet.nodeLeaseDurationSeconds * 1000,
   status: milliseconds(kubelet?.nodeStatusUpdateFrequency ?? '') ?? NODE_STATUS_UPDATE_PERIOD,
 });

@@ -1,6 +1,6 @@
 import type { Place } from '../../../model/place.js';
 import type { Cause } from '../../../model/timeline.js';
-import type { Choices } from '../../engine/choices.js';
+import type { ScenarioChoices } from '../../engine/choices.js';
 import type { ClientTraits } from '../clients/traits.js';
 import type { Clock } from '../../engine/clock.js';
 import type { Balancer } from '../../balancer/balancers.js';
@@ -25,7 +25,7 @@ export interface DeadConnection {
   readonly balancer: Balancer;
   readonly peer: Peer;
   readonly clock: Clock;
-  readonly choices: Choices;
+  readonly choices: ScenarioChoices;
   /** Identifies the stop in the keys of choices. */
   readonly key: string;
   /** The client closes the connection long before any TCP timeout, so those timings need not be explored. */

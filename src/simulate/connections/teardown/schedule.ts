@@ -1,7 +1,7 @@
 import { describeDuration } from '../../../model/duration.js';
 import { latestKeepAliveProbeAt } from '../../../model/tcp-timers.js';
 import { resolveSetting } from '../../balancer/settings.js';
-import type { Choices } from '../../engine/choices.js';
+import type { ScenarioChoices } from '../../engine/choices.js';
 import type { ClientTraits } from '../clients/traits.js';
 import type { Clock } from '../../engine/clock.js';
 import type { StaleEpisode } from '../stale-episodes.js';
@@ -40,7 +40,7 @@ export function scheduleTeardown(
   balancer: Balancer,
   { peer, key, direct }: { readonly peer: Peer; readonly key: string; readonly direct: boolean },
   clock: Clock,
-  choices: Choices,
+  choices: ScenarioChoices,
   later: DeadConnection['later'],
 ): DeadConnection {
   const { client } = episode;
@@ -94,7 +94,7 @@ export function scheduleTeardown(
 const isAgent = ({ component, name }: ClientTraits): boolean => component === 'kube-proxy' && name !== 'kube-proxy';
 
 /** Explores whether a client of unknown version has the health check. Unless `checkAssumed` is set, the likely scenario has none. */
-function healthCheckUnknown(choices: Choices, client: ClientTraits): boolean {
+function healthCheckUnknown(choices: ScenarioChoices, client: ClientTraits): boolean {
   if (isAgent(client))
     return (
       choices.pick({

@@ -6,14 +6,14 @@ import { LIKELY_SCENARIO } from '../../engine/choices.js';
 import type { Population } from '../../nodes/population.js';
 import { withFault } from '../../plan/fault.js';
 import type { Run } from '../../engine/run.js';
-import type { Work } from '../../explore/work.js';
+import type { SimulationTask } from '../../explore/work.js';
 import { impactWeightFrom, worsenedImpacts } from './impacts.js';
 
 /** The limit on step executions for all faults together. */
 const MAX_EXECUTIONS = 6000;
 
 /** Fails each individually simulated host at each remaining step, in the likely scenario. Beyond the limit, it samples evenly. */
-export function* analyzeExtraFaults(inventory: Inventory, plan: Plan, population: Population, likely: Run): Work<Faults> {
+export function* analyzeExtraFaults(inventory: Inventory, plan: Plan, population: Population, likely: Run): SimulationTask<Faults> {
   const { next = 0, lost = [] } = plan.course ?? {};
   const steps = likely.steps.filter(({ from, step }) => !step.fault && from >= next);
   const gone = new Set(lost.flatMap(({ step }) => step.nodes!.names));

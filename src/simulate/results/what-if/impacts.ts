@@ -1,14 +1,14 @@
 import { kindHas } from '../../../model/impacts/kinds.js';
 import type { Break } from '../../../model/answers.js';
 import { mergeIntervals } from '../../../model/impacts/intervals.js';
-import type { Interval } from '../../engine/ledger.js';
+import type { ImpactInterval } from '../../engine/ledger.js';
 import type { Run } from '../../engine/run.js';
 import { isMaskedByRetries } from '../aggregate.js';
 import { UNBOUNDED_DURATION } from '../../../model/advice/effect.js';
 import { groupBy } from '../../../model/collections.js';
 
 /** The user-visible impacts of a run that retries do not mask, including possible ones. */
-export const noticeableImpacts = (run: Run): Interval[] =>
+export const noticeableImpacts = (run: Run): ImpactInterval[] =>
   run.intervals.filter(
     (interval) =>
       kindHas(interval.kind, 'isUserVisible') &&
@@ -16,12 +16,13 @@ export const noticeableImpacts = (run: Run): Interval[] =>
   );
 
 /** The same without those that are only possible. */
-export const definiteImpacts = (run: Run): Interval[] => noticeableImpacts(run).filter(({ exposure }) => !exposure);
+export const definiteImpacts = (run: Run): ImpactInterval[] => noticeableImpacts(run).filter(({ exposure }) => !exposure);
 
 /** For each kind, the impacts after `since` that are new or worse in `run` than in `other`. */
 export function worsenedImpacts(run: Run, other: Run, since: number, total: number): Break[] {
-  const lane = (interval: Interval) => `${interval.kind}|${JSON.stringify(interval.class)}`;
-  const weightOf = (intervals: readonly Interval[]) => intervals.reduce((sum, interval) => sum + impactWeightFrom(interval, since), 0);
+  const lane = (interval: ImpactInterval) => `${interval.kind}|${JSON.stringify(interval.class)}`;
+  const weightOf = (intervals: readonly ImpactInterval[]) =>
+    intervals.reduce((sum, interval) => sum + impactWeightFrom(interval, since), 0);
   const former = groupBy(definiteImpacts(other), lane);
   const more = [...groupBy(definiteImpacts(run), lane)].flatMap(([id, intervals]) =>
     weightOf(intervals) > weightOf(former.get(id) ?? []) * NOISE ? [intervals.filter(({ to }) => to === null || to > since)] : [],
@@ -48,5 +49,5 @@ export function worsenedImpacts(run: Run, other: Run, since: number, total: numb
 const NOISE = 1.1;
 
 /** The weight of an interval after a time: its length times the fraction that fails. */
-export const impactWeightFrom = ({ from, to, fraction }: Pick<Interval, 'from' | 'to' | 'fraction'>, after = 0): number =>
+export const impactWeightFrom = ({ from, to, fraction }: Pick<ImpactInterval, 'from' | 'to' | 'fraction'>, after = 0): number =>
   Math.max(fraction, 0.01) * Math.max(0, (to ?? from + UNBOUNDED_DURATION) - Math.max(from, after));

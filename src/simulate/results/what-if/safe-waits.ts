@@ -8,7 +8,7 @@ import type { Exploration } from '../../explore/explore.js';
 import { impactTotalsOf } from '../impact-totals.js';
 import { outermostEndingWith, waitAfter } from '../../plan/executions.js';
 import type { Run } from '../../engine/run.js';
-import type { Work } from '../../explore/work.js';
+import type { SimulationTask } from '../../explore/work.js';
 import { type StepGap, remainingStepGaps } from './step-gaps.js';
 import { definiteImpacts, noticeableImpacts, impactWeightFrom } from './impacts.js';
 import { groupBy } from '../../../model/collections.js';
@@ -26,7 +26,7 @@ const TRIES = Math.ceil(Math.log2(LONG / PRECISION)) + 1;
  * that need none, and bisects the others in turn. A shorter wait is accepted only if the impact does not grow, in the representative
  * scenarios and with minimum and maximum durations.
  */
-export function* safeWaits(inventory: Inventory, plan: Plan, exploration: Exploration, impacts: readonly Impact[]): Work<Waits> {
+export function* safeWaits(inventory: Inventory, plan: Plan, exploration: Exploration, impacts: readonly Impact[]): SimulationTask<Waits> {
   const { likely } = exploration;
   const scenarios: readonly Scenario[] = [
     ...representativeScenarios(runOutcomes(exploration), impacts),
@@ -50,7 +50,7 @@ export function* safeWaits(inventory: Inventory, plan: Plan, exploration: Explor
   const gaps = remainingStepGaps(inventory, plan, likely);
   const now = gaps.map(({ after }) => waitAfter(after));
 
-  function* simulateWaits(tried: readonly number[]): Work<{ weight: number; runs: readonly Run[] }> {
+  function* simulateWaits(tried: readonly number[]): SimulationTask<{ weight: number; runs: readonly Run[] }> {
     const changed = withWaits(
       plan,
       gaps,
@@ -93,7 +93,7 @@ export function* safeWaits(inventory: Inventory, plan: Plan, exploration: Explor
       else short = middle;
     }
   }
-  function* effect(tried: readonly number[]): Work<Effect> {
+  function* effect(tried: readonly number[]): SimulationTask<Effect> {
     const { weight, runs } = yield* simulateWaits(tried);
     const left = kindsIn(runs);
     const [was, is] = [longestOf(asIs.runs), longestOf(runs)];

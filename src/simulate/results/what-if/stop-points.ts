@@ -5,9 +5,9 @@ import type { Plan } from '../../../model/plan.js';
 import { IMPACT_KINDS } from '../../../model/timeline.js';
 import { LIKELY_SCENARIO } from '../../engine/choices.js';
 import { batchName, outermostEndingWith, leafExecutions, type StepExecution, executionsOf } from '../../plan/executions.js';
-import type { Interval } from '../../engine/ledger.js';
+import type { ImpactInterval } from '../../engine/ledger.js';
 import type { Run } from '../../engine/run.js';
-import type { Work } from '../../explore/work.js';
+import type { SimulationTask } from '../../explore/work.js';
 import { remainingStepGaps } from './step-gaps.js';
 import { definiteImpacts, impactWeightFrom, worsenedImpacts } from './impacts.js';
 import { describeLeftoverState } from './leftover-state.js';
@@ -24,7 +24,7 @@ export function* analyzeStopPoints(
   plan: Plan,
   likely: Run,
   total: number,
-): Work<{ readonly stops: readonly StopAfter[]; readonly of: number }> {
+): SimulationTask<{ readonly stops: readonly StopAfter[]; readonly of: number }> {
   const all = remainingStepGaps(inventory, plan, likely).map(({ after }) => after);
   const most = Math.max(1, Math.floor((2 * MAX_EXECUTIONS) / Math.max(1, likely.steps.length)));
   const tried = all.length <= most ? all : evenly(all, most);
@@ -87,7 +87,7 @@ function until(inventory: Inventory, plan: Plan, execution: StepExecution): Plan
 /** The impact after a time, in milliseconds of an equivalent total outage. */
 function impactAfter(run: Run, after: number, total: number): { readonly sum: number; readonly endless: boolean } {
   const own = definiteImpacts(run);
-  const share = ({ nodes }: Interval) => (nodes === 0 ? 1 : Math.min(1, nodes / total));
+  const share = ({ nodes }: ImpactInterval) => (nodes === 0 ? 1 : Math.min(1, nodes / total));
   return {
     sum: own.reduce((sum, interval) => sum + impactWeightFrom(interval, after) * share(interval), 0),
     endless: own.some(({ to }) => to === null),

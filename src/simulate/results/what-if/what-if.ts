@@ -5,7 +5,7 @@ import type { Impact } from '../../../model/timeline.js';
 import { LIKELY_SCENARIO } from '../../engine/choices.js';
 import type { Population } from '../../nodes/population.js';
 import type { Exploration } from '../../explore/explore.js';
-import type { Work } from '../../explore/work.js';
+import type { SimulationTask } from '../../explore/work.js';
 import { analyzeExtraFaults } from './extra-faults.js';
 import { analyzeStopPoints } from './stop-points.js';
 import { safeWaits } from './safe-waits.js';
@@ -17,7 +17,7 @@ export function* analyzeWhatIf(
   population: Population,
   exploration: Exploration,
   impacts: readonly Impact[],
-): Work<Answers> {
+): SimulationTask<Answers> {
   const { likely } = exploration;
   const [watched] = yield [{ inventory, plan, scenario: LIKELY_SCENARIO, watch: true }];
   const { stops, of } = yield* analyzeStopPoints(inventory, plan, likely, population.total);
