@@ -1,4 +1,5 @@
 import { cached } from '../model/memoize.js';
+import type { RuleDescription } from '../model/rule-description.js';
 import type { Location } from '../source/source.js';
 import type { Colour } from './text/paint.js';
 import type { Finding } from '../model/finding.js';
@@ -37,15 +38,7 @@ export interface DisplayOptions {
 }
 
 /** The description of a rule, independent of its findings. */
-export interface RuleText {
-  readonly id: string;
-  readonly confidence: string;
-  /** One sentence without a full stop: what the rule finds. */
-  readonly what: string;
-  readonly why: string;
-  readonly fix?: string;
-  readonly sources: readonly string[];
-}
+export type RuleText = Pick<RuleDescription, 'id' | 'confidence' | 'what' | 'why' | 'fix' | 'sources'>;
 
 /** What an HTML page is shown with: its style and its script, and the hashes by which a content security policy lets them in. */
 export interface Page {

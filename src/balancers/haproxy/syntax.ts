@@ -1,8 +1,8 @@
 import { lineAround, textStart } from '../../source/lines.js';
-import type { Comment, Source, SyntaxProblem } from '../../source/source.js';
+import type { Comment, SyntaxProblem } from '../../source/source.js';
 import { commentOf, Names, runAt, type Statement, statementSource, truncateProblems, type Word } from '../../source/conf/statement.js';
 import { ESCAPES, withPlainSpaces } from '../../source/conf/braces.js';
-import type { BalancerSyntax } from '../../read/balancers/detect.js';
+import type { BalancerSyntax, ParsedConfiguration } from '../../read/balancers/detect.js';
 import { isPasted } from '../../source/terminal.js';
 
 /**
@@ -32,7 +32,7 @@ export const syntax: BalancerSyntax = {
  * Parses HAProxy configuration into one document, its list of sections. Lines that cannot be tokenized or precede the first section are
  * reported and skipped. Takes linear time and never throws.
  */
-export function parseHaproxy(file: string, text: string): { source: Source; documents: unknown[]; problems: SyntaxProblem[] } {
+export function parseHaproxy(file: string, text: string): ParsedConfiguration {
   const sections: Statement[] = [];
   const comments: Comment[] = [];
   const problems: SyntaxProblem[] = [];

@@ -8,7 +8,15 @@ import type { ClusterView, IncomingPod, PodTemplate } from '../../kubernetes/sch
 import { createPodCounters, increment, type PodListener } from '../../kubernetes/scheduler/pod-counts.js';
 import { describeRejections, FILTERS, prepareFilters } from '../../kubernetes/scheduler/run-filters.js';
 import { amountsOf } from '../../kubernetes/quantity.js';
-import { type Inventory, isControlPlane, labelOf, type Node, someNodeHasLabels, type Workload } from '../../model/inventory.js';
+import {
+  type Inventory,
+  isControlPlane,
+  labelOf,
+  namesOfNode,
+  type Node,
+  someNodeHasLabels,
+  type Workload,
+} from '../../model/inventory.js';
 import { cached } from '../../model/memoize.js';
 import { podRequests } from './requests.js';
 
@@ -150,7 +158,7 @@ function preferredHost(fitting: readonly Host[], rebalance: boolean, current: st
 function hostsOf(node: Node): Host[] {
   const requested = amountsOf(node.requested ?? {});
   const free = Object.entries(amountsOf(node.allocatable ?? {})).map(([name, amount]) => [name, amount - (requested[name] ?? 0)] as const);
-  const names = node.count === undefined ? [node.name] : Array.from({ length: node.count }, (_, index) => `${node.name}-${index + 1}`);
+  const names = namesOfNode(node);
   const zone = labelOf(node, 'topology.kubernetes.io/zone');
   return names.map((name) => ({ name, node, zone, free: Object.fromEntries(free), ports: new Map(), pods: 0 }));
 }

@@ -30,9 +30,9 @@ export function amountAt(root: unknown, path: string): number | string | undefin
 }
 
 /** A Go duration, or a number of `unit`. */
-export function durationAt(root: unknown, path: string, unit = 's'): string | undefined {
+export function durationAt(root: unknown, path: string): string | undefined {
   const text = String(valueAt(root, path));
-  if (/^\d+$/.test(text)) return text + unit;
+  if (/^\d+$/.test(text)) return `${text}s`;
   return /^(?:\d+[hms])+$/.test(text) ? text : undefined;
 }
 

@@ -11,20 +11,13 @@ import { type EditFailure, editFailure } from '../../repair/edit.js';
 import { assess } from '../../repair/fix/assessment.js';
 import type { Version } from '../../repair/fix/search.js';
 import type { SimulationTask } from '../../simulate/explore/work.js';
-import type { Configuration } from '../config/settings.js';
-import type { DiscoveredInputs } from '../discovery/discover.js';
 import type { RunOptions } from '../options.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
-import { unmaskedReport } from '../policy/final-report.js';
-import { type Ruleset, selectRules } from '../rules/ruleset.js';
+import { type Project, unmaskedReport } from '../policy/final-report.js';
+import { selectRules } from '../rules/ruleset.js';
 
-export interface FixContext {
-  readonly paths: readonly string[];
+export interface FixContext extends Pick<Project, 'paths' | 'config' | 'ruleset' | 'inputs' | 'isGenerated'> {
   readonly options: RunOptions & { readonly today: string };
-  readonly config: Configuration;
-  readonly ruleset: Ruleset;
-  readonly inputs: DiscoveredInputs;
-  readonly isGenerated?: true;
 }
 
 export interface Files {

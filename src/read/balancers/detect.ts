@@ -1,8 +1,8 @@
 import { registered } from '../../model/registry.js';
 import { lazyRegex } from '../../model/regex.js';
 import { textStart } from '../../source/lines.js';
-import type { Source, SyntaxProblem } from '../../source/source.js';
 import { blankTerminalText, isPasted } from '../../source/terminal.js';
+import type { Parsed } from '../../source/yaml/parse.js';
 
 /** What the `syntax.ts` of a balancer exports. */
 export interface BalancerSyntax {
@@ -15,11 +15,7 @@ export interface BalancerSyntax {
   readonly parse: (file: string, text: string) => ParsedConfiguration;
 }
 
-export interface ParsedConfiguration {
-  readonly source: Source;
-  readonly documents: unknown[];
-  readonly problems: SyntaxProblem[];
-}
+export type ParsedConfiguration = Omit<Parsed, 'complete'>;
 
 /** How many characters are examined to detect the format. */
 const LOOK_AHEAD = 65_536;

@@ -7,6 +7,7 @@ import {
   countOf,
   isCertificateAuthority,
   isControlPlane,
+  namesOfNode,
   type Node,
 } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
@@ -42,7 +43,7 @@ function expectedCertificates(found: readonly Certificate[], nodes: readonly Nod
   const servers = nodes.filter(isControlPlane);
   if (servers.length === 0) return covered.size > 0 ? [] : [{ name: 'apiserver', at }];
   return servers.flatMap((node) => {
-    const names = node.count === undefined ? [node.name] : Array.from({ length: node.count }, (_, index) => `${node.name}-${index + 1}`);
+    const names = namesOfNode(node);
     return names.filter((name) => !covered.has(name)).map((name) => ({ name: 'apiserver', node: name, at: placeOf(node, 'name') }));
   });
 }

@@ -1,17 +1,11 @@
-import type { RelationEntry } from '../../model/rule-description.js';
+import type { RelationEntry, RuleDescription } from '../../model/rule-description.js';
 import { cells, escape, pad, shorten } from '../text/escape.js';
 import { type Line, line, paint, type Style } from '../text/paint.js';
 import { hanging, paragraph } from '../text/frame.js';
 import type { DisplayOptions } from '../reporter.js';
 import { columnsOf } from '../text/wrap.js';
 
-export interface CatalogueEntry {
-  readonly id: string;
-  readonly severity: string;
-  readonly confidence: string;
-  /** One sentence: what the rule finds. */
-  readonly what: string;
-}
+export type CatalogueEntry = Pick<RuleDescription, 'id' | 'severity' | 'confidence' | 'what'>;
 
 const STYLES: Readonly<Record<string, Style>> = { error: 'error', warning: 'warning', info: 'info' };
 

@@ -1,37 +1,22 @@
 import { compareText } from '../../model/compare-text.js';
 import { memoize } from '../../model/memoize.js';
 import { samePlace } from '../../model/place.js';
-import { type Cause, type ClassKey, type Impact, IMPACT_KINDS, type ImpactKind } from '../../model/timeline.js';
+import { type Cause, type Impact, IMPACT_KINDS, type ImpactKind } from '../../model/timeline.js';
 import { groupBy } from '../../model/collections.js';
 import type { Mutable } from '../../model/values.js';
 
 /** A period of an outage or other impact in one simulation run. `Impact` documents the fields that the two types share. */
-export interface ImpactInterval {
-  readonly kind: ImpactKind;
+export interface ImpactInterval extends ImpactExtent, ImpactDetails {
   /** Identifies what is affected, among impacts of one kind. The intervals with the same kind and key are called a lane. */
   readonly key: string;
-  readonly class: ClassKey;
-  readonly nodes: number;
-  readonly exact: boolean;
-  readonly from: number;
-  readonly to: number | null;
-  readonly fraction: number;
-  readonly pinned: boolean;
   readonly causes: readonly Cause[];
-  readonly endedBy?: string;
   /** The impact may not occur at all, so its certainty is at most `possible`. */
   readonly exposure: boolean;
-  readonly target?: string;
-  /** For a refused drain: the flags that kubectl asks for. */
-  readonly asks?: string;
-  readonly refused?: string;
-  /** No other pod can take over: the workload has one replica, or can run on only one node. */
-  readonly alone?: true;
   /** Set if the impact is discarded when it ends by itself, without an event that ends it. */
   readonly onlyIfEndless?: true;
-  /** For DNS: the share of lookups that still fail after the resolver's retries. */
-  readonly afterRetries?: Impact['afterRetries'];
 }
+type ImpactExtent = Pick<Impact, 'kind' | 'class' | 'nodes' | 'exact' | 'from' | 'to' | 'fraction' | 'pinned'>;
+type ImpactDetails = Pick<Impact, 'endedBy' | 'target' | 'asks' | 'refused' | 'alone' | 'afterRetries'>;
 
 /** The key (called a lane) that identifies the same impact in different runs: its kind and what it affects, regardless of time. */
 export const impactKeyOf = ({ kind, key, exposure }: ImpactInterval): string => `${kind}|${key}|${exposure}`;

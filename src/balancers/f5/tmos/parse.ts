@@ -1,4 +1,5 @@
 import { tokens } from '../../../model/place.js';
+import type { ParsedConfiguration } from '../../../read/balancers/detect.js';
 import { truncateProblems, type Word } from '../../../source/conf/statement.js';
 import type { Comment, Source, Span, SyntaxProblem } from '../../../source/source.js';
 import { Cursor } from './cursor.js';
@@ -38,7 +39,7 @@ export function looksLikeTmos(text: string): boolean {
  * string, `true` for a bare word, an object, or a list if a block has only words. An iRule is its text. A broken stanza is reported and
  * skipped. Takes linear time and never throws.
  */
-export function parseTmos(file: string, original: string): { source: Source; documents: unknown[]; problems: SyntaxProblem[] } {
+export function parseTmos(file: string, original: string): ParsedConfiguration {
   const text = withPlainSpaces(original);
   const stanzas = new Map<string, Stanza>();
   const values = new Map<string, unknown>();
