@@ -149,6 +149,14 @@ test('replacing a cluster, or raising a minimum version that is already met, is 
   assert.not.match(remarks, 'Version bump');
 });
 
+test('the inline pools of a GKE cluster are upgraded before its control plane, as in the provider', () => {
+  const at = (version) => ({ name: 'east', min_master_version: version, node_pool: [{ name: 'general', version }] });
+  const base = cluster(SOURCES.GKE.cluster);
+  const skew = (files) => diffOf(base, files).rules.filter((rule) => /skew|newer/.test(rule));
+  assert.equal(skew(terraformPlan(update('google_container_cluster', at('1.30'), at('1.31')))), ['kubelet/newer-than-apiserver']);
+  assert.equal(skew(SOURCES.GKE.files('1.31')), []);
+});
+
 test('a version bump is detected between two Terraform states', () => {
   const state = (version: string) => {
     const resources = [{ address: 'module.eks.aws_eks_cluster.this', type: 'aws_eks_cluster', values: { version } }];

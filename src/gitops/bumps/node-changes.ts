@@ -84,11 +84,16 @@ function nodeChangesOf(file: string, resources: readonly ResourceChange[], chang
   const acting = results.filter(({ snapshot, steps }) => snapshot && steps?.length);
   const poolBumpsOf = ({ change: resource }: ResourceOutcome): Bump[] => bumpsOf(resource).filter(({ scope }) => scope === 'nodes');
   const usedIds = new Map<string, number>();
-  const simulated = [...groupBy(acting, ({ snapshot }) => snapshot!)].flatMap(([snapshot, outcomes]) =>
+  const simulated = [...groupBy(acting, (one) => (one.upgradesLast ? one : one.snapshot)).values()].flatMap((outcomes) =>
     withIds(branchesOf(outcomes), usedIds).map((branch): SimulatedBump => {
       const first = outcomes.find(({ change: { at } }) => at === branch.at)!;
-      const own = { ...declarationOf(first.change), snapshot, clusterName: snapshot.inventory.name, newImage: undefined };
-      return { bump: poolBumpsOf(first)[0] ?? own, rollout: { steps: documentsOf([branch]) } };
+      const own = {
+        ...declarationOf(first.change),
+        snapshot: first.snapshot,
+        clusterName: first.snapshot!.inventory.name,
+        newImage: undefined,
+      };
+      return { bump: poolBumpsOf(first)[0] ?? own, rollout: { steps: documentsOf([branch]) }, precedesControlPlane: first.upgradesLast };
     }),
   );
   // A bump without a snapshot has checks of its own.

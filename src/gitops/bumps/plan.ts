@@ -21,6 +21,7 @@ const PROCEDURE_RULES: ReadonlySet<string> = new Set(['plan/no-rollback', 'etcd/
 export interface SimulatedBump {
   readonly bump: Bump;
   readonly rollout: Exclude<Rollout, { readonly notSimulated: string }>;
+  readonly precedesControlPlane?: boolean | undefined;
 }
 
 export interface BumpPlan {
@@ -28,12 +29,12 @@ export interface BumpPlan {
   readonly relocate: (finding: Finding) => Finding;
 }
 
-/** Talos upgrades one after another, then the control plane, then the pools. The bumps of one stage run in parallel. */
+/** OS upgrades and early pools run one after another, then the control plane, then the other pools. A stage runs in parallel. */
 function stagesOf(bumps: readonly SimulatedBump[]): SimulatedBump[][] {
-  const os = bumps.filter(({ bump }) => bump.scope === 'os');
-  const pools = bumps.filter(({ bump }) => bump.scope === 'nodes' && !bump.concurrent);
-  const first = bumps.filter((bump) => !os.includes(bump) && !pools.includes(bump));
-  return [...os.map((bump) => [bump]), first, pools].filter(({ length }) => length > 0);
+  const early = bumps.filter(({ bump, precedesControlPlane }) => bump.scope === 'os' || precedesControlPlane);
+  const pools = bumps.filter((one) => one.bump.scope === 'nodes' && !one.bump.concurrent && !early.includes(one));
+  const first = bumps.filter((bump) => !early.includes(bump) && !pools.includes(bump));
+  return [...early.map((bump) => [bump]), first, pools].filter(({ length }) => length > 0);
 }
 
 const generated = (file: string, document: Json): Parsed => parseInput({ file, text: JSON.stringify(document, undefined, 2) });

@@ -30,6 +30,8 @@ export const terraform: readonly ResourceModel[] = [
       ...pool,
       platform: 'gke',
       requests: REQUESTS,
+      // `DeletionPolicyPreDelete` in `google/tpgresource`
+      deletionGuard: (values) => (scalarAt(values, 'deletion_policy') === 'PREVENT' ? 'deletion_policy = "PREVENT"' : undefined),
       isAbandoned: (values) => scalarAt(values, 'deletion_policy') === 'ABANDON',
       labels: 'node_config.labels',
       taints: 'node_config.taint',

@@ -25,8 +25,9 @@ export interface PoolSchema {
   readonly requests: readonly string[];
   /** The block of the cluster that has settings for all pools, and the attribute with the time at which those settings end. */
   readonly inherited?: { readonly block: string; readonly expiry: string };
-  /** Whether a deletion only removes the resource from the state. */
+  /** Whether a deletion only removes the resource from the state, and the setting because of which the provider refuses a deletion. */
   readonly isAbandoned?: (values: unknown) => boolean;
+  readonly deletionGuard?: (values: unknown) => string | undefined;
   /** What the values say about new nodes. Labels and taints add to those of the attributes above. */
   readonly describe: (change: ResourceChange) => Optional<NewPool>;
   /** A maximum that the provider enforces at once. */

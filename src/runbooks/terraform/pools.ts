@@ -13,6 +13,8 @@ import { updatePool } from './pool-updates.js';
 import { changesAny, forcedReplacement, has, matchesNoNode, type Outcome, unknownChanges, unsimulatedSettings } from './resource.js';
 import { isAmong } from './values.js';
 
+const GUARD_ADVICE = 'keep the pool, or change that setting in an earlier apply and lint the new plan';
+
 /** The only pool of a plan has all workers if no node has a pool label, as in a handwritten inventory. */
 function membersOf(name: string, platform: string, inventory: Inventory, isOnly: boolean): Node[] {
   const hasAll = isOnly && mayBeManagedBy(platform, inventory) && inventory.nodes.every((node) => poolNameOf(node) === undefined);
@@ -31,6 +33,9 @@ export function readPool(
   const { before, after } = change;
   const actions = change.actions.filter((action) => action !== 'delete' || !schema.isAbandoned?.(before));
   if (actions.length === 0) return {};
+  const guard = actions.includes('delete') && schema.deletionGuard?.(before);
+  if (guard)
+    return { problems: [{ severity: 'error', message: `fails to apply, because ${guard} forbids its deletion`, advice: GUARD_ADVICE }] };
   const name = scalarAt(before, schema.name);
   const members = name === undefined ? [] : membersOf(name, platform, inventory, isOnly);
   const nodes = members.map((node) => node.name);

@@ -142,6 +142,9 @@ test('the deletion of a GKE pool follows its drain configuration and its deletio
   const deleted = (before) => on(GKE, gke(before, {}, 'delete'));
   assert.is(deleted({ node_drain_config: [{ respect_pdb_during_node_pool_deletion: true }] }).steps[0].rollout.respectBudgets, true);
   assert.equal([deleted({ deletion_policy: 'ABANDON' }).line, deleted({ deletion_policy: 'DELETE' }).line], ['run', 'remove a b c']);
+  const prevented = deleted({ deletion_policy: 'PREVENT' });
+  assert.is(prevented.line, 'run');
+  assert.match(JSON.stringify(prevented.problems), /error.*fails to apply, because deletion_policy/);
 });
 
 test('a setting that is hidden or not simulated is reported', () => {
