@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { register, registered } from '../src/model/registry.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -151,6 +152,11 @@ layers('every module below the registry loads before any subject is registered',
   const { outputFiles } = await build({ ...options, stdin: { contents, resolveDir: root } });
   const { status, stderr } = spawnSync(process.execPath, ['--input-type=module'], { cwd: root, input: outputFiles[0].text });
   assert.is(status, 0, String(stderr));
+});
+
+layers('the registry refuses to replace a list, and to read one that is missing', () => {
+  assert.throws(() => register({ platforms: [] }), /platforms is already registered/);
+  assert.throws(() => registered('absent'), /must import registry\/all/);
 });
 
 layers('no clock, chance, console or process below cli/', () => {

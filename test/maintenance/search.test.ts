@@ -15,6 +15,7 @@ test('the search finds the fewest waves for four random clusters', () => {
 
 test('known failure: the limits on budgets and replicas rule out an order that the simulation accepts', () => {
   assert.equal(compareWithExhaustive(11, [4, 5]), { nodes: 4, found: 3, fewest: 2 });
+  assert.is(compareWithExhaustive(11, [4, 5], true).fewest, 3);
 });
 
 test.run();
