@@ -1,5 +1,5 @@
 import { lookUp } from '../model/values.js';
-import { type Fix, FIXES } from './versions/defects.js';
+import type { Fix } from './versions/defects.js';
 
 /** A Kubernetes-style version. `pre` is an upstream pre-release and affects ordering. `vendor` is a distribution's suffix and does not. */
 export interface Version {
@@ -95,9 +95,6 @@ export function dependsOnPatch(fix: Fix, version: string): boolean {
   const boundaries = [0, fix.fixed[minor], fix.introduced?.[minor], fix.since && parseVersion(fix.since)!.patch];
   return new Set(boundaries.flatMap((patch) => (typeof patch === 'number' ? defectStatus(fix, `${minor}.${patch}`) : []))).size > 1;
 }
-
-/** Whether this kube-apiserver version can fail `/readyz` while it serves requests. */
-export const readyzPanics = (version: string | undefined): boolean => defectStatus(FIXES.readyzPanics, version) === 'affected';
 
 /** How many minors `a` is ahead of `b`. A major counts as 100 minors. */
 export function compareMinors(a: Version, b: Version): number {

@@ -1,6 +1,7 @@
 import type { DefectRow } from '../../generated/documents.js';
 import type { DefectId } from '../../generated/versions.js';
 import { memoize } from '../../model/memoize.js';
+import { defectStatus } from '../versions.js';
 import type { Program } from './releases.js';
 import { BUILT_IN_TABLES, type VersionTables } from './tables.js';
 
@@ -22,3 +23,6 @@ export const defectsOf = memoize(
 
 /** The built-in defects, for code that models one of them. */
 export const FIXES = Object.fromEntries(defectsOf(BUILT_IN_TABLES)) as Readonly<Record<DefectId, Fix>>;
+
+/** Whether this kube-apiserver version can fail `/readyz` while it serves requests. */
+export const readyzPanics = (version: string | undefined): boolean => defectStatus(FIXES.readyzPanics, version) === 'affected';

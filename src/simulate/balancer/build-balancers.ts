@@ -1,10 +1,11 @@
+import { readyzPanics } from '../../kubernetes/versions/defects.js';
 import { describeDuration } from '../../model/duration.js';
 import { endpointNode } from '../../kubernetes/api-endpoint.js';
 import type { Inventory, LoadBalancer, Member } from '../../model/inventory.js';
 import { hasUnknownMembers } from '../../model/unknown-members.js';
 import type { VirtualIp } from '../../model/virtual-ip.js';
 import { type Place, placeOf, samePlace } from '../../model/place.js';
-import { compareVersions, parseVersion, readyzPanics } from '../../kubernetes/versions.js';
+import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { probesHostOnly, probesPortOnly, probesReadiness } from './monitor-kind.js';
 import { balancerTraitsOf, runsAs, vendorOf } from '../../kubernetes/balancers/vendors.js';
 import { generic } from '../../kubernetes/balancers/generic.js';

@@ -1,7 +1,7 @@
+import { readyzPanics } from '../../kubernetes/versions/defects.js';
 import type { Inventory } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
-import { readyzPanics } from '../../kubernetes/versions.js';
 import type { Balancer } from './balancers.js';
 import type { ScenarioChoices } from '../engine/choices.js';
 import { EVENT_RANK } from '../engine/clock.js';

@@ -1,6 +1,6 @@
 /** Proposes the health checks with which clients and load balancers notice a failed API server. */
 import { HEALTH_CHECK_SWITCHES } from '../../../kubernetes/client-go-environment.js';
-import { readyzPanics } from '../../../kubernetes/versions.js';
+import { readyzPanics } from '../../../kubernetes/versions/defects.js';
 import type { LoadBalancer, Node } from '../../../model/inventory.js';
 import { actionsOf } from '../../../model/plan.js';
 import { probesReadiness } from '../../balancer/monitor-kind.js';
