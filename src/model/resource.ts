@@ -61,7 +61,7 @@ export function resourcesOf({ resources }: { readonly resources?: readonly Resou
 
 export const placeOfPath = (resource: Resource, path: string): Place => placeOf(resource, pathKeys(path).map(token).join('/'));
 
-/** Declares the fields of custom resources, as programs declare their flags: any other field that is set is reported. */
+/** A field of a custom resource that is set, but is declared neither as modelled nor as irrelevant. */
 export interface UnreadField {
   readonly path: string;
   /** False for a field that the declared version of the schema does not have. */

@@ -60,8 +60,8 @@ export interface Location {
 /** Converts places to locations. There is one per report. */
 export type Locate = (place: Place) => Location;
 
-/** A span of the original text and what the parser sees instead. */
-export interface Replacement extends Span {
+/** A span of the original text and the text that stands for the span: a table cell's value, or what a parser sees instead. */
+export interface TextSpan extends Span {
   readonly text: string;
 }
 
@@ -73,7 +73,7 @@ export interface Rewritten {
 }
 
 /** Applies replacements that are in order and do not overlap. */
-export function rewrite(original: string, replacements: readonly Replacement[]): Rewritten {
+export function rewrite(original: string, replacements: readonly TextSpan[]): Rewritten {
   const shifts = [{ from: 0, by: 0 }];
   let text = '';
   let copied = 0;

@@ -2,7 +2,7 @@ import { lazyRegex } from '../model/regex.js';
 import { fromSubjects } from '../model/registry.js';
 import { findLogs, type Log } from './dump-logs.js';
 import { type Opened, openText } from './open.js';
-import { type Replacement, rewrite, type Span, type SyntaxProblem } from './source.js';
+import { type TextSpan, rewrite, type Span, type SyntaxProblem } from './source.js';
 
 /** Terminal control sequences (colours, cursor movement) and window titles. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences consist of control characters
@@ -111,9 +111,9 @@ export function openCapture(file: string, text: string): Opened | undefined {
 }
 
 /** What is not output, with its replacement in YAML, where a prompt or a log ends a document. */
-function findNoise(text: string, logs: readonly Log[]): Replacement[] {
+function findNoise(text: string, logs: readonly Log[]): TextSpan[] {
   const logAt = new Map(logs.map((log) => [log.start, log]));
-  const noise: Replacement[] = [];
+  const noise: TextSpan[] = [];
   const unindented = /^\uFEFF?(\S.*)/gm;
   for (let match = unindented.exec(text); match; match = unindented.exec(text)) {
     const line = match[1]!.trimEnd();

@@ -68,7 +68,6 @@ export const shortName = (id: string): string => id.replace(/^(\w+)\.\S+ /, '$1 
 export const nameIn = ({ base, head }: ClusterChange, key: string): string =>
   key.replace(/^\S+/, () => kindOf((head.get(key) ?? base.get(key))!));
 
-/** The changes of a cluster as the API server sees them: a default that is spelled out, or a quantity in another unit, is none. */
 const autoscaled = memoize(({ head, snapshot }: ClusterChange) => scaleRanges([...(snapshot?.objects ?? []), ...head.values()]));
 
 /** Declaring the replicas of an autoscaled workload resets them, even to the default. */
@@ -83,4 +82,5 @@ export function storedSides(cluster: ClusterChange, key: string): readonly [Json
   return [old && storedIn(cluster, key, old), now && storedIn(cluster, key, now)];
 }
 
+/** The changes of a cluster as the API server sees them: a default that is spelled out, or a quantity in another unit, is none. */
 export const storedChanges = (cluster: ClusterChange, key: string): FieldPath[] => changedFields(...storedSides(cluster, key));

@@ -59,7 +59,7 @@ export function removableApi(apiVersion: string, kind: string, { versionTables }
 const isLive = ({ uid, resourceVersion, creationTimestamp }: Json): boolean =>
   uid != null || resourceVersion != null || creationTimestamp != null;
 
-/** The plural resource name of a kind. */
+/** The plural resource name of a kind. A cluster has a few hundred kinds, and the limit bounds the memory for other input. */
 export const resourceOf = memoizeRecent((kind) => pluralOf(kind.toLowerCase()), 10_000);
 
 /** As in `ingresses`, `policies` and `gateways`. A kind such as `ResourceClaimParameters` is plural already. */

@@ -1,11 +1,11 @@
 /** What the readers of justfiles and Taskfiles need from the shell interpreter. They are loaded on demand, so they do not import it. */
-import type { Replacement, Source, Span } from '../../source/source.js';
+import type { TextSpan, Source, Span } from '../../source/source.js';
 import type { FileSpan, RunbookContext } from '../runbook.js';
 import type { Spend } from '../text/evaluation.js';
 
 /** Text for one shell process. */
 export interface Command {
-  readonly pieces: readonly Replacement[];
+  readonly pieces: readonly TextSpan[];
   /** Maps a span of the template to its file. */
   readonly locate: (span: Span) => FileSpan;
   readonly directory: string;

@@ -1,5 +1,5 @@
 /** Credentials in tables: the cells below a title such as "Password", and the cell beside such a label. */
-import type { Replacement, Span } from '../source.js';
+import type { TextSpan, Span } from '../source.js';
 import { CHINESE_NAME, isSecretVariable } from './names.js';
 import { isOrdinary } from './values.js';
 
@@ -15,7 +15,7 @@ const ROW = /[^\n]*/y;
 const QUOTED_ROW = /(?:"[^"]{0,4000}"|[^\n"]+|")*/y;
 const MAX_ROW = 10_000;
 
-function cellsOf(line: string, offset: number, separator: string, pattern: RegExp): Replacement[] {
+function cellsOf(line: string, offset: number, separator: string, pattern: RegExp): TextSpan[] {
   // A placeholder, so that an empty first cell is matched.
   const row = separator !== '|' && line.startsWith(separator) ? ` ${line}` : line;
   return [...row.matchAll(pattern)].map((match) => {
@@ -27,7 +27,7 @@ function cellsOf(line: string, offset: number, separator: string, pattern: RegEx
 }
 
 /** A title is a noun phrase. "Rotate the token" and 修改密码 ("change the password") are steps. */
-function isTitle({ text }: Replacement, before: Replacement | undefined): boolean {
+function isTitle({ text }: TextSpan, before: TextSpan | undefined): boolean {
   // "Pass" alone is more often the result of a check.
   if (/^pass$/i.test(text)) return /user|login|account/i.test(before?.text ?? '');
   if (CHINESE_NAME.test(text))

@@ -1,4 +1,4 @@
-import { type Replacement, rewrite } from '../source.js';
+import { type TextSpan, rewrite } from '../source.js';
 import { type Event, parseEvents, YAMLException } from 'js-yaml';
 import { MAX_NESTING } from './aliases.js';
 
@@ -28,7 +28,7 @@ export const isUnderIndented = (error: unknown): error is YAMLException =>
  * Returns undefined if anything else is wrong.
  */
 export function parseUnderIndented(text: string): Event[] | undefined {
-  const paddings: Replacement[] = [];
+  const paddings: TextSpan[] = [];
   while (paddings.length <= Math.min(MAX_LINES, MAX_PARSED_CHARACTERS / text.length)) {
     const padded = rewrite(text, paddings);
     try {

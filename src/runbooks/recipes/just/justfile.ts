@@ -1,5 +1,5 @@
 /** Parses one justfile (casey/just, GRAMMAR.md). */
-import type { Replacement, Span } from '../../../source/source.js';
+import type { TextSpan, Span } from '../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
 import { parsedOnce } from '../files.js';
 import { type Expression, NAME, Scanner } from './syntax.js';
@@ -23,7 +23,7 @@ export interface Dependency {
   readonly args: readonly Expression[];
 }
 
-export type Line = readonly (Replacement | (Span & { readonly expression: Expression }))[];
+export type Line = readonly (TextSpan | (Span & { readonly expression: Expression }))[];
 
 export interface Recipe {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** Runs a recipe of a justfile with its dependencies (casey/just, README.md). */
-import type { Replacement, Span } from '../../../source/source.js';
+import type { TextSpan, Span } from '../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
 import { splitWords } from '../../text/evaluation.js';
 import type { Command, Host } from '../host.js';
@@ -47,10 +47,10 @@ function bind(host: Host, { module, recipe, args }: Invocation): Scope {
   return scope;
 }
 
-const expand = (scope: Scope, line: Line): Replacement[] =>
+const expand = (scope: Scope, line: Line): TextSpan[] =>
   line.map((part) => ('text' in part ? part : { text: evaluate(scope, part.expression), start: part.start, end: part.end }));
 const textOf = (line: Line | undefined): string => (line?.[0] && 'text' in line[0] ? line[0].text : '');
-const newlineAfter = (pieces: readonly Replacement[], { end }: Span = pieces.at(-1) ?? { start: 0, end: 0 }): Replacement => ({
+const newlineAfter = (pieces: readonly TextSpan[], { end }: Span = pieces.at(-1) ?? { start: 0, end: 0 }): TextSpan => ({
   text: '\n',
   start: end,
   end,

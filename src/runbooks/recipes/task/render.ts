@@ -1,6 +1,6 @@
 /** The Go templates of a Taskfile. What depends on an unknown value is unknown. */
 import { isList } from '../../../model/values.js';
-import type { Replacement } from '../../../source/source.js';
+import type { TextSpan } from '../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
 import { attempt } from '../../text/evaluation.js';
 import { type Dialect, evaluatePipeline, isUnknown, renderTemplate } from '../../text/go-template/evaluate.js';
@@ -50,7 +50,7 @@ function parsed<T>({ host }: Scope, text: string, at: Place, parse: (text: strin
   return attempt(() => parse(text)) ?? host.refuse(at(), 'this template is not supported');
 }
 
-export const render = (scope: Scope, text: string, at: Place): Replacement[] =>
+export const render = (scope: Scope, text: string, at: Place): TextSpan[] =>
   renderTemplate(dialectOf(scope, at), text, parsed(scope, text, at, parseTemplate));
 
 export const renderText = (scope: Scope, text: string, at: Place): string =>
