@@ -22,13 +22,16 @@ export interface NextValues extends GateValues {
   readonly live?: boolean;
   readonly forecast?: string;
   readonly marked?: boolean;
+  readonly maintenance?: string;
+  readonly continue?: boolean;
 }
 
 const EXIT_STATUS: Readonly<Record<NextWave['status'], number>> = { go: 0, finished: 0, failed: 1, 'not yet': 3 };
 
-function checkUsage({ since, current, live, selector, format }: NextValues): void {
+function checkUsage({ since, selector, format, targets, maintenance, forecast }: NextValues): void {
   if (since === undefined) throw new CommandError('--next needs --since', 'collect a snapshot before the first node');
-  if (live && current !== undefined) throw new CommandError('--live and --current exclude each other');
+  if (maintenance !== undefined && forecast === undefined) throw new CommandError('--maintenance needs --forecast');
+  if (targets) throw new CommandError('--next prints one format');
   if (format === 'markdown') throw new CommandError('--next has no Markdown', 'use --format json');
   checkSelector(selector);
 }
@@ -69,10 +72,10 @@ async function decideLive(
 export async function runNextWave(
   words: readonly string[],
   values: NextValues,
-  request: Pick<RolloutRequest, 'work' | 'maxWave' | 'isInPlace' | 'prepares'>,
+  request: Pick<RolloutRequest, 'work' | 'maxWave' | 'isInPlace' | 'prepares' | 'controlPlane'>,
 ): Promise<number> {
   checkUsage(values);
-  const { since, current, accept, strict, selector, forecast } = values;
+  const { since, current, accept, strict, selector, forecast, maintenance } = values;
   const [timing, ownChecks] = [timingOf(values), ownChecksOf(values.check ?? [], values.alerts ?? [])];
   const progress = terminalProgress(values.quiet === true);
   try {
@@ -80,8 +83,9 @@ export async function runNextWave(
     const gate = await openGate([], { ...options, run: undefined, node: undefined, since, current, accept, strict }, progress);
     if (gate.ruleProblems.length > 0) return printRuleProblems(gate.ruleProblems);
     const names = words.filter((word) => !isPath(word) || gate.before!.nodes.has(nodeNameOf(word))).map(nodeNameOf);
-    const selection = { names, selector, paths: words.filter(isPath), isMarked: values.marked === true };
-    const rollout = openRollout(gate, { ...request, ...selection, forecast, options }, progress);
+    const selection = { names, selector, paths: words.filter(isPath) };
+    const marks = { maintenance, isMarked: values.marked === true || maintenance !== undefined, continues: values.continue === true };
+    const rollout = openRollout(gate, { ...request, ...selection, ...marks, forecast, options }, progress);
     refuseOverwriting(values.output, rollout.files);
     const answer = await (gate.current ? decideOnce(gate, rollout, ownChecks) : decideLive(rollout, ownChecks, timing, values, progress));
     progress.end();

@@ -5,10 +5,13 @@ import { snapshotParts } from '../collect/snapshot.js';
 import { resourceRequestsOf } from '../judge/rule/requests.js';
 import { settings } from '../project/config/settings.js';
 import { type DiscoveredInputs, inputPaths } from '../project/discovery/discover.js';
+import { normalizePath, readTextFile } from '../project/discovery/files.js';
+import { observationOf } from '../project/gate/inputs.js';
 import { type Cluster, hasPlacedPods, openCluster } from '../project/maintenance/cluster.js';
 import type { Progress } from '../project/progress.js';
 import { loadRuleset } from '../project/rules/ruleset.js';
 import type { Parsed } from '../read/fragment.js';
+import { isSnapshot } from '../read/kubectl/snapshot.js';
 import { parseInput } from '../read/parse.js';
 import { escape } from '../report/text/escape.js';
 import { collectSnapshot } from './collect/cluster.js';
@@ -21,11 +24,24 @@ import { printToStderr } from './terminal/streams.js';
 
 export interface ClusterValues extends Values, KubectlTarget {
   readonly live?: boolean;
+  /** A snapshot that stands for the live cluster. */
+  readonly current?: string;
   readonly 'helm-releases'?: boolean;
 }
 
 /** What a command needs: the pods with their nodes, or the versions and configurations of all components. */
 type Need = 'pods' | 'versions' | 'both';
+
+const LIVE_FILE = '<cluster>';
+
+/** The snapshot gets the name of the live cluster, so that the same configuration applies, wherever the file is. */
+function storedSnapshot(path: string): Parsed {
+  const text = readTextFile(normalizePath(path));
+  if (typeof text !== 'string') throw new CommandError(`cannot read ${path}: ${text.why}`);
+  const parsed = parseInput({ file: LIVE_FILE, text });
+  // Only an invalid file is read a second time, for errors with its own name.
+  return parsed.problems.length === 0 && isSnapshot(parsed.documents[0]) ? parsed : observationOf(parseInput({ file: path, text })).parsed;
+}
 
 async function liveSnapshot(values: ClusterValues, progress: Progress, need: Need): Promise<Parsed> {
   const { rules } = await loadRuleset(settings(values.config).rules);
@@ -36,7 +52,7 @@ async function liveSnapshot(values: ClusterValues, progress: Progress, need: Nee
     scope,
     progress,
   );
-  return parseInput({ file: '<cluster>', text: snapshotParts(snapshot).join('') });
+  return parseInput({ file: LIVE_FILE, text: snapshotParts(snapshot).join('') });
 }
 
 /** Prints the warnings about the input. Throws a CommandError if it is invalid. */
@@ -47,22 +63,18 @@ export async function openFromArguments(
   need: Need,
   discovered?: DiscoveredInputs,
 ): Promise<Cluster> {
-  const { live } = values;
+  const { live, current } = values;
   const unused = live ? undefined : (['context', 'kubeconfig', 'helm-releases'] as const).find((name) => values[name] !== undefined);
   if (unused) throw new CommandError(`--${unused} needs --live`);
-  const cluster = await openCluster(
-    paths,
-    optionsOf(values),
-    progress,
-    live ? await liveSnapshot(values, progress, need) : undefined,
-    live ? undefined : discovered,
-  );
+  const snapshot = live ? await liveSnapshot(values, progress, need) : current === undefined ? undefined : storedSnapshot(current);
+  const cluster = await openCluster(paths, optionsOf(values), progress, snapshot, snapshot ? undefined : discovered);
   const { context, inventory, warnings, sources } = cluster;
   progress.end();
   if (need !== 'versions' && !hasPlacedPods(inventory))
     throw new CommandError('the input has no pods with their nodes', 'run premortem collect first, or add --live');
   if (printRuleProblems(context.ruleset.problems) !== 0) throw new CommandError('a custom rule is invalid');
-  for (const { output } of outputTargets(values)) refuseOverwriting(output, inputPaths(context.inputs.parsed, context.config));
+  for (const { output } of outputTargets(values))
+    refuseOverwriting(output, [...inputPaths(context.inputs.parsed, context.config), current ?? []].flat());
   // `upgradable` has them among its findings.
   for (const { message, evidence } of need === 'versions' ? [] : warnings) {
     const { file, line, column } = sources.locate(evidence[0].place);

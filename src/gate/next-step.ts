@@ -27,6 +27,8 @@ export function nextStepPlan(node: string | undefined, commands: readonly string
 export interface PastRestart extends Restart {
   readonly time: number;
   readonly isExact: boolean;
+  /** The maintenance stopped the API server first, so its connections were closed. */
+  readonly isGraceful?: boolean;
 }
 
 /**
@@ -82,6 +84,7 @@ function stepOf(restart: PastRestart): ActionStep {
     kind: 'action',
     ...actionOf(restart),
     ...(node !== undefined && { nodes: { names: [node] } }),
+    ...(restart.isGraceful && { mode: 'graceful' as const }),
     observed: true,
     unwritten: true,
     gates: [],

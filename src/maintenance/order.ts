@@ -1,23 +1,24 @@
-/** The quickest safe order for maintaining nodes: which are left out, the waves of the workers, and then the control plane. */
+/** The order for maintaining nodes: which are left out, the waves of the workers, and then the control plane. */
 import { tolerateOptions } from '../decision/advice.js';
 import { isCordoned } from '../kubernetes/scheduler/filters/node-unschedulable.js';
-import { compareNames } from '../model/compare-text.js';
-import type { Harm } from '../model/decision.js';
 import { sumOf } from '../model/collections.js';
+import { counts, type Harm } from '../model/decision.js';
 import { HOLD_REMEDIES } from '../model/impacts/holds.js';
 import { findNode, type Inventory } from '../model/inventory.js';
 import type { LeftOut, Order } from '../model/maintenance.js';
 import type { TimelineStep } from '../model/timeline.js';
 import { worded } from '../model/wording.js';
+import type { NodeMaintenance } from '../model/work.js';
 import type { Run } from '../simulate/engine/run.js';
-import { type Members, membersByNode } from '../simulate/plan/disruption-limits.js';
+import { membersByNode } from '../simulate/plan/disruption-limits.js';
 import type { ClusterWithPolicy } from './assessor.js';
 import { summarizeQuickDrain } from './drains.js';
+import { forecastWaves } from './forecast-waves.js';
+import { rankNodes, waveLimit } from './next-wave.js';
 import type { GeneratedPlan } from './plans.js';
 import { runSerialTrial, createNewHarmTest, limitsUnderPolicy, type PlanTrial, type WavesTrial, createWavesSimulator } from './trials.js';
 import { splitSerialHarms } from './unavoidable.js';
-import { type WaveSearch, searchWaves } from './wave-search.js';
-import { findWorkloadsAtRisk, isControlPlaneNode, type WaveLayout, type NodeMaintenance } from './wave-steps.js';
+import { findWorkloadsAtRisk, isControlPlaneNode, type WaveLayout } from './wave-steps.js';
 
 export interface OrderRequest {
   readonly nodes: readonly string[];
@@ -98,45 +99,13 @@ function simulateSerialOrder(assessor: ClusterWithPolicy, { nodes: selected, wor
 /** Up to this many nodes, each drain is also simulated separately, so that pods from earlier drains do not affect a node's rank. */
 const MAX_NODES_SIMULATED_SEPARATELY = 10;
 
-/** Sorts nodes to choose the one to maintain first. That node should run pods, to test the patch, but few that users would miss. */
-function rankForFirstWave(assessor: ClusterWithPolicy, nodes: readonly string[], { byNode }: SerialBaseline, members: Members): string[] {
+/** One loss of data outweighs any number of outages when nodes are ranked. */
+const COSTS: Partial<Record<Harm['result'], number>> = { 'data loss': 1e6, downtime: 1 };
+
+function costsOf(assessor: ClusterWithPolicy, nodes: readonly string[], { byNode }: SerialBaseline): Map<string, number> {
   const harmsOf = (node: string): readonly Harm[] =>
     nodes.length > MAX_NODES_SIMULATED_SEPARATELY ? (byNode.get(node) ?? []) : summarizeQuickDrain(assessor, node).harms;
-  const harms = new Map(nodes.map((node) => [node, harmsOf(node)]));
-  const compareHarmCounts = (a: string, b: string, result: Harm['result']): number =>
-    sumOf(harms.get(a)!, (harm) => Number(harm.result === result)) - sumOf(harms.get(b)!, (harm) => Number(harm.result === result));
-  return nodes.toSorted(
-    (a, b) =>
-      Number(members.has(b)) - Number(members.has(a)) ||
-      compareHarmCounts(a, b, 'data loss') ||
-      compareHarmCounts(a, b, 'downtime') ||
-      compareNames(a, b),
-  );
-}
-
-/** The inputs of the search that groups worker nodes into waves, with the result of maintaining one node at a time as a baseline. */
-interface PreparedSearch extends Omit<WaveSearch, 'onObstacle'> {
-  readonly baseline: SerialBaseline;
-  readonly isNew: (harm: Harm) => boolean;
-  /** Simulates maintaining the given waves of nodes. Unlike `WaveSearch.simulate`, accepts control-plane nodes and returns the full result. */
-  readonly simulate: (layout: WaveLayout) => WavesTrial;
-}
-
-export function prepareSearch(assessor: ClusterWithPolicy, request: OrderRequest): PreparedSearch {
-  const { inventory } = assessor;
-  const baseline = simulateSerialOrder(assessor, request);
-  const members = membersByNode(limitsUnderPolicy(assessor));
-  const workers = baseline.nodes.filter((name) => !isControlPlaneNode(inventory, name));
-  const isNew = createNewHarmTest([...baseline.byNode.values()].flat());
-  const simulate = createWavesSimulator(assessor, request.work, baseline.nodes, isNew);
-  return {
-    baseline,
-    isNew,
-    members,
-    nodes: rankForFirstWave(assessor, workers, baseline, members),
-    maxWave: request.maxWave ?? workers.length,
-    simulate,
-  };
+  return new Map(nodes.map((node) => [node, sumOf(harmsOf(node), ({ result }) => COSTS[result] ?? 0)]));
 }
 
 /** The generated plan for all waves, with its simulation in the most likely scenario, which `lint` reuses. */
@@ -145,51 +114,58 @@ export interface SimulatedPlan {
   readonly run: Run;
 }
 
-export function findOrder(assessor: ClusterWithPolicy, request: OrderRequest): Order & { readonly simulated?: SimulatedPlan } {
+export type SimulatedOrder = Order & { readonly simulated?: SimulatedPlan };
+
+/** Chooses the waves. The returned function simulates them, with the work of the request or with further precautions. */
+export function findOrder(assessor: ClusterWithPolicy, request: OrderRequest): (work: NodeMaintenance) => SimulatedOrder {
   const { inventory } = assessor;
-  const { baseline, isNew, ...prepared } = prepareSearch(assessor, request);
+  const baseline = simulateSerialOrder(assessor, request);
   const { leftOut, duration: takesOneAtATime } = baseline;
+  if (baseline.nodes.length === 0)
+    return () => ({ waves: [], takes: 0, takesOneAtATime, limitedBy: [], unavoidable: [], alsoOneAtATime: [], leftOut });
+  const workers = baseline.nodes.filter((name) => !isControlPlaneNode(inventory, name));
   const servers = baseline.nodes.filter((name) => isControlPlaneNode(inventory, name)).map((name) => [name]);
-  const obstacles = new Map<string, number>();
-  let tried = 0;
-  let last: { readonly layout: WaveLayout; readonly trial: WavesTrial } | undefined;
-  const search: WaveSearch = {
-    ...prepared,
-    onObstacle: (name) => void obstacles.set(name, (obstacles.get(name) ?? 0) + 1),
-    simulate(layout) {
-      request.onProgress(`trying order ${++tried}: ${layout.length} waves`);
-      // Once all workers have a wave, the control-plane nodes are simulated too, so that the run can be reused as the final result.
-      const isComplete = layout.flat().length === prepared.nodes.length;
+  const [members, costs] = [membersByNode(limitsUnderPolicy(assessor)), costsOf(assessor, workers, baseline)];
+  const isNew = createNewHarmTest([...baseline.byNode.values()].flat());
+  const simulate = createWavesSimulator(assessor, request.work, baseline.nodes, isNew);
+  let last: WavesTrial | undefined;
+  const { layout: ofWorkers, limitedBy } = forecastWaves({
+    nodes: rankNodes(workers, members, (node) => costs.get(node)!),
+    members,
+    limitAfter: (done) => waveLimit(inventory, done, request.maxWave),
+    simulate(waves) {
+      request.onProgress(`simulating ${waves.length} waves`);
       // Releases the previous simulation, which is large, so that it can be garbage-collected during the next one.
       last = undefined;
-      last = { layout, trial: prepared.simulate(isComplete ? [...layout, ...servers] : layout) };
-      return last.trial;
+      // Once all workers have a wave, the control-plane nodes are simulated too, so that the last run is the result.
+      last = simulate(waves.flat().length === workers.length ? [...waves, ...servers] : waves);
+      return last.regressions;
     },
-  };
-  const workers = search.nodes.length > 0 ? searchWaves(search) : [];
-  const layout = [...workers, ...servers];
-  if (layout.length === 0) return { waves: [], takes: 0, takesOneAtATime, limitedBy: [], unavoidable: [], alsoOneAtATime: [], leftOut };
-  const { starts, decide, run, generated } = last?.layout === workers ? last.trial : prepared.simulate(layout);
+  });
+  const layout: WaveLayout = [...ofWorkers, ...servers];
   const exposed = findWorkloadsAtRisk(inventory, layout);
-  const isCapped = workers.some(({ length }) => length === request.maxWave);
-  const limits = [...obstacles].sort(([, a], [, b]) => b - a).map(([name]) => name);
-  return {
-    waves: layout.map((nodes, index) => ({
-      nodes,
-      isControlPlane: index >= workers.length,
-      takes: starts[index + 1]! - starts[index]!,
-      ...decide(starts[index], index === layout.length - 1 ? undefined : starts[index + 1]),
-      waitsFor: exposed[index]!,
-    })),
-    simulated: { generated, run },
-    takes: run.end,
-    takesOneAtATime,
-    limitedBy: workers.length > 2 ? [...(isCapped ? ['--max-wave'] : []), ...limits] : [],
-    ...splitSerialHarms(
-      assessor,
-      baseline.nodes,
-      decide().harms.filter((harm) => !isNew(harm)),
-    ),
-    leftOut,
+  return (work) => {
+    const { starts, decide, run, generated } =
+      (work === request.work && last) || createWavesSimulator(assessor, work, baseline.nodes, isNew)(layout);
+    last = undefined;
+    return {
+      waves: layout.map((nodes, index) => ({
+        nodes,
+        isControlPlane: index >= ofWorkers.length,
+        takes: starts[index + 1]! - starts[index]!,
+        ...decide(starts[index], index === layout.length - 1 ? undefined : starts[index + 1]),
+        waitsFor: exposed[index]!,
+      })),
+      simulated: { generated, run },
+      takes: run.end,
+      takesOneAtATime,
+      limitedBy: ofWorkers.length > 2 ? limitedBy : [],
+      ...splitSerialHarms(
+        assessor,
+        baseline.nodes,
+        decide().harms.filter((harm) => counts(harm) || !isNew(harm)),
+      ),
+      leftOut,
+    };
   };
 }

@@ -6,15 +6,16 @@ import { type Decision, type Harm, isTolerated } from '../model/decision.js';
 import type { Inventory } from '../model/inventory.js';
 import { cached, lazy } from '../model/memoize.js';
 import type { Plan } from '../model/plan.js';
+import type { NodeMaintenance } from '../model/work.js';
 import { likelyTimeline } from '../simulate/likely-timeline.js';
 import { mapSteps } from '../simulate/mitigations/recovery.js';
 import { buildPopulation } from '../simulate/nodes/build-population.js';
 import type { Population } from '../simulate/nodes/population.js';
-import { type Limit, limitsOf, type Members, membersByNode, type MovedPods } from '../simulate/plan/disruption-limits.js';
+import { type Limit, limitsOf } from '../simulate/plan/disruption-limits.js';
 import { simulateWithPods, type WatchedRun } from '../simulate/pods/step-pods.js';
 import type { ClusterWithPolicy } from './assessor.js';
 import { type GeneratedPlan, loadPlan, planText } from './plans.js';
-import { isControlPlaneNode, type WaveLayout, buildWaveSteps, parseWaveIndex, type NodeMaintenance } from './wave-steps.js';
+import { isControlPlaneNode, type WaveLayout, buildWaveSteps, parseWaveIndex } from './wave-steps.js';
 
 /** One simulation of a maintenance plan, with the most likely value for every unknown fact and duration. */
 export interface PlanTrial extends WatchedRun {
@@ -33,8 +34,8 @@ export function runTrial({ inventory, findingsOf }: ClusterWithPolicy, plan: Pla
 }
 
 /** How many pods may be down at once. A workload whose downtime the user tolerates is limited only by its disruption budget. */
-export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: ClusterWithPolicy, moved?: MovedPods): Limit[] =>
-  limitsOf(inventory, moved).filter(({ isBudget, workload }) => {
+export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: ClusterWithPolicy): Limit[] =>
+  limitsOf(inventory).filter(({ isBudget, workload }) => {
     const own = isBudget || !workload ? [] : workloadsNamed(inventory, workload.label);
     return own.length === 0 || !own.every(toleratesAnyDowntime);
   });
@@ -73,8 +74,6 @@ export interface WavesTrial extends PlanTrial {
   /** When each wave starts, followed by the end of the last wave. */
   readonly starts: readonly number[];
   readonly regressions: readonly WaveRegression[];
-  /** How many pods or members of each disruption budget, quorum or workload are on each node after the last wave. */
-  readonly membersAfter: () => Members;
 }
 
 const harmKey = (harm: Harm): string => `${harm.kind} ${harm.target} ${(harm.accepted ?? harm).result} ${harm.lasts === null}`;
@@ -100,6 +99,12 @@ export function describeObstacle({ kind, target, message, heldBy }: Harm): strin
 function findWaveStarts({ run: { steps, end } }: PlanTrial, count: number): number[] {
   const starts = new Map<number, number>();
   for (const { id, from } of steps) cached(starts, parseWaveIndex(id), () => from);
+  // The simulation merges the rounds of a loop over equivalent nodes, which take equally long.
+  for (const { id, rounds = 1 } of steps.filter((step) => /^drain-\d+-to-/.test(step.id))) {
+    const first = parseWaveIndex(id);
+    const [from, to] = [starts.get(first)!, starts.get(first + rounds) ?? end];
+    for (let round = 1; round < rounds; round++) starts.set(first + round, from + Math.round(((to - from) * round) / rounds));
+  }
   return Array.from({ length: count + 1 }, (_, index) => starts.get(index) ?? end);
 }
 
@@ -136,19 +141,6 @@ export function createWavesSimulator(
       obstacle: 'the room for the evicted pods',
       isCapacity: true,
     };
-    const moved = () =>
-      new Map(
-        trial.world.workloads.sets.map(({ facts, pods }) => [
-          facts,
-          pods.flatMap(({ host, terminating }) => (terminating ? [] : (host ?? []))),
-        ]),
-      );
-    return {
-      ...trial,
-      generated,
-      starts,
-      regressions: halt ? [...regressions, halt] : regressions,
-      membersAfter: lazy(() => membersByNode(limitsUnderPolicy(assessor, moved()))),
-    };
+    return { ...trial, generated, starts, regressions: halt ? [...regressions, halt] : regressions };
   };
 }

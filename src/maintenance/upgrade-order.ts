@@ -1,13 +1,14 @@
 /** Plans an upgrade, control plane first (https://kubernetes.io/releases/version-skew-policy/#supported-component-upgrade-order). */
+import { platformOf } from '../kubernetes/platforms/detect.js';
 import { isSince } from '../kubernetes/versions.js';
 import { findNode, type Inventory, isControlPlane, namesOfNode } from '../model/inventory.js';
 import type { ControlPlaneUpgrade } from '../model/maintenance.js';
-import { platformOf } from '../kubernetes/platforms/detect.js';
+import type { NodeMaintenance } from '../model/work.js';
 import type { ClusterWithPolicy } from './assessor.js';
 import { loadPlan, planText, type StepDocument } from './plans.js';
 import { runTrial } from './trials.js';
 import { clusterVersion, isManaged } from './upgrade-path.js';
-import { batchSteps, isControlPlaneNode, type NodeMaintenance } from './wave-steps.js';
+import { batchSteps, isControlPlaneNode } from './wave-steps.js';
 
 export interface UpgradeOrder {
   /** The steps that upgrade the control plane, before the first wave of nodes. */
@@ -27,14 +28,24 @@ function controlPlaneUpgradeSteps(inventory: Inventory, work: NodeMaintenance, t
   return [{ id: 'backup', action: 'backup' }, ...inTurn];
 }
 
-/** Plans the control plane's upgrade and lists the nodes to upgrade next. Skips up-to-date nodes, so that an upgrade can be resumed. */
-export function upgradeOrder(assessor: ClusterWithPolicy, work: NodeMaintenance, to: string, selected: readonly string[]): UpgradeOrder {
+/**
+ * Plans the control plane's upgrade and lists the nodes to upgrade next. Skips up-to-date nodes, so that an upgrade can be resumed.
+ * `withControlPlane`: it is upgraded even if none of its nodes is selected.
+ */
+export function upgradeOrder(
+  assessor: ClusterWithPolicy,
+  work: NodeMaintenance,
+  to: string,
+  selected: readonly string[],
+  withControlPlane = false,
+): UpgradeOrder {
   const { inventory } = assessor;
   const outdated = selected.filter((name) => !isSince(findNode(inventory, name)!.kubeletVersion, to));
   const isBundled = platformOf(inventory)?.bundlesKubelet === true;
   const isBehind = !isSince(clusterVersion(inventory)?.text, to);
   const selectedServers = outdated.filter((name) => isControlPlaneNode(inventory, name));
-  const allServers = isBehind && selectedServers.length > 0 ? inventory.nodes.filter(isControlPlane).flatMap(namesOfNode) : [];
+  const allServers =
+    isBehind && (withControlPlane || selectedServers.length > 0) ? inventory.nodes.filter(isControlPlane).flatMap(namesOfNode) : [];
   // If the distribution bundles the kubelet, upgrading the control plane also upgrades the kubelets of its nodes.
   const servers = isBundled ? selectedServers : allServers;
   const nodes = isBundled ? outdated.filter((name) => !servers.includes(name)) : outdated;

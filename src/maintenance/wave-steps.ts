@@ -1,26 +1,21 @@
+/** The plan that simulates waves. It mirrors the steps that the script runs, which are in `procedure/waves/steps.ts`. */
+import { installationsSeenByGate } from '../kubernetes/addons/recovery.js';
+import { platformOf } from '../kubernetes/platforms/detect.js';
 import { formatDuration } from '../model/duration.js';
+import { SETTLE_TIME } from '../model/gate-command.js';
 import { findNode, type Inventory, isControlPlane, type Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import { platformOf } from '../kubernetes/platforms/detect.js';
+import { type NodeMaintenance, stopsHost, type WorkCommand } from '../model/work.js';
+import { API_SERVER_STOP_TIME, stopApiServer } from '../procedure/api-server.js';
+import { platformCommandsFor } from '../procedure/platform.js';
+import { recoveryChecks } from '../procedure/waves/precautions.js';
+import { buildPlacementCommands, workloadsWithRemedy } from '../procedure/waves/preparation.js';
 import { POD_START_TIME } from '../simulate/engine/timing.js';
 import { type Limit, limitsOf, membersByNode } from '../simulate/plan/disruption-limits.js';
 import { type WorkloadFacts, workloadFacts } from '../simulate/workload/facts.js';
 import { isReadyBeforeServing } from '../simulate/workload/serving.js';
 import { DRAIN_STEP, type StepDocument } from './plans.js';
-import { buildPlacementCommands, buildPlacementSteps, surgeSteps, workloadsWithRemedy } from './preparation/commands.js';
-import type { Remedy } from './preparation/remedies.js';
-
-/** What is done to each node between its drain and its uncordon. */
-export interface NodeMaintenance {
-  readonly commands: readonly string[];
-  readonly reboots: boolean;
-  /** The version of Kubernetes to install, after the commands. */
-  readonly upgradesTo?: string | undefined;
-  /** The restarts, switchovers and waits for Jobs that precede each drain. */
-  readonly remedies?: readonly Remedy[];
-  /** The workloads whose evicted pods must be Ready before the work on the only control-plane node. */
-  readonly awaitedOnServer?: readonly string[];
-}
+import { buildPlacementSteps, surgeSteps, toRunSteps } from './preparation/steps.js';
 
 /** The node names of each wave, in order. */
 export type WaveLayout = readonly (readonly string[])[];
@@ -66,53 +61,93 @@ export function findWorkloadsAtRisk(inventory: Inventory, layout: WaveLayout): s
   });
 }
 
-/** The steps after a drain, up to the uncordon. A control-plane node must also serve again before the next one stops. */
-function workSteps(inventory: Inventory, work: NodeMaintenance, suffix: string, isOnServer: boolean, pauses: boolean): StepDocument[] {
-  const { commands, reboots, upgradesTo: to, awaitedOnServer: awaited = [] } = work;
-  const gate = ['node-ready', ...(isOnServer ? ['apiserver-ready', 'etcd-healthy'] : [])];
-  const component = platformOf(inventory)?.bundlesKubelet ? 'kubernetes' : 'kubelet';
-  const steps = [
-    ...(isOnServer && awaited.length > 0 ? [{ id: `moved-${suffix}`, action: 'gate', gate: 'pods-ready', pods: awaited }] : []),
-    ...commands.map((command, index) => ({ id: `work${commands.length > 1 ? index + 1 : ''}-${suffix}`, action: 'run', command })),
-    ...(to === undefined ? [] : [{ id: `upgrade-${suffix}`, action: 'upgrade', component, to }]),
-    ...(reboots ? [{ id: `reboot-${suffix}`, action: 'reboot', mode: 'graceful' }] : []),
-  ];
-  const uncordon = { id: `uncordon-${suffix}`, action: 'uncordon', gate: 'pods-ready', ...(pauses && POD_STARTUP_PAUSE) };
-  return [...steps.slice(0, -1), { ...steps.at(-1)!, gate }, uncordon];
+/** Steps that the nodes of a wave take either together or in turn. */
+interface Phase {
+  readonly steps: readonly StepDocument[];
+  readonly isTogether: boolean;
 }
 
-/** The waits, rolling restarts and pauses that protect the workloads that may have a pod on the nodes of a wave. */
+/** One phase for each part of the work. A control-plane node must also serve again before the next one stops. */
+function workPhases(inventory: Inventory, work: NodeMaintenance, suffix: string, isOnServer: boolean): Phase[] {
+  const { commands, reboots, upgradesTo: to } = work;
+  const component = platformOf(inventory)?.bundlesKubelet ? 'kubernetes' : 'kubelet';
+  const parts = commands.map(({ text, ...reading }, index): { step: StepDocument } & Pick<WorkCommand, 'reboot' | 'onlyReboots'> => ({
+    ...reading,
+    step: { id: `work${commands.length > 1 ? index + 1 : ''}-${suffix}`, action: 'run', command: text },
+  }));
+  if (to !== undefined)
+    parts.push({ step: { id: `upgrade-${suffix}`, action: 'upgrade', component, to }, reboot: 'never', onlyReboots: false });
+  // No input shows how a host shuts down, so the reboot has no `mode`.
+  if (reboots) parts.push({ step: { id: `reboot-${suffix}`, action: 'reboot' }, reboot: 'certain', onlyReboots: true });
+  const stop = isOnServer && work.stopsApiServer ? stopApiServer(platformCommandsFor(inventory)).map(({ text }) => text) : [];
+  return parts.map(({ step, reboot, onlyReboots }, index) => {
+    const gate = [
+      ...(step['action'] === 'run' && (reboot === 'certain' || reboot === 'possible') ? ['node-rebooted'] : []),
+      ...(index < parts.length - 1 ? [] : ['node-ready', ...(isOnServer ? ['apiserver-ready', 'etcd-healthy'] : [])]),
+    ];
+    const before = stopsHost({ reboot }) ? toRunSteps(`stop${index + 1}.`, suffix, stop) : [];
+    // The last of several commands waits until the process has exited.
+    if (before.length > 1) before.push({ ...before.pop(), duration: formatDuration(API_SERVER_STOP_TIME), affects: {} });
+    return { steps: [...before, { ...step, ...(gate.length > 0 && { gate }) }], isTogether: onlyReboots };
+  });
+}
+
+/** The uncordon, with what the gate waits for before the next wave. Its settle time also lets pods without a readiness probe start. */
+function uncordonStep(inventory: Inventory, work: NodeMaintenance, suffix: string): StepDocument {
+  const checks = new Set([
+    ...installationsSeenByGate(inventory).map(({ recovery }) => recovery.command),
+    ...recoveryChecks(inventory, work),
+  ]);
+  const gate = ['pods-ready', ...[...checks].map((command) => ({ command }))];
+  return { id: `uncordon-${suffix}`, action: 'uncordon', gate, wait: formatDuration(SETTLE_TIME) };
+}
+
+/** What protects the workloads that may have a pod on the nodes of a wave. */
 interface WavePrecautions {
-  /** The workloads that must be Ready after each drain. If any are given, the nodes must form one batch, and are drained in turn. */
+  /** The workloads that must be Ready after each drain. */
   readonly waitsFor?: readonly string[];
   readonly surges?: readonly Workload[];
-  /** Whether to pause after the nodes are uncordoned, so that pods without a readiness probe can start. */
-  readonly pauses?: boolean;
 }
 
-/** The plan steps that drain, maintain and uncordon `nodes`, `batch` nodes at a time. */
+/** The plan steps that drain, maintain and uncordon `nodes`: either one node at a time, or as one wave. */
 export function batchSteps(
   inventory: Inventory,
   work: NodeMaintenance,
   suffix: string,
   nodes: readonly string[],
   batch: number,
-  { waitsFor = [], surges = [], pauses = false }: WavePrecautions = {},
+  { waitsFor = [], surges = [] }: WavePrecautions = {},
 ): StepDocument[] {
-  const drain = { id: `drain-${suffix}`, ...DRAIN_STEP };
-  const rest = workSteps(inventory, work, suffix, isControlPlaneNode(inventory, nodes[0]!), pauses);
-  if (waitsFor.length === 0)
-    return [{ id: `wave-${suffix}`, each: { nodes, batch }, steps: [...surgeSteps(surges, suffix), drain, ...rest] }];
+  const isOnServer = isControlPlaneNode(inventory, nodes[0]!);
+  const pods = isOnServer ? (work.awaitedOnServer ?? []) : waitsFor;
   const isUnprobed = findUnprobedWorkloads(inventory).some((facts) => waitsFor.includes(workloadReference(facts)));
-  const wait = { id: `wait-${suffix}`, action: 'gate', gate: 'pods-ready', pods: waitsFor, ...(isUnprobed && POD_STARTUP_PAUSE) };
+  const wait = {
+    id: `${isOnServer ? 'moved' : 'wait'}-${suffix}`,
+    action: 'gate',
+    gate: 'pods-ready',
+    pods,
+    ...(isUnprobed && POD_STARTUP_PAUSE),
+  };
+  const phases: Phase[] = [
+    { steps: [{ id: `drain-${suffix}`, ...DRAIN_STEP }, ...(pods.length > 0 ? [wait] : [])], isTogether: false },
+    ...workPhases(inventory, work, suffix, isOnServer),
+    { steps: [uncordonStep(inventory, work, suffix)], isTogether: true },
+  ];
+  if (batch === 1 || work.isSimultaneous)
+    return [
+      { id: `wave-${suffix}`, each: { nodes, batch }, steps: [...surgeSteps(surges, suffix), ...phases.flatMap(({ steps }) => steps)] },
+    ];
   return [
     ...(surges.length > 0 ? surgeSteps(surges, suffix, nodes) : [{ id: `cordon-${suffix}`, action: 'cordon', nodes }]),
-    { id: `drains-${suffix}`, each: { nodes, batch: 1 }, steps: [drain, wait] },
-    { id: `wave-${suffix}`, each: { nodes, batch }, steps: rest },
+    ...phases.map(({ steps, isTogether }, index) => ({
+      id: `wave-${suffix}.${index + 1}`,
+      each: { nodes, batch: isTogether ? batch : 1 },
+      steps,
+    })),
   ];
 }
 
-/** Builds the plan steps for waves of nodes. Consecutive waves of one size and role share a loop. Step ids end in their wave numbers. */
+/** Builds the plan steps for waves of nodes. Consecutive waves of one node with the same role share a loop. Step ids end in their wave numbers. */
 export function buildWaveSteps(
   inventory: Inventory,
   work: NodeMaintenance,
@@ -124,9 +159,8 @@ export function buildWaveSteps(
   const exposed = findWorkloadsAtRisk(inventory, layout);
   const fixed = buildPlacementCommands(inventory, remedies, layout);
   const needsOwnSteps = (index: number): boolean =>
-    exposed[index]!.length + fixed[index]!.switchovers.length + fixed[index]!.jobWaits.length > 0;
-  const loopKey = (index: number): string =>
-    needsOwnSteps(index) ? `${index}` : `${layout[index]!.length} ${isControlPlaneNode(inventory, layout[index]![0]!)}`;
+    layout[index]!.length > 1 || fixed[index]!.switchovers.length + fixed[index]!.jobWaits.length > 0;
+  const loopKey = (index: number): string => (needsOwnSteps(index) ? `${index}` : `${isControlPlaneNode(inventory, layout[index]![0]!)}`);
   const waveByNode = new Map(layout.flatMap((nodes, index) => nodes.map((name): [string | undefined, number] => [name, index])));
   /** Whether a wave before index `end` evicts a pod of the workload. That pod may then be on the nodes of any later wave. */
   const isReachedBefore = (end: number, { pods = [] }: Pick<Workload, 'pods'> | WorkloadFacts): boolean =>
@@ -139,7 +173,6 @@ export function buildWaveSteps(
     const precautions = {
       waitsFor: exposed[first]!,
       surges: workloadsWithRemedy(remedies, 'surge').filter((one) => isReachedBefore(next, one)),
-      pauses: first < layout.length - 1 && findUnprobedWorkloads(inventory).some((one) => isReachedBefore(next, one)),
     };
     steps.push(
       ...buildPlacementSteps(fixed[first]!, nodes, suffix),
@@ -152,6 +185,6 @@ export function buildWaveSteps(
 
 /** The index of the wave of an executed step, from an id such as `drain-2-to-4#3`. */
 export function parseWaveIndex(id: string): number {
-  const [, first, loop, batch = 1] = /-(\d+)(-to-\d+)?(?:#(\d+))?/.exec(id)!;
+  const [, first, loop, batch = 1] = /-(\d+)(-to-\d+)?[^#]*(?:#(\d+))?/.exec(id)!;
   return Number(first) - 1 + (loop ? Number(batch) - 1 : 0);
 }

@@ -184,6 +184,8 @@ export interface Call extends CallContent {
   readonly endangersNode?: boolean;
   /** The other host whose files it changes. */
   readonly targetHost?: string;
+  /** The call copies files to or from the host `$NODE`, so it runs elsewhere. */
+  readonly copiesWithNode?: true;
   /** Nothing suggests that it acts beyond the host on which it runs. */
   readonly staysOnHost?: boolean;
   /** The network plugin that it changes. */

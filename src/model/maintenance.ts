@@ -2,8 +2,10 @@
 import type { Decision, Harm, Result } from './decision.js';
 import type { Finding } from './finding.js';
 import type { ForGood } from './patches.js';
+import type { ActionStep } from './plan.js';
 import type { VersionSource } from './readiness.js';
 import type { Timeline } from './timeline.js';
+import type { RemedyKind, WorkCommand } from './work.js';
 
 /** A running Job of which a drain evicts a pod. */
 export interface EndedJob {
@@ -24,9 +26,6 @@ export interface NodeResult extends Decision {
   readonly takes: number | null;
   readonly jobs: readonly EndedJob[];
 }
-
-/** A rolling restart that starts the new pod first, a wait for a Job, or a switchover to another instance of a database. */
-export type RemedyKind = 'surge' | 'job' | 'switchover';
 
 /** What to do before a drain. With the commands, the `avoided` harms are gone and no other is new. */
 export interface Preparation {
@@ -139,10 +138,10 @@ export interface Part {
   readonly from: number;
   readonly to: number;
   readonly takes: number;
-  /** What `fix` changed to make the plan pass. */
-  readonly edits: readonly string[];
   readonly findings: readonly Finding[];
   readonly passes: boolean;
+  /** The harms of the findings that fail `lint`. */
+  readonly failures: readonly Harm[];
   /** In all scenarios, and by all rules. */
   readonly harms: readonly Harm[];
   /** A command of the work was not simulated. */
@@ -158,6 +157,14 @@ export interface ControlPlaneUpgrade {
   readonly harms: readonly Harm[];
 }
 
+/** A step around the work on which the verdict relies. */
+export interface Precaution {
+  /** An instruction without a full stop. */
+  readonly description: string;
+  /** The harms that the simulation has without it. Empty for a precaution that is always taken. */
+  readonly avoids: readonly Harm[];
+}
+
 export interface Waves extends ClusterAnswer, Order {
   /** The version that an upgrade starts from. */
   readonly upgrade?: { readonly from: string; readonly fromSource: VersionSource } | undefined;
@@ -165,6 +172,10 @@ export interface Waves extends ClusterAnswer, Order {
   readonly result: Result;
   /** What could change the order, and was not seen or not simulated. */
   readonly doubts: readonly Harm[];
+  /** The files of the input that raise those doubts, by rule. */
+  readonly doubtfulFiles: Readonly<Record<string, readonly string[]>>;
+  /** When a suggested entry of `ignores` expires, as YYYY-MM-DD. */
+  readonly ignoredUntil: string;
   /** With `--fail-on never`, the doubts fail nothing. */
   readonly acceptsDoubts: boolean;
   /** The harms that the likely scenario does not have. */
@@ -176,13 +187,32 @@ export interface Waves extends ClusterAnswer, Order {
   readonly preventable: readonly Harm[];
   /** What is done to each node, as nouns. */
   readonly work: readonly string[];
+  /** `warnings` are clauses about what Bash reads otherwise than the user may expect. */
+  readonly commands: readonly (WorkCommand & { readonly warnings: readonly string[] })[];
+  readonly precautions: readonly Precaution[];
+  /** The precautions that depend on the cluster, as `waves --next` reads them back. */
+  readonly precautionNames: readonly string[];
   readonly window: number | undefined;
   readonly parts: readonly Part[];
   readonly pools: readonly PoolSettings[];
 }
 
-/** Where a node stands in a maintenance. `returned`: it has had its work and its reboot, and only needs to be uncordoned. */
+/** Where a node stands in a maintenance. `returned`: it is back from a reboot of its work, which no run has recorded yet, or has had all of its work. */
 export type NodeStage = 'pending' | 'interrupted' | 'returned' | 'done' | 'gone';
+
+/** One line that `do_step` of the script carries out. Stored scripts know only these verbs, so their meaning must not change. */
+export interface WaveStep {
+  readonly verb:
+    | ('wave' | 'note' | 'mark' | 'end')
+    | ('cordon' | 'drain' | 'uncordon' | 'work' | 'reboot' | 'run' | 'retry' | 'ask')
+    | ('identify' | 'check-cordoned' | 'check-host' | 'await-reboot' | 'on-abort' | 'restored');
+  readonly node?: string | undefined;
+  /** Where the command runs as root. Without a host, it runs on the operator's machine. */
+  readonly host?: string | undefined;
+  readonly detail?: string | undefined;
+  /** For `ask`: what the operator does. */
+  readonly declares?: Pick<ActionStep, 'action' | 'component' | 'to' | 'command'> | undefined;
+}
 
 /** The nodes that may go now, or why none may. */
 export interface NextWave {
@@ -193,6 +223,8 @@ export interface NextWave {
   readonly nodes: readonly string[];
   /** Shell commands that precede the drain. */
   readonly commands: readonly string[];
+  /** With `--maintenance`: all steps of the wave, in place of `commands`. */
+  readonly steps?: readonly WaveStep[];
   /** The harms of the wave that the forecast or a toleration accepts, and the notes. */
   readonly harms: readonly Harm[];
   /** The nodes that were tried and may not go. */

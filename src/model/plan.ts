@@ -1,8 +1,9 @@
 import type { Range } from './duration.js';
 import type { CommandEffects } from './effects.js';
 import type { Inventory } from './inventory.js';
-import type { Located } from './place.js';
+import type { Located, Place } from './place.js';
 import type { NodeTemplate, PoolRollout, RolloutSettings } from './rollout.js';
+import type { WorkCommand } from './work.js';
 
 export const ACTIONS = [
   'reboot',
@@ -213,6 +214,17 @@ export interface WrittenCommand {
   readonly isLocal: boolean;
   /** The plan states its effect under `affects`. */
   readonly isDeclared?: boolean;
+  /** Set for a command that is run as it was typed: whether it reboots its node. */
+  readonly reboot?: WorkCommand['reboot'];
+  /** The step as it is written, if its command was read as several. */
+  readonly whole?: ActionStep;
+}
+
+/** The command of a `run` step of a ChangePlan. A generated script runs this text, whichever steps it was read as. */
+export interface TypedCommand extends Pick<WrittenCommand, 'text' | 'isDeclared' | 'whole'> {
+  /** The step, or a loop around it, has nodes. */
+  readonly hasNodes: boolean;
+  readonly place: Place;
 }
 
 /** A change plan or drill. */
@@ -225,6 +237,8 @@ export interface Plan extends Located {
   readonly steps: readonly Step[];
   /** By step id. The ids of the steps that are derived from one start with its id and a slash. */
   readonly commands?: ReadonlyMap<string, WrittenCommand>;
+  /** By step id, like `commands`. */
+  readonly typed?: ReadonlyMap<string, TypedCommand>;
   readonly course?: PlanProgress;
   /** It was read from a Markdown runbook or a step table. */
   readonly isProse?: true;

@@ -52,3 +52,10 @@ export interface Site {
   /** Those that the plan names. */
   readonly workloads: readonly SiteWorkload[];
 }
+
+/** An object whose uid tells a cluster from any other. */
+export interface ClusterIdentity {
+  /** As `KIND/NAME`. */
+  readonly object: string;
+  readonly uid: string;
+}

@@ -20,6 +20,9 @@ export function readyz(site: Site, host: string | undefined, check = ''): Pick<C
   return { text: `kubectl ${get} --server=https://${quotedAddress(site, host)}:${apiPort} --tls-server-name=kubernetes.default.svc` };
 }
 
+/** From the signal until kube-apiserver has exited, in milliseconds. The project's own estimate. */
+export const API_SERVER_STOP_TIME = 30_000;
+
 /**
  * Stops an API server before its host goes down. With its supervisor stopped, nothing restarts it, and SIGTERM makes it close its
  * connections. No manifest is moved, so the next boot starts everything again, whatever happens to the script.

@@ -1,11 +1,11 @@
 /** Checks, backups and members of etcd. No installer puts etcdctl on the control-plane nodes, so it runs in etcd's own Pod. */
-import { registered } from '../model/registry.js';
-import type { ActionStep } from '../model/plan.js';
-import type { Site } from '../model/site.js';
+import { BACKUP_FILE, quotedAddress, manualStep, type Command, NODE, withLocalPath } from '../kubernetes/platforms/command.js';
 import type { NodeApi } from '../kubernetes/platforms/commands.js';
-import { readyz } from './api-server.js';
-import { quotedAddress, manualStep, type Command, NODE, withLocalPath } from '../kubernetes/platforms/command.js';
+import type { ActionStep } from '../model/plan.js';
+import { registered } from '../model/registry.js';
 import { shellWord } from '../model/shell-words.js';
+import type { Site } from '../model/site.js';
+import { readyz } from './api-server.js';
 import { platformCommands } from './platform.js';
 
 const membersOf = ({ etcd, etcdHosts, servers }: Site): readonly string[] => (etcd === 'external' ? etcdHosts : servers);
@@ -50,7 +50,7 @@ export function backup(step: ActionStep, site: Site, node: string): Command[] {
   const [title, host] = ['Back up etcd', hostFor(site, node)];
   const { etcdSnapshot } = platformCommands(site);
   const onServer = host !== undefined && etcdSnapshot !== undefined ? { text: withLocalPath(etcdSnapshot), host } : undefined;
-  const save = throughNodeApi(site, host, 'snapshot') ?? onServer ?? etcdctl(site, host, 'snapshot save /var/lib/etcd/before-change.db');
+  const save = throughNodeApi(site, host, 'snapshot') ?? onServer ?? etcdctl(site, host, `snapshot save /var/lib/etcd/${BACKUP_FILE}`);
   return [save ? { title, ...save } : manualStep(step, title)];
 }
 

@@ -10,6 +10,17 @@ export const hasSsh = (site: Site): boolean => !platformCommands(site).lacksSsh;
 const HOST_BOOT_ID = { text: 'cat /proc/sys/kernel/random/boot_id', host: NODE };
 
 /**
+ * Prints the boot ID of a host, unless a shutdown is scheduled, is delayed by an inhibitor such as the kubelet, or has begun (systemd
+ * `src/login/logind-dbus.c`, https://systemd.io/INHIBITOR_LOCKS/, systemctl(1)).
+ */
+export const STEADY_BOOT_ID = [
+  '[ ! -e /run/systemd/shutdown/scheduled ]',
+  '[ "$(busctl get-property org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager PreparingForShutdown 2>/dev/null)" != "b true" ]',
+  '[ "$(systemctl is-system-running 2>/dev/null)" != stopping ]',
+  'cat /proc/sys/kernel/random/boot_id',
+].join(' && ');
+
+/**
  * What to run before and after a reboot that returns at once. A Node stays Ready for its grace period, so only a new boot ID shows that
  * it is back. The old one is read from the host where possible, because its API server may already be stopped.
  */
@@ -28,9 +39,18 @@ export function aroundReboot(step: ActionStep, site: Site, node: string, usesSsh
 }
 
 /** A command that reboots, and the waits until the node is back. */
-export function awaitedReboot(step: ActionStep, site: Site, node: string, command: Command): Command[] {
+export function awaitedReboot(step: ActionStep, site: Site, node: string, command: Command, isConditional = false): Command[] {
   const [before, after] = aroundReboot(step, site, node, hasSsh(site));
-  return [before, command, after, ...(site.otherHosts.includes(node) ? [] : [nodeReady(step)])];
+  const probe: Command = {
+    title: `Ask whether ${NODE} stays up`,
+    text: STEADY_BOOT_ID,
+    host: NODE,
+    mayStayUp: 'probe',
+    isPrecaution: true,
+  };
+  const declares: ActionStep = { kind: 'action', action: 'gate', id: step.id, at: step.at, gates: ['node-rebooted'] };
+  const waits = isConditional && hasSsh(site) ? [probe, { ...after, mayStayUp: 'wait', declares } as const] : [after];
+  return [before, command, ...waits, ...(site.otherHosts.includes(node) ? [] : [nodeReady(step)])];
 }
 
 /**
@@ -42,12 +62,13 @@ function power(site: Site, verb: 'reboot' | 'poweroff'): Pick<Command, 'text' | 
   return { text: `kubectl debug node/${NODE} --image=busybox --profile=sysadmin -- chroot /host systemctl ${verb}` };
 }
 
-export function reboot(step: ActionStep, site: Site, node: string): Command[] {
-  const title = `Reboot ${NODE}`;
+export function rebootCommand(step: ActionStep, site: Site): Command {
   const { nodeApi } = platformCommands(site);
-  if (!nodeApi) return awaitedReboot(step, site, node, { title, ...power(site, 'reboot') });
-  return awaitedReboot(step, site, node, { title, text: `${nodeApi.client(ADDRESS)} ${nodeApi.reboot} ${timeoutFlag(step)}` });
+  const command = nodeApi ? { text: `${nodeApi.client(ADDRESS)} ${nodeApi.reboot} ${timeoutFlag(step)}` } : power(site, 'reboot');
+  return { title: `Reboot ${NODE}`, ...command };
 }
+
+export const reboot = (step: ActionStep, site: Site, node: string): Command[] => awaitedReboot(step, site, node, rebootCommand(step, site));
 
 export function shutdown(step: ActionStep, site: Site, node: string): Command[] {
   const { nodeApi } = platformCommands(site);

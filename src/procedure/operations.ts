@@ -3,10 +3,10 @@ import { hasTrait } from '../model/actions.js';
 import { type Action, type ActionStep, actionsOf, type Plan, type Step, type WrittenCommand } from '../model/plan.js';
 
 export type Operation =
-  | { readonly step: ActionStep; readonly written?: WrittenCommand; readonly isOnlyGates?: true }
+  | { readonly step: ActionStep; readonly written?: WrittenCommand; readonly isOnlyGates?: true; readonly actions?: readonly Action[] }
   | { readonly step: Exclude<Step, ActionStep>; readonly operations: readonly Operation[] };
 
-/** A command that is read as nothing but these is rendered from its steps, which a fix may have changed. */
+/** A command of a runbook that is read as nothing but these is rendered from its steps, which a fix may have changed. */
 const EXACT: ReadonlySet<Action> = new Set(['drain', 'cordon', 'uncordon', 'label', 'taint', 'scale', 'delete', 'wait', 'gate']);
 
 /** The id of the command that a step is derived from. */
@@ -25,6 +25,17 @@ function folded(group: Exclude<Step, ActionStep>): ActionStep {
   return { ...rest, ...own, ...(group.kind === 'each' && { nodes: group.nodes }) };
 }
 
+/** A compound command as one step. A script waits for the node that it reboots: that of the step, or else the only one that it names. */
+function asWhole(whole: ActionStep, written: WrittenCommand, parts: readonly ActionStep[]): Operation {
+  const stops = parts.filter(({ action }) => action === 'reboot' || action === 'shutdown');
+  const [last] = stops.slice(-1);
+  const named = new Set(stops.flatMap(({ nodes }) => nodes?.names ?? []));
+  const isOwn = JSON.stringify(last?.nodes) === JSON.stringify(whole.nodes);
+  const stop = last &&
+    (isOwn || (written.isLocal && !whole.nodes && named.size === 1)) && { action: last.action, ...(last.nodes && { nodes: last.nodes }) };
+  return { step: { ...whole, ...stop }, written, actions: parts.map(({ action }) => action) };
+}
+
 export function operationsOf({ steps, commands = new Map<string, WrittenCommand>() }: Plan): Operation[] {
   const actions = actionsOf(steps);
   const ids = new Set(actions.map(({ id }) => id));
@@ -33,7 +44,19 @@ export function operationsOf({ steps, commands = new Map<string, WrittenCommand>
 
   function operationOf(step: Step): Operation[] {
     const owner = ownerOf(step.id, commands);
-    const written = owner !== undefined && verbatim.has(owner) ? commands.get(owner) : undefined;
+    const own = commands.get(owner ?? '');
+    const written = own?.reboot !== undefined || verbatim.has(owner ?? '') ? own : undefined;
+    if (written?.whole) {
+      if (done.has(owner!)) return [];
+      done.add(owner!);
+      return [
+        asWhole(
+          written.whole,
+          written,
+          actions.filter(({ id }) => ownerOf(id, commands) === owner),
+        ),
+      ];
+    }
     if (!written) {
       if (step.kind === 'action') return [{ step }];
       const isRollout = step.unwritten && step.steps.some((inner) => inner.kind === 'action' && inner.pool);

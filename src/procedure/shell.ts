@@ -40,11 +40,21 @@ export const oneLine = (text: string): string => text.replace(/[\p{Cc}\u2028\u20
 /** A command for ssh, whose other side parses it again. */
 export const remoteWords = (text: string): string => (/^[\w./:=,@%+ -]+$/.test(text) ? text : shellWord(text));
 
+/** Whether a user's command is more than a program with plain arguments. */
+export const needsBash = ({ isTyped, text }: Command): boolean =>
+  isTyped === true && /[^\w./:,@%+ -]|^(?:cd|source|export|\.) /.test(text.replaceAll(NODE, '').replace(/ --[\w-]+=/g, ' '));
+
 /** The command, on its host. A variable for the node is expanded before ssh, outside the quotes of the command. */
-function invocation({ text, host }: Command, words: Words): string {
-  if (host === undefined) return withWords(text, words);
+function invocation(command: Command, words: Words): string {
+  const { text, host, isTyped } = command;
+  // The options of the script must not apply within the user's command, and its `cd` or `exit` must not reach the script.
+  if (host === undefined) return withWords(isTyped && /[;&|#\n]/.test(text) ? `(set +e +o pipefail; ${text}\n)` : text, words);
   const own = withWords(text, { ...words, ...(words.node.includes('$') && { node: NODE }) });
-  const asRoot = needsShell(own) ? `sudo sh -c ${shellWord(own)}` : own.replace(/^(?:sudo )?/, 'sudo ');
+  const asRoot = needsBash(command)
+    ? `sudo bash -c ${shellWord(own)}`
+    : needsShell(own)
+      ? `sudo sh -c ${shellWord(own)}`
+      : own.replace(/^(?:sudo )?/, 'sudo ');
   const parts = asRoot.split(NODE).map((part) => part && shellWord(part));
   return `${words.ssh(host === NODE ? words.node : shellWord(host))} ${parts.length > 1 ? parts.join(words.node) : remoteWords(asRoot)}`;
 }
@@ -52,6 +62,7 @@ function invocation({ text, host }: Command, words: Words): string {
 /** The command as a statement whose status says whether it has succeeded. ssh exits with 255 when its connection breaks. */
 export function statement(command: Command, words: Words): string {
   const call = invocation(command, words);
+  if (command.mayStayUp === 'probe') return `[ "$(${call})" != "\${${words.bootId}}" ] || ${words.bootId}=none`;
   if (command.bootId === 'record') return `${words.bootId}=$(${call})`;
   if (command.bootId === 'compare') return `new_boot_id=$(${call}) && [ "$new_boot_id" != "\${${words.bootId}}" ]`;
   return command.disconnects ? `${call} || [ $? -eq 255 ]` : call;

@@ -1,11 +1,11 @@
 /** A whole plan as a list of stages, each of which repeats the same tasks for some batches of nodes. */
-import { hasTrait } from '../model/actions.js';
+import { type Command, isPerNode } from '../kubernetes/platforms/command.js';
 import { isAllOfKubernetes } from '../kubernetes/platforms/components.js';
+import { hasTrait } from '../model/actions.js';
 import { findNode, type Inventory } from '../model/inventory.js';
 import type { Action, ActionStep, Plan, Step } from '../model/plan.js';
 import type { Site } from '../model/site.js';
 import { EVERY_NODE } from '../model/targets.js';
-import { type Command, isPerNode } from '../kubernetes/platforms/command.js';
 import { commandsOfGate } from './gates.js';
 import { cordon } from './kubectl.js';
 import { type Operation, operationsOf } from './operations.js';
@@ -15,6 +15,7 @@ import { isControlPlaneComponent, isRolledOut } from './services.js';
 import { nodeNames, siteOf } from './site.js';
 import { commandsOfAction, pause } from './steps.js';
 import { type Hold, holdsAfter, holdsDuring, identityOf, type Task, tasksOf, withHold } from './tasks.js';
+import { usesNode } from './user-commands.js';
 
 /** A task within a stage. Without `nodes`, it is for the current batch, or runs once. */
 export interface StageTask {
@@ -75,7 +76,7 @@ function withoutRepeats(tasks: readonly Task[]): Task[] {
 }
 
 const actionsIn = (operation: Operation): Action[] =>
-  'operations' in operation ? operation.operations.flatMap(actionsIn) : [operation.step.action];
+  'operations' in operation ? operation.operations.flatMap(actionsIn) : [operation.step.action, ...(operation.actions ?? [])];
 
 function roundsOf(plan: Plan, inventory: Inventory, site: Site): { title: string; actions: Action[]; rounds: Rounds }[] {
   /** The nodes that are back from a reboot, which a later gate cannot see go down. */
@@ -101,14 +102,16 @@ function roundsOf(plan: Plan, inventory: Inventory, site: Site): { title: string
     }
     const { step: action, written, isOnlyGates } = operation;
     const nodes = defaultNodes(action, inventory, site, batch);
-    const size = action.batch ?? (action.action === 'upgrade' && !action.nodes && !batch ? 1 : Infinity);
+    // A command that names its own nodes runs once.
+    const runsOnce = written?.isLocal && !usesNode(written.text);
+    const size = (runsOnce ? Infinity : action.batch) ?? (action.action === 'upgrade' && !action.nodes && !batch ? 1 : Infinity);
     return (nodes.length === 0 ? [nodes] : chunks(nodes, size)).map((own) => {
       for (const node of own)
         if (action.action === 'reboot' && findNode(inventory, node)) rebooted.add(node);
         else if (hasTrait(action.action, 'stopsHost') || action.operation === 'stop') rebooted.delete(node);
       const tasks = isOnlyGates ? [] : tasksOf(own, (node) => commandsOfAction(action, site, node, written));
       // Moved pods must not land on a node of the batch. `kubectl drain` cordons only its own.
-      const needsCordon = action.action === 'surge' || (action.action === 'drain' && own.length > 1);
+      const needsCordon = action.action === 'surge' || (action.action === 'drain' && own.length > 1 && !runsOnce);
       const cordons = needsCordon && !isOnlyGates ? tasksOf(own, (node) => cordon(action, site, node)) : [];
       return { batch: own, tasks: [...cordons, ...tasks, ...waits(action, own)] };
     });

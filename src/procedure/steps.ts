@@ -1,10 +1,11 @@
 /** The one table from the actions of a plan to commands. */
+import { manualStep, type Command, NODE } from '../kubernetes/platforms/command.js';
 import { isAllOfKubernetes } from '../kubernetes/platforms/components.js';
 import type { Action, ActionStep, WrittenCommand } from '../model/plan.js';
 import type { Site } from '../model/site.js';
+import { definedFields } from '../model/values.js';
 import { isApiServerStop, stopApiServer } from './api-server.js';
 import { failover, lbConnections, lbMember } from './balancers.js';
-import { manualStep, type Command, NODE } from '../kubernetes/platforms/command.js';
 import { backup, defrag, etcdMember } from './etcd.js';
 import { removePods, surge } from './evictions.js';
 import { add, reboot, remove, replace, shutdown, start } from './hosts.js';
@@ -68,6 +69,8 @@ const RENDERERS: Readonly<Record<Action, Renderer>> = {
   run: () => [],
 };
 
+const REVERTIBLE: ReadonlySet<Action> = new Set(['cordon', 'drain', 'uncordon', 'taint', 'scale', 'restart']);
+
 /** The commands for the action of a step, without its gates. `written` is the command that the plan gives for it. */
 export function commandsOfAction(step: ActionStep, site: Site, node: string, written?: WrittenCommand): Command[] {
   if (isApiServerStop(step, site)) return site.servers.includes(node) ? stopApiServer(platformCommands(site)) : [];
@@ -84,5 +87,9 @@ export function commandsOfAction(step: ActionStep, site: Site, node: string, wri
         `With your provider, ${step.action} ${NODE}${step.to === undefined ? '' : ` to ${step.to}`}, and wait until it has finished`,
       ),
     ];
-  return own ? asWritten(step, site, node, own) : RENDERERS[step.action](step, site, node);
+  if (!own) return RENDERERS[step.action](step, site, node);
+  // An abort reverts a command that stands for one such step, as it would revert the step.
+  const isRevertible = own.reboot !== undefined && !own.whole && REVERTIBLE.has(step.action) && (node !== '' || step.action === 'scale');
+  const { undo, holds, releases, drains } = (isRevertible && RENDERERS[step.action](step, site, node)[0]) || {};
+  return asWritten(step, site, node, own).map((command) => ({ ...command, ...definedFields({ undo, holds, releases, drains }) }));
 }

@@ -7,14 +7,14 @@ import { isKnownCommand, isReadOnlyCommand } from './commands/steps.js';
 import { createContext } from './context.js';
 import { documentsOf } from './documents.js';
 import { hasTarget, leavesOf, namedNodes } from './groups.js';
-import { type RepositoryFiles, RunbookError, type RunbookProblem, type RunbookStep, type StepDocument, type Traced } from './runbook.js';
-import { unreachedCommands } from './shell/unreached.js';
+import { type RepositoryFiles, RunbookError, type RunbookProblem, type RunbookStep, type StepDocument } from './runbook.js';
 import { loadScript } from './shell/script.js';
 import { initialState, runToEnd } from './shell/shell.js';
+import { unreachedCommands } from './shell/unreached.js';
 import { simplify } from './simplify.js';
 
 /** Stands for the nodes of the step. No node can have this name. */
-export const OWN_NODES = 'THE-NODE-ITSELF';
+const OWN_NODES = 'THE-NODE-ITSELF';
 const TEMPLATE_PLACEHOLDER = /\{\{\s*\w[\w.]*\s*\}\}|(?<![$%])\{(?!end\})\w+\}/g;
 const COMPOUND = /[;\n&|`]|\$\(/;
 /** Subcommands with which a program such as vagrant or kubectl opens a shell on a node. */
@@ -48,14 +48,14 @@ function interpret(
   command: string,
   hasNodes: boolean,
   { inventory, file = '', files }: Surroundings,
-  trace?: (entry: Traced) => void,
 ): { steps: readonly RunbookStep[]; assumptions: readonly RunbookProblem[] } | undefined {
   const callsAnsible = /\bansible\b/.test(command);
-  const context = createContext({ inventory, trace, ...(callsAnsible && files && { files }) });
+  const context = createContext({ inventory, ...(callsAnsible && files && { files }) });
   try {
     const script = loadScript(hasNodes ? command.replaceAll(TEMPLATE_PLACEHOLDER, OWN_NODES) : command, (span) => ({ file, ...span }));
-    // In a step with nodes, a variable that the command does not set is the node.
-    const free = [...command.matchAll(/\$\{?([A-Za-z_]\w*)(?![\w:-])/g)]
+    // In a step with nodes, a variable that the command does not set is the node, unless the command only tests it.
+    const untested = command.replaceAll(/(?:\[|\btest) [^\];&|\n]*/g, (test) => (/\$\{?NODE\b/.test(test) ? '$NODE' : ''));
+    const free = [...untested.matchAll(/\$\{?([A-Za-z_]\w*)(?![\w:-])/g)]
       .map((match) => match[1]!)
       .filter((name) => hasNodes && !script.assigned.has(name));
     const state = initialState(context, script, { variables: new Map(free.map((name) => [name, OWN_NODES])) });
@@ -70,19 +70,17 @@ function interpret(
   }
 }
 
-/** What the command of a step runs. */
-export function traceOfCommand(command: string, hasNodes: boolean, inventory: Inventory): Traced[] {
-  const entries: Traced[] = [];
-  interpret(command, hasNodes, { inventory }, (entry) => entries.push(entry));
-  return entries;
-}
-
 /** Gives the parts what the written step says about all of them. */
 function inherit(steps: readonly RunbookStep[], shared: StepDocument, target: StepDocument): RunbookStep[] {
   return steps.map((step) => {
     if (step.steps) return { ...step, steps: inherit(step.steps, shared, target) };
     const { node: _node, nodes: _nodes, ...rest } = step.document;
-    const own = namedNodes(step.document).join() === OWN_NODES ? { ...rest, ...target } : step.document;
+    const own =
+      namedNodes(step.document)
+        .join()
+        .replace(/\.[\w.-]+$/, '') === OWN_NODES
+        ? { ...rest, ...target }
+        : step.document;
     const { command } = own;
     return {
       ...step,

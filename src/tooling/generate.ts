@@ -1,5 +1,5 @@
 /** Writes the lists of the subjects' parts, and from the JSON Schemas the types of the documents and ajv's validators in `src/generated/`. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { _, Ajv } from 'ajv';
 import standaloneCode from 'ajv/dist/standalone/index.js';
@@ -128,8 +128,19 @@ async function validators(): Promise<string> {
   return `/* eslint-disable */\n/* Generated from src/read/schema/*.json by src/tooling/generate.ts; do not edit by hand. */\n${bundle.outputFiles[0]!.text}`;
 }
 
+/** `src/generated/maintain.ts`: the script and the playbook of `waves`, which the core may not read from files. */
+function maintenanceFiles(): string {
+  const textOf = (name: string): string =>
+    JSON.stringify(readFileSync(new URL(`../procedure/waves/${name}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n'));
+  return `/* Generated from src/procedure/waves/ by src/tooling/generate.ts; do not edit by hand. */
+export const SCRIPT: string = ${textOf('maintain.sh')};
+export const PLAYBOOK: string = ${textOf('maintain.yml')};
+`;
+}
+
 writeIndexes();
-for (const [name, text] of Object.entries({ 'documents.ts': await types(), 'validators.js': await validators() })) {
+const generated = { 'documents.ts': await types(), 'validators.js': await validators(), 'maintain.ts': maintenanceFiles() };
+for (const [name, text] of Object.entries(generated)) {
   const file = new URL(`../generated/${name}`, import.meta.url);
   writeFileSync(file, text);
   dateToStart(file);

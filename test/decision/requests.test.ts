@@ -112,11 +112,12 @@ test('lint reports two drains in a row if only Ready separates them', () => {
 });
 
 test('waves pauses for pods without a probe, and does not rely on their budget', () => {
-  const planOf = (items: Item[]) => run(filesOf([items]), 'waves', 'cluster.json', '--run', 'true', '--emit', 'plan').stdout;
-  assert.not.match(planOf(served([1, 2], BUDGET)), 'wait: 1m');
+  const planOf = (items: Item[]) =>
+    run(filesOf([items]), 'waves', 'cluster.json', '--run', 'true', '--max-wave', '4', '--emit', 'plan').stdout;
+  assert.not.match(planOf(served([1, 2], BUDGET)), /action: gate.*wait: 1m/);
   const unprobed = served([1, 2], { ...BUDGET, probe: false });
-  assert.match(planOf(unprobed), 'wait: 1m');
-  const { result, waves } = json(filesOf([unprobed]), 'waves', 'cluster.json', '--run', 'true');
+  assert.match(planOf(unprobed), /action: gate.*wait: 1m/);
+  const { result, waves } = json(filesOf([unprobed]), 'waves', 'cluster.json', '--run', 'true', '--max-wave', '4');
   assert.is(result, 'safe');
   assert.ok(waves.slice(1).every(({ nodes, drainedInTurnFor }: Item) => nodes.length === 1 || drainedInTurnFor.includes('shop/web')));
 });

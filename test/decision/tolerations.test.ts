@@ -170,7 +170,8 @@ test('a workload whose downtime is tolerated does not limit the waves', () => {
     app('dev-1/d', [1, 4]),
     app('dev-1/e', [2, 4]),
   ]);
-  const largest = (...args: string[]) => Math.max(...json(files, 'waves', 'cluster.json', ...args).waves.map(({ nodes }) => nodes.length));
+  const largest = (...args: string[]) =>
+    Math.max(...json(files, 'waves', 'cluster.json', '--max-wave', '4', ...args).waves.map(({ nodes }) => nodes.length));
   assert.equal([largest(), largest('--tolerate', 'dev-1=any') > 1], [1, true]);
 });
 

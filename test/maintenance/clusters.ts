@@ -26,7 +26,7 @@ export function withoutPolicy(inventory: Inventory): ClusterWithPolicy {
   };
 }
 
-export function randomInventory(seed: number, sizes = [3, 4, 5, 6, 7, 8]) {
+export function randomSpec(seed: number, sizes = [3, 4, 5, 6, 7, 8]) {
   const { pick, chance } = randomOf(seed);
   const names = Array.from({ length: pick(sizes) }, (_, index) => `w-${index + 1}`);
   const cpu = pick([3, 4, 8, 16]);
@@ -42,5 +42,7 @@ export function randomInventory(seed: number, sizes = [3, 4, 5, 6, 7, 8]) {
   }).filter(({ replicas }) => replicas > 0);
   const nodes = names.map((name, index) => ({ name, roles: ['worker'], zone: `z${index % 3}`, allocatable: { cpu: `${cpu}`, pods: 110 } }));
   const services = workloads.map(({ name }) => ({ name, namespace: 'shop', selector: { app: name } }));
-  return inventoryOf(inventoryText({ kubernetesVersion: 'v1.34.3', nodes, workloads, services }));
+  return { kubernetesVersion: 'v1.34.3', nodes, workloads, services };
 }
+
+export const randomInventory = (seed: number, sizes?: number[]) => inventoryOf(inventoryText(randomSpec(seed, sizes)));

@@ -6,7 +6,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { chooseWave } from '../../src/maintenance/next-wave.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';
-import { budget, cluster, find, type Item, node, reboot, snapshot, unready, workersOnly, workload } from '../gate/cluster.js';
+import { at, budget, cluster, find, type Item, node, reboot, snapshot, unready, workersOnly, workload } from '../gate/cluster.js';
 import { randomOf } from '../lab/differential/generate.js';
 import { closed } from '../report/closed-schema.js';
 
@@ -28,7 +28,7 @@ function next(args: string, change: Change = () => {}, items = workers(), more: 
   });
   const run = (words: string) => premortem(['waves', ...words.split(' ').filter(Boolean), '--today', '2026-11-24'], { cwd: folder });
   try {
-    if (args.includes('forecast.json') && !more['forecast.json']) run('before.json -f json -o forecast.json');
+    if (args.includes('forecast.json') && !more['forecast.json']) run('--current before.json -f json -o forecast.json');
     const result = run(`--next --since before.json --current now.json ${args}`);
     return { ...result, text: result.stderr.replaceAll(/\s+/g, ' ') };
   } finally {
@@ -66,9 +66,10 @@ test('the first wave is one node that runs pods', () => {
   assert.match(result.text, 'NEXT: worker-1; 0 of 5 nodes done');
 });
 
-test('a later wave has all nodes that may go together, up to --max-wave', () => {
-  assert.equal(answerOf(next('', rebooted(3))), [0, 'worker-1 worker-4 worker-5\n']);
-  assert.equal(answerOf(next('--max-wave 2', rebooted(3))), [0, 'worker-1 worker-4\n']);
+test('waves grow with the nodes that are done, to a third of the workers or to --max-wave', () => {
+  assert.equal(answerOf(next('', rebooted(2, 3))), [0, 'worker-1\n']);
+  assert.equal(answerOf(next('--max-wave 5', rebooted(3))), [0, 'worker-1 worker-4\n']);
+  assert.equal(answerOf(next('--max-wave 5', rebooted(2, 3))), [0, 'worker-1 worker-4 worker-5\n']);
   assert.equal(answerOf(next('worker-3 worker-5', rebooted(3))), [0, 'worker-5\n']);
 });
 
@@ -110,10 +111,10 @@ test('a fault after the last node is not "finished"', () => {
 
 test('a change that was made after the forecast keeps its node back, and the others go', () => {
   const result = next(
-    '--forecast forecast.json',
-    all(rebooted(1), (items) => items.push(...solo('worker-4'))),
+    '--forecast forecast.json --max-wave 5',
+    all(rebooted(1, 2), (items) => items.push(...solo('worker-4'))),
   );
-  assert.equal(answerOf(result), [0, 'worker-2 worker-3 worker-5\n']);
+  assert.equal(answerOf(result), [0, 'worker-3 worker-5\n']);
 });
 
 test('the nodes go in the order of the forecast', () => {
@@ -212,6 +213,65 @@ test('an upgrade is done by its version, and needs the control plane first', () 
   assert.match(early.text, 'Upgrade the control plane first');
 });
 
+test('the forecast and --next choose the same waves', () => {
+  const items = () => [...workers(), ...[6, 7, 8, 9].map((number) => node(`worker-${number}`))];
+  const { folder, remove } = folderWith({ 'before.json': JSON.stringify(snapshot(items(), 0)) });
+  const forecast: string[][] = JSON.parse(premortem(['waves', '-f', 'json'], { cwd: folder }).stdout).waves.map(({ nodes }: Item) => nodes);
+  remove();
+  const after = (done: string[]) => next('', (now) => done.map((name) => reboot(now, name, 2)), items());
+  const live = forecast.map((_, index) => after(forecast.slice(0, index).flat()).stdout.trim().split(' '));
+  assert.equal([live, forecast.map(({ length }) => length)], [forecast, [1, 2, 3, 3]]);
+});
+
+test('marks that may belong to another maintenance stop a loop, unless it is told to continue', () => {
+  const month = 30 * 24 * 60;
+  const done = marked('worker-4', `done ${at(5)}`);
+  const [stalled, continued] = ['', '--continue'].map((option) => next(`worker-4 --marked ${option}`, done, undefined, {}, month));
+  assert.equal([stalled.status, continued.status], [2, 0]);
+  assert.match(stalled.text, /no node for 29 days.*--continue.*again/);
+  assert.is(next('worker-4 --marked', marked('worker-4', `done ${at(month - 60)}`), undefined, {}, month).status, 0);
+  const midway = workers();
+  marked('worker-4', 'started')(midway);
+  assert.match(next('--marked', undefined, midway).text, 'was collected during a maintenance that has not finished worker-4');
+});
+
+const MAINTENANCE = '--maintenance m1 --forecast forecast.json';
+const verbsOf = ({ stdout }: { stdout: string }) => stdout.match(/^\S+/gm)?.join(' ');
+
+test('only the marks of the named maintenance count', () => {
+  const [own, other] = ['m1', 'm0'].map((id) => next(`worker-4 ${MAINTENANCE}`, marked('worker-4', `done today maintenance=${id}`)));
+  assert.equal(
+    [own.stdout, verbsOf(other)],
+    ['', 'wave identify mark cordon drain check-cordoned drain identify mark reboot await-reboot mark retry uncordon mark end'],
+  );
+});
+
+test('a resumed control-plane node waits for its API server and etcd, and a resumed mark has the present time', () => {
+  const returned = all(marked('master-1', 'rebooting first step=0 maintenance=m1'), (items) => reboot(items, 'master-1', 2));
+  assert.match(next(MAINTENANCE, returned, cluster()).stdout, /readyz.*\n.*etcd.*\nuncordon master-1/);
+  assert.match(next('--marked', returned, cluster()).stdout, `done ${at(6).slice(0, 19)}`);
+});
+
+test('the steps stop an API server gracefully where the forecast does, so the next node need not wait for stale watches', () => {
+  const inventory = { 'inventory.yaml': readFileSync(join(root, 'examples/master-reboot/inventory.yaml'), 'utf8') };
+  const first = all(marked('master-3', 'done today maintenance=m1'), (items) => reboot(items, 'master-3', 4));
+  const { stdout, stderr } = next(`master-1 master-3 ${MAINTENANCE}`, first, cluster('v1.18.6', 60), inventory);
+  assert.match(
+    stdout,
+    /on-abort master-1 - systemctl start kubelet\n.*stop kubelet\n.*pkill -x kube-apiserver\n.*\nreboot master-1/,
+    stderr,
+  );
+});
+
+test('a loop with a forecast of 0.5.0 gets its control-plane nodes, and is told what an abrupt shutdown may do', () => {
+  const forecast = { 'forecast.json': JSON.stringify({ version: 1, cluster: 'cluster', waves: [] }) };
+  const incident = readFileSync(join(root, 'examples/master-reboot/inventory.yaml'), 'utf8');
+  const files = { ...forecast, 'inventory.yaml': incident.replaceAll('v1.18.6', 'v1.30.0').replace('prod-a', 'cluster') };
+  const result = next('master-3 --marked --forecast forecast.json', undefined, cluster('v1.30.0', 60), files);
+  assert.equal(answerOf(result), [0, 'master-3\n'], result.text);
+  assert.match(result.text, 'Expected: possibly');
+});
+
 test('the JSON follows its schema', () => {
   const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(
     closed(JSON.parse(premortem(['schema', 'next-wave']).stdout)) as Item,
@@ -250,7 +310,7 @@ test('a chosen wave passes every check, and is empty only if no node passes alon
       return (nodes: readonly string[]) => (nodes.length > room || nodes.some((name) => bad.includes(name)) ? [{} as never] : []);
     });
     const passes = (nodes: readonly string[]) => checks.every((check) => check(nodes).length === 0);
-    const { nodes, refused } = chooseWave({ candidates, members: new Map(), maxWave: 6, checks });
+    const { nodes, refused } = chooseWave({ candidates, members: new Map(), limit: { size: 6 }, checks });
     assert.equal(
       [passes(nodes), nodes.length <= 6, nodes.length > 0, [...refused.keys()].some((name) => passes([name]))],
       [true, true, candidates.some((name) => passes([name])), false],

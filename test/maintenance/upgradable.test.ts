@@ -168,7 +168,7 @@ test('waves --to for workers alone asks to upgrade the control plane first, unle
 });
 
 test('each window of an upgrade passes lint, and nodes that are drained in turn count as drained', () => {
-  const { windows, waves } = ask(upgrading(), 'waves', '--to', '1.35', '--window', '20m');
+  const { windows, waves } = ask(upgrading(), 'waves', '--to', '1.35', '--window', '20m', '--max-wave', '4');
   assert.ok(windows.length > 1 && waves.some(({ drainedInTurnFor }) => drainedInTurnFor.length > 0));
   const rules = windows.flatMap(({ findings }) => findings.map(({ rule }) => rule));
   assert.equal([windows.every(({ passes }) => passes), rules.includes('upgrade/kubelet-in-place')], [true, false]);

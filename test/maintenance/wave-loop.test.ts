@@ -1,9 +1,12 @@
 /** The text of the script and the playbook of `waves`, and how `lint` reads a loop around `waves --next`. The lab runs both. */
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { folderWith, premortem } from '../cli/premortem.js';
+import { folderWith, premortem, root } from '../cli/premortem.js';
 import { cluster, type Item, snapshot } from '../gate/cluster.js';
+import { requiresPrograms } from '../requires.js';
 
 const test = suite('the loop of waves');
 
@@ -28,10 +31,7 @@ const WORK = ['--run', 'sudo apt-get -y upgrade', '--reboot'];
 
 test('the selection and the policy reach waves --next', () => {
   const { stdout } = emit(3, '-l', '!node-role.kubernetes.io/control-plane', '--max-wave', '2', '--tolerate', 'shop/web=30s', '--prepare');
-  assert.match(
-    stdout,
-    "nodes=(-l '!node-role.kubernetes.io/control-plane')\noptions=(--max-wave 2 --reboot --prepare --tolerate shop/web=30s)\n",
-  );
+  assert.match(stdout, "nodes=(-l '!node-role.kubernetes.io/control-plane')\noptions=(--prepare --tolerate shop/web=30s)\nmax_wave=2\n");
 });
 
 test('the scripts of all windows name each node once', () => {
@@ -54,11 +54,29 @@ for (const [language, file] of [
   ['ansible', 'patch.yml'],
 ]) {
   const emitted = (workers: number, args: string[], variant?: Variant) => run(workers, ['waves', '--emit', language, ...args], {}, variant);
-  const isShortLoop = (text: string) => text.split('\n').length <= 120 && text.includes('--next --marked');
+  const body = readFileSync(join(root, 'src/procedure/waves', file.replace('patch', 'maintain')), 'utf8');
 
-  test(`the ${language} loop is the same for 3 and 30 workers, and has at most 120 lines`, () => {
-    const [small, large] = [3, 30].map((workers) => emitted(workers, WORK).stdout);
-    assert.equal([small === large, isShortLoop(small)], [true, true]);
+  test(`every ${language} form is the file of the repository below its settings`, () => {
+    for (const args of [
+      ['worker-1', '--run', `kubectl label node "$NODE" 'a=b'`],
+      ['--to', '1.35', '--window', '1m', '--part', '1'],
+    ]) {
+      const { stdout, stderr } = emitted(3, args);
+      assert.ok(stdout.endsWith(body) && stdout.length < body.length + 1500, stderr);
+    }
+  });
+
+  const linter = language === 'shell' ? ['shellcheck'] : ['ansible-lint', '--offline', '--skip-list', 'yaml[line-length]'];
+  requiresPrograms(test, linter[0])(`${linter[0]} accepts the file, alone and with settings`, () => {
+    const { folder, remove } = folderWith({ [file]: emitted(3, ['worker-1', ...WORK]).stdout, [`plain-${file}`]: body });
+    const env = { ...process.env, HOME: folder, LC_ALL: 'C.UTF-8' };
+    const { status, stdout, stderr } = spawnSync(linter[0], [...linter.slice(1), file, `plain-${file}`], {
+      cwd: folder,
+      env,
+      encoding: 'utf8',
+    });
+    remove();
+    assert.is(status, 0, stdout + stderr);
   });
 
   test(`lint reads the ${language} loop as the work and a reboot on each node, the control plane last`, () => {
@@ -73,33 +91,51 @@ for (const [language, file] of [
   ] as const)
     test(`the ${language} loop for an upgrade with ${name} takes each node once, after a backup`, () => {
       const { stdout, stderr } = emitted(3, ['--to', to], variant);
-      assert.ok(stdout.includes('--next --marked'), stderr);
+      assert.ok(stdout.endsWith(body), stderr);
       const report = lint(stdout, file, variant);
       const upgraded = nodesOf('upgrade', report).split(' ');
       assert.equal([nodesOf('uncordon', report), report.summary.error], [order, 0]);
       assert.equal([upgraded[0], new Set(upgraded).size], ['master-1', 6]);
-      assert.match(stdout, /snapshot save[^]*--next --marked/);
+      assert.match(
+        run(3, ['import', file], { [file]: stdout }, variant).stdout,
+        /^(?:(?!upgrade|drain)[^])*(?:action: backup|snapshot save)/,
+      );
     });
 
-  test(`work that follows a reboot gets a fixed order in ${language}, and a note`, () => {
-    const { stdout, stderr } = emitted(3, ['worker-1', 'worker-2', '--run', 'reboot', '--run', 'touch /tmp/done']);
-    assert.equal([stdout.includes('kubectl drain'), stdout.includes('--next')], [true, false], stderr);
-    assert.match(stderr, /has a fixed order.* a command follows the reboot/);
+  test(`work that follows a reboot precedes the uncordon in ${language}`, () => {
+    const { steps } = lint(emitted(3, ['worker-1', '--run', 'reboot', '--run', 'touch /tmp/done']).stdout, file).timelines[0];
+    assert.match(steps.map(({ action }: Item) => action).join(), /drain,reboot,(?:gate,)*run,(?:gate,)*uncordon/);
   });
 }
 
-test('$NODE in a command on the host is the node of the loop, also inside quotes', () => {
-  const work = ['--run', "echo '{$NODE} {{ x }} $HOME' >/tmp/$NODE", '--reboot'];
-  const line = emit(3, ...work)
-    .stdout.split('\n')
-    .find((one) => one.includes('remote "$host"') && one.includes('echo'));
-  // The stubs parse the command as the remote shell does, and print the text for `sh -c`.
-  const stubs = `wave=w-1; remote() { shift; eval "$*"; }; sudo() { printf %s "$3"; }`;
-  assert.is(execFileSync('sh', ['-c', `${stubs}; ${line}`], { encoding: 'utf8' }), "echo '{w-1} {{ x }} $HOME' >/tmp/w-1");
-  assert.match(
-    run(3, ['waves', '--emit', 'ansible', ...work]).stdout,
-    `echo '{{ '{' }}{{ item }}} {{ '{{' }} x }} $HOME' >/tmp/{{ item }}`,
-  );
+test('lint notices a script whose drain was removed', () => {
+  const { findings } = lint(emit(3, 'worker-1').stdout.replace(/drain\) retry .*/, 'drain) ;;'));
+  assert.match(findings.flatMap(({ rule, severity }: Item) => (severity === 'info' ? [] : rule)).join(), 'outage/');
+});
+
+test('the ssh options of the work become the settings for every connection', () => {
+  const { stdout } = emit(3, 'worker-1', '--run', 'ssh -t -J bastion ubuntu@$NODE.corp.example -p 2222 sudo reboot');
+  assert.match(stdout, "ssh_command=(ssh -J bastion -p 2222) ssh_target='ubuntu@%s.corp.example'");
+});
+
+test('a command for both the node and the operator gets no script', () => {
+  const { status, stdout, stderr } = emit(3, '--run', 'kubectl label node "$NODE" a=b && sudo reboot');
+  assert.equal([status, stdout, stderr.includes('its own --run')], [2, '', true]);
+});
+
+test('a credential is masked in the table and the script, which then refuses to run', () => {
+  const { stdout, stderr } = emit(3, 'worker-1', '--run', 'register-host --token=Zx81hq7Lm2Pw');
+  assert.equal([(stdout + stderr).includes('Zx81hq7Lm2Pw'), /^is_masked=true/m.test(stdout)], [false, true]);
+});
+
+test('the published incident is named, and its script avoids it', () => {
+  const inventory = join(root, 'examples/master-reboot/inventory.yaml');
+  const { stdout, stderr } = premortem(['waves', 'master-1', 'master-2', 'master-3', inventory, '--emit', 'shell']);
+  assert.match(stderr.replace(/\s+/g, ' '), /Precaution: stop kube-apiserver gracefully .* Without that, .*DNS lookups fail/);
+  const { folder, remove } = folderWith({ 'safe.sh': stdout, 'plain.sh': stdout.replace('(stop-api-server)', '()') });
+  const statuses = ['safe.sh', 'plain.sh'].map((name) => premortem(['lint', name, '--inventory', inventory], { cwd: folder }).status);
+  remove();
+  assert.equal(statuses, [0, 1]);
 });
 
 test("lint finds the failed requests of a user's own loop that does not drain", () => {

@@ -35,25 +35,34 @@ test('the first node is the one whose drain does the least harm', () => {
   assert.equal(layoutOf(ask(cluster, 'waves'))[0], ['w-3']);
 });
 
-test('--max-wave limits the waves, also of many nodes, and is named', () => {
+test('waves double up to a third of the workers, or to --max-wave, which is named', () => {
   const cluster = shop(13, [workload('web', [1, 2], budget('web'))]);
-  const limited = ask(cluster, 'waves', '--max-wave', '4');
-  assert.equal([sizesOf(cluster).length <= 3, layoutOf(limited).map(({ length }) => length)], [true, [1, 4, 4, 4]]);
+  const limited = ask(cluster, 'waves', '--max-wave', '3');
+  assert.equal(
+    [sizesOf(cluster), layoutOf(limited).map(({ length }) => length)],
+    [
+      [1, 2, 4, 4, 2],
+      [1, 2, 3, 3, 3, 1],
+    ],
+  );
   assert.is(limited.limitedBy[0], '--max-wave');
 });
 
 test('a wave is no larger than the other nodes have room for', () => {
-  for (const workers of [6, 12]) {
-    const each = Array.from({ length: workers }, (_, index) => workload(`app-${index}`, [index + 1], { requests: { cpu: '1' } }));
-    const answer = ask(shop(workers, each, { node: { allocatable: { cpu: '2', pods: 110 } } }), 'waves');
-    assert.is(Math.max(...layoutOf(answer).map(({ length }) => length)), workers / 2);
+  for (const workers of [8, 16]) {
+    // Each node has room for one more pod, and runs three.
+    const each = Array.from({ length: workers * 3 }, (_, index) =>
+      workload(`app-${index}`, [(index % workers) + 1], { requests: { cpu: '1' } }),
+    );
+    const answer = ask(shop(workers, each, { node: { allocatable: { cpu: '4', pods: 110 } } }), 'waves', '--max-wave', '99');
+    assert.is(Math.max(...layoutOf(answer).map(({ length }) => length)), workers / 4);
     assert.match(answer.limitedBy.join(), 'shop/app-');
   }
 });
 
 test('the downtime of a single pod is unavoidable, but waiting for the only other node of its zone is not', () => {
   const pinned = workload('db', [1], { nodeSelector: { pool: 'odd' } });
-  const answer = ask(shop(4, [pinned, workload('web', [2, 4], budget('web'))]), 'waves');
+  const answer = ask(shop(4, [pinned, workload('web', [2, 4], budget('web'))]), 'waves', '--max-wave', '4');
   assert.not.ok(layoutOf(answer).some((wave) => wave.includes('w-1') && wave.includes('w-3')));
   assert.equal(
     answer.unavoidable.map(({ message }) => message),
@@ -62,7 +71,7 @@ test('the downtime of a single pod is unavoidable, but waiting for the only othe
 });
 
 test('nodes are drained in turn if a moved pod without a budget may share their wave with its last peer', () => {
-  const answer = ask(shop(5, [workload('web', [1, 2])]), 'waves');
+  const answer = ask(shop(5, [workload('web', [1, 2])]), 'waves', '--max-wave', '4');
   assert.equal(
     answer.waves.map(({ drainedInTurnFor }) => drainedInTurnFor),
     answer.waves.map((_, index) => (index === 0 ? [] : ['shop/web'])),
@@ -107,10 +116,32 @@ for (const [what, file] of [
     assert.is(status, 0, stdout);
   });
 
-test('a script does not wait for a pod that is broken already', () => {
+test('a pod that is broken already does not hold an order', () => {
   const broken = workload('grafana', [3], { pods: [{ name: 'grafana-0', node: 'w-3', ready: false }] });
-  const { status, stdout, stderr } = onCluster(shop(3, [TRIPLES[0], broken]), 'waves', '--emit', 'shell');
-  assert.equal([status, stdout.includes('pod --all'), stdout.includes('until evicted_pods_are_ready')], [0, false, true], stderr);
+  const { status, stderr } = onCluster(shop(3, [TRIPLES[0], broken]), 'waves', '--emit', 'shell');
+  assert.is(status, 0, stderr);
+});
+
+test('without applications in the input, each wave has one node, and its own duration', () => {
+  const agent = workload('agent', [1], { kind: 'DaemonSet' });
+  const { waves, limitedBy } = ask(shop(1, [agent], { nodes: [{ name: 'big', count: 9 }] }), 'waves', '--max-wave', '5');
+  assert.equal([waves.length, waves.every(({ seconds }) => seconds > 300 && seconds < 600)], [10, true]);
+  assert.match(limitedBy[0], 'no applications');
+});
+
+test('a surge also protects a pod that has moved to a node that was empty', () => {
+  const single = workload('single', [1], { strategy: { type: 'RollingUpdate' } });
+  const { result, precautions } = ask(shop(4, [single]), 'waves', '--prepare');
+  assert.equal([result, precautions[0].description.startsWith('move shop/single')], ['safe', true]);
+});
+
+test('a refusal names its cause, and the toleration that accepts only that', () => {
+  const cluster = shop(3, [workload('pair', [1, 1]), workload('web', [2, 3], budget('web'))]);
+  const { stdout, stderr } = onCluster(cluster, 'waves', '--emit', 'shell');
+  assert.equal([stdout, /DO NOT START: .*shop\/pair/.test(stderr), stderr.includes('--fail-on')], ['', true, false], stderr);
+  const options = stderr.trim().split('\n').at(-1)!.trim();
+  assert.match(options, /^--tolerate shop\/pair=\w+$/, stderr);
+  assert.is(onCluster(cluster, 'waves', '--emit', 'shell', ...options.split(' ')).status, 0);
 });
 
 test('work that is not understood is said so, and nothing that fails lint is emitted', () => {

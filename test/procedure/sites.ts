@@ -55,7 +55,8 @@ export function pairOf(steps: readonly object[], cluster: string) {
 export function generated(steps: readonly object[], cluster: string) {
   const { plan, inventory } = pairOf(steps, cluster);
   const { stages, site } = stagesOf(plan, inventory);
-  return { script: scriptOf(stages, site, ['A test']), playbook: playbookOf(stages, site, ['A test']) };
+  const target = { name: 'prod', identity: undefined };
+  return { script: scriptOf(stages, site, ['A test'], target), playbook: playbookOf(stages, site, ['A test'], target) };
 }
 
 const GATES = ['node-ready', 'etcd-healthy', 'apiserver-ready', 'pods-ready'];

@@ -91,6 +91,7 @@ test('a script is not made into a playbook if a time limit, a login, a value or 
     ['timeout 20 kubectl cordon w-1', 'the command timeout 20 kubectl cordon w-1'],
     ['ssh ops@w-1 sudo mv a b', 'the command ssh ops@w-1 sudo mv a b'],
     ['ssh w-1 sudo mv a $TARGET', 'a value that is known only at run time, in '],
+    [`ssh w-1 "sudo find /opt -name '*.deb' -delete"`, 'a pattern, in find'],
     ['[ -e x ] || kubectl cordon w-1', 'the handling of a failure'],
     ['export KUBECONFIG=other', 'an exported variable'],
   ]) {
@@ -112,11 +113,25 @@ test('a playbook is made into a script only if its tasks are plain commands, reb
   assert.equal(found, ['', '4: the module copy', '4: the command uptime', '4: the environment of a task', '4: the option chdir']);
 });
 
-test('the command of a run step is emitted with all its words, or not at all', () => {
-  const found = (command: string) =>
-    obstaclesOf(plan(`\n    - { action: run, command: ${JSON.stringify(command)} }`), 'plan.yaml', 'shell').join();
-  assert.equal([found('kubectl cordon w-4'), found('timeout 9 ./notify.sh $TEAM')], ['', '']);
-  assert.is(found('timeout 9 kubectl cordon w-4'), '6: the command timeout 9 kubectl cordon w-4');
+test('the command of a run step runs as it was typed', () => {
+  for (const command of [
+    'timeout 9 kubectl cordon w-4',
+    'kubectl drain w-3 w-4 --ignore-daemonsets',
+    'kubectl cordon w-4 && ssh -p 2222 ops@w-4 "sudo mv a b || sudo systemctl restart kubelet"; false; kubectl uncordon w-4 # back',
+    'for n in w-3 w-4; do [ "$n" = w-3 ] || kubectl label node "$n" a=b; done',
+  ]) {
+    const [{ text }] = fix(plan(`\n    - { action: run, command: ${JSON.stringify(command)} }`), cluster, 'plan.yaml', {}, 'shell').emitted;
+    assert.equal(
+      callsOf(text).filter((call) => !call.includes('get')),
+      callsOf(command),
+      text,
+    );
+  }
+});
+
+test('a command for both a node and the operator is not emitted', () => {
+  const step = '\n    - { action: run, node: w-4, command: "kubectl cordon $NODE && sudo reboot" }';
+  assert.match(obstaclesOf(plan(step), 'plan.yaml', 'shell').join(), '6: a command with parts for the node and for your machine');
 });
 
 test('lines to paste into a loop do not assign its variable', () => {

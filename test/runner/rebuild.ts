@@ -33,7 +33,8 @@ export async function regenerateIfStale(): Promise<void> {
   const options = { bundle: true, packages: 'external', format: 'esm', write: false, metafile: true } as const;
   const { metafile } = await build({ ...options, absWorkingDir: root, entryPoints: [GENERATOR] });
   const sources = Object.keys(metafile.inputs).map((input) => input.replace(/ with \{.*$/, ''));
-  if (isStale(['src/generated/documents.ts', 'src/generated/validators.js'], [...MANIFESTS, ...sources])) runTool(GENERATOR);
+  const generated = ['documents.ts', 'validators.js', 'maintain.ts'].map((name) => `src/generated/${name}`);
+  if (isStale(generated, [...MANIFESTS, ...sources, ...tree('src/procedure/waves')])) runTool(GENERATOR);
   const tables = [TABLE_COMPILER, 'src/read/version-checks.ts', 'src/generated/validators.js', ...tree('versions')];
   if (isStale(['src/generated/versions.ts'], tables)) runTool(TABLE_COMPILER);
 }

@@ -1,15 +1,20 @@
 import '../../registry/all.js';
-import { approximateDuration, MAX_DURATION, milliseconds } from '../../model/duration.js';
+import { SCRIPT } from '../../generated/maintain.js';
+import { MAX_DURATION, milliseconds } from '../../model/duration.js';
+import { namesOfNode } from '../../model/inventory.js';
+import type { Work } from '../../model/work.js';
+import { playbookWith, scriptWith } from '../../procedure/waves/emit.js';
 import { quoted } from '../../project/errors.js';
 import type { Language } from '../../project/fix/emit.js';
-import { emittedLines } from '../../project/fix/summary.js';
 import { withCurrentVersion } from '../../project/maintenance/current-version.js';
 import { versionOfWaves } from '../../project/maintenance/target-version.js';
 import { type PlannedWaves, planWaves } from '../../project/maintenance/waves.js';
 import { isComplete, isUsable, wavesJson, wavesLines, wavesMarkdown } from '../../report/maintenance/waves.js';
 import { versionSourceText } from '../../report/sections/readiness.js';
 import { paint } from '../../report/text/paint.js';
+import { readWork, refusalOf } from '../../runbooks/work.js';
 import { CommandError } from '../command.js';
+import { outputTargets } from '../flags/targets.js';
 import type { NextValues } from '../next-wave.js';
 import { note, outputCapabilities, writeOutput } from '../output.js';
 import { selectFromArguments, type SelectionValues } from '../selected-nodes.js';
@@ -26,6 +31,8 @@ interface WavesValues extends SelectionValues, NextValues {
   readonly part?: string;
   readonly 'in-place'?: boolean;
   readonly prepare?: boolean;
+  readonly 'control-plane'?: 'first' | 'only';
+  readonly 'print-script'?: boolean;
 }
 
 function countOf(values: WavesValues, name: 'max-wave' | 'part'): number | undefined {
@@ -43,7 +50,8 @@ function windowOf({ window: text }: WavesValues): number | undefined {
 
 const ONLY_WITH_NEXT = [
   'since',
-  'current',
+  'maintenance',
+  'continue',
   'forecast',
   'marked',
   'wait',
@@ -56,72 +64,75 @@ const ONLY_WITH_NEXT = [
 ] as const;
 const NEVER_WITH_NEXT = ['emit', 'window', 'part', 'from'] as const;
 
-export async function run(words: readonly string[], values: WavesValues): Promise<number> {
-  const { run: commands = [], emit, format } = values;
+function checkUsage(values: WavesValues): void {
+  const { run: commands = [], emit, format, targets, next } = values;
   if (commands.some((command) => command.trim() === '')) throw new CommandError('--run needs a value: COMMAND');
-  const misplaced = (values.next ? NEVER_WITH_NEXT : ONLY_WITH_NEXT).find((name) => values[name] !== undefined);
-  if (misplaced) throw new CommandError(values.next ? `--next and --${misplaced} exclude each other` : `--${misplaced} needs --next`);
-  if (emit && format) throw new CommandError('--emit and --format exclude each other');
-  const [maxWave, part, window] = [countOf(values, 'max-wave'), countOf(values, 'part'), windowOf(values)];
-  if (part !== undefined && !emit) throw new CommandError('--part needs --emit');
-  if (values.from !== undefined && values.to === undefined) throw new CommandError('--from needs --to');
-  const reboots = values.reboot === true || (commands.length === 0 && values.to === undefined);
-  const manner = { maxWave, isInPlace: values['in-place'] === true, prepares: values.prepare === true };
-  if (values.next)
-    return (await import('../next-wave.js')).runNextWave(words, values, { ...manner, work: { commands, reboots, upgradesTo: values.to } });
+  const misplaced = (next ? NEVER_WITH_NEXT : ONLY_WITH_NEXT).find((name) => values[name] !== undefined);
+  if (misplaced) throw new CommandError(next ? `--next and --${misplaced} exclude each other` : `--${misplaced} needs --next`);
+  if (emit && (format ?? targets)) throw new CommandError('--emit and --format exclude each other');
+  if (values.live && values.current !== undefined) throw new CommandError('--live and --current exclude each other');
+  if (values.part !== undefined && !emit) throw new CommandError('--part needs --emit');
+  const ofUpgrade = (['from', 'control-plane'] as const).find((name) => values[name] !== undefined);
+  if (ofUpgrade && values.to === undefined) throw new CommandError(`--${ofUpgrade} needs --to`);
+}
+
+/** Throws a CommandError if the work is for the script, which cannot run one of its commands as it is. */
+function workOf({ run: texts = [], reboot, to, emit = 'plan', maintenance }: WavesValues): Work {
+  const commands = texts.map(readWork);
+  for (const [index, command] of commands.entries()) {
+    const refusal = (emit !== 'plan' || maintenance !== undefined) && refusalOf(command);
+    if (refusal) throw new CommandError(`command ${index + 1} of the work ${refusal.problem}`, refusal.hint);
+  }
+  return { commands, reboots: reboot === true || (commands.length === 0 && to === undefined), upgradesTo: to };
+}
+
+export async function run(words: readonly string[], values: WavesValues): Promise<number> {
+  checkUsage(values);
+  const { emit, 'control-plane': controlPlane } = values;
+  if (values['print-script']) {
+    writeOutput(SCRIPT, values.output);
+    return 0;
+  }
+  const [maxWave, part, window, work] = [countOf(values, 'max-wave'), countOf(values, 'part'), windowOf(values), workOf(values)];
+  const manner = { maxWave, controlPlane, isInPlace: values['in-place'] === true, prepares: values.prepare === true };
+  if (values.next) return (await import('../next-wave.js')).runNextWave(words, values, { ...manner, work });
   const progress = terminalProgress(values.quiet === true);
   const { cluster: opened, nodes, named } = await selectFromArguments(words, values, progress).finally(progress.end);
   const versioned = values.to === undefined ? undefined : withCurrentVersion(opened, values.from);
   const cluster = versioned ?? opened;
-  const upgradesTo = versioned && versionOfWaves(versioned, values.to!, nodes);
+  const upgradesTo =
+    versioned && versionOfWaves(versioned, values.to!, controlPlane ? cluster.inventory.nodes.flatMap(namesOfNode) : nodes);
   const selection = values.selector === undefined ? named : named.length === 0 ? ['-l', values.selector] : undefined;
-  const request = { ...manner, nodes, selection, window, work: { commands, reboots, upgradesTo } };
+  const request = { ...manner, nodes: controlPlane === 'only' ? [] : nodes, selection, window, work: { ...work, upgradesTo } };
   const planned = await planWaves(cluster, request, progress).finally(progress.end);
   const assumed = (versioned && versionSourceText(versioned.current.version.text, versioned.current.source)) ?? [];
   const upgrade = versioned && { from: versioned.current.version.text.replace(/^v/, ''), fromSource: versioned.current.source };
   const result = planned.mask({ ...planned.result, upgrade, notChecked: [assumed, planned.result.notChecked].flat() });
-  const display = outputCapabilities(values);
-  const pretty = (): string => paint(wavesLines(result, display), !emit && display.colour);
-  if (!emit) writeOutput(format === 'json' ? wavesJson(result) : format === 'markdown' ? wavesMarkdown(result) : pretty(), values.output);
-  else {
+  if (emit) {
     if (result.pools.length > 0)
       throw new CommandError(
         `${result.pools[0]!.provider} replaces the nodes of its pools itself`,
         'leave out --emit for its settings, or add --in-place',
       );
-    if (!values.quiet || !isComplete(result)) printToStderr(pretty());
-    const text = await emittedText(planned, emit, part).finally(progress.end);
-    if (text === undefined) return 1;
-    writeOutput(planned.mask(text), values.output);
-    if (planned.mask(text) !== text) note('a credential in it is masked: put it back before you run it');
-  }
+    const hasWarnings = result.commands.some(({ warnings }) => warnings.length > 0);
+    if (!values.quiet || !isComplete(result) || hasWarnings) printToStderr(paint(wavesLines(result, outputCapabilities(values)), false));
+    if (result.parts.length === 0 || !isUsable(result)) return 1;
+    writeOutput(emittedText(planned, emit, part), values.output);
+    if (result.commands.some(({ text }, index) => text !== work.commands[index]!.text))
+      note('a credential in it is masked: put it back before you run it');
+  } else
+    for (const { format, output } of outputTargets(values)) {
+      const display = outputCapabilities({ ...values, ...(output !== undefined && { output }) });
+      const text = format === 'json' ? wavesJson(result) : format === 'markdown' ? wavesMarkdown(result) : undefined;
+      writeOutput(text ?? paint(wavesLines(result, display), display.colour), output);
+    }
   return isComplete(result) ? 0 : 1;
 }
 
-const NOTABLY_LONGER = 1.1;
-
-/** Undefined if there is nothing that passes `lint`. A plan holds all windows, and a script only one. */
-async function emittedText(
-  { result, plans, emit, loop, mask }: PlannedWaves,
-  what: Language | 'plan',
-  part?: number,
-): Promise<string | undefined> {
-  const { parts } = result;
-  if (parts.length === 0 || !isUsable(result)) return undefined;
-  if ((part ?? 1) > parts.length) throw new CommandError(`--part ${part} does not exist: the last window is ${parts.length}`);
-  if (what === 'plan') return part === undefined ? plans.join('---\n') : plans[part - 1];
-  if (part === undefined && parts.length > 1) note(`this is window 1 of ${parts.length}: print the others with --part`);
-  const looped = loop((part ?? 1) - 1, what);
-  if ('text' in looped) return looped.text;
-  const emitted = await emit((part ?? 1) - 1, what);
-  const { noun, text, failures, takes = 0 } = emitted;
-  note(`the ${noun} has a fixed order and does not ask waves --next, because ${looped.obstacle}`);
-  const isSlower = takes > parts[(part ?? 1) - 1]!.takes * NOTABLY_LONGER;
-  if (isSlower)
-    note(
-      `lint estimates ${approximateDuration(takes)} for the ${noun}: each command gets a default duration, and some run on one node at a time`,
-    );
-  if (text !== '' && failures.length === 0) return text;
-  printToStderr(`${emittedLines(mask(emitted)).join('\n')}\n`);
-  return undefined;
+/** A plan holds all windows, and a script only one. */
+function emittedText({ plans, settings, mask }: PlannedWaves, what: Language | 'plan', part: number | undefined): string {
+  if ((part ?? 1) > plans.length) throw new CommandError(`--part ${part} does not exist: the last window is ${plans.length}`);
+  if (what === 'plan') return mask(part === undefined ? plans.join('---\n') : plans[part - 1]!);
+  if (part === undefined && plans.length > 1) note(`this is window 1 of ${plans.length}: print the others with --part`);
+  return (what === 'shell' ? scriptWith : playbookWith)(settings((part ?? 1) - 1));
 }

@@ -3,6 +3,7 @@ import { counts } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
 import { firstOf } from '../../model/list.js';
 import type { NextWave, NodeStage } from '../../model/maintenance.js';
+import { stepLine } from '../../procedure/waves/steps.js';
 import { printJson } from '../../report/formats/json.js';
 import { describeHarm, harmJson } from '../../report/maintenance/harms.js';
 import type { DisplayOptions } from '../../report/reporter.js';
@@ -30,9 +31,9 @@ const COLUMNS = 100;
 const namesAt = ({ stages }: NextWaveAnswer, ...wanted: readonly NodeStage[]): string[] =>
   [...stages].flatMap(([name, stage]) => (wanted.includes(stage) ? name : []));
 
-/** The nodes on the first line, and a command on each further line. Empty unless the status is `go`. */
-export const nextWaveLines = ({ status, nodes, commands }: NextWave): string =>
-  status === 'go' ? [nodes.join(' '), ...commands, ''].join('\n') : '';
+/** A step on each line, or else the nodes on the first line and a command on each further one. Empty unless the status is `go`. */
+export const nextWaveLines = ({ status, nodes, commands, steps }: NextWave): string =>
+  status === 'go' ? [...(steps?.map(stepLine) ?? [nodes.join(' '), ...commands]), ''].join('\n') : '';
 
 function conclusionOf(answer: NextWaveAnswer): string {
   const { status, nodes, timeLeft } = answer;
@@ -42,7 +43,9 @@ function conclusionOf(answer: NextWaveAnswer): string {
   if (status === 'finished') return `FINISHED: ${progress}`;
   if (status === 'failed') return `FAILED: no remaining node may go; ${progress}`;
   if (status === 'not yet') return `NOT YET${answer.stages.size > 0 ? `: ${progress}` : ''}`;
-  const next = nodes.length > 0 ? firstOf(nodes, MOST_NAMED) : `uncordon ${firstOf(namesAt(answer, 'returned'), MOST_NAMED)}`;
+  const returned = namesAt(answer, 'returned');
+  const other = returned.length > 0 ? `resume ${firstOf(returned, MOST_NAMED)}` : 'upgrade the control plane';
+  const next = nodes.length > 0 ? firstOf(nodes, MOST_NAMED) : other;
   return `NEXT: ${next}; ${progress}${estimate}`;
 }
 
@@ -74,6 +77,7 @@ export function nextWaveJson(answer: NextWaveAnswer): string {
     status,
     nodes,
     commands,
+    steps: answer.steps?.map(({ verb, node, host, detail }) => ({ verb, node, host, detail })),
     harms: harms.map(harmJson),
     refused,
     stages: Object.fromEntries(stages),

@@ -33,6 +33,9 @@ export const isSimulatedGate = (inventory: Inventory, gate: Gate): boolean =>
 const statusShowsRecovery = ({ addon }: Installation): boolean =>
   healthReports().some((report) => report.addon === addon && !report.omitsResync);
 
+/** The installations whose recovery `premortem gate` waits for. */
+export const installationsSeenByGate = (inventory: Inventory): Installation[] => installationsOf(inventory).filter(statusShowsRecovery);
+
 const alwaysSucceeds = (node: Syntax.SyntaxNode): boolean =>
   node.type === 'AndOr'
     ? node.operators.at(-1) === '||' && alwaysSucceeds(node.commands.at(-1)!)

@@ -25,6 +25,10 @@ export interface Command {
   readonly mayTimeOut?: true;
   /** For a command that prints a boot ID: `record` saves the ID, and `compare` succeeds once the ID has changed. */
   readonly bootId?: 'record' | 'compare';
+  /** For a reboot under a condition: if the `probe` prints the recorded boot ID, the host stays up, and the `wait` ends at once. */
+  readonly mayStayUp?: 'probe' | 'wait';
+  /** The user's own command, which runs in a Bash of its own unless it is a plain call. */
+  readonly isTyped?: true;
   /** The command takes its host down, which may break the connection. `reboot`: it does nothing but reboot. */
   readonly disconnects?: 'reboot' | 'other';
   /** The operator acts by hand, because the input does not determine a command. `text` is then only a hint. */
@@ -76,3 +80,6 @@ export const quotedAddress = (site: Site, host: string): string => (host === NOD
 
 /** Adds the directories that the PATH of sudo lacks on the RHEL family and SLES (https://github.com/k3s-io/k3s/issues/10175). */
 export const withLocalPath = (text: string): string => (text.startsWith('/') ? text : `PATH=$PATH:/usr/local/bin:/opt/bin ${text}`);
+
+/** A file name for a backup, which a shell expands to another one in each run, so that no backup is overwritten. */
+export const BACKUP_FILE = '"before-change-$(date -u +%Y%m%dT%H%M%SZ)-$$.db"';

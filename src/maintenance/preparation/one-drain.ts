@@ -4,10 +4,11 @@ import type { Inventory } from '../../model/inventory.js';
 import type { Preparation } from '../../model/maintenance.js';
 import type { Plan } from '../../model/plan.js';
 import { qualifiedName } from '../../model/resource.js';
+import { buildPlacementCommands, commandsBeforeDrain, workloadsWithRemedy } from '../../procedure/waves/preparation.js';
 import { harmsByWorkload, type JudgedPlan } from '../drains.js';
 import { DRAIN_STEP, drainsFile, loadPlan, planText } from '../plans.js';
-import { commandsBeforeDrain, buildPlacementCommands, buildPlacementSteps, surgeSteps, workloadsWithRemedy } from './commands.js';
 import { chooseRemedies } from './remedies.js';
+import { buildPlacementSteps, surgeSteps } from './steps.js';
 
 /** Chooses the restarts, switchovers and waits that make a drain safer. `judge` must use the rules and scenarios that produced `drain`. */
 export function prepareDrain(

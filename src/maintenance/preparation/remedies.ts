@@ -1,17 +1,13 @@
 /** Chooses the rolling restarts, switchovers and waits for Jobs that keep a drain from blocking or causing downtime or data loss. */
-import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { subjectOf } from '../../decision/subjects.js';
 import { compareHarms } from '../../decision/verify.js';
+import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { counts, type Harm } from '../../model/decision.js';
 import { type Inventory, type Workload, workloadPath } from '../../model/inventory.js';
-import type { Preparation, RemedyKind } from '../../model/maintenance.js';
+import type { Preparation } from '../../model/maintenance.js';
 import { qualifiedName } from '../../model/resource.js';
+import type { Remedy } from '../../model/work.js';
 import { surgeObstacle } from './surge.js';
-
-export interface Remedy {
-  readonly kind: RemedyKind;
-  readonly workload: Workload;
-}
 
 /** Simulates a drain after the given preparations, and returns the disruptions that remain. Undefined if a preparation never ends. */
 export type RemedySimulator = (remedies: readonly Remedy[]) => readonly Harm[] | undefined;

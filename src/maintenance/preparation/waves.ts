@@ -1,13 +1,14 @@
 /** Chooses the waits, restarts and switchovers to add to each wave of nodes, from a simulation of one node at a time. */
 import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
 import { workloadOfPod } from '../../decision/pod-harms.js';
-import type { Harm } from '../../model/decision.js';
 import { groupBy } from '../../model/collections.js';
+import type { Harm } from '../../model/decision.js';
 import { findNode, isControlPlane, namesOfNode, workloadPath } from '../../model/inventory.js';
 import type { Waves } from '../../model/maintenance.js';
+import { type NodeMaintenance, stopsHost } from '../../model/work.js';
 import type { ClusterWithPolicy } from '../assessor.js';
 import { runSerialTrial, type PlanTrial } from '../trials.js';
-import { isControlPlaneNode, type NodeMaintenance } from '../wave-steps.js';
+import { isControlPlaneNode } from '../wave-steps.js';
 import { chooseRemedies } from './remedies.js';
 
 /**
@@ -17,7 +18,8 @@ import { chooseRemedies } from './remedies.js';
 function findWorkloadsToAwait(assessor: ClusterWithPolicy, work: NodeMaintenance, nodes: readonly string[]): string[] {
   const { inventory } = assessor;
   const [server, ...others] = inventory.nodes.filter(isControlPlane).flatMap(namesOfNode);
-  if (others.length > 0 || !nodes.some((name) => isControlPlaneNode(inventory, name)) || !(work.reboots || work.upgradesTo)) return [];
+  const stopsServer = work.reboots || work.upgradesTo !== undefined || work.commands.some(stopsHost);
+  if (others.length > 0 || !nodes.some((name) => isControlPlaneNode(inventory, name)) || !stopsServer) return [];
   const acceptsPods = !findNode(inventory, server!)!.taints?.some(({ effect }) => effect !== 'PreferNoSchedule');
   const stopped = runSerialTrial(assessor, work, acceptsPods ? nodes : [server!]).pods.flatMap(({ step, pods }) =>
     step.startsWith('drain') ? pods : [],

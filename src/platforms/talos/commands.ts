@@ -1,6 +1,6 @@
-import type { Site } from '../../model/site.js';
-import { quotedAddress, type Command } from '../../kubernetes/platforms/command.js';
+import { BACKUP_FILE, quotedAddress, type Command } from '../../kubernetes/platforms/command.js';
 import type { PlatformCommands, UpgradeRequest } from '../../kubernetes/platforms/commands.js';
+import type { Site } from '../../model/site.js';
 
 /** The components that `talosctl service` controls. */
 export const TALOS_SERVICES: ReadonlySet<string> = new Set(['etcd', 'kubelet']);
@@ -31,7 +31,7 @@ export const talosCommands: PlatformCommands = {
     etcd: {
       // It prints `HEALTH` and `OK`, `Fail` or `?` (siderolabs/talos `pkg/machinery/formatters/formatters.go`, RenderServicesInfo).
       health: "service etcd | grep '^HEALTH *OK'",
-      snapshot: 'etcd snapshot etcd-before-change.db',
+      snapshot: `etcd snapshot etcd-${BACKUP_FILE}`,
       defrag: 'etcd defrag',
       leave: 'etcd leave',
     },

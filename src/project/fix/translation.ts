@@ -1,20 +1,17 @@
 /** Checks that a new script or playbook has every command of what it was made from. */
-import type { Pair } from '../../model/plan.js';
-import { baseName } from '../../source/paths.js';
-import type { Place } from '../../model/place.js';
-import { isRecord } from '../../model/values.js';
-import { withWords } from '../../procedure/shell.js';
-import { apiServerStop } from '../../procedure/api-server.js';
 import { NODE } from '../../kubernetes/platforms/command.js';
+import type { Place } from '../../model/place.js';
+import type { Pair, Plan, WrittenCommand } from '../../model/plan.js';
+import { withWords } from '../../procedure/shell.js';
 import type { Stage } from '../../procedure/stages.js';
 import type { Parsed } from '../../read/fragment.js';
 import { runbookSteps } from '../../runbooks/interpret.js';
 import { placeAt } from '../../runbooks/problems.js';
-import { OWN_NODES, traceOfCommand } from '../../runbooks/run-step.js';
 import type { Traced, TracedCall } from '../../runbooks/runbook.js';
-import { hasUnknown, showUnknown, simpleCommands } from '../../source/shell.js';
 import { callOf } from '../../runbooks/shell/trace.js';
-import { userCommand } from '../../procedure/user-commands.js';
+import { readWork } from '../../runbooks/work.js';
+import { baseName } from '../../source/paths.js';
+import { hasUnknown, showUnknown, simpleCommands } from '../../source/shell.js';
 
 export interface Obstacle {
   readonly place: Place;
@@ -22,12 +19,7 @@ export interface Obstacle {
   readonly what: string;
 }
 
-interface Generated {
-  readonly texts: ReadonlySet<string>;
-  readonly calls: readonly TracedCall[];
-}
-
-function generatedBy(stages: readonly Stage[]): Generated {
+function generatedBy(stages: readonly Stage[]): TracedCall[] {
   const commands = stages.flatMap(({ tasks, batches }) =>
     tasks.flatMap(({ command, nodes = batches.flat() }) =>
       command.isPrecaution
@@ -38,10 +30,7 @@ function generatedBy(stages: readonly Stage[]): Generated {
           })),
     ),
   );
-  return {
-    texts: new Set(commands.map(({ text }) => text)),
-    calls: commands.flatMap(({ text, host }) => simpleCommands(text).map((command) => callOf(command, host))),
-  };
+  return commands.flatMap(({ text, host }) => simpleCommands(text).map((command) => callOf(command, host)));
 }
 
 /** Spellings of one request to systemd (systemctl(1), reboot(8), shutdown(8)). */
@@ -51,49 +40,39 @@ const tokensOf = ({ words }: TracedCall): string[] => words.flatMap((word) => wo
 
 /** kubectl may get further flags, except where it waits: those would change the limit. */
 function isCarriedBy(call: TracedCall, other: TracedCall): boolean {
-  const matches = (word: string, candidate = ''): boolean =>
-    word === candidate || (word.includes(OWN_NODES) && word.split(OWN_NODES).every((part) => candidate.includes(part)));
-  if (!matches(call.host ?? '', other.host) && call.host !== OWN_NODES) return false;
+  if (call.host !== other.host) return false;
   const [own, others] = [call, other].map(({ words }) => [baseName(words[0]!), ...words.slice(1)].join(' '));
   if (REBOOT.test(own!) && REBOOT.test(others!)) return true;
   if (call.words[0] === 'kubectl' && !call.words.some((word) => word === 'wait' || word === 'status'))
-    return tokensOf(call).every((token) => tokensOf(other).some((candidate) => matches(token, candidate)));
-  return call.words.length === other.words.length && call.words.every((word, index) => matches(word, other.words[index]));
+    return tokensOf(call).every((token) => tokensOf(other).includes(token));
+  return call.words.length === other.words.length && call.words.every((word, index) => word === other.words[index]);
 }
 
-function missingFrom({ calls }: Generated, entry: Traced): string | undefined {
+function missingFrom(calls: readonly TracedCall[], entry: Traced): string | undefined {
   if ('obstacle' in entry) return entry.obstacle;
   const text = showUnknown(entry.words.join(' '));
   if (entry.words.some(hasUnknown)) return `a value that is known only at run time, in ${text}`;
+  // The words do not show whether they were quoted.
+  if (entry.words.some((word) => /[*?]|^~|\[.*\]/.test(word))) return `a pattern, in ${text}`;
   return calls.some((other) => isCarriedBy(entry, other)) ? undefined : `the command ${text}`;
 }
 
-/** The commands of the `run` steps of a ChangePlan. */
-function writtenCommands(value: unknown, pointer: string, isInLoop = false): { text: string; pointer: string; hasNodes: boolean }[] {
-  if (Array.isArray(value)) return value.flatMap((item, index) => writtenCommands(item, `${pointer}/${index}`, isInLoop));
-  if (!isRecord(value)) return [];
-  const hasNodes = isInLoop || ['each', 'node', 'nodes', 'role'].some((field) => value[field] !== undefined);
-  if (value.action === 'run' && typeof value.command === 'string')
-    return [{ text: value.command, pointer: `${pointer}/command`, hasNodes }];
-  return ['spec', 'steps', 'parallel', 'sequence'].flatMap((key) => writtenCommands(value[key], `${pointer}/${key}`, hasNodes));
+/** The plan with the commands of its `run` steps as they were typed, each with where it runs. */
+export function withTypedCommands(plan: Plan): Plan {
+  const commands = [...(plan.typed ?? [])].map(([id, { hasNodes, place: _at, ...typed }]): [string, WrittenCommand] => {
+    const { place, reboot } = readWork(typed.text);
+    return [id, { ...typed, reboot, isLocal: place !== 'node' || !(hasNodes || typed.isDeclared) }];
+  });
+  const others = [...(plan.commands ?? [])].filter(([id]) => !commands.some(([owner]) => id === owner || id.startsWith(`${owner}/`)));
+  return { ...plan, commands: new Map([...others, ...commands]) };
 }
 
-function inPlan({ file, documents }: Parsed, { plan, inventory }: Pair, stages: readonly Stage[]): Obstacle[] {
-  const generated = generatedBy(stages);
-  const nodes = ['', ...new Set(stages.flatMap(({ batches, tasks }) => [...batches.flat(), ...tasks.flatMap((task) => task.nodes ?? [])]))];
-  const isVerbatim = (text: string): boolean =>
-    nodes.some((node) =>
-      [true, false].some((isRemote) => generated.texts.has(withWords(userCommand(text, node, isRemote), { node, address: node }))),
-    );
-  return writtenCommands(documents[Number(plan.at.pointer.slice(1))], plan.at.pointer).flatMap(({ text, pointer, hasNodes }) => {
-    // The graceful stop of an API server is an edit of `fix` itself.
-    if (isVerbatim(text.trim()) || text === apiServerStop(inventory)?.command) return [];
-    return traceOfCommand(text, hasNodes, inventory).flatMap((entry) => {
-      const what = missingFrom(generated, entry);
-      return what === undefined ? [] : { place: { file, pointer }, what: what.replaceAll(OWN_NODES, '$NODE') };
-    });
-  });
-}
+const inPlan = ({ typed }: Plan): Obstacle[] =>
+  [...(typed?.values() ?? [])].flatMap(({ text, hasNodes, place }) =>
+    hasNodes && readWork(text).place === 'mixed'
+      ? { place, what: 'a command with parts for the node and for your machine, which need a step each' }
+      : [],
+  );
 
 function inRunbook(parsed: Parsed, { inventory }: Pair, stages: readonly Stage[]): Obstacle[] {
   const generated = generatedBy(stages);
@@ -112,4 +91,4 @@ function inRunbook(parsed: Parsed, { inventory }: Pair, stages: readonly Stage[]
 
 /** What the stages lack of the file that the plan was read from, as it is written. */
 export const obstaclesOf = (parsed: Parsed, pair: Pair, stages: readonly Stage[]): Obstacle[] =>
-  (parsed.runbook ? inRunbook : inPlan)(parsed, pair, stages);
+  parsed.runbook ? inRunbook(parsed, pair, stages) : inPlan(pair.plan);

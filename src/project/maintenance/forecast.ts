@@ -1,9 +1,10 @@
 /** The JSON of `waves`, read back as the harms that the operator has agreed to. */
-import { compareHarms } from '../../decision/verify.js';
 import { plainHarm } from '../../decision/harms.js';
-import type { Harm } from '../../model/decision.js';
+import { compareHarms } from '../../decision/verify.js';
 import { sumOf } from '../../model/collections.js';
-import { numberAt, recordOf, recordsOf, stringOf } from '../../model/values.js';
+import type { Harm } from '../../model/decision.js';
+import type { ControlPlaneUpgrade } from '../../model/maintenance.js';
+import { isRecord, type Json, listAt, numberAt, recordOf, recordsOf, stringOf } from '../../model/values.js';
 import { parseInput } from '../../read/parse.js';
 import { locator } from '../../source/location.js';
 import { normalizePath, readTextFile } from '../discovery/files.js';
@@ -15,8 +16,11 @@ export interface Forecast {
   readonly cluster: string;
   /** Only downtime and data loss. A blocked drain does not end because somebody has agreed to it. */
   readonly harms: readonly Harm[];
-  /** Each node's share of the duration of its wave, in milliseconds, in the order of the waves. */
-  readonly takes: ReadonlyMap<string, number>;
+  /** The number of nodes and the duration of the wave of each node, in the order of the waves. Durations are in milliseconds. */
+  readonly waves: ReadonlyMap<string, { readonly size: number; readonly takes: number }>;
+  /** Absent from the forecasts of 0.5.0. */
+  readonly precautions: readonly string[] | undefined;
+  readonly controlPlane: Omit<ControlPlaneUpgrade, 'harms'> | undefined;
 }
 
 /** Throws a CommandError unless the file is what `waves -f json` prints. */
@@ -37,11 +41,19 @@ export function loadForecast(path: string): Forecast {
     const lasts = seconds === null ? null : 1000 * (numberAt(harm, 'seconds') ?? 0);
     return [{ ...plainHarm(result, kind as Harm['kind'], stringOf(target), stringOf(message)), lasts, isPossible: false }];
   });
-  const takes = waves.flatMap((wave) => {
-    const nodes = [wave.nodes].flat().map(stringOf);
-    return nodes.map((node) => [node, (1000 * (numberAt(wave, 'seconds') ?? 0)) / nodes.length] as const);
+  const stageOf = (stage: Json): NonNullable<Forecast['controlPlane']> => ({
+    to: stringOf(stage.to),
+    nodes: listAt(stage, 'nodes').map(stringOf),
+    takes: 1000 * (numberAt(stage, 'seconds') ?? 0),
   });
-  return { file, cluster: json.cluster, harms, takes: new Map(takes) };
+  return {
+    file,
+    cluster: json.cluster,
+    harms,
+    waves: new Map(waves.map(stageOf).flatMap(({ nodes, takes }) => nodes.map((node) => [node, { size: nodes.length, takes }]))),
+    precautions: Array.isArray(json.precautionNames) ? json.precautionNames.map(stringOf) : undefined,
+    controlPlane: isRecord(json.controlPlaneUpgrade) ? stageOf(json.controlPlaneUpgrade) : undefined,
+  };
 }
 
 /** The harms of the likely scenario that count, and that the forecast does not name or gives as clearly shorter. */
@@ -52,4 +64,8 @@ export const unforeseenInLikely = (forecast: Forecast | undefined, harms: readon
 export const unforeseenInAny = (forecast: Forecast | undefined, harms: readonly Harm[]): readonly Harm[] =>
   harms.filter((harm) => unforeseenInLikely(forecast, [harm.lasts === null && !harm.isPossible ? harm : { ...harm, lasts: 0 }]).length > 0);
 
-export const timeLeft = ({ takes }: Forecast, nodes: readonly string[]): number => sumOf(nodes, (node) => takes.get(node) ?? 0);
+export const timeLeft = ({ waves }: Forecast, nodes: readonly string[]): number =>
+  sumOf(
+    nodes.flatMap((node) => waves.get(node) ?? []),
+    ({ size, takes }) => takes / size,
+  );

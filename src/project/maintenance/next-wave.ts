@@ -1,81 +1,31 @@
 /** Decides which nodes may go now, on a cluster that has passed the gate's comparison. */
 import { describeIntolerable, tolerateOptions } from '../../decision/advice.js';
-import { decide } from '../../decision/decide.js';
-import { hasAftereffects, judgeNextStep, type PastRestart } from '../../gate/next-step.js';
-import { isManifestRule } from '../../judge/manifests/judge.js';
-import { chooseWave, type WaveCheck } from '../../maintenance/next-wave.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
+import { chooseWave, rankNodes, waveLimit } from '../../maintenance/next-wave.js';
 import { excludeIfOutOfService } from '../../maintenance/order.js';
 import { findManagedPools } from '../../maintenance/pool-rollouts.js';
-import { type PreparedWave, prepareWave } from '../../maintenance/preparation/one-wave.js';
+import { commandsBeforeWave } from '../../maintenance/preparation/one-wave.js';
 import { hasRemedy } from '../../maintenance/preparation/remedies.js';
-import { limitsUnderPolicy, runTrial } from '../../maintenance/trials.js';
+import { limitsUnderPolicy } from '../../maintenance/trials.js';
 import { upgradeOrder } from '../../maintenance/upgrade-order.js';
 import { isControlPlaneNode } from '../../maintenance/wave-steps.js';
 import { compareNames } from '../../model/compare-text.js';
-import type { Decision, Harm } from '../../model/decision.js';
+import { counts, type Harm } from '../../model/decision.js';
 import { findNode } from '../../model/inventory.js';
 import type { LeftOut, NextWave, NodeStage } from '../../model/maintenance.js';
-import { platformOf } from '../../kubernetes/platforms/detect.js';
-import { cached } from '../../model/memoize.js';
+import { backupSteps, framed, waveSteps } from '../../procedure/waves/steps.js';
+import { describeHarm } from '../../report/maintenance/harms.js';
 import { coverageOf } from '../../runbooks/plan/unrecognized.js';
-import { runToCompletion } from '../../simulate/explore/work.js';
 import { membersByNode } from '../../simulate/plan/disruption-limits.js';
 import { CommandError } from '../errors.js';
 import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster } from './cluster.js';
-import { type Forecast, unforeseenInAny, unforeseenInLikely } from './forecast.js';
-import type { WavesRequest } from './waves.js';
-
-export interface NextWaveRequest extends Omit<WavesRequest, 'nodes' | 'window'> {
-  readonly stages: ReadonlyMap<string, NodeStage>;
-  readonly isMarked: boolean;
-  readonly forecast: Forecast | undefined;
-  /** The restarts since the earlier snapshot, and the time of the observation. */
-  readonly restarts: readonly PastRestart[];
-  readonly time: number;
-}
+import { type NextWaveRequest, waveChecksOf } from './wave-checks.js';
 
 export const nodesAt = (stages: ReadonlyMap<string, NodeStage>, ...wanted: readonly NodeStage[]): string[] =>
   [...stages].flatMap(([name, stage]) => (wanted.includes(stage) ? name : [])).sort(compareNames);
 
 export const NO_WAVE = { nodes: [], commands: [], harms: [], refused: [], notChecked: [] } as const;
-
-/** The simulations of a wave, from the cheapest to the dearest. `fleeting` are the harms that only an earlier restart makes possible. */
-function judgesOf(cluster: Cluster, { work, prepares, isMarked, forecast, restarts, time }: NextWaveRequest) {
-  const { inventory, context } = cluster;
-  const { today, seed, failOn } = context.options;
-  const assessor = assessorOf(cluster);
-  const rules = context.ruleset.rules.filter((rule) => !isManifestRule(rule));
-  const past = restarts.filter((one) => {
-    const node = findNode(inventory, one.node ?? '');
-    return node?.ready !== false && hasAftereffects(one, time, inventory, node !== undefined && isControlPlaneNode(inventory, node.name));
-  });
-  const [waves, decisions, fleeting] = [new Map<string, PreparedWave>(), new Map<string, Decision>(), new Set<Harm>()];
-  const prepared = (nodes: readonly string[]): PreparedWave =>
-    cached(waves, nodes.join(), () => prepareWave(assessor, work, nodes, prepares || isMarked, prepares));
-  const likely = (nodes: readonly string[]): Decision =>
-    cached(decisions, nodes.join(), () => runTrial(assessor, prepared(nodes).generated.plan).decide());
-  const isBinding = ({ result, kind }: Harm): boolean => failOn !== 'never' || (result !== 'unknown' && kind !== 'rule');
-
-  function inAllScenarios(nodes: readonly string[], after: readonly PastRestart[]): Harm[] {
-    const pair = { plan: prepared(nodes).generated.plan, inventory };
-    const { timeline, judged } = runToCompletion(judgeNextStep(pair, after, time, rules, { today, seed, changes: false }));
-    // Without a list of pods every doubt would count, so the doubts come from the likely scenario.
-    const harms = decide(assessor.applyPolicy(timeline, judged.findings), timeline).harms.filter(({ result }) => result !== 'unknown');
-    return unforeseenInAny(forecast, harms).filter(isBinding);
-  }
-  function afterRestarts(nodes: readonly string[]): Harm[] {
-    const harms = inAllScenarios(nodes, past);
-    for (const harm of harms) fleeting.add(harm);
-    return harms;
-  }
-  const checks: WaveCheck[] = [
-    (nodes) => unforeseenInLikely(forecast, likely(nodes).harms).filter(isBinding),
-    (nodes) => inAllScenarios(nodes, []),
-    ...(past.length > 0 ? [afterRestarts] : []),
-  ];
-  return { assessor, prepared, likely, checks, fleeting };
-}
 
 function refusal({ inventory }: Cluster, node: string, harms: readonly Harm[], prepares: boolean, isFleeting: boolean): LeftOut {
   const options = tolerateOptions(harms);
@@ -92,7 +42,7 @@ function refusal({ inventory }: Cluster, node: string, harms: readonly Harm[], p
 /** Throws a CommandError for the nodes of a managed pool, and for a forecast of another cluster. */
 export function decideNextWave(cluster: Cluster, request: NextWaveRequest): NextWave {
   const { inventory } = cluster;
-  const { stages, work, forecast } = request;
+  const { stages, work, forecast, progress } = request;
   if (forecast && forecast.cluster !== inventory.name)
     throw new CommandError(`${forecast.file} is a forecast for ${forecast.cluster}, and this cluster is ${inventory.name}`);
   const [interrupted, pending] = [nodesAt(stages, 'interrupted'), nodesAt(stages, 'pending')];
@@ -102,7 +52,8 @@ export function decideNextWave(cluster: Cluster, request: NextWaveRequest): Next
   const refused = pending.flatMap((name) => excludeIfOutOfService(inventory, name));
   // No other node is begun while one is interrupted.
   const open = interrupted.length > 0 ? interrupted : pending.filter((name) => !refused.some(({ node }) => node === name));
-  const { assessor, prepared, likely, checks, fleeting } = judgesOf(cluster, request);
+  const assessor = assessorOf(cluster);
+  const { resultOf, checks, fleeting } = waveChecksOf(cluster, assessor, request);
 
   const upgradesFirst = work.upgradesTo === undefined ? undefined : upgradeOrder(assessor, work, work.upgradesTo, open).controlPlane;
   if (upgradesFirst && !(platformOf(inventory)?.bundlesKubelet && upgradesFirst.nodes.length > 0)) {
@@ -111,15 +62,17 @@ export function decideNextWave(cluster: Cluster, request: NextWaveRequest): Next
   }
   const members = membersByNode(limitsUnderPolicy(assessor));
   const [servers, workers] = [true, false].map((is) => open.filter((name) => isControlPlaneNode(inventory, name) === is));
-  // The first node goes alone and should run pods, so that a bad patch shows early. The order of a forecast has precedence.
-  const isFirst = interrupted.length === 0 && nodesAt(stages, 'done').length === 0;
-  const positions = new Map([...(forecast?.takes.keys() ?? [])].map((name, index) => [name, index]));
-  const positionOf = (name: string): number => positions.get(name) ?? positions.size + Number(!members.has(name));
-  const ofWorkers = {
-    candidates: workers!.toSorted((a, b) => positionOf(a) - positionOf(b)),
-    maxWave: isFirst ? 1 : (request.maxWave ?? workers!.length),
-  };
-  const ofServers = { candidates: servers!, maxWave: 1 };
+  const done = nodesAt(stages, 'done');
+  const positions = new Map([...(forecast?.waves.keys() ?? [])].map((name, index) => [name, index]));
+  const positionOf = (name: string): number => positions.get(name) ?? positions.size;
+  const inForecastOrder = (nodes: readonly string[]): string[] => nodes.toSorted((a, b) => positionOf(a) - positionOf(b));
+  const doneWorkers = done.filter(
+    (name) => findNode(inventory, name) && !isControlPlaneNode(inventory, name) && (positions.size === 0 || positions.has(name)),
+  );
+  const limit =
+    interrupted.length > 0 ? { size: request.maxWave ?? interrupted.length } : waveLimit(inventory, doneWorkers.length, request.maxWave);
+  const ofWorkers = { candidates: inForecastOrder(rankNodes(workers!, members)), limit };
+  const ofServers = { candidates: inForecastOrder(servers!), limit: { size: 1 } };
   let isWaiting = false;
   for (const group of upgradesFirst ? [ofServers] : [ofWorkers, ofServers]) {
     const { nodes, refused: own } = chooseWave({ ...group, members, checks });
@@ -129,10 +82,19 @@ export function decideNextWave(cluster: Cluster, request: NextWaveRequest): Next
       refused.push(refusal(cluster, node, harms, request.prepares, isFleeting));
     }
     if (nodes.length > 0) {
-      const { generated, commands } = prepared(nodes);
-      const unsimulated = coverageOf(generated.plan, []).unrecognized.length > 0 ? ['the work has a command that is not simulated'] : [];
+      const { plan, work: withPrecautions, harms, takes } = resultOf(nodes);
+      const unsimulated = coverageOf(plan, []).unrecognized.length > 0 ? ['the work has a command that is not simulated'] : [];
       const notChecked = [...unsimulated, ...aboutCluster(cluster, nodes).notChecked];
-      return { status: 'go', nodes, commands, harms: likely(nodes).harms, refused, notChecked };
+      const wave = { status: 'go', nodes, harms, refused, notChecked } as const;
+      if (!progress) return { ...wave, commands: commandsBeforeWave(inventory, withPrecautions, nodes) };
+      const steps = [
+        ...harms
+          .filter((harm) => counts(harm) || harm.accepted)
+          .map((harm) => ({ verb: 'note', detail: `Accepted: ${describeHarm(harm)}` }) as const),
+        ...(upgradesFirst && !done.some((name) => forecast?.controlPlane?.nodes.includes(name)) ? backupSteps(inventory) : []),
+        ...waveSteps(inventory, withPrecautions, new Map(nodes.map((node) => [node, progress.get(node)!]))),
+      ];
+      return { ...wave, commands: [], steps: framed(nodes.join(' '), takes, steps) };
     }
     if (isWaiting) break;
   }

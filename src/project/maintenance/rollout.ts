@@ -1,13 +1,30 @@
 /** The application behind `waves --next`. It judges observations; the caller decides where they come from and how often. */
-import { type Evidence, isLeftDrained, mayWaitForCordonedNode, nodeStages, withOwnCordons } from '../../gate/maintenance-progress.js';
+import {
+  begunBefore,
+  completedParts,
+  type Evidence,
+  isLeftDrained,
+  lastProgress,
+  markOf,
+  mayWaitForCordonedNode,
+  nodeStages,
+  withOwnCordons,
+} from '../../gate/maintenance-progress.js';
 import type { NextWaveAnswer } from '../../gate/output/next-wave.js';
 import type { ClusterState } from '../../gate/state.js';
 import { passes, type Verdict } from '../../gate/verdict.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { matchesSelectorString } from '../../kubernetes/selector.js';
+import { isSince } from '../../kubernetes/versions.js';
+import { clusterVersion } from '../../maintenance/upgrade-path.js';
 import { compareNames } from '../../model/compare-text.js';
-import type { NextWave, NodeStage } from '../../model/maintenance.js';
+import { firstOf } from '../../model/list.js';
 import { MAINTENANCE_MARK } from '../../model/maintenance-mark.js';
+import type { NextWave, NodeStage } from '../../model/maintenance.js';
+import { lazy } from '../../model/memoize.js';
 import { shellWord } from '../../model/shell-words.js';
+import { precautionsNamed } from '../../procedure/waves/precautions.js';
+import { controlPlaneSteps, framed, returnSteps, type WaveNodes } from '../../procedure/waves/steps.js';
 import { didYouMean } from '../../source/nearest.js';
 import { loadConfiguration } from '../config/settings.js';
 import { inputPaths } from '../discovery/discover.js';
@@ -16,14 +33,16 @@ import type { Gate, OpenedGate } from '../gate/gate.js';
 import { discoverFacts, type Observation } from '../gate/inputs.js';
 import type { RunOptions } from '../options.js';
 import type { Progress } from '../progress.js';
-import { openCluster } from './cluster.js';
+import { type Cluster, openCluster } from './cluster.js';
 import { withCurrentVersion } from './current-version.js';
-import { loadForecast, timeLeft } from './forecast.js';
+import { type Forecast, loadForecast, timeLeft } from './forecast.js';
 import { decideNextWave, NO_WAVE, nodesAt } from './next-wave.js';
 import { versionOfWaves } from './target-version.js';
 import type { WavesRequest } from './waves.js';
 
-export interface RolloutRequest extends Omit<WavesRequest, 'nodes' | 'window'>, Pick<Evidence, 'isMarked'> {
+export interface RolloutRequest extends Omit<WavesRequest, 'nodes' | 'window'>, Pick<Evidence, 'isMarked' | 'maintenance'> {
+  /** The operator continues a maintenance that has stalled, or whose first snapshot is lost. */
+  readonly continues: boolean;
   readonly names: readonly string[];
   readonly selector: string | undefined;
   readonly paths: readonly string[];
@@ -55,12 +74,33 @@ function selectedNodes({ nodes, file }: ClusterState, { names, selector }: Rollo
   return [...new Set([...names, ...matching.map(({ name }) => name)])].sort(compareNames);
 }
 
+/** The project's own limit. A maintenance that goes on each night stays within it. */
+const STALLED_AFTER = 48 * 3_600_000;
+
+/** Throws a CommandError if the marks and the earlier snapshot may belong to different maintenances. */
+function checkContinuity(before: ClusterState, now: ClusterState, maintenance: string | undefined): void {
+  const begun = maintenance === undefined ? begunBefore(before, now) : [];
+  if (begun.length > 0)
+    throw new CommandError(
+      `${before.file} was collected during a maintenance that has not finished ${firstOf(begun, 5)}`,
+      `to continue it, use its first snapshot, which is in the state folder of its script
+to start again, repair and uncordon those nodes, remove their annotation ${MAINTENANCE_MARK}, and use a new snapshot or state folder`,
+    );
+  const idle = now.time - lastProgress(before, now, maintenance);
+  if (idle > STALLED_AFTER)
+    throw new CommandError(
+      `this maintenance has finished no node for ${Math.floor(idle / 86_400_000)} days`,
+      `to continue it, and skip the nodes that it has finished, add --continue
+to maintain all nodes again, ${maintenance === undefined ? 'use a new snapshot or state folder' : 'add --start-over'}`,
+    );
+}
+
 /** Throws a CommandError for invalid input, and if the cluster cannot show what is done. */
 export function openRollout(opened: OpenedGate, request: RolloutRequest, progress: Progress): Rollout {
-  const { work, isMarked, options, paths } = request;
+  const { work, isMarked, maintenance, options, paths } = request;
   const { question } = opened;
   const before = opened.before!;
-  const selected = selectedNodes(before, request);
+  const selected = request.controlPlane === 'only' ? [] : selectedNodes(before, request);
   if (!isMarked && work.upgradesTo === undefined && !(work.reboots && selected.every((name) => before.nodes.get(name)!.bootId)))
     throw new CommandError(
       work.reboots ? `${before.file} lacks the boot IDs that show what is done` : 'no node shows that this work is done',
@@ -73,45 +113,66 @@ export function openRollout(opened: OpenedGate, request: RolloutRequest, progres
   let now: ClusterState | undefined;
   let stages = new Map<string, NodeStage>();
   const returnedNodes = (): string[] => nodesAt(stages, 'returned').filter((name) => now!.nodes.get(name)!.isReady);
-  const drainedNodes = (verdict: Verdict): string[] =>
-    isMarked && mayWaitForCordonedNode(verdict) ? nodesAt(stages, 'interrupted').filter((name) => isLeftDrained(now!, name)) : [];
+  const drainedNodes = (verdict: Verdict, marks: Parameters<typeof isLeftDrained>[2]): string[] =>
+    isMarked && mayWaitForCordonedNode(verdict) ? nodesAt(stages, 'interrupted').filter((name) => isLeftDrained(now!, name, marks)) : [];
+  const progressOn = (nodes: readonly string[]): WaveNodes | undefined =>
+    maintenance === undefined ? undefined : new Map(nodes.map((name) => [name, completedParts(now!.nodes.get(name)!, maintenance)]));
 
   function compare(state: ClusterState): ReturnType<Gate['compare']> {
     const compared = opened.compare(state);
+    if (compared.comparison && isMarked && !request.continues) checkContinuity(before, state, maintenance);
     now = state;
-    stages = compared.comparison ? nodeStages(before, state, selected, { ...work, isMarked }) : new Map();
+    stages = compared.comparison ? nodeStages(before, state, selected, { ...work, isMarked, maintenance }) : new Map();
     return { ...compared, verdict: withOwnCordons(compared.verdict, stages) };
+  }
+
+  async function resume(nodes: readonly string[], open: () => Promise<Cluster>): Promise<NextWave> {
+    const [names, wave] = [nodes.map(shellWord).join(' '), progressOn(nodes)];
+    const mark = shellWord(`${MAINTENANCE_MARK}=done ${new Date(now!.time).toISOString()}`);
+    if (!wave)
+      return { ...NO_WAVE, status: 'go', commands: [`kubectl uncordon ${names}`, `kubectl annotate --overwrite node ${names} ${mark}`] };
+    const { inventory } = await open();
+    const steps = returnSteps(inventory, { ...work, ...precautionsNamed(inventory, forecast?.precautions ?? []) }, wave);
+    return { ...NO_WAVE, status: 'go', steps: framed(names, 0, steps) };
+  }
+
+  /** The upgrade of the control plane on the next node of the forecast. Where the kubelet is a part of the server, a wave does that. */
+  function upgradeControlPlane({ inventory }: Cluster, { nodes, takes, to }: NonNullable<Forecast['controlPlane']>): NextWave | undefined {
+    const [next] = nodes.filter((name) => now!.nodes.has(name) && !markOf(now!.nodes.get(name), maintenance));
+    const isDone = nodes.length > 0 ? next === undefined : isSince(clusterVersion(inventory)?.text, to);
+    if (isDone || platformOf(inventory)?.bundlesKubelet) return undefined;
+    const steps = controlPlaneSteps(inventory, { ...work, upgradesTo: to }, next, next === nodes[0]);
+    return {
+      ...NO_WAVE,
+      status: 'go',
+      steps: framed(`the control plane${next ? ` on ${next}` : ''}`, takes / Math.max(1, nodes.length), steps),
+    };
   }
 
   async function nextWave(verdict: Verdict, observation: () => Observation): Promise<NextWave> {
     if (verdict.unreadable !== undefined) return { ...NO_WAVE, status: 'not yet' };
-    const returned = returnedNodes().map(shellWord).join(' ');
-    if (returned !== '') {
-      const mark = shellWord(`${MAINTENANCE_MARK}=done ${new Date(before.time).toISOString()}`);
-      return {
-        ...NO_WAVE,
-        status: 'go',
-        commands: [`kubectl uncordon ${returned}`, `kubectl annotate --overwrite node ${returned} ${mark}`],
-      };
-    }
-    const drained = drainedNodes(verdict);
+    const open = lazy(() => openCluster(paths, options, progress, observation().parsed, facts));
+    if (returnedNodes().length > 0) return resume(returnedNodes(), open);
+    // The script asks the host whether its reboot is under way, so once the wait is over, it may resume a node before its reboot too.
+    const drained = drainedNodes(verdict, maintenance === undefined ? ['started'] : ['started', 'rebooting']);
     const isOpen = passes(question, verdict) || drained.length > 0;
     if (!isOpen || nodesAt(stages, 'returned').length > 0) return { ...NO_WAVE, status: 'not yet' };
+    const upgrade = maintenance !== undefined && forecast?.controlPlane && upgradeControlPlane(await open(), forecast.controlPlane);
+    if (upgrade) return upgrade;
     const remaining = nodesAt(stages, 'pending', 'interrupted');
     if (remaining.length === 0) return { ...NO_WAVE, status: 'finished' };
     progress.stage('simulating');
-    const cluster = await openCluster(paths, options, progress, observation().parsed, facts);
+    const cluster = await open();
     const upgradesTo = work.upgradesTo && versionOfWaves(withCurrentVersion(cluster, undefined), work.upgradesTo, selected);
     const { restarts, time } = verdict;
-    const open = drained.length > 0 ? new Map([...stages].filter(([name]) => drained.includes(name))) : stages;
-    return cluster.sources.mask(
-      decideNextWave(cluster, { ...request, work: { ...work, upgradesTo }, stages: open, forecast, restarts, time }),
-    );
+    const own = drained.length > 0 ? new Map([...stages].filter(([name]) => drained.includes(name))) : stages;
+    const wave = { ...request, work: { ...work, upgradesTo }, stages: own, progress: progressOn(remaining), forecast, restarts, time };
+    return cluster.sources.mask(decideNextWave(cluster, wave));
   }
 
   return {
     gate: { ...opened, compare },
-    resumesAtOnce: (verdict) => returnedNodes().length + drainedNodes(verdict).length > 0,
+    resumesAtOnce: (verdict) => returnedNodes().length + drainedNodes(verdict, ['started']).length > 0,
     decide: async (verdict, observation) => ({
       ...(await nextWave(verdict, observation)),
       question,

@@ -1,34 +1,36 @@
-/** Finds the order, splits it by the window, and lints each part as the plan that `--emit` prints. */
-import { decide, topicOf } from '../../decision/decide.js';
-import { findOrder, excludeIfOutOfService, type SimulatedPlan } from '../../maintenance/order.js';
-import { loadPlan, planText } from '../../maintenance/plans.js';
+/** Finds the order and its precautions, splits it by the window, and lints each part as the plan that `--emit` prints. */
+import { topicOf } from '../../decision/decide.js';
+import { compareHarms } from '../../decision/verify.js';
+import { excludeIfOutOfService, findOrder, type SimulatedOrder } from '../../maintenance/order.js';
+import { planText } from '../../maintenance/plans.js';
 import { findPools } from '../../maintenance/pool-rollouts.js';
 import { findPoolSettings } from '../../maintenance/pools.js';
+import { PRECAUTION_PROPOSERS, routinePrecautions } from '../../maintenance/precautions.js';
 import { hasRemedy } from '../../maintenance/preparation/remedies.js';
 import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
-import { upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
-import { buildWaveSteps, type NodeMaintenance } from '../../maintenance/wave-steps.js';
+import { type UpgradeOrder, upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
+import { buildWaveSteps } from '../../maintenance/wave-steps.js';
+import { groupBy, sumOf, uniqueBy } from '../../model/collections.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
-import { type Finding, isCountedSeparately } from '../../model/finding.js';
-import { sumOf, uniqueBy } from '../../model/collections.js';
-import type { Part, Wave, Waves } from '../../model/maintenance.js';
-import type { Report } from '../../model/report.js';
-import { type SimulationTask, withLikelyRun } from '../../simulate/explore/work.js';
-import { type Emitted, emitPlan, type Language } from '../fix/emit.js';
-import { fixPlan } from '../fix/fix.js';
-import { type LintedVersion, lintPairs, reportOf } from '../fix/linter.js';
-import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
+import type { Order, Part, Precaution, Wave, Waves } from '../../model/maintenance.js';
+import type { NodeMaintenance, Work } from '../../model/work.js';
+import type { Settings } from '../../procedure/waves/emit.js';
+import { precautionNames } from '../../procedure/waves/precautions.js';
+import { unexpandedNodes } from '../../runbooks/work.js';
 import type { Progress } from '../progress.js';
 import { runWork } from '../workers/run-work.js';
 import { assessorOf } from './assessor.js';
-import { aboutCluster, type Cluster, withPlan } from './cluster.js';
-import { waveLoopFor, withoutWaitForAllPods } from './wave-loop.js';
+import { aboutCluster, type Cluster } from './cluster.js';
+import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';
+import { settingsOf } from './settings.js';
 
 export interface WavesRequest {
   readonly nodes: readonly string[];
   /** The arguments that select the nodes, if kubectl takes them too. */
   readonly selection?: readonly string[] | undefined;
-  readonly work: NodeMaintenance;
+  readonly work: Work;
+  /** An upgrade includes the control plane whichever nodes are selected. */
+  readonly controlPlane: 'first' | 'only' | undefined;
   readonly maxWave: number | undefined;
   readonly window: number | undefined;
   /** The nodes of managed pools are maintained like any other. */
@@ -41,9 +43,8 @@ export interface PlannedWaves {
   readonly result: Waves;
   /** The ChangePlan of each part. */
   readonly plans: readonly string[];
-  readonly emit: (part: number, language: Language) => Promise<Emitted>;
-  /** The script or playbook for a part as a loop around `waves --next`, or why it cannot be one. */
-  readonly loop: (part: number, language: Language) => ReturnType<typeof waveLoopFor>;
+  /** The settings of the script for a part. */
+  readonly settings: (part: number) => Settings;
   /** Masks the credentials in the user's commands. */
   readonly mask: <T>(value: T) => T;
 }
@@ -66,41 +67,64 @@ function splitByWindow(
   return ranges;
 }
 
-/** If the plan fails, `fix` edits it: with a graceful stop of each API server, for example. */
-function* lintPart(
+interface LintedOrder {
+  readonly work: NodeMaintenance;
+  readonly order: Order;
+  readonly upgrade: UpgradeOrder | undefined;
+  readonly parts: readonly (Part & LintedPlan)[];
+}
+
+async function lintOrder(
   cluster: Cluster,
-  text: string,
-  simulated: SimulatedPlan | undefined,
-): SimulationTask<{ version: LintedVersion } & Pick<Part, 'edits' | 'findings' | 'passes' | 'harms' | 'isIncomplete'>> {
-  const { context, inventory } = cluster;
-  const known = simulated?.generated.parsed.source.text === text ? simulated : undefined;
-  const generated = known?.generated ?? loadPlan(inventory, text);
-  const files = withPlan(cluster, generated, generated.problems());
-  const pairs = [{ plan: generated.plan, inventory }];
-  const fails = (finding: Finding): boolean => isAtLeast(finding.severity, thresholdOf(context, finding));
-  const findingsOf = ({ findings }: Report): Finding[] => {
-    const isAboutPlan = ({ plan, evidence }: Finding): boolean => plan !== undefined || evidence[0].place.file === generated.parsed.file;
-    return findings.filter(
-      (one) => isAboutPlan(one) && (one.severity !== 'info' || one.rule === 'input/plan') && isCountedSeparately(one, findings),
-    );
-  };
-  const linting = lintPairs(context, files, pairs, undefined, false);
-  const written = yield* known ? withLikelyRun(linting, pairs[0]!, known.run) : linting;
-  const asWritten = reportOf(context, written).report;
-  const isFixable = findingsOf(asWritten).some((finding) => fails(finding) && !finding.rule.startsWith('input/'));
-  const fixed = isFixable ? yield* fixPlan(context, yield* lintPairs(context, files, pairs)) : undefined;
-  const version = fixed?.best ?? written;
-  const report = version === written ? asWritten : reportOf(context, version).report;
-  const findings = findingsOf(report);
-  return {
-    version,
-    edits: fixed?.fix.edits.map(({ description }) => description) ?? [],
-    findings,
-    passes: !findings.some(fails),
-    // Without a list of pods every doubt would count, so the doubts come from the waves.
-    harms: decide(report, report.timelines[0]!).harms.filter(({ result }) => result !== 'unknown'),
-    isIncomplete: version.judged[0]!.timeline.coverage!.unrecognized.length > 0,
-  };
+  { work, upgrade, order: { simulated, ...order } }: Omit<LintedOrder, 'parts'> & { readonly order: SimulatedOrder },
+  window: number | undefined,
+  progress: Progress,
+): Promise<LintedOrder> {
+  const layout = order.waves.map((wave) => wave.nodes);
+  const controlPlane = upgrade?.controlPlane;
+  // A provider that also replaces all nodes leaves nothing for a plan.
+  const before = layout.length > 0 || controlPlane?.nodes.length || upgrade?.nodes.length === 0 ? controlPlane?.takes : undefined;
+  const ranges = splitByWindow(order.waves, before, window);
+  const parts: (Part & LintedPlan)[] = [];
+  for (const [index, { from, to }] of ranges.entries()) {
+    const steps = [...(index === 0 ? (upgrade?.steps ?? []) : []), ...buildWaveSteps(cluster.inventory, work, layout, from, to)];
+    const text = planText(ranges.length > 1 ? `waves-${index + 1}` : 'waves', steps, window);
+    const inventory = index > 0 && controlPlane ? withControlPlaneAt(cluster.inventory, controlPlane.to) : cluster.inventory;
+    const takes = (index === 0 ? (before ?? 0) : 0) + sumOf(order.waves.slice(from, to), (wave) => wave.takes);
+    parts.push({ ...(await runWork(lintPlan({ ...cluster, inventory }, text, simulated), progress)), from, to, takes });
+  }
+  const times = { takes: sumOf(parts, ({ takes }) => takes), takesOneAtATime: order.takesOneAtATime + (before ?? 0) };
+  return { work, upgrade, parts, order: { ...order, ...times } };
+}
+
+/** Keeps each precaution that removes or clearly shortens a harm. It may add another only in exchange for one that fails `lint`. */
+async function withPrecautions(
+  { inventory }: Cluster,
+  plain: NodeMaintenance,
+  lint: (work: NodeMaintenance) => Promise<LintedOrder>,
+): Promise<LintedOrder & { readonly precautions: readonly Precaution[] }> {
+  const harmsOf = ({ parts }: LintedOrder): Harm[] => parts.flatMap(({ harms }) => harms.filter(counts));
+  const failuresOf = ({ parts }: LintedOrder): Harm[] => parts.flatMap(({ failures }) => failures);
+  const precautions: Precaution[] = [];
+  let best = await lint(plain);
+  for (const propose of PRECAUTION_PROPOSERS) {
+    const proposal =
+      harmsOf(best).length > 0 &&
+      propose(
+        inventory,
+        best.work,
+        best.parts.flatMap(({ impacts }) => impacts),
+      );
+    if (!proposal) continue;
+    const tried = await lint({ ...best.work, ...proposal.precautions });
+    const avoids = compareHarms(harmsOf(tried), harmsOf(best)).added;
+    const errors = compareHarms(failuresOf(best), failuresOf(tried));
+    const isHarmless = compareHarms(harmsOf(best), harmsOf(tried)).added.length === 0;
+    if (avoids.length === 0 || !(isHarmless || (errors.removed.length > 0 && errors.added.length === 0))) continue;
+    precautions.push({ description: proposal.description, avoids });
+    best = tried;
+  }
+  return { ...best, precautions };
 }
 
 /** The decision about the whole maintenance, from the harms of the likely scenario and from the linted plans. */
@@ -120,69 +144,65 @@ function conclude(likely: readonly Harm[], parts: readonly Part[]): Pick<Waves, 
   };
 }
 
+/** A suggested entry of `ignores` lasts a week, so that it does not hide the harms of the next maintenance. The project's own choice. */
+const IGNORED_FOR = 7 * 86_400_000;
+
+const doubtfulFiles = ({ doubts }: Cluster): Waves['doubtfulFiles'] =>
+  Object.fromEntries(
+    [...groupBy(doubts, ({ rule }) => rule)].map(([rule, own]) => [rule, [...new Set(own.map(({ evidence }) => evidence[0].place.file))]]),
+  );
+
 export async function planWaves(cluster: Cluster, request: WavesRequest, progress: Progress): Promise<PlannedWaves> {
   const { context, inventory } = cluster;
   const { window } = request;
   const assessor = assessorOf(cluster);
-  const { upgradesTo } = request.work;
-  const upgrade = upgradesTo === undefined ? undefined : upgradeOrder(assessor, request.work, upgradesTo, request.nodes);
-  const selected = upgrade?.nodes ?? request.nodes;
+  const upgradeWith = (work: NodeMaintenance): UpgradeOrder | undefined =>
+    work.upgradesTo === undefined
+      ? undefined
+      : upgradeOrder(assessor, work, work.upgradesTo, request.nodes, request.controlPlane !== undefined);
+  const selected = upgradeWith(request.work)?.nodes ?? request.nodes;
   const pools = request.isInPlace ? [] : findPools(inventory, selected);
   const pooled = new Set(pools.flatMap((pool) => pool.nodes));
   const nodes = selected.filter((name) => !pooled.has(name));
   const inService = nodes.filter((name) => excludeIfOutOfService(inventory, name).length === 0);
-  const { work, preparation } = addDrainPrecautions(assessor, request.work, inService, request.prepares);
-  const { simulated, ...order } = findOrder(assessor, { ...request, work, nodes, onProgress: progress.stage });
-  const layout = order.waves.map((wave) => wave.nodes);
-  const controlPlane = upgrade?.controlPlane;
-  // A provider that also replaces all nodes leaves nothing for a plan.
-  const before = layout.length > 0 || controlPlane?.nodes.length ? controlPlane?.takes : undefined;
-  const ranges = splitByWindow(order.waves, before, window);
-  const [parts, versions]: [Part[], LintedVersion[]] = [[], []];
-  for (const [index, { from, to }] of ranges.entries()) {
-    const first = index === 0 ? (upgrade?.steps ?? []) : [];
-    const steps = [...first, ...buildWaveSteps(inventory, work, layout, from, to)];
-    const text = planText(ranges.length > 1 ? `waves-${index + 1}` : 'waves', steps, window);
-    const found = index > 0 && controlPlane ? withControlPlaneAt(inventory, controlPlane.to) : inventory;
-    const { version, ...linted } = await runWork(lintPart({ ...cluster, inventory: found }, text, simulated), progress);
-    const likely = (index === 0 ? (before ?? 0) : 0) + sumOf(order.waves.slice(from, to), (wave) => wave.takes);
-    const takes = linted.edits.length > 0 ? version.assessment.duration : likely;
-    parts.push({ ...linted, from, to, takes });
-    versions.push(version);
-  }
+  const { work: prepared, preparation } = addDrainPrecautions(assessor, request.work, inService, request.prepares);
+  const orderWith = findOrder(assessor, { ...request, work: prepared, nodes, onProgress: progress.stage });
+  const { work, order, upgrade, parts, precautions } = await withPrecautions(cluster, prepared, (tried) =>
+    lintOrder(cluster, { work: tried, order: orderWith(tried), upgrade: upgradeWith(tried) }, window, progress),
+  );
   const settings = pools.map((pool) => {
     progress.stage(`simulating the pool ${pool.name}`);
     return findPoolSettings(assessor, pool);
   });
+  const controlPlane = upgrade?.controlPlane;
   const likelyHarms = [...order.waves, ...settings, ...(controlPlane ? [controlPlane] : [])].flatMap(({ harms }) => harms);
   const nouns = [work.commands.length > 0 && 'your work', work.upgradesTo && `upgrade to ${work.upgradesTo}`, work.reboots && 'reboot'];
+  const hasServers = controlPlane?.nodes.length || order.waves.some((wave) => wave.isControlPlane);
+  const mask = maskerOfWork(cluster, work);
   return {
     result: {
       ...aboutCluster(cluster, selected),
       ...order,
       ...conclude(likelyHarms, parts),
+      doubtfulFiles: doubtfulFiles(cluster),
+      ignoredUntil: new Date(Date.parse(context.options.today) + IGNORED_FOR).toISOString().slice(0, 10),
       acceptsDoubts: context.options.failOn === 'never',
-      takes: sumOf(parts, ({ takes }) => takes),
-      takesOneAtATime: order.takesOneAtATime + (before ?? 0),
       controlPlane,
       preparation,
       preventable: preparation ? [] : order.unavoidable.filter((harm) => hasRemedy(inventory, harm)),
       work: ['drain', ...nouns.filter((noun) => typeof noun === 'string'), 'uncordon'],
+      commands: work.commands.map((command) => ({ ...command, warnings: unexpandedNodes(command) })),
+      precautions: parts.length > 0 ? [...precautions, ...routinePrecautions(inventory, prepared, Boolean(hasServers))] : [],
+      precautionNames: precautionNames(work),
       window,
-      parts,
+      parts: parts.map(({ text: _text, impacts: _impacts, ...part }) => part),
       pools: settings,
     },
-    plans: versions.map(({ files }) => files.parsed.at(-1)!.source.text),
-    emit(part, language) {
-      const { files, pairs } = versions[part]!;
-      const plan = withoutWaitForAllPods(pairs[0]!.plan);
-      return runWork(emitPlan(context, files, { ...pairs[0]!, plan }, { edits: [] }, language), progress);
+    plans: parts.map(({ text }) => text),
+    settings(part) {
+      const own = order.waves.slice(parts[part]!.from, parts[part]!.to).flatMap((wave) => wave.nodes);
+      return settingsOf(cluster, request, { nodes: own, controlPlane: part === 0 ? controlPlane : undefined, work }, mask);
     },
-    loop(part, language) {
-      const { from, to, edits } = parts[part]!;
-      const own = { nodes: layout.slice(from, to).flat(), upgrade: part === 0 ? upgrade : undefined, remedies: work.remedies };
-      return edits.length > 0 ? { obstacle: 'it needs the steps that fix has added' } : waveLoopFor(cluster, request, own, language);
-    },
-    mask: versions[0] ? reportOf(context, versions[0]).sources.mask : cluster.sources.mask,
+    mask,
   };
 }

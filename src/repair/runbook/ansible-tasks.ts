@@ -1,8 +1,8 @@
 /** Commands as tasks of a playbook. */
+import { ADDRESS, type Command, isPerNode, needsShell, NODE } from '../../kubernetes/platforms/command.js';
 import { hasTrait } from '../../model/actions.js';
 import type { Site } from '../../model/site.js';
-import { ADDRESS, type Command, isPerNode, needsShell, NODE } from '../../kubernetes/platforms/command.js';
-import { INTERVAL, oneLine, remoteWords, SSH, withWords } from '../../procedure/shell.js';
+import { INTERVAL, needsBash, oneLine, remoteWords, SSH, withWords } from '../../procedure/shell.js';
 import { listItem, yamlFlow, yamlLines } from '../write.js';
 import { directive } from './directive.js';
 import { PROMPT_TIMEOUT, SKIP } from './script-lines.js';
@@ -29,18 +29,21 @@ function moduleOf(command: Command, text: string, title: string): Record<string,
     return { 'ansible.builtin.pause': { prompt: `${title}${text && `: ${text}`}. Then press Enter` }, timeout: PROMPT_TIMEOUT };
   if (command.disconnects === 'reboot') return { 'ansible.builtin.reboot': { reboot_timeout: 900 } };
   if (command.appliance) return { 'ansible.builtin.command': `${SSH} {{ ${command.appliance.variable} }} ${remoteWords(text)}` };
+  if (needsBash(command)) return { 'ansible.builtin.shell': { cmd: text, executable: 'bash' } };
   return { [needsShell(command.text) ? 'ansible.builtin.shell' : 'ansible.builtin.command']: text };
 }
 
 /** How a task records its result, is retried, or survives the loss of its connection. */
-export function keywordsOf({ timeout, bootId, mayTimeOut, disconnects, host }: Command): Record<string, unknown> {
+function keywordsOf({ timeout, bootId, mayStayUp, mayTimeOut, disconnects, host }: Command): Record<string, unknown> {
+  if (mayStayUp === 'probe') return { register: 'steady_boot_id', changed_when: false, failed_when: false, ignore_unreachable: true };
   if (bootId === 'record') return { register: 'old_boot_id', changed_when: false };
   if (disconnects === 'other')
     return host === undefined ? { register: 'task_result', failed_when: 'task_result.rc not in [0, 255]' } : { ignore_unreachable: true };
   if (timeout === undefined) return {};
   const until = `task_result is succeeded${bootId ? ' and task_result.stdout != old_boot_id.stdout' : ''}`;
   const retries = { register: 'task_result', until, retries: Math.ceil(timeout / INTERVAL), delay: INTERVAL, changed_when: false };
-  return { ...retries, ...(mayTimeOut && { ignore_errors: true }) };
+  const unlessUp = mayStayUp && { until: `${until} or steady_boot_id.stdout | default('') == old_boot_id.stdout` };
+  return { ...retries, ...unlessUp, ...(mayTimeOut && { ignore_errors: true }) };
 }
 
 /** An unreachable host runs no `rescue` (https://docs.ansible.com/ansible/latest/playbook_guide/playbooks_blocks.html), but a failure does. */
@@ -85,16 +88,21 @@ export function taskLines(command: Command, { site, node, nodes, when, variables
   const delegate = host === undefined ? 'localhost' : host === NODE ? loop && '{{ item }}' : literal(host);
   const isRemoteWait = host !== undefined && command.timeout !== undefined;
   const isOnce = (loop !== undefined || !perNode) && when === undefined && !manual && !isRemoteWait;
+  const vars = {
+    ...((hasAddresses || perNode || when) && variables),
+    ...(hasAddresses && { addresses: Object.fromEntries(site.addresses) }),
+    // `ansible_become` in an inventory overrides the keyword, and kubectl would then use the kubeconfig of root.
+    ...(!manual && host === undefined && { ansible_become: false }),
+  };
   const scope = {
-    ...((hasAddresses || (variables && (perNode || when))) && {
-      vars: { ...variables, ...(hasAddresses && { addresses: Object.fromEntries(site.addresses) }) },
-    }),
+    ...(Object.keys(vars).length > 0 && { vars }),
     ...(!manual && { ...(delegate && { delegate_to: delegate }), become: host !== undefined }),
     ...(loop && { loop }),
     ...(isOnce && { run_once: true }),
     ...(when !== undefined && { when }),
   };
-  const isChecked = isRescued === true && host !== undefined && !manual && !isRollback && command.disconnects !== 'other';
+  const isChecked =
+    isRescued === true && host !== undefined && !manual && !isRollback && command.disconnects !== 'other' && command.mayStayUp !== 'probe';
   const fields = {
     name: withWords(title, { node: 'the node', address: '' }),
     ...moduleOf(command, withWords(literal(command.text), words), withWords(title, words)),

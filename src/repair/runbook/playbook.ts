@@ -7,6 +7,7 @@ import type { Progress, Stage, StageTask } from '../../procedure/stages.js';
 import { identityOf } from '../../procedure/tasks.js';
 import { listItem, yamlLines } from '../write.js';
 import { literal, nested, taskLines, type TaskScope, withRescue } from './ansible-tasks.js';
+import { clusterCheckTask, END_DRY_RUN, type TargetCluster } from './guards.js';
 import { SKIP } from './script-lines.js';
 
 const play = (fields: Record<string, unknown>, tasks: readonly string[], comments: readonly string[] = []): string[] => [
@@ -71,13 +72,13 @@ function stagePlay({ title, batches, tasks, batchProgress, unitProgress }: Stage
       hosts: batches.length === 0 ? 'localhost' : batches.flat(),
       ...(batches.length > 1 && { serial }),
     },
-    [...skips, ...body],
+    [END_DRY_RUN, ...skips, ...body],
     byHand.length === 0 ? [] : ['If you interrupt this play, run:', ...byHand.map((line) => `  ${line}`)],
   );
 }
 
 /** Ansible skips a play whose hosts it does not know, so the first play adds them. Variables of an inventory still apply. */
-function preparation(stages: readonly Stage[]): string[] {
+function preparation(stages: readonly Stage[], cluster: TargetCluster): string[] {
   const hosts = [...new Set(stages.flatMap(({ batches }) => batches.flat()))];
   const appliances = new Set(stages.flatMap(({ tasks }) => tasks.flatMap(({ command }) => command.appliance ?? [])));
   const checks = [...appliances].map(({ variable, maker }) => ({
@@ -88,16 +89,15 @@ function preparation(stages: readonly Stage[]): string[] {
     ...checks.map((check) => ({ name: 'Check the variables', 'ansible.builtin.assert': check })),
     ...(hosts.length > 0 ? [{ name: 'Add the nodes', 'ansible.builtin.add_host': { name: '{{ item }}' }, loop: hosts }] : []),
   ];
-  return tasks.length === 0
-    ? []
-    : play(
-        { name: 'Prepare', hosts: 'localhost' },
-        tasks.flatMap((task) => listItem(yamlLines(task))),
-      );
+  const lines = [...clusterCheckTask(cluster), ...tasks.flatMap((task) => listItem(yamlLines(task)))];
+  return lines.length === 0 ? [] : play({ name: 'Prepare', hosts: 'localhost' }, lines);
 }
 
 /** `heading` becomes comments. */
-export const playbookOf = (stages: readonly Stage[], site: Site, heading: readonly string[]): string =>
-  [...heading.map((line) => `# ${oneLine(line)}`), ...preparation(stages), ...stages.flatMap((stage) => stagePlay(stage, site)), ''].join(
-    '\n',
-  );
+export const playbookOf = (stages: readonly Stage[], site: Site, heading: readonly string[], cluster: TargetCluster): string =>
+  [
+    ...heading.map((line) => `# ${oneLine(line)}`),
+    ...preparation(stages, cluster),
+    ...stages.flatMap((stage) => stagePlay(stage, site)),
+    '',
+  ].join('\n');

@@ -106,7 +106,7 @@ export function scriptLines(command: Command, style: ScriptStyle): string[] {
   const line = simpleLine(command, style);
   if (style.abort !== undefined) return [...comment, line.startsWith('sleep ') ? line : `${line} || ${style.abort}`];
   // `set -e` disregards a failure before `&&`, and a plan's command may have several lines.
-  const isList = command.host === undefined && line.includes('&&') && !command.disconnects;
+  const isList = command.host === undefined && line.includes('&&') && !command.disconnects && !command.isTyped;
   return [...comment, isList || (declares && line.includes('\n')) ? `{ ${line}\n} || exit 1` : line];
 }
 

@@ -1,9 +1,10 @@
 /** A whole plan as a new Bash script. */
-import type { Site } from '../../model/site.js';
 import { ADDRESS, isPerNode } from '../../kubernetes/platforms/command.js';
 import { shellWord } from '../../model/shell-words.js';
+import type { Site } from '../../model/site.js';
 import { literalWords, oneLine, SSH } from '../../procedure/shell.js';
 import type { Progress, Stage, StageTask } from '../../procedure/stages.js';
+import { scriptGuards, type TargetCluster } from './guards.js';
 import { helperFunction, pendingFunction, prelude, scriptLines, type ScriptStyle, simpleLine, trapLine } from './script-lines.js';
 
 const ssh = (host: string): string => `remote ${host}`;
@@ -17,7 +18,7 @@ const loopHead = (variable: string, words: string): string =>
 /** The current batch: one node by name, one in `$node`, or a list of words. */
 type Batch = { readonly name: string } | { readonly variable: 'node' } | { readonly words: string };
 
-export function styleOf(site: Site, node: Exclude<Batch, { words: string }> | { variable: 'host' }): ScriptStyle {
+function styleOf(site: Site, node: Exclude<Batch, { words: string }> | { variable: 'host' }): ScriptStyle {
   if ('name' in node) return { ...literalWords(site, node.name), ssh, declaredNode: node.name };
   const { variable } = node;
   return {
@@ -29,7 +30,7 @@ export function styleOf(site: Site, node: Exclude<Batch, { words: string }> | { 
   };
 }
 
-export const addressTable = ({ addresses }: Site): string =>
+const addressTable = ({ addresses }: Site): string =>
   `declare -A address=(${addresses.map(([node, address]) => `[${shellWord(node)}]=${shellWord(address)}`).join(' ')})`;
 
 /** The style of a task, and the nodes to loop over, if there are several. */
@@ -91,7 +92,7 @@ function stageLines({ batches, tasks, rollback, batchProgress }: Stage, site: Si
 }
 
 /** `heading` becomes comments. */
-export function scriptOf(stages: readonly Stage[], site: Site, heading: readonly string[]): string {
+export function scriptOf(stages: readonly Stage[], site: Site, heading: readonly string[], cluster: TargetCluster): string {
   let trap = trapLine([]);
   const body: string[] = [];
   let unit: string[] = [];
@@ -126,6 +127,8 @@ export function scriptOf(stages: readonly Stage[], site: Site, heading: readonly
     '#!/usr/bin/env bash',
     ...heading.map((line) => `# ${oneLine(line)}`),
     'set -euo pipefail',
+    '',
+    ...scriptGuards(stages, cluster),
     ...(definitions.length > 0 ? ['', ...definitions] : []),
     ...body,
     ...(trap === trapLine([]) ? [] : [trapLine([])]),

@@ -1,6 +1,7 @@
 /** The commands that avoid the harms of one drain, in every format. */
 import { firstOf, list } from '../../model/list.js';
-import type { Preparation, RemedyKind } from '../../model/maintenance.js';
+import type { Preparation } from '../../model/maintenance.js';
+import type { RemedyKind } from '../../model/work.js';
 import { escape } from '../text/escape.js';
 import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';

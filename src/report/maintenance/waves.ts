@@ -1,16 +1,17 @@
 /** The output of `waves`. */
+import { sumOf } from '../../model/collections.js';
 import { counts, type Harm } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
-import { sumOf } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import type { ControlPlaneUpgrade, Part, PoolBatch, PoolSettings, SerialHarms, Wave, Waves } from '../../model/maintenance.js';
 import type { DisplayOptions } from '../reporter.js';
-import { escapeJson } from '../text/escape.js';
+import { escape, escapeJson } from '../text/escape.js';
 import { joinSections, type Line, line } from '../text/paint.js';
 import { firstClauses, plural } from '../text/phrases.js';
 import { describeHarm, describeHarms, harmJson, howToTolerateBriefly } from './harms.js';
 import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines, type Table, tableLines } from './layout.js';
 import { avoidedRemarks, obstacleRemarks, preparationJson } from './preparation.js';
+import { precautionRemarks, waysOn, workRemarks } from './wave-remarks.js';
 
 /** How much of each list is printed. */
 interface Room {
@@ -29,7 +30,7 @@ const workloadName = (key: string): string => key.replace(/\/[^/]*\//, '/');
 
 function rowOf(waves: readonly Wave[], from: number, to: number, { names, clauses }: Room): Table['rows'][number] {
   const own = waves.slice(from, to);
-  const { nodes, isControlPlane, waitsFor } = own[0]!;
+  const { isControlPlane, waitsFor } = own[0]!;
   const lost = new Set(
     waves.slice(0, from).flatMap(({ harms }) => harms.flatMap(({ result, message }) => (result === 'data loss' ? message : []))),
   );
@@ -42,29 +43,33 @@ function rowOf(waves: readonly Wave[], from: number, to: number, { names, clause
     ),
     ...(waitsFor.length > 0 ? [`drained in turn, for ${firstOf(waitsFor.map(workloadName), Math.max(1, clauses - 2))}`] : []),
   ];
+  const all = own.flatMap((wave) => wave.nodes);
   const listed =
-    own.length > 1 ? own.map((wave) => wave.nodes[0]).join(', then ') : nodes.length > names ? firstOf(nodes, names) : nodes.join(', ');
+    all.length > names ? `${firstOf(all, names)}${own.length > 1 ? ', in turn' : ''}` : all.join(own.length > 1 ? ', then ' : ', ');
   return { cells: [numbers(from, to), listed, approximateDuration(sumOf(own, ({ takes }) => takes)), notes.filter(Boolean).join('; ')] };
 }
 
-function controlPlaneRow({ to, nodes, takes, harms }: ControlPlaneUpgrade): Table['rows'][number] {
+function controlPlaneRow({ to, nodes, takes, harms }: ControlPlaneUpgrade, { clauses }: Room): Table['rows'][number] {
   const work = nodes.length > 0 ? `back up etcd, and upgrade the control plane to ${to}` : `upgrade it to ${to} through the provider`;
-  const note = [work, describeHarms(harms.filter(isSerious), 1)].filter(Boolean).join('; ');
+  const note = [work, describeHarms(harms.filter(isSerious), Math.max(1, clauses - 2))].filter(Boolean).join('; ');
   return {
     cells: nodes.length > 0 ? ['0', nodes.join(', then '), approximateDuration(takes), note] : ['0', 'the control plane', '', note],
   };
 }
 
-/** The control-plane nodes of one window share a row. */
+/** The control-plane nodes of one window share a row, and so do workers that go one at a time without a harm. */
 function tableOf({ waves, parts, controlPlane }: Waves, room: Room): { table: Table; omitted: string[] } {
-  const starts = [...waves.keys()].filter(
-    (index) => index <= 1 || !waves[index - 1]!.isControlPlane || parts.some(({ from }) => from === index),
-  );
+  const isPlain = ({ nodes, harms, isControlPlane }: Wave): boolean => nodes.length === 1 && !isControlPlane && !harms.some(isSerious);
+  const continuesRow = (index: number): boolean => waves[index - 1]!.isControlPlane || waves.slice(index - 1, index + 1).every(isPlain);
+  const starts = [...waves.keys()].filter((index) => index <= 1 || !continuesRow(index) || parts.some(({ from }) => from === index));
   const rows = starts.map((from, index) => rowOf(waves, from, starts[index + 1] ?? waves.length, room));
   const isCut = rows.length > room.rows;
   const table = {
     head: ['WAVE', 'NODES', 'TAKES', 'NOTE'],
-    rows: [...(controlPlane ? [controlPlaneRow(controlPlane)] : []), ...(isCut ? [...rows.slice(0, room.rows - 2), rows.at(-1)!] : rows)],
+    rows: [
+      ...(controlPlane ? [controlPlaneRow(controlPlane, room)] : []),
+      ...(isCut ? [...rows.slice(0, room.rows - 2), rows.at(-1)!] : rows),
+    ],
     wraps: [1, 3],
   };
   return { table, omitted: isCut ? [`Waves ${numbers(starts[room.rows - 2]!, starts.at(-1)!)} are not shown. --verbose lists all.`] : [] };
@@ -78,7 +83,12 @@ const acceptRemarks = (harms: readonly Harm[], { clauses }: Room): string[] =>
     text.startsWith('--') ? `To accept that: ${text}` : `${text[0]!.toUpperCase()}${text.slice(1)}.`,
   );
 
-function harmRemarks(serial: SerialHarms & Partial<Pick<Waves, 'preventable'>>, possible: readonly Harm[], room: Room): string[] {
+function harmRemarks(
+  serial: SerialHarms & Partial<Pick<Waves, 'preventable'>>,
+  possible: readonly Harm[],
+  room: Room,
+  isRefused = false,
+): string[] {
   const { unavoidable, alsoOneAtATime, preventable = [] } = serial;
   const { clauses } = room;
   const groups = [
@@ -91,7 +101,8 @@ function harmRemarks(serial: SerialHarms & Partial<Pick<Waves, 'preventable'>>, 
   const tolerable = groups.flatMap(([, own]) => own.filter(({ needs }) => needs));
   return [
     ...groups.flatMap(([title, own]) => (own.length > 0 ? `${title}: ${describeHarms(own, clauses)}.` : [])),
-    ...acceptRemarks(tolerable, room),
+    // A refusal ends with the options that it needs, which are fewer.
+    ...(isRefused ? [] : acceptRemarks(tolerable, room)),
     ...(accepted.length > 0 ? [`Accepted: ${firstClauses(accepted, clauses)}.`] : []),
   ];
 }
@@ -114,12 +125,7 @@ function lintRemarks(parts: readonly Part[], { clauses }: Room): string[] {
   const texts = [
     ...new Set(findings.map(({ severity, rule, message }) => `${severity}[${rule}]: ${message.replace(/^(work\d*)-[\w-]+/, '$1')}`)),
   ];
-  const edits = [...new Set(parts.flatMap((part) => part.edits))];
-  return [
-    ...(edits.length > 0 ? [`To pass lint, the plan must also: ${edits.join('; ')}.`] : []),
-    ...texts.slice(0, clauses),
-    ...(texts.length > clauses ? [`... and ${plural(texts.length - clauses, 'more finding')}.`] : []),
-  ];
+  return [...texts.slice(0, clauses), ...(texts.length > clauses ? [`... and ${plural(texts.length - clauses, 'more finding')}.`] : [])];
 }
 
 function orderRemarks(answer: Waves, room: Room): string[] {
@@ -130,8 +136,10 @@ function orderRemarks(answer: Waves, room: Room): string[] {
   return [
     ...(parts.length > 0 ? [`About ${approximateDuration(takes)}${against} (${work.join(', ')}).${limits}`] : []),
     ...windowRemarks(answer, room),
+    ...workRemarks(answer),
+    ...precautionRemarks(answer, room.clauses),
     ...(preparation ? avoidedRemarks(preparation, room.names) : []),
-    ...harmRemarks(answer, possible, room),
+    ...harmRemarks(answer, possible, room, !isUsable(answer)),
     ...(preparation ? obstacleRemarks(preparation, room.clauses) : []),
     ...leftOut.slice(0, room.clauses).map(({ node, reason, remedy }) => `Left out: ${node}, because ${reason}. ${remedy}`),
     ...(leftOut.length > room.clauses
@@ -170,17 +178,16 @@ export const isComplete = (answer: Waves): boolean =>
 export const isUsable = ({ parts, doubts, acceptsDoubts }: Waves): boolean =>
   parts.every(({ passes }) => passes) && (doubts.length === 0 || acceptsDoubts);
 
-const ANYWAY = 'To accept that and print the order anyway, add --fail-on never.';
-
 const doubtRemarks = ({ doubts }: Waves, room: Room): string[] =>
-  doubts.length > 0 ? [`Unknown: ${describeHarms(doubts, room.clauses)}.`, ...acceptRemarks(doubts, room)] : [];
+  doubts.length > 0 ? [`Unknown: ${describeHarms(doubts, room.clauses)}.`] : [];
 
-function verdictOf({ parts, leftOut, pools, window, result, doubts, acceptsDoubts }: Waves): string[] {
+function verdictOf({ parts, leftOut, pools, window, result, doubts }: Waves, { clauses }: Room): string[] {
   if (doubts.length > 0 && parts.every(({ passes }) => passes))
-    return [`UNKNOWN: this answer rests on what was not seen or not simulated.${acceptsDoubts || parts.length === 0 ? '' : ` ${ANYWAY}`}`];
+    return ['UNKNOWN: this answer rests on what was not seen or not simulated.'];
   if (parts.length === 0)
     return leftOut.length > 0 ? ['No node can be maintained now.'] : pools.length > 0 ? [] : ['All selected nodes have this version.'];
-  if (!parts.every(({ passes }) => passes)) return [`DO NOT START: this order does not pass lint. ${ANYWAY}`];
+  const failures = parts.flatMap((part) => part.failures);
+  if (!parts.every(({ passes }) => passes)) return [`DO NOT START: this order does not pass lint: ${describeHarms(failures, clauses)}.`];
   const caveats = [
     ...(result === 'safe' ? [] : ['has the harms named above']),
     ...(parts.some(({ takes }) => takes > (window ?? Infinity)) ? ['a single wave takes longer than the window'] : []),
@@ -201,7 +208,7 @@ function sectionsOf(answer: Waves, room: Room): string[][] {
     ...requestRemarks(answer, room),
     ...clusterRemarks(answer, room.clauses),
     ...doubtRemarks(answer, room),
-    ...verdictOf(answer),
+    ...verdictOf(answer, room),
   ];
   return [orderRemarks(answer, room), ...answer.pools.map((pool) => poolRemarks(pool, room)), ending];
 }
@@ -210,13 +217,20 @@ export function wavesLines(answer: Waves, { columns, verbose }: Pick<DisplayOpti
   const room = verbose ? WHOLE : BRIEF;
   const { table, omitted } = tableOf(answer, room);
   const rows = table.rows.length > 0 ? [...tableLines(table, columns), ...omitted.map((text) => line(text, 'dim'))] : [];
-  return joinSections([rows, ...sectionsOf(answer, room).map((texts) => paragraphLines(texts, columns))]);
+  return joinSections([
+    rows,
+    ...sectionsOf(answer, room).map((texts) => paragraphLines(texts, columns)),
+    waysOn(answer).flatMap(({ text, paste }) => [...paragraphLines([text], columns), ...paste.map((one) => line(`  ${escape(one)}`))]),
+  ]);
 }
 
 export function wavesMarkdown(answer: Waves): string {
   const { table } = tableOf(answer, { ...WHOLE, clauses: 5 });
   const texts = markdownParagraphs([`Waves for ${answer.cluster}`, ...sectionsOf(answer, { ...WHOLE, clauses: 10 }).flat()]);
-  return `${[`## ${texts[0]}`, ...(table.rows.length > 0 ? [markdownTable(table)] : []), ...texts.slice(1)].join('\n\n')}\n`;
+  const ways = waysOn(answer).flatMap(({ text, paste }) =>
+    [...markdownParagraphs([text]), paste.map((one) => `    ${escape(one)}`).join('\n') || []].flat(),
+  );
+  return `${[`## ${texts[0]}`, ...(table.rows.length > 0 ? [markdownTable(table)] : []), ...texts.slice(1), ...ways].join('\n\n')}\n`;
 }
 
 export function wavesJson(answer: Waves): string {
@@ -227,6 +241,7 @@ export function wavesJson(answer: Waves): string {
     version: 1,
     cluster,
     complete: isComplete(answer),
+    mayStart: isUsable(answer) && parts.length > 0,
     result,
     seconds: takes / 1000,
     secondsOneAtATime: takesOneAtATime / 1000,
@@ -246,6 +261,10 @@ export function wavesJson(answer: Waves): string {
       harms: wave.harms.map(harmJson),
     })),
     limitedBy,
+    work: answer.commands.map(({ text, place, reboot, warnings }) => ({ command: text, place, reboot, warnings })),
+    precautions: answer.precautions.map(({ description, avoids }) => ({ description, avoids: avoids.map(harmJson) })),
+    precautionNames: answer.precautionNames,
+    failures: parts.flatMap(({ failures }) => failures.map(harmJson)),
     preparation: answer.preparation && preparationJson(answer.preparation),
     preventable: answer.preventable.map(harmJson),
     unavoidable: unavoidable.map(harmJson),
@@ -253,13 +272,13 @@ export function wavesJson(answer: Waves): string {
     possible: possible.map(harmJson),
     unknown: doubts.map(harmJson),
     leftOut,
-    windows: parts.map(({ from, to, takes: time, edits, findings, passes, isIncomplete }) => ({
+    windows: parts.map(({ from, to, takes: time, findings, passes, isIncomplete }) => ({
       firstWave: from + 1,
       lastWave: to,
       seconds: time / 1000,
       passes,
       workSimulated: !isIncomplete,
-      edits,
+      edits: answer.precautions.flatMap(({ description, avoids }) => (avoids.length > 0 ? description : [])),
       findings: findings.map(({ rule, severity, message }) => ({ rule, severity, message })),
     })),
     pools: pools.map(({ serial: _, ...pool }) => ({

@@ -121,6 +121,7 @@ function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly T
   const { run, notified } = scope.batch;
   const steps: RunbookStep[] = [];
   const results: OpenMapping[] = [];
+  const name = textOf(task.fields['register']);
   let throttle = 0;
   for (const iteration of iterationsOf(task, scope, target)) {
     const call = callOf(iteration);
@@ -131,6 +132,8 @@ function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly T
     steps.push(...outcome.steps);
     run.context.spend(task.at, outcome.steps.length * 10);
     results.push(result);
+    // Within a loop, the variable has the result of the previous item.
+    if (name && loopKeyOf(task)) setFact(run.host(target.host), name, result);
     run.host(target.host).tasksRun++;
     throttle = Number(textOf(keywordOf(call, 'throttle')));
     if (Number.isNaN(throttle) && steps.length > 0)
@@ -146,7 +149,6 @@ function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly T
         notified.set(topic, hosts.set(target.host, changed === true || hosts.get(target.host) === true));
     }
   }
-  const name = textOf(task.fields['register']);
   const ofLoop = partlyKnown(name, { results });
   if (name) for (const { host } of sharing) setFact(run.host(host), name, loopKeyOf(task) ? ofLoop : (results[0] ?? SKIPPED));
   const state = run.host(target.host);

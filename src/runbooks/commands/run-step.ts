@@ -71,7 +71,8 @@ function onCluster(document: StepDocument, step: StepDocument, hasNodes: boolean
 function locate(document: StepDocument, calls: readonly Call[], hasNodes: boolean): StepDocument | undefined {
   const host = calls[0]?.host;
   if (calls.some((call) => call.host !== host)) return undefined;
-  if (host === undefined || isNodeVariable(host)) return hasNodes ? document : undefined;
+  // The name of the node may be followed by a domain.
+  if (host === undefined || isNodeVariable(host.replace(/(?:\.[a-z][\w-]*)+$/i, ''))) return hasNodes ? document : undefined;
   return hasUnknown(host) ? undefined : { ...withoutTarget(document), node: host };
 }
 

@@ -38,7 +38,7 @@ export function readPlan(kind: Plan['kind'], written: unknown, index: number, pa
   const { metadata, spec } = document as PlanDocument;
   const origin = (pointer: string): Origin => ({ file: parsed.file, pointer: `/${index}${pointer}` });
   const { inventory, window } = spec;
-  const { steps, problems, commands } = stepsOf(spec.steps, spec.defaults ?? {}, origin('/spec/steps'), origin('/spec/defaults'), {
+  const { steps, problems, commands, typed } = stepsOf(spec.steps, spec.defaults ?? {}, origin('/spec/steps'), origin('/spec/defaults'), {
     inventory: cluster,
     file: parsed.file,
     files: parsed.repository,
@@ -59,6 +59,7 @@ export function readPlan(kind: Plan['kind'], written: unknown, index: number, pa
     }),
     steps,
     ...(commands.size > 0 && { commands }),
+    ...(typed.size > 0 && !parsed.runbook && { typed }),
   };
   // An imported runbook without steps needs no warning: `unresolved` lists the reasons.
   const emptyGroups =

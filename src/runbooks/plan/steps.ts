@@ -1,21 +1,21 @@
+import { platformNamed } from '../../kubernetes/platforms/detect.js';
 import { actionsWith, hasTrait } from '../../model/actions.js';
 import { type Range, range } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
 import type { Origin, Place } from '../../model/place.js';
-import type { Action, ActionStep, Gate, NodeTarget, Step, WrittenCommand } from '../../model/plan.js';
+import type { Action, ActionStep, Gate, NodeTarget, Step, TypedCommand, WrittenCommand } from '../../model/plan.js';
 import { definedFields } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { below, problem } from '../../read/explain/problem.js';
+import { canonicalComponent, canonicalRole } from '../../read/native/spellings.js';
 import { commandCaveats } from '../commands/caveats.js';
 import { parseCommand } from '../commands/parse.js';
-import { writtenCommand } from '../commands/written.js';
-import { asKubeProxyRestart } from './kube-proxy.js';
 import { plainCommand, plainGate } from '../commands/run-step.js';
-import { partsOf, type Surroundings } from '../run-step.js';
-import { canonicalComponent, canonicalRole } from '../../read/native/spellings.js';
+import { writtenCommand } from '../commands/written.js';
 import { listField } from '../documents.js';
 import { problemFinding } from '../problems.js';
-import { platformNamed } from '../../kubernetes/platforms/detect.js';
+import { partsOf, type Surroundings } from '../run-step.js';
+import { asKubeProxyRestart } from './kube-proxy.js';
 
 type StepFields = Readonly<Record<string, unknown>>;
 
@@ -42,9 +42,10 @@ export function stepsOf(
   at: Origin,
   defaultsAt: Origin,
   surroundings: Surroundings = {},
-): { steps: Step[]; problems: Finding[]; commands: ReadonlyMap<string, WrittenCommand> } {
+): { steps: Step[]; problems: Finding[]; commands: ReadonlyMap<string, WrittenCommand>; typed: ReadonlyMap<string, TypedCommand> } {
   const problems: Finding[] = [];
   const commands = new Map<string, WrittenCommand>();
+  const typed = new Map<string, TypedCommand>();
   /** Converts a list of step documents to steps. `inEach`: whether the steps act on the nodes of an enclosing `each` loop. */
   const readSteps = (list: readonly unknown[], origin: Origin, prefix: string, inEach: boolean): Step[] =>
     list.flatMap((written, index) => {
@@ -62,11 +63,20 @@ export function stepsOf(
         return [];
       }
       const defaultId = `${prefix}${index + 1}`;
-      const parts = partsOf(document, inEach || targetOf(document) !== undefined, surroundings, (assumption) =>
+      const nodes = targetOf(document);
+      const hasNodes = inEach || nodes !== undefined;
+      const parts = partsOf(document, hasNodes, surroundings, (assumption) =>
         problems.push(problemFinding(assumption, { file: at.file, pointer: below(at.pointer, 'command') })),
       );
-      if (!parts) return readStep(document, at, defaultId, inEach);
       const id = typeof document['id'] === 'string' ? document['id'] : defaultId;
+      if (document['action'] === 'run' && typeof command === 'string') {
+        const common = parts && commonFields({ gate: defaults['gate'], wait: defaults['wait'], ...document }, at, id);
+        const batch = nodes && ((defaults['batch'] ?? (defaults['maxUnavailable'] && 1)) as number | undefined);
+        const whole = common && ({ kind: 'action', action: 'run', ...common, ...definedFields({ nodes, batch }) } as const);
+        const place = { file: at.file, pointer: below(at.pointer, 'command') };
+        typed.set(id, { text: command, hasNodes, place, isDeclared: document['affects'] !== undefined, ...(whole && { whole }) });
+      }
+      if (!parts) return readStep(document, at, defaultId, inEach);
       return parts.map((part, turn) => readPart(part, at, parts.length === 1 ? id : `${id}/${turn + 1}`, inEach, document));
     });
 
@@ -193,7 +203,7 @@ export function stepsOf(
     return undefined;
   }
 
-  return { steps: readSteps(documents, at, 'step-', false), problems, commands };
+  return { steps: readSteps(documents, at, 'step-', false), problems, commands, typed };
 }
 
 /** Whether a `run` step has no field that tells when its host is back. */

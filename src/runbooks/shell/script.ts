@@ -1,4 +1,5 @@
 /** Parses scripts, finds those that a script refers to, and attaches `premortem:` comments to statements. */
+import { memoize } from '../../model/memoize.js';
 import { resolve, folderOf } from '../../source/paths.js';
 import { hasUnknown, parseShell, shellComments, type ShellScript, type Syntax, visitShell } from '../../source/shell.js';
 import type { Comment, SyntaxProblem } from '../../source/source.js';
@@ -163,9 +164,15 @@ export function scriptFile({ session: { scripts } }: State, file: string, text: 
   return script;
 }
 
+/** A longer text is parsed only once: it is often a library of functions that every task of a playbook evaluates. */
+const LIBRARY_LENGTH = 1000;
+const librariesOf = memoize((_context: State['session']['context']) => new Map<string, Script>());
+
 /** Text that a command passes to a shell. Lines that stand literally in the enclosing script keep their own position. */
 export function embeddedScript({ at, script: outer, session }: State, text: string): Script {
-  session.context.spend(at, text.length / 20);
+  const libraries = text.length > LIBRARY_LENGTH ? librariesOf(session.context) : undefined;
+  const known = libraries?.get(text);
+  if (!known) session.context.spend(at, text.length / 20);
   const whole = outer.locate({ start: 0, end: outer.text.length });
   const isLiteral = whole.file === at.file && whole.end - whole.start === outer.text.length && text.includes('\n');
   const nearby = isLiteral ? outer.text.slice(at.start - whole.start, at.end - whole.start + text.length + 80) : '';
@@ -173,5 +180,7 @@ export function embeddedScript({ at, script: outer, session }: State, text: stri
     const found = nearby.indexOf(text.slice(start, end));
     return found < 0 ? at : { file: at.file, start: at.start + found, end: at.start + found + end - start };
   };
-  return loadScript(text, locate, session.scripts.size > 0);
+  const script = known ? { ...known, locate } : loadScript(text, locate, session.scripts.size > 0);
+  if (!script.syntaxError) libraries?.set(text, script);
+  return script;
 }

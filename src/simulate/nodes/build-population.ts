@@ -1,5 +1,5 @@
 import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
-import { constrainedWorkloads } from '../scheduler/constrained-workloads.js';
+import { endpointNode } from '../../kubernetes/api-endpoint.js';
 import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import {
   apiBalancer,
@@ -11,20 +11,20 @@ import {
   isControlPlane,
   type Node,
 } from '../../model/inventory.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { namesOfPart, partNamed } from '../../model/node-set.js';
 import { type Located, placeOf } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
-import { equivalenceClassesOf, equivalenceKey, withoutNamedNodes } from './equivalence-classes.js';
 import { ownEndpointsOf, plannedEndpointsOf } from '../balancer/own-endpoints.js';
-import { kubeletTraits } from '../connections/clients/kubelet.js';
 import { kubeProxyTraits } from '../connections/clients/kube-proxy.js';
-import { endpointNode } from '../../kubernetes/api-endpoint.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { kubeletTraits } from '../connections/clients/kubelet.js';
 import { watcherTraits } from '../connections/clients/watcher.js';
+import { constrainedWorkloads } from '../scheduler/constrained-workloads.js';
 import { affectedServices } from '../service/affected-services.js';
-import { dnsFacts, type WorkloadFacts } from '../workload/facts.js';
-import { affectedPodNodes } from '../workload/affected-nodes.js';
+import { affectedPodNodes, nodeTargetsOf } from '../workload/affected-nodes.js';
 import { affectedWorkloads } from '../workload/affected-workloads.js';
+import { dnsFacts, type WorkloadFacts } from '../workload/facts.js';
+import { equivalenceClassesOf, equivalenceKey, withoutNamedNodes } from './equivalence-classes.js';
 import { type Census, type Host, type NodeClass, type Population, ONE_SERVER, ONLY_SERVER, UNKNOWN_BALANCER } from './population.js';
 
 /** Splits the inventory into hosts and classes. The cost is linear in the inventory's entries and independent of their `count`. */
@@ -186,6 +186,7 @@ function populationOf(inventory: Inventory, plan: Plan, select = affectedWorkloa
   const workloads = sharedList(inventory)(select(inventory, plan, hosts));
   if (base.total <= MOST_POD_HOSTS && workloads.some((facts) => constrainedWorkloads(inventory).has(facts)))
     for (const { name, node } of individualNodes(inventory.nodes)) addHost(name, node);
+  if (workloads.length > 0) for (const node of emptyDrainedNodes(inventory, plan, hosts)) addHost(node.name, node);
   for (const [node, own] of hostsOf)
     if (own.length > 1)
       hostsOf.set(
@@ -205,6 +206,15 @@ function populationOf(inventory: Inventory, plan: Plan, select = affectedWorkloa
   };
 }
 
+/** The nodes without pods that a plan drains after others, if they are few. Evicted pods may have moved there, which a class only estimates. */
+function emptyDrainedNodes(inventory: Inventory, plan: Plan, hosts: ReadonlyMap<string, Host>): Node[] {
+  const names = new Set(nodeTargetsOf(plan.steps, ({ action }) => action === 'drain').flatMap((target) => target.names));
+  const empty = [...names]
+    .flatMap((name) => (hosts.has(name) ? [] : (findNode(inventory, name) ?? [])))
+    .filter(({ count }) => count === undefined);
+  return empty.length < names.size && empty.length <= MOST_EMPTY_HOSTS ? empty : [];
+}
+
 /** Variants of a plan usually affect the same workloads. With the same list, they share what is derived from it. */
 const sharedList = memoize((_inventory: Inventory) => {
   let last: readonly WorkloadFacts[] = [];
@@ -214,6 +224,8 @@ const sharedList = memoize((_inventory: Inventory) => {
 
 /** The most nodes that are simulated individually for their pods. The timeline reports any excess. */
 export const MOST_POD_HOSTS = 10_000;
+/** Beyond this many, nodes without pods stay in their classes. */
+const MOST_EMPTY_HOSTS = 300;
 /** Members of one cordoned group that are simulated individually. */
 const MOST_CORDONED_MEMBERS = 300;
 

@@ -17,17 +17,14 @@ export interface Limit {
   readonly workload?: WorkloadFacts;
 }
 
-/** The nodes of a workload's pods, if they differ from those in the inventory. */
-export type MovedPods = ReadonlyMap<WorkloadFacts, readonly string[]>;
-
 const minority = (members: number): number => Math.floor((members - 1) / 2);
 
-function limitOf(workloads: readonly WorkloadFacts[], moved: MovedPods | undefined): Limit {
+function limitOf(workloads: readonly WorkloadFacts[]): Limit {
   const workload = workloads[0]!;
   const { budget, kind, namespace } = workload;
   const label = qualifiedName(workload);
   const replicas = sumOf(workloads, (one) => one.replicas);
-  const nodes = workloads.flatMap((one) => moved?.get(one) ?? one.pods.flatMap(({ node }) => node ?? []));
+  const nodes = workloads.flatMap((one) => one.pods.flatMap(({ node }) => node ?? []));
   const spare = budget ? replicas - (desiredHealthy(budget, replicas) ?? replicas) : replicas;
   // A budget that allows every pod to be down protects nothing.
   if (budget && spare < replicas) {
@@ -45,14 +42,14 @@ function limitOf(workloads: readonly WorkloadFacts[], moved: MovedPods | undefin
     : { name: `the replicas of ${label}`, nodes, allowed: replicas - 1, isBudget: false, workload };
 }
 
-export function limitsOf(inventory: Inventory, moved?: MovedPods): Limit[] {
+export function limitsOf(inventory: Inventory): Limit[] {
   const servers = inventory.nodes.filter(isControlPlane).flatMap(namesOfNode);
   const workloads = [dnsFacts(inventory) ?? [], workloadFacts(inventory)]
     .flat()
     .filter(({ kind }) => kind !== 'DaemonSet' && kind !== 'Job');
   return [
     { name: 'the etcd quorum', nodes: servers, allowed: minority(servers.length), isBudget: false },
-    ...[...groupBy(workloads, (facts) => facts.budget ?? facts).values()].map((group) => limitOf(group, moved)),
+    ...[...groupBy(workloads, (facts) => facts.budget ?? facts).values()].map(limitOf),
   ];
 }
 

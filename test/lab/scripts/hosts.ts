@@ -10,18 +10,16 @@ import type { Kubelets } from '../controllers/kubelets.js';
 const SSH = `while :; do case $1 in -[oO]) shift 2 ;; -*) shift ;; *) break ;; esac; done
 host=$1; shift
 [ ! -e "$HOSTS/$host.down" ] || exit 255
-module=; case "$*" in *python*) module=$(grep -E -o 'ansible[.]modules[.][a-z]+|boot_id|patch-host' | sort -u | tr '\\n' ' ') ;; esac
+module=; case "$*" in *python*) module=$(grep -E -o 'ansible[.]modules[.][a-z]+|boot_id' | sort -u | tr '\\n' ' ') ;; esac
 case "$module$*" in
   *modules.setup*) echo '{"ansible_facts":{"ansible_distribution":"Ubuntu","ansible_distribution_version":"24.04","ansible_os_family":"Debian"}}' ;;
   *modules.ping*) echo '{"ping":"pong"}' ;;
-  *modules.command*patch-host*) [ ! -e "$HOSTS/$host.fails" ] && echo '{"rc":0}' || echo '{"rc":1,"failed":true}' ;;
   *modules.find*) echo '{"files":[{"path":"/emulated/shutdown"}]}' ;;
   *modules.command*boot_id*) echo "{\\"rc\\":0,\\"stdout\\":\\"$(cat "$HOSTS/$host.id")\\"}" ;;
   *boot_id*) cat "$HOSTS/$host.id" ;;
   *'systemctl reboot'*) : >"$HOSTS/$host.down"; exit 255 ;;
   *'/emulated/shutdown -r'*) : >"$HOSTS/$host.down" ;;
-  *whoami* | '' | 'sudo -n true') ;;
-  'sudo patch-host') [ ! -e "$HOSTS/$host.fails" ] ;;
+  *whoami* | '' | *"bash -c 'true'") ;;
   *) echo "not emulated: $module$*" >&2; exit 1 ;;
 esac`;
 
@@ -70,8 +68,10 @@ export function startHosts(plane: ControlPlane, kubelets: Pick<Kubelets, 'down' 
     const bootID = `${name}-${reboots.length}-${Date.now()}`;
     const report = () =>
       plane.call('PATCH', `/api/v1/nodes/${name}/status`, { status: { nodeInfo: { bootID } } }, 'application/merge-patch+json');
-    await persist(async () => (await report()) === 200 || undefined);
+    // The API learns of a boot last, so no one sees the new boot ID there while the host is still down.
     writeFileSync(join(folder, `${name}.id`), `${bootID}\n`);
+    rmSync(join(folder, `${name}.down`), { force: true });
+    await persist(async () => (await report()) === 200 || undefined);
   }
   async function serve(name: string) {
     for (await boot(name); !stopped; await pause(100)) {
@@ -81,8 +81,6 @@ export function startHosts(plane: ControlPlane, kubelets: Pick<Kubelets, 'down' 
       if (!(await persist(() => isDrained(plane, name)))) undrained.push(name);
       for (await pause(DOWNTIME_MS); dead.has(name) && !stopped; ) await pause(100);
       if (stopped) return;
-      // The marker goes first: no one can see the new boot ID while the host still counts as down.
-      rmSync(join(folder, `${name}.down`));
       await boot(name);
       kubelets.up(name);
     }

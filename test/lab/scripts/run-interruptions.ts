@@ -1,10 +1,13 @@
 /**
- * `npm run lab:resume -- SEED [PART ...]`: restarts the API server under the script of `waves`. Then kills the script at each of its lines,
- * changes the cluster, and runs the script again. With parts, only the runs whose title contains one of them are made.
+ * `npm run lab:resume -- SEED [PART ...]`: restarts the API server under the script of `waves`. Then kills the script at each of its calls,
+ * changes the cluster, and runs the script again, from an empty state folder and from its own.
+ * With parts, only the runs whose title contains one of them are made.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { groupBy } from '../../../src/model/collections.js';
 import { randomOf } from '../differential/generate.js';
-import { interruptAndResume, NODES, OUTAGES, restartApiServerUnder, startLoopLab, statementsOf } from './wave-loop.js';
+import { interruptAndResume, momentsOf, OUTAGES, restartApiServerUnder } from './interruptions.js';
+import { NODES, startLoopLab } from './wave-loop.js';
 
 const [seed = '1', ...parts] = process.argv.slice(2);
 const { pick } = randomOf(Number(seed));
@@ -20,9 +23,8 @@ const CHANGES = [
 const RIGHT = { status: 0, reboots: NODES, undrained: [], cordoned: [] };
 
 const lab = await startLoopLab();
-const script = await lab.emit(NODES);
-const lines = script.split('\n');
-let [runs, wrong] = [0, 0];
+const script = await lab.emit([...NODES, '--max-wave', '2']);
+let [runs, wrong, refused] = [0, 0, 0];
 
 async function check(title: string, run: () => Promise<{ isRight: boolean; result: object; output: string }>) {
   if (parts.length > 0 && !parts.some((part) => title.includes(part))) return;
@@ -33,22 +35,24 @@ async function check(title: string, run: () => Promise<{ isRight: boolean; resul
   if (!isRight) console.log(JSON.stringify(result), output);
 }
 
-for (const [name, statement] of Object.entries(OUTAGES)) {
+for (const [name, moment] of Object.entries(OUTAGES)) {
   const count = pick([1, 2]);
   await check(`outage during ${name}, pass ${count}`, async () => {
-    const outcome = await restartApiServerUnder(lab, script, NODES, statement, count);
-    return { ...outcome, isRight: !outcome.wasInterrupted && isDeepStrictEqual(outcome.result, { ...RIGHT, watched: 0 }) };
+    const outcome = await restartApiServerUnder(lab, script, NODES, { ...moment, count });
+    return { ...outcome, isRight: isDeepStrictEqual(outcome.result, { ...RIGHT, watched: 0 }) };
   });
 }
-for (const line of statementsOf(script))
+// The sizes of the waves vary between runs, so a call is interrupted in one of the passes that every run has.
+for (const [call, passes] of groupBy(await momentsOf(lab, script), (moment) => moment.call))
   for (const signal of ['INT', 'KILL']) {
-    const isInLoop = line > lines.indexOf('while :; do') && lines[line].startsWith(' ');
-    const [count, change] = [isInLoop ? pick([1, 2]) : 1, pick(CHANGES)];
-    await check(`SIG${signal} before ${lines[line].trim().slice(0, 50)} (line ${line + 1}, pass ${count}), then: ${change}`, async () => {
-      const outcome = await interruptAndResume(lab, script, { line, signal, count, change });
-      return { ...outcome, isRight: outcome.wasInterrupted && isDeepStrictEqual(outcome.result, RIGHT) };
+    const isAfter = pick([false, true]);
+    const [{ count }, change] = [pick(passes.slice(0, Math.ceil(passes.length * 0.6))), pick(CHANGES)];
+    await check(`SIG${signal} ${isAfter ? 'after' : 'before'} ${call} (pass ${count}), then: ${change}`, async () => {
+      const outcome = await interruptAndResume(lab, script, { call, count, isAfter }, signal, change);
+      refused += Number(outcome.wasRecorded && outcome.result.isEmptyFolderRight);
+      return { ...outcome, isRight: outcome.wasInterrupted && isDeepStrictEqual(outcome.result, { ...RIGHT, isEmptyFolderRight: true }) };
     });
   }
 await lab.stop();
-console.log(`${runs - wrong} of ${runs} runs are right`);
+console.log(`${runs - wrong} of ${runs} runs are right; ${refused} were refused from an empty folder`);
 process.exit(wrong > 0 || runs === 0 ? 1 : 0);

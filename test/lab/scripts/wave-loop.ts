@@ -1,39 +1,53 @@
-/** The script of `waves` on a real control plane with three emulated workers. */
+/** The script of `waves` on a real control plane with three workers, which have emulated kubelets and a real sshd. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
+import { folderWith } from '../../cli/premortem.js';
 import { CLIENT_SETTINGS, startControlPlane } from '../controllers/control-plane.js';
 import { startFakeKubelets } from '../controllers/kubelets.js';
 import { isReady, type Pod } from '../controllers/objects.js';
 import { ANSIBLE_SETTINGS, startHosts } from './hosts.js';
+import { callsOf, startSshd } from './sshd.js';
 
 export const NODES = ['worker-1', 'worker-2', 'worker-3'];
 
+const AUDIT_POLICY = `apiVersion: audit.k8s.io/v1
+kind: Policy
+omitStages: [RequestReceived]
+rules: [{ level: None, verbs: [get, list, watch] }, { level: Metadata }]`;
+
 export async function startLoopLab() {
-  const plane = await startControlPlane({ managerFlags: { 'node-monitor-grace-period': '5m' } });
+  const audit = folderWith({ 'policy.yaml': AUDIT_POLICY });
+  const serverFlags = { 'audit-policy-file': join(audit.folder, 'policy.yaml'), 'audit-log-path': join(audit.folder, 'log') };
+  const plane = await startControlPlane({ serverFlags, managerFlags: { 'node-monitor-grace-period': '5m' } });
   const kubelets = startFakeKubelets(plane, { starts: 0, ends: 0, looks: 300 });
-  await kubelets.add(NODES.map((name) => ({ name })));
+  // Each node gets the next address.
+  for (const name of NODES) await kubelets.add([{ name }]);
   const hosts = startHosts(plane, kubelets, NODES);
   const { folder } = hosts;
+  const sshd = await startSshd(folder, NODES);
+  /** The operator's working directory. */
+  const cwd = join(folder, 'operator');
+  mkdirSync(cwd);
 
   /** The script has its own process group, so that a signal reaches its children too. */
   async function bash(code: string, args: string[] = [], input = '') {
     const PATH = [join(folder, 'bin'), join(folder, 'optional'), process.env.PATH].join(':');
-    // As on a real cluster, the settle time outlasts the time for which a stopped host shows as Ready.
+    // As on a real cluster, the settle time outlasts the time for which a host that an earlier run has stopped shows as Ready.
     const env = {
       PATH,
       HOME: folder,
       HOSTS: folder,
       KUBECONFIG: plane.kubeconfig,
       SPEED: '1',
-      SETTLE: '3s',
+      SETTLE: NODES.some(hosts.isDown) || code.includes('--watch') ? '3s' : '0s',
       ...ANSIBLE_SETTINGS,
       ...CLIENT_SETTINGS,
     };
-    const child = spawn('bash', ['-c', code, 'script', ...args], { cwd: folder, env, detached: true, timeout: 300_000 });
+    const child = spawn('bash', ['-c', code, 'script', ...args], { cwd, env, detached: true, timeout: 600_000 });
     child.stdin.on('error', () => undefined).end(input);
     const [stdout, stderr, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
     return { status, stdout, output: stdout + stderr };
@@ -70,41 +84,51 @@ export async function startLoopLab() {
     bash,
     deploy,
     cordoned,
-    async emit(nodes: string[], language = 'shell') {
-      const { status, stdout, output } = await bash(
-        `premortem waves ${nodes.join(' ')} --live --run patch-host --reboot --emit ${language}`,
-      );
+    cwd,
+    untilReady,
+    callsOn: (name: string) => callsOf(join(folder, name)).map(({ words }) => words.join(' ')),
+    /** The requests of kubectl that were no reads, from the audit log of the API server. */
+    writes: () =>
+      (readFileSync(serverFlags['audit-log-path'], 'utf8').match(/^.*"userAgent":"kubectl.*\n/gm) ?? [])
+        .map((line) => JSON.parse(line))
+        .map(({ verb, requestURI }) => `${verb} ${requestURI}`),
+    configMaps: async () => (await plane.kubectl(['-n', 'kube-system', 'get', 'configmaps'])).out.match(/^premortem\S+/gm) ?? [],
+    /** The inventory asks for sudo everywhere, as many do. `plain.ini` exempts the controller. */
+    play(playbook: string, ...args: string[]) {
+      writeFileSync(join(folder, 'hosts.ini'), `${NODES.join('\n')}\n[all:vars]\nansible_become=true\n`);
+      writeFileSync(join(folder, 'plain.ini'), 'localhost ansible_connection=local ansible_become=false\n');
+      writeFileSync(join(cwd, '.playbook.yml'), playbook);
+      return bash('exec ansible-playbook -i "$HOSTS/hosts.ini" .playbook.yml "$@"', args);
+    },
+    async emit(args: string[], language = 'shell', work = ['--run', 'patch-host', '--reboot']) {
+      const { status, stdout, output } = await bash('premortem waves --live "$@"', [...args, ...work, '--emit', language]);
       if (status !== 0) throw new Error(output);
       return stdout;
     },
-    /** The marks of earlier maintenances stay on the nodes. */
+    /** The marks of a finished maintenance stay on the nodes. */
     async reset() {
       await plane.kubectl(['uncordon', ...NODES]);
       await untilReady();
-      rmSync(join(folder, '.premortem-waves-cluster'), { recursive: true, force: true });
+      const remove = (name: string) => plane.call('DELETE', `/api/v1/namespaces/kube-system/configmaps/premortem-${name}`);
+      await remove('maintenance');
+      if ((await remove('maintenance-record')) === 200) await plane.kubectl(['annotate', 'nodes', '--all', 'premortem.dev/maintenance-']);
+      for (const name of NODES)
+        for (const ending of ['calls', 'fails', 'drops']) rmSync(join(folder, `${name}.${ending}`), { force: true });
+      rmSync(cwd, { recursive: true });
+      mkdirSync(cwd);
       [hosts.reboots.length, hosts.undrained.length] = [0, 0];
     },
     async stop() {
+      sshd.stop();
       await hosts.stop();
       kubelets.stop();
       plane.stop();
+      audit.remove();
     },
   };
 }
 
 export type LoopLab = Awaited<ReturnType<typeof startLoopLab>>;
-
-/** The indexes of the lines that begin a statement of the function `begin`, of the loop, or after the loop. */
-export function statementsOf(script: string): number[] {
-  const lines = script.split('\n');
-  const start = lines.indexOf('begin() {');
-  const isStatement = (line: string, index: number) => /^ *(?!done$|esac|fi$)[a-z[]/.test(line) && !lines[index - 1].endsWith('||');
-  return lines.flatMap((line, index) => (index > start && isStatement(line, index) ? index : []));
-}
-
-/** The script with a command that runs when the script reaches a line for the `count`th time. */
-const withTrigger = (script: string, line: number, count: number, command: string) =>
-  `passes=0\n${script.split('\n').toSpliced(line, 0, `[ $((passes += 1)) -ne ${count} ] || { ${command}; }`).join('\n')}`;
 
 export const outcomeOf = async ({ hosts, cordoned }: LoopLab, status: number) => ({
   status,
@@ -112,50 +136,3 @@ export const outcomeOf = async ({ hosts, cordoned }: LoopLab, status: number) =>
   undrained: [...hosts.undrained],
   cordoned: await cordoned(),
 });
-
-/** Runs the script again, unless its first run has finished. */
-async function resume(lab: LoopLab, script: string, first: Awaited<ReturnType<LoopLab['bash']>>) {
-  const second = first.status === 0 ? { status: 0, output: '' } : await lab.bash(script, ['--yes', '--wait', '1m']);
-  return {
-    wasInterrupted: first.status !== 0,
-    result: await outcomeOf(lab, second.status),
-    output: `${first.output}\n---\n${second.output}`,
-  };
-}
-
-/** Signals the script when it reaches a line for the `count`th time, runs `change`, and runs the script again. */
-export async function interruptAndResume(
-  lab: LoopLab,
-  script: string,
-  { line, signal, count = 1, change = '' }: { line: number; signal: string; count?: number; change?: string },
-) {
-  await lab.reset();
-  const first = await lab.bash(withTrigger(script, line, count, `kill -${signal} 0; /bin/sleep 1`), ['--yes']);
-  if (change !== '') await lab.bash(change);
-  return resume(lab, script, first);
-}
-
-/** The statements during which the API server is restarted. */
-export const OUTAGES = { drain: 'do persist kubectl drain', wait: 'has rebooted', next: '--next --marked' };
-/** The statement gets this long to send its first request. */
-const HEAD_START_MS = 400;
-const API_DOWNTIME_MS = 3000;
-
-/** Restarts the API server during the `count`th run of a statement, while `gate --watch` follows the same nodes. */
-export async function restartApiServerUnder(lab: LoopLab, script: string, nodes: string[], statement: string, count = 1) {
-  await lab.reset();
-  const trigger = join(lab.hosts.folder, 'restart-api-server');
-  const line = script.split('\n').findIndex((text) => text.includes(statement));
-  await lab.bash('premortem collect -o watched.json');
-  const watching = lab.bash(`premortem gate --watch --since watched.json --wait 2m -l 'kubernetes.io/hostname in (${nodes.join()})'`);
-  let hasEnded = false;
-  const running = lab.bash(withTrigger(script, line, count, ': >restart-api-server'), ['--yes']).finally(() => (hasEnded = true));
-  while (!existsSync(trigger) && !hasEnded) await pause(20);
-  // This throws if the script has not reached the statement.
-  rmSync(trigger);
-  await pause(HEAD_START_MS);
-  await lab.plane.restartApiServer(API_DOWNTIME_MS);
-  const { wasInterrupted, result, output } = await resume(lab, script, await running);
-  const watched = await watching;
-  return { wasInterrupted, result: { ...result, watched: watched.status }, output: `${output}\n---\n${watched.output}` };
-}

@@ -2,11 +2,12 @@
  * Programs that change files. The kubelet stops a static Pod when its manifest is removed, starts it when it is added, and restarts it
  * when it changes (https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/#dynamic-addition-and-removal-of-static-pods).
  */
-import { lazyRegex } from '../../../model/regex.js';
 import { nodeApiClients, setupTools } from '../../../kubernetes/platforms/names.js';
-import { baseName } from '../../../source/paths.js';
 import type { Effect } from '../../../model/effects.js';
+import { lazyRegex } from '../../../model/regex.js';
+import { baseName } from '../../../source/paths.js';
 import type { SimpleCommand } from '../../../source/shell.js';
+import { unknownValue } from '../../../source/shell.js';
 import { type Arguments, parseArguments } from '../flags.js';
 import { IN_MANIFESTS, isNodePath, isSystemPath } from '../node-paths.js';
 import { INERT, type Program, READ_ONLY, type Reading, RUNS_TEXT, tagged, UNKNOWN } from '../program.js';
@@ -113,6 +114,7 @@ export const rsync: Program = (words, command) => {
     ...UNKNOWN,
     tags: host === undefined ? tags : (copy(words, command).tags ?? []),
     ...(endangersNode && !has('dry-run') && { endangersNode, description: description!, ...remote }),
+    ...(operands.some((word) => word.includes(':') && word.split(/[:/]/)[0]!.includes(unknownValue('NODE'))) && { copiesWithNode: true }),
   };
 };
 

@@ -1,7 +1,7 @@
 import { exactDuration } from '../../../model/duration.js';
 import { findNode, isControlPlane } from '../../../model/inventory.js';
 import type { ActionStep, Step } from '../../../model/plan.js';
-import { apiServerStop } from '../../../procedure/api-server.js';
+import { API_SERVER_STOP_TIME, apiServerStop } from '../../../procedure/api-server.js';
 import {
   stepsCausingStaleWatches,
   insertedStep,
@@ -11,9 +11,6 @@ import {
   replaceSteps,
   propose,
 } from '../mitigation.js';
-
-/** From the signal until the process has exited. The project's own estimate. */
-const STOPPING = 30_000;
 
 /** The hosts of a step that run an API server and are Ready, so that the operator can stop it. */
 function stoppable({ inventory, steps }: MitigationContext, step: ActionStep): string[] {
@@ -35,7 +32,7 @@ function stoppedFirst(situation: MitigationContext, step: ActionStep): Step[] {
       ...apiServerStop(situation.inventory),
       affects: { components: ['kube-apiserver'] },
       mode: 'graceful',
-      duration: exactDuration(STOPPING),
+      duration: exactDuration(API_SERVER_STOP_TIME),
     });
   // Inside an `each`, both steps apply to the batch.
   if (step.nodes === undefined) return [stop(undefined), step];

@@ -14,13 +14,13 @@ const PROGRAMS = {
 host=$1; shift
 [ ! -e "$host.down" ] || exit 255
 case "$*" in
-  *boot_id) kubectl get node "$host" -o 'jsonpath={.status.nodeInfo.bootID}' ;;
-  'sudo systemctl reboot') : >"$host.down"; exit 255 ;;
-  'sudo -n true' | 'sudo patch-host') ;;
+  *boot_id*) kubectl get node "$host" -o 'jsonpath={.status.nodeInfo.bootID}' ;;
+  *'systemctl reboot'*) : >"$host.down"; exit 255 ;;
+  *"bash -c 'true'" | *patch-host*) ;;
   *) echo "not emulated: $*" >&2; exit 1 ;;
 esac`,
-  // The script deletes its forecast at the end.
-  premortem: `cp .premortem-waves-*/forecast.* . 2>/dev/null\nexec '${process.execPath}' '${CLI}' "$@"`,
+  // The forecast is judged after the run.
+  premortem: `cp .premortem-waves-*/*/forecast.* . 2>/dev/null\nexec '${process.execPath}' '${CLI}' "$@"`,
 };
 
 /** Writes the programs to `folder/bin`. Returns the list of reboots, which grows. */

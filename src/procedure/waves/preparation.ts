@@ -1,12 +1,10 @@
-/** Builds the commands and plan steps that protect workloads before a drain: rolling restarts, switchovers and waits for Jobs. */
+/** Builds the commands that protect workloads before a drain: rolling restarts, switchovers and waits for Jobs. */
 import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import { groupBy } from '../../model/collections.js';
 import { findNode, type Inventory, type Workload, workloadPath } from '../../model/inventory.js';
-import type { RemedyKind } from '../../model/maintenance.js';
 import { kubectlIn, shellWord } from '../../model/shell-words.js';
-import type { StepDocument } from '../plans.js';
-import type { Remedy } from './remedies.js';
+import type { Remedy, RemedyKind } from '../../model/work.js';
 
 /** The `--timeout` values of the printed commands that wait for a rollout or a Job. The project's own choices. */
 const [ROLLOUT_TIMEOUT, JOB_TIMEOUT] = ['10m', '1h'];
@@ -42,23 +40,6 @@ export function buildPlacementCommands(
       ),
   }));
 }
-
-export const toRunSteps = (name: string, suffix: string, commands: readonly string[]): StepDocument[] =>
-  commands.map((command, index) => ({ id: `${name}${index + 1}-${suffix}`, action: 'run', command }));
-
-/** The plan steps that switch database primaries over and wait for Jobs before `nodes` are drained. */
-export const buildPlacementSteps = (
-  { switchovers, jobWaits }: PlacementCommands,
-  nodes: readonly string[],
-  suffix: string,
-): StepDocument[] => [
-  ...toRunSteps('switchover', suffix, switchovers),
-  ...(jobWaits.length > 0 ? [{ id: `close-${suffix}`, action: 'cordon', nodes }, ...toRunSteps('job', suffix, jobWaits)] : []),
-];
-
-/** The step that moves workloads by a rolling restart. Without `nodes`, it applies to the batch of its loop. */
-export const surgeSteps = (workloads: readonly Workload[], suffix: string, nodes?: readonly string[]): StepDocument[] =>
-  workloads.length > 0 ? [{ id: `surge-${suffix}`, action: 'surge', pods: workloads.map(workloadPath), ...(nodes && { nodes }) }] : [];
 
 const kubectlReference = ({ kind, name }: Workload): string => shellWord(`${kind!.toLowerCase()}/${name}`);
 

@@ -1,0 +1,53 @@
+/** What `waves` does to each node between its drain and its uncordon, and the precautions around that. */
+import type { Workload } from './inventory.js';
+
+/** One command of the user. Only `text` ever runs: the other fields are what reading it has shown. */
+export interface WorkCommand {
+  readonly text: string;
+  /** `node`: as root on the node. `local`: on the operator's machine. `mixed`: it has parts for both, so no script can run it. */
+  readonly place: 'node' | 'local' | 'mixed';
+  /** Whether the command reboots its node. `unknown`: it calls an unrecognized program. `shutdown`: a later command must start the node. */
+  readonly reboot: 'certain' | 'possible' | 'unknown' | 'never' | 'shutdown';
+  /** The command does nothing but reboot, so the nodes of a wave run it together. */
+  readonly onlyReboots: boolean;
+  /** How a local command reaches its node, with `%s` for the name of the node. */
+  readonly ssh?: { readonly command: readonly string[]; readonly target: string } | undefined;
+}
+
+/** The commands come first, then the upgrade, and then the reboot. */
+export interface Work {
+  readonly commands: readonly WorkCommand[];
+  /** The version of Kubernetes to install. */
+  readonly upgradesTo?: string | undefined;
+  readonly reboots: boolean;
+  /** The user's own loop may take each step on all nodes of a wave at once. The script drains them, and runs most commands, in turn. */
+  readonly isSimultaneous?: boolean;
+}
+
+export const countParts = ({ commands, upgradesTo, reboots }: Work): number =>
+  commands.length + Number(upgradesTo !== undefined) + Number(reboots);
+
+/** Whether a command is known to take its host down, at least under some condition. */
+export const stopsHost = ({ reboot }: Pick<WorkCommand, 'reboot'>): boolean => reboot !== 'never' && reboot !== 'unknown';
+
+/** A rolling restart that starts the new pod first, a wait for a Job, or a switchover to another instance of a database. */
+export type RemedyKind = 'surge' | 'job' | 'switchover';
+
+export interface Remedy {
+  readonly kind: RemedyKind;
+  readonly workload: Workload;
+}
+
+/** The steps around the work that depend on the cluster. */
+export interface Precautions {
+  /** These precede each drain. */
+  readonly remedies?: readonly Remedy[];
+  /** The workloads whose evicted pods must be Ready before the work on the only control-plane node, as namespace/Kind/name. */
+  readonly awaitedOnServer?: readonly string[];
+  /** Each API server is stopped gracefully before its host goes down. */
+  readonly stopsApiServer?: boolean;
+  /** The installations of add-ons whose own check must pass after each wave, as namespace/name. */
+  readonly recoveries?: readonly string[];
+}
+
+export type NodeMaintenance = Work & Precautions;

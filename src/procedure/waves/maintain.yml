@@ -1,0 +1,243 @@
+# `premortem waves --emit ansible` puts the settings above this line.
+#
+# Maintains the nodes of a cluster in waves. Before each wave, `premortem waves --next` waits until the cluster has recovered,
+# simulates the wave, and prints its steps: cordon, drain, your work, reboot, waits and uncordon.
+# Ansible runs the commands for the nodes. The functions of `premortem waves --print-script` do the rest on the controller.
+#
+#   ansible-playbook -i hosts PLAYBOOK --check      # the dry run
+#   ansible-playbook -i hosts PLAYBOOK -e assume_yes=true -e 'next_options="--deadline 4h --state /srv/patching"'
+#
+# next_options takes the options of the script. After a failure or an interruption, run the playbook again.
+# To pause after the current wave: kubectl -n kube-system annotate configmap premortem-maintenance premortem.dev/pause=true
+
+- name: Check the cluster and the access, show the forecast, and ask
+  hosts: localhost
+  gather_facts: false
+  check_mode: false
+  module_defaults: &module_defaults
+    ansible.builtin.shell: { executable: bash }
+  vars: &vars
+    controller: "{{ hostvars['localhost'] }}"
+    functions: |
+      {% for line in controller.premortem_settings %}
+      {{ line }}
+      {% endfor %}
+      work=({{ controller.premortem_work | map('quote') | join(' ') }})
+      owner_pid={{ controller.playbook_pid }}
+      id='' folder=''
+      set -- --only-define-functions
+      {{ controller.script.stdout }}
+      parse_arguments {{ '--dry-run' if ansible_check_mode else '' }} {{ next_options | default('') }}
+      {{ 'assume_yes=true' if assume_yes | default(false) | bool else '' }}
+      eval {{ controller.found.stdout | default('') | quote }} # premortem: skip
+      export -n functions
+      # Ansible has already asked the operator, or run the command on the host. A negative status is a signal.
+      confirm() { true; }
+      host_output='' host_status=255
+      on_host() {
+        echo "$host_output" && return $((host_status < 0 ? 128 - host_status : host_status)) # premortem: skip
+      }
+      # A step with a host becomes two items: one runs its command there, and one passes the result to `do_step`.
+      loop_items() {
+        local step host
+        while read -r step; do
+          read -r _ _ host _ <<<"$step"
+          if [ "$host" = - ]; then echo "controller $step"; else printf '%s\n' "host $step" "result $step"; fi
+        done <<<"$1"
+      }
+      # Prints the items of the next wave up to its first manual step, and keeps the rest for the next round.
+      next_round() {
+        local steps='' later=$folder/later-steps
+        steps=$(cat "$later") # premortem: skip
+        [ -n "$steps" ] || steps=$(next_steps)
+        # premortem: skip
+        if [ -n "$steps" ]; then
+          sed -n '1d; /^ask /,$p' <<<"$steps" >"$later"
+          steps=$(awk 'NR > 1 && /^ask / { exit } 1' <<<"$steps")
+        else
+          rm "$later" && finish_maintenance >&2 && release_lock "$holder" || exit
+        fi
+        [ -z "$steps" ] || loop_items "$steps"
+      }
+  tasks:
+    # A fact, unlike the keyword `become`, overrides the inventory. With sudo, kubectl would use the kubeconfig of root.
+    - name: Keep your own user on the controller
+      ansible.builtin.set_fact: { ansible_become: false }
+
+    - name: Refuse what would change the user or the nodes
+      ansible.builtin.assert:
+        that: [not ansible_become | bool, ansible_limit is not defined]
+        fail_msg: Leave out -e ansible_become and --limit. The nodes get root anyway, and the settings select them.
+        quiet: true
+
+    - name: Load the functions
+      ansible.builtin.command: premortem waves --print-script
+      register: script
+      changed_when: false
+
+    # A lookup runs in a child of a worker, which is a child of ansible-playbook.
+    - name: Note the process that holds the lock
+      ansible.builtin.set_fact:
+        playbook_pid: "{{ lookup('pipe', 'grep -s PPid /proc/$PPID/status || ps -o ppid= -p $PPID').split() | last }}"
+
+    # Ansible runs no task after Ctrl-C, so a process that outlives the playbook releases the lock.
+    - name: Check the cluster, take the lock, and forecast the waves # premortem: skip
+      ansible.builtin.shell:
+        cmd: |
+          eval "$functions"
+          end_time=$(deadline_seconds)
+          ! $pause || refuse 'The comment at the top of the playbook says how to pause'
+          check_cluster >&2
+          trap '(while kill -0 "$owner_pid"; do sleep 1; done; clean_up 0) </dev/null >/dev/null 2>&1 &' EXIT
+          $dry_run || take_lock
+          find_maintenance
+          show_forecast >&2
+          printf 'id=%q folder=%q end_time=%q\n' "$id" "$folder" "$end_time"
+          printf '%s\n' "is_new=$is_new" "dry_run=$dry_run" "assume_yes=$assume_yes" "uses_ssh=$uses_ssh"
+      environment: &environment { functions: '{{ functions }}' }
+      register: found
+      changed_when: false
+      failed_when: false
+
+    - name: Show the forecast # premortem: skip
+      ansible.builtin.debug: { var: found.stderr_lines }
+      failed_when: found.rc != 0
+
+    - name: List the nodes
+      ansible.builtin.shell:
+        cmd: |
+          eval "$functions"
+          kubectl get nodes "${nodes[@]}" -o name
+      environment: *environment
+      register: names
+      changed_when: false
+
+    - name: Check the access to the nodes # premortem: skip
+      ansible.builtin.command: bash -c true
+      loop: "{{ names.stdout_lines | map('basename') | list }}"
+      delegate_to: '{{ item }}'
+      vars: { ansible_become: true }
+      when: ["'is_new=true' in found.stdout_lines", "'uses_ssh=true' in found.stdout_lines"]
+      changed_when: false
+
+    - name: End a dry run # premortem: skip
+      ansible.builtin.meta: end_play
+      when: "'dry_run=true' in found.stdout_lines"
+
+    # Without a terminal, the reply is empty.
+    - name: Ask # premortem: skip
+      ansible.builtin.pause: { prompt: 'Go on, and accept the harms above? [y/N]' }
+      register: reply
+      when: "'assume_yes=true' not in found.stdout_lines"
+      failed_when: reply.user_input != 'y'
+
+    - name: Record the maintenance in the cluster # premortem: skip
+      ansible.builtin.shell:
+        cmd: |
+          eval "$functions"
+          start_maintenance
+          : >"$folder/later-steps"
+      environment: *environment
+      changed_when: true
+
+    # Ansible has no `while`, so each round of the loop is a pseudo host. A round ends with its wave, or before a manual step.
+    - name: Add the rounds
+      ansible.builtin.add_host: { name: 'round-{{ item }}', groups: premortem_rounds }
+      loop: '{{ range(names.stdout_lines | length * premortem_rounds_per_node | int + 12) | list }}'
+      changed_when: false
+
+- name: Maintain the next wave
+  hosts: premortem_rounds
+  serial: 1
+  strategy: linear
+  gather_facts: false
+  module_defaults: *module_defaults
+  vars: *vars
+  tasks:
+    - name: One round
+      delegate_to: localhost
+      block:
+        - name: Wait until the cluster has recovered, and ask for the next wave
+          ansible.builtin.shell:
+            cmd: |
+              eval "$functions"
+              next_round
+          environment: *environment
+          register: answer
+          changed_when: false
+
+        - name: Show the progress
+          ansible.builtin.debug: { var: answer.stderr_lines }
+
+        - name: Finish
+          ansible.builtin.meta: end_play
+          when: answer.stdout == ''
+
+        - name: Stop in the last round
+          ansible.builtin.fail: { msg: Nodes remain. }
+          when: inventory_hostname == groups.premortem_rounds | last
+
+        - name: Wait for a manual step # premortem: skip
+          ansible.builtin.pause: { prompt: "{{ answer.stdout_lines[0].split(' ', 4)[4] }}. Is that done? [y/N]" }
+          register: reply
+          when: answer.stdout.startswith('controller ask ')
+          failed_when: reply.user_input != 'y'
+
+        # An item is "PLACE VERB NODE HOST DETAIL". Inside the loop, `result` is that of the previous item.
+        # Ansible would go on after a failed item, so `when` skips the rest.
+        - &carry_out
+          name: Carry out the steps # noqa command-instead-of-shell
+          ansible.builtin.shell:
+            cmd: "{{ on_controller if step[0] != 'host' else retried_on_host if step[1] == 'retry' else on_host }}"
+          environment: "{{ {} if step[0] == 'host' else {'functions': functions} }}"
+          loop: '{{ answer.stdout_lines }}'
+          loop_control: { index_var: index, label: '{{ item | truncate(80) }}' }
+          delegate_to: "{{ step[3] if step[0] == 'host' else 'localhost' }}"
+          register: result
+          when: index == 0 or (result.rc == 0 if was_on_controller | bool else step[0] == 'result' and result is not skipped)
+          changed_when: step[1] in ['cordon', 'drain', 'uncordon', 'work', 'reboot', 'run']
+          failed_when: step[0] != 'host' and result.rc | default(1) != 0
+          ignore_unreachable: true
+          vars:
+            ansible_become: true
+            # A new connection would run the work a second time.
+            ansible_ssh_retries: 0
+            step: "{{ item.split(' ', 4) }}"
+            was_on_controller: "{{ (result.cmd | default('')).startswith('eval') }}"
+            on_host: >-
+              env NODE={{ step[3] | quote }} bash -c
+              {{ (controller.premortem_work[step[4].split()[0] | int - 1] if step[1] == 'work' else step[4]) | quote }} </dev/null; exit
+            retried_on_host: for _ in $(seq 180); do bash -c {{ step[4] | quote }} && exit; sleep 5; done; exit 1
+            on_controller: |
+              eval "$functions"
+              host_output={{ ('' if was_on_controller | bool or step[1] == 'work' else result.stdout | default('')) | quote }}
+              host_status={{ 255 if was_on_controller | bool else result.rc | default(255) }}
+              {{ 'wait_seconds=0' if step[0] == 'result' and step[1] == 'retry' else '' }}
+              do_step {{ item.split(' ', 1)[1] | quote }}
+
+        - name: Stop unless the last step has succeeded # premortem: skip
+          ansible.builtin.assert: { that: '(result.results | last).rc | default(1) == 0', quiet: true }
+
+      rescue:
+        - name: Show the errors of the hosts
+          ansible.builtin.debug:
+            msg: "{{ result.results | default([]) | selectattr('stderr', 'defined') | map(attribute='stderr') | select | list }}"
+
+        - name: Ask what this run has left stopped
+          ansible.builtin.shell:
+            cmd: |
+              eval "$functions"
+              [ ! -s "$folder/on-abort" ] || loop_items "$(steps_on_abort)"
+          environment: *environment
+          register: answer
+          changed_when: false
+
+        - *carry_out
+
+        - name: Record the stop, and release the lock
+          ansible.builtin.shell:
+            cmd: |
+              eval "$functions"
+              clean_up 1 && exit 1
+          environment: *environment
+          changed_when: true

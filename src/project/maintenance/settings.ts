@@ -1,0 +1,74 @@
+/** The settings with which the script or the playbook of `waves` carries out one maintenance window. */
+import { platformOf } from '../../kubernetes/platforms/detect.js';
+import { readFile } from '../../load/documents.js';
+import { compareNames } from '../../model/compare-text.js';
+import type { ControlPlaneUpgrade } from '../../model/maintenance.js';
+import type { NodeMaintenance } from '../../model/work.js';
+import type { Settings } from '../../procedure/waves/emit.js';
+import { precautionNames } from '../../procedure/waves/precautions.js';
+import { usesSsh, waveSteps } from '../../procedure/waves/steps.js';
+import { clusterIdentityOf } from '../../read/cluster-identity.js';
+import { holdsVersionTables } from '../../read/version-tables.js';
+import { isLiveDump } from '../gate/inputs.js';
+import type { Cluster } from './cluster.js';
+import type { PlannedWaves, WavesRequest } from './waves.js';
+
+type Options = Readonly<Record<string, boolean | number | string | readonly string[] | undefined>>;
+
+const argumentsOf = (options: Options): string[] =>
+  Object.entries(options).flatMap(([name, values]) =>
+    [values ?? []].flat().flatMap((value) => (typeof value !== 'boolean' ? [`--${name}`, String(value)] : value ? `--${name}` : [])),
+  );
+
+/** The live cluster replaces the dumps among the files. */
+function policyOf({ context: { options }, files }: Cluster): Options {
+  const { tolerate, failOn, config, noIgnores, seed } = options;
+  const inventory = files.parsed.flatMap((one) =>
+    isLiveDump(one) || !(readFile(one).fragments.length > 0 || holdsVersionTables(one)) ? [] : one.file,
+  );
+  return { tolerate, 'fail-on': failOn, config, inventory, seed, 'no-ignores': noIgnores };
+}
+
+export interface WindowOrder {
+  /** The nodes of its waves, in order. */
+  readonly nodes: readonly string[];
+  /** Set if the upgrade of the control plane opens this window. */
+  readonly controlPlane: ControlPlaneUpgrade | undefined;
+  readonly work: NodeMaintenance;
+}
+
+export function settingsOf(
+  cluster: Cluster,
+  request: WavesRequest,
+  { nodes: inWaves, controlPlane, work }: WindowOrder,
+  mask: PlannedWaves['mask'],
+): Settings {
+  const { inventory } = cluster;
+  const { upgradesTo: to, reboots } = work;
+  const identity = clusterIdentityOf(cluster.files.parsed, inventory);
+  const servers = controlPlane?.nodes ?? [];
+  // Where the kubelet is a part of the server, the servers have waves of their own.
+  const order = platformOf(inventory)?.bundlesKubelet ? [...servers, ...inWaves] : inWaves;
+  // Without an identity, only the names of the nodes keep the script from another cluster.
+  const selection =
+    (identity && order.length === request.nodes.length ? request.selection : undefined) ??
+    (order.length > 0 ? order : servers).toSorted(compareNames);
+  const commands = work.commands.map(({ text }) => mask(text));
+  const sample = order.length > 0 ? waveSteps(inventory, work, new Map([[order.at(-1)!, 0]])) : [];
+  return {
+    cluster: inventory.name,
+    identity,
+    selection,
+    commands,
+    workOptions: argumentsOf({ to, 'control-plane': controlPlane && (order.length > 0 ? 'first' : 'only'), reboot: reboots }),
+    options: argumentsOf({ prepare: request.prepares, 'in-place': request.isInPlace, ...policyOf(cluster) }),
+    maxWave: request.maxWave,
+    summary: [...commands, ...(to === undefined ? [] : [`upgrade to ${to}`]), ...(reboots ? ['reboot'] : [])].join(', then '),
+    usesSsh: usesSsh(inventory, work) || sample.some(({ host }) => host !== undefined),
+    ssh: mask(work.commands.find(({ ssh }) => ssh)?.ssh),
+    precautions: precautionNames(work),
+    order,
+    manualSteps: sample.filter(({ verb }) => verb === 'ask').length,
+    isMasked: work.commands.some(({ text }, index) => text !== commands[index]),
+  };
+}

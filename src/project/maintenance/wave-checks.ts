@@ -1,0 +1,142 @@
+/** The simulations that decide whether some nodes may be maintained together now. */
+import { decide } from '../../decision/decide.js';
+import { compareHarms } from '../../decision/verify.js';
+import { hasAftereffects, judgeNextStep, type PastRestart } from '../../gate/next-step.js';
+import { isManifestRule } from '../../judge/manifests/judge.js';
+import type { WaveCheck } from '../../maintenance/next-wave.js';
+import { loadPlan, planText } from '../../maintenance/plans.js';
+import { isClusterDns } from '../../maintenance/precautions.js';
+import { surgeObstacle } from '../../maintenance/preparation/surge.js';
+import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
+import { runTrial } from '../../maintenance/trials.js';
+import { buildWaveSteps, isControlPlaneNode } from '../../maintenance/wave-steps.js';
+import type { Harm } from '../../model/decision.js';
+import { findNode } from '../../model/inventory.js';
+import type { NodeStage } from '../../model/maintenance.js';
+import { cached, lazy } from '../../model/memoize.js';
+import type { Plan } from '../../model/plan.js';
+import type { NodeMaintenance, Precautions } from '../../model/work.js';
+import { precautionsNamed } from '../../procedure/waves/precautions.js';
+import type { WaveNodes } from '../../procedure/waves/steps.js';
+import { runToCompletion } from '../../simulate/explore/work.js';
+import { mapSteps } from '../../simulate/mitigations/recovery.js';
+import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
+import type { ClusterAssessor } from './assessor.js';
+import type { Cluster } from './cluster.js';
+import { type Forecast, unforeseenInAny, unforeseenInLikely } from './forecast.js';
+import type { WavesRequest } from './waves.js';
+
+export interface NextWaveRequest extends Omit<WavesRequest, 'nodes' | 'window'> {
+  readonly stages: ReadonlyMap<string, NodeStage>;
+  readonly isMarked: boolean;
+  /** With `--maintenance`: how far the work is on each node. The answer then has all steps of the wave. */
+  readonly progress: WaveNodes | undefined;
+  readonly forecast: Forecast | undefined;
+  /** The restarts since the earlier snapshot, and the time of the observation. */
+  readonly restarts: readonly PastRestart[];
+  readonly time: number;
+}
+
+/** A wave with its precautions, and its likely result. */
+interface SimulatedWave {
+  readonly work: NodeMaintenance;
+  readonly plan: Plan;
+  readonly harms: readonly Harm[];
+  readonly takes: number;
+}
+
+export interface WaveChecks {
+  /** From the cheapest to the most expensive. */
+  readonly checks: readonly WaveCheck<Harm>[];
+  /** The harms found so far that only an earlier restart makes possible. */
+  readonly fleeting: ReadonlySet<Harm>;
+  readonly resultOf: (nodes: readonly string[]) => SimulatedWave;
+}
+
+/** Adds the precautions that the caller carries out: the script takes all, and another loop only the commands before its drain. */
+function withPrecautions(
+  assessor: ClusterAssessor,
+  request: NextWaveRequest,
+  agreed: Required<Precautions>,
+  nodes: readonly string[],
+): NodeMaintenance {
+  const { inventory } = assessor;
+  const { prepares, isMarked, progress } = request;
+  const given = { ...request.work, stopsApiServer: agreed.stopsApiServer, recoveries: agreed.recoveries, isSimultaneous: !progress };
+  const work: NodeMaintenance = prepares || isMarked ? addDrainPrecautions(assessor, given, nodes, prepares).work : given;
+  const { remedies = [] } = work;
+  const ofDns = agreed.remedies.filter(
+    ({ workload }) =>
+      isClusterDns(inventory, workload) &&
+      workload.pods?.some(({ node }) => nodes.includes(node!)) &&
+      !surgeObstacle(inventory, workload) &&
+      !remedies.some((one) => one.workload === workload),
+  );
+  return { ...work, remedies: [...remedies, ...ofDns] };
+}
+
+const withGracefulReboots = (plan: Plan): Plan => ({
+  ...plan,
+  steps: mapSteps(plan.steps, (step) => (step.kind === 'action' && step.id.startsWith('reboot-') ? { mode: 'graceful', ...step } : step)),
+});
+
+export function waveChecksOf({ inventory, context }: Cluster, assessor: ClusterAssessor, request: NextWaveRequest): WaveChecks {
+  const { forecast, restarts, time, progress, stages } = request;
+  const { today, seed, failOn } = context.options;
+  const rules = context.ruleset.rules.filter((rule) => !isManifestRule(rule));
+  const agreed = precautionsNamed(inventory, (progress && forecast?.precautions) ?? []);
+  const past = restarts.flatMap((one) => {
+    const node = findNode(inventory, one.node ?? '');
+    const isServer = node !== undefined && isControlPlaneNode(inventory, node.name);
+    const isGraceful = agreed.stopsApiServer && isServer && (stages.get(node.name) === 'done' || progress!.get(node.name)! > 0);
+    return node?.ready !== false && hasAftereffects(one, time, inventory, isServer) ? { ...one, isGraceful } : [];
+  });
+  const isBinding = ({ result, kind }: Harm): boolean => failOn !== 'never' || (result !== 'unknown' && kind !== 'rule');
+
+  /** The harms of all scenarios that the forecast does not name, and those of them that fail `lint`. */
+  function unforeseen(plan: Plan, after: readonly PastRestart[]): Record<'all' | 'failing', Harm[]> {
+    const { timeline, judged } = runToCompletion(judgeNextStep({ plan, inventory }, after, time, rules, { today, seed, changes: false }));
+    const report = assessor.applyPolicy(timeline, judged.findings);
+    const failing = report.findings.filter((finding) => isAtLeast(finding.severity, thresholdOf(context, finding)));
+    // Without a list of pods every doubt would count, so the doubts come from the likely scenario.
+    const harmsOf = (findings: typeof report.findings): Harm[] =>
+      unforeseenInAny(forecast, decide({ ...report, findings }, timeline).harms).filter(
+        (harm) => harm.result !== 'unknown' && isBinding(harm),
+      );
+    return { all: harmsOf(report.findings), failing: harmsOf(failing) };
+  }
+
+  function simulate(nodes: readonly string[]): SimulatedWave & { readonly inAnyMode: () => ReturnType<typeof unforeseen> } {
+    const work = withPrecautions(assessor, request, agreed, nodes);
+    const written = loadPlan(inventory, planText('waves', buildWaveSteps(inventory, work, [nodes]))).plan;
+    const plan = progress ? written : withGracefulReboots(written);
+    const trial = runTrial(assessor, plan);
+    return { work, plan, harms: trial.decide().harms, takes: trial.run.end, inAnyMode: lazy(() => unforeseen(written, [])) };
+  }
+  const [waves, fleeting] = [new Map<string, ReturnType<typeof simulate>>(), new Set<Harm>()];
+  const waveOf = (nodes: readonly string[]): ReturnType<typeof simulate> => cached(waves, nodes.join(), () => simulate(nodes));
+
+  /** Another loop, such as a script of 0.5.0, cannot stop an API server first. An abrupt shutdown holds it only where that fails `lint`. */
+  function inAllScenarios(nodes: readonly string[]): Harm[] {
+    const { plan, inAnyMode } = waveOf(nodes);
+    const { all, failing } = inAnyMode();
+    return progress || all.length === 0 || failing.length > 0 ? all : unforeseen(plan, []).all;
+  }
+  function afterRestarts(nodes: readonly string[]): Harm[] {
+    const { all } = unforeseen(waveOf(nodes).plan, past);
+    for (const harm of all) fleeting.add(harm);
+    return all;
+  }
+  return {
+    checks: [
+      (nodes) => unforeseenInLikely(forecast, waveOf(nodes).harms).filter(isBinding),
+      inAllScenarios,
+      ...(past.length > 0 ? [afterRestarts] : []),
+    ],
+    fleeting,
+    resultOf(nodes) {
+      const { inAnyMode, ...wave } = waveOf(nodes);
+      return { ...wave, harms: [...wave.harms, ...compareHarms(wave.harms, inAnyMode().all).added] };
+    },
+  };
+}

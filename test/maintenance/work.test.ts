@@ -1,0 +1,46 @@
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { readWork, refusalOf, unexpandedNodes } from '../../src/runbooks/work.js';
+
+const test = suite('reading the work');
+
+for (const [text, place, reboot] of [
+  ['sudo apt-get -y upgrade', 'node', 'never'],
+  ['/opt/vendor/update', 'node', 'unknown'],
+  ['cd /var/cache/patches && sudo dpkg -i *.deb && sudo reboot', 'node', 'certain'],
+  ['apt-get -y upgrade && reboot; echo done', 'node', 'possible'],
+  ['needs-restarting -r || reboot', 'node', 'possible'],
+  ['if [ -f /run/reboot-required ]; then shutdown -r +1; fi', 'node', 'possible'],
+  ['if [ -f /run/reboot-required ]; then (sleep 30; reboot) & fi', 'node', 'certain'],
+  ['[ ! -f /run/reboot-required ] || sudo systemd-run --on-active=30 systemctl reboot', 'node', 'certain'],
+  ['sudo poweroff', 'node', 'shutdown'],
+  ['echo reboot >/tmp/note', 'node', 'never'],
+  ['kubectl get node "$NODE" -o yaml | grep kernel >>kernels.txt', 'local', 'never'],
+  [`ssh "$NODE" 'needs-restarting -r || sudo reboot'`, 'local', 'possible'],
+  ['scp patch.deb "ops@$NODE:/tmp"', 'local', 'unknown'],
+  ['talosctl -n "$NODE" reboot', 'local', 'certain'],
+  ['kubectl label node "$NODE" a=b && sudo reboot', 'mixed', 'certain'],
+  ['ssh "$NODE" true && sudo apt-get -y upgrade', 'mixed', 'never'],
+])
+  test(`${text}: the place is ${place}, and the reboot ${reboot}`, () => {
+    const read = readWork(text);
+    assert.equal([read.text, read.place, read.reboot], [text, place, reboot]);
+  });
+
+test('invalid Bash is refused', () => assert.match(refusalOf(readWork('if true; then reboot'))!.problem, 'not valid Bash'));
+
+test('a spelling of the node that Bash does not expand gets a warning', () => {
+  const texts = [
+    "sudo sh -c 'rm -r /data/$NODE'",
+    'rm -r /data/$node',
+    'tag {{ node }}',
+    'tag "$NODE"',
+    'for host in a b; do tag $host; done',
+  ];
+  assert.equal(
+    texts.map((text) => unexpandedNodes({ text }).length),
+    [1, 1, 1, 0, 0],
+  );
+});
+
+test.run();
