@@ -9,6 +9,7 @@ import { folderWith, premortem, root } from '../cli/premortem.js';
 import { at, budget, cluster, find, type Item, node, reboot, snapshot, unready, workersOnly, workload } from '../gate/cluster.js';
 import { randomOf } from '../lab/differential/generate.js';
 import { closed } from '../report/closed-schema.js';
+import { inventoryText } from './clusters.js';
 
 const test = suite('waves --next');
 
@@ -266,10 +267,17 @@ test('the steps stop an API server gracefully where the forecast does, so the ne
 test('a loop with a forecast of 0.5.0 gets its control-plane nodes, and is told what an abrupt shutdown may do', () => {
   const forecast = { 'forecast.json': JSON.stringify({ version: 1, cluster: 'cluster', waves: [] }) };
   const incident = readFileSync(join(root, 'examples/master-reboot/inventory.yaml'), 'utf8');
-  const files = { ...forecast, 'inventory.yaml': incident.replaceAll('v1.18.6', 'v1.30.0').replace('prod-a', 'cluster') };
-  const result = next('master-3 --marked --forecast forecast.json', undefined, cluster('v1.30.0', 60), files);
+  const files = { ...forecast, 'inventory.yaml': incident.replace('prod-a', 'cluster') };
+  const result = next('master-3 --marked --forecast forecast.json', undefined, cluster('v1.18.6', 60), files);
   assert.equal(answerOf(result), [0, 'master-3\n'], result.text);
   assert.match(result.text, 'Expected: possibly');
+});
+
+test('a written inventory does not override where the pods are now', () => {
+  const workloads = [{ name: 'solo', namespace: 'shop', kind: 'Deployment', replicas: 1, pods: [{ name: 'solo-old', node: 'worker-5' }] }];
+  const ask = (name: string) =>
+    next(name, undefined, [...workers(), ...solo('worker-4')], { 'written.json': inventoryText({ workloads }) });
+  assert.equal([ask('worker-4').status, ask('worker-5').status], [1, 0]);
 });
 
 test('the JSON follows its schema', () => {

@@ -10,6 +10,7 @@ import type { ClusterAnswer } from '../../model/maintenance.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { GeneratedPlan } from '../../maintenance/plans.js';
 import type { Parsed } from '../../read/fragment.js';
+import { withLastingFacts } from '../../read/native/lasting-facts.js';
 import { holdsVersionTables } from '../../read/version-tables.js';
 import { didYouMean } from '../../source/nearest.js';
 import { loadConfiguration, relativeToCwd } from '../config/settings.js';
@@ -59,6 +60,17 @@ export async function openCluster(
   const ruleset = await loadRuleset(parsed.flatMap(({ file }) => config.of(relativeToCwd(file)).rules));
   const inputs = { ...found, parsed, inventory: undefined };
   return clusterIn({ paths, options: { ...options, today: options.today ?? today() }, config, ruleset, inputs }, undefined);
+}
+
+/** The files that add to the live cluster during a maintenance. `skipped` are the paths of its snapshots and its forecast. */
+export function factsOfMaintenance(
+  paths: readonly string[],
+  options: RunOptions,
+  skipped: readonly string[],
+  progress: Progress,
+): DiscoveredInputs {
+  const facts = discoverFacts(options.inventory ?? paths, skipped, loadConfiguration(options.config), progress);
+  return { ...facts, parsed: facts.parsed.map(withLastingFacts) };
 }
 
 /** The error for an input without nodes. A dump of `kubectl get all` has pods that name their nodes, and lacks only the Node objects. */
