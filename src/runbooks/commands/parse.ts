@@ -101,11 +101,17 @@ function readText(text: string, scope: Scope): Call[] {
   }
   const piped = script.statements.length === 1 && script.statements[0]!.command.type === 'Pipeline' ? editOfPipeline(commands) : {};
   if (piped.edit) calls.push({ ...calls.pop()!, ...piped });
-  if (calls.some(({ program, effect }) => effect.kind === 'unknown' && (traitsOf(program).isShell || EXECUTES_INPUT.test(program)))) {
+  const shells = calls.filter(
+    ({ program, effect }) => effect.kind === 'unknown' && (traitsOf(program).isShell || EXECUTES_INPUT.test(program)),
+  );
+  if (shells.length > 0) {
+    // The input of `ssh HOST bash` runs on that host.
+    const host = shells.length === 1 ? shells[0]!.host : scope.host;
     const printed = commands
       .filter(({ words }) => /^(?:echo|printf|cat|curl)$/.test(words[0]!))
       .map(({ words }) => words.slice(1).join(' '));
-    for (const input of [...inputs, ...printed]) calls.push(...readNested(input, scope).map((call) => ({ ...call, ...UNKNOWN })));
+    for (const input of [...inputs, ...printed])
+      calls.push(...readNested(input, { ...scope, host }).map((call) => ({ ...call, ...UNKNOWN })));
   }
   if (calls.some(({ description }) => description === RUNS_TEXT.description) && printsDisruption(text))
     calls.push({ ...RUNS_TEXT, program: 'sh', looksDisruptive: true, host: scope.host });

@@ -1,7 +1,7 @@
 /** Reads a command of the user's work, to tell where it runs and whether it reboots its node. The text is never rebuilt from that. */
 import { type Call, isReadOnlyCall } from '../../model/effects.js';
 import type { WorkCommand } from '../../model/work.js';
-import { hasUnknown, simpleCommands, unknownValue } from '../../source/shell.js';
+import { hasUnknown, parseShell, simpleCommands, unknownValue, visitShell } from '../../source/shell.js';
 import { parseArguments } from '../commands/flags.js';
 import { parseCommand, significantCalls } from '../commands/parse.js';
 import { traitsOf } from '../commands/programs.js';
@@ -15,12 +15,28 @@ type OpenShell = State['session']['openShell'];
 
 /** Syntax with which a command can succeed without reaching its reboot. In `a && reboot` it cannot. */
 const CONDITIONAL = /\b(?:if|case|while|until|for|exit|return)\b|\|\||\(\)|&&[^]*[;\n]\s*\S/;
-/** A reboot that is left to another process shows on the host only when it begins, so the script must wait for it in any case. */
-const DETACHED = /(?<![&>|])&(?![&>])|(?:^|[|;&(]|\b(?:sudo|then|else|do))\s*(?:at|systemd-run|setsid|screen|tmux)\s/m;
+const STARTS_DETACHED_JOB = /(?:^|[|;&(]|\b(?:sudo|then|else|do))\s*(?:at|systemd-run|setsid|screen|tmux)\s/m;
 
 function actionOf({ effect }: Call): unknown {
   if (effect.kind === 'node-api') return effect.disruptions.find((action) => action === 'reboot' || action === 'shutdown');
   return 'document' in effect ? effect.document['action'] : undefined;
+}
+
+/**
+ * A reboot that is left to another process shows on the host only when it begins, so the script must wait for it in any case.
+ * Quoted text counts as a command only if it reboots or ends in `&`, which a URL with a query does not.
+ */
+function detaches(text: string): boolean {
+  const isCommand = (quoted: string): boolean =>
+    /&\s*$/.test(quoted) || parseCommand(quoted).calls.some((call) => actionOf(call) === 'reboot');
+  let isFound = STARTS_DETACHED_JOB.test(text);
+  for (const statement of parseShell(text).statements)
+    visitShell(statement, (node) => {
+      const quoted = node.type === 'Word' ? node.value : node.type === 'HereDocBody' ? node.text : text;
+      isFound ||= node.type === 'Coproc' || (node.type === 'Statement' && node.background === true);
+      isFound ||= quoted.length < text.length && isCommand(quoted) && detaches(quoted);
+    });
+  return isFound;
 }
 
 /** The options and the destination of the first ssh call for `$NODE`, unless they depend on another variable. */
@@ -55,7 +71,7 @@ export function readWorkWith(openShell: OpenShell, text: string): WorkCommand {
   const actions = new Set([...calls.map(actionOf), ...interpretedActions(openShell, text)]);
   const command = { text, place, ssh, onlyReboots: false };
   if (actions.has('reboot') || (actions.has('shutdown') && actions.has('start'))) {
-    const mayBeSkipped = CONDITIONAL.test(text) && !DETACHED.test(text) && (place === 'node' || /\bssh\s/.test(text));
+    const mayBeSkipped = CONDITIONAL.test(text) && !detaches(text) && (place === 'node' || /\bssh\s/.test(text));
     const onlyReboots = calls.every((call) => actionOf(call) === 'reboot' || isReadOnlyCall(call));
     return { ...command, reboot: mayBeSkipped ? 'possible' : 'certain', onlyReboots };
   }
