@@ -178,6 +178,7 @@ test('where the kubelet is a part of the server, waves --to drains and upgrades 
   const { stdout } = onCluster(upgrading('+k3s1'), 'waves', '--to', 'v1.35.2+k3s1', '--emit', 'plan');
   assert.match(stdout, /backup[^]*nodes: \[cp-1, cp-2, cp-3\], batch: 1 [^]*drain-servers[^]*kubernetes, to: "?1\.35\.2\+k3s1[^]*w-1/);
   assert.is(stdout.match(/cp-1/g)!.length, 1);
+  assert.is(onCluster(upgrading('+k3s1'), 'waves', 'w-1', '--to', 'v1.35.2+k3s1', '--control-plane', 'first').status, 2);
 });
 
 test.run();

@@ -1,7 +1,6 @@
 import '../../registry/all.js';
 import { SCRIPT } from '../../generated/maintain.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
-import { namesOfNode } from '../../model/inventory.js';
 import type { Work } from '../../model/work.js';
 import { playbookWith, scriptWith } from '../../procedure/waves/emit.js';
 import { quoted } from '../../project/errors.js';
@@ -9,7 +8,8 @@ import type { Language } from '../../project/fix/emit.js';
 import { withCurrentVersion } from '../../project/maintenance/current-version.js';
 import { versionOfWaves } from '../../project/maintenance/target-version.js';
 import { type PlannedWaves, planWaves } from '../../project/maintenance/waves.js';
-import { isComplete, isUsable, wavesJson, wavesLines, wavesMarkdown } from '../../report/maintenance/waves.js';
+import { wavesJson } from '../../report/maintenance/waves-json.js';
+import { isComplete, isUsable, wavesLines, wavesMarkdown } from '../../report/maintenance/waves.js';
 import { versionSourceText } from '../../report/sections/readiness.js';
 import { paint } from '../../report/text/paint.js';
 import { readWork, refusalOf } from '../../runbooks/work.js';
@@ -100,8 +100,7 @@ export async function run(words: readonly string[], values: WavesValues): Promis
   const { cluster: opened, nodes, named } = await selectFromArguments(words, values, progress).finally(progress.end);
   const versioned = values.to === undefined ? undefined : withCurrentVersion(opened, values.from);
   const cluster = versioned ?? opened;
-  const upgradesTo =
-    versioned && versionOfWaves(versioned, values.to!, controlPlane ? cluster.inventory.nodes.flatMap(namesOfNode) : nodes);
+  const upgradesTo = versioned && versionOfWaves(versioned, values.to!, nodes, controlPlane);
   const selection = values.selector === undefined ? named : named.length === 0 ? ['-l', values.selector] : undefined;
   const request = { ...manner, nodes: controlPlane === 'only' ? [] : nodes, selection, window, work: { ...work, upgradesTo } };
   const planned = await planWaves(cluster, request, progress).finally(progress.end);

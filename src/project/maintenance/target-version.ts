@@ -23,7 +23,12 @@ export function pathTo({ inventory, current: { version: from } }: VersionedClust
 }
 
 /** The version that `waves --to` installs. Throws a CommandError unless one order of the selected nodes can reach it. */
-export function versionOfWaves(cluster: VersionedCluster, wanted: string, nodes: readonly string[]): string {
+export function versionOfWaves(
+  cluster: VersionedCluster,
+  wanted: string,
+  nodes: readonly string[],
+  controlPlane?: 'first' | 'only',
+): string {
   const { inventory } = cluster;
   const from = cluster.current.version;
   const path = pathTo(cluster, wanted);
@@ -34,7 +39,13 @@ export function versionOfWaves(cluster: VersionedCluster, wanted: string, nodes:
       `${platform.title} upgrades Kubernetes on all nodes with one command`,
       `check it with premortem upgradable ${wanted}`,
     );
-  const upgradesControlPlane = isManaged(inventory) || nodes.some((name) => isControlPlaneNode(inventory, name));
+  const hasServers = nodes.some((name) => isControlPlaneNode(inventory, name));
+  if (platform?.bundlesKubelet && (controlPlane === 'only' || (controlPlane && !hasServers)))
+    throw new CommandError(
+      `${platform.title} upgrades the control plane together with its kubelets`,
+      'select its nodes instead of --control-plane',
+    );
+  const upgradesControlPlane = isManaged(inventory) || hasServers || controlPlane !== undefined;
   if (!upgradesControlPlane && compareMinors(parseVersion(path[0]!)!, from) > 0)
     throw new CommandError(
       `the selected kubelets would be newer than the control plane, which runs ${from.text}`,

@@ -1,16 +1,16 @@
-/** The output of `waves`. */
+/** The output of `waves` for a person. */
 import { sumOf } from '../../model/collections.js';
 import { counts, type Harm } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
 import { firstOf } from '../../model/list.js';
 import type { ControlPlaneUpgrade, Part, PoolBatch, PoolSettings, SerialHarms, Wave, Waves } from '../../model/maintenance.js';
 import type { DisplayOptions } from '../reporter.js';
-import { escape, escapeJson } from '../text/escape.js';
+import { escape } from '../text/escape.js';
 import { joinSections, type Line, line } from '../text/paint.js';
 import { firstClauses, plural } from '../text/phrases.js';
-import { describeHarm, describeHarms, harmJson, howToTolerateBriefly } from './harms.js';
+import { describeHarm, describeHarms, howToTolerateBriefly } from './harms.js';
 import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines, type Table, tableLines } from './layout.js';
-import { avoidedRemarks, obstacleRemarks, preparationJson } from './preparation.js';
+import { avoidedRemarks, obstacleRemarks } from './preparation.js';
 import { precautionRemarks, waysOn, workRemarks } from './wave-remarks.js';
 
 /** How much of each list is printed. */
@@ -26,7 +26,7 @@ const WHOLE: Room = { rows: Number.POSITIVE_INFINITY, names: Number.POSITIVE_INF
 /** Doubts are listed once, below the table. */
 const isSerious = (harm: Harm): boolean => counts(harm) && harm.result !== 'unknown';
 const numbers = (from: number, to: number): string => (to === from + 1 ? `${to}` : `${from + 1}-${to}`);
-const workloadName = (key: string): string => key.replace(/\/[^/]*\//, '/');
+export const workloadName = (key: string): string => key.replace(/\/[^/]*\//, '/');
 
 function rowOf(waves: readonly Wave[], from: number, to: number, { names, clauses }: Room): Table['rows'][number] {
   const own = waves.slice(from, to);
@@ -231,65 +231,4 @@ export function wavesMarkdown(answer: Waves): string {
     [...markdownParagraphs([text]), paste.map((one) => `    ${escape(one)}`).join('\n') || []].flat(),
   );
   return `${[`## ${texts[0]}`, ...(table.rows.length > 0 ? [markdownTable(table)] : []), ...texts.slice(1), ...ways].join('\n\n')}\n`;
-}
-
-export function wavesJson(answer: Waves): string {
-  const { cluster, waves, takes, takesOneAtATime, limitedBy, unavoidable, leftOut, parts, pools, alreadyBroken, notChecked } = answer;
-  const { controlPlane, result, alsoOneAtATime, possible, doubts } = answer;
-  const batchJson = ({ takes: time, ...batch }: PoolBatch): Record<string, unknown> => ({ ...batch, seconds: time / 1000 });
-  const json = {
-    version: 1,
-    cluster,
-    complete: isComplete(answer),
-    mayStart: isUsable(answer) && parts.length > 0,
-    result,
-    seconds: takes / 1000,
-    secondsOneAtATime: takesOneAtATime / 1000,
-    upgrade: answer.upgrade,
-    controlPlaneUpgrade: controlPlane && {
-      to: controlPlane.to,
-      nodes: controlPlane.nodes,
-      seconds: controlPlane.takes / 1000,
-      harms: controlPlane.harms.map(harmJson),
-    },
-    waves: waves.map((wave) => ({
-      nodes: wave.nodes,
-      result: wave.result,
-      controlPlane: wave.isControlPlane,
-      seconds: wave.takes / 1000,
-      drainedInTurnFor: wave.waitsFor.map(workloadName),
-      harms: wave.harms.map(harmJson),
-    })),
-    limitedBy,
-    work: answer.commands.map(({ text, place, reboot, warnings }) => ({ command: text, place, reboot, warnings })),
-    precautions: answer.precautions.map(({ description, avoids }) => ({ description, avoids: avoids.map(harmJson) })),
-    precautionNames: answer.precautionNames,
-    failures: parts.flatMap(({ failures }) => failures.map(harmJson)),
-    preparation: answer.preparation && preparationJson(answer.preparation),
-    preventable: answer.preventable.map(harmJson),
-    unavoidable: unavoidable.map(harmJson),
-    alsoOneAtATime: alsoOneAtATime.map(harmJson),
-    possible: possible.map(harmJson),
-    unknown: doubts.map(harmJson),
-    leftOut,
-    windows: parts.map(({ from, to, takes: time, findings, passes, isIncomplete }) => ({
-      firstWave: from + 1,
-      lastWave: to,
-      seconds: time / 1000,
-      passes,
-      workSimulated: !isIncomplete,
-      edits: answer.precautions.flatMap(({ description, avoids }) => (avoids.length > 0 ? description : [])),
-      findings: findings.map(({ rule, severity, message }) => ({ rule, severity, message })),
-    })),
-    pools: pools.map(({ serial: _, ...pool }) => ({
-      ...pool,
-      surge: batchJson(pool.surge),
-      unavailable: batchJson(pool.unavailable),
-      harms: pool.harms.map(harmJson),
-    })),
-    notes: answer.notes,
-    alreadyBroken,
-    notChecked,
-  };
-  return `${escapeJson(JSON.stringify(json, undefined, 2))}\n`;
 }

@@ -34,6 +34,7 @@ const PROGRAMS = {
 export const ANSIBLE_SETTINGS = {
   LC_ALL: 'C.UTF-8',
   ANSIBLE_PIPELINING: '1',
+  ANSIBLE_INTERNAL_POLL_INTERVAL: '0.03',
   ANSIBLE_SSH_ARGS: '-o BatchMode=yes',
   ANSIBLE_PYTHON_INTERPRETER: '/usr/bin/python3',
 };
