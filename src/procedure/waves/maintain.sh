@@ -238,7 +238,8 @@ show_forecast() {
   grep -q '^  "mayStart": true' "$folder/forecast.json" || fail 'The maintenance may not start, for the reason above. No node was changed.'
   if $dry_run && $is_new; then
     printf '\n%s\n' 'The steps of the first wave, as VERB NODE HOST DETAIL:'
-    (gate_options=(--current "$folder/before.json" --quiet) && next_steps)
+    gate_options=(--current "$folder/before.json" --quiet)
+    next_steps
   fi
 }
 
