@@ -34,6 +34,7 @@ export function scriptGuards(stages: readonly Stage[], cluster: TargetCluster): 
   const lines = [
     `case "$#:$*" in 0: | 1:--dry-run) ;; *) echo "Usage: bash $0 [--dry-run]. Nothing was changed." >&2; exit 2 ;; esac`,
     ...clusterCheck(cluster),
+    '# shellcheck disable=SC2016,SC2028',
     'if [ $# -gt 0 ]; then',
     ...[intro, ...stages.flatMap(describeStage)].map((text) => `  echo ${shellWord(text)}`),
     '  exit 0',
