@@ -13,6 +13,7 @@ import { type OwnChecks, ownChecksOf } from './gate/own-checks.js';
 import { pollGate, type Timing } from './gate/poll.js';
 import { limitedKubectl, waitingNotes } from './gate/waiting.js';
 import { checkSelector, nodeNameOf } from './node-name.js';
+import { storedSnapshot } from './open-cluster.js';
 import { note, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput } from './output.js';
 import { isPath } from './selected-nodes.js';
 import { terminalProgress } from './terminal/progress.js';
@@ -36,8 +37,11 @@ function checkUsage({ since, selector, format, targets, maintenance, forecast }:
   checkSelector(selector);
 }
 
-async function decideOnce({ current, question }: OpenedGate, rollout: Rollout, ownChecks: OwnChecks): Promise<NextWaveAnswer> {
-  return rollout.decide((await ownChecks(question))(rollout.gate.compare(current!.state).verdict), () => current!);
+async function decideOnce(gate: OpenedGate, rollout: Rollout, ownChecks: OwnChecks, values: NextValues): Promise<NextWaveAnswer> {
+  const { state, parsed } = gate.current!;
+  const verdict = (await ownChecks(gate.question))(rollout.gate.compare(state).verdict);
+  // The forecast of a maintenance is for the live cluster, wherever its snapshot is.
+  return rollout.decide(verdict, () => ({ state, parsed: values.maintenance === undefined ? parsed : storedSnapshot(values.current!) }));
 }
 
 /** A node that may not go now may do so later, when a Job has finished for example. So each refusal is followed by a new poll. */
@@ -87,7 +91,9 @@ export async function runNextWave(
     const marks = { maintenance, isMarked: values.marked === true || maintenance !== undefined, continues: values.continue === true };
     const rollout = openRollout(gate, { ...request, ...selection, ...marks, forecast, options }, progress);
     refuseOverwriting(values.output, rollout.files);
-    const answer = await (gate.current ? decideOnce(gate, rollout, ownChecks) : decideLive(rollout, ownChecks, timing, values, progress));
+    const answer = await (gate.current
+      ? decideOnce(gate, rollout, ownChecks, values)
+      : decideLive(rollout, ownChecks, timing, values, progress));
     progress.end();
     const status = EXIT_STATUS[answer.status];
     if (values.format !== 'json' && (!values.quiet || status !== 0))

@@ -35,7 +35,7 @@ type Need = 'pods' | 'versions' | 'both';
 const LIVE_FILE = '<cluster>';
 
 /** The snapshot gets the name of the live cluster, so that the same configuration applies, wherever the file is. */
-function storedSnapshot(path: string): Parsed {
+export function storedSnapshot(path: string): Parsed {
   const text = readTextFile(normalizePath(path));
   if (typeof text !== 'string') throw new CommandError(`cannot read ${path}: ${text.why}`);
   const parsed = parseInput({ file: LIVE_FILE, text });

@@ -247,6 +247,15 @@ test('only the marks of the named maintenance count', () => {
   );
 });
 
+test('a dry run gets its steps from a snapshot in another folder', () => {
+  const { folder, remove } = folderWith({ 'state/before.json': JSON.stringify(snapshot(workers(), 0)) });
+  const run = (words: string) => premortem(`waves worker-4 --current state/before.json ${words}`.split(' '), { cwd: folder });
+  run('-f json -o forecast.json');
+  const { stdout, stderr } = run(`--next --since state/before.json ${MAINTENANCE}`);
+  remove();
+  assert.match(stdout, /^drain worker-4/m, stderr);
+});
+
 test('a resumed control-plane node waits for its API server and etcd, and a resumed mark has the present time', () => {
   const returned = all(marked('master-1', 'rebooting first step=0 maintenance=m1'), (items) => reboot(items, 'master-1', 2));
   assert.match(next(MAINTENANCE, returned, cluster()).stdout, /readyz.*\n.*etcd.*\nuncordon master-1/);

@@ -77,7 +77,7 @@ export function waysOn(answer: Waves): WayOn[] {
     ...way(tolerable, 'To accept only these harms, add:', [tolerateOptions(tolerable).join(' ')]),
     ...way(
       ignored,
-      `To accept ${tolerable.length > 0 ? 'the rest' : 'that'}, add to ignores in premortem.yaml, with your reason:`,
+      `To accept ${tolerable.length > 0 ? 'the rest' : 'that'}, add to ignores in premortem.yaml, in or above the input's folder, with your reason:`,
       ignored.map((rule) => ignoreEntry(answer, rule)),
     ),
     ...way(locked, `The configuration locks ${list(locked)}, so nothing accepts that.`),
