@@ -170,6 +170,19 @@ const waiting = (given: ReturnType<typeof pairOf>) =>
     kind === 'pods-pending' ? [{ target, from, to }] : [],
   );
 
+test('a large pod stays Pending in the likely run if smaller pods have taken a part of every node', () => {
+  const free = { pool: 'any', apart: false, tolerates: false };
+  const workloads = [
+    { ...free, gib: 3, on: [0, 0] },
+    { ...free, gib: 6, on: [1] },
+  ];
+  const cluster = { pools: Array(4).fill('red'), tainted: Array(4).fill(false), workloads, order: [3, 1, 2, 0], batch: 2 };
+  assert.equal(
+    waiting(pair(cluster)).map(({ target }) => target),
+    ['shop/app-1'],
+  );
+});
+
 property('no pod is Pending if every node can hold all pods, and more capacity never leaves more pods Pending', ({ forAll }) => {
   forAll(generatedClusters, { ...SAMPLE, minChecked: 6 }, (one, checked) => {
     const roomy = simulateRun(pair(one, 1000).inventory, pair(one, 1000).plan, LIKELY_SCENARIO).intervals;

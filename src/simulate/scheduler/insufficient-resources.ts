@@ -3,6 +3,7 @@ import type { DisruptionReason, PodSet } from '../workload/pod-set.js';
 import { constrainedWorkloads } from './constrained-workloads.js';
 import { mayTolerateControlPlane } from './dns-scenarios.js';
 import type { Filtering } from './filtering.js';
+import { hasGroupNodes } from './group-nodes.js';
 import { findGroupNode, schedulableShare } from './group-placement.js';
 import type { NodeSearch } from './node-search.js';
 import { canPreempt } from './preemption.js';
@@ -75,12 +76,15 @@ export function createInsufficientResources(
     return { hosts, zones, groupShare: volumeHostOf(request) === undefined ? schedulableShare(context, request.set, zones) : 0 };
   }
 
+  /** If every node is simulated individually, the likely packing is the simulated one, which has no room for the pod. */
   const isUnfragmented = ({ facts }: PodSet): boolean =>
-    choices.fact({
+    choices.pick({
       key: 'room for pods that move',
+      kind: 'fact',
+      likely: hasGroupNodes(population) ? 0 : 1,
       options: ['it is', 'it is not'],
       what: 'whether the free capacity of the nodes is unfragmented',
-      clauses: ['the free capacity of the nodes is unfragmented', 'the free capacity of the nodes is not unfragmented'],
+      clauses: ['the free capacity of the nodes is unfragmented', 'the free capacity of the nodes is fragmented'],
       place: facts.requestsAt,
       collect: 'kubectl describe nodes',
     }) === 0;
