@@ -40,7 +40,7 @@ const printingErrors =
     try {
       await hook(context);
     } catch (error) {
-      console.error('FAIL a before hook threw:\n', error);
+      console.error('\nFAIL a before hook threw:\n', error);
       throw error;
     }
   };
@@ -49,7 +49,6 @@ async function runSuite({ name, context, hooks }: DeclaredSuite, tests: readonly
   const suite = uvu.suite(name, context);
   for (const hook of hooks.before) suite.before(printingErrors(hook));
   for (const hook of hooks.beforeEach) suite.before.each(hook);
-  for (const hook of hooks.after) suite.after(hook);
   for (const hook of hooks.afterEach) suite.after.each(hook);
   const times: string[] = [];
   for (const { title, body } of tests)
@@ -70,7 +69,7 @@ async function runFile(job: Job): Promise<Counts> {
   const counts: Counts = { passed: 0, failed: 0, skipped: 0, otherGroups: 0 };
   const fail = (problem: string, ...details: unknown[]) => {
     counts.failed++;
-    console.error(`FAIL ${job.name} ${problem}`, ...details);
+    console.error(`\nFAIL ${job.name} ${problem}`, ...details);
     return counts;
   };
   declared.length = 0;
@@ -95,6 +94,8 @@ async function runFile(job: Job): Promise<Counts> {
       const passed = await runSuite(suite, runnable, job);
       counts.passed += passed;
       counts.failed += runnable.length - passed;
+      // uvu would drop the results of the tests if one of these hooks threw.
+      for (const hook of suite.hooks.after) await hook(suite.context);
     } catch (error) {
       fail('has a hook that threw:\n', error);
     }

@@ -96,7 +96,13 @@ export function startHosts(plane: ControlPlane, kubelets: Pick<Kubelets, 'down' 
     async stop() {
       stopped = true;
       await serving;
-      remove();
+      // A playbook leaves a process that releases its lock, and whose kubectl may still write a cache into the folder.
+      for (let tries = 1; ; tries++, await pause(1000))
+        try {
+          return remove();
+        } catch (error) {
+          if (tries === 30) throw error;
+        }
     },
   };
 }
