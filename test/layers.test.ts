@@ -17,10 +17,13 @@ const FLOORS = [
   'source',
   'kubernetes',
   'read decision procedure',
-  'runbooks collect simulate judge report',
-  'load recheck compare repair browser',
+  'runbooks collect simulate',
+  'load repair',
+  'advice',
+  'judge report',
+  'compare browser',
   'check.ts review gitops maintenance',
-  'gate patches',
+  'gate',
   'platforms addons balancers',
   'registry',
   'project',
@@ -173,7 +176,7 @@ layers('every test file runs its suites and none keeps others from running', () 
 });
 
 layers('catches what it should', () => {
-  assert.equal(strays('judge/x.ts', `import { a } from '../simulate/simulate.js'`), ['../simulate/simulate.js']);
+  assert.equal(strays('read/x.ts', `import { a } from '../simulate/simulate.js'`), ['../simulate/simulate.js']);
   assert.equal(strays('read/x.ts', `import '../registry/all.js'`), ['../registry/all.js']);
   assert.equal(strays('report/text.ts', `import { Box } from 'ink'`), ['ink']);
   assert.equal(strays('read/x.ts', `const fs = await import('node:fs')`), ['node:fs']);

@@ -1,5 +1,5 @@
 /** The order for maintaining nodes: which are left out, the waves of the workers, and then the control plane. */
-import { tolerateOptions } from '../decision/advice.js';
+import { tolerateOptions } from '../advice/tolerations.js';
 import { isCordoned } from '../kubernetes/scheduler/filters/node-unschedulable.js';
 import { sumOf } from '../model/collections.js';
 import { counts, type Harm } from '../model/decision.js';

@@ -12,7 +12,7 @@ import { qualifiedName } from '../model/resource.js';
 import type { Impact } from '../model/timeline.js';
 import { type NodeMaintenance, type Precautions, type RemedyKind, stopsHost } from '../model/work.js';
 import { apiServerStop } from '../procedure/api-server.js';
-import { surgeObstacle } from './preparation/surge.js';
+import { surgeObstacle } from '../advice/catalogue/obstacles.js';
 
 export interface PrecautionProposal {
   /** An instruction without a full stop. */

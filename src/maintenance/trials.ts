@@ -1,6 +1,6 @@
 /** Simulates an order of nodes, and compares it with maintaining the same nodes one at a time. */
 import { decide } from '../decision/decide.js';
-import { withMargin } from '../decision/verify.js';
+import { withMargin } from '../advice/compare.js';
 import { workloadsNamed } from '../kubernetes/dependencies/selected-pods.js';
 import { type Decision, type Harm, isTolerated } from '../model/decision.js';
 import type { Inventory } from '../model/inventory.js';
@@ -8,7 +8,7 @@ import { cached, lazy } from '../model/memoize.js';
 import type { Plan } from '../model/plan.js';
 import type { NodeMaintenance } from '../model/work.js';
 import { likelyTimeline } from '../simulate/likely-timeline.js';
-import { mapSteps } from '../simulate/mitigations/recovery.js';
+import { mapSteps } from '../advice/catalogue/recovery.js';
 import { buildPopulation } from '../simulate/nodes/build-population.js';
 import type { Population } from '../simulate/nodes/population.js';
 import { type Limit, limitsOf } from '../simulate/plan/disruption-limits.js';

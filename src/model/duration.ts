@@ -79,3 +79,6 @@ export function releasedDuration(ms: number): string {
 
 /** A range of one value, which the simulation does not vary. */
 export const exactDuration = (ms: number): Range => ({ least: ms, likely: ms, most: ms });
+
+/** The finite length of an endless outage, so that two weigh more than one: a week. */
+export const UNBOUNDED_DURATION = 7 * 24 * 3_600_000;

@@ -1,5 +1,5 @@
 /** How much a proposed change helps, for the list of changes. */
-import { describeEffect, describeTrade, type Effect, effectOn, headlineIndices, SMALLER } from '../model/advice/effect.js';
+import { describeEffect, describeTrade, type Effect, effectOn, headlineIndices, SMALLER } from '../advice/mitigations/effect.js';
 import { approximateDuration } from '../model/duration.js';
 import type { Finding } from '../model/finding.js';
 import { headlineLength, worstLength } from '../model/impacts/intervals.js';

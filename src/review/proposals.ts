@@ -1,4 +1,4 @@
-import { adviceThenOthers, rankMitigations } from '../model/advice/ranking.js';
+import { adviceThenOthers, rankMitigations } from '../advice/mitigations/ranking.js';
 import type { Counterfactual } from '../model/timeline.js';
 import { type WhatIf, describeWhatIf } from '../repair/what-if.js';
 import { type Outage, outagesOf } from './effects.js';

@@ -1,5 +1,5 @@
 /** Turns the harms of a drain into entries of `tolerate`, as a diff to confirm. */
-import { describeIntolerable, suggestTolerations } from '../decision/advice.js';
+import { describeIntolerable, suggestTolerations } from '../advice/tolerations.js';
 import type { NodeResult } from '../model/maintenance.js';
 import { formatDowntime } from '../model/toleration.js';
 import { appendToConfig } from '../repair/suppress.js';

@@ -9,7 +9,6 @@ import { impactsByLane, impactsInTimeOrder } from './results/aggregate.js';
 import { analyzeWhatIf } from './results/what-if/what-if.js';
 import { collectAssumptions } from './results/assumptions.js';
 import type { Population } from './nodes/population.js';
-import { evaluateMitigations } from './mitigations/evaluate.js';
 import { type Exploration, explore, type ExploreOptions } from './explore/explore.js';
 import { searchAroundWorst } from './explore/local-search.js';
 import { leafExecutions, executionsOf } from './plan/executions.js';
@@ -21,7 +20,7 @@ import { isWorthScreening, screenScenarios } from './explore/screening.js';
 import { type BisectedExploration, bisectTimeRanges } from './explore/bisect.js';
 import { withAudience } from './results/audiences.js';
 import { withAffectedNames } from './results/affected-names.js';
-import { runToCompletion, type SimulationTask } from './explore/work.js';
+import type { SimulationTask } from './explore/work.js';
 import { buildPopulation } from './nodes/build-population.js';
 
 /**
@@ -43,23 +42,23 @@ export interface SimulationOptions {
   readonly seed?: number | undefined;
   /** Also computes what `simulate` prints: one more fault, safe waits, where to stop. This takes many more runs. */
   readonly answers?: boolean | undefined;
-  /** False skips the search for mitigations, which is most of the work. */
-  readonly changes?: boolean | undefined;
 }
 
-/** Simulates on this thread. */
-export const simulate = (inventory: Inventory, plan: Plan, options?: SimulationOptions): Timeline =>
-  runToCompletion(simulationWork(inventory, plan, options));
+/** A timeline without mitigations, and the runs that it summarizes. */
+export interface Simulation {
+  readonly timeline: Timeline;
+  readonly exploration: Exploration;
+}
 
 /**
- * Simulates a plan: its steps, the impacts and their causes, mitigations, the unknowns that matter, and how much was explored. Pure and
+ * Simulates a plan: its steps, the impacts and their causes, the unknowns that matter, and how much was explored. Pure and
  * deterministic. The work grows with the steps, API servers, node classes and moved pods.
  */
-export function* simulationWork(
+export function* simulatePlan(
   inventory: Inventory,
   plan: Plan,
-  { runs: maxRuns, answers, seed, changes: withMitigations = true }: SimulationOptions = {},
-): SimulationTask<Timeline> {
+  { runs: maxRuns, answers, seed }: SimulationOptions = {},
+): SimulationTask<Simulation> {
   const population = buildPopulation(inventory, plan);
   // Bisecting durations and searching around the worst case may each add a quarter, and an explicit limit includes them.
   const limit = maxRuns === undefined ? defaultRunLimit(inventory, plan) : Math.max(1, Math.floor((maxRuns * 2) / 3));
@@ -75,13 +74,10 @@ export function* simulationWork(
   const impacts = withAffectedNames(inventory, impactsInTimeOrder(byLane)).map((impact) =>
     isRecovery(impact) ? { ...impact, covered: true } : withAudience(inventory, impact),
   );
-  const mitigations = withMitigations
-    ? yield* evaluateMitigations({ inventory, plan, impacts, steps: likely.steps }, exploration)
-    : { tried: [], of: 0, written: {} };
   const ends = runs.map((run) => run.end);
   const assignments = new Set(runs.map((run) => choicesKey(exploration, run, 'fact'))).size * Math.max(1, likely.shares.size);
   const timings = new Set(runs.map((run) => choicesKey(exploration, run, 'timing'))).size;
-  return {
+  const timeline: Timeline = {
     plan: plan.name,
     cluster: inventory.name,
     planFile: plan.at.file,
@@ -96,8 +92,8 @@ export function* simulationWork(
     lanes: lanesOf(likely.shares, population),
     impacts,
     ...(likely.initial.length > 0 && { initialOutages: initialOutagesOf(exploration) }),
-    counterfactuals: mitigations.tried,
-    written: mitigations.written,
+    counterfactuals: [],
+    written: {},
     pivots: analyzeSensitivity(exploration, population.total, byLane, inventory),
     assumptions: [...collectAssumptions(inventory, plan, population, exploration), ...describeAppliedDefaults(inventory, plan)],
     premises: describePremises(inventory, population),
@@ -116,11 +112,11 @@ export function* simulationWork(
       ...(exploration.factorised && { factorised: true as const }),
       ...(!exploration.exhaustive && { bound: describeCoverage(exploration) }),
       ...(exploration.seed !== undefined && { seed: exploration.seed }),
-      ...(mitigations.tried.length < mitigations.of && { changes: { tried: mitigations.tried.length, of: mitigations.of } }),
     },
     ...definedFields({ fullest: likely.busiestApiServer, etcdMembers: likely.members }),
     ...blockedStep(exploration),
   };
+  return { timeline, exploration };
 }
 
 function* searchScenarios(inventory: Inventory, plan: Plan, limit: number, options: ExploreOptions): SimulationTask<BisectedExploration> {

@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { buildReport, judgePair } from '../../src/check.js';
 import { decide, harmsAfterPolicy, topicOf } from '../../src/decision/decide.js';
-import { compareHarms } from '../../src/decision/verify.js';
-import { headlineIndices } from '../../src/model/advice/effect.js';
+import { compareHarms } from '../../src/advice/compare.js';
+import { headlineIndices } from '../../src/advice/mitigations/effect.js';
 import { counts } from '../../src/model/decision.js';
 import type { Finding } from '../../src/model/finding.js';
 import { actionsOf, type Pair } from '../../src/model/plan.js';
@@ -11,7 +11,7 @@ import type { Timeline } from '../../src/model/timeline.js';
 import { consistencyProblems } from '../../src/load/validate/consistency.js';
 import { fixesOf } from '../../src/report/findings/verified-fixes.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
-import { proposalsOf } from '../../src/simulate/mitigations/registry.js';
+import { proposalsOf } from '../../src/advice/catalogue/registry.js';
 import { outageKey } from '../../src/simulate/results/impact-totals.js';
 import { catalogueRules as rules } from '../judge/rules.js';
 

@@ -6,7 +6,7 @@ import { judge } from '../../src/judge/judge.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { clusterList, plan } from './cluster.js';
 
 const ROUNDS = 5;

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import '../../src/registry/all.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
-import { simulate, simulationWork } from '../../src/simulate/simulate.js';
+import { simulate, simulationWork } from '../../src/advice/mitigations/simulate.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 
 function pair(masters: number, steps: number, workers: number) {

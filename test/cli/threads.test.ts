@@ -10,7 +10,7 @@ import { runWork } from '../../src/project/workers/run-work.js';
 import { startThread } from '../../src/project/workers/start.js';
 import { type WorkerResponse, openPool, type WorkerRequest } from '../../src/project/workers/pool.js';
 import { simulatedSteps } from '../../src/model/plan.js';
-import { simulationWork } from '../../src/simulate/simulate.js';
+import { simulationWork } from '../../src/advice/mitigations/simulate.js';
 import { runToCompletion, type RunRequest, simulateRequest } from '../../src/simulate/explore/work.js';
 import { readPair } from '../properties/generate.js';
 

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { summarize, orderFindings } from '../../src/judge/findings/order.js';
 import type { Finding } from '../../src/model/finding.js';
 import type { Timeline } from '../../src/model/timeline.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { judge } from '../../src/judge/judge.js';
 import { pairOf } from '../simulate/small.js';
 import { catalogueRules } from './rules.js';

@@ -11,7 +11,7 @@ import type { World } from '../../src/judge/relation.js';
 import type { TimelineStep } from '../../src/model/timeline.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { catalogueRules, folder } from './rules.js';
 
 const test = suite('judge/phases');

@@ -7,7 +7,7 @@ import { judge } from '../../src/judge/judge.js';
 import { prepare } from '../../src/judge/rule/prepare.js';
 import { loadPrepared } from '../../src/judge/rule/prepared.js';
 import { parseInput } from '../../src/read/parse.js';
-import { simulationWork } from '../../src/simulate/simulate.js';
+import { simulationWork } from '../../src/advice/mitigations/simulate.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { catalogueRules as rules, catalogueTexts as texts, folder } from './rules.js';
 

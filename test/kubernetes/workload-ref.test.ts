@@ -2,7 +2,7 @@ import { emptyEvictionProblems } from '../../src/load/validate/consistency.js';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { scaledToZeroIn, NEVER } from '../../src/judge/facts/scaled-to-zero.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { impactsOfKind, pairOf, web, WEB_SERVICE } from '../simulate/small.js';
 
 /** Whether the simulation and the rules each notice that a step scales `web` to zero. */

@@ -9,7 +9,7 @@ import { aggregateImpacts } from '../../src/simulate/results/aggregate.js';
 import { LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
 import { explore } from '../../src/simulate/explore/explore.js';
 import { simulateRun, type Run } from '../../src/simulate/engine/run.js';
-import { simulationWork } from '../../src/simulate/simulate.js';
+import { simulationWork } from '../../src/advice/mitigations/simulate.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { buildPopulation } from '../../src/simulate/nodes/build-population.js';
 

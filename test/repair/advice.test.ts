@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { describeCertainty, describeEffect, effectOn } from '../../src/model/advice/effect.js';
-import { adviceFor, mitigationsAgainst } from '../../src/model/advice/ranking.js';
+import { describeCertainty, describeEffect, effectOn } from '../../src/advice/mitigations/effect.js';
+import { adviceFor, mitigationsAgainst } from '../../src/advice/mitigations/ranking.js';
 import { canRunTwice } from '../../src/kubernetes/scalability.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';

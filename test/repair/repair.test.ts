@@ -7,10 +7,10 @@ import { completions, parseWhatIf } from '../../src/repair/parse-what-if.js';
 import type { WhatIf } from '../../src/repair/what-if.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
-import { proposalsFor } from '../../src/simulate/mitigations/registry.js';
+import { proposalsFor } from '../../src/advice/catalogue/registry.js';
 import { LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
 import { simulateRun } from '../../src/simulate/engine/run.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { INVENTORY, PLAN } from '../simulate/story.js';
 
 const test = suite('repair');

@@ -13,7 +13,7 @@ import { rehearsals } from '../../src/report/simulation/rehearsal.js';
 import { BEFORE_THE_CHANGE, stepCards } from '../../src/report/simulation/step-cards.js';
 import { createReplay } from '../../src/simulate/engine/state.js';
 import { anchorAsPlanned } from '../../src/simulate/plan/as-planned.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 
 import { sourcesOf } from './build.js';
 const test = suite('report: during the change');

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { rankMitigations } from '../../src/model/advice/ranking.js';
+import { rankMitigations } from '../../src/advice/mitigations/ranking.js';
 import { fixesOf } from '../../src/report/findings/verified-fixes.js';
 import { press } from '../../src/review/press.js';
 import { rowsOf } from '../../src/review/proposals.js';

@@ -7,7 +7,7 @@ import type { LoadBalancer } from '../../src/model/inventory.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { balancerVendors, balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 
 const test = suite('balancers');
 const at = { file: 'x', pointer: '/0' };

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { matchesSelectorString } from '../../src/kubernetes/selector.js';
 import { impactsOfKind, pairOf, simulateSmall, web, WEB_SERVICE } from './small.js';
 

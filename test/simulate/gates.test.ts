@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { timelineOf } from './timeline.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { pairOf, web } from './small.js';
 
 const test = suite('gates');

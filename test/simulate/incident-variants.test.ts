@@ -17,7 +17,7 @@ import {
   affectedClass,
   worst,
 } from './story.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 
 const test = suite('variants of the incident');
 

@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { intervals, simulateTexts } from './story.js';
 
 const HEAD = 'apiVersion: premortem.dev/v1alpha1\nmetadata: { name: a }\n';

@@ -5,7 +5,7 @@ import { IMPACT_KINDS } from '../../src/model/timeline.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { mitigationsSection } from '../../src/report/sections/mitigations.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 
 const test = suite('local search');
 

@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { milliseconds } from '../../src/model/duration.js';
 import { longestOutage } from '../../src/model/impacts/intervals.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { pairOf, simulateSmall, web, WEB_SERVICE } from './small.js';
 
 const test = suite('mitigations');

@@ -8,7 +8,7 @@ import { parseInput } from '../../src/read/parse.js';
 import { anchorToProgress } from '../../src/simulate/plan/progress.js';
 import { withFault } from '../../src/simulate/plan/fault.js';
 import { executionsOf } from '../../src/simulate/plan/executions.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { createReplay } from '../../src/simulate/engine/state.js';
 import { findOrderConflict } from '../../src/simulate/plan/progress-events.js';
 

@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Scenario } from '../../src/simulate/engine/choices.js';
 import { createRunCache } from '../../src/simulate/explore/run-cache.js';
-import { simulationWork } from '../../src/simulate/simulate.js';
+import { simulationWork } from '../../src/advice/mitigations/simulate.js';
 import { runToCompletion, type RunRequest, simulateRequest } from '../../src/simulate/explore/work.js';
 import { readPair } from '../properties/generate.js';
 

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { withDependencies } from '../../src/kubernetes/scheduler/constraints.js';
-import { RolloutScheduler } from '../../src/gitops/desired/scheduler.js';
+import { RolloutScheduler } from '../../src/kubernetes/scheduler/rollout-scheduler.js';
 import { outcomeOf, simulateDrains } from '../lab/differential/predict.js';
 
 const test = suite('scheduler filters');

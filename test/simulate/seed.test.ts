@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import type { Run } from '../../src/simulate/engine/run.js';
 import { explore, type Exploration } from '../../src/simulate/explore/explore.js';
 import { seededShuffler } from '../../src/simulate/explore/shuffle.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { readPair } from '../properties/generate.js';
 

@@ -1,7 +1,7 @@
 import type { Inventory } from '../../src/model/inventory.js';
 import type { Plan } from '../../src/model/plan.js';
 import type { Timeline } from '../../src/model/timeline.js';
-import { simulationWork } from '../../src/simulate/simulate.js';
+import { simulationWork } from '../../src/advice/mitigations/simulate.js';
 import { createRunCache } from '../../src/simulate/explore/run-cache.js';
 import { simulateRequest } from '../../src/simulate/explore/work.js';
 

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import type { Answers } from '../../src/model/answers.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
-import { simulate } from '../../src/simulate/simulate.js';
+import { simulate } from '../../src/advice/mitigations/simulate.js';
 
 const test = suite('what-if analysis');
 const root = new URL('../../', import.meta.url);

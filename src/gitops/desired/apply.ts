@@ -8,7 +8,7 @@ import { asBuiltIn, type DesiredObject, keyOf, kindOf } from '../../read/desired
 import { scaleRanges } from './replicas.js';
 import { withUpdatedRequests } from './requests.js';
 import { needsRollout, type Rollout, rollOut } from './rollout.js';
-import { RolloutScheduler } from './scheduler.js';
+import { RolloutScheduler } from '../../kubernetes/scheduler/rollout-scheduler.js';
 import { withoutSuperseded } from './supersede.js';
 import { dumpedWorkloads, observedLookup, type UpdateContext, updateOf } from './workloads.js';
 

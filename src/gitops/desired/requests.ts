@@ -2,9 +2,7 @@ import { amountsOf, resourcesOf } from '../../kubernetes/quantity.js';
 import type { Node, Pod, Workload } from '../../model/inventory.js';
 import type { Fragment } from '../../read/fragment.js';
 import type { Rollout } from './rollout.js';
-
-/** What one pod of a workload takes from its node. */
-export const podRequests = ({ requests = {} }: Pick<Pod, 'requests'>): Record<string, number> => ({ ...amountsOf(requests), pods: 1 });
+import { podRequests } from '../../kubernetes/scheduler/rollout-scheduler.js';
 
 /** Updates the total requests of each observed node by the pods that left it and those that arrived. */
 export function withUpdatedRequests(

@@ -8,7 +8,7 @@ import { RE2JS } from 're2js';
 import { firstOf } from '../../model/list.js';
 import { lazy, memoize, memoizeRecent } from '../../model/memoize.js';
 import { fieldOf, isRecord, pick, recordOf, unlessThrows } from '../../model/values.js';
-import { SCHEMA_FORMATS } from './formats.js';
+import { SCHEMA_FORMATS } from '../../kubernetes/formats.js';
 import type { Schema } from './schema.js';
 
 const MAX_CACHED = 5000;

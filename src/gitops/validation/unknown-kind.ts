@@ -2,7 +2,7 @@
 import type { GroupKind } from '../../model/resource.js';
 import type { Fault } from './fault.js';
 import { isPlaceholder } from './field.js';
-import { dnsLabel, dnsSubdomain } from './formats.js';
+import { dnsLabel, dnsSubdomain } from '../../kubernetes/formats.js';
 import { BUILT_IN_KINDS } from './schema.js';
 import { typoOf } from './typos.js';
 

@@ -8,7 +8,7 @@ import { objectMetadata } from './checks/metadata.js';
 import { decode } from './decode.js';
 import type { Fault, PodSecurityPolicy } from './fault.js';
 import { attempt, Field } from './field.js';
-import { dnsLabel } from './formats.js';
+import { dnsLabel } from '../../kubernetes/formats.js';
 import { checkPodSecurity } from './pod-security.js';
 import { asResource, BUILT_IN_KINDS, type Schema, SCHEMA_VERSION } from './schema.js';
 import { unknownKind } from './unknown-kind.js';

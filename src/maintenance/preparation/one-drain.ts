@@ -7,7 +7,7 @@ import { qualifiedName } from '../../model/resource.js';
 import { buildPlacementCommands, commandsBeforeDrain, workloadsWithRemedy } from '../../procedure/waves/preparation.js';
 import { harmsByWorkload, type JudgedPlan } from '../drains.js';
 import { DRAIN_STEP, drainsFile, loadPlan, planText } from '../plans.js';
-import { chooseRemedies } from './remedies.js';
+import { chooseRemedies } from '../../advice/before-drain.js';
 import { buildPlacementSteps, surgeSteps } from './steps.js';
 
 /** Chooses the restarts, switchovers and waits that make a drain safer. `judge` must use the rules and scenarios that produced `drain`. */

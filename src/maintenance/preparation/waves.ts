@@ -9,7 +9,7 @@ import { type NodeMaintenance, stopsHost } from '../../model/work.js';
 import type { ClusterWithPolicy } from '../assessor.js';
 import { runSerialTrial, type PlanTrial } from '../trials.js';
 import { isControlPlaneNode } from '../wave-steps.js';
-import { chooseRemedies } from './remedies.js';
+import { chooseRemedies } from '../../advice/before-drain.js';
 
 /**
  * The workloads whose evicted pods must be Ready before the only API server stops, since no pod becomes an endpoint while it is down. Omits

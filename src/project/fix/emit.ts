@@ -9,7 +9,7 @@ import type { Report } from '../../model/report.js';
 import { stagesOf } from '../../procedure/stages.js';
 import { clusterIdentityOf } from '../../read/cluster-identity.js';
 import type { Parsed } from '../../read/fragment.js';
-import type { PlanFix } from '../../repair/fix/result.js';
+import type { PlanFix } from '../../advice/plan/result.js';
 import { refusingDryRun } from '../../repair/runbook/guards.js';
 import { playbookOf } from '../../repair/runbook/playbook.js';
 import { scriptOf } from '../../repair/runbook/script.js';

@@ -1,11 +1,11 @@
 /** Decides which nodes may go now, on a cluster that has passed the gate's comparison. */
-import { describeIntolerable, tolerateOptions } from '../../decision/advice.js';
+import { describeIntolerable, tolerateOptions } from '../../advice/tolerations.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { chooseWave, rankNodes, waveLimit } from '../../maintenance/next-wave.js';
 import { excludeIfOutOfService } from '../../maintenance/order.js';
 import { findManagedPools } from '../../maintenance/pool-rollouts.js';
 import { commandsBeforeWave } from '../../maintenance/preparation/one-wave.js';
-import { hasRemedy } from '../../maintenance/preparation/remedies.js';
+import { hasRemedy } from '../../advice/before-drain.js';
 import { limitsUnderPolicy } from '../../maintenance/trials.js';
 import { upgradeOrder } from '../../maintenance/upgrade-order.js';
 import { isControlPlaneNode } from '../../maintenance/wave-steps.js';

@@ -3,9 +3,9 @@ import type { Harm } from '../../model/decision.js';
 import { namesOfNode, type Workload } from '../../model/inventory.js';
 import { cached, memoize } from '../../model/memoize.js';
 import type { DrainHarm, ForGood, Patches } from '../../model/patches.js';
-import { indexObjects, type Objects, withObjectEdits } from '../../patches/objects.js';
-import { searchPatches } from '../../patches/search.js';
-import type { Bench, Drain } from '../../patches/trial.js';
+import { indexObjects, type Objects, withObjectEdits } from '../../advice/catalogue/patches/objects.js';
+import { searchPatches } from '../../advice/cluster/search.js';
+import type { Bench, Drain } from '../../advice/cluster/trial.js';
 import { type Cluster, clusterIn } from './cluster.js';
 import { canAffordThorough, drainHarms } from './drain-results.js';
 

@@ -22,7 +22,7 @@ import { problem } from '../../read/explain/problem.js';
 import { VERSION_SOURCE, versionSourceText } from '../../report/sections/readiness.js';
 import { plural } from '../../report/text/phrases.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
-import { simulationWork } from '../../simulate/simulate.js';
+import { simulationWork } from '../../advice/mitigations/simulate.js';
 import { normalizePath } from '../discovery/files.js';
 import { applyPolicy, withFindings } from '../policy/apply-policy.js';
 import { type FinalReport, finalReport } from '../policy/final-report.js';

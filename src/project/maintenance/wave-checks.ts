@@ -1,12 +1,12 @@
 /** The simulations that decide whether some nodes may be maintained together now. */
 import { decide } from '../../decision/decide.js';
-import { compareHarms } from '../../decision/verify.js';
+import { compareHarms } from '../../advice/compare.js';
 import { hasAftereffects, judgeNextStep, type PastRestart } from '../../gate/next-step.js';
 import { isManifestRule } from '../../judge/manifests/judge.js';
 import type { WaveCheck } from '../../maintenance/next-wave.js';
 import { loadPlan, planText } from '../../maintenance/plans.js';
 import { isClusterDns } from '../../maintenance/precautions.js';
-import { surgeObstacle } from '../../maintenance/preparation/surge.js';
+import { surgeObstacle } from '../../advice/catalogue/obstacles.js';
 import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
 import { runTrial } from '../../maintenance/trials.js';
 import { buildWaveSteps, isControlPlaneNode } from '../../maintenance/wave-steps.js';
@@ -19,7 +19,7 @@ import type { NodeMaintenance, Precautions } from '../../model/work.js';
 import { precautionsNamed } from '../../procedure/waves/precautions.js';
 import type { WaveNodes } from '../../procedure/waves/steps.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
-import { mapSteps } from '../../simulate/mitigations/recovery.js';
+import { mapSteps } from '../../advice/catalogue/recovery.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
 import type { ClusterAssessor } from './assessor.js';
 import type { Cluster } from './cluster.js';

@@ -1,12 +1,12 @@
 /** Finds the order and its precautions, splits it by the window, and lints each part as the plan that `--emit` prints. */
 import { topicOf } from '../../decision/decide.js';
-import { compareHarms } from '../../decision/verify.js';
+import { compareHarms } from '../../advice/compare.js';
 import { excludeIfOutOfService, findOrder, type SimulatedOrder } from '../../maintenance/order.js';
 import { planText } from '../../maintenance/plans.js';
 import { findPools } from '../../maintenance/pool-rollouts.js';
 import { findPoolSettings } from '../../maintenance/pools.js';
 import { PRECAUTION_PROPOSERS, routinePrecautions } from '../../maintenance/precautions.js';
-import { hasRemedy } from '../../maintenance/preparation/remedies.js';
+import { hasRemedy } from '../../advice/before-drain.js';
 import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
 import { type UpgradeOrder, upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
 import { buildWaveSteps } from '../../maintenance/wave-steps.js';

@@ -3,7 +3,7 @@ import { memoize } from '../../model/memoize.js';
 import type { Edit } from '../../repair/edit.js';
 import { editsOf } from '../../repair/repair.js';
 import type { Replacement, Sources } from '../../report/reporter.js';
-import { proposedMitigations } from '../../simulate/mitigations/registry.js';
+import { proposedMitigations } from '../../advice/catalogue/registry.js';
 import { lineOf, locationOf } from '../../source/location.js';
 import type { Analysis } from '../analyze.js';
 import { isUserFile } from '../discovery/drills.js';

@@ -1,4 +1,4 @@
-import { headlineIndices } from '../../model/advice/effect.js';
+import { headlineIndices } from '../../advice/mitigations/effect.js';
 import { sumOf } from '../../model/collections.js';
 import { kindHas, KINDS } from '../../model/impacts/kinds.js';
 import { isBackground } from '../../model/impacts/audience.js';

@@ -1,6 +1,6 @@
 /** The advice for a predicted outage, in the words of every format. */
-import { describeCertainty, describeEffect, describeTrade, type Effect, headlineIndices } from '../../model/advice/effect.js';
-import { adviceFor } from '../../model/advice/ranking.js';
+import { describeCertainty, describeEffect, describeTrade, type Effect, headlineIndices } from '../../advice/mitigations/effect.js';
+import { adviceFor } from '../../advice/mitigations/ranking.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
 import { type Counterfactual, OPERATOR, type Timeline } from '../../model/timeline.js';

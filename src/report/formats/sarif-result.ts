@@ -1,5 +1,5 @@
-import { describeEffect, headlineIndices } from '../../model/advice/effect.js';
-import { adviceThenOthers } from '../../model/advice/ranking.js';
+import { describeEffect, headlineIndices } from '../../advice/mitigations/effect.js';
+import { adviceThenOthers } from '../../advice/mitigations/ranking.js';
 import { append, groupBy } from '../../model/collections.js';
 import { splitSheet } from '../../source/sheets.js';
 import type { ArtifactLocation, Fix, Location, Message, PhysicalLocation, Result, ThreadFlow } from 'sarif';

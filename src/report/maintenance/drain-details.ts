@@ -1,5 +1,5 @@
 /** What `drainable` says about a node that the user named: its pods, its notes, and how to avoid or accept each harm. */
-import { suggestTolerations } from '../../decision/advice.js';
+import { suggestTolerations } from '../../advice/tolerations.js';
 import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
 import { harmsAfterPolicy, isAbout, topicOf } from '../../decision/decide.js';
 import { counts } from '../../model/decision.js';

@@ -1,5 +1,5 @@
 /** The output of `drainable`. */
-import { optionValueOf, suggestTolerations } from '../../decision/advice.js';
+import { optionValueOf, suggestTolerations } from '../../advice/tolerations.js';
 import { counts, RESULTS, type Result } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
 import { firstOf } from '../../model/list.js';

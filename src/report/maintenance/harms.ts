@@ -1,5 +1,5 @@
 /** Harms in words and in JSON, the same for every command. */
-import { describeIntolerable, optionValueOf, suggestTolerations, tolerateOptions } from '../../decision/advice.js';
+import { describeIntolerable, optionValueOf, suggestTolerations, tolerateOptions } from '../../advice/tolerations.js';
 import { counts, type Decision, type Harm, isTolerated } from '../../model/decision.js';
 import { combineAllowances, formatAllowance } from '../../model/toleration.js';
 import { firstClauses } from '../text/phrases.js';

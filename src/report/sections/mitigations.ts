@@ -1,5 +1,5 @@
 import { IMPACT_KINDS, KINDS } from '../../model/impacts/kinds.js';
-import { kindsBySeverity, rankMitigations } from '../../model/advice/ranking.js';
+import { kindsBySeverity, rankMitigations } from '../../advice/mitigations/ranking.js';
 import { contains } from '../../model/memoize.js';
 import { approximateDuration } from '../../model/duration.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';

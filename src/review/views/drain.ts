@@ -1,4 +1,4 @@
-import { describeIntolerable } from '../../decision/advice.js';
+import { describeIntolerable } from '../../advice/tolerations.js';
 import { counts } from '../../model/decision.js';
 import { detailSections } from '../../report/maintenance/drain-details.js';
 import { describeDrain, drainableVerdict, RESULT_STYLES } from '../../report/maintenance/drainable.js';

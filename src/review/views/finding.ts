@@ -1,5 +1,5 @@
-import { describeEffect, headlineIndices } from '../../model/advice/effect.js';
-import { adviceThenOthers } from '../../model/advice/ranking.js';
+import { describeEffect, headlineIndices } from '../../advice/mitigations/effect.js';
+import { adviceThenOthers } from '../../advice/mitigations/ranking.js';
 import { memoize } from '../../model/memoize.js';
 import type { Finding } from '../../model/finding.js';
 import type { Cause, Timeline } from '../../model/timeline.js';

@@ -3,7 +3,7 @@ import type { Plan } from '../../model/plan.js';
 import { nameOfPart, namesOfPart, sizeOfPart } from '../../model/node-set.js';
 import type { SeenClients, SeenEndpoint, State } from '../../model/state.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { HOST_STOPPING_ACTIONS } from '../mitigations/mitigation.js';
+import { hasTrait } from '../../model/actions.js';
 import { createChoices, LIKELY_SCENARIO, type Scenario } from './choices.js';
 import { executeSteps, type PlanExecution } from '../plan/executor.js';
 import type { World } from './world.js';
@@ -61,7 +61,7 @@ export function createReplay(inventory: Inventory, plan: Plan, scenario: Scenari
       while ((clock.next() ?? Number.POSITIVE_INFINITY) <= at && advance());
       const { state, running } = moments.findLast((moment) => moment.state.at <= at) ?? moments[0]!;
       const groupNodes = running
-        .filter(({ action, to }) => HOST_STOPPING_ACTIONS.has(action) && at < to)
+        .filter(({ action, to }) => hasTrait(action, 'stopsHost') && at < to)
         .flatMap((step) => listStoppedNodes(step, at).filter(({ name }) => machines.get(name) === undefined));
       return { ...state, at, hosts: [...state.hosts, ...groupNodes] };
     },

@@ -2,7 +2,7 @@ import { cached, lazy, memoize } from '../../model/memoize.js';
 import type { ClassKey, Impact, ImpactKind } from '../../model/timeline.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { mergeIntervals } from '../../model/impacts/intervals.js';
-import { UNBOUNDED_DURATION } from '../../model/advice/effect.js';
+import { UNBOUNDED_DURATION } from '../../model/duration.js';
 import { isMaskedByRetries } from './aggregate.js';
 import { type ImpactInterval, groupByImpact } from '../engine/ledger.js';
 import type { Run } from '../engine/run.js';

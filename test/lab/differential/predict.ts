@@ -1,7 +1,7 @@
 import { read } from '../../../src/load/read.js';
 import { parseInput } from '../../../src/read/parse.js';
 import { runToCompletion } from '../../../src/simulate/explore/work.js';
-import { simulationWork } from '../../../src/simulate/simulate.js';
+import { simulationWork } from '../../../src/advice/mitigations/simulate.js';
 import type { Observation, Outcome } from './observe.js';
 
 /** The timeline of draining some nodes of a dump, one after the other. */

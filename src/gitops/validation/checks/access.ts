@@ -1,5 +1,5 @@
 /** Roles and their bindings. */
-import { dnsSubdomain, pathSegment } from '../formats.js';
+import { dnsSubdomain, pathSegment } from '../../../kubernetes/formats.js';
 import { type Checks, choice, each, forbidden, has, is, required, text, when } from './check.js';
 
 const GROUP = choice('rbac.authorization.k8s.io');

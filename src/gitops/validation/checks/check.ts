@@ -4,7 +4,7 @@
  */
 import { list } from '../../../model/list.js';
 import { attempt, type Field } from '../field.js';
-import { type Format, portName } from '../formats.js';
+import { type Format, portName } from '../../../kubernetes/formats.js';
 
 export type Check = (field: Field) => void;
 

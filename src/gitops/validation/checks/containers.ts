@@ -1,6 +1,6 @@
 /** Containers, with their ports, variables, resources and probes. */
 import type { Field } from '../field.js';
-import { dataKey, dnsLabel, dnsSubdomain, format, portName, qualifiedName, relativePath } from '../formats.js';
+import { dataKey, dnsLabel, dnsSubdomain, format, portName, qualifiedName, relativePath } from '../../../kubernetes/formats.js';
 import {
   atMostOne,
   type Check,

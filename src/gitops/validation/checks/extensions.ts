@@ -1,5 +1,5 @@
 /** Admission webhooks and CustomResourceDefinitions. */
-import { dnsLabel, dnsSubdomain, format } from '../formats.js';
+import { dnsLabel, dnsSubdomain, format } from '../../../kubernetes/formats.js';
 import {
   type Check,
   type Checks,

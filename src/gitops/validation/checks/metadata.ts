@@ -1,6 +1,6 @@
 /** Names, labels, annotations and label selectors. */
 import type { Field } from '../field.js';
-import { dnsLabel, dnsSubdomain, type Format, format, labelValue, pathSegment, qualifiedName } from '../formats.js';
+import { dnsLabel, dnsSubdomain, type Format, format, labelValue, pathSegment, qualifiedName } from '../../../kubernetes/formats.js';
 import { type Check, type Checks, choice, each, forbidden, is, keys, required, strictText, text, when } from './check.js';
 
 export const labels = (path: string): Check[] => [keys(path, qualifiedName), text(`${path}.*`, labelValue)];

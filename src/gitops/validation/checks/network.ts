@@ -11,7 +11,7 @@ import {
   portName,
   qualifiedName,
   wildcardHost,
-} from '../formats.js';
+} from '../../../kubernetes/formats.js';
 import {
   type Check,
   type Checks,

@@ -1,6 +1,6 @@
 /** Pods and pod templates as a whole. The warnings are those of kubernetes `pkg/api/pod/warnings.go`. */
 import type { Field } from '../field.js';
-import { dnsLabel, dnsSubdomain, format, ipAddress, qualifiedName } from '../formats.js';
+import { dnsLabel, dnsSubdomain, format, ipAddress, qualifiedName } from '../../../kubernetes/formats.js';
 import {
   type Check,
   type Checks,

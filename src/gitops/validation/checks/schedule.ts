@@ -1,6 +1,6 @@
 /** The schedule and the time zone of a CronJob. */
 import { unlessThrows } from '../../../model/values.js';
-import { format } from '../formats.js';
+import { format } from '../../../kubernetes/formats.js';
 
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const DAYS = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];

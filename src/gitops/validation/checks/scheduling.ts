@@ -1,5 +1,5 @@
 /** Where pods may run: selectors, affinity, tolerations, spreading and priority. */
-import { dnsLabel, labelValue, qualifiedName } from '../formats.js';
+import { dnsLabel, labelValue, qualifiedName } from '../../../kubernetes/formats.js';
 import {
   type Check,
   type Checks,

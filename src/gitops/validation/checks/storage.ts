@@ -1,6 +1,6 @@
 /** Volumes, claims and storage classes. */
 import { containsUnknown, type Field } from '../field.js';
-import { absolutePath, dnsLabel, dnsSubdomain, format, noBacksteps, qualifiedName, relativePath } from '../formats.js';
+import { absolutePath, dnsLabel, dnsSubdomain, format, noBacksteps, qualifiedName, relativePath } from '../../../kubernetes/formats.js';
 import {
   atMostOne,
   type Check,

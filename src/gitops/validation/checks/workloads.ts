@@ -1,6 +1,6 @@
 /** Controllers of pods, their budgets and their autoscalers. */
 import type { Field } from '../field.js';
-import { apiVersion, dnsLabel, pathSegment, percentage } from '../formats.js';
+import { apiVersion, dnsLabel, pathSegment, percentage } from '../../../kubernetes/formats.js';
 import {
   type Check,
   type Checks,

@@ -10,7 +10,7 @@ import { identified } from '../../../model/wording.js';
 import { problem } from '../../../read/explain/problem.js';
 import type { ClusterChange } from '../../clusters.js';
 import { type DesiredObject, isWorkload, kindOf, namespaceOf, objectKey } from '../../../read/desired-object.js';
-import { RolloutScheduler } from '../../desired/scheduler.js';
+import { RolloutScheduler } from '../../../kubernetes/scheduler/rollout-scheduler.js';
 import { placeIn } from '../../merge/manifest-needs.js';
 import { sidesOf } from '../../merge/sides.js';
 import { observedObjects } from '../../merge/volumes.js';

@@ -4,7 +4,7 @@ import { mergeIntervals } from '../../../model/impacts/intervals.js';
 import type { ImpactInterval } from '../../engine/ledger.js';
 import type { Run } from '../../engine/run.js';
 import { isMaskedByRetries } from '../aggregate.js';
-import { UNBOUNDED_DURATION } from '../../../model/advice/effect.js';
+import { UNBOUNDED_DURATION } from '../../../model/duration.js';
 import { groupBy } from '../../../model/collections.js';
 
 /** The user-visible impacts of a run that retries do not mask, including possible ones. */

@@ -3,7 +3,7 @@ import type { Inventory } from '../../../model/inventory.js';
 import type { Plan } from '../../../model/plan.js';
 import { type Impact, IMPACT_KINDS, type ImpactKind } from '../../../model/timeline.js';
 import type { Scenario } from '../../engine/choices.js';
-import { runOutcomes, representativeScenarios } from '../../mitigations/evaluate.js';
+import { runOutcomes, representativeScenarios } from '../representative-scenarios.js';
 import type { Exploration } from '../../explore/explore.js';
 import { impactTotalsOf } from '../impact-totals.js';
 import { outermostEndingWith, waitAfter } from '../../plan/executions.js';
