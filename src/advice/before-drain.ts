@@ -8,6 +8,8 @@ import type { Preparation } from '../model/maintenance.js';
 import { qualifiedName } from '../model/resource.js';
 import type { Remedy } from '../model/work.js';
 import { surgeObstacle } from './catalogue/obstacles.js';
+import { runToCompletion, type SimulationTask } from '../simulate/explore/work.js';
+import { type Trial, verifyChanges } from './verify.js';
 
 /** Simulates a drain after the given preparations, and returns the disruptions that remain. Undefined if a preparation never ends. */
 export type RemedySimulator = (remedies: readonly Remedy[]) => readonly Harm[] | undefined;
@@ -30,17 +32,7 @@ function proposeRemedy(inventory: Inventory, workload: Workload): Remedy | strin
 export const hasRemedy = (inventory: Inventory, harm: Harm): boolean =>
   findHarmedWorkloads(inventory, harm).some((workload) => typeof proposeRemedy(inventory, workload) !== 'string');
 
-/** Adds to `kept` the candidate preparations for a drain that cause no new disruption. Finds the others by bisection. */
-function addHarmlessRemedies(
-  kept: readonly Remedy[],
-  candidates: readonly Remedy[],
-  isHarmless: (all: readonly Remedy[]) => boolean,
-): readonly Remedy[] {
-  if (candidates.length === 0 || isHarmless([...kept, ...candidates])) return [...kept, ...candidates];
-  if (candidates.length === 1) return kept;
-  const half = candidates.length >> 1;
-  return addHarmlessRemedies(addHarmlessRemedies(kept, candidates.slice(0, half), isHarmless), candidates.slice(half), isHarmless);
-}
+const NO_GAIN = 'is no better off with a restart in the simulation';
 
 /** Chooses preparations for a drain (restarts, switchovers, waits for Jobs) that each avoid a disruption, and together cause none. */
 export function chooseRemedies(inventory: Inventory, harms: readonly Harm[], simulate: RemedySimulator): ChosenRemedies {
@@ -48,28 +40,26 @@ export function chooseRemedies(inventory: Inventory, harms: readonly Harm[], sim
     workload,
     remedy: proposeRemedy(inventory, workload),
   }));
-  let avoided: readonly Harm[] = [];
-  function isHarmless(some: readonly Remedy[]): boolean {
+  function* tryRemedies(some: readonly Remedy[]): SimulationTask<Trial<Remedy, readonly Harm[]>> {
+    // The simulator runs on this thread, so there are no runs to hand out.
+    yield [];
     const after = simulate(some);
-    const changes = after && compareHarms(harms, after);
-    if (changes?.added.length === 0) avoided = changes.removed;
-    return changes?.added.length === 0;
+    const { removed, added } = compareHarms(harms, after ?? harms);
+    if (!after || added.length > 0) return { result: [], added: NO_GAIN };
+    const helped = new Set(removed.flatMap((harm) => findHarmedWorkloads(inventory, harm)));
+    return { result: removed, faultOf: ({ workload }) => (helped.has(workload) ? undefined : NO_GAIN) };
   }
-  let remedies: readonly Remedy[] = found.flatMap(({ remedy }) => (typeof remedy === 'string' ? [] : remedy));
-  for (let tried = 0; remedies.length !== tried; ) {
-    avoided = [];
-    const kept = addHarmlessRemedies([], remedies, isHarmless);
-    const helped = new Set(avoided.flatMap((harm) => findHarmedWorkloads(inventory, harm)));
-    tried = kept.length;
-    remedies = kept.filter(({ workload }) => helped.has(workload));
-  }
+  const candidates = found.flatMap(({ remedy }) => (typeof remedy === 'string' ? [] : remedy));
+  const { changes: remedies, result: avoided } = runToCompletion(
+    verifyChanges({ changes: [], result: [] }, candidates, tryRemedies, () => undefined),
+  );
   const chosen = new Set(remedies);
   const obstacles = found.flatMap(({ workload, remedy }) => {
     if (typeof remedy !== 'string' && (chosen.has(remedy) || remedy.kind !== 'surge')) return [];
     return {
       workload: qualifiedName(workload),
-      reason: typeof remedy === 'string' ? remedy : 'is no better off with a restart in the simulation',
+      reason: typeof remedy === 'string' ? remedy : NO_GAIN,
     };
   });
-  return { remedies, avoided: remedies.length > 0 ? avoided : [], obstacles };
+  return { remedies, avoided, obstacles };
 }

@@ -1,15 +1,22 @@
-/** The one meaning of "verified": with a change applied to the input, its harm is gone and no other harm is new. */
+/** The one definition of better and worse, for all advice and for the size of a wave. */
 import { counts, type Harm, rankOf } from '../model/decision.js';
 import { groupBy } from '../model/collections.js';
 import { topicOf } from '../decision/decide.js';
 
-/** A harm that lasts longer than this is worse, and not merely shifted in time. The project's own margin. */
-export const withMargin = (lasts: number): number => lasts * 1.25 + 30_000;
+/** A change shifts the times of a plan, and so alters every outage a little. Sizes within this factor are equal. The project's own margin. */
+const MARGIN = 1.25;
+/** The same for the length of a short outage, in milliseconds. */
+const TIME_SHIFT = 30_000;
+
+/** Whether one size of an outage, in any unit, is larger than another by more than the margin. */
+export const exceeds = (size: number, other: number): boolean => size > other * MARGIN;
+
+export const lastsLonger = (lasts: number, other: number): boolean => exceeds(lasts - TIME_SHIFT, other);
 
 const covers = (known: Harm, harm: Harm): boolean =>
   rankOf(known) <= rankOf(harm) &&
   (harm.isPossible || !known.isPossible) &&
-  (known.lasts === null || (harm.lasts !== null && harm.lasts <= withMargin(known.lasts)));
+  (known.lasts === null || (harm.lasts !== null && !lastsLonger(harm.lasts, known.lasts)));
 
 export interface HarmChanges {
   /** The harms that counted before, and whose topic no longer counts. */

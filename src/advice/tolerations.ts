@@ -2,10 +2,10 @@
 import { counts, type Harm } from '../model/decision.js';
 import { groupBy } from '../model/collections.js';
 import { shellWord } from '../model/shell-words.js';
-import { type Allowance, combineAllowances, formatAllowance } from '../model/toleration.js';
+import { type Allowance, combineAllowances, formatAllowance, outageName } from '../model/toleration.js';
 
-/** A toleration without its reason. Without a workload, the harm concerns the whole cluster. */
-export type SuggestedToleration = Allowance & { readonly workload: string | undefined };
+/** A toleration without its reason. For a harm to the whole cluster, `workload` is its `outageName`. */
+export type SuggestedToleration = Allowance & { readonly workload: string };
 
 /** Tolerating data loss or endless downtime for the whole cluster would accept far more than one harm, so that is never suggested. */
 const hasSuggestion = (harm: Harm): boolean =>
@@ -13,14 +13,13 @@ const hasSuggestion = (harm: Harm): boolean =>
 
 /** The least tolerations that accept all of these harms that can be tolerated: one for each workload or Service. */
 export const suggestTolerations = (harms: readonly Harm[]): SuggestedToleration[] =>
-  [...groupBy(harms.filter(hasSuggestion), ({ subject }) => subject)].map(([workload, own]) => ({
+  [...groupBy(harms.filter(hasSuggestion), (harm) => harm.subject ?? outageName(harm))].map(([workload, own]) => ({
     workload,
     ...combineAllowances(own.map(({ needs }) => needs!)),
   }));
 
 /** The value of `--tolerate` for a suggestion. */
-export const optionValueOf = ({ workload, ...allowance }: SuggestedToleration): string =>
-  `${workload === undefined ? '' : `${workload}=`}${formatAllowance(allowance)}`;
+export const optionValueOf = ({ workload, ...allowance }: SuggestedToleration): string => `${workload}=${formatAllowance(allowance)}`;
 
 /** One option for each suggestion, quoted for a shell. */
 export const tolerateOptions = (harms: readonly Harm[]): string[] =>

@@ -48,6 +48,7 @@ export interface Values {
   readonly 'show-uncommitted'?: boolean;
   readonly 'render-timeout'?: string;
   readonly 'no-ignores'?: boolean;
+  readonly scalable?: readonly string[];
   readonly tolerate?: readonly string[];
   readonly 'changed-since'?: string;
   readonly shard?: string;

@@ -7,7 +7,7 @@ import { settings } from '../project/config/settings.js';
 import { type DiscoveredInputs, inputPaths } from '../project/discovery/discover.js';
 import { normalizePath, readTextFile } from '../project/discovery/files.js';
 import { observationOf } from '../project/gate/inputs.js';
-import { type Cluster, factsOfMaintenance, hasPlacedPods, openCluster } from '../project/maintenance/cluster.js';
+import { type Cluster, factsOfMaintenance, hasPlacedPods, openCluster, refuseUnknownWorkloads } from '../project/maintenance/cluster.js';
 import type { Progress } from '../project/progress.js';
 import { loadRuleset } from '../project/rules/ruleset.js';
 import type { Parsed } from '../read/fragment.js';
@@ -70,6 +70,7 @@ export async function openFromArguments(
   const options = optionsOf(values);
   const facts = current === undefined ? undefined : factsOfMaintenance(paths, options, [current], progress);
   const cluster = await openCluster(paths, options, progress, snapshot, snapshot ? facts : discovered);
+  refuseUnknownWorkloads(cluster.inventory, options);
   const { context, inventory, warnings, sources } = cluster;
   progress.end();
   if (need !== 'versions' && !hasPlacedPods(inventory))

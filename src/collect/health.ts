@@ -101,7 +101,7 @@ export const GATE_RESOURCES: readonly Resource[] = [
     status: { attached: true, attachError: ERROR, detachError: ERROR },
   }),
   forGate('storage.k8s.io', 'CSINode', 'csinodes', { spec: { drivers: whole('name') } }),
-  forGate('', 'ResourceQuota', 'resourcequotas', { spec: whole('hard'), status: whole('hard used') }),
+  forGate('', 'ResourceQuota', 'resourcequotas', { spec: whole('hard scopes scopeSelector'), status: whole('hard used') }),
   SIGNING_REQUESTS,
 ];
 

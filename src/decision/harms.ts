@@ -82,7 +82,7 @@ function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, ti
   const reason = cause.findLast(({ event }, index) => index > 0 && event.includes('allows no evictions')) ?? cause[1] ?? cause[0];
   if (kindHas(kind, 'stopsDrain') && (kind === 'drain-failed' || lasts === null || endedBy !== undefined))
     return `${possibly}${reason!.event}`;
-  const deleted = first.class['loss'] === 'emptyDir' ? indexOfPods(timeline).byWorkload.get(target!) : undefined;
+  const deleted = ['emptyDir', 'container'].includes(first.class['loss'] ?? '') ? indexOfPods(timeline).byWorkload.get(target!) : undefined;
   const data = deleted?.find(({ pod }) => pod.loses !== undefined)?.pod.loses;
   if (kind === 'irreversible-loss') return data === undefined ? cause.at(-1)!.event : `${target} may lose ${data}`;
   if (kind === 'drain-blocked') return `the drain ${isPossible ? 'may wait' : 'waits'} ${during} for ${target}`;

@@ -14,6 +14,7 @@ import type { StepPod } from '../model/step-pods.js';
 import type { Impact, Timeline } from '../model/timeline.js';
 import { allowanceFor, plainHarm } from './harms.js';
 import { gapOf, lossOf } from './pod-notes.js';
+import { dataLossOf } from '../kubernetes/software/data-loss.js';
 
 interface PodHarm {
   readonly step: string;
@@ -44,7 +45,7 @@ function harmsOfStoppedPods(inventory: Inventory, timeline: Timeline): PodHarm[]
   const notStarting = targetsOf((impact) => impact.kind === 'pods-pending' || impact.class['loss'] === 'start');
   const lost = targetsOf((impact) => impact.kind === 'irreversible-loss' && impact.class['loss'] !== 'start');
   function harmsOfPod(step: string, pod: StepPod): PodHarm[] {
-    const { outcome, loses, emptyDirs } = pod;
+    const { outcome, loses } = pod;
     const workload = pod.isLastReady || outcome === 'gone' || loses !== undefined ? workloadOfPod(inventory, pod) : undefined;
     if (!workload) return [];
     // Nothing recreates a pod without a controller that --force deletes.
@@ -55,9 +56,16 @@ function harmsOfStoppedPods(inventory: Inventory, timeline: Timeline): PodHarm[]
       const harm = { ...gap, result: 'downtime', needs: allowanceFor(gap.lasts) } as const;
       found.push({ step, harm, place: placeOf(workload) });
     }
-    if (loses !== undefined && emptyDirs && workload.kind !== 'Job' && !lost.has(pod.workload)) {
+    if (loses !== undefined && workload.kind !== 'Job' && !lost.has(pod.workload)) {
       const message = `a replica of ${pod.workload} may lose ${loses}`;
-      const harm = { ...lossOf(pod), message, result: 'data loss', isPossible: true, isEmptyDir: true, needs: { dataLoss: true } } as const;
+      const harm = {
+        ...lossOf(pod),
+        message,
+        result: 'data loss',
+        isPossible: true,
+        ...(dataLossOf(inventory, workload).emptyDir && { isEmptyDir: true as const }),
+        needs: { dataLoss: true },
+      } as const;
       found.push({ step, harm, place: placeOf(workload, 'mounts') });
     }
     return found;

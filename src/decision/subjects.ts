@@ -35,7 +35,7 @@ function subjectNamed(inventory: Inventory, label: string, isService: boolean): 
   return second === undefined ? { namespace: 'default', name: first, workloads } : { namespace: first, name: second, workloads };
 }
 
-export function subjectOf(inventory: Inventory, { kind, target }: Harm): Subject | undefined {
+export function subjectOf(inventory: Inventory, { kind, target }: Pick<Harm, 'kind' | 'target'>): Subject | undefined {
   const { dns, webhooks, workloads } = inventory;
   if (kind === 'dns-resolution') {
     const workload = dns && workloads.find((one) => isDns(one, dns));

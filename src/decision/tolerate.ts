@@ -1,6 +1,6 @@
 /** Applies tolerations to findings: those of the configuration and the command line, and the annotations of owners. */
 import { entityId, workloadId } from '../kubernetes/dependencies/entity.js';
-import { dataEmptyDirOf } from '../kubernetes/pod-data.js';
+import { dataLossOf } from '../kubernetes/software/data-loss.js';
 import { matchesSelectorString } from '../kubernetes/selector.js';
 import { placeBelow } from '../model/cluster-object.js';
 import type { Acceptance, Harm } from '../model/decision.js';
@@ -11,7 +11,7 @@ import { firstOf } from '../model/list.js';
 import { matchesWildcard } from '../model/pattern.js';
 import { placeOf } from '../model/place.js';
 import type { Timeline } from '../model/timeline.js';
-import { type Allowance, allows, formatAllowance, TOLERATE_ANNOTATION, type Toleration } from '../model/toleration.js';
+import { type Allowance, allows, formatAllowance, outageName, TOLERATE_ANNOTATION, type Toleration } from '../model/toleration.js';
 import { identityText } from '../model/wording.js';
 import { ALWAYS, harmsOf } from './harms.js';
 import { type Subject, subjectOf } from './subjects.js';
@@ -48,12 +48,12 @@ function annotationOf({ objects }: Inventory, namespace: string, workload: Workl
 }
 
 /** The cluster autoscaler's annotations allow the loss of emptyDirs, but say nothing about downtime. */
-function disposableData(workload: Workload): Toleration | undefined {
+function disposableData(inventory: Inventory, workload: Workload): Toleration | undefined {
   const { pods = [], mounts = [] } = workload;
   const marks = pods.flatMap(({ disposable }) => disposable ?? []);
   if (marks.length === 0 || marks.length < pods.length) return undefined;
   const kept = mounts.filter(({ volume }) => !marks.every(({ volumes }) => volumes?.includes(volume) ?? true));
-  if (dataEmptyDirOf({ ...workload, mounts: kept })) return undefined;
+  if (dataLossOf(inventory, { ...workload, mounts: kept }).emptyDir) return undefined;
   return { dataLoss: true, by: 'annotation', reason: `its pods have ${marks[0]!.annotation}`, place: placeOf(pods[0]!) };
 }
 
@@ -62,7 +62,11 @@ function tolerationFor(needs: Allowance, subject: Subject | undefined, policy: T
   if (listed || !subject || !policy.readsAnnotations) return listed;
   const owners = (subject.workloads.length > 0 ? subject.workloads : [undefined]).map((workload) => {
     const annotation = annotationOf(policy.inventory, subject.namespace, workload);
-    return annotation && allows(annotation, needs) ? annotation : isEmptyDir && workload ? disposableData(workload) : undefined;
+    return annotation && allows(annotation, needs)
+      ? annotation
+      : isEmptyDir && workload
+        ? disposableData(policy.inventory, workload)
+        : undefined;
   });
   return owners.every(Boolean) ? owners[0] : undefined;
 }
@@ -73,8 +77,12 @@ export function toleratesAnyDowntime(workload: Workload, policy: Tolerations): b
   return tolerationFor({ downtime: 'any' }, subject, policy, false) !== undefined;
 }
 
-function acceptanceOf({ needs, isEmptyDir }: Harm, subject: Subject | undefined, policy: Tolerations): Acceptance | undefined {
-  const toleration = needs && tolerationFor(needs, subject, policy, isEmptyDir === true);
+function acceptanceOf(harm: Harm, subject: Subject | undefined, policy: Tolerations): Acceptance | undefined {
+  const { needs, isEmptyDir } = harm;
+  if (!needs) return undefined;
+  // No wildcard matches the name of an outage.
+  const named = subject ? undefined : policy.listed.find((one) => one.workloads?.includes(outageName(harm)) && allows(one, needs));
+  const toleration = named ?? tolerationFor(needs, subject, policy, isEmptyDir === true);
   return toleration && { by: toleration.by, reason: toleration.reason, ...(toleration.place && { place: toleration.place }) };
 }
 

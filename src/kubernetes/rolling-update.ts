@@ -41,3 +41,17 @@ export function startsBeforeStopping(workload: Rolled, replicas: number): boolea
   const { surge, unavailable } = rolloutPace(workload, replicas);
   return (workload.kind ?? 'Deployment') === 'Deployment' && surge > 0 && unavailable < replicas;
 }
+
+/** The project's own lower limit on the wait for a rollout. */
+const LEAST_TIMEOUT_MINUTES = 10;
+
+/**
+ * How many minutes to wait for a rollout: twice its expected time. `kubectl rollout status` waits for available pods, so each round takes
+ * `minReadySeconds` too (kubectl `pkg/polymorphichelpers/rollout_status.go`).
+ */
+export function rolloutTimeoutMinutes(workload: Workload, replicas = workload.replicas ?? 1): number {
+  const { minReadySeconds = 0, minStartSeconds = 0, observedStart } = workload;
+  const { surge, unavailable } = rolloutPace(workload, replicas);
+  const round = Math.max(minStartSeconds, (observedStart?.longest ?? 0) / 1000) + minReadySeconds;
+  return Math.max(LEAST_TIMEOUT_MINUTES, Math.ceil((2 * round * Math.ceil(replicas / Math.max(1, surge + unavailable))) / 60));
+}

@@ -11,6 +11,7 @@ import { splitImage } from './image-tags.js';
 import { runningAddons } from './installed-addons.js';
 import { addonsDefining, addonsIn } from './versions/addons.js';
 import { versionTablesOf } from './versions/tables.js';
+import { electsLeader } from './leader-election.js';
 
 const LONG_RUNNING = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 /** Kubernetes' own components, and the DNS server that comes with it. */
@@ -42,7 +43,7 @@ function isOnlySidecar(workload: Workload): boolean {
 }
 
 const isMarkedAsController = (inventory: Inventory, workload: Workload): boolean =>
-  inventory.objects?.get(workloadId(workload))?.electsLeader === true || applicationOf(inventory, workload).component === 'operator';
+  electsLeader(inventory.objects?.get(workloadId(workload))) || applicationOf(inventory, workload).component === 'operator';
 
 /** Matches a workload whose name or first image has the name of an add-on that was not found. */
 function matchMissingAddons(inventory: Inventory): (workload: Workload) => boolean {

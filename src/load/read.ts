@@ -27,6 +27,8 @@ import { canonicalPlan } from './plan/canonical.js';
 import { expandRunbooks } from '../runbooks/expand.js';
 import { withIncludes } from '../runbooks/open.js';
 import { withUnrecognizedLines } from '../runbooks/readings/lines.js';
+import type { Declaration } from '../model/declaration.js';
+import { cached, memoize } from '../model/memoize.js';
 
 /** Everything that was read, and which plan is checked against which inventory. */
 export interface Read {
@@ -45,17 +47,30 @@ export interface ReadOptions {
   readonly inventory?: readonly string[] | undefined;
   /** Today's date, such as `2026-11-24`. If absent, no maintenance window is reported as being in the past. */
   readonly today?: string | undefined;
+  /** What owners have declared about the workloads of a file's cluster. Later declarations win. */
+  readonly declarations?: (file: string) => readonly Declaration[];
+}
+
+const variantsOf = memoize((_: Inventory) => new Map<string, Inventory>());
+
+/** Returns the same object for the same declarations, so that the plans of one cluster share its indexes. */
+function withDeclarations(inventory: Inventory, added: readonly Declaration[] = []): Inventory {
+  const { declarations: own = [] } = inventory;
+  const key = JSON.stringify(added);
+  if (added.length === 0 || key === JSON.stringify(own)) return inventory;
+  return cached(variantsOf(inventory), key, () => ({ ...inventory, declarations: [...own, ...added] }));
 }
 
 /** Reads files into inventories and plans, pairs them, and resolves each plan against its cluster. Never throws on user input. */
 export function read(given: readonly Parsed[], options: ReadOptions = {}): Read {
   const versions = userVersionsOf(given);
   const files = versions ? [...given, ...versions.referenced].map((parsed) => ({ ...parsed, versionTables: versions.all })) : given;
-  const withTables = (inventory: Inventory, names = inventory.files): Inventory => versions?.apply(inventory, names) ?? inventory;
+  const withUserFacts = (inventory: Inventory, names = inventory.files): Inventory =>
+    withDeclarations(versions?.apply(inventory, names) ?? inventory, options.declarations?.(names[0] ?? inventory.at.file));
   const readings = files.map((parsed) => ({ parsed, ...readFile(parsed) }));
   const pairing = pairPlans(readings, options.inventory);
   const runbooks = expandRunbooks(
-    pairing.pairs.map(({ plan, inventory }) => ({ plan, inventory: withTables(inventory) })),
+    pairing.pairs.map(({ plan, inventory }) => ({ plan, inventory: withUserFacts(inventory) })),
     files,
   );
   // The files that a runbook includes are known only after it has been expanded.
@@ -69,7 +84,7 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
   ];
   const named = withUniqueNames(canonical);
 
-  const complete = named.pairs.map(({ plan, inventory }) => ({ plan, inventory: withTables(inventory, [plan.at.file]) }));
+  const complete = named.pairs.map(({ plan, inventory }) => ({ plan, inventory: withUserFacts(inventory, [plan.at.file]) }));
   // A plan with an invalid value is not simulated: without the value it would be another plan.
   const valid = complete.filter(({ plan, inventory }) => {
     const errors = [...settingProblems(plan, inventory, sources), ...replicaLimitProblems(resolveCommands(plan, inventory), inventory)];
@@ -93,7 +108,7 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
     readings: runbooks.readings.map((reading) => withUnrecognizedLines(reading, planOf(reading), locator(sources))),
     plans: readings.flatMap(({ plans }) => plans),
     inventories: pairing.inventories
-      .map((inventory) => withTables(inventory))
+      .map((inventory) => withUserFacts(inventory))
       .map((inventory) => named.clusters.get(inventory) ?? inventory),
     findings,
     sources,

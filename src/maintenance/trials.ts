@@ -1,6 +1,6 @@
 /** Simulates an order of nodes, and compares it with maintaining the same nodes one at a time. */
 import { decide } from '../decision/decide.js';
-import { withMargin } from '../advice/compare.js';
+import { lastsLonger } from '../advice/compare.js';
 import { workloadsNamed } from '../kubernetes/dependencies/selected-pods.js';
 import { type Decision, type Harm, isTolerated } from '../model/decision.js';
 import type { Inventory } from '../model/inventory.js';
@@ -85,7 +85,7 @@ const harmKey = (harm: Harm): string => `${harm.kind} ${harm.target} ${(harm.acc
 export function createNewHarmTest(known: readonly Harm[]): (harm: Harm) => boolean {
   const longest = new Map<string, number>();
   for (const harm of known) longest.set(harmKey(harm), Math.max(longest.get(harmKey(harm)) ?? 0, harm.lasts ?? 0));
-  return (harm) => !isTolerated(harm) && (!longest.has(harmKey(harm)) || (harm.lasts ?? 0) > withMargin(longest.get(harmKey(harm))!));
+  return (harm) => !isTolerated(harm) && (!longest.has(harmKey(harm)) || lastsLonger(harm.lasts ?? 0, longest.get(harmKey(harm))!));
 }
 
 export function describeObstacle({ kind, target, message, heldBy }: Harm): string {

@@ -3,6 +3,7 @@ import type { Edge, EntityId, EntityName } from './edge.js';
 import type { Workload } from './inventory.js';
 import type { Located, Place } from './place.js';
 import type { Allowance } from './toleration.js';
+import type { Declared } from './declaration.js';
 
 export type LabelMap = Readonly<Record<string, string>>;
 
@@ -50,12 +51,35 @@ export interface Port {
   readonly nodePort?: number | undefined;
 }
 
+/** The names by which the program of a container is recognized. */
+export interface ProgramSigns {
+  readonly image: string;
+  /** Executables, and flags and subcommands as `--name`. */
+  readonly arguments: readonly string[];
+  readonly variables: readonly string[];
+  /** The executables of its probes. */
+  readonly probes: readonly string[];
+  /** An HTTP probe, or variables from a ConfigMap that may name a server, suggest the client of a store. */
+  readonly mayBeClient: boolean;
+}
+
+/** What ResourceQuotas take into account of a pod, besides its requests. */
+export interface QuotaUse {
+  readonly limits: Workload['requests'];
+  /** The entries, such as `limits.cpu`, for which some container has no value. */
+  readonly unstated: readonly string[];
+  readonly isBestEffort: boolean;
+  readonly priorityClass: string | undefined;
+}
+
+/** `configured`: a flag sets a detail of the election, and none says whether it is on. */
+export type LeaderElection = 'on' | 'off' | 'configured';
+
 /** What a container does for the requests that reach it while its pod starts or stops. */
 export interface Container {
   readonly name: string;
   readonly ports: readonly Port[];
-  /** `resources.limits`, as written. */
-  readonly limits?: Readonly<Record<string, unknown>>;
+  readonly signs: ProgramSigns;
   /** A readiness probe, a startup probe or a readiness gate keeps the pod from being Ready before the container listens. */
   readonly isProbed: boolean;
   /** The sleep that its preStop hook begins with. Zero for a hook that does something else, and absent without a hook. */
@@ -93,7 +117,7 @@ export interface NetworkPolicy {
 }
 
 /** The fields of a workload that are read from its object after pods and workloads are joined. */
-export type WorkloadState = Pick<Workload, 'job' | 'mounts' | 'revision' | 'partition' | 'paused'>;
+export type WorkloadState = Pick<Workload, 'job' | 'mounts' | 'revision' | 'partition' | 'paused' | 'minReadySeconds'>;
 
 export interface ClusterObject extends EntityName, Located {
   readonly id: EntityId;
@@ -115,7 +139,12 @@ export interface ClusterObject extends EntityName, Located {
   readonly containers?: readonly Container[];
   readonly hostNetwork?: true;
   readonly withoutClusterDns?: true;
-  readonly electsLeader?: true;
+  readonly leaderElection?: LeaderElection;
+  readonly quotaUse?: QuotaUse;
+  /** Of a cluster-proportional-autoscaler: its targets. */
+  readonly scales?: readonly string[];
+  /** The annotations `premortem.dev/scalable` and `premortem.dev/loses-data`. */
+  readonly declared?: Declared;
   /** A readiness probe connects to a container, which therefore listens even if it declares no port. */
   readonly hasNetworkProbe?: true;
   readonly state?: WorkloadState;

@@ -8,6 +8,7 @@ import type { Located, Place } from './place.js';
 import type { Resource } from './resource.js';
 import type { DescribedPool } from './rollout.js';
 import type { VirtualIp } from './virtual-ip.js';
+import type { Declaration } from './declaration.js';
 
 export type Node = documents.NodeDocument & Located;
 export type Etcd = Omit<documents.EtcdDocument, 'members'> & {
@@ -51,6 +52,9 @@ export type Workload = Omit<documents.WorkloadDocument, 'pods' | 'budget' | 'rol
   shutdownSeconds?: number;
   /** A ReadWriteOnce volume that has to be detached before a pod can start on another node. */
   attachedVolume?: Place;
+  /** A pod has a claim whose PersistentVolume the input lacks, so the pod may be bound to its node or zone. */
+  hasUnseenVolume?: true;
+  minReadySeconds?: number;
 } & Located;
 export type Webhook = documents.WebhookDocument & Located;
 export type Certificate = documents.CertificateDocument & Located;
@@ -131,6 +135,8 @@ export interface Inventory extends Located {
   readonly provenance?: Readonly<Record<string, { observed?: string; source?: string }>>;
   /** The user's version tables for this cluster. `versionTablesOf` adds the built-in ones. */
   readonly versionTables?: readonly VersionTable[];
+  /** From the configuration and the options. Later declarations win. */
+  readonly declarations?: readonly Declaration[];
   readonly believed: readonly InferredFact[];
   /** Every file that something of it came from. */
   readonly files: readonly string[];

@@ -61,6 +61,8 @@ export interface ClusterAnswer {
   readonly notes: readonly ClusterNote[];
   /** As clauses. */
   readonly alreadyBroken: readonly string[];
+  /** The defaults on which the length of a harm rests, as clauses. */
+  readonly assumed: readonly string[];
   /** What the input lacks, as clauses. */
   readonly notChecked: readonly string[];
 }

@@ -34,6 +34,8 @@ export interface WorkloadChange {
   readonly caveats: readonly string[];
   /** The tools that deploy the workload or a patched object, as noun phrases. */
   readonly owners: readonly string[];
+  /** One of these tools would undo the commands, so they are not printed for pasting. */
+  readonly isReverted: boolean;
 }
 
 export interface VerifiedChange extends WorkloadChange {
@@ -45,6 +47,8 @@ export interface RemainingHarm extends DrainHarm {
   readonly subject?: string | undefined;
   /** Why no patch removes the harm, as a clause. */
   readonly reason: string;
+  /** The namespace/name of a workload that would get a replica if its owner declared it scalable. */
+  readonly undeclared?: string | undefined;
   /** Replicas and budgets were considered for the objects of the input, so no other advice should offer them. */
   readonly isExamined: boolean;
 }
@@ -75,6 +79,8 @@ export interface ClusterFix extends ClusterAnswer {
   readonly remaining: readonly RemainingHarm[];
   /** The printable lines of a unified diff. */
   readonly diff: readonly string[];
+  /** The selected nodes that are not safe without the changes. */
+  readonly unsafe: readonly string[];
   /** The numbers of the selected nodes, and of those that are safe without and with the changes. */
   readonly nodes: number;
   readonly safeBefore: number;

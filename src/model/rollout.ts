@@ -98,6 +98,8 @@ export interface PoolRollout {
   /** How many nodes of each batch have a Ready replacement before they are drained. */
   readonly surge: number;
   readonly respectBudgets: boolean;
+  /** The configured pauses between the drains of two batches, in milliseconds. */
+  readonly pause: number;
   readonly zones: readonly string[];
   /** Set if the step says what the new nodes get. */
   readonly template?: PoolTemplate;

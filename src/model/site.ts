@@ -17,6 +17,10 @@ export interface SiteWorkload {
   readonly replicas?: number;
   /** Its update strategy is OnDelete. */
   readonly isOnDelete?: true;
+  /** The flags that `kubectl rollout restart` needs, each after a space. */
+  readonly restartFlags?: string;
+  /** The least timeout of a wait for its rollout. */
+  readonly rolloutMinutes?: number;
 }
 
 /** What the commands of a plan depend on. Plain data, so that a timeline can carry it. */

@@ -51,6 +51,8 @@ export interface StepPod {
   readonly loses?: string;
   /** The emptyDir volumes that are deleted with it, including scratch space. */
   readonly emptyDirs?: readonly string[];
+  /** The input lacks the PersistentVolume of a claim, which may keep the pod from moving. */
+  readonly hasUnseenVolume?: true;
 }
 
 const CONCERNS: readonly ((pod: StepPod) => boolean)[] = [

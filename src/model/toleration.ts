@@ -71,3 +71,6 @@ export function parseTolerateOption(text: string): Toleration | undefined {
   if (names.every((name) => /^[^\s/]+$/.test(name))) return { ...toleration, namespaces: names };
   return names.every((name) => /^[^\s/]+\/[^\s/]+$/.test(name)) ? { ...toleration, workloads: names } : undefined;
 }
+
+/** The name by which a toleration accepts a harm that belongs to no workload, such as `outage/api-unavailable`. */
+export const outageName = ({ kind }: { readonly kind: string }): string => `outage/${kind}`;

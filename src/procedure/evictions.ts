@@ -1,8 +1,8 @@
 /** Moving single pods off a node: by an eviction, a deletion or a rolling restart. */
 import type { ActionStep } from '../model/plan.js';
 import type { Site, SiteWorkload } from '../model/site.js';
-import { manualStep, type Command, NODE, timeoutFlag, timeoutOf } from '../kubernetes/platforms/command.js';
-import { deletion, findWorkload, mark, rolloutStatus } from './kubectl.js';
+import { manualStep, type Command, NODE, timeoutOf } from '../kubernetes/platforms/command.js';
+import { deletion, findWorkload, mark, rolloutStatus, rolloutTimeoutFlag } from './kubectl.js';
 import { kubectlIn, shellWord } from '../model/shell-words.js';
 import { INTERVAL } from './shell.js';
 
@@ -62,12 +62,14 @@ export function surge(step: ActionStep, site: Site): Command[] {
   // The timestamp keeps a terminating pod from matching.
   const owners = '{range .items[*]}{.metadata.deletionTimestamp}{.metadata.namespace}/{.metadata.ownerReferences[0].name} {end}';
   const rollout = (verb: string): string => `kubectl -n "\${one%/*}" rollout ${verb} "deployment/\${one#*/}"`;
+  const flags = workloads.find((one) => one!.restartFlags)?.restartFlags ?? '';
+  const minutes = Math.max(0, ...workloads.map((one) => one!.rolloutMinutes ?? 0));
   const script = [
     'node=$1; shift; found=',
     `owners=$(kubectl get pods --all-namespaces --request-timeout=1m --field-selector "spec.nodeName=$node,status.phase!=Failed" -o "jsonpath=${owners}")`,
     'for one; do for owner in $owners; do if [ "${owner%-*}" = "$one" ]; then found="$found $one"; break; fi; done; done',
-    `for one in $found; do ${rollout('restart')}; done`,
-    `for one in $found; do ${rollout('status')} ${timeoutFlag(step)}; done`,
+    `for one in $found; do ${rollout(`restart${flags}`)}; done`,
+    `for one in $found; do ${rollout('status')} ${rolloutTimeoutFlag(step, minutes)}; done`,
   ].join('; ');
   const names = workloads.map((one) => shellWord(one!.object.replace('deployment', one!.namespace)));
   return [{ title, text: `sh -ec ${shellWord(script)} surge ${NODE} ${names.join(' ')}`, declares: step }];

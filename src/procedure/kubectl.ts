@@ -65,10 +65,16 @@ export const findWorkload = ({ workloads }: Site, name: string | undefined): Sit
 
 type Rolled = Omit<SiteWorkload, 'reference'>;
 
+export const rolloutTimeoutFlag = (step: ActionStep, minutes = 0): string => `--timeout=${Math.max(timeoutOf(step) / 60, minutes)}m`;
+
 /** `kubectl rollout status` fails at once unless the strategy is RollingUpdate (kubectl `pkg/polymorphichelpers/rollout_status.go`). */
-export function rolloutStatus(step: ActionStep, { namespace, object, isOnDelete, pod, selector, replicas }: Rolled): Command {
+export function rolloutStatus(
+  step: ActionStep,
+  { namespace, object, isOnDelete, pod, selector, replicas, rolloutMinutes }: Rolled,
+): Command {
   const title = `Wait until ${object} is ready`;
-  if (!isOnDelete) return { title, text: `${kubectlIn(namespace)} rollout status ${shellWord(object)} ${timeoutFlag(step)}` };
+  if (!isOnDelete)
+    return { title, text: `${kubectlIn(namespace)} rollout status ${shellWord(object)} ${rolloutTimeoutFlag(step, rolloutMinutes)}` };
   const count = step.replicas ?? replicas;
   const isStatefulSet = object.startsWith('statefulset/');
   // Only a StatefulSet gives the replacement the same name.
@@ -82,7 +88,7 @@ export function rolloutStatus(step: ActionStep, { namespace, object, isOnDelete,
 }
 
 export function rollOut(step: ActionStep, workload: Rolled): Command[] {
-  const [verb, title] = step.operation === 'undo' ? ['undo', 'Roll back'] : ['restart', 'Restart'];
+  const [verb, title] = step.operation === 'undo' ? ['undo', 'Roll back'] : [`restart${workload.restartFlags ?? ''}`, 'Restart'];
   const text = `${kubectlIn(workload.namespace)} rollout ${verb} ${shellWord(workload.object)}`;
   return [{ title: `${title} ${workload.object}`, text }, rolloutStatus(step, workload)];
 }

@@ -18,6 +18,8 @@ import { type ActionStep, actionsOf, type NodeTarget, type Plan, type Step } fro
 import type { Site, SiteBalancer, SiteWorkload } from '../model/site.js';
 import { targetMatchesNode } from '../model/targets.js';
 import { platformCommandsFor } from './platform.js';
+import { restartFlagsOf } from '../kubernetes/reconcilers.js';
+import { rolloutTimeoutMinutes } from '../kubernetes/rolling-update.js';
 
 /** The names of the nodes and hosts of a target, in the order in which a plan takes them. */
 export function nodeNames(inventory: Inventory, target: NodeTarget): string[] {
@@ -109,6 +111,8 @@ function workloadOf(inventory: Inventory, reference: string): SiteWorkload[] {
       reference,
       namespace: workload.namespace ?? 'default',
       object: objectOf(workload),
+      restartFlags: restartFlagsOf(inventory, workload),
+      rolloutMinutes: rolloutTimeoutMinutes(workload),
       ...(!whole && { pod: reference.split('/').at(-1)! }),
       ...(selector !== '' && { selector }),
       ...(replicas !== undefined && { replicas }),

@@ -23,6 +23,7 @@ import type { RunOptions } from './options.js';
 import { discoverPlans } from './discovery/plans.js';
 import type { DesiredState } from './gitops/desired-state.js';
 import { finalReport, type Project } from './policy/final-report.js';
+import { declarationsUnder } from './config/declarations.js';
 
 /** The result of reading, simulating, applying rules and applying policy. */
 export interface Analysis extends Pick<Checked, 'costs'> {
@@ -94,7 +95,7 @@ export async function analyzeProject(
     inventory: inputs.inventory,
     clock: options.stats ? elapsed : undefined,
   };
-  const read = readInputs(inputs.parsed, checkOptions, ruleset.rules);
+  const read = readInputs(inputs.parsed, { ...checkOptions, declarations: declarationsUnder(project.config, options) }, ruleset.rules);
   const allInputs = { ...read, pairs: hooks.selectPairs?.(read.pairs) ?? read.pairs };
   const shard = options.shard && selectShard(allInputs, options.shard);
   const shardInputs = shard?.inputs ?? allInputs;

@@ -4,6 +4,7 @@ import { parseTolerateOption } from '../model/toleration.js';
 import { lookUp } from '../model/values.js';
 import type { RenderOptions } from './gitops/tools.js';
 import { CommandError, quoted } from './errors.js';
+import { parseScalableOption, SCALABLE_FORMS } from '../model/declaration.js';
 
 /** Options shared by `lint` and `diff`. Paths are relative to the working directory. */
 export interface ProjectOptions extends RenderOptions {
@@ -27,6 +28,8 @@ export interface ProjectOptions extends RenderOptions {
   readonly noIgnores?: boolean | undefined;
   /** Downtime and data loss that do not count, each as for `--tolerate`: `30s`, `dev-*=any` or `shop/cache=data-loss`. */
   readonly tolerate?: readonly string[] | undefined;
+  /** The workloads that may run as several pods for good, each as for `--scalable`: `shop/web` or `shop/queue=false`. */
+  readonly scalable?: readonly string[] | undefined;
   /** Show the values of manifests that git does not store in every format, and not only in `pretty`. */
   readonly showUncommitted?: boolean | undefined;
 }
@@ -83,6 +86,10 @@ export const PROJECT_OPTIONS: Readonly<Record<keyof ProjectOptions, OptionType>>
   tolerate: {
     expected: `an array of strings such as ${TOLERATE_FORMS}`,
     accepts: (value) => Array.isArray(value) && value.every((item) => typeof item === 'string' && parseTolerateOption(item)),
+  },
+  scalable: {
+    expected: `an array of strings such as ${SCALABLE_FORMS}`,
+    accepts: (value) => Array.isArray(value) && value.every((item) => typeof item === 'string' && parseScalableOption(item)),
   },
   allowRemote: SWITCH,
   showUncommitted: SWITCH,

@@ -45,6 +45,7 @@ import { finalReport } from './policy/final-report.js';
 import type { LintOptions } from './options.js';
 import { NO_PROGRESS } from './progress.js';
 import { runbookText, withIncludes } from '../runbooks/open.js';
+import { declarationsUnder } from './config/declarations.js';
 
 /** From this many pairs of plan and cluster, they are judged on all cores. */
 const FLEET = 4;
@@ -119,7 +120,7 @@ export function openReviewHost(
   function filesOf(documents: DiscoveredInputs, lost: readonly { host: string; step: string }[], first: boolean): Files {
     const { parsed, inventory } = documents;
     const checkOptions = { seed, today: day, ...(inventory !== undefined && { inventory }) };
-    const all = readInputs(parsed, checkOptions, ruleset.rules);
+    const all = readInputs(parsed, { ...checkOptions, declarations: declarationsUnder(config, options) }, ruleset.rules);
     const adapt = (plan: Plan, own: Inventory): Plan => lost.reduce((changed, fault) => withFault(own, changed, fault) ?? changed, plan);
     const read =
       lost.length === 0

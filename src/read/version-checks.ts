@@ -74,6 +74,12 @@ function defectProblems({ fixed, introduced = {}, since, from }: DefectRow, row:
 
 const CHECKS: { readonly [Kind in VersionKind]?: (spec: VersionSpecs[Kind]) => readonly RowProblem[] } = {
   AddonSupport: addonTableProblems,
+  KnownSoftware: ({ programs }) =>
+    programs.flatMap((row, index) =>
+      [row.images, row.arguments, row.ports, row.variables, row.sharedVariables, row.probes].some((signs) => signs?.length)
+        ? []
+        : { pointer: `/programs/${index}`, message: 'this row matches nothing: give images, arguments, ports or variables' },
+    ),
   Releases: ({ releases }) =>
     duplicates(
       releases.map(({ minor }) => minor),

@@ -1,5 +1,5 @@
 /** How much a proposed change helps, for the list of changes. */
-import { describeEffect, describeTrade, type Effect, effectOn, headlineIndices, SMALLER } from '../advice/mitigations/effect.js';
+import { describeEffect, describeTrade, type Effect, effectOn, headlineIndices } from '../advice/mitigations/effect.js';
 import { approximateDuration } from '../model/duration.js';
 import type { Finding } from '../model/finding.js';
 import { headlineLength, worstLength } from '../model/impacts/intervals.js';
@@ -9,6 +9,7 @@ import type { Counterfactual, Timeline } from '../model/timeline.js';
 import { groupsOf, inReadingOrder } from '../report/findings/grouping.js';
 import { describeOutageLength, nounOf } from '../report/text/phrases.js';
 import type { Subject } from './subject.js';
+import { exceeds } from '../advice/compare.js';
 
 /** A predicted outage that changes are measured against. */
 export interface Outage {
@@ -30,7 +31,7 @@ export const outagesOf = memoize(({ report }: Subject) =>
       const impacts = indices.map((index) => timeline.impacts[index]!).filter(({ covered }) => !covered);
       if (finding.severity === 'info' || impacts.length === 0) return [];
       const [stated, worst] = [headlineLength(impacts), worstLength(impacts)];
-      const isFarWorse = stated !== null && stated < (worst ?? Infinity) * SMALLER;
+      const isFarWorse = stated !== null && exceeds(worst ?? Infinity, stated);
       const head = `${KINDS[impacts[0]!.kind].head} ${describeOutageLength(stated)}${isFarWorse ? ` (worst ${describeOutageLength(worst)})` : ''}`;
       const targets = [...new Set(impacts.flatMap(({ target }) => target ?? []))];
       const noun = `${nounOf(impacts[0]!)}${targets.length === 0 ? '' : ` (${targets[0]}${targets.length > 1 ? ` and ${targets.length - 1} more` : ''})`}`;
@@ -42,8 +43,8 @@ export const outagesOf = memoize(({ report }: Subject) =>
 /** What is left of an outage, in a table cell: `gone`, its new duration, the share that is removed, or `same`. */
 export function effectCell({ left, before, after }: Effect): string {
   if (left === 0) return 'gone';
-  if (after !== null && (before === null || after < before * SMALLER)) return approximateDuration(after);
-  return left < SMALLER ? `-${Math.min(90, Math.round((1 - left) * 10) * 10)}%` : 'same';
+  if (after !== null && (before === null || exceeds(before, after))) return approximateDuration(after);
+  return exceeds(1, left) ? `-${Math.min(90, Math.round((1 - left) * 10) * 10)}%` : 'same';
 }
 
 /** Whether a change fits the window and what it makes worse, as clauses. */

@@ -15,7 +15,7 @@ export function describeRefusal({ name, result, harms }: NodeResult): string | u
   if (result === 'safe') return `${name} can be drained: there is nothing to tolerate`;
   const intolerable = harms.find((harm) => describeIntolerable([harm]) !== undefined);
   if (intolerable) return `no toleration makes ${name} safe: ${intolerable.message}; ${describeIntolerable([intolerable])}`;
-  const odd = suggestTolerations(harms).find(({ workload }) => workload !== undefined && !LITERAL_WORKLOAD.test(workload));
+  const odd = suggestTolerations(harms).find(({ workload }) => !LITERAL_WORKLOAD.test(workload));
   return odd && `"${odd.workload}" cannot be listed under workloads: tolerate its namespace or labels in premortem.yaml`;
 }
 
@@ -35,7 +35,7 @@ export function offerToleration(state: State, nodes: readonly string[], text: st
   if (refusal !== undefined) return withNotice(state, refusal, true);
   const suggestions = suggestTolerations(drain.harms);
   const entries = suggestions.map(({ workload, downtime, dataLoss }) => ({
-    ...(workload !== undefined && { workloads: [workload] }),
+    workloads: [workload],
     ...(downtime !== undefined && { downtime: formatDowntime(downtime) }),
     ...(dataLoss && { dataLoss }),
     reason,
@@ -46,7 +46,6 @@ export function offerToleration(state: State, nodes: readonly string[], text: st
   const summary = [
     ...drain.harms.filter((harm) => suggestTolerations([harm]).length > 0).map((harm) => `Tolerates: ${describeHarm(harm)}`),
     'The entries apply to every node and every plan.',
-    ...(suggestions.some(({ workload }) => workload === undefined) ? ['The entry without workloads applies to every workload.'] : []),
   ];
   const changes = [{ file, before: source?.text, after }];
   return opened(state, { name: 'diff', title: `Tolerate the drain of ${drain.name}`, summary, changes, top: 0, back: 1 });

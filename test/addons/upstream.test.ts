@@ -45,6 +45,7 @@ const EVICT_LAST = 'block-for-eviction-if-contains-last-replica';
 const longhornNodes = (spec: Json) => ['n2', 'n3'].map((name) => longhornObject('Node', name, { spec }));
 const claimOf = (kind: string) =>
   pod('app-1', 'n1', {}, madeBy(kind), { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] });
+const BOUND = object('v1', 'PersistentVolume', 'v', { spec: { claimRef: { namespace: 'db', name: 'data' } } });
 const attached = (settings = {}, spec = {}) => longhorn(NODES, settings, spec, { currentNodeID: 'n1' });
 const deleteNode = run('kubectl delete node n1');
 const managed = (labels = {}) => nodes({ ...KARPENTER_LABEL, ...labels });
@@ -74,7 +75,7 @@ follows('longhorn-manager v1.12.1: canDeleteInstanceManagerPDB, ListVolumePDBPro
     'ok',
   ],
   ['a volume attached for a DaemonSet pod blocks the drain', [...attached(), claimOf('DaemonSet')], [drain('n1')], 'blocked'],
-  ['a volume attached for an evictable pod allows the drain', [...attached(), claimOf('ReplicaSet')], [drain('n1')], 'ok'],
+  ['a volume attached for an evictable pod allows the drain', [...attached(), claimOf('ReplicaSet'), BOUND], [drain('n1')], 'ok'],
   ['a ReadWriteMany volume attached for a share manager allows the drain', attached({}, { accessMode: 'rwx' }), [drain('n1')], 'ok'],
 ]);
 

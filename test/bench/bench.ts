@@ -13,7 +13,7 @@ import { embedded } from '../../src/tooling/embedded.js';
 import { COMMON_JS_BANNER, withoutDevtools } from '../../src/tooling/screens.js';
 import { addedByChecks } from './checks.js';
 import { clusterList, plan } from './cluster.js';
-import { fixing } from './fix.js';
+import { advising, fixing } from './fix.js';
 import { fleet } from './fleet.js';
 import { changeInFleet, changeInOne, gitopsRuns } from './gitops.js';
 import type * as Gate from './gate.js';
@@ -157,6 +157,7 @@ const SCALE_BENCHMARKS: Record<string, (size?: number) => unknown> = {
   serial: (workers = 5000) => production(cli, folder, workers, 'serial'),
   node: (workers = 5000) => production(cli, folder, workers, 'node'),
   dump: (workers = 5000) => largeDump(cli, folder, workers),
+  advice: () => advising(cli, folder),
   fix: (workers = 200) => fixing(cli, folder, workers),
   gate,
   'next-wave': nextWave,

@@ -1,4 +1,4 @@
-/** The CPU time of `fix` against that of `lint` on the same files. */
+/** The CPU time of `fix` against that of `lint` or `drainable` on the same files. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -34,5 +34,17 @@ export function fixing(cli: string, folder: string, workers: number): void {
   for (const [name, plan] of Object.entries(plans)) {
     writeFileSync(join(folder, 'plan.json'), plan);
     compare(`${workers} workers, ${name}`, MOST, 'cluster.json', 'plan.json');
+  }
+}
+
+/** `PREMORTEM_DUMP` may name a further dump. */
+export function advising(cli: string, folder: string): void {
+  const dumps = [hasCorpus ? join(TYPICAL, 'snapshot.json') : [], process.env.PREMORTEM_DUMP ?? []].flat();
+  if (dumps.length === 0) console.log('fix / drainable: skipped, PREMORTEM_CORPUS is not set');
+  for (const dump of dumps) {
+    const [drainable, fix] = ['drainable', 'fix'].map((command) => measure(folder, [cli, command, dump]).cpu);
+    const verdict = fix / drainable <= MOST_ON_TYPICAL ? 'ok' : 'TOO MUCH';
+    const times = `CPU ${fix.toFixed(1)} s / ${drainable.toFixed(1)} s`;
+    console.log(`fix / drainable, ${dump}: ${(fix / drainable).toFixed(1)} (${times}), at most ${MOST_ON_TYPICAL}: ${verdict}`);
   }
 }

@@ -40,7 +40,7 @@ test('the exit status is 1 only if a node that was named or selected is not safe
 test('a named node gets its pods and a fix', () => {
   const { stdout } = onCluster(SHOP, 'drainable', 'w-2');
   assert.match(stdout, /Drain of w-2, about 2s: 2 pods move\n {2}shop\/db-0 .*no Ready replica/);
-  assert.match(stdout, /agree\s+on\s+the\s+downtime/);
+  assert.match(stdout, /Agree\s+on\s+the\s+downtime/);
   assert.match(stdout, /w-2 is not safe to drain now\.\n$/);
 });
 

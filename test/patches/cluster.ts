@@ -10,12 +10,16 @@ export interface Server extends App {
   readonly container?: object;
   /** Merged into the spec of the workload. */
   readonly workload?: object;
+  /** By default, the owner of a Deployment has declared it scalable. */
+  readonly isUndeclared?: true;
 }
 
 export function server(id: string, workers: readonly number[], options: Server = {}): Item[] {
   const { container = { ...PROBE, ...SLEEP }, workload, spec } = options;
   const containers = [{ name: 'main', image: 'app:1', ports: [{ name: 'web', containerPort: 8080 }], ...container }];
-  const items = app(id, workers, { ...options, spec: { containers, ...spec } });
+  const isDeclared = !options.isUndeclared && (options.kind ?? 'Deployment') === 'Deployment';
+  const annotations = { ...(isDeclared && { 'premortem.dev/scalable': 'true' }), ...options.annotations };
+  const items = app(id, workers, { ...options, annotations, spec: { containers, ...spec } });
   Object.assign(items[0].spec, workload);
   for (const { kind, spec: own } of items) if (kind === 'Service') own.ports[0].targetPort = 'web';
   return items;

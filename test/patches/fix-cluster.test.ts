@@ -46,18 +46,18 @@ test('a tolerated harm, or one of another node, needs no change', () => {
 test('a single replica gets a second one and a budget, unless anti-affinity keeps them apart', () => {
   const [change] = fixOf(server('shop/web', [1])).changes;
   assert.equal(change.commands, [SCALE, WAIT, BUDGET]);
-  assert.match(change.caveats[0], 'Its owner must confirm that two may run for good');
+  assert.match(change.caveats[0], 'declared by the annotation premortem.dev/scalable');
   assert.equal(fixOf(server('shop/web', [1], { spec: APART('web') })).changes[0].commands, [SCALE, WAIT]);
 });
 
 test('an autoscaler gets the second replica as its minimum', () => {
-  const [change] = fixOf(server('shop/web', [1]), autoscaler('shop/web', { maxReplicas: 5 })).changes;
+  const [change] = fixOf(server('shop/web', [1], { isUndeclared: true }), autoscaler('shop/web', { maxReplicas: 5 })).changes;
   assert.equal(change.commands, [
     `kubectl -n shop patch horizontalpodautoscaler/web -p '{"spec":{"minReplicas":2}}'`,
     `kubectl -n shop wait deployment/web --for=jsonpath='{.status.readyReplicas}'=2 --timeout=10m`,
     BUDGET,
   ]);
-  assert.equal(change.caveats, []);
+  assert.equal(change.caveats, ['Several pods may run: HorizontalPodAutoscaler web allows 5 replicas.']);
 });
 
 test('what may not run twice is not scaled', () => {
@@ -66,14 +66,14 @@ test('what may not run twice is not scaled', () => {
   const keda = autoscaler('shop/web', { maxReplicas: 5 }, { ownerReferences: [{ kind: 'ScaledObject', name: 'web' }] });
   const hostPort = { ...PROBE, ...SLEEP, ports: [{ name: 'web', containerPort: 8080, hostPort: 80 }] };
   const cases: [Item[][], string][] = [
-    [[server('shop/web', [1], { workload: { strategy: { type: 'Recreate' } } })], 'nothing shows that two of its pods may run at once'],
-    [[server('shop/web', [1], { kind: 'StatefulSet' })], 'nothing shows'],
-    [[server('shop/web', [1], { spec: DATA })], 'keeps data in a volume'],
-    [[server('shop/web', [1], { container: hostPort })], 'host port'],
+    [[server('shop/web', [1], { isUndeclared: true, workload: { strategy: { type: 'Recreate' } } })], 'no evidence'],
+    [[server('shop/web', [1], { kind: 'StatefulSet' })], 'no evidence'],
+    [[server('shop/web', [1], { spec: DATA })], 'keeps data'],
+    [[server('shop/web', [1], { isUndeclared: true, container: hostPort })], 'no evidence'],
     [[server('shop/web', [1], { spec: { nodeSelector: { 'kubernetes.io/hostname': 'worker-1' } } })], 'no other node may run its pods'],
-    [[server('shop/web', [1]), autoscaler('shop/web', { maxReplicas: 1 })], 'allows no further replica'],
-    [[server('shop/web', [1]), keda], 'its ScaledObject sets the number'],
-    [[managed], 'its Shop sets the number'],
+    [[server('shop/web', [1]), autoscaler('shop/web', { maxReplicas: 1 })], 'at the maxReplicas'],
+    [[server('shop/web', [1]), keda], 'set by a ScaledObject'],
+    [[managed], 'set by a Shop'],
   ];
   for (const [apps, reason] of cases) assert.match(reasonOf(...apps), reason);
 });
@@ -146,13 +146,13 @@ test('budgets that allow nothing are relaxed, each on its own, unless an operato
   assert.equal(changes[0].removes[0].nodes, ['worker-1', 'worker-3']);
   assert.equal(
     remaining.map(({ target, reason }: Item) => [target, reason]),
-    [['shop/db', 'an operator owns PodDisruptionBudget db, and would undo a change']],
+    [['shop/db', 'it has a budget that an operator owns, and would restore']],
   );
 });
 
 test('the budget of a single replica is kept, and the workload is scaled', () => {
   assert.equal(fixOf(server('shop/web', [1], { budget: { minAvailable: 1 } })).changes[0].commands, [SCALE, WAIT]);
-  assert.match(reasonOf(server('shop/web', [1], { budget: { minAvailable: 1 }, kind: 'StatefulSet' })), 'nothing shows');
+  assert.match(reasonOf(server('shop/web', [1], { budget: { minAvailable: 1 }, kind: 'StatefulSet' })), 'no evidence');
 });
 
 test('a probe connects to the target port, and a surging rollout comes before the second replica', () => {
@@ -173,12 +173,12 @@ test('the sleep action needs 1.30 on every node', () => {
   assert.match(change.caveats[0], 'must contain the program sleep');
 });
 
-test('a rollout that is downtime is named, and a paused template is left alone', () => {
+test('a template is left alone if its rollout would be downtime, or is paused', () => {
   const [recreated] = fixOf(server('shop/web', [1, 1], { container: PROBE, workload: { strategy: { type: 'Recreate' } } })).changes;
-  assert.match(recreated.caveats[0], 'THE ROLLOUT ITSELF IS DOWNTIME');
+  assert.equal(recreated.commands, [BUDGET]);
   const [paused] = fixOf(server('shop/web', [1, 1], { container: PROBE, workload: { paused: true } })).changes;
   assert.equal(paused.commands, [BUDGET]);
-  assert.match(paused.caveats[0], 'no preStop sleep, because the Deployment is paused');
+  assert.match(paused.caveats[0], 'no preStop sleep, because it is paused');
   const elected = server('shop/web', [1], { container: { ...PROBE, args: ['--leader-elect'] }, kind: 'StatefulSet' });
   assert.is(verbs(fixOf(elected).changes[0]), 'scale rollout patch rollout create');
 });
@@ -194,7 +194,7 @@ test('the tool that would undo a live patch is named', () => {
   const owned = (metadata: object) => {
     const items = server('shop/web', [1]);
     Object.assign(items[0].metadata, metadata);
-    return filesOf([items]);
+    return filesOf([items], { workloads: [{ namespace: 'shop', name: 'web', scalable: true }] });
   };
   const flux = owned({ labels: { 'kustomize.toolkit.fluxcd.io/name': 'apps', 'kustomize.toolkit.fluxcd.io/namespace': 'flux-system' } });
   assert.match(run(flux, 'fix', 'cluster.json').stdout, 'deployed by Flux Kustomization flux-system/apps, which would undo a live patch');

@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { describeCertainty, describeEffect, effectOn } from '../../src/advice/mitigations/effect.js';
 import { adviceFor, mitigationsAgainst } from '../../src/advice/mitigations/ranking.js';
-import { canRunTwice } from '../../src/kubernetes/scalability.js';
+import { scalabilityOf } from '../../src/kubernetes/software/scalability.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 import { premortem } from '../cli/premortem.js';
@@ -158,7 +158,7 @@ test('replicas, an autoscaler and leader election show that a workload can run t
   const [inventory] = read([
     parseInput({ file: 'dump.json', text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) }),
   ]).inventories;
-  const scalable = inventory!.workloads.filter((workload) => canRunTwice(workload, inventory!)).map(({ name }) => name);
+  const scalable = inventory!.workloads.filter((workload) => scalabilityOf(inventory!, workload).answer === 'yes').map(({ name }) => name);
   assert.equal(scalable.sort(), ['autoscaled', 'controller', 'pair']);
 });
 

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { pickFields } from '../../src/kubernetes/kept-fields.js';
 import { POD_SPEC } from '../../src/read/kubectl/allow-lists/pod-spec.js';
-import { electsLeader } from '../../src/kubernetes/leader-election.js';
+import { electsLeader, leaderElectionOf } from '../../src/kubernetes/leader-election.js';
 import { parseInput } from '../../src/read/parse.js';
 import { causeChain } from '../../src/report/findings/cause-chain.js';
 import { entriesOf } from '../../src/report/findings/category.js';
@@ -120,15 +120,15 @@ test('the outage of a per-pod Service is only a note if it has publishNotReadyAd
 test('only flags that turn leader election on count', () => {
   const flags = ['--leader-elect', '--enable-leader-election=true', '--leader-election-namespace=x', '--leader-elect=false', '--leader'];
   assert.equal(
-    flags.map((flag) => electsLeader({ args: [flag] })),
+    flags.map((flag) => electsLeader({ leaderElection: leaderElectionOf([{ args: [flag] }]) })),
     [true, true, true, false, false],
   );
-  assert.not.ok(electsLeader({ command: ['m', '--leader-election-id=x'], args: ['--leader-elect=false'] }));
+  assert.is(leaderElectionOf([{ command: ['m', '--leader-election-id=x'], args: ['--leader-elect=false'] }]), 'off');
 });
 
 test('a snapshot keeps that a container elects a leader, and none of its arguments', () => {
   const containers = [{ image: 'example.com/operator:1', args: ['--leader-election-id=private', '--token=private'] }];
-  assert.equal(pickFields({ containers }, POD_SPEC), { containers: [{ image: 'example.com/operator:1', args: ['--leader-elect'] }] });
+  assert.equal(pickFields({ containers }, POD_SPEC), { containers: [{ image: 'example.com/operator:1', args: ['--leader-election-id'] }] });
 });
 
 test('a headline lists externally reachable Services first, then those with dependents, and keeps its fingerprint', () => {

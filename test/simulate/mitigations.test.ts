@@ -65,7 +65,8 @@ test('a single pod is only scaled to two if the input shows that it can run twic
     assert.equal(scaled({ ...budget, kind: 'StatefulSet' }, one), []);
     assert.equal(scaled({ ...budget, ...claims }, one), []);
   }
-  assert.equal(scaled({ budget: { minAvailable: 2 }, kind: 'StatefulSet', ...claims }, two), ['scale shop/web to 3 before drain']);
+  assert.equal(scaled({ budget: { minAvailable: 2 }, kind: 'StatefulSet' }, two), ['scale shop/web to 3 before drain']);
+  assert.equal(scaled({ budget: { minAvailable: 2 }, kind: 'StatefulSet', ...claims }, two), []);
   assert.equal(scaled({ budget: { minAvailable: 2 }, scalable: false }, two), []);
 });
 
@@ -666,7 +667,7 @@ test('workloads with the same fix share one mitigation, and DNS gets its own', (
   assert.equal(proposed, [
     ['add a second replica to shop/app-1 and 4 more workloads before drain', 'the owners of 5 workloads'],
     [
-      'configure at least two replicas and a PodDisruptionBudget (minAvailable 1) for shop/app-1 and 4 more workloads before drain',
+      'configure at least two replicas and a PodDisruptionBudget (maxUnavailable 1) for shop/app-1 and 4 more workloads before drain',
       'the owners of 5 workloads',
     ],
     ['add a PodDisruptionBudget for kube-system/Deployment/coredns (maxUnavailable 1)', 'you'],

@@ -37,6 +37,7 @@ test('the timeline states how a hand-written inventory was interpreted', () => {
       'API through api (f5-bigip) to cp-1, cp-2 and cp-3: terminates TCP, marks an unresponsive member down after 11s to 16s',
       'etcd on cp-1, cp-2 and cp-3, needs 2',
       'DNS from dns-a on cp-1',
+      'pod start times are assumed (15s by default) where the input has none: DNS',
     ],
   );
   assert.equal(varied[0], {

@@ -47,7 +47,7 @@ test('a restart, a node reboot or a probe flap has overwritten the time', () => 
   assert.equal(readyAt(timed(1, { started: 655, ready: 660 }), 640), DEFAULT, 'node reboot');
   assert.equal(readyAt(timed(1, { ready: 86_400 })), DEFAULT, 'flap a day later');
   assert.equal(readyAt(timed(1, { ready: 300, probed: false })), [15, 120], 'nothing delays readiness, and it may listen a minute later');
-  assert.is(note(simulate([timed(1, { ready: 86_400 })], [drain('n1')])), undefined);
+  assert.match(simulate([timed(1, { ready: 86_400 })], [drain('n1')]).premises.at(-1).text, 'start times are assumed');
   assert.is(note(simulate([timed(1, { ready: 10 }), timed(2, { ready: 900 })], [drain('n1')])), 'db/web 10s', 'flap of one replica');
 });
 

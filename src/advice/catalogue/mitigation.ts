@@ -36,6 +36,8 @@ export interface MitigationCandidate {
   readonly plan: Plan;
   /** It is a change of its own, of unknown duration, so it cannot be said to fit the plan's window. */
   readonly isSeparateChange?: true;
+  /** A controller would undo the commands of its steps, so none is printed. `cost` says where to make the change. */
+  readonly isReverted?: true;
   /** Overrides the role of its proposer. */
   readonly role?: Counterfactual['role'];
   /** It goes node by node, where larger batches may be as safe. */

@@ -24,6 +24,7 @@ import { dedicatedReflectorLabel } from './proposers/route-reflector-label.js';
 import { keepDns, scaleDns, spareDns } from './proposers/scale-dns.js';
 import { shutdownGrace } from './proposers/shutdown-grace.js';
 import { startEarlier, startHostFirst } from './proposers/start-earlier.js';
+import { surgeFirst } from './proposers/surge-first.js';
 import { tolerateLonger } from './proposers/tolerate-longer.js';
 import { uncordonBefore } from './proposers/uncordon-before.js';
 import { fixedVersions } from './proposers/versions.js';
@@ -47,6 +48,7 @@ const LIBRARY: readonly (readonly [Role, Proposer])[] = [
   ['cure', addNodesFirst],
   ['cure', drainPoolFirst],
   ['cure', drainFirst],
+  ['workaround', surgeFirst],
   ['workaround', scaleFirst],
   ['cure', podsGate],
   ['cure', recoveryGate],

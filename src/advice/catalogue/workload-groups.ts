@@ -10,7 +10,7 @@ export const groupedMitigations = <Facts extends WorkloadFacts>(workloads: reado
   [workloads.filter(({ dns }) => dns), workloads.filter(({ dns }) => !dns)].filter(({ length }) => length > 0);
 
 /** A mitigation for several workloads that can also be applied to a subset. */
-export function workloadMitigation<Facts extends WorkloadFacts>(
+export function workloadMitigation<Facts extends Pick<WorkloadFacts, 'label'>>(
   workloads: readonly Facts[],
   make: (some: readonly Facts[]) => MitigationCandidate,
 ): MitigationCandidate {
@@ -19,7 +19,7 @@ export function workloadMitigation<Facts extends WorkloadFacts>(
   return { ...make(workloads), members: { names: workloads.map(({ label }) => label), only } };
 }
 
-export function formatWorkloadNames(workloads: readonly WorkloadFacts[]): string {
+export function formatWorkloadNames(workloads: readonly Pick<WorkloadFacts, 'label'>[]): string {
   const all = workloads.map(({ label }) => label);
   return all.length <= MAX_NAMES ? list(all) : `${all[0]} and ${all.length - 1} more workloads`;
 }

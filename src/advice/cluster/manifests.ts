@@ -10,7 +10,7 @@ import { applyEdits, combineEdits, editFailure, eolOf, type Outcome } from '../.
 import { appendToBlockList, type Editable, removeKey, setValue } from '../../repair/mapping.js';
 import { yamlLines } from '../../source/yaml/write.js';
 import { idOf, type InputObject, MERGE_KEYS, type Objects, objectsInFile, patched } from '../catalogue/patches/objects.js';
-import { isChart } from '../catalogue/patches/owners.js';
+import { isChart } from '../../kubernetes/reconcilers.js';
 import { isRefusal, type Refusal } from '../catalogue/patches/step.js';
 
 type Files = ReadonlyMap<string, Parsed>;

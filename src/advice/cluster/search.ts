@@ -3,8 +3,8 @@ import { topicOf } from '../../decision/decide.js';
 import { subjectOf } from '../../decision/subjects.js';
 import { compareHarms } from '../compare.js';
 import { counts, type Harm } from '../../model/decision.js';
-import { groupBy, uniqueBy } from '../../model/collections.js';
-import type { Workload } from '../../model/inventory.js';
+import { findResult, groupBy } from '../../model/collections.js';
+import type { Inventory, Workload } from '../../model/inventory.js';
 import { list } from '../../model/list.js';
 import { cached } from '../../model/memoize.js';
 import type { DrainHarm, Patches, RemainingHarm } from '../../model/patches.js';
@@ -13,7 +13,11 @@ import { idOf } from '../catalogue/patches/objects.js';
 import { type Option, optionsFor } from '../catalogue/patches/options.js';
 import { roomIn } from './placement.js';
 import { isRefusal, type Refusal } from '../catalogue/patches/step.js';
-import { type Bench, type Drain, type Trial, tryOptions } from './trial.js';
+import { type Bench, type Drain, type HarmsAfter, tryOptions } from './trial.js';
+import { quotaObstacle } from '../catalogue/obstacles.js';
+import { type Trial, type Verified, verifyChanges } from '../verify.js';
+import { rolloutPace } from '../../kubernetes/rolling-update.js';
+import { declaredName } from '../../model/declaration.js';
 
 /** One harm of one drain. */
 interface Problem {
@@ -26,12 +30,11 @@ interface Problem {
 interface Attempts {
   /** Those that have not failed, the smallest first. */
   readonly options: (Option | Refusal)[];
-  readonly reasons: string[];
+  readonly refusals: Refusal[];
   readonly isExamined: boolean;
 }
 
-/** After this many searches for the change that harms another workload, the later changes are given up with it. The project's own limit. */
-const MAX_BISECTIONS = 8;
+type Found = Verified<Option, HarmsAfter>;
 
 const podsOn = ({ pods = [] }: Workload, { nodes }: Drain): number => pods.filter(({ node = '' }) => nodes.includes(node)).length;
 
@@ -43,9 +46,9 @@ function whyUnpatchable({ result, kind, heldBy }: Harm): string | undefined {
   return kind === 'rule' || kind === 'drain-failed' || heldBy !== undefined ? 'replicas and budgets are not the cause' : undefined;
 }
 
-function problemsOf({ inventory, drains, harmsOf }: Bench): Problem[] {
+function problemsOf({ inventory, drains, harmsOf, isThorough }: Bench): Problem[] {
   return drains.flatMap((drain) =>
-    harmsOf(drain)
+    harmsOf(drain, isThorough)
       .filter(counts)
       .map((harm) => {
         const harmed = whyUnpatchable(harm) === undefined ? subjectOf(inventory, harm)?.workloads : undefined;
@@ -54,7 +57,7 @@ function problemsOf({ inventory, drains, harmsOf }: Bench): Problem[] {
   );
 }
 
-const isGone = ({ drain, harm }: Problem, { after }: Trial): boolean =>
+const isGone = ({ drain, harm }: Problem, after: HarmsAfter): boolean =>
   after.has(drain.name) && compareHarms([harm], after.get(drain.name)!).removed.length > 0;
 
 const idsOf = ({ change }: Option): string[] => [change.target, ...change.patches].map(idOf);
@@ -62,6 +65,17 @@ const idsOf = ({ change }: Option): string[] => [change.target, ...change.patche
 const byTopic = (problems: readonly Problem[]): Problem[][] => [...groupBy(problems, ({ harm }) => topicOf(harm)).values()];
 
 const drainHarmOf = (same: readonly Problem[]): DrainHarm => ({ harm: same[0]!.harm, drains: same.map(({ drain }) => drain.name) });
+
+/** The new replicas must fit their quotas together, and each rollout must then still find room for its extra pod. */
+function describeFullQuota(inventory: Inventory, options: readonly Option[]): string | undefined {
+  const scaled = options.flatMap(({ workload, replicas }) => (replicas > workload.replicas! ? workload : []));
+  return findResult(options, ({ workload, moves, replicas }) => {
+    const needsSpare = rolloutPace(workload, replicas).unavailable === 0;
+    if (!scaled.includes(workload) && (moves === 'nowhere' || !needsSpare)) return undefined;
+    const obstacle = quotaObstacle(inventory, workload, needsSpare ? scaled : scaled.filter((one) => one !== workload));
+    return obstacle && `${qualifiedName(workload)} ${obstacle}`;
+  });
+}
 
 /** Yields after each drain that it decides. The workloads in `noted` get a probe and a preStop sleep even without a harm. */
 export function* searchPatches(bench: Bench, noted: readonly Workload[]): Generator<void, Patches> {
@@ -74,30 +88,27 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
   );
   const problemsFor = (workload: Workload): Problem[] => byWorkload.get(workload)?.map(({ problem }) => problem) ?? [];
   const attempts = new Map<Workload, Attempts>();
-  const accepted: Option[] = [];
-  let verified: Trial = { after: new Map(), added: [], unplaced: [] };
-  let bisections = 0;
 
   const attemptsOf = (workload: Workload): Attempts =>
     cached(attempts, workload, () => {
       const own = problemsFor(workload);
       const need = { isHarmed: own.length > 0, isCrowded: own.some(({ drain }) => podsOn(workload, drain) > 1) };
       const { options, isExamined } = optionsFor(surroundings, workload, need);
-      return { options: [...options], reasons: [], isExamined };
+      return { options: [...options], refusals: [], isExamined };
     });
 
   function nextOption(workload: Workload): Option | undefined {
-    const { options, reasons } = attemptsOf(workload);
-    while (options[0] && isRefusal(options[0])) reasons.push((options.shift() as Refusal).reason);
+    const { options, refusals } = attemptsOf(workload);
+    while (options[0] && isRefusal(options[0])) refusals.push(options.shift() as Refusal);
     return options[0] as Option | undefined;
   }
 
   /** For each open harm, the next option of one of its workloads. No two options patch one object. */
-  function nextBatch(): Option[] {
+  function nextBatch({ changes, result }: Found): Option[] {
     const batch = new Map<Workload, Option>();
-    const patchedIds = new Set(accepted.flatMap(idsOf));
+    const patchedIds = new Set(changes.flatMap(idsOf));
     const open = [
-      ...problems.filter((problem) => !isGone(problem, verified)).map(({ workloads }) => workloads),
+      ...problems.filter((problem) => !isGone(problem, result)).map(({ workloads }) => workloads),
       ...noted.map((one) => [one]),
     ];
     for (const workloads of open) {
@@ -112,71 +123,60 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
   }
 
   function reject({ workload, change, omissions }: Option, outcome: string): void {
-    const { options, reasons } = attemptsOf(workload);
+    const { options, refusals } = attemptsOf(workload);
     options.shift();
-    reasons.push(`if you ${list(change.summary)}, ${[outcome, ...omissions].join('; ')}`);
+    refusals.push({ reason: `if you ${list(change.summary)}, ${[outcome, ...omissions].join('; ')}` });
   }
 
-  const describeAdded = ({ drain, harm }: Trial['added'][number]): string => `the drain of ${drain.name} gets worse: ${harm.message}`;
-
-  /** What goes wrong for the option's own workload. */
-  function failureOf(option: Option, trial: Trial): string | undefined {
-    if (trial.unplaced.length > 0) return trial.unplaced.includes(option) ? 'no node can take the new replica' : undefined;
-    const added = trial.added.find(({ harm }) => subjectOf(inventory, harm)?.workloads.includes(option.workload));
-    if (added) return describeAdded(added);
-    return problemsFor(option.workload).every((problem) => isGone(problem, trial)) ? undefined : 'the harm remains';
-  }
-
-  /** The index of the option with which a harm is first added, and that harm. */
-  function* firstHarmful(batch: readonly Option[], all: Trial): Generator<void, [number, Trial['added'][number]]> {
-    const drains = uniqueBy(all.added, ({ drain }) => drain.name).map(({ drain }) => drain);
-    let [harmless, harmful, first] = [0, batch.length, all.added[0]!];
-    while (harmful - harmless > 1) {
-      const middle = (harmless + harmful) >> 1;
-      const [added] = (yield* tryOptions(bench, [...accepted, ...batch.slice(0, middle)], verified, drains)).added;
-      if (added) [harmful, first] = [middle, added];
-      else harmless = middle;
+  function* simulate(options: readonly Option[], isScreening: boolean): Generator<void, Trial<Option, HarmsAfter>> {
+    const full = describeFullQuota(inventory, options);
+    if (full !== undefined) return { result: new Map(), added: full };
+    const { after, added, unplaced } = yield* tryOptions(bench, options, isScreening);
+    const describe = (one: (typeof added)[number] | undefined): string | undefined =>
+      one && `the drain of ${one.drain.name} gets worse: ${one.harm.message}`;
+    function faultOf(option: Option): string | undefined {
+      if (unplaced.length > 0) return unplaced.includes(option) ? 'no node can take the new replica' : undefined;
+      const own = added.find(({ harm }) => subjectOf(inventory, harm)?.workloads.includes(option.workload));
+      return describe(own) ?? (problemsFor(option.workload).every((problem) => isGone(problem, after)) ? undefined : 'the harm remains');
     }
-    return [harmless, first];
+    return { result: after, faultOf, added: describe(added[0]) };
   }
 
-  for (let batch = nextBatch(); batch.length > 0; batch = nextBatch()) {
-    const trial = yield* tryOptions(bench, [...accepted, ...batch], verified);
-    const failures = batch.flatMap((option) => [failureOf(option, trial) ?? []].flat().map((outcome) => ({ option, outcome })));
-    for (const { option, outcome } of failures) reject(option, outcome);
-    if (failures.length > 0) continue;
-    if (trial.added.length === 0) {
-      accepted.push(...batch);
-      verified = trial;
-      continue;
-    }
-    const [index, added] = yield* firstHarmful(batch, trial);
-    reject(batch[index]!, describeAdded(added));
-    if (++bisections >= MAX_BISECTIONS)
-      for (const option of batch.slice(index + 1)) reject(option, 'the cluster may be too full: apply the other changes, and ask again');
+  /** The further options that pass with likely durations. */
+  function* screen(known: Found): Generator<void, readonly Option[]> {
+    if (!bench.isThorough) return nextBatch(known);
+    let found = known;
+    for (let batch = nextBatch(found); batch.length > 0; batch = nextBatch(found))
+      found = yield* verifyChanges(found, batch, (options) => simulate(options, true), reject);
+    return found.changes.slice(known.changes.length);
   }
+
+  let verified: Found = { changes: [], result: new Map() };
+  for (let batch = yield* screen(verified); batch.length > 0; batch = yield* screen(verified))
+    verified = yield* verifyChanges(verified, batch, (options) => simulate(options, false), reject);
 
   function remainingOf(same: readonly Problem[]): RemainingHarm {
     const { harm, workloads } = same[0]!;
     const named = subjectOf(inventory, harm);
     const subject = named && qualifiedName(named);
     const own = workloads.map((workload) => ({ workload, ...attemptsOf(workload) }));
-    const reasons = own.flatMap(({ workload, reasons: [first] }) =>
-      first === undefined ? [] : own.length === 1 ? first : `for ${qualifiedName(workload)}, ${first}`,
+    const reasons = own.flatMap(({ workload, refusals: [first] }) =>
+      first === undefined ? [] : own.length === 1 ? first.reason : `for ${qualifiedName(workload)}, ${first.reason}`,
     );
     const reason = whyUnpatchable(harm) ?? (reasons.join('; ') || 'its own replicas and budget are not the cause');
-    return { ...drainHarmOf(same), subject, reason, isExamined: own.length > 0 && own.every(({ isExamined }) => isExamined) };
+    const [undeclared] = own.flatMap(({ workload, refusals: [first] }) => (first?.isQuestion ? declaredName(workload) : []));
+    return { ...drainHarmOf(same), subject, reason, undeclared, isExamined: own.length > 0 && own.every(({ isExamined }) => isExamined) };
   }
 
   function resolvedIn(drain: Drain): string[] {
-    const [before, after = before] = [bench.harmsOf(drain), verified.after.get(drain.name)];
+    const [before, after = before] = [bench.harmsOf(drain, bench.isThorough), verified.result.get(drain.name)];
     const left = new Set(after.map(topicOf));
     return [...compareHarms(before, after).removed.map(topicOf), ...before.map(topicOf).filter((topic) => !left.has(topic))];
   }
 
   return {
-    changes: accepted.map(({ workload, change }) => ({ ...change, removes: byTopic(problemsFor(workload)).map(drainHarmOf) })),
-    remaining: byTopic(problems.filter((problem) => !isGone(problem, verified))).map(remainingOf),
+    changes: verified.changes.map(({ workload, change }) => ({ ...change, removes: byTopic(problemsFor(workload)).map(drainHarmOf) })),
+    remaining: byTopic(problems.filter((problem) => !isGone(problem, verified.result))).map(remainingOf),
     resolved: new Map(bench.drains.map((drain) => [drain.name, resolvedIn(drain)])),
   };
 }

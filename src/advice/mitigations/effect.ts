@@ -7,6 +7,7 @@ import { KINDS } from '../../model/impacts/kinds.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { contains, memoize } from '../../model/memoize.js';
 import type { Counterfactual, Impact, Residue, Timeline } from '../../model/timeline.js';
+import { exceeds } from '../compare.js';
 
 export interface Effect {
   readonly mitigation: Counterfactual;
@@ -20,9 +21,6 @@ export interface Effect {
   readonly before: number | null;
   readonly after: number | null;
 }
-
-/** An outage counts as smaller below this share. Smaller differences come from shifted times. */
-export const SMALLER = 0.9;
 
 /** The size of an impact in its worst scenario, by length, failing fraction and nodes. */
 export const weightOf = ({ worst: { from, to, fraction }, nodes }: Impact): number =>
@@ -63,9 +61,9 @@ export function effectOn(mitigation: Counterfactual, indices: readonly number[],
 export function describeEffect({ left, kept, before, after }: Effect): string {
   if (left === 0) return kept === undefined ? 'prevents it' : `what remains: ${kept}`;
   if (after !== null && before === null) return `ends it after at most ${approximateDuration(after)}`;
-  if (after !== null && before !== null && after < before * SMALLER)
+  if (after !== null && before !== null && exceeds(before, after))
     return `shortens the worst case from ${approximateDuration(before)} to ${approximateDuration(after)}`;
-  if (left >= SMALLER) return 'no effect';
+  if (!exceeds(1, left)) return 'no effect';
   const longest = after === null ? 'the rest does not end' : `the rest still lasts up to ${approximateDuration(after)}`;
   return `removes about ${Math.min(90, Math.round((1 - left) * 10) * 10)}% of it; ${longest}`;
 }

@@ -15,6 +15,7 @@ import { intervalWeight } from '../../simulate/results/worst-case.js';
 import { blockingBudgets, hasAddedBlocker, stopsEarlier } from './blocked-plans.js';
 import { affordableRuns } from './run-limit.js';
 import { lengthOf, representativeScenarios, runOutcomes } from '../../simulate/results/representative-scenarios.js';
+import { type Trial, verifyChanges } from '../verify.js';
 
 /** This many mitigations are tried however long the plan is. */
 const MIN_MITIGATIONS = 2;
@@ -89,28 +90,30 @@ export function* evaluateMitigations(situation: MitigationContext, base: Explora
   for (const [index, change] of changes.entries()) {
     const members = tried[index]!.helps && !tried[index]!.worsens ? undefined : change.members;
     if (!members || members.names.length * scenarios.length > most) continue;
-    tried[index] = (yield* retryWithSubset(change, members, evaluate)) ?? tried[index]!;
+    tried[index] = (yield* retryWithSubset(change, members, tried[index]!, evaluate)) ?? tried[index]!;
   }
   return { tried, of: all.length, written };
 }
 
-/** If a mitigation for several workloads does not help, retries it with those that it helps individually, and names the others. */
+/** If a mitigation for several workloads does not help, retries it without those for which it does harm, and names them. */
 function* retryWithSubset(
   { role, proposal }: Numbered,
   { names, only: narrowed }: NonNullable<Proposal['members']>,
+  whole: Counterfactual,
   evaluate: (some: readonly Numbered[]) => SimulationTask<Counterfactual[]>,
 ): SimulationTask<Counterfactual | undefined> {
   const only = (members: readonly number[]): Numbered => ({ ...narrowed(members), role, proposal: { ...proposal, members } });
-  const alone = yield* evaluate(names.map((_, number) => only([number])));
-  const good = alone.flatMap(({ helps, worsens }, number) => (helps && !worsens ? [number] : []));
-  if (good.length === 0 || good.length === names.length) return undefined;
-  const change = only(good);
-  const bad = alone.flatMap((one, number) => (one.stalls || one.worsens ? [{ name: names[number]!, stalls: one.stalls }] : []));
-  const why = bad.every(({ stalls }) => stalls) ? 'the plan would be blocked indefinitely' : 'it causes an outage there';
-  const excluded = bad.map(({ name }) => name);
-  const besides = bad.length === 0 ? [] : [`not for ${firstOf(excluded, MAX_NAMES)}: ${why}`];
-  const [made] = yield* evaluate([{ ...change, cost: [...(change.cost === undefined ? [] : [change.cost]), ...besides].join('; ') }]);
-  return made!.helps ? made : undefined;
+  function* simulate(members: readonly number[]): SimulationTask<Trial<number, Counterfactual>> {
+    const result = members.length === names.length ? whole : (yield* evaluate([only(members)]))[0]!;
+    return { result, added: result.stalls ? 'the plan would be blocked indefinitely' : result.worsens && 'it causes an outage there' };
+  }
+  const excluded = new Map<string, string>();
+  const { changes, result } = yield* verifyChanges({ changes: [], result: whole }, [...names.keys()], simulate, (member, why) =>
+    excluded.set(names[member]!, why),
+  );
+  if (changes.length === 0 || excluded.size === 0 || !result.helps) return undefined;
+  const besides = `not for ${firstOf([...excluded.keys()], MAX_NAMES)}: ${[...new Set(excluded.values())].join(', or ')}`;
+  return { ...result, cost: [result.cost ?? [], besides].flat().join('; ') };
 }
 
 const MAX_NAMES = 3;

@@ -7,7 +7,8 @@ import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { isBrief, outageSeverity } from '../../model/impacts/severity.js';
 import { contains, memoize } from '../../model/memoize.js';
 import { type Counterfactual, type Impact, type ImpactKind, OPERATOR, type Timeline } from '../../model/timeline.js';
-import { addsHarm, type Effect, effectOn, SMALLER } from './effect.js';
+import { addsHarm, type Effect, effectOn } from './effect.js';
+import { exceeds } from '../compare.js';
 
 /** Stale Service rules cause no outage by themselves. */
 const isOnlyRisk = (kind: ImpactKind): boolean => kind === 'service-routing-stale';
@@ -107,7 +108,7 @@ export function mitigationsAgainst(indices: readonly number[], timeline: Timelin
     .filter(({ removes, shortens }) => indices.some((index) => contains(removes, index) || contains(shortens, index)))
     .map((mitigation) => effectOn(mitigation, indices, timeline));
   return sortedBy(
-    effects.filter(({ left }) => left < SMALLER),
+    effects.filter(({ left }) => exceeds(1, left)),
     (effect) => [gradeOf(effect)],
   );
 }

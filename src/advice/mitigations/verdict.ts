@@ -1,5 +1,5 @@
 /** Compares the runs of a mitigation with those of the plan as written. */
-import { SMALLER } from './effect.js';
+import { exceeds } from '../compare.js';
 import { isExpectedAndSevere, isSevere } from './ranking.js';
 import { groupBy } from '../../model/collections.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
@@ -64,7 +64,7 @@ function compare(
   for (const [index, impact] of uncovered(reported)) {
     const former = before.on(impact);
     const left = Math.max(after.on(impact), former * stillBlocked(impact));
-    (former === 0 || left >= former * SMALLER ? leaves : left === 0 ? removes : shortens).push(index);
+    (!exceeds(former, left) ? leaves : left === 0 ? removes : shortens).push(index);
   }
   const changed = new Set([...removes, ...shortens]);
   for (const [key, own] of byOutage(reported)) {
@@ -126,7 +126,7 @@ export function verdict(
     if (left !== undefined) remains[kind] = left;
     if (after.sum(kind, onlyPortReuse) === 0) continue;
     // A smaller total does not help if the longest outage gets longer.
-    if (after.sum(kind, onlyPortReuse) * SMALLER > before.sum(kind, onlyPortReuse) || lengthOf(left) * SMALLER > lengthOf(written[kind]))
+    if (exceeds(after.sum(kind, onlyPortReuse), before.sum(kind, onlyPortReuse)) || exceeds(lengthOf(left), lengthOf(written[kind])))
       worsens.push(kind);
   }
   const costs = [change.cost ?? [], newLosses(comparison)].flat();

@@ -2,6 +2,7 @@
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
+import { exceeds } from '../compare.js';
 
 /** The size of one rule's findings about one target. */
 interface Harm {
@@ -27,8 +28,6 @@ export interface Assessment extends Readonly<Record<Category, Harms>> {
 
 /** Stands for an outage without an end. */
 const ENDLESS_SECONDS = 1e7;
-/** Shifted times change an impact slightly, so it counts as smaller only below this share. The project's own threshold. */
-const SMALLER = 0.8;
 const ROUNDING = 1e-6;
 
 function harmOf(impact: Impact): Harm {
@@ -83,9 +82,9 @@ export function assess({ findings, suppressed, timelines }: Report, fails: (find
 
 const totalOf = (harms: Harms): number => [...harms.values()].reduce((sum, { total }) => sum + total, 0);
 
-function compareHarms(a: Harms, b: Harms): number {
+function compareTotals(a: Harms, b: Harms): number {
   const [first, second] = [totalOf(a), totalOf(b)];
-  return a.size - b.size || Number(second < first * SMALLER) - Number(first < second * SMALLER);
+  return a.size - b.size || Number(exceeds(first, second)) - Number(exceeds(second, first));
 }
 
 function grows(after: Harms, before: Harms): boolean {
@@ -99,7 +98,7 @@ const hasNew = (after: Harms, before: Harms): boolean => [...after.keys()].some(
 
 /** Negative if `a` has less impact. */
 export const compareSafety = (a: Assessment, b: Assessment): number =>
-  compareHarms(a.errors, b.errors) || compareHarms(a.warnings, b.warnings);
+  compareTotals(a.errors, b.errors) || compareTotals(a.warnings, b.warnings);
 
 /** Negative if `a` is safer, or as safe and cheaper. */
 export const compareAssessments = (a: Assessment, b: Assessment): number =>
@@ -109,7 +108,7 @@ export const compareAssessments = (a: Assessment, b: Assessment): number =>
 export function regresses(after: Assessment, before: Assessment): boolean {
   if (grows(after.errors, before.errors) || grows(after.suppressedErrors, before.suppressedErrors)) return true;
   if (after.timelines.some(({ stuck }, index) => stuck && !before.timelines[index]?.stuck)) return true;
-  return compareHarms(after.errors, before.errors) === 0 && hasNew(after.warnings, before.warnings);
+  return compareTotals(after.errors, before.errors) === 0 && hasNew(after.warnings, before.warnings);
 }
 
 export const isAsSafe = (after: Assessment, before: Assessment): boolean =>

@@ -16,6 +16,7 @@ import {
   seed,
   today,
   tolerate,
+  scalable,
 } from './options.js';
 
 export const IMPACT: Definition = {
@@ -97,6 +98,7 @@ Exit status: 0 continue; 1 not recovered, not safe, or the cluster could not be 
     today,
     { ...failOn, choices: ['error', 'warning', 'info'], help: 'judge the next step by severity, as lint does' },
     tolerate,
+    scalable,
     noIgnores,
     seed,
     color,

@@ -18,6 +18,7 @@ import {
   selector,
   today,
   tolerate,
+  scalable,
 } from './options.js';
 
 const from: Option = { name: 'from', value: 'VERSION', help: 'the current version of the API server, if the input lacks it' };
@@ -33,7 +34,15 @@ const general: readonly Option[] = [
   help,
 ];
 
-const common: readonly Option[] = [...live, { ...format, choices: ['pretty', 'json', 'markdown'] }, output, tolerate, seed, ...general];
+const common: readonly Option[] = [
+  ...live,
+  { ...format, choices: ['pretty', 'json', 'markdown'] },
+  output,
+  tolerate,
+  scalable,
+  seed,
+  ...general,
+];
 
 const ARGUMENTS = { least: 0, most: Number.POSITIVE_INFINITY, what: 'NODE' };
 const PATH = 'PATH describes the cluster (default: the configured inventory, or the working directory).';

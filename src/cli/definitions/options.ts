@@ -73,4 +73,10 @@ export const tolerate: Option = {
   repeatable: true,
   help: 'accept 30s, any or data-loss; only there: NAMESPACE[/NAME]=HARM',
 };
+export const scalable: Option = {
+  name: 'scalable',
+  value: 'NS/NAME',
+  repeatable: true,
+  help: 'this workload may run as several pods; or NS/NAME=false',
+};
 export const format: Option = { name: 'format', short: 'f', value: 'FORMAT', help: 'output format (default: pretty)' };

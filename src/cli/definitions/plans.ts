@@ -21,6 +21,7 @@ import {
   selector,
   today,
   tolerate,
+  scalable,
   variable,
 } from './options.js';
 
@@ -60,6 +61,7 @@ Exit status: 0 no findings at or above --fail-on; 1 findings at or above it;
     { name: 'gitops', help: 'render the manifests and apply them to the snapshots, as diff does' },
     ...rendering,
     tolerate,
+    scalable,
     noIgnores,
     { name: 'shard', value: 'I/N', help: 'check only this shard of the clusters, and write a report for merge' },
     seed,
@@ -138,6 +140,7 @@ Exit status: 0 the edited plan passes lint, or all nodes become drainable; 1 fin
     today,
     failOn,
     tolerate,
+    scalable,
     noIgnores,
     seed,
     help,
@@ -161,6 +164,7 @@ export const REVIEW: Definition = {
     only,
     today,
     tolerate,
+    scalable,
     seed,
     color,
     help,

@@ -17,6 +17,7 @@ import {
   seed,
   today,
   tolerate,
+  scalable,
   variable,
 } from './options.js';
 
@@ -46,6 +47,7 @@ Without --fail-on, the stricter failOn of BASE and HEAD applies.`,
     failOn,
     ...rendering,
     tolerate,
+    scalable,
     noIgnores,
     seed,
     help,

@@ -4,6 +4,7 @@ import { type RunOptions, TOLERATE_FORMS } from '../../project/options.js';
 import type { Values } from '../command.js';
 import { parseSeed } from './seed.js';
 import { runbookOptions } from './runbook-options.js';
+import { parseScalableOption, SCALABLE_FORMS } from '../../model/declaration.js';
 
 /** Converts parsed flags to the application's options. Throws a CommandError for an invalid value. */
 export const optionsOf = (values: Values): RunOptions => ({
@@ -16,6 +17,7 @@ export const optionsOf = (values: Values): RunOptions => ({
   failOn: values['fail-on'],
   noIgnores: values['no-ignores'],
   tolerate: tolerationsOf(values),
+  scalable: scalableOf(values),
   gitops: values.gitops,
   allowRemote: values['allow-remote'],
   showUncommitted: values['show-uncommitted'],
@@ -32,6 +34,12 @@ function tolerationsOf({ tolerate }: Values): readonly string[] | undefined {
   const invalid = tolerate?.find((text) => !parseTolerateOption(text));
   if (invalid !== undefined) throw new CommandError(`--tolerate does not take ${quoted(invalid)}`, `write it like ${TOLERATE_FORMS}`);
   return tolerate;
+}
+
+function scalableOf({ scalable }: Values): readonly string[] | undefined {
+  const invalid = scalable?.find((text) => !parseScalableOption(text));
+  if (invalid !== undefined) throw new CommandError(`--scalable does not take ${quoted(invalid)}`, `write it like ${SCALABLE_FORMS}`);
+  return scalable;
 }
 
 function renderTimeoutOf({ 'render-timeout': seconds }: Values): number | undefined {

@@ -2,17 +2,21 @@ import type { Installation } from '../../kubernetes/addons/addon.js';
 import { installationsOf } from '../../kubernetes/addons/installations.js';
 import { budgetsOf, ownedBudgets } from '../../kubernetes/addons/unknown-operators.js';
 import { missingFlags } from '../../model/drain-flags.js';
-import { sumOf } from '../../model/collections.js';
+import { findResult, sumOf } from '../../model/collections.js';
 import { HOLD_REMEDIES } from '../../model/impacts/holds.js';
 import { isOfOnePod } from '../../model/impacts/intervals.js';
 import { isOnlyOne } from '../../model/impacts/severity.js';
-import { countOf, isControlPlane, type Inventory } from '../../model/inventory.js';
+import { countOf, isControlPlane, type Inventory, type Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { actionsOf, isOnlyFailures } from '../../model/plan.js';
 import type { Impact, ImpactKind } from '../../model/timeline.js';
 import type { World } from '../relation.js';
 import { addressOf } from './cause-chain.js';
+import { adviceOnOnlyPods } from '../../advice/catalogue/only-pod.js';
+import { subjectOf } from '../../decision/subjects.js';
+import { dataObstacle } from '../../advice/catalogue/obstacles.js';
+import { qualifiedName } from '../../model/resource.js';
 
 type Remedy = (impacts: readonly Impact[], world: World) => string | undefined;
 
@@ -21,9 +25,16 @@ const SINGLE_NODE = 'The cluster has a single node, so no other node can take ov
 const SINGLE_NODE_DRAIN =
   'The cluster has a single node, so no evicted pod can become Ready again. Add a node first, or announce the downtime and skip the drain.';
 
-/** Where a second replica is known to be safe, it is simulated and proposed instead. */
-const ONLY_POD =
-  'If the workload can start its new pod first, premortem drainable NODE prints the commands. Otherwise agree on the downtime with the workload owner. Do not add a replica unless the workload is known to support several.';
+const harmedWorkloads = (impacts: readonly Impact[], { inventory }: World): Workload[] => [
+  ...new Set(impacts.flatMap(({ kind, target = '' }) => subjectOf(inventory, { kind, target })?.workloads ?? [])),
+];
+
+/** The rule's own advice is to relax the budget, which may be all that protects the data. */
+const forGuardedData: Remedy = (impacts, world) =>
+  findResult(harmedWorkloads(impacts, world), (workload) => {
+    const obstacle = dataObstacle(world.inventory, workload);
+    return obstacle && `Back up the data before you relax a PodDisruptionBudget: ${qualifiedName(workload)} ${obstacle}.`;
+  });
 
 const REMEDIES: Readonly<Partial<Record<ImpactKind, Remedy>>> = {
   'api-unavailable': (impacts, world) =>
@@ -41,14 +52,16 @@ const REMEDIES: Readonly<Partial<Record<ImpactKind, Remedy>>> = {
     if (stopsOnlyNode(world)) return SINGLE_NODE;
     if (impacts.every((impact) => impact.class['selection']))
       return 'Move the role of the selected pod, or its clients, to another pod first. Otherwise agree on the downtime with the workload owner.';
-    return impacts.every(isOfOnePod) ? ONLY_POD : undefined;
+    if (!impacts.every(isOfOnePod)) return undefined;
+    return adviceOnOnlyPods(world.inventory, harmedWorkloads(impacts, world));
   },
   'pods-pending': (impacts) =>
     impacts.every(({ cause }) => cause.some(({ hazard }) => hazard === 'upgrade/removed-label'))
       ? 'Before the upgrade, change the nodeSelector or node affinity to a label that remains.'
       : undefined,
   'irreversible-loss': ([first]) => LOSS_REMEDIES[first!.class['loss'] ?? ''],
-  'drain-blocked': ([first], world) => HOLD_REMEDIES[first!.class['held'] ?? ''] ?? (stopsOnlyNode(world) ? SINGLE_NODE_DRAIN : undefined),
+  'drain-blocked': (impacts, world) =>
+    HOLD_REMEDIES[impacts[0]!.class['held'] ?? ''] ?? (stopsOnlyNode(world) ? SINGLE_NODE_DRAIN : forGuardedData(impacts, world)),
   'drain-failed': (impacts) => {
     if (impacts.every((impact) => impact.class['held'])) return HOLD_REMEDIES[impacts[0]!.class['held']!];
     if (impacts.every(({ refused }) => refused !== undefined)) return 'Change the PodDisruptionBudgets so that only one selects each pod.';
@@ -74,7 +87,8 @@ const FAILURE_REMEDIES: Readonly<Partial<Record<ImpactKind, string>>> = {
 
 const LOSS_REMEDIES: Readonly<Record<string, string>> = {
   job: 'Wait for the Job before its pod is stopped (kubectl wait --for=condition=complete). Give future Jobs a podFailurePolicy that ignores DisruptionTarget.',
-  emptyDir: 'Move the data to a PersistentVolumeClaim or back it up first. Tolerate the loss if the data can be rebuilt.',
+  emptyDir: 'Back up the data first, and then move it to a PersistentVolumeClaim. Tolerate the loss if the data can be rebuilt.',
+  container: 'Back up the data first, and then give the workload a PersistentVolumeClaim. Tolerate the loss if the data can be rebuilt.',
   node: 'Back up the data, or wait until each replica has been copied before the next node is deleted.',
   start: 'Create or keep what the pod template refers to, or remove the reference, before any of its pods restarts.',
 };

@@ -66,7 +66,11 @@ const fields = {
     what: 'why an add-on, an API endpoint or a dependency is unavailable, why pods stay Terminating, or what is lost; empty for other outages',
   },
   dependents: { type: 'string', what: 'the routes, APIs and workloads that rely on the target, as a clause; empty if none is known' },
-  loss: { type: 'string', what: 'what an irreversible loss is about; otherwise empty', words: ['', 'job', 'emptyDir', 'node', 'start'] },
+  loss: {
+    type: 'string',
+    what: 'what an irreversible loss is about; otherwise empty',
+    words: ['', 'job', 'emptyDir', 'container', 'node', 'start'],
+  },
   hangs: { type: 'bool', what: 'whether pods cannot stop because a dependency is down' },
   gaveUp: { type: 'bool', what: 'whether a blocked drain times out' },
   refused: {

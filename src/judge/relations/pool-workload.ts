@@ -6,6 +6,7 @@ import { qualifiedName } from '../../model/resource.js';
 import type { PoolRollout } from '../../model/rollout.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { relation, type Row } from '../relation.js';
+import { POD_START_TIME } from '../../simulate/engine/timing.js';
 
 const fields = {
   step: { type: 'string', what: 'id of the step that updates the pool' },
@@ -71,7 +72,7 @@ function rowOf(inventory: Inventory, workload: Workload, update: Update, concurr
       nodes: nodes.length,
       mayShareBatch: pool.batch < pool.size && fitOneBatch(nodes, concurrent),
       withinPool: pool.batch < pool.size && nodes.every(update.includes),
-      slowStart: slowStartOf(inventory, workload, nodes),
+      slowStart: slowStartOf(inventory, workload, nodes, pool),
       budgeted: pool.respectBudgets && (workload.budget ?? workload.roleBudgets) !== undefined,
       volumeZones: volumeZonesOf(inventory, workload, update, nodes),
     },
@@ -83,7 +84,14 @@ function rowOf(inventory: Inventory, workload: Workload, update: Update, concurr
 
 const DATA_VOLUMES: ReadonlySet<string> = new Set(['persistentVolumeClaim', 'local', 'zonal']);
 
-function slowStartOf(inventory: Inventory, { kind, volumes, pods = [] }: Workload, nodes: readonly string[]): string {
+function slowStartOf(
+  inventory: Inventory,
+  { kind, volumes, pods = [], observedStart }: Workload,
+  nodes: readonly string[],
+  { pause }: PoolRollout,
+): string {
+  // A quick start in the dump may have found its image on the node, so it says nothing about a slow one.
+  if (observedStart && observedStart.longest > POD_START_TIME.most && observedStart.longest <= pause) return '';
   if (findNode(inventory, nodes[0]!)?.labels?.['kubernetes.io/os'] === 'windows') return 'Windows images are slow to pull on a new node';
   const mayVote = kind === 'StatefulSet' && pods.length >= 3 && volumes?.some(({ type }) => DATA_VOLUMES.has(type));
   return mayVote ? 'a stateful cluster may lose its quorum while a member recovers' : '';

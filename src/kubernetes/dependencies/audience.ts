@@ -3,7 +3,7 @@ import { groupBy } from '../../model/collections.js';
 import { type Audience, feltRank } from '../../model/impacts/audience.js';
 import type { Inventory, Service, Workload } from '../../model/inventory.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
-import { dataEmptyDirOf, holdsData } from '../pod-data.js';
+import { holdsData } from '../pod-data.js';
 import { dependentsOf, entryPointRank } from './dependents.js';
 import { type EntityId, entityId, workloadId } from './entity.js';
 import { edgesOf } from './graph.js';
@@ -11,6 +11,7 @@ import { referenceEdges, servicesById } from './objects.js';
 import { hasClientHostPort } from './port-use.js';
 import { type Backend, backendsOf, servicesSelecting } from './selected-pods.js';
 import { audienceByPurpose } from './service-purpose.js';
+import { dataLossOf } from '../software/data-loss.js';
 
 const webhooksByService = memoize(({ webhooks }: Inventory) => groupBy(webhooks, ({ service }) => `Service ${service}`));
 
@@ -65,7 +66,7 @@ export const serviceAudience = memoizePerKey((inventory: Inventory, name: string
 
 /** How widely the outage of a workload is felt, as `feltRank`. Without a Service, its users are unknown. */
 export function workloadRank(inventory: Inventory, workload: Workload): number {
-  if (dataEmptyDirOf(workload) !== undefined) return feltRank([{ kind: 'irreversible-loss' }]);
+  if (dataLossOf(inventory, workload).answer === 'yes') return feltRank([{ kind: 'irreversible-loss' }]);
   const audiences = servicesSelecting(inventory, workload).map(
     ({ namespace = 'default', name }) => serviceAudience(inventory, `${namespace}/${name}`) ?? 'internal',
   );

@@ -15,6 +15,7 @@ import {
   WEBHOOK,
 } from './port-use.js';
 import type { Backend } from './selected-pods.js';
+import { electsLeader } from '../leader-election.js';
 
 /** With fewer replicas, clients have no majority to turn to. */
 const MIN_PEERS = 3;
@@ -66,7 +67,7 @@ function isExporter({ service, ports, component, isScraped }: Subject): boolean 
 function isController({ inventory: { objects }, service, backends, ports, component }: Subject): boolean {
   if (WEBHOOK.test(service.name) || ports.some((one) => isWebPort(one) || isWebhookPort(one))) return false;
   const isLabelled = component === 'controller' || component === 'operator';
-  return (isLabelled && service.clusterIP === 'None') || backends.every(({ workload }) => objects?.get(workloadId(workload))?.electsLeader);
+  return (isLabelled && service.clusterIP === 'None') || backends.every(({ workload }) => electsLeader(objects?.get(workloadId(workload))));
 }
 
 /** `internal` unless there is evidence for another audience. */

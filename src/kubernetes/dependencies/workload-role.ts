@@ -6,6 +6,7 @@ import { runtimeEdgesTo } from './dependents.js';
 import { workloadId } from './entity.js';
 import { hasCustomOwner, nodeHelpersOf } from './node-helpers.js';
 import { containerPortsOf, hasClientHostPort, isPassivePort } from './port-use.js';
+import { electsLeader } from '../leader-election.js';
 
 /**
  * `own-node`: it serves only the node that it is bound to, so its absence from a drained node is no downtime. `background`: nothing is
@@ -20,7 +21,7 @@ const CARRIES_TRAFFIC = /(?:^|-)(?:tunnel|vpn|proxy|gateway|ingress|router)(?:-|
 function mayHaveClients(inventory: Inventory, workload: Workload): boolean {
   const object = inventory.objects?.get(workloadId(workload));
   if (!object || hasCustomOwner(workload)) return true;
-  if (object.electsLeader) return false;
+  if (electsLeader(object)) return false;
   const ports = containerPortsOf(inventory, workload);
   const isPassive = ports.length > 0 && ports.every(isPassivePort);
   // Every cluster has a Service, so an input without any says nothing about them.

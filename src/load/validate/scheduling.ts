@@ -21,7 +21,7 @@ export function unsimulatedConstraints(plan: Plan, inventory: Inventory): Findin
   if (!movesPods) return [];
   const remarks = new Remarks();
   for (const workload of workloadsWithPods(inventory).filter(
-    ({ scheduling, kind }) => scheduling && kind !== 'DaemonSet' && kind !== 'Pod',
+    ({ scheduling, hasUnseenVolume, kind }) => (scheduling ?? hasUnseenVolume) && kind !== 'DaemonSet' && kind !== 'Pod',
   ))
     for (const constraint of new Set(findUnsimulated(workload, inventory))) {
       const subject = workloadPath(workload);
@@ -35,7 +35,7 @@ export function unsimulatedConstraints(plan: Plan, inventory: Inventory): Findin
         message: messageFor(subject),
         many: (_count, names) => messageFor(names),
         doubt: { workloads: [qualifiedName(workload)], field: constraint },
-        evidence: [evidence(placeOf(workload, 'scheduling'), 'not simulated')],
+        evidence: [evidence(placeOf(workload, workload.scheduling ? 'scheduling' : 'volumes'), 'not simulated')],
         remediation: 'check that the remaining nodes can run these pods, then suppress this warning with a reason',
       });
     }
@@ -47,6 +47,8 @@ const selectorKeys = (selector: LabelSelector = {}): string[] => requirementsOf(
 function* findUnsimulated(workload: Workload, inventory: Inventory): Generator<string> {
   const { podAffinity = [], podAntiAffinity = [], topologySpreadConstraints = [], unsimulated = [] } = workload.scheduling ?? {};
   yield* unsimulated;
+  // Replicas on other nodes serve while a pod is Pending.
+  if (workload.hasUnseenVolume && new Set(workload.pods?.map(({ node }) => node)).size === 1) yield 'a claim without its PersistentVolume';
   if (podAffinity.some((term) => selectWorkloads(workloadsWithPods(inventory), workload, term).length === 0))
     yield 'pod affinity that selects no known pod';
   const terms: readonly Term[] = [...podAffinity, ...podAntiAffinity, ...topologySpreadConstraints];

@@ -5,9 +5,11 @@ import { groupBy } from '../../model/collections.js';
 import { findNode, type Inventory, type Workload, workloadPath } from '../../model/inventory.js';
 import { kubectlIn, shellWord } from '../../model/shell-words.js';
 import type { Remedy, RemedyKind } from '../../model/work.js';
+import { restartFlagsOf } from '../../kubernetes/reconcilers.js';
+import { rolloutTimeoutMinutes } from '../../kubernetes/rolling-update.js';
 
-/** The `--timeout` values of the printed commands that wait for a rollout or a Job. The project's own choices. */
-const [ROLLOUT_TIMEOUT, JOB_TIMEOUT] = ['10m', '1h'];
+/** The project's own limit on the wait for a Job. */
+const JOB_TIMEOUT = '1h';
 
 export const workloadsWithRemedy = (remedies: readonly Remedy[], kind: RemedyKind): Workload[] =>
   remedies.flatMap((remedy) => (remedy.kind === kind ? remedy.workload : []));
@@ -44,7 +46,7 @@ export function buildPlacementCommands(
 const kubectlReference = ({ kind, name }: Workload): string => shellWord(`${kind!.toLowerCase()}/${name}`);
 
 export const rolloutStatus = (workload: Workload): string =>
-  `${kubectlIn(workload.namespace)} rollout status ${kubectlReference(workload)} --timeout=${ROLLOUT_TIMEOUT}`;
+  `${kubectlIn(workload.namespace)} rollout status ${kubectlReference(workload)} --timeout=${rolloutTimeoutMinutes(workload)}m`;
 
 /** The commands to run before `nodes` are drained: database switchovers, a cordon, rolling restarts and waits for Jobs. */
 export function commandsBeforeDrain(inventory: Inventory, remedies: readonly Remedy[], nodes: readonly string[]): string[] {
@@ -54,8 +56,8 @@ export function commandsBeforeDrain(inventory: Inventory, remedies: readonly Rem
   return [
     ...switchovers,
     ...(surged.length + jobWaits.length > 0 && uncordoned.length > 0 ? [`kubectl cordon ${uncordoned.map(shellWord).join(' ')}`] : []),
-    ...[...groupBy(surged, ({ namespace }) => namespace)].map(
-      ([namespace, own]) => `${kubectlIn(namespace)} rollout restart ${own.map(kubectlReference).join(' ')}`,
+    ...[...groupBy(surged, (one) => `${kubectlIn(one.namespace)} rollout restart${restartFlagsOf(inventory, one)}`)].map(
+      ([restart, own]) => `${restart} ${own.map(kubectlReference).join(' ')}`,
     ),
     ...surged.map(rolloutStatus),
     ...jobWaits,

@@ -12,6 +12,7 @@ import { matchesPath } from '../../source/paths.js';
 import { STDIN, normalizePath } from '../discovery/files.js';
 import { nearestFolder, type Layer, Layers, upward } from './layers.js';
 import { type ConfiguredPlan, plansIn } from './plans.js';
+import type { Declaration } from '../../model/declaration.js';
 
 export type FailOn = NonNullable<ConfigDocument['failOn']>;
 
@@ -43,6 +44,7 @@ export interface Settings {
   readonly severity: readonly Entry<Graded>[];
   readonly ignores: readonly Suppression[];
   readonly tolerations: readonly Toleration[];
+  readonly declarations?: readonly Declaration[];
   readonly locked: readonly Entry<Lock>[];
   /** Built-in drills, or files relative to `folder`. `home` is the checkout to read them from, if not the working tree. */
   readonly drills: readonly (Entry & { readonly folder: string; readonly home?: string })[];
@@ -159,6 +161,9 @@ function merge(layers: readonly Layer[], above: readonly Layer[], file: string):
       (document.ignores ?? []).map((ignore, i) => suppression(ignore, layer, `${pointer}/ignores/${i}`)),
     ),
     tolerations: parts.flatMap(({ document, layer, pointer }) => tolerationsIn(document, layer.file, pointer)),
+    declarations: layers.flatMap(({ config: { workloads = [] }, file: source }) =>
+      workloads.map(({ namespace, name, ...facts }) => ({ ...facts, workload: `${namespace}/${name}`, source })),
+    ),
     locked: [...layers, ...above].flatMap(({ config, file: at, builtOn }) => {
       const own = [...layers, ...above].filter((layer) => builtOn.has(layer.file)).flatMap((layer) => partsOf(layer, file));
       const from = own.findLast(({ document }) => document.failOn !== undefined)?.document.failOn ?? 'error';

@@ -78,6 +78,7 @@ export function* fixCluster(
   const { files, outcomes } = editManifests(manifests, manifests.length > 0 ? changes : [], objectsOfCluster(cluster));
   const changed = new Set(changes.map(({ target }) => qualifiedName(target)));
   const notes = about.notes.map((note) => ({ ...note, workloads: note.workloads.filter((name) => !changed.has(name)) }));
+  const unsafe = results.flatMap(({ name, harms }) => (harms.some(counts) ? name : []));
   const fix = {
     ...about,
     notes: notes.filter((note) => note.workloads.length > 0),
@@ -88,7 +89,8 @@ export function* fixCluster(
     remaining,
     diff: diffOf(files),
     nodes: nodes.length,
-    safeBefore: results.filter(({ harms }) => !harms.some(counts)).length,
+    unsafe,
+    safeBefore: nodes.length - unsafe.length,
     safeAfter: nodes.length - new Set(remaining.flatMap(({ drains }) => drains)).size,
     isThorough,
     withNotes,

@@ -15,6 +15,7 @@ import type { RunOptions } from '../options.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
 import { type Project, unmaskedReport } from '../policy/final-report.js';
 import { selectRules } from '../rules/ruleset.js';
+import { declarationsUnder } from '../config/declarations.js';
 
 export interface FixContext extends Pick<Project, 'paths' | 'config' | 'ruleset' | 'inputs' | 'isGenerated'> {
   readonly options: RunOptions & { readonly today: string };
@@ -30,9 +31,9 @@ export interface LintedVersion extends Version {
   readonly judged: readonly JudgedPair[];
 }
 
-export const readFiles = ({ options, inputs: { inventory }, ruleset }: FixContext, parsed: readonly Parsed[]): Files => ({
+export const readFiles = ({ options, config, inputs: { inventory }, ruleset }: FixContext, parsed: readonly Parsed[]): Files => ({
   parsed,
-  read: readInputs(parsed, { today: options.today, inventory }, ruleset.rules),
+  read: readInputs(parsed, { today: options.today, inventory, declarations: declarationsUnder(config, options) }, ruleset.rules),
 });
 
 export function reportOf(

@@ -24,6 +24,7 @@ import { type Ruleset, selectRules } from '../rules/ruleset.js';
 import { today } from '../system/today.js';
 import { runWork } from '../workers/run-work.js';
 import { errorWith, type Observation, severalClusters } from './inputs.js';
+import { declarationsUnder } from '../config/declarations.js';
 
 /** What stays the same from one poll to the next. */
 export interface StepContext {
@@ -80,7 +81,7 @@ async function simulateStep(
   const plan = { ...parseInput({ file, text: nextStepPlan(question.node, question.commands) }), inventory };
   const inputs = { ...facts, parsed: [snapshot, ...facts.parsed, plan] };
   const day = options.today ?? today();
-  const read = readInputs(inputs.parsed, { today: day }, ruleset.rules);
+  const read = readInputs(inputs.parsed, { today: day, declarations: declarationsUnder(config, options) }, ruleset.rules);
   if (read.pairs.length > 1) throw severalClusters(read.pairs.map((pair) => pair.inventory.name));
   const rules = selectRules(ruleset, options.only).filter((rule) => !isManifestRule(rule));
   const [pair] = read.pairs;

@@ -4,7 +4,7 @@ import { matchesSelectorString } from '../../kubernetes/selector.js';
 import { readFile } from '../../load/documents.js';
 import { requestNotes } from '../../maintenance/request-notes.js';
 import type { Finding } from '../../model/finding.js';
-import { findNode, type Inventory, labelOf, namesOfNode } from '../../model/inventory.js';
+import { findNode, type Inventory, labelOf, namesOfNode, type Pod } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import type { ClusterAnswer } from '../../model/maintenance.js';
 import { qualifiedName } from '../../model/resource.js';
@@ -26,6 +26,9 @@ import type { FinalReport } from '../policy/final-report.js';
 import type { Progress } from '../progress.js';
 import { loadRuleset } from '../rules/ruleset.js';
 import { today } from '../system/today.js';
+import { allWorkloads } from '../../simulate/scheduler/constrained-workloads.js';
+import { describeAssumedStarts } from '../../simulate/workload/start-time.js';
+import { declaredName } from '../../model/declaration.js';
 
 export interface Cluster {
   readonly context: FixContext;
@@ -60,6 +63,14 @@ export async function openCluster(
   const ruleset = await loadRuleset(parsed.flatMap(({ file }) => config.of(relativeToCwd(file)).rules));
   const inputs = { ...found, parsed, inventory: undefined };
   return clusterIn({ paths, options: { ...options, today: options.today ?? today() }, config, ruleset, inputs }, undefined);
+}
+
+/** Throws a CommandError if an option declares something about a workload that the cluster lacks. */
+export function refuseUnknownWorkloads({ workloads }: Inventory, { scalable = [] }: RunOptions): void {
+  const names = workloads.map(declaredName);
+  const unknown = scalable.map((text) => text.split('=')[0]!).find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new CommandError(`--scalable names ${quoted(unknown)}, which is no workload${didYouMean(unknown, names)}`);
 }
 
 /** The files that add to the live cluster during a maintenance. `skipped` are the paths of its snapshots and its forecast. */
@@ -145,8 +156,12 @@ export function aboutCluster({ inventory, warnings }: Cluster, nodes: readonly s
   const unplaced = workloads.filter(
     ({ kind, pods, replicas }) => kind !== 'DaemonSet' && kind !== 'Job' && !pods?.length && (replicas ?? 1) > 0,
   );
+  const asked = new Set<string | undefined>(nodes);
+  const isAsked = ({ pods = [] }: { readonly pods?: readonly Pod[] }): boolean => pods.some(({ node }) => asked.has(node));
+  const unseen = workloads.filter((one) => one.hasUnseenVolume && isAsked(one)).map(qualifiedName);
   return {
     cluster: name,
+    assumed: describeAssumedStarts(allWorkloads(inventory).filter(isAsked)).map(({ text }) => text),
     notes: requestNotes(inventory, nodes),
     alreadyBroken: alreadyBroken(inventory).map(({ message }) => message),
     notChecked: [
@@ -154,6 +169,7 @@ export function aboutCluster({ inventory, warnings }: Cluster, nodes: readonly s
       ...(unsaid?.has('services') ? ['the input has no Services'] : []),
       ...(unsaid?.has('webhooks') ? ['the input has no webhook configurations'] : []),
       ...(unplaced.length > 0 ? [`the input has no pods of ${firstOf(unplaced.map(qualifiedName), 3)}`] : []),
+      ...(unseen.length > 0 ? [`the input has no PersistentVolumes of ${firstOf(unseen, 3)}, which may bind pods to a node or zone`] : []),
       ...new Set(warnings.flatMap(({ doubt, message }) => (doubt?.nodes ? message : []))),
     ],
   };

@@ -5,7 +5,7 @@ import { cached, memoize } from '../../model/memoize.js';
 import type { DrainHarm, ForGood, Patches } from '../../model/patches.js';
 import { indexObjects, type Objects, withObjectEdits } from '../../advice/catalogue/patches/objects.js';
 import { searchPatches } from '../../advice/cluster/search.js';
-import type { Bench, Drain } from '../../advice/cluster/trial.js';
+import type { Bench, Drain, DrainJudge } from '../../advice/cluster/trial.js';
 import { type Cluster, clusterIn } from './cluster.js';
 import { canAffordThorough, drainHarms } from './drain-results.js';
 
@@ -28,14 +28,13 @@ export function findPatches(
 ): Generator<void, Patches> {
   const { context, inventory } = cluster;
   const { parsed } = context.inputs;
-  const known = new Map(results.map(({ name, harms }) => [name, harms]));
-  const asked = new Set(known.keys());
-  const others = inventory.nodes.flatMap(namesOfNode).filter((name) => !asked.has(name));
-  const isSmall = canAffordThorough(inventory, others.length);
+  const known = new Map(results.map(({ name, harms }) => [`${isThorough} ${name}`, harms]));
+  const all = inventory.nodes.flatMap(namesOfNode);
+  const isSmall = canAffordThorough(inventory, all.length);
 
-  function decideOn(version: Cluster): (drain: Drain) => readonly Harm[] {
+  function decideOn(version: Cluster): DrainJudge {
     const harmsOf = drainHarms(version);
-    return ({ name, nodes }) => harmsOf(nodes, isThorough && asked.has(name));
+    return ({ nodes }, thoroughly) => harmsOf(nodes, thoroughly);
   }
 
   const decideUnchanged = decideOn(cluster);
@@ -43,8 +42,9 @@ export function findPatches(
     inventory,
     objects: objectsOfCluster(cluster),
     drains: results,
-    bystanders: (nodes) => others.filter((name) => isSmall || nodes.has(name)).map((name) => ({ name, nodes: [name] })),
-    harmsOf: (drain) => cached(known, drain.name, () => decideUnchanged(drain)),
+    isThorough,
+    bystanders: (nodes) => all.filter((name) => isSmall || nodes.has(name)).map((name) => ({ name, nodes: [name] })),
+    harmsOf: (drain, thoroughly) => cached(known, `${thoroughly} ${drain.name}`, () => decideUnchanged(drain, thoroughly)),
     withEdits: (edits) =>
       decideOn(clusterIn({ ...context, inputs: { ...context.inputs, parsed: withObjectEdits(parsed, edits) } }, inventory.name)),
   };

@@ -22,11 +22,11 @@ const argumentsOf = (options: Options): string[] =>
 
 /** The live cluster replaces the dumps among the files. */
 function policyOf({ context: { options }, files }: Cluster): Options {
-  const { tolerate, failOn, config, noIgnores, seed } = options;
+  const { tolerate, scalable, failOn, config, noIgnores, seed } = options;
   const inventory = files.parsed.flatMap((one) =>
     isLiveDump(one) || !(readFile(one).fragments.length > 0 || holdsVersionTables(one)) ? [] : one.file,
   );
-  return { tolerate, 'fail-on': failOn, config, inventory, seed, 'no-ignores': noIgnores };
+  return { tolerate, scalable, 'fail-on': failOn, config, inventory, seed, 'no-ignores': noIgnores };
 }
 
 export interface WindowOrder {

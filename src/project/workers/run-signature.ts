@@ -38,6 +38,7 @@ export function runSignature(
     '--fail-on': failOn,
     '--fail-on-unknown': options.failOnUnknown ? '' : undefined,
     '--no-ignores': options.noIgnores ? '' : undefined,
+    '--scalable': options.scalable?.join(' '),
     '--tolerate': options.tolerate?.join(' '),
   };
   const inputs = texts.map(({ file, text }) => [file, digest(text)] as const);

@@ -2,6 +2,7 @@ import { workloadId } from '../../kubernetes/dependencies/entity.js';
 import type { ClusterObject } from '../../model/cluster-object.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import type { Fragment } from '../fragment.js';
+import { withAdmitted } from '../kubectl/references/containers.js';
 
 type GraphFacts = Pick<Inventory, 'objects' | 'listedKinds' | 'lacksReferences' | 'apiClients'>;
 
@@ -12,7 +13,8 @@ export function joinClusterObjects(fragments: readonly Fragment[]): GraphFacts {
     for (const object of fragment.objects ?? []) {
       const known = objects.get(object.id);
       if (!known) objects.set(object.id, object);
-      else if (!object.fromPod) objects.set(object.id, withObserved(object, known));
+      else if (!object.fromPod) objects.set(object.id, known.fromPod ? withAdmitted(object, known) : withObserved(object, known));
+      else if (!known.fromPod) objects.set(object.id, withAdmitted(known, object));
     }
   const listedKinds = fragments.flatMap((fragment) => fragment.listedKinds ?? []);
   const written = fragments.flatMap(({ authority, apiClients = [] }) => (authority === 'written' ? apiClients : []));
@@ -35,6 +37,7 @@ const STATE_FIELDS = {
   revision: 'status/updateRevision',
   partition: 'spec/updateStrategy/rollingUpdate/partition',
   paused: 'spec/paused',
+  minReadySeconds: 'spec/minReadySeconds',
   mounts: 'spec/template/spec/volumes',
 } as const;
 

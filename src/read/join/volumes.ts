@@ -2,14 +2,13 @@ import type { Pod, Workload } from '../../model/inventory.js';
 import type { BoundVolume, Fragment, ListedPod } from '../fragment.js';
 import { type Cluster, listed, withInferred } from './facts.js';
 
-/** Adds `local` or `hostPath` to the volumes of workloads whose claims are bound to one host. */
+/** Adds `local` or `hostPath` to the volumes of workloads whose claims are bound to one host, and marks those with an unseen volume. */
 export function withBoundVolumes(
   workloads: readonly Workload[],
   podsOf: (workload: Workload) => readonly ListedPod[],
   cluster: Cluster,
 ): readonly Workload[] {
   const bound = new Map(listed(cluster, 'boundVolumes').map((volume) => [volume.claim, volume]));
-  if (bound.size === 0) return workloads;
   const volumesOf = ({ namespace, claims = [] }: Partial<ListedPod>): BoundVolume[] =>
     claims.flatMap((claim) => bound.get(`${namespace}/${claim}`) ?? []);
   const withTopology = (pod: Pod): Pod => {
@@ -17,11 +16,15 @@ export function withBoundVolumes(
     return volumeTopology.length > 0 ? { ...pod, volumeTopology } : pod;
   };
   return workloads.map((listedWorkload) => {
-    const own = podsOf(listedWorkload).flatMap(volumesOf);
+    const claiming = podsOf(listedWorkload).filter(({ claims }) => claims);
+    if (claiming.length === 0) return listedWorkload;
+    const own = claiming.flatMap(volumesOf).filter(({ type, topology }) => type ?? topology);
     const { pods } = listedWorkload;
     const workload = own.length > 0 && pods ? { ...listedWorkload, pods: pods.map(withTopology) } : listedWorkload;
     const types = new Set(own.flatMap(({ type }) => type ?? []).filter((type) => !workload.volumes?.some((known) => known.type === type)));
-    if (types.size === 0) return workload;
+    const isBound = workload.volumes?.some(({ type }) => type === 'local' || type === 'zonal');
+    const isUnseen = !isBound && claiming.some((pod) => pod.node !== undefined && volumesOf(pod).length < pod.claims!.length);
+    if (types.size === 0) return isUnseen ? { ...workload, hasUnseenVolume: true } : workload;
     const volumes = [...(workload.volumes ?? []), ...[...types].map((type) => ({ type }))];
     return { ...workload, volumes, at: withInferred(workload.at, 'volumes', own[0]!.place) };
   });

@@ -115,17 +115,18 @@ const podsByOwner = (cluster: Cluster): ReadonlyMap<string, ListedPod[]> =>
   groupBy(workloadPods(cluster), ({ namespace, owner, name }) => keyOf(namespace, owner?.kind ?? 'Pod', owner?.name ?? name));
 
 /**
- * What a DaemonSet is that only its pods name. A snapshot lists every DaemonSet. Any other dump may lack some, so there the pods must be
- * terminating too, as they are once the garbage collector has noticed.
+ * What a DaemonSet is that only its pods name. A snapshot lists every DaemonSet. Any other dump may cover only some namespaces, so it must
+ * list another DaemonSet of this namespace beside its pods, or the pods must be terminating, as they are once the garbage collector has noticed.
  */
 function unlistedDaemonSet(pods: readonly ListedPod[], { fragments }: Cluster): Pick<Workload, 'apiGroup' | 'deleted'> {
-  const { owner, unmanaged, daemonSetGroup } = pods[0]!;
+  const { owner, unmanaged, daemonSetGroup, namespace } = pods[0]!;
   if (owner?.kind !== 'DaemonSet' || unmanaged) return {};
   if (daemonSetGroup !== undefined) return { apiGroup: daemonSetGroup };
   const isTerminating = pods.every(({ terminating }) => terminating);
   const isDeleted = fragments.some(
-    ({ listedKinds, workloads }) =>
-      listedKinds?.includes('DaemonSet') || (isTerminating && workloads?.some(({ kind }) => kind === 'DaemonSet')),
+    ({ listedKinds, workloads = [], pods: dumped = [] }) =>
+      listedKinds?.includes('DaemonSet') ||
+      workloads.some((one) => one.kind === 'DaemonSet' && (isTerminating || (one.namespace === namespace && dumped.length > 0))),
   );
   return isDeleted ? { deleted: true } : {};
 }

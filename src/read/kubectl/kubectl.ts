@@ -6,18 +6,19 @@ import { identified } from '../../model/wording.js';
 import type { Adapter, Parsed, Reading } from '../fragment.js';
 import { evidence, Remarks, some } from '../../model/remarks.js';
 import { noteApiUses } from './api-uses.js';
-import { type CursorDocument, type Cursor, cursorOf, placeAt } from '../../model/cursor.js';
+import { child, quietCursor, type CursorDocument, type Cursor, cursorOf, placeAt } from '../../model/cursor.js';
 import { type Draft, fragmentsOf, newDraft } from './draft.js';
 import { isMemberList, readMemberList } from './etcd-members.js';
 import { builtInKinds } from './kinds.js';
 import { isConfigz, readConfigz } from './kubelet-config.js';
 import { groupOf, type KubeObject, looksLikeObject, objectsOf } from './objects.js';
-import { reportInvalidTolerance } from './owner-annotations.js';
+import { reportInvalidAnnotations } from './owner-annotations.js';
 import { clusterObjectOf, hasDetails, podObjectOf } from './references/object.js';
 import { isSnapshot, readSnapshot, snapshotErrors } from './snapshot.js';
 import { isVersion, readVersion } from './version.js';
 import { keepResource, withWholeResources } from './resources.js';
 import { groupBy } from '../../model/collections.js';
+import { containerFactsOf, withAdmitted } from './references/containers.js';
 
 /** The documents that are no API objects. */
 const otherDocuments = lazy(() => [
@@ -52,18 +53,23 @@ function keepClusterObject({ kind, apiVersion = 'v1', cursor }: KubeObject, draf
   const group = groupOf(apiVersion);
   const object = clusterObjectOf(cursor.value, group, kind, () => placeAt(cursor));
   if (object) draft.objects.push(object);
-  if (object) reportInvalidTolerance(object, cursor);
+  if (object) reportInvalidAnnotations(object, cursor);
   return hasDetails(group, kind);
 }
 
 /** Collects the objects of a document for the dependency graph. Lets pods stand for the owners that the document lacks. */
 function keepOwnersOfPods({ objects, firstPods }: Draft): void {
   if (firstPods.size === 0) return;
+  for (const [index, object] of objects.entries()) {
+    const pod = firstPods.get(object.id)?.cursor.value;
+    const spec = pod && child(quietCursor(pod), 'spec');
+    if (spec) objects[index] = withAdmitted(object, containerFactsOf(spec));
+  }
   for (const { id } of objects) firstPods.delete(id);
   for (const { owner, cursor } of firstPods.values()) {
     const object = podObjectOf(cursor.value, owner, placeAt(cursor));
     objects.push(object);
-    reportInvalidTolerance(object, cursor);
+    reportInvalidAnnotations(object, cursor);
   }
 }
 

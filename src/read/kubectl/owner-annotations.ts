@@ -11,6 +11,7 @@ import { identified } from '../../model/wording.js';
 import { evidence } from '../../model/remarks.js';
 import { type FieldMap, REDACTED, whole } from '../../kubernetes/kept-fields.js';
 import { type Cursor, placeAt } from '../../model/cursor.js';
+import { DECLARING_ANNOTATIONS, type Declared } from '../../model/declaration.js';
 
 /** Both are described in the FAQ of the cluster autoscaler, under "What types of pods can prevent CA from removing a node?". */
 const SAFE_TO_EVICT = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
@@ -23,12 +24,17 @@ const volumesIn = (value: unknown): string[] =>
     .map((name) => name.trim())
     .filter((name) => /^[a-z0-9-]{1,63}$/.test(name));
 
+const isBoolean = (value: unknown): boolean => ['true', 'false', true, false].includes(value as string);
+
 /** What a snapshot keeps of these annotations. */
 export const ownerMarks = lazy(
   (): FieldMap => ({
     ...whole([SAFE_TO_EVICT, ...provisioners().map(({ annotation }) => annotation)].join(' ')),
     [SAFE_VOLUMES]: (value) => volumesIn(value).join(','),
     [TOLERATE_ANNOTATION]: (value) => (parseAllowance(stringOf(value)) ? value : REDACTED),
+    ...Object.fromEntries(
+      Object.values(DECLARING_ANNOTATIONS).map((key) => [key, (value: unknown) => (isBoolean(value) ? value : REDACTED)]),
+    ),
   }),
 );
 
@@ -50,28 +56,44 @@ export function marksOfPod({ annotations }: Json): OwnerMarks | undefined {
 
 const PLACES = ['metadata.annotations', 'spec.template.metadata.annotations'];
 
-/** The value of `premortem.dev/tolerate` on an object or its pod template, and its pointer below the object. */
-export function tolerateAnnotationOf(object: Json): { readonly value: unknown; readonly pointer: string } | undefined {
+/** The value of an annotation on an object or its pod template, and its pointer below the object. */
+function annotationOf(object: Json, key: string): { readonly value: unknown; readonly pointer: string } | undefined {
   for (const path of PLACES) {
-    const value = recordAt(object, path)[TOLERATE_ANNOTATION];
-    if (value !== undefined) return { value, pointer: `/${path.replaceAll('.', '/')}/${token(TOLERATE_ANNOTATION)}` };
+    const value = recordAt(object, path)[key];
+    if (value !== undefined) return { value, pointer: `/${path.replaceAll('.', '/')}/${token(key)}` };
   }
   return undefined;
 }
 
 /** An invalid annotation tolerates nothing, and so also keeps that of the namespace from applying. */
 export function toleranceOf(object: Json): ClusterObject['tolerates'] {
-  const annotation = tolerateAnnotationOf(object);
+  const annotation = annotationOf(object, TOLERATE_ANNOTATION);
   return annotation && { allowance: parseAllowance(stringOf(annotation.value)) ?? {}, pointer: annotation.pointer };
 }
 
-export function reportInvalidTolerance({ id, tolerates }: ClusterObject, cursor: Cursor): void {
-  if (!tolerates || Object.keys(tolerates.allowance).length > 0) return;
-  cursor.base.remarks.add({
-    rule: 'input/ignored',
-    severity: 'warning',
-    key: TOLERATE_ANNOTATION,
-    message: identified(`${TOLERATE_ANNOTATION} of ${id} tolerates nothing: it must be ${ALLOWANCE_FORMS}`, 'toleration/invalid', id),
-    evidence: [evidence(placeAt(cursor, tolerates.pointer.slice(1)), 'not understood')],
-  });
+/** An invalid value counts as the cautious answer. */
+export function declarationsOf(object: Json): Declared | undefined {
+  const [scalable, losesData] = [DECLARING_ANNOTATIONS.scalable, DECLARING_ANNOTATIONS.losesData].map((key) => annotationOf(object, key));
+  const is = ({ value }: { readonly value: unknown }, wanted: boolean): boolean => value === wanted || value === String(wanted);
+  return (
+    (scalable ?? losesData) && { ...(scalable && { scalable: is(scalable, true) }), ...(losesData && { losesData: !is(losesData, false) }) }
+  );
+}
+
+export function reportInvalidAnnotations({ id, tolerates, declared }: ClusterObject, cursor: Cursor): void {
+  const report = (key: string, pointer: string, problem: string, identity: `${string}/${string}`): void =>
+    cursor.base.remarks.add({
+      rule: 'input/ignored',
+      severity: 'warning',
+      key,
+      message: identified(`${key} of ${id} ${problem}`, identity, id),
+      evidence: [evidence(placeAt(cursor, pointer.slice(1)), 'not understood')],
+    });
+  if (tolerates && Object.keys(tolerates.allowance).length === 0)
+    report(TOLERATE_ANNOTATION, tolerates.pointer, `tolerates nothing: it must be ${ALLOWANCE_FORMS}`, 'toleration/invalid');
+  for (const [fact, assumed] of Object.entries(declared ?? {})) {
+    const key = DECLARING_ANNOTATIONS[fact as keyof Declared];
+    const { value, pointer } = annotationOf(cursor.value, key)!;
+    if (!isBoolean(value)) report(key, pointer, `must be "true" or "false", and counts as "${assumed}"`, `declaration/${fact}`);
+  }
 }

@@ -51,7 +51,7 @@ function readPod({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const node = text(spec, 'nodeName');
   const ip = text(status, 'podIP');
   const phase = text(status, 'phase');
-  const ready = status && readyOf(status, phase, node);
+  const ready = status && readyOf(status, phase);
   const owner = podOwnerOf(metadata);
   const deadline = text(metadata, 'deletionTimestamp');
   const facts = spec && draft.readReplica(spec, labels);
@@ -101,11 +101,11 @@ const claimsOf = (spec: Cursor): string[] =>
 /** Conditions outlive the phase they were true in. */
 const serving = (phase: string | undefined): boolean => phase === undefined || phase === 'Running';
 
-/** The kubelet reports readiness, so an unscheduled pod has no Ready condition. */
-function readyOf(status: Cursor, phase: string | undefined, node: string | undefined): boolean | undefined {
+/** The kubelet reports readiness, so a Pending pod may have no Ready condition yet. */
+function readyOf(status: Cursor, phase: string | undefined): boolean | undefined {
   const condition = children(status, 'conditions').find((candidate) => candidate.value.type === 'Ready');
   if (condition) return condition.value.status === 'True';
-  return phase === 'Pending' && node === undefined ? false : undefined;
+  return phase === 'Pending' ? false : undefined;
 }
 
 /**

@@ -8,7 +8,7 @@ import { EXPOSED_SERVICES, INGRESSES } from '../../kubernetes/dependencies/extra
 import { HOST_VOLUMES } from '../../kubernetes/host-directories.js';
 import { IN_TREE_VOLUMES } from '../../kubernetes/in-tree-volumes.js';
 import { POD_TEMPLATES } from '../../kubernetes/pod-templates.js';
-import { POD_AUTOSCALERS } from '../../kubernetes/scalability.js';
+import { POD_AUTOSCALERS } from '../../kubernetes/reconcilers.js';
 
 /** The kinds that premortem itself keeps in `Inventory.resources`. Each needs an entry in the role in docs/collect.md. */
 export const requestedKinds = lazy((): readonly ResourceRequest[] => [

@@ -28,7 +28,6 @@ function readPersistentVolume({ cursor }: KubeObject, draft: Draft): void {
   );
   const zonal = hasZoneLabel || asksFor(spec, OF_ONE_ZONE);
   const field = ['nodeAffinity', 'local', 'hostPath'].find((key) => spec.value[key] != null);
-  if (!topology && field === undefined) return;
   const otherType = spec.value.hostPath == null ? undefined : 'hostPath';
   draft.boundVolumes.push({
     claim: claimKey,

@@ -1,6 +1,7 @@
 import addonSupport from './versions/addon-support.json' with { type: 'json' };
 import defects from './versions/defects.json' with { type: 'json' };
 import featureGates from './versions/feature-gates.json' with { type: 'json' };
+import knownSoftware from './versions/known-software.json' with { type: 'json' };
 import providerBuilds from './versions/provider-builds.json' with { type: 'json' };
 import releases from './versions/releases.json' with { type: 'json' };
 import removedAdmissionPlugins from './versions/removed-admission-plugins.json' with { type: 'json' };
@@ -27,6 +28,7 @@ const SPECS: Readonly<Record<string, SpecSchema>> = {
   FeatureGates: featureGates,
   Defects: defects,
   ProviderBuilds: providerBuilds,
+  KnownSoftware: knownSoftware,
 };
 
 const documentOf = (kind: string, { description, required = [], properties, $defs }: SpecSchema) => ({

@@ -51,11 +51,11 @@ const TOLERATE = 'To tolerate this for good, add to premortem.yaml, with your re
 function configurationOf({ harms }: NodeResult): string[] {
   const entries = suggestTolerations(harms).map(({ workload, downtime, dataLoss }) => {
     const fields = [
-      ...(workload === undefined ? [] : [`workloads: [${/^[\w./-]+$/.test(workload) ? workload : JSON.stringify(workload)}]`]),
+      `workloads: [${/^[\w./-]+$/.test(workload) ? workload : JSON.stringify(workload)}]`,
       ...(downtime === undefined ? [] : [`downtime: ${formatDowntime(downtime)}`]),
       ...(dataLoss ? ['dataLoss: true'] : []),
     ];
-    return `  - { ${fields.join(', ')}, reason: WHY }${workload === undefined ? '  # for the whole cluster' : ''}`;
+    return `  - { ${fields.join(', ')}, reason: WHY }`;
   });
   return entries.length > 0 ? ['tolerate:', ...entries] : [];
 }

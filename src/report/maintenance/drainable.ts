@@ -134,7 +134,7 @@ export function drainableMarkdown(answer: Drainable, verbose: boolean): string {
   return `${sections.join('\n\n')}\n`;
 }
 
-export function drainableJson({ cluster, nodes, details, isThorough, notes, alreadyBroken, notChecked }: Drainable): string {
+export function drainableJson({ cluster, nodes, details, isThorough, notes, alreadyBroken, assumed, notChecked }: Drainable): string {
   function nodeJson(node: NodeResult): Record<string, unknown> {
     const { name, result, pods, takes, jobs, harms } = node;
     const detail = details.get(name);
@@ -162,6 +162,7 @@ export function drainableJson({ cluster, nodes, details, isThorough, notes, alre
     nodes: nodes.map(nodeJson),
     notes,
     alreadyBroken,
+    assumed,
     notChecked,
   });
 }

@@ -6,9 +6,10 @@ import { escape } from '../text/escape.js';
 import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { markdownParagraphs } from './layout.js';
-import { changeJson, describeChange, remainingJson, remarksOnChange } from './patches.js';
+import { changeJson, commandLines, describeChange, remainingJson, remarksOnChange } from './patches.js';
+import { questionAbout } from '../../advice/catalogue/only-pod.js';
 
-const TITLE = 'For good (verified by simulation), patch';
+const TITLE = 'For good (availability verified by simulation), patch';
 
 /** What stands in place of the other advice for a finding with these harms. Undefined if the patches say nothing about one of them. */
 export function patchAdvice({ resolved, remaining }: ForGood, harms: readonly Harm[]): string[] | undefined {
@@ -18,7 +19,9 @@ export function patchAdvice({ resolved, remaining }: ForGood, harms: readonly Ha
   if (examined.length < new Set(open).size) return undefined;
   return [
     ...(open.length < topics.length ? ['Fix: see "For good".'] : []),
-    ...examined.map(({ harm, subject = harm.target, reason }) => `No patch for ${subject}: ${reason}.`),
+    ...examined.map(({ harm, subject = harm.target, reason, undeclared }) =>
+      undeclared ? questionAbout(undeclared) : `No patch for ${subject}: ${reason}.`,
+    ),
   ];
 }
 
@@ -27,13 +30,15 @@ export const forGoodSections = ({ changes }: ForGood, columns: number): Line[][]
   changes.map((change) => [
     ...hanging('', `${TITLE} ${describeChange(change)}`, columns, 2, 'bold'),
     ...remarksOnChange(change).flatMap((remark) => hanging('  ', remark, columns, 4)),
-    ...change.commands.map((command) => line(`  ${escape(command)}`)),
+    ...commandLines(change).map((command) => line(`  ${escape(command)}`)),
   ]);
 
 export const forGoodMarkdown = ({ changes }: ForGood): string[] =>
   changes.flatMap((change) => [
     ...markdownParagraphs([`${TITLE} ${describeChange(change)}`, ...remarksOnChange(change)]),
-    change.commands.map((command) => `    ${escape(command)}`).join('\n'),
+    commandLines(change)
+      .map((command) => `    ${escape(command)}`)
+      .join('\n'),
   ]);
 
 export const forGoodJson = ({ changes, remaining }: ForGood): Record<string, unknown> => ({

@@ -1,7 +1,6 @@
 /** Harms in words and in JSON, the same for every command. */
 import { describeIntolerable, optionValueOf, suggestTolerations, tolerateOptions } from '../../advice/tolerations.js';
 import { counts, type Decision, type Harm, isTolerated } from '../../model/decision.js';
-import { combineAllowances, formatAllowance } from '../../model/toleration.js';
 import { firstClauses } from '../text/phrases.js';
 
 /** A harm that policy accepts says so, with the reason. */
@@ -23,18 +22,12 @@ export const howToTolerate = (harms: readonly Harm[]): string[] => [
   ...[describeIntolerable(harms) ?? []].flat(),
 ];
 
-/**
- * The same with the options on one line of this width. If they do not fit, one duration for the whole cluster replaces them. Data loss and
- * endless downtime are never suggested for the whole cluster: `details` says where to find their options.
- */
+/** The same with the options on one line of this width. If they do not fit, `details` says where to find them. */
 export function howToTolerateBriefly(harms: readonly Harm[], width: number, details: string): string[] {
   const intolerable = [describeIntolerable(harms) ?? []].flat();
   const options = harms.some(({ result }) => result === 'blocked') ? [] : tolerateOptions(harms);
   if (options.length === 0) return intolerable;
-  if (options.join(' ').length <= width) return [options.join(' '), ...intolerable];
-  const { downtime, dataLoss } = combineAllowances(suggestTolerations(harms));
-  const isMild = typeof downtime === 'number' && !dataLoss;
-  return [isMild ? `--tolerate ${formatAllowance({ downtime })}` : `to tolerate: ${details}`, ...intolerable];
+  return [options.join(' ').length <= width ? options.join(' ') : `to tolerate: ${details}`, ...intolerable];
 }
 
 export function harmJson(harm: Harm): Record<string, unknown> {

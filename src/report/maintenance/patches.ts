@@ -9,25 +9,37 @@ import { plural } from '../text/phrases.js';
 import { hang } from '../text/wrap.js';
 import { harmJson } from './harms.js';
 import { clusterRemarks } from './layout.js';
+import { topicOf } from '../../decision/decide.js';
+import { rankOf } from '../../model/decision.js';
+import { DECLARING_ANNOTATIONS } from '../../model/declaration.js';
+import { questionAbout, scalableOption } from '../../advice/catalogue/only-pod.js';
 
 const COLUMNS = 100;
 const MAX_NAMES = 3;
+const MAX_ROWS = 12;
 
 export const describeChange = ({ target, summary }: VerifiedChange): string => `${target.kind} ${qualifiedName(target)}: ${list(summary)}.`;
 
 /** The caveats of a change, and who would undo its commands. */
-export function remarksOnChange({ caveats, owners, patches }: VerifiedChange): string[] {
+export function remarksOnChange({ caveats, owners, patches, isReverted }: VerifiedChange): string[] {
   if (owners.length === 0) return [...caveats];
   const deployed = `It is deployed by ${list(owners)}`;
   const isOnlyAdded = patches.every(({ isNew }) => isNew);
-  return [...caveats, `${deployed}${isOnlyAdded ? '' : ', which would undo a live patch'}. Make the change in its source.`];
+  return [
+    ...caveats,
+    `${deployed}${isOnlyAdded ? '' : `, which would undo a live patch${isReverted ? '' : ' at an upgrade'}`}. Make the change in its source.`,
+  ];
 }
+
+/** Commands that a controller would undo are only shown, as comments. */
+export const commandLines = ({ commands, isReverted }: VerifiedChange, isComment = isReverted): string[] =>
+  commands.map((command) => (isComment ? `#     ${command}` : command));
 
 export const changeJson = (change: VerifiedChange): Record<string, unknown> => ({
   workload: qualifiedName(change.target),
   kind: change.target.kind,
   summary: change.summary,
-  commands: change.commands,
+  commands: change.isReverted ? [] : change.commands,
   patches: change.patches.map(({ content, isNew, ...name }) => ({ ...name, [isNew ? 'create' : 'patch']: content })),
   caveats: change.caveats,
   owners: change.owners,
@@ -39,6 +51,7 @@ export const remainingJson = (one: RemainingHarm): Record<string, unknown> => ({
   target: one.subject ?? one.harm.target,
   nodes: one.drains,
   reason: one.reason,
+  question: one.undeclared && questionAbout(one.undeclared),
 });
 
 /** `hang` escapes line breaks, so no text can leave its comment. */
@@ -48,19 +61,23 @@ const comment = (text: string, indent = 0): string[] =>
 const describeHarm = ({ harm, drains }: DrainHarm, most: number): string => `${firstOf(drains, most)}: ${harm.message}`;
 
 function changeLines(change: PlacedChange, isDiff: boolean, most: number): string[] {
-  const { removes, files, notInFiles, commands, caveats } = change;
+  const { removes, files, notInFiles, isReverted, caveats } = change;
   const remarks = [
-    ...removes.map((one) => `Verified by simulation to remove, for ${describeHarm(one, most)}.`),
+    ...removes.map((one) => `Removes, for ${describeHarm(one, most)}.`),
     ...(files.length > 0 ? [...caveats, `In ${list(files)}.`] : remarksOnChange(change)),
     ...(notInFiles === undefined ? [] : [`No file is changed, because ${notInFiles}.`]),
   ];
-  const shown = files.length > 0 ? [] : commands.map((command) => (isDiff ? `#     ${command}` : command));
+  const shown = files.length > 0 ? [] : commandLines(change, isDiff || isReverted);
   return [...comment(describeChange(change)), ...remarks.flatMap((text) => comment(text, 2)), ...shown];
 }
 
 /** Under `bash -e`, these lines end the script before it adds a second budget to a pod. */
 function budgetGuards({ listsBudgets, changes, diff }: ClusterFix, kubectl: (command: string) => string): string[] {
-  const namespaces = new Set(changes.flatMap(({ patches }) => patches.flatMap(({ isNew, namespace }) => (isNew ? namespace : []))));
+  const namespaces = new Set(
+    changes
+      .filter(({ isReverted }) => !isReverted)
+      .flatMap(({ patches }) => patches.flatMap(({ isNew, namespace }) => (isNew ? namespace : []))),
+  );
   if (listsBudgets || namespaces.size === 0 || diff.length > 0) return [];
   return [
     ...comment('The input lists no PodDisruptionBudgets. If the script stops here, the cluster has some: run premortem collect.'),
@@ -74,24 +91,79 @@ function verdictOf({ changes, nodes, safeBefore, safeAfter }: ClusterFix): strin
   return `${now}. ${safeBefore === nodes ? 'No change is needed.' : 'No patch was found that helps.'}`;
 }
 
+/** What stands in the way of a node after the changes, by result. */
+function outlookOf(harms: readonly RemainingHarm[], most: number): string {
+  const clauses = [
+    ...groupBy(
+      harms.toSorted((a, b) => rankOf(a.harm) - rankOf(b.harm)),
+      ({ harm }) => harm.result,
+    ),
+  ].map(
+    ([result, own]) => `${result} (${firstOf([...new Set(own.map(({ subject, harm }) => subject ?? (harm.target || harm.kind)))], most)})`,
+  );
+  return clauses.length === 0 ? 'becomes safe' : `still ${clauses.join(', ')}`;
+}
+
+/** What the changes gain, and what each node then lacks. */
+function openingLines(fix: ClusterFix, most: number): string[] {
+  const { changes, remaining, unsafe } = fix;
+  const byNode = groupBy(
+    remaining.flatMap((one) => one.drains.map((node) => ({ ...one, node }))),
+    ({ node }) => node,
+  );
+  const rows = [...groupBy(unsafe, (node) => outlookOf(byNode.get(node) ?? [], most))].map(
+    ([outlook, nodes]) => `${firstOf(nodes, most)}: ${outlook}`,
+  );
+  const removed = new Set(changes.flatMap(({ removes }) => removes.map(({ harm }) => topicOf(harm)))).size;
+  const shown = rows.slice(0, Math.max(most, MAX_ROWS));
+  return [
+    ...comment(`${verdictOf(fix)}${removed > 0 ? ` They remove ${removed} of ${plural(removed + remaining.length, 'harm')}.` : ''}`),
+    ...shown.flatMap((row) => comment(row, 2)),
+    ...(shown.length < rows.length ? comment('--verbose lists the other nodes.', 2) : []),
+  ];
+}
+
+const QUESTION = [
+  'May these workloads run as two pods for good? Nothing in the input shows it, so ask their owners.',
+  `If so, pass the option, or annotate the workload with ${DECLARING_ANNOTATIONS.scalable}=true.`,
+  'For one drain, premortem drainable NODE prints a rolling restart where that avoids the harm.',
+];
+
+function questionLines(remaining: readonly RemainingHarm[]): string[] {
+  const lines = [...groupBy(remaining, ({ undeclared }) => undeclared)].flatMap(([undeclared, [first]]) =>
+    undeclared === undefined ? [] : comment(`${scalableOption(undeclared)} (${first!.harm.message})`, 2),
+  );
+  return lines.length > 0 ? [...QUESTION.flatMap((text) => comment(text)), ...lines] : [];
+}
+
 /** `kubectl` adds the user's flags to a command. */
 export function clusterFixText(fix: ClusterFix, verbose: boolean, kubectl: (command: string) => string): string {
   const { changes, remaining, diff, isThorough, notes } = fix;
   const most = verbose ? Number.POSITIVE_INFINITY : MAX_NAMES;
   const usage = `Changes for ${fix.cluster}. Read them, check the context of kubectl, and run them with bash -e.`;
   const sections = [
-    changes.length > 0 && diff.length === 0 ? comment(usage) : [],
+    openingLines(fix, most),
+    changes.length > 0
+      ? [
+          ...(diff.length === 0 ? comment(usage) : []),
+          ...comment('The simulation has verified availability with these changes. It cannot verify consistency.'),
+        ]
+      : [],
     budgetGuards(fix, kubectl),
     ...changes.map((change) => changeLines(change, diff.length > 0, most)),
-    ...[...groupBy(remaining, ({ reason }) => reason)].map(([reason, own]) => [
-      ...comment(`Not fixed, because ${reason}:`),
-      ...own.flatMap((one) => comment(describeHarm(one, most), 2)),
-    ]),
+    questionLines(remaining),
+    ...[
+      ...groupBy(
+        remaining.filter(({ undeclared }) => undeclared === undefined),
+        ({ reason }) => reason,
+      ),
+    ].map(([reason, own]) => [...comment(`Not fixed, because ${reason}:`), ...own.flatMap((one) => comment(describeHarm(one, most), 2))]),
     [
       ...clusterRemarks(fix, most),
-      ...(notes.length > 0 && !fix.withNotes ? ['--notes also patches these workloads where it can, which rolls each of them out.'] : []),
+      ...(notes.length > 0 && !fix.withNotes
+        ? ['--notes also adds the missing probes and sleeps where it can, which rolls those workloads out.']
+        : []),
       ...(isThorough ? [] : ['Only likely durations were simulated. Select fewer nodes for all scenarios and rules.']),
-      verdictOf(fix),
     ].flatMap((text) => comment(text)),
     diff,
   ];
@@ -99,7 +171,7 @@ export function clusterFixText(fix: ClusterFix, verbose: boolean, kubectl: (comm
 }
 
 export function clusterFixJson(fix: ClusterFix): string {
-  const { cluster, changes, remaining, diff, nodes, safeBefore, safeAfter, isThorough, notes, alreadyBroken, notChecked } = fix;
+  const { cluster, changes, remaining, diff, nodes, safeBefore, safeAfter, isThorough, notes, alreadyBroken, assumed, notChecked } = fix;
   return printJson({
     version: 1,
     cluster,
@@ -110,6 +182,7 @@ export function clusterFixJson(fix: ClusterFix): string {
     diff: diff.length > 0 ? `${diff.join('\n')}\n` : undefined,
     notes,
     alreadyBroken,
+    assumed,
     notChecked,
   });
 }

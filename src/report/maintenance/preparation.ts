@@ -22,7 +22,7 @@ const avoidedTargets = ({ avoided }: Pick<Preparation, 'avoided'>): string[] => 
 
 function titleOf(preparation: Preparation): string {
   const actions = list(preparation.kinds.map((kind) => ACTIONS[kind]));
-  return `For this drain, ${actions} first. That protects ${firstOf(avoidedTargets(preparation), MAX_NAMED)} (verified by simulation):`;
+  return `For this drain, ${actions} first. That protects ${firstOf(avoidedTargets(preparation), MAX_NAMED)} (availability verified by simulation):`;
 }
 
 export const avoidedRemarks = (preparation: Pick<Preparation, 'avoided'>, most: number): string[] =>

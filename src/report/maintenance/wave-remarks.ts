@@ -57,8 +57,7 @@ export function waysOn(answer: Waves): WayOn[] {
   const causes = [...failures, ...(acceptsDoubts ? [] : doubts)];
   const prepared = preventable.filter((harm) => failures.some((one) => topicOf(one) === topicOf(harm)));
   const nodes = nodesCausing(answer, failures);
-  // A toleration without a workload would cover the whole cluster, which is wider than one rule.
-  const tolerable = failures.filter(({ needs, subject }) => needs && subject !== undefined);
+  const tolerable = failures.filter((harm) => tolerateOptions([harm]).length > 0);
   const rulesOf = (harms: readonly Harm[]): string[] => [...new Set(harms.flatMap(({ rule }) => rule ?? []))];
   const locked = rulesOf(causes.filter(({ isLocked }) => isLocked));
   const ignored = rulesOf(causes.filter((harm) => !tolerable.includes(harm) && !harm.isLocked));

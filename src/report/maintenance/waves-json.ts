@@ -61,6 +61,7 @@ export function wavesJson(answer: Waves): string {
     })),
     notes: answer.notes,
     alreadyBroken,
+    assumed: answer.assumed,
     notChecked,
   };
   return `${escapeJson(JSON.stringify(json, undefined, 2))}\n`;

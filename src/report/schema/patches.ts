@@ -40,13 +40,13 @@ const change = objectWith(
 
 const patches = {
   changes: listOf('One for each workload. They are verified together.', change),
-  remaining: listOf('The harms that no change removes.', harmWith({ reason: { type: 'string' } })),
+  remaining: listOf('The harms that no change removes.', harmWith({ reason: { type: 'string' }, question: { type: 'string' } })),
 };
 
 export const ForGood = objectWith(patches);
 
 const count = { type: 'integer' };
-const { cluster, scenarios, notes, alreadyBroken, notChecked } = answers.Drainable.properties;
+const { cluster, scenarios, notes, alreadyBroken, assumed, notChecked } = answers.Drainable.properties;
 
 export const Fix = {
   description: 'The output of premortem fix with -f json. Consumers should ignore unknown fields.',
@@ -59,6 +59,7 @@ export const Fix = {
       ...patches,
       notes,
       alreadyBroken,
+      assumed,
       notChecked,
     },
     { diff: text('A unified diff of the manifests, with credentials masked.') },

@@ -69,7 +69,7 @@ function podText(pod: StepPod): string {
   } = pod;
   const gap = readyAt === undefined ? '' : ` for ${approximateDuration(readyAt - stoppedAt)}`;
   return [
-    outcomeText(pod),
+    `${outcomeText(pod)}${pod.hasUnseenVolume && outcome === 'moved' ? ', if its unseen volume can follow' : ''}`,
     ...(isLastReady ? [`no Ready replica${gap}`] : []),
     ...(servesFor === undefined ? [] : [`serves for ${approximateDuration(servesFor)} while it terminates`]),
     ...(unprobedFor ? ['no readinessProbe, so it gets requests before it may listen'] : []),
@@ -77,7 +77,7 @@ function podText(pod: StepPod): string {
     ...(waitsFor !== undefined && outcome !== 'pending' ? [`Pending at first${isLastReady ? '' : gap}`] : []),
     ...(blockedBy !== undefined && blockedFor !== undefined ? [`waits ${approximateDuration(blockedFor)} for ${blockedBy}`] : []),
     ...(loses !== undefined
-      ? [`${loses.includes('emptyDir') ? 'may lose' : 'loses'} ${loses}`]
+      ? [`${loses.startsWith('the data') ? 'may lose' : 'loses'} ${loses}`]
       : emptyDirs
         ? [`clears emptyDir ${firstOf(emptyDirs, MAX_NAMED)}`]
         : []),

@@ -51,6 +51,7 @@ const describePool = (
   batch,
   surge,
   respectBudgets: options.drain !== false && options.respectBudgets !== false,
+  pause: range(options.soak ?? '0s')!.least + range(options.interval ?? '0s')!.least,
   zones: [...new Set(options.zones)],
   ...(options.template && { template: options.template }),
   ...(cordonsFirst && platform.poolLabel && { cordonsBy: platform.poolLabel }),

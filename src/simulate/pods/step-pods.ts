@@ -1,6 +1,6 @@
 /** Which pods each step stops, where they land, what blocks them, and what is lost. */
 import { serviceAudience } from '../../kubernetes/dependencies/audience.js';
-import { dataEmptyDirOf } from '../../kubernetes/pod-data.js';
+import { dataLossOf, describeLostData } from '../../kubernetes/software/data-loss.js';
 import { compareText } from '../../model/compare-text.js';
 import { groupBy } from '../../model/collections.js';
 import { feltRank } from '../../model/impacts/audience.js';
@@ -185,14 +185,23 @@ function requestsOf({ set: { facts }, stop }: PodRecord, inventory: Inventory): 
 }
 
 /** An emptyDir outlasts a reboot, but not its pod. */
-function lossesOf({ set, stop }: PodRecord, isDeleted: boolean, { world, failedJobs }: Ending): Pick<StepPod, 'loses' | 'emptyDirs'> {
+function lossesOf(
+  { set, stop }: PodRecord,
+  isDeleted: boolean,
+  { world, failedJobs }: Ending,
+): Pick<StepPod, 'loses' | 'emptyDirs' | 'hasUnseenVolume'> {
   const { kind, label, volumes = [] } = set.facts;
   const workload = workloadOfFacts(world.before, set.facts);
   const all = workload?.mounts ?? volumes.map(({ type, name = 'without a name' }) => ({ type, volume: name }));
   const emptyDirs = isDeleted ? all.flatMap(({ type, volume }) => (type === 'emptyDir' ? volume : [])) : [];
-  const data = isDeleted && workload ? dataEmptyDirOf(workload) : undefined;
+  const fact = workload && dataLossOf(world.before, workload);
+  const data = fact?.answer === 'yes' && (fact.emptyDir ? isDeleted : stop) ? fact : undefined;
   const isCopied = data && !stop?.isLastReady && hasPeers({ inventory: world.before, services: world.population.services }, workload!);
   const ofJob = failedJobs.has(label) ? 'the Job, which is not retried' : 'its progress';
-  const loses = kind === 'Job' ? ofJob : data && !isCopied ? `the data in emptyDir ${data.volume}` : undefined;
-  return { ...(loses !== undefined && { loses }), ...(emptyDirs.length > 0 && { emptyDirs }) };
+  const loses = kind === 'Job' ? ofJob : data && !isCopied ? describeLostData(data) : undefined;
+  return {
+    ...(loses !== undefined && { loses }),
+    ...(emptyDirs.length > 0 && { emptyDirs }),
+    ...(workload?.hasUnseenVolume && { hasUnseenVolume: true }),
+  };
 }

@@ -13,7 +13,7 @@ import type { Population } from '../nodes/population.js';
 import { ETCD_REJOIN_TIME } from '../engine/timing.js';
 import { hasUnknownMembers } from '../../model/unknown-members.js';
 import { haInstanceHosts } from '../balancer/ha-instances.js';
-import { describeStartTimes } from '../workload/start-time.js';
+import { describeAssumedStarts, describeStartTimes } from '../workload/start-time.js';
 import { lameduckOf } from '../workload/lameduck.js';
 
 /** How the simulation understood the cluster, for the user to check: the path to the API, health checks, and where etcd and DNS run. */
@@ -28,6 +28,7 @@ export function describePremises(inventory: Inventory, population: Population): 
     ...etcd(inventory, population),
     ...dns(inventory),
     ...describeStartTimes(population.workloads),
+    ...describeAssumedStarts(population.workloads),
   ];
 }
 

@@ -1,10 +1,10 @@
-/** What does not come back with a new pod: a Job that has failed, and data in an emptyDir or on a deleted node. */
+/** What does not come back with a new pod: a Job that has failed, and data in a pod or on a deleted node. */
 import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { runtimeEdgesTo } from '../../kubernetes/dependencies/dependents.js';
 import { serviceId, workloadId } from '../../kubernetes/dependencies/entity.js';
-import { dataEmptyDirOf, hasNodeLocalData, replicatesItself } from '../../kubernetes/pod-data.js';
+import { hasNodeLocalData, replicatesItself } from '../../kubernetes/pod-data.js';
 import { type Inventory, isPinnedToNode, type Workload, workloadPath } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { memoizePerKey } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import type { ObjectChanges } from '../dependencies/object-changes.js';
@@ -14,6 +14,8 @@ import type { ServiceFacts } from '../service/services.js';
 import { trackJob } from './job-failures.js';
 import type { PodSet, RunningPod } from './pod-set.js';
 import type { RunContext } from './run-context.js';
+import { type DataLoss, dataLossOf, describeLostData } from '../../kubernetes/software/data-loss.js';
+import { workloadOfFacts } from './serving.js';
 
 export interface LossContext extends Pick<RunContext, 'inventory' | 'workloads' | 'machines' | 'choices' | 'assume'> {
   readonly services: readonly ServiceFacts[];
@@ -41,16 +43,13 @@ export interface Losses {
 }
 
 /** Add-ons have their own model of their data, and so have workloads that an operator pins to a node. */
-const candidatesOf = memoize((inventory: Inventory) => {
-  const found = inventory.workloads.flatMap((workload) => {
-    const emptyDir = dataEmptyDirOf(workload);
-    const isLocal = workload.kind !== 'DaemonSet' && hasNodeLocalData(workload) === true && !isPinnedToNode(workload);
-    if (workload.kind !== 'Job' && !emptyDir && !isLocal) return [];
-    const key = workloadPath(workload);
-    return [[key, { workload, emptyDir, isLocal: isLocal && !installationsByWorkload(inventory).has(key) }] as const];
-  });
-  return new Map(found);
-});
+const losesDataWithNode = memoizePerKey(
+  (inventory: Inventory, workload: Workload): boolean =>
+    workload.kind !== 'DaemonSet' &&
+    hasNodeLocalData(workload) === true &&
+    !isPinnedToNode(workload) &&
+    !installationsByWorkload(inventory).has(workloadPath(workload)),
+);
 
 /** Whether the replicas seem to copy data to each other: by their program, a Service for each, or settings that name their own Service. */
 export function hasPeers({ inventory, services }: Pick<LossContext, 'inventory' | 'services'>, workload: Workload): boolean {
@@ -62,7 +61,6 @@ export function hasPeers({ inventory, services }: Pick<LossContext, 'inventory' 
 
 export function createLosses(context: LossContext): Losses {
   const { inventory, workloads, machines, ledger, objects } = context;
-  const candidates = candidatesOf(inventory);
   const trackers = new Map<PodSet, (loss: PodLoss) => void>();
   const reported = new Set<string>();
   const failed = new Set<PodSet>();
@@ -71,20 +69,26 @@ export function createLosses(context: LossContext): Losses {
   const onNodes = new Map<PodSet, Workload>();
   let seenMachines = machines.version;
 
-  /** The volume is only judged by its name, so the loss is never certain. Peers keep their data as long as one of them runs. */
-  function trackEmptyDir(set: PodSet, workload: Workload, volume: string, path: string | undefined): (loss: PodLoss) => void {
+  /** The data may be a cache, so the loss is never certain. Peers keep their data as long as one of them runs. */
+  function trackData(set: PodSet, workload: Workload, data: DataLoss): (loss: PodLoss) => void {
+    const { emptyDir } = data;
     const { key, label, pods } = set.facts;
     const lost = new Map<unknown, Cause>();
     let wasEmpty = false;
     return ({ pod, cause, isDeleted }) => {
-      if (!isDeleted || !pod.inventoryEntry || lost.has(pod.inventoryEntry)) return;
+      if ((emptyDir && !isDeleted) || !pod.inventoryEntry || lost.has(pod.inventoryEntry)) return;
       lost.set(pod.inventoryEntry, cause);
       wasEmpty ||= !set.pods.some(({ name, alive, terminating }) => name !== pod.name && alive && !terminating);
       if (lost.size < pods.length || (!wasEmpty && hasPeers(context, workload))) return;
-      const where = `emptyDir ${volume}${path === undefined ? '' : ` (${path})`}`;
-      const event = `${label} may lose its data${wasEmpty ? '' : ' unless its replicas copy it'}: the plan deletes ${pods.length === 1 ? 'its only pod' : 'each of its pods'}, and with it ${where}`;
-      const causes = [...lost.values(), { at: cause.at, event, label: 'deleted with its pod', place: placeOf(workload, 'mounts') }];
-      const entry = { class: { loss: 'emptyDir' }, target: label, exposure: true, causes };
+      const path = emptyDir?.paths?.[0];
+      const where =
+        emptyDir?.type === 'emptyDir' ? `emptyDir ${emptyDir.volume}${path === undefined ? '' : ` (${path})`}` : describeLostData(data);
+      const event = `${label} may lose its data${wasEmpty ? '' : ' unless its replicas copy it'}: the plan ${isDeleted ? 'deletes' : 'restarts'} ${pods.length === 1 ? 'its only pod' : 'each of its pods'}, and with it ${where}`;
+      const causes = [
+        ...lost.values(),
+        { at: cause.at, event, label: 'deleted with its pod', place: placeOf(workload, emptyDir ? 'mounts' : 'images') },
+      ];
+      const entry = { class: { loss: emptyDir ? 'emptyDir' : 'container' }, target: label, exposure: true, causes };
       awaitingPods.set(set, () => ledger.state('irreversible-loss', `emptyDir ${key}`, entry));
     };
   }
@@ -102,11 +106,12 @@ export function createLosses(context: LossContext): Losses {
     ledger.state('irreversible-loss', `nodes of ${key}`, { class: { loss: 'node' }, target: label, causes });
   }
 
-  for (const set of candidates.size > 0 ? workloads.sets : []) {
-    const { workload, emptyDir, isLocal } = candidates.get(set.facts.key) ?? {};
+  for (const set of workloads.sets) {
+    const workload = workloadOfFacts(inventory, set.facts);
     if (!workload) continue;
-    if (isLocal) onNodes.set(set, workload);
-    if (emptyDir) trackers.set(set, trackEmptyDir(set, workload, emptyDir.volume, emptyDir.paths?.[0]));
+    if (losesDataWithNode(inventory, workload)) onNodes.set(set, workload);
+    const data = dataLossOf(inventory, workload);
+    if (data.answer === 'yes') trackers.set(set, trackData(set, workload, data));
     if (workload.kind !== 'Job') continue;
     const fails = trackJob(context, set, workload, workload.job ?? {});
     trackers.set(set, (loss) => void (set.replicas > 0 && !failed.has(set) && fails(loss) && failed.add(set)));

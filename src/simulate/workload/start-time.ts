@@ -40,6 +40,20 @@ export const restartTimeOf = ({ observedStart }: WorkloadFacts): number => Math.
 
 const MAX_NAMED = 3;
 
+/** Names the workloads that are down while their only pod starts, for a time that no input shows. */
+export function describeAssumedStarts(workloads: readonly WorkloadFacts[]): InferredFact[] {
+  const assumed = workloads.filter(
+    ({ kind, pods, observedStart }) =>
+      !observedStart && new Set(pods.map(({ node }) => node)).size === 1 && !['DaemonSet', 'Job', 'Pod'].includes(kind ?? ''),
+  );
+  const names = firstOf(
+    assumed.map(({ label }) => label),
+    MAX_NAMED,
+  );
+  const text = `pod start times are assumed (${approximateDuration(POD_START_TIME.likely)} by default) where the input has none: ${names}`;
+  return assumed.length === 0 ? [] : [{ text, places: assumed.slice(0, MAX_NAMED).map(({ place }) => place), about: 'start-times' }];
+}
+
 /** Says which start times come from the dump, the slowest first. */
 export function describeStartTimes(workloads: readonly WorkloadFacts[]): InferredFact[] {
   const observed = workloads

@@ -83,6 +83,8 @@ async function disturbPod(plane: ControlPlane, kubelets: Kubelets, { owner, name
   if (finalizer) await patch(plane, urlOf(pod), { metadata: { finalizers: [...finalizers, finalizer] } });
   if (['unready', 'Pending', 'Succeeded', 'Failed'].includes(state))
     await patch(plane, `${urlOf(pod)}/status`, { status: { phase: state === 'unready' ? 'Running' : state, conditions: UNREADY } });
+  if (state === 'Pending without conditions')
+    await patch(plane, `${urlOf(pod)}/status`, { status: { phase: 'Pending', conditions: null } });
   if (state === 'deleted' && hangs) kubelets.hanging.add(uid);
   else if (state === 'terminating' || owner === 'deleted DaemonSet') kubelets.slow.add(uid);
   if (state === 'deleted') await plane.call('DELETE', urlOf(pod), { gracePeriodSeconds: 1 });

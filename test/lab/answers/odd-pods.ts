@@ -57,6 +57,9 @@ export function oddCaseOf(seed: number) {
   const id = `odd${seed}`;
   const kubelet = random.chance(0.2) ? random.pick(KUBELETS) : 'Ready';
   const apps = ['a', 'b', 'c'].slice(0, random.pick(kubelet === 'Ready' ? [1, 2, 2, 3] : [0, 1, 1, 2])).map((name) => appOf(random, name));
+  if (random.chance(0.15)) apps.push({ ...appOf(random, 'd'), owner: 'missing DaemonSet', state: 'Ready', here: 1, elsewhere: 0 });
+  if (random.chance(0.2))
+    apps.push({ ...appOf(random, 'e'), owner: 'Deployment', state: 'Pending without conditions', here: 1, elsewhere: 1, budgets: 1 });
   return { id, node: `${id}-drained`, spare: `${id}-spare`, kubelet, apps };
 }
 
@@ -111,6 +114,7 @@ export function objectsOf({ id, node }: OddCase, app: Pick<App, 'name' | 'owner'
     mirror: pod([{ ...ofNode, controller: true }], mirror('file')),
     'mirror without an owner': pod([], mirror('http')),
     'DaemonSet of another API': pod([custom('DaemonSet', true)]),
+    'missing DaemonSet': pod([custom('Workflow'), { ...custom('DaemonSet', true), apiVersion: 'apps/v1' }]),
     DaemonSet: daemonSet,
     'deleted DaemonSet': daemonSet,
     Job: { kind: 'Job', metadata, spec: { template: { ...template, spec: { ...spec, restartPolicy: 'Never' } } } },

@@ -1,5 +1,4 @@
 /** A new PodDisruptionBudget, or one that allows an eviction. */
-import { isOperatorBudget } from '../../../kubernetes/addons/unknown-operators.js';
 import { workloadsIn } from '../../../kubernetes/dependencies/selected-pods.js';
 import { allowsNoEviction, oneEvictionLimit, type Selected } from '../../../kubernetes/disruption-budget.js';
 import { type LabelMap, type LabelSelector, matchesLabelSelector, type Requirement } from '../../../kubernetes/selector.js';
@@ -13,6 +12,7 @@ import { podOwnerOf } from '../../../read/kubectl/owner.js';
 import { selectorOf } from '../../../read/kubectl/selector.js';
 import type { InputObject } from './objects.js';
 import { patchCommand, patchOf, type Refusal, type Step, type Target } from './step.js';
+import { relaxingObstacle } from '../obstacles.js';
 
 export const BUDGET = 'PodDisruptionBudget';
 
@@ -104,7 +104,8 @@ export function relaxBudget(target: Target, replicas: number): Step | Refusal {
   const budget = workload.budget!;
   const [own] = objects.copiesOf({ kind: BUDGET, namespace: object.namespace, name: budget.name ?? '' });
   if (!own) return { reason: `the input lacks the object of its ${BUDGET}` };
-  if (isOperatorBudget(inventory, budget)) return { reason: `an operator owns ${BUDGET} ${own.name}, and would undo a change` };
+  const obstacle = relaxingObstacle(inventory, workload);
+  if (obstacle !== undefined) return { reason: `it ${obstacle}` };
   const limit = oneEvictionLimit(budget, selectedWith(target, replicas));
   const [[field, value]] = Object.entries(limit) as [[string, number]];
   const [oldField, oldValue] =

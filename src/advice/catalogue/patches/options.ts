@@ -1,7 +1,7 @@
 /** The changes that may keep one workload available during a drain, the smallest first. */
 import { installationsByWorkload } from '../../../kubernetes/addons/installations.js';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../../../kubernetes/formats.js';
-import { exhaustedQuota } from '../../../kubernetes/quotas.js';
+import { deployersAmong, reconciles } from '../../../kubernetes/reconcilers.js';
 import { rolloutPace } from '../../../kubernetes/rolling-update.js';
 import { matchesRequirement, requirementsOf } from '../../../kubernetes/selector.js';
 import { servingOf } from '../../../kubernetes/serving.js';
@@ -11,7 +11,8 @@ import type { WorkloadChange } from '../../../model/patches.js';
 import { textAt, valuesAt } from '../../../model/values.js';
 import { addBudget, isTooStrict, relaxBudget, selectorOfObject } from './budgets.js';
 import type { InputObject, Objects } from './objects.js';
-import { deployersOf } from './owners.js';
+import { child, quietCursor } from '../../../model/cursor.js';
+import { ownerReferences } from '../../../read/kubectl/references/owners.js';
 import { addReplicas } from './replicas.js';
 import { isRefusal, type Refusal, type Step, type Target } from './step.js';
 import { changeTemplate } from './template.js';
@@ -85,8 +86,7 @@ function targetOf({ inventory, objects, room }: Surroundings, workload: Workload
   if (budget?.others) return { reason: 'several PodDisruptionBudgets select its pods: keep only one' };
   const { eligible, fitting } = room(workload);
   if (eligible < 2) return { reason: 'no other node may run its pods' };
-  const quota = exhaustedQuota(inventory, workload);
-  const noRoom = quota ? `ResourceQuota ${quota.name} allows no further pod` : fitting > 0 ? undefined : 'no node can take a further pod';
+  const noRoom = fitting > 0 ? undefined : 'no node can take a further pod';
   return { inventory, objects, workload, object, selector, replicas, noRoom };
 }
 
@@ -104,6 +104,9 @@ function variantsOf(target: Target, { isHarmed }: Need): Variant[] {
         ];
   return [true, false].flatMap((sleep) => shapes.flatMap((shape) => (sleep || shape.guard !== 'spread' ? { ...shape, sleep } : [])));
 }
+
+const deployersOf = ({ kind, namespace, name, value }: InputObject): string[] =>
+  deployersAmong(ownerReferences(child(quietCursor(value), 'metadata')!, kind, namespace, name));
 
 function optionOf(target: Target, { replicas, guard, sleep }: Variant, { isHarmed, isCrowded }: Need): Option | Refusal | undefined {
   const { inventory, workload, object, objects } = target;
@@ -130,6 +133,7 @@ function optionOf(target: Target, { replicas, guard, sleep }: Variant, { isHarme
     patches: steps.map(({ patch }) => patch),
     commands: steps.flatMap(({ commands }) => commands),
     caveats: [...steps.flatMap(({ caveats }) => caveats), ...omissions.map((text) => `Note that ${text}.`)],
+    isReverted: touched.slice(1).flatMap(deployersOf).some(reconciles),
     owners: [...new Set(touched.flatMap(deployersOf))],
   };
   return { workload, change, replicas, moves: guard === 'spread' ? 'spread' : rollout ? 'anywhere' : 'nowhere', omissions };

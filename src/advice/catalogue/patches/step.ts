@@ -5,6 +5,7 @@ import type { ObjectName, Patch } from '../../../model/patches.js';
 import { kubectlIn, shellWord, singleQuoted } from '../../../model/shell-words.js';
 import type { Json } from '../../../model/values.js';
 import type { InputObject, Objects } from './objects.js';
+import { rolloutTimeoutMinutes } from '../../../kubernetes/rolling-update.js';
 
 /** A workload whose replicas are all Ready, and whose names the API server would accept. */
 export interface Target {
@@ -36,6 +37,8 @@ export interface TemplatePart {
 /** Why there is no such step, as a clause. */
 export interface Refusal {
   readonly reason: string;
+  /** Set if only the owner's answer is missing. */
+  readonly isQuestion?: true;
 }
 
 export const isRefusal = (result: object): result is Refusal => 'reason' in result;
@@ -47,7 +50,7 @@ export const kubectlOn = (verb: string, { kind, namespace, name }: ObjectName): 
 
 export const patchCommand = (patch: Patch): string => `${kubectlOn('patch', patch)} -p ${singleQuoted(JSON.stringify(patch.content))}`;
 
-/** The project's own limit on each wait. */
-export const TIMEOUT = '--timeout=10m';
+export const timeoutOf = ({ workload }: Target, replicas: number): string => `--timeout=${rolloutTimeoutMinutes(workload, replicas)}m`;
 
-export const rolloutStatus = (object: ObjectName): string => `${kubectlOn('rollout status', object)} ${TIMEOUT}`;
+export const rolloutStatus = (target: Target, replicas: number): string =>
+  `${kubectlOn('rollout status', target.object)} ${timeoutOf(target, replicas)}`;

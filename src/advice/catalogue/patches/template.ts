@@ -1,5 +1,4 @@
 /** The changes to a pod template: a readiness probe, a preStop sleep and a spread constraint. One rollout deploys them all. */
-import { dataEmptyDirOf } from '../../../kubernetes/pod-data.js';
 import { rolloutPace } from '../../../kubernetes/rolling-update.js';
 import { HOSTNAME } from '../../../kubernetes/scheduler/topology.js';
 import { containersWithoutPreStop, DEFAULT_GRACE_SECONDS, isOnlyProxied, servingOf } from '../../../kubernetes/serving.js';
@@ -10,6 +9,7 @@ import { type Json, valuesAt } from '../../../model/values.js';
 import { patched } from './objects.js';
 import { NEEDS_PROBE, readinessProbes } from './probes.js';
 import { isRefusal, patchCommand, patchOf, type Refusal, rolloutStatus, type Step, type Target, type TemplatePart } from './step.js';
+import { rolloutObstacle } from '../obstacles.js';
 
 /** The oldest component decides. No kubelet is newer than the API server, whose version the input may lack. */
 function isEverywhereSince({ kubernetesVersion, nodes }: Inventory, since: string): boolean {
@@ -70,14 +70,12 @@ function spreadConstraint({ inventory, object, selector }: Target): TemplatePart
 }
 
 /** Why a new template would not reach all pods, or would destroy something. */
-function rolloutObstacle({ workload, noRoom }: Target, replicas: number): string | undefined {
-  const { pods, unavailable } = rolloutPace(workload, replicas);
-  if (workload.managedBy !== undefined) return `its ${workload.managedBy} would undo a change of the pod template`;
-  if (workload.paused) return 'the Deployment is paused, and a rollout would also deploy whatever else waits in its template';
-  if (pods < replicas) return 'its update strategy does not replace all running pods';
-  if (dataEmptyDirOf(workload)) return 'a rollout would delete the data in its emptyDir';
-  if (workload.pods!.some(({ protectedBy }) => protectedBy)) return 'a rollout would stop pods that ask not to be disrupted';
-  return unavailable === 0 && noRoom !== undefined ? `its rollout needs one more pod, and ${noRoom}` : undefined;
+function templateObstacle({ inventory, workload, noRoom }: Target, replicas: number): string | undefined {
+  const obstacle = rolloutObstacle(inventory, workload, replicas);
+  if (obstacle !== undefined) return `it ${obstacle}`;
+  return rolloutPace(workload, replicas).unavailable === 0 && noRoom !== undefined
+    ? `its rollout needs one more pod, and ${noRoom}`
+    : undefined;
 }
 
 export interface TemplateChange {
@@ -90,8 +88,7 @@ export interface TemplateChange {
 
 /** `replicas` is their number after the change. Only a spread constraint that cannot be added is refused. */
 export function changeTemplate(target: Target, replicas: number, wanted: { spread: boolean; sleep: boolean }): TemplateChange | Refusal {
-  const { workload, object } = target;
-  const obstacle = rolloutObstacle(target, replicas);
+  const obstacle = templateObstacle(target, replicas);
   const spread = wanted.spread ? (obstacle === undefined ? spreadConstraint(target) : { reason: obstacle }) : undefined;
   if (spread && isRefusal(spread)) return spread;
   const [probe, sleep] = [readinessProbes(target), preStopSleep(target)];
@@ -104,12 +101,13 @@ export function changeTemplate(target: Target, replicas: number, wanted: { sprea
   const [addsProbe, addsSleep] = [probe !== undefined && probeObstacle === undefined, sleep !== undefined && sleepObstacle === undefined];
   const parts = [addsProbe && probe, addsSleep && sleep, spread].filter(Boolean) as TemplatePart[];
   if (parts.length === 0) return { addsProbe, addsSleep, omissions };
-  const patch = patchOf(object, { spec: { template: { spec: parts.reduce<Json>((all, { spec }) => patched(all, spec), {}) } } });
-  const isDowntime = rolloutPace(workload, replicas).unavailable >= replicas;
-  const caveats = [
-    ...(isDowntime ? ['THE ROLLOUT ITSELF IS DOWNTIME: its update strategy stops all pods before a new one is Ready.'] : []),
-    ...parts.flatMap((part) => part.caveats),
-  ];
-  const step = { summary: parts.map(({ summary }) => summary), patch, commands: [patchCommand(patch), rolloutStatus(object)], caveats };
+  const patch = patchOf(target.object, { spec: { template: { spec: parts.reduce<Json>((all, { spec }) => patched(all, spec), {}) } } });
+  const caveats = parts.flatMap((part) => part.caveats);
+  const step = {
+    summary: parts.map(({ summary }) => summary),
+    patch,
+    commands: [patchCommand(patch), rolloutStatus(target, replicas)],
+    caveats,
+  };
   return { step, addsProbe, addsSleep, omissions };
 }

@@ -5,7 +5,8 @@ import { type Place, placeOf } from '../../../model/place.js';
 import { actionsOf, type ActionStep } from '../../../model/plan.js';
 import { formatBudget } from '../../../simulate/drain/disruption-budget.js';
 import { dnsFacts, workloadFacts, type WorkloadFacts } from '../../../simulate/workload/facts.js';
-import { canScaleUp } from '../scalability.js';
+import { relaxingObstacle } from '../obstacles.js';
+import { scalableAmong, unlessReverted, workloadBehind } from '../scaling.js';
 import { affectedPodNodes } from '../../../simulate/workload/affected-nodes.js';
 import {
   type MitigationCandidate,
@@ -36,7 +37,7 @@ const isGuarded = (facts: WorkloadFacts | undefined): facts is Guarded => facts?
  * The workloads whose budget blocks a drain, and those that would block it next: they allow no eviction even with all pods Ready, on nodes
  * that the blocked plan does not reach.
  */
-function blockingWorkloads({ inventory, plan, impacts }: MitigationContext): Guarded[] {
+export function blockingWorkloads({ inventory, plan, impacts }: MitigationContext): Guarded[] {
   const causes = impacts.flatMap(({ kind, covered, cause }) => (kind === 'drain-blocked' && !covered ? cause : []));
   const guarded = [dnsFacts(inventory), ...workloadFacts(inventory)].filter(isGuarded);
   const keyOf = ({ file, pointer }: Place): string => `${file}\n${pointer}`;
@@ -64,12 +65,9 @@ export const scaleFirst: Proposer = (situation) => {
   const { inventory, plan } = situation;
   const first = plan.steps[0];
   if (!first) return [];
-  const scalable = blockingWorkloads(situation).filter(
-    (facts) =>
-      SCALES.has(facts.kind) &&
-      typeof facts.budget.minAvailable === 'number' &&
-      facts.budget.minAvailable >= 1 &&
-      canScaleUp(facts, inventory),
+  const scalable = scalableAmong(
+    inventory,
+    blockingWorkloads(situation).filter(({ budget: { minAvailable } }) => typeof minAvailable === 'number' && minAvailable >= 1),
   );
   const more = (workloads: readonly Guarded[]): MitigationCandidate => {
     const scale = workloads.map((facts) =>
@@ -93,18 +91,20 @@ export const scaleFirst: Proposer = (situation) => {
       cost: `needs spare capacity for ${one ? 'one pod' : `${workloads.length} pods`}; scale back afterwards`,
     };
   };
-  return groupedMitigations(scalable).map((workloads) => workloadMitigation(workloads, more));
+  return groupedMitigations(scalable).map((workloads) => workloadMitigation(workloads, (some) => unlessReverted(more(some), some)));
 };
-
-const SCALES: ReadonlySet<string | undefined> = new Set(['Deployment', 'StatefulSet', 'ReplicaSet']);
 
 /** Relaxes budgets to allow one eviction. Single-replica workloads are proposed separately, because evicting their pod is an outage. */
 export const relaxBudget: Proposer = (situation) => {
   const selected = selectedBy([dnsFacts(situation.inventory), ...workloadFacts(situation.inventory)].filter(isGuarded));
   const isCountable = ({ budget }: Guarded) => !isUncountable(budget, selected.get(budget)!);
-  const all = blockingWorkloads(situation).filter(
-    (facts) => !isCountable(facts) || typeof facts.budget.maxUnavailable !== 'number' || facts.budget.maxUnavailable < 1,
-  );
+  const mayRelax = (facts: Guarded): boolean => {
+    const workload = workloadBehind(situation.inventory, facts);
+    return !workload || relaxingObstacle(situation.inventory, workload) === undefined;
+  };
+  const all = blockingWorkloads(situation)
+    .filter(mayRelax)
+    .filter((facts) => !isCountable(facts) || typeof facts.budget.maxUnavailable !== 'number' || facts.budget.maxUnavailable < 1);
   const several = ({ replicas }: Guarded): boolean => replicas > 1;
   const relax = (workloads: readonly Guarded[]): MitigationCandidate => {
     const one = workloads.length === 1;

@@ -2,6 +2,8 @@ import { actionsWith } from '../../../model/actions.js';
 import type { ActionStep } from '../../../model/plan.js';
 import { dnsFacts, workloadFacts, type WorkloadFacts } from '../../../simulate/workload/facts.js';
 import { stepsCausing, type MitigationCandidate, type Proposer, rewriteSteps, type MitigationContext, propose } from '../mitigation.js';
+import { workloadOfFacts } from '../../../simulate/workload/serving.js';
+import { dataObstacle } from '../obstacles.js';
 
 const TAKES_PODS = actionsWith('targetsPods');
 /** The kinds that `kubectl rollout restart` supports. */
@@ -30,7 +32,7 @@ export const useRollingRestart: Proposer = (situation) =>
     });
   });
 
-/** The workload whose pods a step all deletes, if it has several. */
+/** The workload whose pods a step all deletes, if it has several and a rollout keeps their data. */
 function wholeOf({ inventory }: MitigationContext, { pods = [] }: ActionStep): string | undefined {
   const dns = dnsFacts(inventory);
   const isWhole = (facts: WorkloadFacts): boolean => {
@@ -40,5 +42,5 @@ function wholeOf({ inventory }: MitigationContext, { pods = [] }: ActionStep): s
   };
   if (dns && isWhole(dns)) return inventory.dns?.workload ?? inventory.dns?.provider ?? dns.name;
   const whole = workloadFacts(inventory).find((facts) => ROLLS.has(facts.kind) && isWhole(facts));
-  return whole?.key;
+  return whole && !dataObstacle(inventory, workloadOfFacts(inventory, whole)!) ? whole.key : undefined;
 }

@@ -13,6 +13,8 @@ import {
   stepsCausing,
 } from '../mitigation.js';
 import { isDnsDaemonSet } from './move-dns.js';
+import { dnsFacts } from '../../../simulate/workload/facts.js';
+import { unlessReverted } from '../scaling.js';
 
 /** Adds as many DNS pods as were missing at the worst point of an overload. */
 export const scaleDns: Proposer = ({ inventory, plan, impacts }) => {
@@ -54,7 +56,7 @@ function scaled(
   const first = plan.steps[0]!;
   const workload = dns?.workload ?? dns?.provider ?? 'coredns';
   const scale = insertedStep(first, { id: 'scale-dns', action: 'scale', workload, replicas, duration: exactDuration(60_000), gates });
-  return {
+  const candidate: MitigationCandidate = {
     change: `scale ${workload} to ${replicas} before ${first.id}${why}`,
     now: `scale ${workload} to ${replicas}`,
     kind: 'step',
@@ -62,6 +64,7 @@ function scaled(
     plan: { ...plan, steps: [scale, ...plan.steps] },
     cost,
   };
+  return unlessReverted(candidate, [dnsFacts(inventory) ?? []].flat());
 }
 
 const SCALES: ReadonlySet<Action> = new Set<Action>(['scale']);

@@ -5,7 +5,7 @@ import type { Action, Step } from '../../../model/plan.js';
 import { type Budget, type Inventory, workloadPath } from '../../../model/inventory.js';
 import { affectedServices } from '../../../simulate/service/affected-services.js';
 import { dnsFacts, workloadFacts, type WorkloadFacts } from '../../../simulate/workload/facts.js';
-import { canScaleUp } from '../scalability.js';
+import { scalableAmong, unlessReverted } from '../scaling.js';
 import {
   stepsCausing,
   type MitigationCandidate,
@@ -43,11 +43,8 @@ function fullyDownWorkloads(situation: MitigationContext, actions: ReadonlySet<A
 
 const DRAINS: ReadonlySet<Action> = new Set<Action>(['drain']);
 const TAKES_AWAY: ReadonlySet<Action> = new Set<Action>([...DRAINS, ...HOST_STOPPING_ACTIONS]);
-const SCALES: ReadonlySet<string | undefined> = new Set(['Deployment', 'ReplicaSet']);
 
-/** Whether a single-replica workload can run a second pod. */
-const mayDouble = (facts: WorkloadFacts, inventory: Inventory): boolean =>
-  facts.pods.length === 1 && facts.replicas === 1 && (facts.dns || SCALES.has(facts.kind)) && canScaleUp(facts, inventory);
+const isSingle = ({ pods, replicas }: WorkloadFacts): boolean => pods.length === 1 && replicas === 1;
 
 const lacksBudget = ({ budget, replicas, pods }: WorkloadFacts): boolean => budget === undefined && replicas > 1 && pods.length > 1;
 
@@ -85,34 +82,34 @@ export const addSecondReplica: Proposer = (situation) => {
       cost: `needs spare capacity for ${one ? 'one pod' : `${workloads.length} pods`}; scale back afterwards`,
     };
   };
-  return groupedMitigations(fullyDownWorkloads(situation, TAKES_AWAY).filter((facts) => mayDouble(facts, inventory))).map((workloads) =>
-    workloadMitigation(workloads, second),
+  return groupedMitigations(scalableAmong(inventory, fullyDownWorkloads(situation, TAKES_AWAY).filter(isSingle))).map((workloads) =>
+    workloadMitigation(workloads, (some) => unlessReverted(second(some), some)),
   );
 };
 
-/** Both are needed: a second pod alone may be drained together with the first, and a budget alone blocks the drain of a single pod. */
+/** Both are needed: a second pod alone may be drained together with the first, and a budget alone does not protect a single pod. */
 export const addReplicaAndBudget: Proposer = (situation) => {
   const { inventory, plan } = situation;
   const first = plan.steps[0];
-  const affected = fullyDownWorkloads(situation, DRAINS).filter(
-    (facts) => !facts.dns && (lacksBudget(facts) || (facts.budget === undefined && mayDouble(facts, inventory))),
-  );
-  if (!first || !affected.some((facts) => mayDouble(facts, inventory))) return [];
+  const unguarded = fullyDownWorkloads(situation, DRAINS).filter(({ dns, budget }) => !dns && budget === undefined);
+  const doubled = new Set(scalableAmong(inventory, unguarded.filter(isSingle)));
+  const affected = unguarded.filter((facts) => lacksBudget(facts) || doubled.has(facts));
+  if (!first || doubled.size === 0) return [];
   const guarded = (workloads: readonly WorkloadFacts[]): MitigationCandidate => {
-    const single = workloads.filter((facts) => mayDouble(facts, inventory));
+    const single = workloads.filter(isSingle);
     const room = single.length === 0 ? '' : `needs spare capacity for ${single.length === 1 ? 'one pod' : `${single.length} pods`}; `;
-    const budgets = `a PodDisruptionBudget (minAvailable 1) for ${formatWorkloadNames(workloads)}`;
+    const budgets = `a PodDisruptionBudget (maxUnavailable 1) for ${formatWorkloadNames(workloads)}`;
     const replicas = single.length === 0 ? '' : `, and a second replica for ${formatWorkloadNames(single)},`;
     return {
       change: `configure ${single.length === workloads.length ? `at least two replicas and ${budgets}` : budgets + replicas} before ${first.id}`,
       kind: 'step',
       ...workloadOwners(workloads),
-      inventory: withBudgets(inventory, workloads, { minAvailable: 1 }),
+      inventory: withBudgets(inventory, workloads),
       plan: single.length === 0 ? plan : { ...plan, steps: [scaleToTwo(inventory, first, single), ...plan.steps] },
-      cost: `${room}if you scale back to one replica, the PodDisruptionBudget blocks every drain`,
+      cost: `${room}future drains wait for these pods`,
     };
   };
-  return [workloadMitigation(affected, guarded)];
+  return [workloadMitigation(affected, (some) => unlessReverted(guarded(some), some.filter(isSingle)))];
 };
 
 /** With a budget, the Eviction API evicts the next pod only when the previous one's replacement is Ready. */
@@ -121,7 +118,7 @@ export const addDisruptionBudget: Proposer = (situation) => {
     change: `add a PodDisruptionBudget for ${workloads.length === 1 ? '' : 'each of '}${formatWorkloadNames(workloads)} (maxUnavailable 1)`,
     kind: 'setting' as const,
     ...(!workloads[0]!.dns && workloadOwners(workloads)),
-    inventory: withBudgets(situation.inventory, workloads, { maxUnavailable: 1 }),
+    inventory: withBudgets(situation.inventory, workloads),
     plan: situation.plan,
     cost: `future drains wait for ${workloads.length === 1 ? 'its' : 'their'} pods`,
   });
@@ -130,8 +127,8 @@ export const addDisruptionBudget: Proposer = (situation) => {
   );
 };
 
-function withBudgets(inventory: Inventory, workloads: readonly WorkloadFacts[], asks: Omit<Budget, 'at'>): Inventory {
-  const budgets = new Map(workloads.map(({ key, place }): [string, Budget] => [key, { ...asks, at: place }]));
+function withBudgets(inventory: Inventory, workloads: readonly WorkloadFacts[]): Inventory {
+  const budgets = new Map(workloads.map(({ key, place }): [string, Budget] => [key, { maxUnavailable: 1, at: place }]));
   const dns = workloads.find((facts) => facts.dns);
   if (dns) return { ...inventory, dns: { ...inventory.dns!, budget: budgets.get(dns.key)! } };
   return {

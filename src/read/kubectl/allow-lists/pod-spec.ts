@@ -4,15 +4,22 @@ import { imageOf } from '../image.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 import { containerFlags } from './flags.js';
 import { containerVariables, type FieldMap, pick, pickFields, whole } from '../../../kubernetes/kept-fields.js';
-import { electsLeader } from '../../../kubernetes/leader-election.js';
+import { ELECTION_FLAGS, leaderElectionOf } from '../../../kubernetes/leader-election.js';
 import { AWS_LOAD_BALANCER_CONTROLLER, AWS_VPC_FLAG } from '../../../kubernetes/pod-templates.js';
 import { cachePathsOf } from '../references/cache-paths.js';
 import { sleepSeconds } from '../pre-stop.js';
 import { KUBE_PROXY_ENV } from '../static-pods.js';
+import { proportionalTargetFlags } from '../../../kubernetes/addons/proportional-autoscaler.js';
+import { decisiveSigns, isKnownProbe } from '../../../kubernetes/software/programs.js';
+import { namesIn, signsOf } from '../../../kubernetes/software/signs.js';
 
 /** Commands, paths and headers of probes and hooks can hold credentials, so only the type of handler is kept. */
 const HANDLER: FieldMap = { exec: {}, httpGet: {}, tcpSocket: {}, grpc: {}, sleep: true };
-const PROBE: FieldMap = { ...HANDLER, ...whole('initialDelaySeconds periodSeconds timeoutSeconds failureThreshold successThreshold') };
+const PROBE: FieldMap = {
+  ...HANDLER,
+  exec: { command: knownExecutable },
+  ...whole('initialDelaySeconds periodSeconds timeoutSeconds failureThreshold successThreshold'),
+};
 const CONTAINER: FieldMap = {
   ...whole('name image imagePullPolicy ports resources restartPolicy'),
   volumeMounts: whole('name mountPath readOnly'),
@@ -21,6 +28,12 @@ const CONTAINER: FieldMap = {
   startupProbe: PROBE,
   lifecycle: { preStop: { ...HANDLER, exec: { command: leadingSleep } } },
 };
+
+/** Reduces a probe's command to the executable that identifies a store. */
+function knownExecutable(command: unknown): string[] | undefined {
+  const name = namesIn(command).find(isKnownProbe);
+  return name === undefined ? undefined : [name];
+}
 
 /** Reduces a hook's command to the time that it sleeps. */
 function leadingSleep(command: unknown): string[] | undefined {
@@ -32,23 +45,41 @@ const CONTROL_PLANE = /^(?:kube-(?:apiserver|controller-manager|scheduler|proxy)
 
 const subjects = lazy(() => [...registered('balancerPods'), ...registered('addons')]);
 
-/** Says in flags of one spelling whether a container elects a leader, and which of its mounts are a cache. */
-function roleFlags(container: Json): Json {
-  const args = [...(electsLeader(container) ? ['--leader-elect'] : []), ...cachePathsOf(container).map((path) => `--cache-dir=${path}`)];
-  return args.length > 0 ? { args } : {};
+/** Adds the names that identify a container's program, and flags of one spelling for its leader election, its caches and what it scales. */
+function withRole(container: Json, settings: Json): Json {
+  const ports = recordsOf(container.ports).map(({ containerPort }) => Number(containerPort));
+  const signs = decisiveSigns({ ...signsOf(container), ports });
+  const election = leaderElectionOf([container]);
+  const executables = signs.arguments.filter((word) => !word.startsWith('-'));
+  const args = [
+    ...[settings.args ?? []].flat(),
+    ...(election ? [ELECTION_FLAGS[election]] : []),
+    ...cachePathsOf(container).map((path) => `--cache-dir=${path}`),
+    ...proportionalTargetFlags(container),
+    ...signs.arguments.filter((word) => word.startsWith('-')),
+  ];
+  const env = settings.env ? recordsOf(settings.env) : signs.variables.map((name) => ({ name }));
+  return {
+    ...(executables.length > 0 && { command: [executables.join('; ')] }),
+    ...settings,
+    ...(args.length > 0 && { args }),
+    ...(env.length > 0 && { env }),
+  };
 }
 
-/** Arguments and environment are dropped, except for the settings of programs that are simulated, and the `roleFlags`. */
+/** Arguments and environment are dropped, except for the settings of programs that are simulated, and what `withRole` adds. */
 function programSettings(container: Json): Json {
   const image = imageOf(stringOf(container.image)).name;
   const settings = subjects()
     .map(({ containerSettings }) => containerSettings?.(container, image))
     .find(Boolean);
-  if (settings) return settings;
+  if (settings) return withRole(container, settings);
   if (AWS_LOAD_BALANCER_CONTROLLER.test(stringOf(container.image)))
-    return { args: [container.command, container.args].flat().flatMap((arg) => AWS_VPC_FLAG.exec(stringOf(arg))?.[0] ?? []) };
+    return withRole(container, {
+      args: [container.command, container.args].flat().flatMap((arg) => AWS_VPC_FLAG.exec(stringOf(arg))?.[0] ?? []),
+    });
   const isControlPlane = CONTROL_PLANE.test(image) || CONTROL_PLANE.test(stringOf(container.name));
-  if (!isControlPlane) return roleFlags(container);
+  if (!isControlPlane) return withRole(container, {});
   if (!(container.command || container.args)) return {};
   return { command: containerFlags(container), env: containerVariables(container, KUBE_PROXY_ENV) };
 }

@@ -4,7 +4,7 @@ import type { ClusterObject } from '../../../model/cluster-object.js';
 import { lazy } from '../../../model/memoize.js';
 import type { Place } from '../../../model/place.js';
 import type { Json } from '../../../model/values.js';
-import { toleranceOf } from '../owner-annotations.js';
+import { declarationsOf, toleranceOf } from '../owner-annotations.js';
 import { type Details, nameOnly } from './details.js';
 import { STORED_MENTIONS, storedMentions } from './mentions.js';
 import { ownerReferences, DEPENDS_ON } from './owners.js';
@@ -64,6 +64,7 @@ function complete(object: Cursor, identity: Identity, details: Details, owners: 
   const { kind, group, namespace, name } = identity;
   const declared = text(childAt(object, 'metadata.annotations'), DEPENDS_ON);
   const tolerates = toleranceOf(object.value);
+  const facts = details.containers && declarationsOf(object.value);
   return {
     id: entityId(kind, namespace, name),
     kind,
@@ -74,6 +75,7 @@ function complete(object: Cursor, identity: Identity, details: Details, owners: 
     references: details.references ? [...details.references, ...owners] : owners,
     ...(STORED_MENTIONS in object.value && { mentions: storedMentions(object) }),
     ...(declared && { dependsOn: declared.split(/[,\n]/).flatMap((item) => item.trim() || []) }),
+    ...(facts && { declared: facts }),
     ...(tolerates && { tolerates }),
     at,
   };

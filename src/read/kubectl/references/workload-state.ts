@@ -1,17 +1,18 @@
 /** What the pods of a workload refer to, and the facts that decide whether they come back as they were. */
 import { DEFAULT_BACKOFF_LIMIT, type Job } from '../../../kubernetes/job-failure.js';
 import type { Mount } from '../../../kubernetes/pod-data.js';
-import type { Container, WorkloadState } from '../../../model/cluster-object.js';
+import type { WorkloadState } from '../../../model/cluster-object.js';
 import { known } from '../../draft.js';
-import { child, childAt, children, childrenAt, type Cursor, integer, list, text } from '../../../model/cursor.js';
-import { electsLeader } from '../../../kubernetes/leader-election.js';
+import { child, childAt, children, childrenAt, type Cursor, integer, text } from '../../../model/cursor.js';
+import { electsLeader, leaderElectionOf } from '../../../kubernetes/leader-election.js';
 import { type Json, recordsOf, valueAt } from '../../../model/values.js';
 import { isOwnedByDeployment } from '../owner.js';
-import { preStopSleepOf } from '../pre-stop.js';
+import { proportionalTargetsOf } from '../../../kubernetes/addons/proportional-autoscaler.js';
+import { containerFactsOf } from './containers.js';
 import { cachePathsOf } from './cache-paths.js';
 import type { DetailReader, Details } from './details.js';
 import { annotationMentions, podMentions } from './mentions.js';
-import { containerPorts, podReferences, portsOf } from './pod-spec.js';
+import { containerPorts, podReferences } from './pod-spec.js';
 import { claimTemplateReferences } from './storage.js';
 
 export function podDetails(kind: string, object: Cursor | undefined, template: Cursor | undefined, namespace: string): Details {
@@ -20,28 +21,20 @@ export function podDetails(kind: string, object: Cursor | undefined, template: C
   const state = workloadState(kind, object, spec);
   const { hostNetwork, dnsPolicy } = spec.value;
   const usesDns = hostNetwork === true ? dnsPolicy === 'ClusterFirstWithHostNet' : dnsPolicy !== 'Default' && dnsPolicy !== 'None';
+  const containers = recordsOf(spec.value.containers);
+  const leaderElection = leaderElectionOf(containers);
+  const scales = containers.flatMap((container) => proportionalTargetsOf(container, namespace));
   return {
     references: [...podReferences(spec, namespace), ...claimTemplateReferences(object)],
     mentions: [...podMentions(spec), ...annotationMentions(child(template, 'metadata'))],
     ports: containerPorts(spec),
-    containers: children(spec, 'containers').map((container) => describeContainer(container, spec)),
+    ...containerFactsOf(spec),
     ...(state && { state }),
     ...(hostNetwork === true && { hostNetwork }),
     ...(!usesDns && { withoutClusterDns: true }),
-    ...(children(spec, 'containers').some(({ value }) => electsLeader(value)) && { electsLeader: true }),
+    ...(leaderElection && { leaderElection }),
+    ...(scales.length > 0 && { scales }),
     ...(childrenAt(spec, 'containers.readinessProbe').some(connects) && { hasNetworkProbe: true }),
-  };
-}
-
-function describeContainer(container: Cursor, spec: Cursor): Container {
-  const { readinessProbe, startupProbe } = container.value;
-  const limits = childAt(container, 'resources.limits')?.value;
-  return {
-    name: text(container, 'name') ?? '',
-    ports: portsOf(container, 'containerPort'),
-    ...(limits && { limits }),
-    isProbed: (readinessProbe ?? startupProbe) != null || list(spec, 'readinessGates').length > 0,
-    ...(childAt(container, 'lifecycle.preStop') && { preStopSeconds: preStopSleepOf(container) }),
   };
 }
 
@@ -69,6 +62,7 @@ function workloadState(kind: string, object: Cursor | undefined, podSpec: Cursor
     job: kind === 'Job' ? jobOf(object, podSpec) : undefined,
     revision: kind === 'StatefulSet' ? text(child(object, 'status'), 'updateRevision') : undefined,
     partition: integer(childAt(spec, 'updateStrategy.rollingUpdate'), 'partition') || undefined,
+    minReadySeconds: integer(spec, 'minReadySeconds') || undefined,
     paused: spec?.value.paused === true || undefined,
   });
   return Object.keys(state).length > 0 ? state : undefined;
@@ -89,7 +83,11 @@ function isCache(kind: string, spec: Cursor, volume: string): boolean {
   );
   return (
     writes.length > 0 &&
-    writes.every(({ container, path }) => (kind === 'Deployment' && electsLeader(container)) || cachePathsOf(container).includes(path))
+    writes.every(
+      ({ container, path }) =>
+        (kind === 'Deployment' && electsLeader({ leaderElection: leaderElectionOf([container]) })) ||
+        cachePathsOf(container).includes(path),
+    )
   );
 }
 

@@ -1,0 +1,72 @@
+/** Whether a workload loses data when one of its pods is replaced. */
+import type { Fact } from '../../model/declaration.js';
+import { type Inventory, type Workload, workloadPath } from '../../model/inventory.js';
+import { memoizePerKey } from '../../model/memoize.js';
+import { installationsByWorkload } from '../addons/installations.js';
+import { workloadId } from '../dependencies/entity.js';
+import { servicesSelecting } from '../dependencies/selected-pods.js';
+import { dataEmptyDirOf, type Mount } from '../pod-data.js';
+import { declaredFact, describeProgram, programsOf } from './evidence.js';
+import type { Recognized } from './programs.js';
+
+export interface DataLoss extends Fact {
+  /** The answer is yes, or the workload is a store whose data may or may not outlast its pod. */
+  readonly isAtRisk: boolean;
+  /** With the answer yes: the volume with the data. Without one, the data is in a container, and a reboot erases it too. */
+  readonly emptyDir?: Mount | undefined;
+}
+
+const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.endsWith('/') ? folder : `${folder}/`);
+
+const isTemporary = ({ type }: { readonly type: string }): boolean => type === 'emptyDir' || type === 'ephemeral';
+
+function lossOfStore(inventory: Inventory, workload: Workload, store: Recognized): DataLoss {
+  const { kind, mounts = [], volumes, pods, replicas = pods?.length ?? 1 } = workload;
+  const object = inventory.objects?.get(workloadId(workload));
+  const found = (answer: Fact['answer'], clause: string): DataLoss => ({
+    answer,
+    evidence: `${describeProgram(store)}, ${clause}`,
+    isAtRisk: answer !== 'no',
+  });
+  const forData = mounts.filter(
+    ({ paths = [], readOnly }) =>
+      !readOnly && paths.some((path) => store.row.dataPaths?.some((data) => isWithin(data, path) || isWithin(path, data))),
+  );
+  if (forData.some(({ type }) => type === 'persistentVolumeClaim')) return found('no', 'has its data on a persistent volume');
+  const lasting = [
+    ...mounts.filter(({ readOnly }) => !readOnly),
+    ...(volumes ?? []).filter(({ name }) => !mounts.some(({ volume }) => volume === name)),
+  ];
+  if (!lasting.every(isTemporary)) return found('unknown', 'has a volume that may not keep its data');
+  if (!volumes && !workload.mounts && !object?.containers) return found('unknown', 'has volumes that the input does not show');
+  if (replicas > 1 && (kind === 'Deployment' || kind === 'ReplicaSet')) return found('unknown', 'runs as interchangeable replicas');
+  // Older snapshots do not show where a volume is mounted.
+  const emptyDir = dataEmptyDirOf(workload) ?? [...forData, ...mounts.filter(({ paths }) => !paths)].find(isTemporary);
+  // A client, such as a backup loop, often has the image of its server.
+  if (!emptyDir && store.sign === 'image' && !object?.ports?.length && servicesSelecting(inventory, workload).length === 0)
+    return found('unknown', 'has neither a port nor a Service');
+  return { ...found('yes', 'has no persistent volume'), emptyDir };
+}
+
+export const dataLossOf = memoizePerKey((inventory: Inventory, workload: Workload): DataLoss => {
+  const emptyDir = dataEmptyDirOf(workload);
+  const declared = declaredFact(inventory, workload, 'losesData');
+  if (declared) return { ...declared, isAtRisk: declared.answer === 'yes', emptyDir };
+  const programs = workload.kind === 'Job' || workload.kind === 'DaemonSet' ? [] : programsOf(inventory, workload);
+  const stores = programs.flatMap((one) => (one?.row.keepsData ? lossOfStore(inventory, workload, one) : []));
+  const store = stores.find(({ answer }) => answer === 'yes') ?? stores.find(({ isAtRisk }) => isAtRisk) ?? stores[0];
+  if (emptyDir && store?.answer !== 'yes' && (programs.length === 0 || programs.some((one) => one?.row.keepsData !== false)))
+    return { answer: 'yes', evidence: `the name or path of emptyDir ${emptyDir.volume} suggests data`, isAtRisk: true, emptyDir };
+  if (store?.answer === 'yes' && !emptyDir && installationsByWorkload(inventory).has(workloadPath(workload)))
+    return { answer: 'unknown', evidence: 'its operator replicates the data', isAtRisk: true };
+  if (store) return store;
+  if (programs.length > 0 && programs.every((one) => one?.row.keepsData === false))
+    return { answer: 'no', evidence: `${describeProgram(programs[0]!)}: ${programs[0]!.row.reason}`, isAtRisk: false };
+  return { answer: 'unknown', evidence: 'no store is recognized', isAtRisk: false };
+});
+
+/** What a replaced pod loses, as a noun phrase. */
+export const describeLostData = ({ emptyDir, evidence }: DataLoss): string =>
+  emptyDir
+    ? `the data in ${emptyDir.type === 'emptyDir' ? 'emptyDir' : 'ephemeral volume'} ${emptyDir.volume}`
+    : `the data in its container (${evidence})`;
