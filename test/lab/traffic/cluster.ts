@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type ControlPlane, startControlPlane } from '../controllers/control-plane.js';
-import { buildImages } from './image.js';
+import { type AddImages, buildImages } from './image.js';
 import { BRIDGE_ADDRESS, createBridge, NODES, SERVICE_RANGE } from './network.js';
 import { boot } from './node.js';
 import { untilNone } from './until.js';
@@ -43,12 +43,12 @@ const FLAGS = {
 const WARM_UP_MS = 10_000;
 
 /** `logs` is the folder for the logs of the nodes. */
-export async function startCluster(logs: string, nodes: readonly string[] = NODES): Promise<Cluster> {
+export async function startCluster(logs: string, nodes: readonly string[] = NODES, addImages?: AddImages): Promise<Cluster> {
   createBridge();
   mkdirSync(logs, { recursive: true });
   const plane = await startControlPlane(FLAGS);
   const kubeconfig = readFileSync(plane.kubeconfig, 'utf8').replace('127.0.0.1', BRIDGE_ADDRESS);
-  const images = buildImages(join(plane.folder, 'images'));
+  const images = buildImages(join(plane.folder, 'images'), addImages);
   const switches = new Map<string, () => Promise<void>>();
   const statusOf = async (node: string) =>
     (await plane.list<NodeObject>('/api/v1/nodes')).find(({ metadata }) => metadata.name === node)?.status;

@@ -21,7 +21,7 @@ export const pathOf = (apiVersion: string, kind: string) =>
   `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}/namespaces/${NAMESPACE}/${kind.toLowerCase()}s`;
 
 export const listPods = (cluster: Cluster) => cluster.list<Pod>(pathOf('v1', 'Pod'));
-const podsOf = (pods: readonly Pod[], name: string) => pods.filter(({ metadata }) => metadata.labels.app === name);
+export const podsOf = (pods: readonly Pod[], name: string) => pods.filter(({ metadata }) => metadata.labels.app === name);
 
 /** The node of each pod, by workload. */
 export async function placementOf(cluster: Cluster, workloads: readonly Workload[]): Promise<Record<string, string[]>> {
@@ -41,7 +41,7 @@ export async function scheduleOn(cluster: Cluster, nodes: readonly string[]) {
   await pause(500);
 }
 
-const isReady = ({ metadata, status }: Pod) =>
+export const isReady = ({ metadata, status }: Pod) =>
   !metadata.deletionTimestamp && status.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True');
 const answers = async ({ status }: Pod) => (await request(status.podIP!, SERVER_PORT)).ok;
 

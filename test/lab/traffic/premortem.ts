@@ -15,7 +15,11 @@ export interface Harm {
 }
 
 export interface Prediction {
-  readonly nodes: readonly { harms: readonly Harm[]; preparation?: { commands: string[]; avoids: string[] } }[];
+  readonly nodes: readonly {
+    harms: readonly Harm[];
+    preparation?: { commands: string[]; avoids: string[] };
+    forGood?: { changes: { commands: string[] }[] };
+  }[];
 }
 
 export interface Advice {
@@ -29,7 +33,7 @@ export interface Advice {
 export const names = (target: string, workload: string) => target === workload || target.startsWith(`${workload} `);
 
 /** The standard output of a command that ends with 0 or 1. */
-const premortem = (...args: string[]) =>
+export const premortem = (...args: string[]) =>
   new Promise<string>((done, failed) => {
     execFile(process.execPath, [CLI, ...args], { maxBuffer: 1 << 28 }, (error, stdout) =>
       error && (error.code !== 1 || stdout === '') ? failed(error) : done(stdout),

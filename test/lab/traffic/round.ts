@@ -11,8 +11,12 @@ import { NAMESPACE, type Workload } from './workloads.js';
 
 const [NODE] = NODES;
 
+/** Resolves when the pods have left the node, which may be before their replacements serve. */
+export const evictFrom = (setting: Setting, node: string) =>
+  runScript(setting, `drain-${node}`, `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --timeout=180s\n`);
+
 async function drain(setting: Setting, node: string) {
-  await runScript(setting, `drain-${node}`, `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --timeout=180s\n`);
+  await evictFrom(setting, node);
   await untilServing(setting.cluster, 120);
 }
 
