@@ -3,13 +3,13 @@ import { counts, type Harm, rankOf } from '../model/decision.js';
 import { groupBy } from '../model/collections.js';
 import { topicOf } from '../decision/decide.js';
 
-/** A change shifts the times of a plan, and so alters every outage a little. Sizes within this factor are equal. The project's own margin. */
-const MARGIN = 1.25;
+/** A change shifts the times of a plan, and so alters every outage a little. An outage is smaller only below this share. The project's own margin. */
+const MARGIN = 0.9;
 /** The same for the length of a short outage, in milliseconds. */
 const TIME_SHIFT = 30_000;
 
 /** Whether one size of an outage, in any unit, is larger than another by more than the margin. */
-export const exceeds = (size: number, other: number): boolean => size > other * MARGIN;
+export const exceeds = (size: number, other: number): boolean => size * MARGIN > other;
 
 export const lastsLonger = (lasts: number, other: number): boolean => exceeds(lasts - TIME_SHIFT, other);
 

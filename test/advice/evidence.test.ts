@@ -91,6 +91,16 @@ test('no command advises relaxing the budget that protects data', () => {
   assert.match(findings.find(({ rule }) => rule === 'outage/drain-blocked').remediation, 'Back up the data before');
 });
 
+test('the budget of the members of a database is not relaxed', () => {
+  const members = server('shop/db', [1, 2, 3], {
+    kind: 'StatefulSet',
+    budget: { maxUnavailable: 0 },
+    container: { ...TCP, image: 'postgres:17' },
+    annotations: { 'premortem.dev/loses-data': 'false' },
+  });
+  assert.match(fix(filesOf([members]), 'worker-1').remaining[0].reason, 'may not stand in for each other');
+});
+
 test('the owner answers in an annotation, in the configuration or with an option, and the latter wins', () => {
   const annotated = (value) => single({}, { annotations: { 'premortem.dev/scalable': value } });
   const config = (scalable) => ({ workloads: [{ namespace: 'shop', name: 'web', scalable }] });

@@ -169,8 +169,8 @@ test('a probe connects to the target port, and a surging rollout comes before th
 
 test('the sleep action needs 1.30 on every node', () => {
   const [change] = fixOf(server('shop/web', [1, 1], { container: PROBE }), [node('worker-5', 'v1.29.9')]).changes;
-  assert.equal(podSpecOf(change).containers[0].lifecycle.preStop, { exec: { command: ['sleep', '5'] } });
-  assert.match(change.caveats[0], 'must contain the program sleep');
+  assert.equal(change.commands, [BUDGET]);
+  assert.match(change.caveats[0], 'may lack the program sleep');
 });
 
 test('a template is left alone if its rollout would be downtime, or is paused', () => {

@@ -34,7 +34,7 @@ test('mitigations are listed in the same order as in lint, each with the remaini
   const list = screen(press({ ...state, size: LARGE }, '4').state);
   assert.match(list, /what it leaves of each outage: +DNS 30m +API 40s +NotReady no end\n/);
   assert.match(list, /Reject on apiserver-vip +gone +same +same\n/);
-  assert.match(list, /five more minutes .* (?:same|no help)/);
+  assert.match(list, /five more minutes .* -20% /);
   assert.match(list, /more CoreDNS replicas .* no help\n/);
   assert.match(list, /\n - DNS lookups fail: prevents it\n/);
 });

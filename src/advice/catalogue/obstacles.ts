@@ -96,9 +96,14 @@ export function replicaObstacle(inventory: Inventory, workload: Workload, added:
 
 /** Why the workload's budget must keep refusing evictions. */
 export function relaxingObstacle(inventory: Inventory, workload: Workload): string | undefined {
-  const { budget } = workload;
+  const { budget, replicas = 1 } = workload;
   const isManaged = (budget && isOperatorBudget(inventory, budget)) || installationsByWorkload(inventory).has(workloadPath(workload));
-  return isManaged ? 'has a budget that an operator owns, and would restore' : dataObstacle(inventory, workload);
+  if (isManaged) return 'has a budget that an operator owns, and would restore';
+  const { answer, evidence } = scalabilityOf(inventory, workload);
+  return (
+    dataObstacle(inventory, workload) ??
+    (replicas > 1 && answer === 'no' ? `has pods that may not stand in for each other (${evidence})` : undefined)
+  );
 }
 
 /** What would undo `kubectl scale`, and where to set the replicas instead, as a clause. */

@@ -23,11 +23,12 @@ const hasSleepAction = memoize((inventory: Inventory): boolean => isEverywhereSi
 /** The project's own choice. With it, no request through kube-proxy failed in the lab with real traffic. */
 const SLEEP_SECONDS = 5;
 
-function preStopSleep({ inventory, workload }: Target): TemplatePart | undefined {
+function preStopSleep({ inventory, workload }: Target): TemplatePart | Refusal | undefined {
   const containers = containersWithoutPreStop(inventory, workload);
   if (containers.length === 0) return undefined;
-  const isNative = hasSleepAction(inventory);
-  const preStop = isNative ? { sleep: { seconds: SLEEP_SECONDS } } : { exec: { command: ['sleep', `${SLEEP_SECONDS}`] } };
+  if (!hasSleepAction(inventory))
+    return { reason: 'the sleep action needs Kubernetes 1.30 on all nodes, and its image may lack the program sleep' };
+  const preStop = { sleep: { seconds: SLEEP_SECONDS } };
   const { terminationGracePeriodSeconds: grace = DEFAULT_GRACE_SECONDS } = workload;
   // The sleep counts against the grace period, of which it must not take half.
   const raised = grace <= 2 * SLEEP_SECONDS ? grace + SLEEP_SECONDS : undefined;
@@ -38,10 +39,7 @@ function preStopSleep({ inventory, workload }: Target): TemplatePart | undefined
       containers: containers.map(({ name }) => ({ name, lifecycle: { preStop } })),
       ...(raised !== undefined && { terminationGracePeriodSeconds: raised }),
     },
-    caveats: [
-      ...(isNative ? [] : ['The image must contain the program sleep. The built-in sleep action needs Kubernetes 1.30 on all nodes.']),
-      ...(isProxied ? [] : ['Clients that bypass kube-proxy, such as a load balancer, may need a longer sleep.']),
-    ],
+    caveats: isProxied ? [] : ['Clients that bypass kube-proxy, such as a load balancer, may need a longer sleep.'],
   };
 }
 
@@ -93,7 +91,8 @@ export function changeTemplate(target: Target, replicas: number, wanted: { sprea
   if (spread && isRefusal(spread)) return spread;
   const [probe, sleep] = [readinessProbes(target), preStopSleep(target)];
   const probeObstacle = probe && (isRefusal(probe) ? probe.reason : obstacle);
-  const sleepObstacle = sleep && (obstacle ?? (wanted.sleep ? undefined : 'its pods may be placed worse after a rollout'));
+  const sleepObstacle =
+    sleep && (isRefusal(sleep) ? sleep.reason : (obstacle ?? (wanted.sleep ? undefined : 'its pods may be placed worse after a rollout')));
   const omissions = [
     ...(probeObstacle === undefined ? [] : [`it ${NEEDS_PROBE}, but ${probeObstacle}`]),
     ...(sleepObstacle === undefined ? [] : [`it gets no preStop sleep, because ${sleepObstacle}`]),
