@@ -18,9 +18,9 @@ export const isEtcdCluster = ({ kind, images }: { readonly [Field in 'kind' | 'i
 
 /**
  * The emptyDir in which a workload seems to keep its data. Workloads with a claim keep it there, and the replicas of other kinds than
- * StatefulSet are interchangeable, so none of several has anything of its own.
+ * StatefulSet are interchangeable, so none of several has anything of its own. With `isCautious`, the words for storage count in a Deployment too.
  */
-export function dataEmptyDirOf(workload: Workload): Mount | undefined {
+export function dataEmptyDirOf(workload: Workload, isCautious = false): Mount | undefined {
   const { kind, mounts = [], pods, replicas = pods?.length } = workload;
   const isStateful = kind === 'StatefulSet' || isEtcdCluster(workload);
   if (!isStateful && (kind !== 'Deployment' || replicas !== 1)) return undefined;
@@ -28,7 +28,7 @@ export function dataEmptyDirOf(workload: Workload): Mount | undefined {
   return mounts.find(({ type, volume, paths, readOnly, memory, initialized, cache }) => {
     if (type !== 'emptyDir' || readOnly || memory || cache || paths?.length === 0 || (initialized && !isStateful)) return false;
     const words = [volume, ...(paths ?? [])].join(' ');
-    return !SCRATCH.test(words) && (DATABASE.test(words) || (isStateful && STORAGE.test(words)));
+    return !SCRATCH.test(words) && (DATABASE.test(words) || ((isStateful || isCautious) && STORAGE.test(words)));
   });
 }
 

@@ -61,7 +61,7 @@ export interface ClusterAnswer {
   readonly notes: readonly ClusterNote[];
   /** As clauses. */
   readonly alreadyBroken: readonly string[];
-  /** The defaults on which the length of a harm rests, as clauses. */
+  /** The assumptions on which the harms rest, as clauses. */
   readonly assumed: readonly string[];
   /** What the input lacks, as clauses. */
   readonly notChecked: readonly string[];

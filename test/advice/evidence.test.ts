@@ -68,6 +68,12 @@ test('the volume of a store decides about its data, and the store is never rolle
   assert.is(outcomeWith(mounted('/var/lib/grafana', { nfs: {} })), 'downtime');
 });
 
+test('a volume that may be storage rules out a surge, and the doubt is said', () => {
+  const files = filesOf([single(...mounted('/storage', { emptyDir: {} }))]);
+  assert.is(outcome(files), 'downtime');
+  assert.match(json(files, 'drainable', 'cluster.json').assumed.at(-1), 'shop/web (emptyDir v may be its storage)');
+});
+
 test('a rolling restart does not hide the loss, and a reboot erases a container too', () => {
   const files = filesOf([single({ image: 'redis:7' })]);
   for (const command of ['kubectl -n shop rollout restart deployment/web', 'ssh worker-1 sudo reboot']) {

@@ -10,7 +10,7 @@ import { declaredFact, describeProgram, programsOf } from './evidence.js';
 import type { Recognized } from './programs.js';
 
 export interface DataLoss extends Fact {
-  /** The answer is yes, or the workload is a store whose data may or may not outlast its pod. */
+  /** The answer is yes, or something suggests data that may not outlast its pod. */
   readonly isAtRisk: boolean;
   /** With the answer yes: the volume with the data. Without one, the data is in a container, and a reboot erases it too. */
   readonly emptyDir?: Mount | undefined;
@@ -62,6 +62,8 @@ export const dataLossOf = memoizePerKey((inventory: Inventory, workload: Workloa
   if (store) return store;
   if (programs.length > 0 && programs.every((one) => one?.row.keepsData === false))
     return { answer: 'no', evidence: `${describeProgram(programs[0]!)}: ${programs[0]!.row.reason}`, isAtRisk: false };
+  const suspect = dataEmptyDirOf(workload, true);
+  if (suspect) return { answer: 'unknown', evidence: `emptyDir ${suspect.volume} may be its storage`, isAtRisk: true };
   return { answer: 'unknown', evidence: 'no store is recognized', isAtRisk: false };
 });
 

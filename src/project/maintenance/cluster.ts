@@ -29,6 +29,7 @@ import { today } from '../system/today.js';
 import { allWorkloads } from '../../simulate/scheduler/constrained-workloads.js';
 import { describeAssumedStarts } from '../../simulate/workload/start-time.js';
 import { declaredName } from '../../model/declaration.js';
+import { dataLossOf } from '../../kubernetes/software/data-loss.js';
 
 export interface Cluster {
   readonly context: FixContext;
@@ -159,9 +160,16 @@ export function aboutCluster({ inventory, warnings }: Cluster, nodes: readonly s
   const asked = new Set<string | undefined>(nodes);
   const isAsked = ({ pods = [] }: { readonly pods?: readonly Pod[] }): boolean => pods.some(({ node }) => asked.has(node));
   const unseen = workloads.filter((one) => one.hasUnseenVolume && isAsked(one)).map(qualifiedName);
+  const undecided = workloads.flatMap((one) => {
+    const loss = one.pods?.length === 1 && isAsked(one) ? dataLossOf(inventory, one) : undefined;
+    return loss?.isAtRisk && loss.answer === 'unknown' ? `${qualifiedName(one)} (${loss.evidence})` : [];
+  });
   return {
     cluster: name,
-    assumed: describeAssumedStarts(allWorkloads(inventory).filter(isAsked)).map(({ text }) => text),
+    assumed: [
+      ...describeAssumedStarts(allWorkloads(inventory).filter(isAsked)).map(({ text }) => text),
+      ...(undecided.length > 0 ? [`no data loss is assumed, although the input leaves that open: ${firstOf(undecided, 3)}`] : []),
+    ],
     notes: requestNotes(inventory, nodes),
     alreadyBroken: alreadyBroken(inventory).map(({ message }) => message),
     notChecked: [

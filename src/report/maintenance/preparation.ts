@@ -37,6 +37,9 @@ const remarksOf = (preparation: Preparation): string[] => [
   ...(preparation.unprobed.length > 0
     ? [`Caveat: without a readinessProbe, the old pod may stop before the new one listens: ${firstOf(preparation.unprobed, MAX_NAMED)}.`]
     : []),
+  ...(preparation.kinds.includes('surge')
+    ? ['Like the drain, a restart discards whatever a pod keeps in memory or outside a persistent volume.']
+    : []),
   ...obstacleRemarks(preparation),
 ];
 
