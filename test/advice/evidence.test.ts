@@ -51,7 +51,7 @@ for (const [title, container, expected] of [
   ['that program without its election', { image: 'cert-manager-controller:v1', args: ['--leader-elect=false'] }, 'downtime'],
   ['leader election', { args: ['--enable-leader-election'] }, 'downtime, surge, replica'],
   ['only a setting of the election', { args: ['--leader-election-id=hunter2'] }, 'downtime, surge, question'],
-])
+] as const)
   test(`${title} gives "${expected}", in a dump and in a snapshot without values`, () => {
     const items = single(container);
     assert.equal(

@@ -71,7 +71,7 @@ function readWorkloads(project: string, dump: string, labels: Labels): Workload[
   const { items } = JSON.parse(readFileSync(dump, 'utf8')) as { items: ApiObject[] };
   const objects = items.filter(({ kind }) => kind === 'Deployment' || kind === 'StatefulSet');
   const names = objects.map(({ metadata }) => metadata.name).sort();
-  if (names.join() !== Object.keys(labels).sort().join()) throw new Error(`the labels do not match the workloads ${names}`);
+  if (names.join() !== Object.keys(labels).sort().join()) throw new Error(`the labels do not match the workloads ${names.join(', ')}`);
   return objects.map(({ metadata: { name }, spec: { replicas, template } }) => ({
     id: `${project}/${name}`,
     replicas,
@@ -135,7 +135,7 @@ const results = projects.flatMap(([project, { workloads }]) => {
   try {
     return [examine(project, workloads)];
   } catch (error) {
-    unscored.push(`${project}: ${error}`);
+    unscored.push(`${project}: ${String(error)}`);
     return [];
   }
 });
