@@ -1,6 +1,6 @@
 /** Simulates an order of nodes, and compares it with maintaining the same nodes one at a time. */
 import { decide } from '../decision/decide.js';
-import { lastsLonger } from '../advice/compare.js';
+import { createAddedTest, type Extent } from '../advice/compare.js';
 import { workloadsNamed } from '../kubernetes/dependencies/selected-pods.js';
 import { type Decision, type Harm, isTolerated } from '../model/decision.js';
 import type { Inventory } from '../model/inventory.js';
@@ -76,16 +76,18 @@ export interface WavesTrial extends PlanTrial {
   readonly regressions: readonly WaveRegression[];
 }
 
-const harmKey = (harm: Harm): string => `${harm.kind} ${harm.target} ${(harm.accepted ?? harm).result} ${harm.lasts === null}`;
+const extentOf = ({ kind, target, accepted, result, lasts }: Harm): Extent & { readonly topic: string } => ({
+  topic: `${kind} ${target} ${accepted?.result ?? result} ${lasts === null}`,
+  lasts,
+});
 
 /**
  * Returns a test for whether a disruption differs in kind or target from all `known` ones, or lasts longer. Frequency does not count. A
  * tolerated disruption is never new. An ignored one can be, since an ignore entry only hides a finding.
  */
 export function createNewHarmTest(known: readonly Harm[]): (harm: Harm) => boolean {
-  const longest = new Map<string, number>();
-  for (const harm of known) longest.set(harmKey(harm), Math.max(longest.get(harmKey(harm)) ?? 0, harm.lasts ?? 0));
-  return (harm) => !isTolerated(harm) && (!longest.has(harmKey(harm)) || lastsLonger(harm.lasts ?? 0, longest.get(harmKey(harm))!));
+  const isAdded = createAddedTest(known.map(extentOf), ({ topic }) => topic);
+  return (harm) => !isTolerated(harm) && isAdded(extentOf(harm));
 }
 
 export function describeObstacle({ kind, target, message, heldBy }: Harm): string {

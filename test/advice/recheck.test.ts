@@ -28,7 +28,7 @@ test('a budget that would block the drain too is advised neither for the blocked
 
 test('the same budget is verified where the pods can move', () => {
   const { fixes } = adviceOn(cluster([workload('web', [1, 1])]))('service-unreachable');
-  assert.match(fixes, 'Fix (verified by simulation): add a PodDisruptionBudget for shop/web');
+  assert.match(fixes, 'Fix (availability verified by simulation): add a PodDisruptionBudget for shop/web');
 });
 
 const SINGLE = cluster([workload('web', [1], { budget: { minAvailable: 1 } })]);

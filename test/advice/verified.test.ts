@@ -17,7 +17,7 @@ const property = propertyTests(test);
 function audit(pair: Pair, checked: () => void) {
   const { labels, faults } = auditAdvice(pair);
   assert.equal(faults, []);
-  if (labels.includes('verified by simulation')) checked();
+  if (labels.includes('availability verified by simulation')) checked();
 }
 
 property('drains and reboots of workers', ({ forSeeds }) => {

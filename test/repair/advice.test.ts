@@ -29,7 +29,7 @@ test('a fix counts as verified only if it removes all of the outage, and otherwi
 
 test('the label of a fix says why the fix is not verified', () => {
   const labelOf = (effect: object) => describeCertainty(effectOn(change('edit', { removes: [0], ...effect }), [0], { impacts: OUTAGE }));
-  assert.is(labelOf({}), 'verified by simulation');
+  assert.is(labelOf({}), 'availability verified by simulation');
   assert.is(labelOf({ loses: 'data' }), 'may lose data');
   assert.is(labelOf({ loses: 'a quorum' }), 'may lose a quorum');
   assert.is(labelOf({ recheck: undefined }), 'not verified');

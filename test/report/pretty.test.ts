@@ -91,7 +91,7 @@ test('a fix is called verified only for the outage that it affects', () => {
   const outage = warning('outage/dns-resolution', { impacts: [0], remediation: 'General advice.' });
   const impacts = [impact('dns-resolution', 0, 60), impact('api-unavailable', 0, 60)];
   const withFix = (effect: object) => print([outage], { impacts, counterfactuals: [change('wait', effect)] });
-  assert.match(withFix({ removes: [0] }), 'Fix (verified by simulation): wait\n');
+  assert.match(withFix({ removes: [0] }), 'Fix (availability verified by simulation): wait\n');
   const residues = [{ impacts: [0], share: 0.5, longest: 30_000 }];
   assert.match(withFix({ shortens: [0], residues }), 'Fix (partial): wait (shortens the worst case from 1m to 30s)');
   assert.match(withFix({ removes: [1] }), 'Fix: General advice.');

@@ -222,7 +222,7 @@ test('lists at most eight mitigations, the most effective first, with the remain
   );
   assert.match(text, '  and 3 more that help\n');
   assert.match(text, /DOES NOT HELP {2}useless 0; .*useless 4; and 2 more/);
-  assert.match(text, '(verified by simulation): an inserted wait');
+  assert.match(text, '(availability verified by simulation): an inserted wait');
 });
 
 test('a drain is not advised for the stale flows of a few clients', () => {

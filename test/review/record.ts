@@ -24,7 +24,7 @@ const captureFrame = (session: Session, says: string): Frame => ({ says, painted
 /** Drives the review and captures the frames. */
 async function record(session: Session): Promise<Frame[]> {
   const frames: Frame[] = [];
-  await session.wait(/\(verified by simulation\)/);
+  await session.wait(/\(availability verified by simulation\)/);
   frames.push(captureFrame(session, 'premortem review plan.yaml: the findings, each outage with its causes'));
   session.keys('Enter', 'Tab', 'Tab');
   await session.wait(/STEP BY STEP/);

@@ -4,7 +4,7 @@ import type { Counterfactual, Timeline } from '../../model/timeline.js';
 import type { MitigationCandidate, MitigationContext, Proposer } from './mitigation.js';
 import { deleteConnections, disableMemberFirst, enableMemberFirst, waitForDeregistration } from './proposers/balancer-members.js';
 import { closeOnMarkDown, shorterKeepAlive } from './proposers/balancer-settings.js';
-import { drainTimeout, relaxBudget, scaleFirst } from './proposers/blocked-drain.js';
+import { drainTimeout } from './proposers/blocked-drain.js';
 import { drainFirst, drainPoolFirst } from './proposers/drain-first.js';
 import { failOverFirst, secondInstance, sharedEndpoint } from './proposers/fail-over-first.js';
 import { addRequiredDrainFlags, longerDrainTimeout } from './proposers/failed-drain.js';
@@ -30,7 +30,7 @@ import { uncordonBefore } from './proposers/uncordon-before.js';
 import { fixedVersions } from './proposers/versions.js';
 import { longWait, shortWait } from './proposers/waits.js';
 import { exemptWebhookNamespace, ignoreWebhookFailures } from './proposers/webhook-settings.js';
-import { addDisruptionBudget, addReplicaAndBudget, addSecondReplica } from './proposers/workload-redundancy.js';
+import { addDisruptionBudget, addReplicaAndBudget, addSecondReplica, relaxBudget, scaleFirst } from './proposers/redundancy.js';
 
 type Role = Counterfactual['role'];
 

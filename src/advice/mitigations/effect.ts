@@ -81,7 +81,7 @@ export function describeTrade({ worsens = [], remains, recheck }: Counterfactual
 
 /** How far a mitigation can be trusted. See docs/report.md. */
 export function describeCertainty({ verified, left, kept, mitigation }: Effect): string {
-  if (verified) return 'verified by simulation';
+  if (verified) return 'availability verified by simulation';
   if (mitigation.loses !== undefined) return `may lose ${mitigation.loses}`;
   if (left > 0 || kept !== undefined) return 'partial';
   return addsHarm(mitigation) ? 'trade-off' : 'not verified';

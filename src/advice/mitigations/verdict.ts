@@ -1,5 +1,5 @@
 /** Compares the runs of a mitigation with those of the plan as written. */
-import { exceeds } from '../compare.js';
+import { exceeds, isWorse } from '../compare.js';
 import { isExpectedAndSevere, isSevere } from './ranking.js';
 import { groupBy } from '../../model/collections.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
@@ -124,10 +124,8 @@ export function verdict(
     const onlyPortReuse = isOnlyPortReuse(kind, impacts);
     const left = after.longest(kind, onlyPortReuse);
     if (left !== undefined) remains[kind] = left;
-    if (after.sum(kind, onlyPortReuse) === 0) continue;
-    // A smaller total does not help if the longest outage gets longer.
-    if (exceeds(after.sum(kind, onlyPortReuse), before.sum(kind, onlyPortReuse)) || exceeds(lengthOf(left), lengthOf(written[kind])))
-      worsens.push(kind);
+    const [was, is] = [before.sum(kind, onlyPortReuse), after.sum(kind, onlyPortReuse)];
+    if (is > 0 && isWorse({ total: is, lasts: lengthOf(left) }, { total: was, lasts: lengthOf(written[kind]) })) worsens.push(kind);
   }
   const costs = [change.cost ?? [], newLosses(comparison)].flat();
   const losesData = [...after.losses].some(([target, loss = '']) => !before.losses.has(target) && LOSSES[loss] === undefined);

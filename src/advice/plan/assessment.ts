@@ -1,21 +1,26 @@
-/** Scores the findings of a plan, so that two versions of it can be compared. */
+/** Sorts the findings of a plan by importance, and says which of them an edit may trade for which. `compare.ts` says what is worse. */
+import { decide } from '../../decision/decide.js';
+import type { Harm } from '../../model/decision.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
-import { exceeds } from '../compare.js';
+import { compareAmounts, compareByTopic, compareHarms, type Extent, type HarmChanges } from '../compare.js';
 
 /** The size of one rule's findings about one target. */
-interface Harm {
+interface Problem extends Extent {
+  readonly topic: string;
+  readonly lasts: number;
   /** Seconds of outage, weighted by nodes and failing share; 1 for each finding that predicts no outage. */
   readonly total: number;
-  readonly longest: number;
 }
-type Harms = ReadonlyMap<string, Harm>;
+type Problems = readonly Problem[];
 
 /** `warnings` are predicted impacts and whatever else fails the run. Other warnings are `advice`. */
 type Category = 'errors' | 'warnings' | 'advice' | 'suppressedErrors';
 
-export interface Assessment extends Readonly<Record<Category, Harms>> {
+export interface Assessment extends Readonly<Record<Category, Problems>> {
+  /** For each cluster, the losses of data that the user has not accepted. */
+  readonly losses: readonly (readonly Harm[])[];
   /** The findings behind `errors` and `warnings`. */
   readonly problems: readonly Finding[];
   /** The problems that are not merely the cause of another. */
@@ -28,31 +33,30 @@ export interface Assessment extends Readonly<Record<Category, Harms>> {
 
 /** Stands for an outage without an end. */
 const ENDLESS_SECONDS = 1e7;
-const ROUNDING = 1e-6;
 
-function harmOf(impact: Impact): Harm {
+function extentOf(impact: Impact): Omit<Problem, 'topic'> {
   const { from, to, fraction } = impact.certainty === 'possible' ? impact.worst : impact;
-  const longest = to === null ? ENDLESS_SECONDS : (to - from) / 1000;
-  return { longest, total: longest * fraction * Math.max(1, impact.nodes) };
+  const seconds = to === null ? ENDLESS_SECONDS : (to - from) / 1000;
+  return { lasts: seconds * 1000, total: seconds * fraction * Math.max(1, impact.nodes) };
 }
 
-function harmsOf(findings: readonly Finding[], timelines: readonly Timeline[]): Harms {
-  const harms = new Map<string, Harm>();
+function problemsOf(findings: readonly Finding[], timelines: readonly Timeline[]): Problems {
+  const problems = new Map<string, Problem>();
   for (const { rule, cluster, impacts = [], evidence, count = 1 } of findings) {
-    const add = (target: string, harm: Harm): void => {
-      const key = `${cluster} ${rule} ${target}`;
-      const { total = 0, longest = 0 } = harms.get(key) ?? {};
-      harms.set(key, { total: total + harm.total, longest: Math.max(longest, harm.longest) });
+    const add = (target: string, extent: Omit<Problem, 'topic'>): void => {
+      const topic = `${cluster} ${rule} ${target}`;
+      const { total = 0, lasts = 0 } = problems.get(topic) ?? {};
+      problems.set(topic, { topic, total: total + extent.total, lasts: Math.max(lasts, extent.lasts) });
     };
     const timeline = timelines.find((one) => one.cluster === cluster);
     const predicted = impacts.flatMap((index) => timeline?.impacts[index] ?? []);
-    for (const impact of predicted) add(impact.target ?? '', harmOf(impact));
+    for (const impact of predicted) add(impact.target ?? '', extentOf(impact));
     // Edits move steps, so a position in the steps is no stable identity.
     const { file, pointer } = evidence[0].place;
     if (predicted.length === 0)
-      add(pointer.includes('/spec/steps') || pointer.startsWith('/#') ? '' : file + pointer, { total: count, longest: 0 });
+      add(pointer.includes('/spec/steps') || pointer.startsWith('/#') ? '' : file + pointer, { total: count, lasts: 0 });
   }
-  return harms;
+  return [...problems.values()];
 }
 
 /** `report` covers one plan. `fails` says whether a finding reaches the threshold of `lint`. */
@@ -71,44 +75,39 @@ export function assess({ findings, suppressed, timelines }: Report, fails: (find
     problems,
     headlines: problems.filter((one) => isCountedSeparately(one, findings)),
     timelines,
-    errors: harmsOf(problems.filter(isError), timelines),
-    warnings: harmsOf(warnings, timelines),
-    advice: harmsOf(advice, timelines),
-    suppressedErrors: harmsOf(accepted.filter(isError), timelines),
+    losses: timelines.map((timeline) => decide({ findings, suppressed }, timeline).harms.filter(({ result }) => result === 'data loss')),
+    errors: problemsOf(problems.filter(isError), timelines),
+    warnings: problemsOf(warnings, timelines),
+    advice: problemsOf(advice, timelines),
+    suppressedErrors: problemsOf(accepted.filter(isError), timelines),
     duration,
     overrun: Math.max(0, duration - (timelines[0]?.window?.duration ?? duration)),
   };
 }
 
-const totalOf = (harms: Harms): number => [...harms.values()].reduce((sum, { total }) => sum + total, 0);
+const changesOf = (before: Problems, after: Problems): HarmChanges<Problem> => compareByTopic(before, after, ({ topic }) => topic, 'exact');
 
-function compareTotals(a: Harms, b: Harms): number {
-  const [first, second] = [totalOf(a), totalOf(b)];
-  return a.size - b.size || Number(exceeds(first, second)) - Number(exceeds(second, first));
-}
+const grows = (after: Problems, before: Problems): boolean => changesOf(before, after).added.length > 0;
 
-function grows(after: Harms, before: Harms): boolean {
-  return [...after].some(([key, { total, longest }]) => {
-    const old = before.get(key);
-    return !old || total > old.total + ROUNDING || longest > old.longest + ROUNDING;
-  });
-}
+const hasNew = (after: Problems, before: Problems): boolean => changesOf(after, before).removed.length > 0;
 
-const hasNew = (after: Harms, before: Harms): boolean => [...after.keys()].some((key) => !before.has(key));
+/** The data that only the edited plan loses, as when a drain deletes an emptyDir that a reboot keeps. No gain in availability pays for that. */
+export const addedLosses = (after: Assessment, before: Assessment): Harm[] =>
+  after.losses.flatMap((losses, index) => compareHarms(losses, before.losses[index] ?? []).removed);
 
 /** Negative if `a` has less impact. */
 export const compareSafety = (a: Assessment, b: Assessment): number =>
-  compareTotals(a.errors, b.errors) || compareTotals(a.warnings, b.warnings);
+  compareAmounts(a.errors, b.errors) || compareAmounts(a.warnings, b.warnings);
 
 /** Negative if `a` is safer, or as safe and cheaper. */
 export const compareAssessments = (a: Assessment, b: Assessment): number =>
-  compareSafety(a, b) || a.overrun - b.overrun || a.advice.size - b.advice.size || a.duration - b.duration;
+  compareSafety(a, b) || a.overrun - b.overrun || a.advice.length - b.advice.length || a.duration - b.duration;
 
 /** Whether an edit adds or worsens an error, or blocks the plan. New warnings are acceptable only in exchange for errors. */
 export function regresses(after: Assessment, before: Assessment): boolean {
   if (grows(after.errors, before.errors) || grows(after.suppressedErrors, before.suppressedErrors)) return true;
   if (after.timelines.some(({ stuck }, index) => stuck && !before.timelines[index]?.stuck)) return true;
-  return compareTotals(after.errors, before.errors) === 0 && hasNew(after.warnings, before.warnings);
+  return compareAmounts(after.errors, before.errors) === 0 && hasNew(after.warnings, before.warnings);
 }
 
 export const isAsSafe = (after: Assessment, before: Assessment): boolean =>

@@ -128,7 +128,7 @@ export function* largerBatches(search: BatchSearch): SimulationTask<Candidate[]>
   const candidates: Candidate[] = [];
   for (const roll of rollsOf(situation).filter((one) => mayGrow(situation, one))) {
     const current = yield* search.estimate(situation.plan);
-    if (current.errors.size === 0) candidates.push(...(yield* grow(search, roll, current)));
+    if (current.errors.length === 0) candidates.push(...(yield* grow(search, roll, current)));
   }
   return candidates;
 }

@@ -46,7 +46,7 @@ function externalAdvice({ version, edits }: Path<Version>, choose: Choice): Prer
         cluster: pair.inventory.name,
         owner: mitigation.who,
         caveat: mitigation.cost,
-        commands: proposal.isReverted ? [] : changeCommands(pair, proposal),
+        commands: proposal.isReverted || mitigation.loses === 'data' ? [] : changeCommands(pair, proposal),
         effect: [...new Set(own.map(({ finding, effect }) => clauseOf(finding, effect))), ...describeTrade(mitigation)].join('; '),
       };
     });

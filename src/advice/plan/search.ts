@@ -1,9 +1,10 @@
 /** Applies the advice of `lint` edit by edit, and keeps what linting the result confirms. See docs/fix.md. */
+import type { Harm } from '../../model/decision.js';
 import type { Pair, Plan } from '../../model/plan.js';
 import type { SimulationTask } from '../../simulate/explore/work.js';
 import type { EditFailure } from '../../repair/edit.js';
 import { stepDocument } from '../../repair/step-document.js';
-import { type Assessment, compareAssessments, compareSafety, improves, regresses, removesError } from './assessment.js';
+import { addedLosses, type Assessment, compareAssessments, compareSafety, improves, regresses, removesError } from './assessment.js';
 import { type BatchSearch, largerBatches, smallerBatches } from './batches.js';
 import { advisedEdits, type Candidate, detourEdits, type Situation, situationOf, unrankedEdits } from './candidate.js';
 import { keepsMaintenance } from './maintenance.js';
@@ -36,7 +37,14 @@ export interface Path<V> {
   readonly edits: readonly Candidate[];
 }
 
+/** An edit that would help, and that is not made because it would lose data. */
+export interface Withheld {
+  readonly description: string;
+  readonly losses: readonly Harm[];
+}
+
 export interface SearchResult<V> extends Path<V> {
+  readonly withheld: readonly Withheld[];
   /** Helpful edits that could not be written into the file, with the reason. */
   readonly unwritable: readonly string[];
   /** The permanent cures of the outages that the edits only work around. */
@@ -54,6 +62,7 @@ interface Round<V> {
   readonly goal: Assessment;
   readonly tried: Set<string>;
   readonly unwritable: string[];
+  readonly withheld: Withheld[];
   /** Edits that were rejected because they trade one error for another. */
   readonly blocked: Path<V>[];
 }
@@ -126,8 +135,11 @@ class Search<V extends Version> {
       }
       this.verified++;
       if (version.pairs.every((pair, index) => keepsMaintenance(pair, next.pairs[index]!))) {
-        if (improves(next.assessment, round.goal)) return { version: next, edits: [...edits, candidate] };
-        if (removesError(next.assessment, version.assessment)) round.blocked.push({ version: next, edits: [candidate] });
+        const losses = addedLosses(next.assessment, version.assessment);
+        const [isBetter, isDetour] = [improves(next.assessment, round.goal), removesError(next.assessment, version.assessment)];
+        if (losses.length > 0 && (isBetter || isDetour)) round.withheld.push({ description: candidate.description, losses });
+        else if (isBetter) return { version: next, edits: [...edits, candidate] };
+        else if (isDetour) round.blocked.push({ version: next, edits: [candidate] });
       }
       if (++linted >= BOUND.verified) break;
     }
@@ -158,7 +170,14 @@ class Search<V extends Version> {
   }
 }
 
-const roundOf = <V>(path: Path<V>, goal: Assessment): Round<V> => ({ path, goal, tried: new Set(), unwritable: [], blocked: [] });
+const roundOf = <V>(path: Path<V>, goal: Assessment): Round<V> => ({
+  path,
+  goal,
+  tried: new Set(),
+  unwritable: [],
+  withheld: [],
+  blocked: [],
+});
 
 /** Adds edits until none helps. That depends only on the plan reached, so a second run changes nothing. */
 export function* searchFix<V extends Version>(original: V, linter: Linter<V>, mayListNodes: boolean): SimulationTask<SearchResult<V>> {
@@ -169,8 +188,8 @@ export function* searchFix<V extends Version>(original: V, linter: Linter<V>, ma
     if (!next) break;
     round = roundOf(next, next.version.assessment);
   }
-  const { path, unwritable, blocked } = round;
+  const { path, unwritable, withheld, blocked } = round;
   const { estimates, mitigations, verified } = search;
   const external = externalChanges(original, path.version, blocked.slice(0, BOUND.detours));
-  return { ...path, ...external, unwritable, candidates: estimates.size + mitigations, verified };
+  return { ...path, ...external, unwritable, withheld, candidates: estimates.size + mitigations, verified };
 }

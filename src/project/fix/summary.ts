@@ -8,7 +8,8 @@ import type { Assessment } from '../../advice/plan/assessment.js';
 import type { Candidate } from '../../advice/plan/candidate.js';
 import type { Prerequisite } from '../../advice/plan/prerequisites.js';
 import type { PlanFix } from '../../advice/plan/result.js';
-import { BOUND } from '../../advice/plan/search.js';
+import { BOUND, type Withheld } from '../../advice/plan/search.js';
+import { tolerateOptions } from '../../advice/tolerations.js';
 import { escape, inert } from '../../report/text/escape.js';
 import { unconfirmedGuesses } from '../../report/sections/coverage.js';
 import { plural } from '../../report/text/phrases.js';
@@ -65,6 +66,15 @@ function prerequisiteLines({ description, cluster, owner, caveat, commands, effe
   ];
 }
 
+function withheldLines({ description, losses }: Withheld): string[] {
+  const options = tolerateOptions(losses);
+  return [
+    ...bullets([description]),
+    ...losses.flatMap(({ message }) => paragraph('    ', `Then ${message}.`)),
+    ...(options.length > 0 ? ['    If the owner accepts that, run fix again with:', commandLine(options.join(' '))] : []),
+  ];
+}
+
 function searchScope({ candidates, verified, edits }: PlanFix): string {
   const end = edits.length >= BOUND.edits ? 'The bound was reached: run fix again on the result.' : 'A better plan may exist.';
   return `${plural(candidates, 'change')} simulated, ${verified} linted in full. Bound: ${BOUND.edits} edits, trying the ${BOUND.verified} best candidates for each. ${end}`;
@@ -95,6 +105,7 @@ function planSummary(fix: PlanFix, verbose: boolean): string[] {
       bullets(finalEdits(fix).map(({ description, caveat }) => withCaveat(description, caveat))),
     ),
     ...outcome(edits.length > 0 ? 'After' : 'Unchanged', after, true),
+    ...section('Not edited, because data would be lost:', fix.withheld.slice(0, 1).flatMap(withheldLines)),
     ...section('Edit by hand:', [...bullets(fix.unwritable.slice(0, 1)), ...instructions]),
     ...section(
       'Prerequisites for what remains (each simulated separately):',

@@ -15,7 +15,7 @@ const merged = (edits: readonly Edit[]): readonly Edit[] =>
     return there ? all.map((one) => (one === there ? { ...one, text: one.text + edit.text } : one)) : [...all, edit];
   }, []);
 
-/** Adds the simulated mitigations as edits, except those that touch a line with a secret. */
+/** Adds the simulated mitigations as edits, except those that may lose data or touch a line with a secret. */
 export function withRepairs({
   report,
   timelines = report.timelines,
@@ -46,7 +46,7 @@ export function withRepairs({
     ...sources,
     repairs(plan, cluster, change): readonly Replacement[] {
       const timeline = timelines.find((one) => one.plan === plan && one.cluster === cluster);
-      if (!timeline) return [];
+      if (!timeline || timeline.counterfactuals.some((one) => one.change === change && one.loses === 'data')) return [];
       const wanted = proposed(timeline);
       const outcome = editsOf(
         { kind: 'proposed', change },

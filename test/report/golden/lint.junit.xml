@@ -12,7 +12,7 @@ nodes.json:3:45: T+1m06s cannot detect it [kube-proxy/dead-watch]
 plan.yaml:20:15: T+9m two of the three endpoints in the stale rules are deleted
 haproxy.cfg:4:3: haproxy keeps connections to a dead member open [balancer/keeps-dead-connections]
 nodes.json:3:45: kube-proxy v1.19.3 cannot detect a dead watch [kube-proxy/dead-watch]
-Fix (verified by simulation): restart kube-proxy on workers after steps 1 and 3 (adds 1m)</failure>
+Fix (availability verified by simulation): restart kube-proxy on workers after steps 1 and 3 (adds 1m)</failure>
     </testcase>
     <testcase classname="patch-control-plane on prod-b.outage/node-not-ready" name="~15 of 44 nodes may be NotReady, T+1m46s to T+5m" file="nodes.json" line="4">
       <failure type="warning" message="~15 of 44 nodes may be NotReady, T+1m46s to T+5m">~15 of 44 nodes may be NotReady, T+1m46s to T+5m

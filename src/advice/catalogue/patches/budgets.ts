@@ -1,6 +1,5 @@
 /** A new PodDisruptionBudget, or one that allows an eviction. */
 import { workloadsIn } from '../../../kubernetes/dependencies/selected-pods.js';
-import { allowsNoEviction, oneEvictionLimit, type Selected } from '../../../kubernetes/disruption-budget.js';
 import { type LabelMap, type LabelSelector, matchesLabelSelector, type Requirement } from '../../../kubernetes/selector.js';
 import { isSince } from '../../../kubernetes/versions.js';
 import type { Inventory } from '../../../model/inventory.js';
@@ -13,6 +12,7 @@ import { selectorOf } from '../../../read/kubectl/selector.js';
 import type { InputObject } from './objects.js';
 import { patchCommand, patchOf, type Refusal, type Step, type Target } from './step.js';
 import { relaxingObstacle } from '../obstacles.js';
+import type { BudgetLimit } from '../redundancy.js';
 
 export const BUDGET = 'PodDisruptionBudget';
 
@@ -65,7 +65,7 @@ function unusedName({ inventory, objects, object: { kind, namespace, name } }: T
 const apiVersionFor = ({ kubernetesVersion: version }: Inventory): string =>
   version === undefined || isSince(version, '1.21') ? 'policy/v1' : 'policy/v1beta1';
 
-export function addBudget(target: Target): Step | Refusal {
+export function addBudget(target: Target, { maxUnavailable }: BudgetLimit): Step | Refusal {
   const { inventory, objects, workload, object, selector } = target;
   const { namespace } = object;
   const other = objects.inNamespace(BUDGET, namespace).find((budget) => {
@@ -76,37 +76,27 @@ export function addBudget(target: Target): Step | Refusal {
   const stranger = strangerOf(target);
   if (stranger !== undefined) return { reason: `a budget with its selector would also select ${stranger}` };
   const name = unusedName(target);
-  const spec = { maxUnavailable: 1, selector };
+  const spec = { maxUnavailable, selector };
   const content = { apiVersion: apiVersionFor(inventory), kind: BUDGET, metadata: { name, namespace }, spec };
   // Unlike `apply`, `create` fails if someone has made a budget of this name in the meantime.
   const create = `${kubectlIn(namespace)} create poddisruptionbudget ${shellWord(name)}`;
   return {
-    summary: [`add a ${BUDGET} (maxUnavailable 1)`],
+    summary: [`add a ${BUDGET} (maxUnavailable ${maxUnavailable})`],
     patch: { kind: BUDGET, namespace, name, content, isNew: true },
-    commands: [`${create} --max-unavailable=1 --selector=${shellWord(selectorText(selector))}`],
+    commands: [`${create} --max-unavailable=${maxUnavailable} --selector=${shellWord(selectorText(selector))}`],
     caveats: listsBudgets(inventory)
       ? []
       : ['The input lists no budgets. Check that none selects these pods, because a pod with two budgets cannot be evicted.'],
   };
 }
 
-const selectedWith = ({ inventory, workload }: Target, replicas: number): Selected[] =>
-  workloadsIn(inventory, workload.namespace)
-    .filter(({ budget }) => budget === workload.budget)
-    .map((one) => ({ kind: one.kind, replicas: one === workload ? replicas : (one.replicas ?? one.pods?.length) }));
-
-/** Whether the workload's budget refuses every eviction, even with this many Ready replicas. */
-export const isTooStrict = (target: Target, replicas: number): boolean =>
-  target.workload.budget !== undefined && allowsNoEviction(target.workload.budget, selectedWith(target, replicas));
-
-export function relaxBudget(target: Target, replicas: number): Step | Refusal {
+export function relaxBudget(target: Target, limit: BudgetLimit): Step | Refusal {
   const { inventory, objects, workload, object } = target;
   const budget = workload.budget!;
   const [own] = objects.copiesOf({ kind: BUDGET, namespace: object.namespace, name: budget.name ?? '' });
   if (!own) return { reason: `the input lacks the object of its ${BUDGET}` };
   const obstacle = relaxingObstacle(inventory, workload);
   if (obstacle !== undefined) return { reason: `it ${obstacle}` };
-  const limit = oneEvictionLimit(budget, selectedWith(target, replicas));
   const [[field, value]] = Object.entries(limit) as [[string, number]];
   const [oldField, oldValue] =
     budget.minAvailable === undefined ? ['maxUnavailable', budget.maxUnavailable] : ['minAvailable', budget.minAvailable];

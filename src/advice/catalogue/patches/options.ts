@@ -9,10 +9,20 @@ import { uniqueBy } from '../../../model/collections.js';
 import { type Inventory, type Workload, workloadPath } from '../../../model/inventory.js';
 import type { WorkloadChange } from '../../../model/patches.js';
 import { textAt, valuesAt } from '../../../model/values.js';
-import { addBudget, isTooStrict, relaxBudget, selectorOfObject } from './budgets.js';
+import { addBudget, relaxBudget, selectorOfObject } from './budgets.js';
 import type { InputObject, Objects } from './objects.js';
 import { child, quietCursor } from '../../../model/cursor.js';
 import { ownerReferences } from '../../../read/kubectl/references/owners.js';
+import { workloadsIn } from '../../../kubernetes/dependencies/selected-pods.js';
+import {
+  isTooStrict,
+  newBudget,
+  type Redundancy,
+  relaxedBudget,
+  replicaAboveBudget,
+  type Replicated,
+  secondReplica,
+} from '../redundancy.js';
 import { addReplicas } from './replicas.js';
 import { isRefusal, type Refusal, type Step, type Target } from './step.js';
 import { changeTemplate } from './template.js';
@@ -50,9 +60,8 @@ export interface Need {
   readonly isCrowded: boolean;
 }
 
-interface Variant {
-  readonly replicas: number;
-  readonly guard: 'none' | 'budget' | 'relaxed' | 'spread';
+interface Variant extends Redundancy {
+  readonly spread?: true;
   readonly sleep: boolean;
 }
 
@@ -90,35 +99,44 @@ function targetOf({ inventory, objects, room }: Surroundings, workload: Workload
   return { inventory, objects, workload, object, selector, replicas, noRoom };
 }
 
+function replicatedOf({ inventory, workload, replicas }: Target): Replicated {
+  const { kind, budget } = workload;
+  const others = budget ? workloadsIn(inventory, workload.namespace).filter((one) => one !== workload && one.budget === budget) : [];
+  return { kind, replicas, budget, others: others.map((one) => ({ kind: one.kind, replicas: one.replicas ?? one.pods?.length })) };
+}
+
 /** The scheduler may put any two pods on one node, unless a hard constraint prevents that. So replicas alone are not enough. */
 function variantsOf(target: Target, { isHarmed }: Need): Variant[] {
-  const { budget, spreading, hostPorts } = target.workload;
-  const replicas = isHarmed ? Math.max(2, target.replicas) : target.replicas;
+  const { spreading, hostPorts } = target.workload;
+  const current = replicatedOf(target);
+  const scaled = { ...current, ...(isHarmed && secondReplica(current)) };
+  const { replicas } = scaled;
   const mayShareNode = replicas > 1 && spreading !== 'required' && !hostPorts?.length;
-  const shapes: Omit<Variant, 'sleep'>[] =
-    isHarmed && isTooStrict(target, replicas)
-      ? [{ replicas, guard: 'relaxed' }, ...(budget!.minAvailable === replicas ? [{ replicas: replicas + 1, guard: 'none' as const }] : [])]
-      : [
-          { replicas, guard: mayShareNode && !budget ? 'budget' : 'none' },
-          ...(mayShareNode ? [{ replicas, guard: 'spread' as const }] : []),
-        ];
-  return [true, false].flatMap((sleep) => shapes.flatMap((shape) => (sleep || shape.guard !== 'spread' ? { ...shape, sleep } : [])));
+  const apart: Omit<Variant, 'sleep'>[] = mayShareNode ? [newBudget(scaled) ?? { replicas }, { replicas, spread: true }] : [{ replicas }];
+  const shapes: typeof apart =
+    isHarmed && isTooStrict(scaled) ? [relaxedBudget, replicaAboveBudget].flatMap((entry) => entry(scaled) ?? []) : apart;
+  return [true, false].flatMap((sleep) => shapes.flatMap((shape) => (sleep || !shape.spread ? { ...shape, sleep } : [])));
 }
 
 const deployersOf = ({ kind, namespace, name, value }: InputObject): string[] =>
   deployersAmong(ownerReferences(child(quietCursor(value), 'metadata')!, kind, namespace, name));
 
-function optionOf(target: Target, { replicas, guard, sleep }: Variant, { isHarmed, isCrowded }: Need): Option | Refusal | undefined {
+function optionOf(
+  target: Target,
+  { replicas, limit, spread, sleep }: Variant,
+  { isHarmed, isCrowded }: Need,
+): Option | Refusal | undefined {
   const { inventory, workload, object, objects } = target;
   const lacksProbe = servingOf(inventory, workload)?.lacksProbe === true;
-  const addsRedundancy = replicas > target.replicas || guard === 'relaxed' || (guard !== 'none' && isCrowded);
+  const addsRedundancy =
+    replicas > target.replicas || (limit && workload.budget) !== undefined || ((limit ?? spread) !== undefined && isCrowded);
   // The harm then has its cause elsewhere, such as in a dependency.
   if (isHarmed && !addsRedundancy && !lacksProbe) return undefined;
   const scale = replicas > target.replicas ? addReplicas(target, replicas) : undefined;
   if (scale && isRefusal(scale)) return scale;
-  const budget = guard === 'budget' ? addBudget(target) : guard === 'relaxed' ? relaxBudget(target, replicas) : undefined;
+  const budget = limit && (workload.budget ? relaxBudget : addBudget)(target, limit);
   if (budget && isRefusal(budget)) return budget;
-  const template = changeTemplate(target, replicas, { spread: guard === 'spread', sleep });
+  const template = changeTemplate(target, replicas, { spread: spread === true, sleep });
   if (isRefusal(template)) return template;
   const { step: rollout, addsProbe, addsSleep, omissions } = template;
   if (!addsProbe && !(isHarmed ? addsRedundancy : addsSleep)) return omissions[0] === undefined ? undefined : { reason: omissions[0] };
@@ -136,7 +154,7 @@ function optionOf(target: Target, { replicas, guard, sleep }: Variant, { isHarme
     isReverted: touched.slice(1).flatMap(deployersOf).some(reconciles),
     owners: [...new Set(touched.flatMap(deployersOf))],
   };
-  return { workload, change, replicas, moves: guard === 'spread' ? 'spread' : rollout ? 'anywhere' : 'nowhere', omissions };
+  return { workload, change, replicas, moves: spread ? 'spread' : rollout ? 'anywhere' : 'nowhere', omissions };
 }
 
 export function optionsFor(surroundings: Surroundings, workload: Workload, need: Need): Options {
