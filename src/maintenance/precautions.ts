@@ -12,6 +12,8 @@ import { qualifiedName } from '../model/resource.js';
 import type { Impact } from '../model/timeline.js';
 import { type NodeMaintenance, type Precautions, type RemedyKind, stopsHost } from '../model/work.js';
 import { apiServerStop } from '../procedure/api-server.js';
+import { wholeSite } from '../procedure/waves/action-steps.js';
+import { departureFor, leaveSteps } from '../procedure/waves/balancers.js';
 import { surgeObstacle } from '../advice/catalogue/obstacles.js';
 
 export interface PrecautionProposal {
@@ -66,12 +68,31 @@ const REMEDIES: Readonly<Record<RemedyKind, (workloads: string) => string>> = {
   job: (workloads) => `wait for the completion of ${workloads} before a drain would stop a pod`,
 };
 
+function describeDeparture(inventory: Inventory, work: NodeMaintenance, nodes: readonly string[]): string[] {
+  const departure = departureFor(inventory, work, nodes);
+  if (!departure) return [];
+  const names = firstOf(
+    departure.entrances.map(({ balancer }) => balancer.name),
+    MOST_NAMED,
+  );
+  const balancers = work.balancerCommands
+    ? 'its load balancers with your command'
+    : `the load ${departure.entrances.length === 1 ? 'balancer' : 'balancers'} ${names}`;
+  const asks = leaveSteps(inventory, wholeSite(inventory), work, nodes).some(({ verb }) => verb === 'ask');
+  const manual = asks ? ' (by hand, unless you pass --leave-balancer and --join-balancer)' : '';
+  return [
+    `take each node out of ${balancers} ${formatDuration(departure.afterLeaving)} before its drain, and put the node back once it serves${manual}`,
+  ];
+}
+
 /** The precautions of `--prepare`, and those that every order has. */
 export function routinePrecautions(
   inventory: Inventory,
-  { remedies = [], awaitedOnServer = [] }: Precautions,
+  work: NodeMaintenance,
+  nodes: readonly string[],
   hasServers: boolean,
 ): Precaution[] {
+  const { remedies = [], awaitedOnServer = [] } = work;
   const addons = [...new Set(installationsSeenByGate(inventory).map(({ addon }) => addon))];
   const awaited = [...(hasServers ? ['the API servers', 'etcd'] : []), ...addons, 'the evicted pods'];
   return [
@@ -83,6 +104,7 @@ export function routinePrecautions(
         ),
       ),
     ),
+    ...describeDeparture(inventory, work, nodes),
     ...(awaitedOnServer.length > 0 ? ['wait for the evicted pods before the only API server stops'] : []),
     `after each wave, wait for ${list(awaited)}, and then for ${formatDuration(SETTLE_TIME)}`,
   ].map((description) => ({ description, avoids: [] }));

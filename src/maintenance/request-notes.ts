@@ -1,4 +1,8 @@
 /** Notes on settings that can fail requests or evictions on any node. They are reported once for the cluster. */
+import { ingressControllersOf } from '../kubernetes/dependencies/extractors/selection.js';
+import { servicesSelecting } from '../kubernetes/dependencies/selected-pods.js';
+import { departureOf, entrancesOf, unbalancedDaemonSets } from '../kubernetes/entrances.js';
+import { type NodeMaintenance, stopsHost } from '../model/work.js';
 import { canStopEvictions, seesEvictionsOf } from '../kubernetes/maintenance-webhooks.js';
 import { containersWithoutPreStop, servingOf } from '../kubernetes/serving.js';
 import { compareText } from '../model/compare-text.js';
@@ -22,4 +26,20 @@ export function requestNotes(inventory: Inventory, nodes: readonly string[]): Cl
       webhook: webhook.name,
     })),
   ].filter(({ workloads }) => workloads.length > 0);
+}
+
+/** What happens to requests from outside when the work stops `nodes`. */
+export function entranceNotes(inventory: Inventory, work: NodeMaintenance, nodes: readonly string[]): ClusterNote[] {
+  if (nodes.length === 0 || !(work.reboots || work.commands.some(stopsHost))) return [];
+  const balanced = departureOf(inventory, nodes).entrances.map(({ target }) => target);
+  const unseen = [
+    ...unbalancedDaemonSets(inventory).filter(({ pods = [] }) => pods.length > 1 && pods.some(({ node }) => nodes.includes(node!))),
+    ...ingressControllersOf(inventory)
+      .flatMap((workload) => servicesSelecting(inventory, workload))
+      .filter((one) => one.type === 'NodePort' && !entrancesOf(inventory).some(({ service }) => service === one)),
+  ].map(qualifiedName);
+  const noteOn = (kind: ClusterNote['kind'], targets: readonly string[]): ClusterNote[] =>
+    targets.length > 0 ? [{ kind, workloads: [...new Set(targets)].sort(compareText) }] : [];
+  if (work.balancerCommands) return noteOn('open-connections', [...balanced, ...unseen]);
+  return [...noteOn(work.leavesBalancers ? 'open-connections' : 'stays-in-balancer', balanced), ...noteOn('unseen-balancer', unseen)];
 }

@@ -13,6 +13,7 @@ import { buildPopulation } from '../simulate/nodes/build-population.js';
 import type { Population } from '../simulate/nodes/population.js';
 import { type Limit, limitsOf } from '../simulate/plan/disruption-limits.js';
 import { simulateWithPods, type WatchedRun } from '../simulate/pods/step-pods.js';
+import { limitsOfAlternatives } from './alternatives.js';
 import type { ClusterWithPolicy } from './assessor.js';
 import { type GeneratedPlan, loadPlan, planText } from './plans.js';
 import { isControlPlaneNode, type WaveLayout, buildWaveSteps, parseWaveIndex } from './wave-steps.js';
@@ -35,7 +36,7 @@ export function runTrial({ inventory, findingsOf }: ClusterWithPolicy, plan: Pla
 
 /** How many pods may be down at once. A workload whose downtime the user tolerates is limited only by its disruption budget. */
 export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: ClusterWithPolicy): Limit[] =>
-  limitsOf(inventory).filter(({ isBudget, workload }) => {
+  [...limitsOf(inventory), ...limitsOfAlternatives(inventory)].filter(({ isBudget, workload }) => {
     const own = isBudget || !workload ? [] : workloadsNamed(inventory, workload.label);
     return own.length === 0 || !own.every(toleratesAnyDowntime);
   });

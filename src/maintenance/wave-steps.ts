@@ -8,6 +8,7 @@ import { memoize } from '../model/memoize.js';
 import { type NodeMaintenance, stopsHost, type WorkCommand } from '../model/work.js';
 import { API_SERVER_STOP_TIME, stopApiServer } from '../procedure/api-server.js';
 import { platformCommandsFor } from '../procedure/platform.js';
+import { departureFor } from '../procedure/waves/balancers.js';
 import { recoveryChecks } from '../procedure/waves/precautions.js';
 import { buildPlacementCommands, workloadsWithRemedy } from '../procedure/waves/preparation.js';
 import { POD_START_TIME } from '../simulate/engine/timing.js';
@@ -92,6 +93,30 @@ function workPhases(inventory: Inventory, work: NodeMaintenance, suffix: string,
   });
 }
 
+/** The phase in which nodes leave their load balancers, or join them. */
+function balancerPhase(
+  inventory: Inventory,
+  work: NodeMaintenance,
+  suffix: string,
+  nodes: readonly string[],
+  verb: 'leave' | 'join',
+): Phase[] {
+  const departure = departureFor(inventory, work, nodes);
+  if (!departure) return [];
+  const [operation, wait] = verb === 'leave' ? ['disable', departure.afterLeaving] : ['enable', departure.afterJoining];
+  const steps: StepDocument[] = [
+    ...departure.entrances.map(({ balancer }, index) => ({
+      id: `${verb}${index + 1}-${suffix}`,
+      action: 'lb-member',
+      loadBalancer: balancer.name,
+      operation,
+      duration: '1s',
+    })),
+    ...(wait > 0 ? [{ id: `${verb}-wait-${suffix}`, action: 'wait', duration: formatDuration(wait) }] : []),
+  ];
+  return steps.length > 0 ? [{ steps, isTogether: true }] : [];
+}
+
 /** The uncordon, with what the gate waits for before the next wave. Its settle time also lets pods without a readiness probe start. */
 function uncordonStep(inventory: Inventory, work: NodeMaintenance, suffix: string): StepDocument {
   const checks = new Set([
@@ -129,8 +154,10 @@ export function batchSteps(
     ...(isUnprobed && POD_STARTUP_PAUSE),
   };
   const phases: Phase[] = [
+    ...balancerPhase(inventory, work, suffix, nodes, 'leave'),
     { steps: [{ id: `drain-${suffix}`, ...DRAIN_STEP }, ...(pods.length > 0 ? [wait] : [])], isTogether: false },
     ...workPhases(inventory, work, suffix, isOnServer),
+    ...balancerPhase(inventory, work, suffix, nodes, 'join'),
     { steps: [uncordonStep(inventory, work, suffix)], isTogether: true },
   ];
   if (batch === 1 || work.isSimultaneous)
@@ -160,7 +187,10 @@ export function buildWaveSteps(
   const fixed = buildPlacementCommands(inventory, remedies, layout);
   const needsOwnSteps = (index: number): boolean =>
     layout[index]!.length > 1 || fixed[index]!.switchovers.length + fixed[index]!.jobWaits.length > 0;
-  const loopKey = (index: number): string => (needsOwnSteps(index) ? `${index}` : `${isControlPlaneNode(inventory, layout[index]![0]!)}`);
+  const balancersOf = (index: number): string =>
+    (departureFor(inventory, work, layout[index]!)?.entrances ?? []).map(({ balancer }) => balancer.name).join();
+  const loopKey = (index: number): string =>
+    needsOwnSteps(index) ? `${index}` : `${isControlPlaneNode(inventory, layout[index]![0]!)} ${balancersOf(index)}`;
   const waveByNode = new Map(layout.flatMap((nodes, index) => nodes.map((name): [string | undefined, number] => [name, index])));
   /** Whether a wave before index `end` evicts a pod of the workload. That pod may then be on the nodes of any later wave. */
   const isReachedBefore = (end: number, { pods = [] }: Pick<Workload, 'pods'> | WorkloadFacts): boolean =>

@@ -47,9 +47,15 @@ export interface NodeDetail {
   readonly preparation: Preparation;
 }
 
-/** A reason why some requests fail whenever a pod of these workloads is replaced. It makes no node unsafe. */
+/** A reason why some requests fail whenever a pod or a node of these workloads stops. A note makes no node unsafe. */
 export interface ClusterNote {
-  readonly kind: 'no-readiness-probe' | 'no-prestop-sleep' | 'eviction-webhook';
+  readonly kind:
+    | 'no-readiness-probe'
+    | 'no-prestop-sleep'
+    | 'eviction-webhook'
+    | 'unseen-balancer'
+    | 'stays-in-balancer'
+    | 'open-connections';
   /** The name of the webhook that sees the evictions of the workloads. */
   readonly webhook?: string;
   /** namespace/name. */
@@ -206,14 +212,14 @@ export type NodeStage = 'pending' | 'interrupted' | 'returned' | 'done' | 'gone'
 export interface WaveStep {
   readonly verb:
     | ('wave' | 'note' | 'mark' | 'end')
-    | ('cordon' | 'drain' | 'uncordon' | 'work' | 'reboot' | 'run' | 'retry' | 'ask')
+    | ('cordon' | 'drain' | 'uncordon' | 'work' | 'reboot' | 'run' | 'retry' | 'ask' | 'leave' | 'join')
     | ('identify' | 'check-cordoned' | 'check-host' | 'await-reboot' | 'on-abort' | 'restored');
   readonly node?: string | undefined;
   /** Where the command runs as root. Without a host, it runs on the operator's machine. */
   readonly host?: string | undefined;
   readonly detail?: string | undefined;
-  /** For `ask`: what the operator does. */
-  readonly declares?: Pick<ActionStep, 'action' | 'component' | 'to' | 'command'> | undefined;
+  /** What the operator does, or what the text of a command does not show. */
+  readonly declares?: Pick<ActionStep, 'action' | 'component' | 'to' | 'command' | 'operation' | 'loadBalancer' | 'member'> | undefined;
 }
 
 /** The nodes that may go now, or why none may. */

@@ -1,7 +1,9 @@
 import type { LoadBalancer, Member } from './inventory.js';
 
 export type SiteMember = Pick<Member, 'name' | 'node' | 'address' | 'port' | 'state' | 'fullPath' | 'routeDomain'>;
-export type SiteBalancer = Pick<LoadBalancer, 'name' | 'vendor' | 'fronts' | 'pool'> & { readonly members: readonly SiteMember[] };
+export type SiteBalancer = Pick<LoadBalancer, 'name' | 'vendor' | 'fronts' | 'pool' | 'hosts' | 'adminSocket'> & {
+  readonly members: readonly SiteMember[];
+};
 
 /** A workload or one of its pods. */
 export interface SiteWorkload {

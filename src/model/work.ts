@@ -20,9 +20,17 @@ export interface Work {
   /** The version of Kubernetes to install. */
   readonly upgradesTo?: string | undefined;
   readonly reboots: boolean;
+  /** The user's commands that take `$NODE` out of all its load balancers, and put it back. They run on the operator's machine. */
+  readonly balancerCommands?: { readonly leave: string; readonly join: string } | undefined;
   /** The user's own loop may take each step on all nodes of a wave at once. The script drains them, and runs most commands, in turn. */
   readonly isSimultaneous?: boolean;
 }
+
+/** All text of the user that the script runs. */
+export const typedCommands = ({ commands, balancerCommands }: Work): string[] => [
+  ...commands.map(({ text }) => text),
+  ...(balancerCommands ? [balancerCommands.leave, balancerCommands.join] : []),
+];
 
 export const countParts = ({ commands, upgradesTo, reboots }: Work): number =>
   commands.length + Number(upgradesTo !== undefined) + Number(reboots);
@@ -46,6 +54,8 @@ export interface Precautions {
   readonly awaitedOnServer?: readonly string[];
   /** Each API server is stopped gracefully before its host goes down. */
   readonly stopsApiServer?: boolean;
+  /** Each node is out of the load balancers for outside requests from before its drain until it serves again. */
+  readonly leavesBalancers?: boolean;
   /** The installations of add-ons whose own check must pass after each wave, as namespace/name. */
   readonly recoveries?: readonly string[];
 }

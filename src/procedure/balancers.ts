@@ -27,22 +27,36 @@ const VERBS: Readonly<Record<string, string>> = {
   remove: 'Remove',
 };
 
-function setMember(step: ActionStep, site: Site, balancer: SiteBalancer, member: SiteMember): Command {
+function setMember(step: ActionStep, site: Site, balancer: SiteBalancer, member: SiteMember, host: string | undefined): Command {
   const { operation = 'enable' } = step;
   const declares = { ...step, member: nameOf(member) };
   const title = `${VERBS[operation]} ${nameOf(member)} on ${balancer.name}`;
-  const { appliance, memberHint } = vendorOf(balancer);
+  const { appliance, memberCommand, memberHint, runsAs } = vendorOf(balancer);
   if (appliance) return { title, text: appliance.setMember(balancer, member, operation, site.apiPort), appliance, declares };
+  const text = memberCommand?.(balancer, member, operation);
+  if (text !== undefined && runsAs === 'proxy' && host === undefined)
+    return manualStep(declares, `${title}, on each host of that load balancer`, text);
+  if (text !== undefined) return { title, text, declares, ...(host !== undefined && { host }) };
   const hint = memberHint?.(balancer.pool ?? balancer.name, member.name ?? nameOf(member), operation);
   return manualStep(declares, hint ? `${title} (${hint})` : title);
 }
 
+/** A worker is in no pool of the API, so a step that names no load balancer means its other pools. */
+function balancersOf(step: ActionStep, site: Site, node: string): readonly SiteBalancer[] {
+  const own = site.balancers.filter(({ members }) => members.some((one) => one.node === (step.member ?? node)));
+  return step.loadBalancer === undefined && own.length > 0 && !site.servers.includes(step.member ?? node) ? own : [balancerOf(step, site)];
+}
+
 export function lbMember(step: ActionStep, site: Site, node: string): Command[] {
-  const balancer = balancerOf(step, site);
-  return membersOf(step, balancer, node).map((member) => {
-    const as = (operation: string): Command => setMember({ ...step, operation }, site, balancer, member);
-    const command = setMember(step, site, balancer, member);
-    const name = `member ${balancer.name}/${nameOf(member)} `;
+  const changes = balancersOf(step, site, node).flatMap((balancer) =>
+    membersOf(step, balancer, node).flatMap((member) =>
+      (balancer.hosts?.length ? balancer.hosts : [undefined]).map((host) => ({ balancer, member, host })),
+    ),
+  );
+  return changes.map(({ balancer, member, host }) => {
+    const as = (operation: string): Command => setMember({ ...step, operation }, site, balancer, member, host);
+    const command = setMember(step, site, balancer, member, host);
+    const name = `member ${balancer.name}/${nameOf(member)} ${host === undefined ? '' : `${host} `}`;
     if (step.operation === 'enable') return { ...command, undo: as('disable'), releases: name };
     if (step.operation === 'remove') return { ...command, releases: name };
     return (member.state ?? 'enabled') === 'enabled' ? { ...command, undo: as('enable'), holds: name } : command;

@@ -42,12 +42,22 @@ function drainFlagsOf({ workloads }: Inventory, minor: number): Site['drainFlags
   return { ignoreDaemonsets: true, ...(hasEmptyDir && { [minor < 20 ? 'deleteLocalData' : 'deleteEmptydirData']: true }) };
 }
 
-export function siteBalancer(inventory: Inventory, { name, vendor, fronts, pool, members = [] }: LoadBalancer): SiteBalancer {
+export function siteBalancer(
+  inventory: Inventory,
+  { name, vendor, fronts, pool, hosts, adminSocket, members = [] }: LoadBalancer,
+): SiteBalancer {
   const own = members.map(({ at: _at, ...member }) => {
     const address = member.address ?? findNode(inventory, member.node ?? '')?.internalIP;
     return { ...member, ...(address && { address }) };
   });
-  return { name, ...(vendor && { vendor }), ...(fronts && { fronts }), ...(pool && { pool }), members: own };
+  return {
+    name,
+    ...(vendor && { vendor }),
+    ...(fronts && { fronts }),
+    ...(pool && { pool }),
+    ...(adminSocket && { adminSocket, hosts: hosts ?? [] }),
+    members: own,
+  };
 }
 
 /** An authentication configuration may restrict anonymous requests too (https://kubernetes.io/docs/reference/access-authn-authz/authentication/#anonymous-requests). */

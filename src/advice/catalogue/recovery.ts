@@ -51,7 +51,7 @@ export function withRecoveryGates(context: MitigationContext, step: ActionStep):
   if (!(RETURNING.has(step.action) || step.action === 'start') || step.operation === 'stop' || step.unwritten) return step;
   const gated = withGates(step, touchesControlPlane(context, step) ? ['node-ready', 'etcd-healthy'] : ['node-ready']);
   // A Node is still Ready right after a reboot command returns.
-  const returnsAtOnce = step.action === 'reboot' && step.async && !step.gates.includes('node-rebooted');
+  const returnsAtOnce = step.action === 'reboot' && (step.async || step.unawaited) && !step.gates.includes('node-rebooted');
   return returnsAtOnce ? { ...gated, gates: ['node-rebooted', ...gated.gates] } : gated;
 }
 

@@ -13,6 +13,7 @@ import { gracefulStop } from './proposers/graceful-stop.js';
 import { hazardRemedies } from './proposers/hazards.js';
 import { enableHealthCheck, probeLivez } from './proposers/health-checks.js';
 import { keepQuorum, removeMember } from './proposers/keep-quorum.js';
+import { leaveBalancers } from './proposers/leave-balancers.js';
 import { moreDnsReplicas, moveDns } from './proposers/move-dns.js';
 import { addNodesFirst, nodeByNode } from './proposers/node-by-node.js';
 import { awaitRecovery, oneByOne } from './proposers/one-by-one.js';
@@ -54,6 +55,7 @@ const LIBRARY: readonly (readonly [Role, Proposer])[] = [
   ['cure', recoveryGate],
   ['workaround', deleteConnections],
   ['cure', disableMemberFirst],
+  ['cure', leaveBalancers],
   ['cure', enableMembers],
   ['cure', addJoinedServersToPool],
   ['cure', failOverFirst],

@@ -42,6 +42,7 @@ export function balancerOf(route: Route, notes: Notes): LoadBalancer {
   const fields = known<Partial<LoadBalancer>>({
     address: balancer && take(to, 'address', textOf(balancer, 'DNSName')),
     port: take(to, 'port', port),
+    pool: group && take(to, 'pool', textOf(group, 'TargetGroupArn')),
     members: members(to, health, notes, name),
     monitor: group && monitorOf(to, group),
     connectionTermination: ends('connectionTermination', 'target_health_state.unhealthy.connection_termination.enabled', true),

@@ -37,6 +37,13 @@ export const awsNlb: BalancerVendor = {
   fields: `${CHECK_FIELDS} connectionTermination tcp/idleTimeout drainingInterval deregistrationTermination deregistrationDelay`,
   runsAs: 'managed',
   hasCheckDefaults: 'with-monitor',
+  // https://docs.aws.amazon.com/goto/cli2/elasticloadbalancingv2-2015-12-01/DeregisterTargets
+  memberCommand({ pool = '' }, { name = '', port }, operation) {
+    const region = /^arn:[\w-]+:elasticloadbalancing:([\w-]+):\d+:targetgroup\/[\w/-]+$/.exec(pool)?.[1];
+    if (region === undefined || port === undefined || !/^(?:i-[\da-f]+|[\d.]+)$/.test(name)) return undefined;
+    const verb = operation === 'enable' ? 'register-targets' : 'deregister-targets';
+    return `aws elbv2 ${verb} --region ${region} --target-group-arn ${pool} --targets Id=${name},Port=${port}`;
+  },
   traits: (balancer) => ({
     ...PASS_THROUGH_TRAITS,
     ...periodicCheck(balancer, { interval: 30_000, fall: 2, rise: 5, timeout: checkTimeout(balancer) }),

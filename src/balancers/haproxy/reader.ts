@@ -61,7 +61,8 @@ const hasGlobal = ({ sections }: HaproxyText): boolean => sections.some(({ words
 function build(text: HaproxyText, file: HaproxyFile, all: readonly HaproxyFile[]): Fragment {
   const notes = new Notes();
   const routes = routesOf(file, all, notes);
-  const loadBalancers = routes.map((route) => balancerOf(route, notes));
+  const adminSocket = all.find((one) => one.adminSocket)?.adminSocket;
+  const loadBalancers = routes.map((route) => ({ ...balancerOf(route, notes), ...(adminSocket && { adminSocket }) }));
   remarksOn(file, routes, notes);
   return { ...balancerFragment('haproxy', text.place, loadBalancers, notes), parsed: { haproxy: text } };
 }

@@ -22,21 +22,29 @@ const RETRIES = 3;
 /** "Server and default-server options" in doc/configuration.txt, the same in 2.6.12 and in 3.5-dev of August 2026. */
 export const CHECK = { inter: '2s', fall: 3, rise: 2 } as const;
 export const ON_MARKED_DOWN = 'none';
-/** The states of `set server` in HAProxy's management guide. The path of its socket is not known. */
+/** The states of `set server` in HAProxy's management guide. */
 const STATES: Readonly<Record<string, string>> = { enable: 'ready', disable: 'drain', 'force-offline': 'maint', remove: 'maint' };
+/** The characters of a name (configuration manual, "Proxies"). A semicolon would start a second command of the runtime API. */
+const NAME = /^[\w.:-]+$/;
+/** HAProxy answers with an empty line, or with an error that the exit status of socat does not show. */
+const EXPECT_EMPTY_LINE = "awk 'NF { print; failed = 1 } END { exit failed || !NR }'";
 
 export const haproxy: BalancerVendor = {
   name: 'haproxy',
   configurationSource: 'haproxy.cfg',
   factHints: { onMarkedDown: { command: 'cat /etc/haproxy/haproxy.cfg # on the HAProxy host', fallback: "HAProxy's default is none" } },
   fields: `${CHECK_FIELDS} timeouts/client timeouts/server timeouts/tunnel timeouts/connect timeouts/check timeouts/user monitor/fastinter
-    monitor/downinter onMarkedDown srvtcpka srvtcpkaIdle srvtcpkaIntvl srvtcpkaCnt retries redispatch`,
+    monitor/downinter onMarkedDown srvtcpka srvtcpkaIdle srvtcpkaIntvl srvtcpkaCnt retries redispatch adminSocket`,
   runsAs: 'proxy',
   ansibleModules: 'haproxy',
   hasCheckDefaults: 'always',
   redispatch: false,
   // Unless `option allbackups` is set.
   usesFirstBackupOnly: true,
+  memberCommand({ pool = '', adminSocket = '' }, { name = '' }, operation) {
+    if (!NAME.test(pool) || !NAME.test(name) || !/^\/[\w./-]+$/.test(adminSocket)) return undefined;
+    return `echo 'set server ${pool}/${name} state ${STATES[operation]}' | socat -t 10 stdio UNIX-CONNECT:${adminSocket} | ${EXPECT_EMPTY_LINE}`;
+  },
   memberHint: (pool, member, operation) => `HAProxy runtime API: set server ${pool}/${member} state ${STATES[operation]}`,
   settingHint: (pool, field, value) =>
     field === 'onMarkedDown' ? `in haproxy.cfg, above the servers of backend ${pool}: default-server on-marked-down ${value}` : undefined,

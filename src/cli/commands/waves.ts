@@ -1,7 +1,7 @@
 import '../../registry/all.js';
 import { SCRIPT } from '../../generated/maintain.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
-import type { Work } from '../../model/work.js';
+import { typedCommands, type Work } from '../../model/work.js';
 import { playbookWith, scriptWith } from '../../procedure/waves/emit.js';
 import { quoted } from '../../project/errors.js';
 import type { Language } from '../../project/fix/emit.js';
@@ -31,6 +31,8 @@ interface WavesValues extends SelectionValues, NextValues {
   readonly part?: string;
   readonly 'in-place'?: boolean;
   readonly prepare?: boolean;
+  readonly 'leave-balancer'?: string;
+  readonly 'join-balancer'?: string;
   readonly 'control-plane'?: 'first' | 'only';
   readonly 'print-script'?: boolean;
 }
@@ -76,14 +78,28 @@ function checkUsage(values: WavesValues): void {
   if (ofUpgrade && values.to === undefined) throw new CommandError(`--${ofUpgrade} needs --to`);
 }
 
+function balancerCommandsOf({ 'leave-balancer': leave, 'join-balancer': join, next, maintenance }: WavesValues): Work['balancerCommands'] {
+  if (leave === undefined && join === undefined) return undefined;
+  if (!leave?.trim() || !join?.trim()) throw new CommandError('--leave-balancer and --join-balancer need each other, each with a command');
+  if (next && maintenance === undefined)
+    throw new CommandError('with --next, --leave-balancer needs --maintenance', 'run both commands in your own loop');
+  return { leave, join };
+}
+
 /** Throws a CommandError if the work is for the script, which cannot run one of its commands as it is. */
-function workOf({ run: texts = [], reboot, to, emit = 'plan', maintenance }: WavesValues): Work {
+function workOf(values: WavesValues): Work {
+  const { run: texts = [], reboot, to, emit = 'plan', maintenance } = values;
   const commands = texts.map(readWork);
   for (const [index, command] of commands.entries()) {
     const refusal = (emit !== 'plan' || maintenance !== undefined) && refusalOf(command);
     if (refusal) throw new CommandError(`command ${index + 1} of the work ${refusal.problem}`, refusal.hint);
   }
-  return { commands, reboots: reboot === true || (commands.length === 0 && to === undefined), upgradesTo: to };
+  return {
+    commands,
+    reboots: reboot === true || (commands.length === 0 && to === undefined),
+    upgradesTo: to,
+    balancerCommands: balancerCommandsOf(values),
+  };
 }
 
 export async function run(words: readonly string[], values: WavesValues): Promise<number> {
@@ -117,7 +133,7 @@ export async function run(words: readonly string[], values: WavesValues): Promis
     if (!values.quiet || !isComplete(result) || hasWarnings) printToStderr(paint(wavesLines(result, outputCapabilities(values)), false));
     if (result.parts.length === 0 || !isUsable(result)) return 1;
     writeOutput(emittedText(planned, emit, part), values.output);
-    if (result.commands.some(({ text }, index) => text !== work.commands[index]!.text))
+    if (typedCommands(work).some((text) => text !== planned.mask(text)))
       note('a credential in it is masked: put it back before you run it');
   } else
     for (const { format, output } of outputTargets(values)) {

@@ -90,7 +90,9 @@ With --next: 0 a wave is printed, or nothing if all is done; 1 no remaining node
     { name: 'emit', value: 'WHAT', choices: ['plan', 'shell', 'ansible'], help: 'print the order as a plan, script or playbook' },
     { name: 'part', value: 'N', help: 'with --window and --emit: the window to print' },
     { name: 'print-script', help: 'print the script without settings, which the playbook loads' },
-    { name: 'prepare', help: 'surge Deployments, move primaries and wait for Jobs before a drain' },
+    { name: 'prepare', help: 'before a drain: surge, move primaries, wait for Jobs, leave balancers' },
+    { name: 'leave-balancer', value: 'CMD', help: 'your command that takes $NODE out of its load balancers' },
+    { name: 'join-balancer', value: 'CMD', help: 'your command that puts $NODE back once it serves' },
     { name: 'in-place', help: 'find an order for the nodes of managed pools too' },
     { name: 'next', help: 'wait like the gate, and print the nodes of the live cluster that may go now' },
     ...withNext([

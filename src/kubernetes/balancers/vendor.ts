@@ -36,6 +36,8 @@ export interface BalancerVendor extends ProgramSyntax {
   readonly configurationSource?: string;
   /** For a missing field: the command that prints the value, and a phrase about its default. */
   readonly factHints?: Readonly<Record<string, { readonly command: string; readonly fallback?: string }>>;
+  /** The command that changes a member, if the input has all that it needs. That of a `proxy` runs on each of its hosts. */
+  readonly memberCommand?: (balancer: SiteBalancer, member: SiteMember, operation: string) => string | undefined;
   /** Instructions for changing a member or a setting by hand, where `fix` has no command to print. */
   readonly memberHint?: (pool: string, member: string, operation: string) => string;
   readonly settingHint?: (pool: string, field: string, value: string) => string | undefined;

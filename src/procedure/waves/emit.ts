@@ -2,7 +2,7 @@
 import { PLAYBOOK, SCRIPT } from '../../generated/maintain.js';
 import { shellWord, singleQuoted } from '../../model/shell-words.js';
 import type { ClusterIdentity } from '../../model/site.js';
-import type { WorkCommand } from '../../model/work.js';
+import type { Work, WorkCommand } from '../../model/work.js';
 
 export interface Settings {
   readonly cluster: string;
@@ -10,6 +10,7 @@ export interface Settings {
   /** The arguments that select the nodes, for both `premortem waves` and `kubectl get nodes`. */
   readonly selection: readonly string[];
   readonly commands: readonly string[];
+  readonly balancerCommands: Work['balancerCommands'];
   /** The arguments of `premortem waves` that add to the work, and all others. */
   readonly workOptions: readonly string[];
   readonly options: readonly string[];
@@ -32,6 +33,7 @@ const array = (words: readonly string[]): string => `(${words.map(shellWord).joi
 const variables = (settings: Settings): string[] => [
   ...(settings.isMasked ? ['is_masked=true # Put the credential back into the work, and then remove this line.'] : []),
   `work_options=${array(settings.workOptions)}`,
+  `leave_balancer=${singleQuoted(settings.balancerCommands?.leave ?? '')} join_balancer=${singleQuoted(settings.balancerCommands?.join ?? '')}`,
   `summary=${shellWord(settings.summary)}`,
   `cluster_name=${shellWord(settings.cluster)}`,
   `cluster_object=${shellWord(settings.identity?.object ?? '')} cluster_uid=${shellWord(settings.identity?.uid ?? '')}`,

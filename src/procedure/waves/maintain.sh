@@ -112,6 +112,7 @@ parse_arguments() {
   case $ssh_target in *%s*) ;; *) refuse '--ssh-target needs %s in place of the node' ;; esac
   case $ssh_address in name | InternalIP | ExternalIP) ;; *) refuse '--ssh-address takes name, InternalIP or ExternalIP' ;; esac
   gate_options+=(--wait "$gate_wait")
+  [ -z "$leave_balancer$join_balancer" ] || work_options+=("--leave-balancer=$leave_balancer" "--join-balancer=$join_balancer")
   request=("${nodes[@]}" "${work_options[@]}" "${options[@]}")
   [ -z "$max_wave" ] || request+=(--max-wave "$max_wave")
   for command in "${work[@]}"; do request+=("--run=$command"); done
@@ -412,6 +413,8 @@ do_bookkeeping() {
     check-cordoned) check_cordoned ;;
     check-host) await_return "$detail" ;;
     ask) ask "$detail" ;;
+    leave) log "$node: leaving its load balancers" && run "$leave_balancer" ;;
+    join) log "$node: joining its load balancers" && run "$join_balancer" ;;
     on-abort) echo "retry $node $node $detail" >>"$folder/on-abort" ;;
     restored) rm -f "$folder/on-abort" ;;
     *) stop "premortem printed a step that this script does not know: $verb. Emit the script again." ;;
@@ -440,7 +443,7 @@ clean_up() {
     rm -f "$folder"/{before.json,forecast.json,forecast.txt,addresses} && rmdir "$folder"
   elif [ "$1" -ne 0 ] && [ -e "$folder/deadline" ] && ! $dry_run; then
     [ ! -s "$folder/on-abort" ] || (wait_seconds=30 && do_steps "$(steps_on_abort)")
-    [ ! -e "$folder/wave" ] || log "Left as they are, and maybe cordoned: $(cat "$folder/wave")"
+    [ ! -e "$folder/wave" ] || log "Left as they are, maybe cordoned and out of their load balancers: $(cat "$folder/wave")"
     [ "$1" -ne 3 ] || log 'The cluster has not recovered.'
     log "Stopped. Another run with the state folder $state continues this maintenance."
   fi >&2

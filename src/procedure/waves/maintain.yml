@@ -195,7 +195,7 @@
           delegate_to: "{{ step[3] if step[0] == 'host' else 'localhost' }}"
           register: result
           when: index == 0 or (result.rc == 0 if was_on_controller | bool else step[0] == 'result' and result is not skipped)
-          changed_when: step[1] in ['cordon', 'drain', 'uncordon', 'work', 'reboot', 'run']
+          changed_when: step[1] in ['cordon', 'drain', 'uncordon', 'work', 'reboot', 'run', 'leave', 'join']
           failed_when: step[0] != 'host' and result.rc | default(1) != 0
           ignore_unreachable: true
           vars:

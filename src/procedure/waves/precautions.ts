@@ -5,9 +5,17 @@ import { qualifiedName } from '../../model/resource.js';
 import type { Precautions } from '../../model/work.js';
 
 const STOP_API_SERVER = 'stop-api-server';
+const LEAVE_BALANCERS = 'leave-balancers';
 
-export const precautionNames = ({ stopsApiServer, remedies = [], awaitedOnServer = [], recoveries = [] }: Precautions): string[] => [
+export const precautionNames = ({
+  stopsApiServer,
+  leavesBalancers,
+  remedies = [],
+  awaitedOnServer = [],
+  recoveries = [],
+}: Precautions): string[] => [
   ...(stopsApiServer ? [STOP_API_SERVER] : []),
+  ...(leavesBalancers ? [LEAVE_BALANCERS] : []),
   ...remedies.map(({ kind, workload }) => `${kind}:${workloadPath(workload)}`),
   ...awaitedOnServer.map((path) => `await:${path}`),
   ...recoveries.map((name) => `recovery:${name}`),
@@ -20,6 +28,7 @@ export function precautionsNamed(inventory: Inventory, names: readonly string[])
     inventory.workloads.filter((workload) => named.has(`${kind}:${workloadPath(workload)}`));
   return {
     stopsApiServer: named.has(STOP_API_SERVER),
+    leavesBalancers: named.has(LEAVE_BALANCERS),
     remedies: (['switchover', 'surge', 'job'] as const).flatMap((kind) => workloadsWith(kind).map((workload) => ({ kind, workload }))),
     awaitedOnServer: workloadsWith('await').map(workloadPath),
     recoveries: installationsOf(inventory)

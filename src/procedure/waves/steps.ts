@@ -1,18 +1,18 @@
 /** The steps that `waves --next` prints for `maintain.sh` and `maintain.yml`. `maintenance/wave-steps.ts` has the plan that simulates them. */
-import { addressOf, type Command, NODE } from '../../kubernetes/platforms/command.js';
+import type { Command } from '../../kubernetes/platforms/command.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { type Inventory, workloadPath } from '../../model/inventory.js';
 import type { WaveStep } from '../../model/maintenance.js';
-import type { ActionStep, Gate } from '../../model/plan.js';
+import type { Gate } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
 import { countParts, type NodeMaintenance, stopsHost, type Work, type WorkCommand } from '../../model/work.js';
 import { stopApiServer } from '../api-server.js';
 import { commandsOfGate } from '../gates.js';
 import { hasSsh, rebootCommand, STEADY_BOOT_ID } from '../hosts.js';
 import { platformCommands } from '../platform.js';
-import { literalWords, oneLine, withWords } from '../shell.js';
-import { siteOf } from '../site.js';
-import { commandsOfAction } from '../steps.js';
+import { oneLine } from '../shell.js';
+import { actionStep, actionSteps, stepOf, wholeSite } from './action-steps.js';
+import { joinSteps, leaveSteps } from './balancers.js';
 import { recoveryChecks } from './precautions.js';
 import { commandsBeforeDrain, rolloutStatus } from './preparation.js';
 
@@ -21,26 +21,6 @@ export type WaveNodes = ReadonlyMap<string, number>;
 
 export const stepLine = ({ verb, node = '-', host = '-', detail = '-' }: WaveStep): string =>
   oneLine([verb, node, host.replaceAll(' ', '_'), detail].join(' '));
-
-const actionStep = (fields: Pick<ActionStep, 'action' | 'component' | 'to'>): ActionStep => ({
-  kind: 'action',
-  id: fields.action,
-  at: { file: '', pointer: '' },
-  gates: [],
-  ...fields,
-});
-
-const wholeSite = (inventory: Inventory): Site => siteOf(inventory, { steps: [] });
-
-function stepOf(site: Site, node: string | undefined, { title, text, host, manual, timeout, declares }: Command): WaveStep {
-  const detail = withWords(text, literalWords(site, node ?? ''));
-  if (!manual) return { verb: timeout === undefined ? 'run' : 'retry', node, host: host === NODE ? node : host, detail };
-  const instruction = withWords(title, { node: node ?? '', address: addressOf(site, node ?? '') });
-  return { verb: 'ask', node, detail: detail === '' ? instruction : `${instruction}: ${detail}`, declares };
-}
-
-const actionSteps = (site: Site, node: string | undefined, fields: Parameters<typeof actionStep>[0]): WaveStep[] =>
-  commandsOfAction(actionStep(fields), site, node ?? '').map((command) => stepOf(site, node, command));
 
 /** A control-plane node must also serve again. */
 function waitsFor(site: Site, node: string): WaveStep[] {
@@ -132,6 +112,7 @@ export function returnSteps(inventory: Inventory, work: NodeMaintenance, wave: W
   const finished = [...wave.keys()].filter((node) => wave.get(node)! >= countParts(work));
   return [
     ...[...wave].flatMap(([node, step]) => (finished.includes(node) ? waitsFor(site, node) : mark(node, `started step=${step}`))),
+    ...joinSteps(inventory, site, work, finished),
     ...finished.map((node): WaveStep => ({ verb: 'uncordon', node })),
     ...(finished.length > 0 ? recoveryChecks(inventory, work).map((detail): WaveStep => ({ verb: 'retry', detail })) : []),
     ...finished.map((node) => mark(node, 'done')),
@@ -149,7 +130,9 @@ export function waveSteps(inventory: Inventory, work: NodeMaintenance, wave: Wav
     ...nodes.map((node): WaveStep => ({ verb: 'identify', ...hostProbe(inventory, work, node) })),
     ...nodes.map((node) => mark(node, `started step=${wave.get(node)}`)),
     ...commandsBeforeDrain(inventory, remedies, nodes).map(run),
-    ...(['cordon', 'drain'] as const).flatMap((verb) => nodes.map((node) => ({ verb, node }))),
+    ...nodes.map((node): WaveStep => ({ verb: 'cordon', node })),
+    ...leaveSteps(inventory, site, work, nodes),
+    ...nodes.map((node): WaveStep => ({ verb: 'drain', node })),
     ...awaited.map(rolloutStatus).map(run),
     ...workSteps(inventory, site, work, wave),
     ...returnSteps(inventory, work, new Map(nodes.map((node) => [node, countParts(work)]))),

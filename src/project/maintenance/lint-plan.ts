@@ -8,7 +8,7 @@ import { counts, type Harm } from '../../model/decision.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import type { Part } from '../../model/maintenance.js';
 import type { Impact } from '../../model/timeline.js';
-import type { Work } from '../../model/work.js';
+import { typedCommands, type Work } from '../../model/work.js';
 import { type SimulationTask, withLikelyRun } from '../../simulate/explore/work.js';
 import { lintPairs, reportOf } from '../fix/linter.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
@@ -51,10 +51,11 @@ export function* lintPlan(cluster: Cluster, text: string, simulated: SimulatedPl
 }
 
 /** Masks the credentials in the input and in the user's commands, also if no node gets the work. */
-export function maskerOfWork(cluster: Cluster, { commands }: Work): <T>(value: T) => T {
+export function maskerOfWork(cluster: Cluster, work: Work): <T>(value: T) => T {
+  const commands = typedCommands(work);
   if (commands.length === 0) return cluster.sources.mask;
   const { inventory } = cluster;
-  const steps = commands.map(({ text }) => ({ action: 'run', node: inventory.nodes[0]!.name, command: text }));
+  const steps = commands.map((text) => ({ action: 'run', node: inventory.nodes[0]!.name, command: text }));
   const generated = loadPlan(inventory, planText('waves', steps));
   return maskerFor(withPlan(cluster, generated).parsed, [{ plan: generated.plan, inventory }]);
 }

@@ -3,7 +3,9 @@ import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { readFile } from '../../load/documents.js';
 import { compareNames } from '../../model/compare-text.js';
 import type { ControlPlaneUpgrade } from '../../model/maintenance.js';
-import type { NodeMaintenance } from '../../model/work.js';
+import { uniqueBy } from '../../model/collections.js';
+import { departureOf } from '../../kubernetes/entrances.js';
+import { type NodeMaintenance, typedCommands } from '../../model/work.js';
 import type { Settings } from '../../procedure/waves/emit.js';
 import { precautionNames } from '../../procedure/waves/precautions.js';
 import { usesSsh, waveSteps } from '../../procedure/waves/steps.js';
@@ -54,21 +56,29 @@ export function settingsOf(
     (identity && order.length === request.nodes.length ? request.selection : undefined) ??
     (order.length > 0 ? order : servers).toSorted(compareNames);
   const commands = work.commands.map(({ text }) => mask(text));
-  const sample = order.length > 0 ? waveSteps(inventory, work, new Map([[order.at(-1)!, 0]])) : [];
+  const balancerCommands = mask(work.balancerCommands);
+  // Nodes with the same load balancers take the same steps, and the last node is of the control plane if any is.
+  const sampled = uniqueBy(order, (node) =>
+    departureOf(inventory, [node])
+      .entrances.map(({ balancer }) => balancer.name)
+      .join(),
+  );
+  const samples = sampled.map((node) => waveSteps(inventory, work, new Map([[node, 0]])));
   return {
     cluster: inventory.name,
     identity,
     selection,
     commands,
+    balancerCommands,
     workOptions: argumentsOf({ to, 'control-plane': controlPlane && (order.length > 0 ? 'first' : 'only'), reboot: reboots }),
     options: argumentsOf({ prepare: request.prepares, 'in-place': request.isInPlace, ...policyOf(cluster) }),
     maxWave: request.maxWave,
     summary: [...commands, ...(to === undefined ? [] : [`upgrade to ${to}`]), ...(reboots ? ['reboot'] : [])].join(', then '),
-    usesSsh: usesSsh(inventory, work) || sample.some(({ host }) => host !== undefined),
+    usesSsh: usesSsh(inventory, work) || samples.flat().some(({ host, declares }) => host !== undefined && !declares),
     ssh: mask(work.commands.find(({ ssh }) => ssh)?.ssh),
     precautions: precautionNames(work),
     order,
-    manualSteps: sample.filter(({ verb }) => verb === 'ask').length,
-    isMasked: work.commands.some(({ text }, index) => text !== commands[index]),
+    manualSteps: Math.max(0, ...samples.map((steps) => steps.filter(({ verb }) => verb === 'ask').length)),
+    isMasked: typedCommands(work).some((text) => text !== mask(text)),
   };
 }

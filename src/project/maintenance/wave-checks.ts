@@ -62,7 +62,8 @@ function withPrecautions(
 ): NodeMaintenance {
   const { inventory } = assessor;
   const { prepares, isMarked, progress } = request;
-  const given = { ...request.work, stopsApiServer: agreed.stopsApiServer, recoveries: agreed.recoveries, isSimultaneous: !progress };
+  const { stopsApiServer, leavesBalancers, recoveries } = agreed;
+  const given = { ...request.work, stopsApiServer, leavesBalancers, recoveries, isSimultaneous: !progress };
   const work: NodeMaintenance = prepares || isMarked ? addDrainPrecautions(assessor, given, nodes, prepares).work : given;
   const { remedies = [] } = work;
   const ofDns = agreed.remedies.filter(
@@ -108,15 +109,16 @@ export function waveChecksOf({ inventory, context }: Cluster, assessor: ClusterA
 
   function simulate(nodes: readonly string[]): SimulatedWave & { readonly inAnyMode: () => ReturnType<typeof unforeseen> } {
     const work = withPrecautions(assessor, request, agreed, nodes);
-    const written = loadPlan(inventory, planText('waves', buildWaveSteps(inventory, work, [nodes]))).plan;
-    const plan = progress ? written : withGracefulReboots(written);
+    const planOf = (own: NodeMaintenance): Plan => loadPlan(inventory, planText('waves', buildWaveSteps(inventory, own, [nodes]))).plan;
+    const written = planOf(work);
+    const plan = progress ? written : withGracefulReboots(planOf({ ...work, leavesBalancers: true }));
     const trial = runTrial(assessor, plan);
     return { work, plan, harms: trial.decide().harms, takes: trial.run.end, inAnyMode: lazy(() => unforeseen(written, [])) };
   }
   const [waves, fleeting] = [new Map<string, ReturnType<typeof simulate>>(), new Set<Harm>()];
   const waveOf = (nodes: readonly string[]): ReturnType<typeof simulate> => cached(waves, nodes.join(), () => simulate(nodes));
 
-  /** Another loop, such as a script of 0.5.0, cannot stop an API server first. An abrupt shutdown holds it only where that fails `lint`. */
+  /** Another loop, such as a script of 0.5.0, neither stops an API server first nor leaves a balancer. It is held only where that fails `lint`. */
   function inAllScenarios(nodes: readonly string[]): Harm[] {
     const { plan, inAnyMode } = waveOf(nodes);
     const { all, failing } = inAnyMode();

@@ -9,6 +9,8 @@ import { PRECAUTION_PROPOSERS, routinePrecautions } from '../../maintenance/prec
 import { hasRemedy } from '../../advice/before-drain.js';
 import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
 import { type UpgradeOrder, upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
+import { departureOf } from '../../kubernetes/entrances.js';
+import { entranceNotes } from '../../maintenance/request-notes.js';
 import { buildWaveSteps } from '../../maintenance/wave-steps.js';
 import { groupBy, sumOf, uniqueBy } from '../../model/collections.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
@@ -165,7 +167,8 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   const pooled = new Set(pools.flatMap((pool) => pool.nodes));
   const nodes = selected.filter((name) => !pooled.has(name));
   const inService = nodes.filter((name) => excludeIfOutOfService(inventory, name).length === 0);
-  const { work: prepared, preparation } = addDrainPrecautions(assessor, request.work, inService, request.prepares);
+  const leavesBalancers = request.prepares && departureOf(inventory, inService).entrances.length > 0;
+  const { work: prepared, preparation } = addDrainPrecautions(assessor, { ...request.work, leavesBalancers }, inService, request.prepares);
   const orderWith = findOrder(assessor, { ...request, work: prepared, nodes, onProgress: progress.stage });
   const { work, order, upgrade, parts, precautions } = await withPrecautions(cluster, prepared, (tried) =>
     lintOrder(cluster, { work: tried, order: orderWith(tried), upgrade: upgradeWith(tried) }, window, progress),
@@ -178,10 +181,11 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   const likelyHarms = [...order.waves, ...settings, ...(controlPlane ? [controlPlane] : [])].flatMap(({ harms }) => harms);
   const nouns = [work.commands.length > 0 && 'your work', work.upgradesTo && `upgrade to ${work.upgradesTo}`, work.reboots && 'reboot'];
   const hasServers = controlPlane?.nodes.length || order.waves.some((wave) => wave.isControlPlane);
-  const mask = maskerOfWork(cluster, work);
+  const [mask, about] = [maskerOfWork(cluster, work), aboutCluster(cluster, selected)];
   return {
     result: {
-      ...aboutCluster(cluster, selected),
+      ...about,
+      notes: [...entranceNotes(inventory, work, inService), ...about.notes],
       ...order,
       ...conclude(likelyHarms, parts),
       doubtfulFiles: doubtfulFiles(cluster),
@@ -192,7 +196,7 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
       preventable: preparation ? [] : order.unavoidable.filter((harm) => hasRemedy(inventory, harm)),
       work: ['drain', ...nouns.filter((noun) => typeof noun === 'string'), 'uncordon'],
       commands: work.commands.map((command) => ({ ...command, warnings: unexpandedNodes(command) })),
-      precautions: parts.length > 0 ? [...precautions, ...routinePrecautions(inventory, prepared, Boolean(hasServers))] : [],
+      precautions: parts.length > 0 ? [...precautions, ...routinePrecautions(inventory, prepared, inService, Boolean(hasServers))] : [],
       precautionNames: precautionNames(work),
       window,
       parts: parts.map(({ text: _text, impacts: _impacts, ...part }) => part),

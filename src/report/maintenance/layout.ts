@@ -70,6 +70,12 @@ export const markdownParagraphs = (texts: readonly string[]): string[] => texts.
 
 const NOTES: Readonly<Record<ClusterNote['kind'], (workloads: string, webhook?: string) => string>> = {
   'eviction-webhook': (workloads, webhook) => `Note: webhook ${webhook} sees evictions, and can stop a drain: ${workloads}.`,
+  'unseen-balancer': (workloads) =>
+    `Note: requests from outside may fail when a node stops, because no load balancer is known for ${workloads}. Add its configuration, or pass --leave-balancer and --join-balancer.`,
+  'stays-in-balancer': (workloads) =>
+    `Note: each node stops while a load balancer sends it requests for ${workloads}. --prepare takes the node out first.`,
+  'open-connections': (workloads) =>
+    `Note: no step saves a stream, a busy keep-alive connection, or a request that a stopping pod does not finish. Such requests enter at ${workloads}.`,
   'no-readiness-probe': (workloads) => `Note: without a readinessProbe, requests may fail while a pod starts: ${workloads}.`,
   'no-prestop-sleep': (workloads) => `Note: without a preStop sleep, a few requests fail when a pod stops: ${workloads}.`,
 };

@@ -22,7 +22,8 @@ import { readWorkWith } from './work.js';
 
 /** The options of `waves` that take a value, or that are read here. */
 const FLAGS = `l|selector= run= to= max-wave= since= forecast= wait= settle= interval= check= alerts= accept= current= fail-on= context=
-  kubeconfig= f|format= o|output= tolerate= scalable= seed= config= inventory= today= color= maintenance= control-plane= reboot`;
+  kubeconfig= f|format= o|output= tolerate= scalable= seed= config= inventory= today= color= maintenance= control-plane= reboot
+  leave-balancer= join-balancer=`;
 
 /** Stands in `State.changes` for the control plane as a whole. No node can have this name. */
 const CONTROL_PLANE = 'the control plane';
@@ -85,7 +86,16 @@ function stepsOfNextWave(state: State, inventory: Inventory, options: Arguments)
   const commands = options.all('run').map((text) => readWorkWith(state.session.openShell, text));
   const { remedies, ...precautions } = precautionsNamed(inventory, [...entriesOf(state.variables.get('precautions')).values()]);
   const reboots = options.has('reboot') || (commands.length === 0 && to === undefined);
-  const work = { ...precautions, commands, upgradesTo: to, reboots, remedies: remedies.filter(({ kind }) => kind !== 'surge') };
+  // The user's commands for load balancers are taken to do what the script's own steps would.
+  const leavesBalancers = precautions.leavesBalancers || options.has('leave-balancer');
+  const work = {
+    ...precautions,
+    leavesBalancers,
+    commands,
+    upgradesTo: to,
+    reboots,
+    remedies: remedies.filter(({ kind }) => kind !== 'surge'),
+  };
   const [upgrades, isBundled] = [to !== undefined && controlPlane !== undefined, platformOf(inventory)?.bundlesKubelet];
   const upgrade = upgrades && !isBundled ? upgradeSteps(state, inventory, work) : [];
   const backup = upgrades && isBundled && takeTurn(state, CONTROL_PLANE) ? backupSteps(inventory) : [];
@@ -93,7 +103,8 @@ function stepsOfNextWave(state: State, inventory: Inventory, options: Arguments)
     upgrade.length > 0 || controlPlane === 'only' ? undefined : takeNextNode(state, inventory, selectedNodes(inventory, options), to);
   const pods = workloadsWithRemedy(remedies, 'surge').map(workloadPath);
   return (node === undefined ? upgrade : [...backup, ...waveSteps(inventory, work, new Map([[node, 0]]))]).flatMap((step) => {
-    const { action, component, to: version, command } = step.declares ?? {};
+    const { action, component, to: version, command, operation, loadBalancer, member } = step.declares ?? {};
+    if (action === 'lb-member') return declared({ action, operation, loadBalancer, member });
     if (action) return declared({ action, component, to: version, command, node: step.node });
     if (step.verb === 'cordon' && pods.length > 0) return declared({ action: 'surge', pods, node });
     return BOOKKEEPING.has(step.verb) ? [] : step.verb === 'await-reboot' ? { verb: step.verb, node } : step;

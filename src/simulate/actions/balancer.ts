@@ -3,6 +3,7 @@ import { describeDuration } from '../../model/duration.js';
 import type { Inventory, LoadBalancer } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { ActionStep } from '../../model/plan.js';
+import type { Cause } from '../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import type { Batch } from '../plan/batches.js';
 import type { World } from '../engine/world.js';
@@ -29,17 +30,23 @@ export const lbMember: ActionHandler = {
     const { names, hosts = [] } = targetsOf(world, step, batch);
     if (step.operation === undefined) return undefined;
     if (step.operation === 'enable') addMembers(world, step, names, hosts);
-    for (const host of hosts)
+    for (const host of hosts) {
+      const causeOn = (name: string): Cause => ({
+        at: world.clock.now,
+        event: `${id} disables ${host} on ${name}`,
+        nodes: [host],
+        label: `disables ${host} on ${name}`,
+        place: placeOf(step, 'operation'),
+      });
       for (const name of names) {
-        world.rotation.administer(name, host, step.operation, {
-          at: world.clock.now,
-          event: `${id} disables ${host} on ${name}`,
-          nodes: [host],
-          label: `disables ${host} on ${name}`,
-          place: placeOf(step, 'operation'),
-        });
+        world.rotation.administer(name, host, step.operation, causeOn(name));
         closeMemberConnections(world, step, name, host);
       }
+      // A worker is in no pool of the API, so a step that names no load balancer means its other pools.
+      const isForAll = step.loadBalancer === undefined && !world.population.hosts.get(host)?.controlPlane;
+      for (const { balancer, administer } of world.entrances)
+        if (isForAll || balancer.name === step.loadBalancer) administer(host, step.operation, causeOn(balancer.name));
+    }
     return undefined;
   },
 };

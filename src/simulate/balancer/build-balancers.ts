@@ -124,7 +124,7 @@ function membersOf(
   return [...found.filter(isThere), ...others.slice(0, added)];
 }
 
-function createBalancer(
+export function createBalancer(
   state: BalancerState,
   name: string,
   traits: BalancerTraits,
@@ -221,7 +221,7 @@ const isAtLeast = (version: string | undefined, least: string): boolean => {
   return parsed !== undefined && compareVersions(parsed, parseVersion(least)!) >= 0;
 };
 
-const isDisabled = (member: Member): boolean => member.state === 'disabled' || member.state === 'forced-offline';
+export const isDisabled = (member: Member): boolean => member.state === 'disabled' || member.state === 'forced-offline';
 
 const always = () => true;
 const NO_HOSTS: readonly string[] = [];

@@ -35,6 +35,18 @@ function watchServingMembers(machines: Machines, revision: () => number): (balan
   };
 }
 
+export const createBalancerState = (serves: BalancerState['serves']): BalancerState => ({
+  markedDown: new Map(),
+  disabled: new Map(),
+  disableCauses: new Map(),
+  instances: new Map(),
+  unreachable: new Map(),
+  versions: new Map(),
+  joined: new Map(),
+  revision: 0,
+  serves,
+});
+
 /** Without a balancer, the direct path to the API servers is modelled as one. */
 export function createRotation(
   inventory: Inventory,
@@ -44,17 +56,7 @@ export function createRotation(
   machines: Machines,
   listener: RotationListener,
 ): Rotation {
-  const state: BalancerState = {
-    markedDown: new Map(),
-    disabled: new Map(),
-    disableCauses: new Map(),
-    instances: new Map(),
-    unreachable: new Map(),
-    versions: new Map(),
-    joined: new Map(),
-    revision: 0,
-    serves: (host) => machines.get(host)?.serving === true,
-  };
+  const state = createBalancerState((host) => machines.get(host)?.serving === true);
   const { markedDown, instances, unreachable } = state;
   let described = inventory.loadBalancers;
   let current = build(inventory);
@@ -169,7 +171,7 @@ function instanceEvents({
   };
 }
 
-function administer(
+export function administer(
   { state, clock, choices, listener, named, changed }: RotationContext,
   name: string,
   host: string,

@@ -37,6 +37,8 @@ import { queueWrites } from '../control-plane/controller-writes.js';
 import { watchZoneHealth } from '../nodes/zone-health.js';
 import type { World } from './world.js';
 import { createEtcd } from '../control-plane/create-etcd.js';
+import { entrancesOf } from '../../kubernetes/entrances.js';
+import { createEntranceRotation } from '../balancer/entrance-rotation.js';
 import { createRotation } from '../balancer/create-rotation.js';
 import { createConnections } from '../connections/create-connections.js';
 
@@ -132,6 +134,7 @@ export function createWorld(inventory: Inventory, population: Population, choice
     population,
     machines,
     rotation,
+    entrances: entrancesOf(inventory).map((entrance) => createEntranceRotation(entrance, population, { clock, choices, machines })),
     connections,
     etcd,
     leaders,

@@ -16,6 +16,7 @@ import type { Leaders } from '../control-plane/leader-election.js';
 import type { ImpactInterval, ImpactLedger } from './ledger.js';
 import type { Lifecycle } from '../nodes/lifecycle-controller.js';
 import type { Machines, HostStop } from '../nodes/machines.js';
+import type { EntranceRotation } from '../balancer/entrance-rotation.js';
 import type { Rotation } from '../balancer/rotation.js';
 import type { RunningService } from '../service/services.js';
 import type { StoppedKubelets } from '../nodes/stopped-kubelets.js';
@@ -30,6 +31,8 @@ export interface World {
   readonly machines: Machines;
   /** The load balancers, and which of their members get new connections. */
   readonly rotation: Rotation;
+  /** The same for requests from outside. */
+  readonly entrances: readonly EntranceRotation[];
   readonly connections: Connections;
   readonly etcd: Etcd | undefined;
   /** The leaders of kube-controller-manager and kube-scheduler. */

@@ -11,6 +11,8 @@ import type { ServiceFacts } from '../service/services.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import { affectedWorkloads } from '../workload/affected-workloads.js';
 import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
+import { entranceWorkloads } from '../../kubernetes/entrances.js';
+import { workloadPath } from '../../model/inventory.js';
 import { dependencyWorkloads } from '../../kubernetes/dependencies/detect.js';
 
 /**
@@ -50,6 +52,7 @@ function coreWorkloads({ inventory, workloads, services }: Population, plan: Pla
   const keys = new Set([
     ...installationsByWorkload(inventory).keys(),
     ...dependencyWorkloads(inventory),
+    ...entranceWorkloads(inventory).map(workloadPath),
     ...affectedWorkloads(inventory, plan, new Map()).map(({ key }) => key),
     ...services.filter(({ key }) => webhookServices.has(key)).flatMap(({ behind }) => behind),
   ]);

@@ -2,8 +2,6 @@ import { findNode, type Inventory } from '../../model/inventory.js';
 import { placeOf, type Place } from '../../model/place.js';
 import { OUTSIDE } from '../../model/timeline.js';
 import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
-import { balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
-import { EVENT_RANK } from '../engine/clock.js';
 import { markSinglePodImpact } from '../service/running.js';
 import type { RunningService } from '../service/services.js';
 import type { PodSet, RunningPod } from '../workload/pod-set.js';
@@ -19,18 +17,15 @@ import { nodeExclusionOf } from '../addons/excluded-nodes.js';
  */
 export function observeExternalTraffic(world: World, running: RunningService): Observer {
   const { facts, sets } = running;
-  const { before: inventory, population, nodeState, machines, clock, ledger } = world;
+  const { before: inventory, population, nodeState, ledger } = world;
   const { service, key } = facts;
   const exclusion = nodeExclusionOf(world, service);
   const balancer = inventory.loadBalancers.find(({ fronts }) => fronts === key);
-  const traits = balancer && balancerTraitsOf(balancer);
   const members = balancer?.members?.flatMap(({ node }) => node ?? []);
   const isMember = (host: string) =>
     members === undefined || members.includes(host) || members.includes(findNode(inventory, host)?.name ?? host);
   const includesGroupNodes = members === undefined || members.some((name) => !population.hosts.has(name));
   const wasWorking = sets.some((set) => set.living() > 0);
-  // From 1.26 on, a node's terminating pods get its traffic if no other is left (ProxyTerminatingEndpoints, KEP-1669), and may serve it.
-  const proxiesToTerminating = compareTo(inventory, '1.26') >= 0;
   const servingPods = () => sets.flatMap((set) => servingPodsOf(running, set));
   const losses = () => sets.flatMap((set) => set.losses());
   const report = (lane: string, impact: ImpactState | null) =>
@@ -39,33 +34,6 @@ export function observeExternalTraffic(world: World, running: RunningService): O
       lane,
       impact && { target: `${key}${OUTSIDE}`, ...markSinglePodImpact(running, inventory), ...impact },
     );
-  /** Nodes that have lost their last pod, with the time at which the health check marks them down. */
-  const undetected = new Map<string, number>();
-  let previous: ReadonlySet<string> = new Set(hostsOf(servingPods()).filter(isMember));
-
-  /** kube-proxy's health check returns 503 at once. Only if the node is down does the check have to time out. */
-  function updateUndetected(current: ReadonlySet<string>): void {
-    const refusal = traits?.refusal ?? traits?.detection;
-    for (const host of previous) {
-      if (current.has(host) || !refusal) continue;
-      const { most } = machines.get(host)?.up === false ? (traits?.detection ?? refusal) : refusal;
-      undetected.set(host, clock.now + most);
-      clock.schedule(clock.now + most, EVENT_RANK.network, () => {});
-    }
-    previous = current;
-    for (const [host, until] of undetected) if (current.has(host) || until <= clock.now) undetected.delete(host);
-  }
-
-  function partialOutage(serving: number): ImpactState {
-    const hosts = [...undetected.keys()];
-    const event = `${balancer!.name} keeps sending traffic to ${hosts.slice(0, 3).join(', ')}, where no pod of ${key} remains, until its health check fails`;
-    const place = placeOf(balancer!, traits!.detectionField);
-    return {
-      fraction: hosts.length / (hosts.length + serving),
-      exposure: proxiesToTerminating && hosts.every((host) => machines.get(host)?.up !== false),
-      causes: [...losses(), { at: clock.now, event, label: 'still sends traffic to nodes without a pod', place }],
-    };
-  }
 
   function fullOutage(isCordonedOut: boolean): ImpactState {
     const event = isCordonedOut
@@ -87,14 +55,12 @@ export function observeExternalTraffic(world: World, running: RunningService): O
       serving === 0 &&
       !exclusion.bypassesNodes &&
       (service.excludesCordonedNodes ?? excludesCordonedNodes(world, key, balancer ? placeOf(balancer) : facts.place));
-    updateUndetected(new Set(backends));
-    report(`${key} from outside, in part`, wasWorking && undetected.size > 0 && serving > 0 ? partialOutage(serving) : null);
     const isLost = wasWorking && groupNodes === 0 && (routed.length === 0 || isCordonedOut);
     report(`${key} from outside`, isLost ? fullOutage(isCordonedOut) : null);
   };
 }
 
-function servingPodsOf({ selected }: RunningService, set: PodSet): RunningPod[] {
+export function servingPodsOf({ selected }: RunningService, set: PodSet): RunningPod[] {
   const pods = set.pods.filter((pod) => pod.alive && !pod.terminating);
   const own = selected?.get(set)?.among(pods.map(({ address }) => address));
   return own ? pods.filter(({ address }) => own.includes(address)) : pods;

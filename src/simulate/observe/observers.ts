@@ -7,6 +7,7 @@ import { observeDownNodes } from './down-nodes.js';
 import { observeBudgets } from './budgets.js';
 import { observeWatchers, type StaleClients } from './stale-clients.js';
 import { observeDns } from './dns.js';
+import { observeEntrances } from './entrances.js';
 import { observeExternalTraffic } from './external-traffic.js';
 import { observeHosts } from './hosts.js';
 import { observeLocalKubelets } from './local-kubelets.js';
@@ -52,6 +53,7 @@ export function observersOf(
     observeInsufficientResources(world),
     observeStaleConntrack(world),
     ...services.filter(({ facts }) => facts.local).map((service) => observeExternalTraffic(world, service)),
+    ...observeEntrances(world),
     workloads.dns && observeDns(world, workloads.dns),
   ].filter((observer) => observer !== undefined);
 }

@@ -13,7 +13,7 @@ export interface Limit {
   readonly nodes: readonly string[];
   readonly allowed: number;
   readonly isBudget: boolean;
-  /** Absent for the control plane. */
+  /** Absent if the members are nodes. */
   readonly workload?: WorkloadFacts;
 }
 

@@ -194,7 +194,8 @@ const sameAddresses = (known: readonly string[], listed: readonly string[]): boo
 /** Checks the member that the step names, or else the members on its nodes. */
 function membersDown(world: World, step: Step, own: readonly string[]): Worded | undefined {
   const { member: named, loadBalancer } = step.kind === 'action' ? step : {};
-  for (const { name, members: all, isUp } of world.rotation.balancers()) {
+  const entrances = world.entrances.flatMap(({ balancer }) => (balancer.name === loadBalancer ? balancer : []));
+  for (const { name, members: all, isUp } of [...world.rotation.balancers(), ...entrances]) {
     if (loadBalancer !== undefined && loadBalancer !== name) continue;
     const given = world.inventory().loadBalancers.find((balancer) => balancer.name === name)?.members;
     const [member] = named === undefined ? [] : (given ?? []).filter((one) => [one.node, one.name, one.address].includes(named));

@@ -3,6 +3,7 @@ import { findNode, type Inventory, type Node, workloadPath } from '../../model/i
 import { cached, memoize } from '../../model/memoize.js';
 import { type ActionStep, actionsOf, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
 import { EVERY_NODE, targetMatchesNode } from '../../model/targets.js';
+import { entrancesOf, entranceWorkloads } from '../../kubernetes/entrances.js';
 import { affectedServices } from '../service/affected-services.js';
 import { type WorkloadFacts, workloadFacts } from './facts.js';
 import { possibleVolumeNodes } from '../scheduler/volume-locations.js';
@@ -54,18 +55,19 @@ export function affectedPodNodes(inventory: Inventory, plan: Plan, fewestFirst =
   return found;
 }
 
-/** The nodes of the workloads' pods and of the Services' endpoints, and the nodes that workloads need, in that order. */
+/** The nodes of the workloads' pods and of the Services' endpoints, the nodes that workloads need, and the members of load balancers, in that order. */
 function nodesRunning(inventory: Inventory, workloads: readonly WorkloadFacts[]): ReadonlySet<string | undefined> {
   const services = affectedServices(inventory, workloadFacts(inventory));
   const providers = needsOf(inventory).flatMap((need) => need.providers);
   const needed = providers.flatMap((one) => ('workload' in one ? workloadPath(one.workload) : []));
-  const served = new Set([...services.flatMap(({ behind }) => behind), ...needed]);
+  const served = new Set([...services.flatMap(({ behind }) => behind), ...needed, ...entranceWorkloads(inventory).map(workloadPath)]);
   const nodes = new Set<string | undefined>();
   for (const { ignoredByDrain, key, pods } of workloads)
     if (!ignoredByDrain || served.has(key) || loopingAgentsOf(inventory).includes(key) || installationsByWorkload(inventory).has(key))
       for (const { node } of pods) nodes.add(node);
   for (const { service } of services) for (const { node } of service.endpoints ?? []) nodes.add(node);
   for (const one of providers) if ('node' in one) nodes.add(one.node);
+  for (const entrance of entrancesOf(inventory)) for (const node of entrance.nodes) nodes.add(node);
   return nodes;
 }
 

@@ -89,11 +89,15 @@ const TAKES_OUT: ReadonlySet<ActionStep['action']> = new Set<ActionStep['action'
 /** Waits until the load balancer has stopped sending new connections to a disabled member. */
 export const waitForDeregistration: Proposer = (situation) => {
   const { inventory, plan } = situation;
-  const steps = stepsCausing(situation, ['api-unavailable'], TAKES_OUT).filter(({ operation }) => operation !== 'enable');
+  const steps = stepsCausing(situation, ['api-unavailable', 'service-unreachable'], TAKES_OUT).filter(
+    ({ operation }) => operation !== 'enable',
+  );
   const lingers = Math.max(
     0,
     ...inventory.loadBalancers
-      .filter(({ name, fronts }) => fronts === 'kube-apiserver' && steps.some(({ loadBalancer = name }) => loadBalancer === name))
+      .filter(({ name, fronts }) =>
+        steps.some(({ loadBalancer }) => (loadBalancer === undefined ? fronts === 'kube-apiserver' : loadBalancer === name)),
+      )
       .map((balancer) => balancerTraitsOf(balancer).disableDelay?.most ?? 0),
   );
   if (steps.length === 0 || lingers === 0) return [];

@@ -12,7 +12,8 @@ const INGRESS_CONTROLLER = /ingress-nginx\/controller|nginx-ingress|traefik[:@]|
 /** Gateway API asks implementations to put it on the resources that they generate (GEP-1762). */
 const GATEWAY_LABEL = 'gateway.networking.k8s.io/gateway-name';
 
-export const ingressControllersOf = ({ workloads }: Inventory): Workload[] => workloads.filter((one) => runsImage(one, INGRESS_CONTROLLER));
+export const ingressControllersOf = ({ workloads }: Pick<Inventory, 'workloads'>): Workload[] =>
+  workloads.filter((one) => runsImage(one, INGRESS_CONTROLLER));
 
 export const selectionEdges = (inventory: Inventory): Edge[] => [
   ...inventory.services.flatMap((service) => serviceEdges(inventory, service)),

@@ -1,0 +1,113 @@
+/** Where requests from outside enter the cluster: at a port of some nodes, usually behind a load balancer. See docs/requests.md. */
+import {
+  findNode,
+  type Inventory,
+  isControlPlane,
+  type LoadBalancer,
+  type Member,
+  namesOfNode,
+  type Service,
+  type Workload,
+} from '../model/inventory.js';
+import { memoize } from '../model/memoize.js';
+import { qualifiedName } from '../model/resource.js';
+import { balancerTraitsOf } from './balancers/vendors.js';
+import { serviceId, workloadId } from './dependencies/entity.js';
+import { ingressControllersOf } from './dependencies/extractors/selection.js';
+import { hasClientHostPort } from './dependencies/port-use.js';
+import { backendsOf } from './dependencies/selected-pods.js';
+
+/** A load balancer whose members are nodes, and that does not front the API. */
+export interface Entrance {
+  /** Each member has the name of one node. */
+  readonly balancer: LoadBalancer;
+  /** What answers at the members' port: a Service or a workload as namespace/name, or else the load balancer itself. */
+  readonly target: string;
+  /** The members that are enabled and have a weight. Empty if the input does not list them. */
+  readonly nodes: readonly string[];
+  readonly service: Service | undefined;
+  /** A member serves only with a pod of these workloads. Empty if the node forwards to any pod, or if the port is unknown. */
+  readonly localWorkloads: readonly Workload[];
+}
+
+const isInUse = ({ state = 'enabled', weight }: Member): boolean => state === 'enabled' && weight !== 0;
+
+/** A member of an inventory may name a group of nodes. */
+function membersOnNodes(inventory: Inventory, { members = [] }: LoadBalancer): Member[] {
+  return members.flatMap((member) => {
+    const node = member.node === undefined ? undefined : findNode(inventory, member.node);
+    return !node ? [] : node.name === member.node ? namesOfNode(node).map((name) => ({ ...member, node: name })) : member;
+  });
+}
+
+function entranceOf(inventory: Inventory, balancer: LoadBalancer): Entrance | undefined {
+  const { services, workloads, objects } = inventory;
+  const members = membersOnNodes(inventory, balancer);
+  const nodes = new Set<string | undefined>(members.filter(isInUse).map(({ node }) => node));
+  const ports = new Set<number | undefined>(members.flatMap(({ port }) => port ?? balancer.port ?? []));
+  const service =
+    services.find((one) => [qualifiedName(one), one.name].includes(balancer.fronts ?? '')) ??
+    services.find((one) => objects?.get(serviceId(one))?.ports?.some(({ nodePort }) => ports.has(nodePort)));
+  const isLocal = service?.externalTrafficPolicy === 'Local';
+  const atHostPort = workloads.filter(
+    ({ hostPorts, pods, kind }) =>
+      kind !== 'Pod' && hostPorts?.some(({ hostPort }) => ports.has(hostPort)) && pods?.some(({ node }) => nodes.has(node)),
+  );
+  const localWorkloads = isLocal ? backendsOf(inventory, service).map(({ workload }) => workload) : atHostPort;
+  const behind = service ?? atHostPort[0];
+  // Control-plane nodes also have pools for etcd and for the supervisor of a distribution, whose clients are no users.
+  const isOfControlPlane = !behind && members.every(({ node }) => isControlPlane(findNode(inventory, node!)!));
+  if (balancer.members === undefined ? !isLocal : nodes.size === 0 || isOfControlPlane) return undefined;
+  const target = behind ? qualifiedName(behind) : `load balancer ${balancer.name}`;
+  return { balancer: { ...balancer, members }, target, nodes: [...nodes] as string[], service, localWorkloads };
+}
+
+export const entrancesOf = memoize((inventory: Inventory): readonly Entrance[] =>
+  inventory.loadBalancers.flatMap((one) =>
+    one.fronts === 'kube-apiserver' || !balancerTraitsOf(one).spreads ? [] : (entranceOf(inventory, one) ?? []),
+  ),
+);
+
+const [HTTP, HTTPS] = [80, 443];
+
+/** The DaemonSets that take requests from outside at a host port, where no load balancer of the input leads to them. */
+export const unbalancedDaemonSets = memoize((inventory: Inventory): readonly Workload[] => {
+  const balanced = new Set(entrancesOf(inventory).flatMap(({ localWorkloads }) => localWorkloads));
+  const workloads = inventory.workloads.filter((one) => one.kind === 'DaemonSet' && !balanced.has(one));
+  const controllers = ingressControllersOf({ workloads });
+  return workloads.filter((workload) => {
+    const isOnHostNetwork = inventory.objects?.get(workloadId(workload))?.hostNetwork === true;
+    if (controllers.includes(workload)) return isOnHostNetwork || hasClientHostPort(inventory, workload);
+    // An agent on the host network may use port 80 of an address that only its own node reaches.
+    return workload.hostPorts?.some(({ hostPort }) => hostPort === HTTPS || (hostPort === HTTP && !isOnHostNetwork));
+  });
+});
+
+/** The workloads whose pods decide whether a request from outside is answered at a node. */
+export const entranceWorkloads = (inventory: Inventory): Workload[] => [
+  ...entrancesOf(inventory).flatMap(({ localWorkloads }) => localWorkloads),
+  ...unbalancedDaemonSets(inventory),
+];
+
+/** The time that requests in progress get: the default `terminationGracePeriodSeconds`, which they would get from a pod. */
+const REQUEST_GRACE = 30_000;
+
+/** How some nodes leave their load balancers, and return. Times are in milliseconds. */
+export interface Departure {
+  readonly entrances: readonly Entrance[];
+  /** The wait until a disabled member gets no new connections, and has finished its requests. */
+  readonly afterLeaving: number;
+  /** The wait until the health checks have marked an enabled member up. */
+  readonly afterJoining: number;
+}
+
+/** The only member of a load balancer stays, because its absence would only lengthen the outage. */
+export function departureOf(inventory: Inventory, nodes: readonly string[]): Departure {
+  const entrances = entrancesOf(inventory).filter((one) => one.nodes.length > 1 && nodes.some((node) => one.nodes.includes(node)));
+  const traits = entrances.map(({ balancer }) => balancerTraitsOf(balancer));
+  return {
+    entrances,
+    afterLeaving: REQUEST_GRACE + Math.max(0, ...traits.map(({ disableDelay }) => disableDelay?.most ?? 0)),
+    afterJoining: Math.max(0, ...traits.map(({ markUp }) => markUp)),
+  };
+}
