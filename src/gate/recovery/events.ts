@@ -76,6 +76,8 @@ function excuseOf(
   if (!object.startsWith('Pod ')) return undefined;
   const pod = pods.get(object);
   if (!pod || (!pod.problem && last <= Math.max(readinessChangeOf(pod) || 0, pod.lastStarted || 0))) return 'recovered';
+  // A pod is scheduled only once, whatever the clocks of the scheduler and the kubelet say.
+  if (reason === 'FailedScheduling' && pod.node && !pod.problem) return 'recovered';
   const earlier = groupsOf(before).get(pod.owner.id);
   if (!pod.isBatch && earlier?.pods.length && formerlyHealthy(earlier, comparison).length === 0) return 'there-before';
   return WHILE_STARTING.test(reason) ? excusedPods(comparison).get(object) : undefined;

@@ -40,8 +40,9 @@ async function drainOnce(plane: ControlPlane, cases: readonly GeneratedCase[], i
   }
   await settle(plane, ids, 1, advance);
   // A new node, which no pod selects, makes the scheduler retry now.
-  await create(plane, { kind: 'Node', metadata: { generateName: 'unused-' } });
+  await create(plane, { kind: 'Node', metadata: { name: 'unused' } });
   const pods = await settle(plane, ids, 5, advance);
+  await plane.call('DELETE', '/api/v1/nodes/unused');
   return cases.map(({ id }, index) => {
     const named = (test: (workload: ApiObject) => boolean) =>
       workloads.filter((one) => one.metadata.namespace === id && test(one)).map(({ metadata }) => `${id}/${metadata.name}`);

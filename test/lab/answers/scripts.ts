@@ -91,7 +91,9 @@ export async function runWavesScript(plane: ControlPlane, seed: number) {
       served,
       emptied,
       unpredicted,
-      stderr: isDone ? '' : stderr.slice(-600) + pods.slice(-1200),
+      stderr: isDone
+        ? ''
+        : [...(stderr.match(/^premortem: waiting: .*/gm) ?? []).slice(-3), stderr.slice(-600), pods.slice(-1200)].join('\n'),
     };
   } finally {
     await hosts.stop();
