@@ -93,6 +93,21 @@ for (const language of LANGUAGES) {
     }
   });
 
+  test(`${language} keeps a node out of its load balancer until its work has succeeded`, async () => {
+    await lab.reset();
+    const own = ['leave', 'join'].flatMap((verb) => [
+      `--${verb}-balancer`,
+      `echo '${verb} {{ pool }}' \\\n  "$NODE" >>"$HOSTS/${language}.pool"`,
+    ]);
+    const text = await lab.emit(['worker-1', '--fail-on', 'never', ...own], language, ['--run', 'patch-host']);
+    writeFileSync(hostFile('worker-1.fails'), '');
+    await runAs(language, text, ['--yes'], ['-e', 'assume_yes=true']);
+    rmSync(hostFile('worker-1.fails'));
+    const { status, output } = await runAs(language, text, ['--yes'], ['-e', 'assume_yes=true']);
+    const expected = ['leave', 'leave', 'join'].map((verb) => `${verb} {{ pool }} worker-1\n`).join('');
+    assert.equal([status, readFileSync(hostFile(`${language}.pool`), 'utf8')], [0, expected], output);
+  });
+
   test(`an API server that ${language} has stopped is started again if the work fails, or does not reboot`, async () => {
     await lab.reset();
     const text = await printedBy(

@@ -8,16 +8,11 @@ import { BRIDGE_ADDRESS, createBridge, NODES, SERVICE_RANGE } from './network.js
 import { boot } from './node.js';
 import { untilNone } from './until.js';
 
-export interface Cluster extends ControlPlane {
-  /** Ends every process of the node at once, without a packet leaving the node. */
-  readonly powerOff: (node: string) => Promise<void>;
-  /** Resolves when the new kubelet has reported the node as Ready. */
-  readonly powerOn: (node: string) => Promise<void>;
-}
+export type Cluster = ControlPlane;
 
 interface NodeObject {
   readonly metadata: { name: string };
-  readonly status: { nodeInfo: { bootID: string }; conditions: { type: string; status: string }[] };
+  readonly status: { conditions: { type: string; status: string }[] };
 }
 
 /** The other labs shorten the timers and disable service accounts. These flags restore upstream's defaults. */
@@ -49,27 +44,12 @@ export async function startCluster(logs: string, nodes: readonly string[] = NODE
   const plane = await startControlPlane(FLAGS);
   const kubeconfig = readFileSync(plane.kubeconfig, 'utf8').replace('127.0.0.1', BRIDGE_ADDRESS);
   const images = buildImages(join(plane.folder, 'images'), addImages);
-  const switches = new Map<string, () => Promise<void>>();
-  const statusOf = async (node: string) =>
-    (await plane.list<NodeObject>('/api/v1/nodes')).find(({ metadata }) => metadata.name === node)?.status;
-
-  async function powerOn(node: string) {
-    if (switches.has(node)) return;
-    const lastBoot = (await statusOf(node))?.nodeInfo.bootID;
-    switches.set(node, boot(node, { kubeconfig, images, logs }));
-    await untilNone(`not Ready (see ${logs})`, 120, async () => {
-      const now = await statusOf(node);
-      const isReady = now?.conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
-      return isReady && now?.nodeInfo.bootID !== lastBoot ? [] : [node];
-    });
-  }
-
-  async function powerOff(node: string) {
-    await switches.get(node)?.();
-    switches.delete(node);
-  }
-
-  await Promise.all(nodes.map(powerOn));
+  for (const node of nodes) boot(node, { files: { kubeconfig }, images, logs });
+  await untilNone(`not Ready (see ${logs})`, 120, async () => {
+    const isReady = ({ status }: NodeObject) => status.conditions.some((one) => one.type === 'Ready' && one.status === 'True');
+    const ready = (await plane.list<NodeObject>('/api/v1/nodes')).filter(isReady).map(({ metadata }) => metadata.name);
+    return nodes.filter((node) => !ready.includes(node));
+  });
   await pause(WARM_UP_MS);
-  return { ...plane, powerOn, powerOff };
+  return plane;
 }

@@ -23,7 +23,6 @@ const hookOf = ({ action, seconds }: NonNullable<Workload['preStop']>) =>
 
 const containerOf = ({ startSeconds, stopSeconds, probe, preStop }: Workload) => ({
   name: 'server',
-  image: SERVER_IMAGE,
   env: [
     { name: 'START_SECONDS', value: `${startSeconds}` },
     { name: 'STOP_SECONDS', value: `${stopSeconds}` },
@@ -33,11 +32,14 @@ const containerOf = ({ startSeconds, stopSeconds, probe, preStop }: Workload) =>
   lifecycle: preStop && { preStop: hookOf(preStop) },
 });
 
-export function manifestsOf(workload: Workload) {
+export function manifestsOf(workload: Workload, image = SERVER_IMAGE) {
   const { name, kind, replicas, strategy, budget, graceSeconds, policy } = workload;
   const [metadata, labels] = [{ name }, { app: name }];
   const selector = { matchLabels: labels };
-  const template = { metadata: { labels }, spec: { containers: [containerOf(workload)], terminationGracePeriodSeconds: graceSeconds } };
+  const template = {
+    metadata: { labels },
+    spec: { containers: [{ ...containerOf(workload), image }], terminationGracePeriodSeconds: graceSeconds },
+  };
   const spec = { replicas, selector, template, ...STRATEGIES[strategy], ...(kind === 'StatefulSet' && { serviceName: name }) };
   const ports = [{ port: SERVICE_PORT, targetPort: SERVER_PORT }];
   return [

@@ -19,10 +19,10 @@ export const cniFolder = () => join(dirname(pathOf('containerd')!), '../lib/cni'
 const succeeds = (program: string, ...args: string[]) => spawnSync(program, args, { timeout: 20_000 }).status === 0;
 
 /** Why the traffic lab cannot run here; undefined if the lab can run. */
-export function missing(): string | undefined {
+export function missing(more: readonly string[] = []): string | undefined {
   if (process.platform !== 'linux') return 'no Linux';
   if (process.getuid?.() !== 0) return 'not root';
-  const absent = [...NODE_PROGRAMS, ...TOOLS].filter((program) => !pathOf(program));
+  const absent = [...NODE_PROGRAMS, ...TOOLS, ...more].filter((program) => !pathOf(program));
   if (absent.length > 0) return `no ${absent.join(', ')}`;
   if (!existsSync(join(cniFolder(), 'ptp'))) return `no CNI plugins in ${cniFolder()}`;
   if (succeeds('ldd', pathOf('busybox')!)) return 'busybox is not statically linked';

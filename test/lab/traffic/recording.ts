@@ -16,7 +16,7 @@ import type { Workload } from './workloads.js';
 
 /** Traffic before the first command, and after the last pod serves. */
 const MARGIN_MS = 3000;
-const SCRIPT_SECONDS = 1800;
+const SCRIPT_SECONDS = 3000;
 const DUMPED = 'nodes,namespaces,pods,services,endpointslices,deployments,replicasets,statefulsets,poddisruptionbudgets';
 
 export interface Setting {
@@ -28,7 +28,11 @@ export interface Setting {
 }
 
 /** Keeps the script and its output in the round's folder. The programs in its `bin` come first. */
-export async function runScript({ cluster, folder }: Setting, name: string, script: string) {
+export async function runScript(
+  { cluster, folder }: { cluster: Pick<Cluster, 'kubeconfig'>; folder: string },
+  name: string,
+  script: string,
+) {
   writeFileSync(join(folder, `${name}.sh`), script);
   const log = openSync(join(folder, `${name}.log`), 'w');
   const PATH = `${join(folder, 'bin')}:${process.env.PATH}`;

@@ -24,7 +24,7 @@ export interface EndpointEvent {
 
 export interface Round {
   /** A plain drain, a drain after one kind of advice, or the maintenance of all nodes. */
-  readonly kind: 'drain' | 'preparation' | 'fix' | 'patch';
+  readonly kind: 'drain' | 'preparation' | 'fix';
   readonly node: string;
   readonly workloads: readonly Workload[];
   /** The workloads, as namespace/name, that the advice promised to protect. */

@@ -23,12 +23,7 @@ function resultsOf(records: Records, { nodes: [{ harms: allHarms }] }: Predictio
     const target = `${NAMESPACE}/${workload.name}`;
     const harms = allHarms.filter((harm) => names(harm.target, target));
     const measurement = measure(records, workload.name);
-    const verdicts =
-      kind === 'drain'
-        ? judgeDrain(harms, measurement)
-        : kind !== 'patch' && promised.includes(target)
-          ? [judgeAdvice(kind, measurement)]
-          : [];
+    const verdicts = kind === 'drain' ? judgeDrain(harms, measurement) : promised.includes(target) ? [judgeAdvice(kind, measurement)] : [];
     return { round: kind, workload, harms, measurement, verdicts, load };
   });
 }

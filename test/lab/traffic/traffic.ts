@@ -14,17 +14,17 @@ interface Service {
   readonly spec: { clusterIP: string; ports: { port: number; nodePort: number }[]; healthCheckNodePort?: number };
 }
 
-async function startClient(name: string, targets: readonly Target[]) {
-  const [program, ...args] = [...(name === OUTSIDE ? [] : onNode(name)), ...commandFor('client.ts'), name, JSON.stringify(targets)];
+/** Runs a client until the returned function is called, which gives the client's records. */
+export async function startClient<Item>([program, ...args]: readonly string[]) {
   const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'inherit'] });
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
   async function nextLine(): Promise<string> {
     const { done, value } = await lines.next();
-    if (done) throw new Error(`the client ${name} has ended`);
+    if (done) throw new Error('a client has ended');
     return value;
   }
   await nextLine();
-  return async (): Promise<Request[]> => {
+  return async (): Promise<Item[]> => {
     child.stdin.end();
     return JSON.parse(await nextLine());
   };
@@ -39,6 +39,10 @@ export async function startTraffic(cluster: Cluster, clientsOf: (workload: strin
     for (const node of new Set(clientsOf(workload))) add(node, { workload, host: spec.clusterIP, port });
     if (spec.healthCheckNodePort) add(OUTSIDE, { workload, port: nodePort, healthCheckPort: spec.healthCheckNodePort });
   }
-  const stops = await Promise.all([...targets].map(([name, own]) => startClient(name, own)));
+  const stops = await Promise.all(
+    [...targets].map(([name, own]) =>
+      startClient<Request>([...(name === OUTSIDE ? [] : onNode(name)), ...commandFor('client.ts'), name, JSON.stringify(own)]),
+    ),
+  );
   return async () => (await Promise.all(stops.map((stop) => stop()))).flat().sort((a, b) => a.at - b.at);
 }

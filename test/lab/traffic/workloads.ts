@@ -12,7 +12,7 @@ export interface Workload {
   /** The update strategy of a Deployment, or the pod management policy of a StatefulSet. */
   readonly strategy: 'RollingUpdate' | 'maxSurge 0' | 'Recreate' | 'OrderedReady' | 'Parallel';
   readonly budget?: { readonly maxUnavailable: number } | { readonly minAvailable: number };
-  readonly probe?: { readonly periodSeconds: number; readonly initialDelaySeconds: number };
+  readonly probe?: { readonly periodSeconds: number; readonly initialDelaySeconds: number; readonly timeoutSeconds?: number };
   /** From the container's start until the server listens. */
   readonly startSeconds: number;
   readonly preStop?: { readonly action: 'exec' | 'sleep'; readonly seconds: number };
@@ -79,6 +79,8 @@ function slowestSeconds({ probe, preStop, stopSeconds, graceSeconds = DEFAULT_GR
   const turns = workload.budget || isOrdered ? workload.onDrainedNode : 1;
   return Math.max(turns * (start + stop), isOrdered ? workload.replicas * start : 0);
 }
+
+export const wellBuiltOf = (seed: number): Workload => ({ name: `app-${seed}`, ...wellBuilt(randomOf(seed), 'Deployment') });
 
 export function workloadOf(seed: number): Workload {
   const random = randomOf(seed);

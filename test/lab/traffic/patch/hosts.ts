@@ -1,43 +1,66 @@
-/** An `ssh` for the real nodes. It runs nothing: a node that is told to reboot loses its power, and boots again. */
+/** An `ssh` that runs its command in the namespaces of a node, and a `systemctl` that stops the kubelet or reboots. There is no systemd. */
+import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Cluster } from '../cluster.js';
-import { listPods } from '../deploy.js';
-import { NODES } from '../network.js';
+import { promisify } from 'node:util';
+import { type boot, folderOf } from '../node.js';
 import { CLI } from '../premortem.js';
+import { BALANCER_HOST } from './ingress.js';
+import type { Job } from './shape.js';
 
-const OFF_MS = 10_000;
+/** Longer than HAProxy takes to mark a member down. */
+const OFF_MS = 20_000;
+
+export const NODE_PROGRAMS = {
+  'bin/systemctl': `#!/bin/sh
+case "$*" in
+  reboot) : >reboot; exit 255 ;;
+  'stop kubelet') pkill -x kubelet ;;
+  is-system-running) if [ -e reboot ]; then echo stopping; else echo running; fi ;;
+  *) echo "not emulated: systemctl $*" >&2; exit 1 ;;
+esac\n`,
+};
 
 const PROGRAMS = {
   ssh: `while :; do case $1 in -o) shift 2 ;; -*) shift ;; *) break ;; esac; done
 host=$1; shift
-[ ! -e "$host.down" ] || exit 255
-case "$*" in
-  *boot_id*) kubectl get node "$host" -o 'jsonpath={.status.nodeInfo.bootID}' ;;
-  *'systemctl reboot'*) : >"$host.down"; exit 255 ;;
-  *"bash -c 'true'" | *patch-host*) ;;
-  *) echo "not emulated: $*" >&2; exit 1 ;;
-esac`,
-  // The forecast is judged after the run.
-  premortem: `cp .premortem-waves-*/*/forecast.* . 2>/dev/null\nexec '${process.execPath}' '${CLI}' "$@"`,
+[ "$host" != ${BALANCER_HOST} ] || exec sh -c "$*"
+node=${folderOf('')}$host
+pid=$(cat "$node/pid" 2>/dev/null) && init=$(pgrep -P "$pid") || exit 255
+exec nsenter --target "$init" --net --mount --pid --uts --ipc --wd env "PATH=$node/bin:$PATH" sh -c "$*"`,
+  sudo: '[ "$1" != -n ] || shift\nexec "$@"',
+  premortem: `exec '${process.execPath}' '${CLI}' "$@"`,
 };
 
-/** Writes the programs to `folder/bin`. Returns the list of reboots, which grows. */
-export function startHosts(cluster: Cluster, folder: string) {
+/** The kubelet stops, and then each container gets SIGTERM and up to 30 seconds. */
+const SHUT_DOWN = `pkill -x kubelet
+running() { ctr -n k8s.io tasks list | awk '/RUNNING/ { print $2 }' | while read -r pid; do [ "$(cat "/proc/$pid/comm")" = sleep ] || echo "$pid"; done; }
+kill $(running)
+end=$(($(date +%s) + 30))
+while [ -n "$(running)" ] && [ "$(date +%s)" -lt $end ]; do sleep 1; done
+kill -KILL $(running); sleep 1`;
+
+type Machine = ReturnType<typeof boot>;
+
+/** Writes the programs to the job's `bin`. Returns the list of reboots, which grows. */
+export function startHosts({ shape, folder }: Job, machines: ReadonlyMap<string, Machine>, powerOn: (node: string) => Machine) {
   mkdirSync(join(folder, 'bin'));
   for (const [name, text] of Object.entries(PROGRAMS)) writeFileSync(join(folder, 'bin', name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
-  const reboots: { node: string; isDrained: boolean }[] = [];
-  async function serve(node: string) {
-    for (const marker = join(folder, `${node}.down`); ; await pause(200)) {
-      if (!existsSync(marker)) continue;
-      reboots.push({ node, isDrained: (await listPods(cluster)).every(({ spec }) => spec.nodeName !== node) });
-      await cluster.powerOff(node);
+  const reboots: { node: string; at: number }[] = [];
+  async function serve(node: string, first: Machine) {
+    const [marker, pid] = [join(folderOf(node), 'reboot'), join(folderOf(node), 'pid')];
+    for (let machine = first; ; machine = powerOn(node)) {
+      writeFileSync(pid, `${machine.pid}`);
+      while (!existsSync(marker)) await pause(500);
+      reboots.push({ node, at: Date.now() });
+      if (shape.reboot === 'orderly') await promisify(execFile)(join(folder, 'bin/ssh'), [node, SHUT_DOWN]);
+      rmSync(pid);
+      await machine.powerOff();
       await pause(OFF_MS);
       rmSync(marker);
-      await cluster.powerOn(node);
     }
   }
-  for (const node of NODES) void serve(node);
+  for (const [node, machine] of machines) void serve(node, machine);
   return reboots;
 }

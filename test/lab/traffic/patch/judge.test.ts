@@ -1,49 +1,46 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Workload } from '../workloads.js';
-import { judgePatch, type Way } from './judge.js';
+import { judgePatch } from './judge.js';
+import { cleanWorkloadOf, shapeOf } from './shape.js';
 
 const test = suite('lab: the judge of a patch');
 
-const WEB: Workload = {
-  name: 'web',
-  kind: 'Deployment',
-  replicas: 1,
-  onDrainedNode: 1,
-  strategy: 'Recreate',
-  probe: { periodSeconds: 2, initialDelaySeconds: 0 },
-  startSeconds: 1,
-  stopSeconds: 0,
-  policy: 'Cluster',
-};
-const OUTAGE = { target: 'shop/web', result: 'downtime', kind: 'service-unreachable' };
-const RACE = { kind: 'no-prestop-sleep', workloads: ['shop/web'] };
+const clean = { ...cleanWorkloadOf(1), name: 'clean' };
+const shape = { workloads: [clean, { ...clean, name: 'abrupt', stopSeconds: 0 }] };
+const downtime = (target) => ({ result: 'downtime', kind: 'service-unreachable', target });
 
-function judged({ failed = 0, lost = 0, harms = [], notes = [], text = 'shop/web.', way = 'script', workload = WEB }) {
-  const { mention, faults } = judgePatch(workload, { failed, lost }, way as Way, {
-    json: { waves: [{ harms }], possible: [], notes },
-    text,
-  });
-  return [mention, ...faults];
-}
+const judged = (target, mode, harms = [], notes = []) =>
+  judgePatch({ shape, counts: [{ from: 'outside', target, mode, total: 9, failures: [{}] }] }, { waves: [{ harms }], possible: [], notes });
+const faultOf = (...args) =>
+  judged(...args)
+    .faults.map((text) => text.replace(/.*, and /, ''))
+    .join();
 
-test('any failed request of a workload that the text does not name is a fault', () => {
-  assert.equal(judged({}), ['not named']);
-  assert.equal(judged({ failed: 1 }), ['not named', 'lost a request, and was not named']);
-  assert.equal(judged({ failed: 1, harms: [OUTAGE], text: 'shop/web2' }), ['not named', 'lost a request, and was not named']);
+test('a warning does not excuse a failed lookup, or a new connection to a well-built workload', () => {
+  for (const mode of ['new', 'slow']) assert.is(faultOf('clean', mode, [downtime('shop/clean')]), 'must lose none');
+  assert.is(faultOf('DNS', 'lookup', [{ ...downtime(''), kind: 'dns-resolution' }]), 'must lose none');
 });
 
-test('the note on preStop sleeps excuses only the race', () => {
-  assert.equal(judged({ failed: 3, notes: [RACE] }), ['race']);
-  assert.equal(judged({ failed: 3, lost: 1, notes: [RACE] }), ['race', 'lost more than the race']);
+test('any other failure needs a harm or a note about it', () => {
+  const open = [{ kind: 'open-connections', workloads: ['ingress/traefik'] }];
+  assert.is(faultOf('abrupt', 'new', [downtime('shop/abrupt-2')], open), 'was not named');
+  assert.is(faultOf('abrupt', 'new', [downtime('shop/abrupt from outside')]), '');
+  assert.is(faultOf('abrupt', 'new', [], [{ kind: 'no-prestop-sleep', workloads: ['shop/abrupt'] }]), '');
+  assert.equal([faultOf('clean', 'stream'), faultOf('clean', 'stream', [], open)], ['was not named', '']);
+  assert.is(faultOf('API', 'connect', [], open), 'was not named');
 });
 
-test('naming what advice can prevent is a fault', () => {
-  assert.equal(judged({ failed: 9, lost: 9, harms: [OUTAGE] }), ['downtime']);
-  const workload = { ...WEB, strategy: 'RollingUpdate' };
-  assert.equal(judged({ harms: [OUTAGE], workload }), ['downtime', 'was named for a gap that a surge prevents']);
-  assert.equal(judged({ notes: [RACE], way: 'fix' }), ['race', 'was named for the race after fix']);
-  assert.equal(judged({ harms: [OUTAGE], notes: [RACE], way: 'fix' }), ['downtime'], 'a sleep does not prevent an outage');
+test('a cut stream does not confirm a named outage', () => {
+  const outagesOf = (mode) => judged('abrupt', mode, [downtime('shop/abrupt')]).outages;
+  assert.equal([outagesOf('stream'), outagesOf('new')], [{ 'shop/abrupt': false }, { 'shop/abrupt': true }]);
+});
+
+test('six consecutive seeds vary the ingress, its nodes and the reboot', () => {
+  for (let first = 1; first <= 12; first++) {
+    const shapes = Array.from({ length: 6 }, (_, index) => shapeOf(first + index));
+    assert.is(new Set(shapes.map(({ ingress, port }) => ingress + port)).size, 4);
+    assert.is(new Set(shapes.map(({ edge, reboot }) => edge.length + reboot)).size, 4);
+  }
 });
 
 test.run();

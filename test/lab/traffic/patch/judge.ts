@@ -1,50 +1,67 @@
 /** Compares what the script said before a patch with what the clients saw. */
-import type { Measurement } from '../measure.js';
 import { type Harm, names } from '../premortem.js';
 import { NAMESPACE, type Workload } from '../workloads.js';
+import { type Job, SLOW_SECONDS } from './shape.js';
 
-/** A plain loop, the script of `waves --prepare`, and that script after the patches of `fix`. */
-export const WAYS = ['plain', 'script', 'fix'] as const;
-export type Way = (typeof WAYS)[number];
+export interface Flow {
+  readonly from: 'outside' | 'inside';
+  /** The name of a workload, `DNS` or `API`. */
+  readonly target: string;
+  readonly address: string;
+  readonly mode: 'new' | 'keep-alive' | 'slow' | 'stream' | 'lookup' | 'connect';
+}
 
-/** The forecast as JSON, and as the text that the operator has agreed to. */
+export interface Count extends Flow {
+  readonly total: number;
+  readonly failures: readonly { readonly at: number; readonly ms: number; readonly cause: string }[];
+}
+
+/** The JSON of `waves`. */
 export interface Forecast {
-  readonly json: {
-    readonly waves: readonly { harms: readonly Harm[] }[];
-    readonly possible: readonly Harm[];
-    readonly notes: readonly { kind: string; workloads: readonly string[] }[];
-  };
-  readonly text: string;
+  readonly waves: readonly { harms: readonly Harm[] }[];
+  readonly possible: readonly Harm[];
+  readonly notes: readonly { kind: string; workloads: readonly string[] }[];
 }
 
-/** The most serious thing that a forecast says about a workload. */
-export type Mention = 'downtime' | 'note' | 'race' | 'not named';
-
-export interface Judgement {
-  readonly mention: Mention;
-  readonly faults: readonly string[];
+export interface Result extends Omit<Job, 'folder'> {
+  readonly counts: readonly Count[];
+  readonly reboots: readonly { readonly node: string; readonly at: number }[];
+  readonly forecast?: Forecast;
+  readonly problems: readonly string[];
+  readonly seconds: number;
 }
 
-/** A rolling restart starts the new pod first, and the probe keeps the old pod until the new one serves. */
-const canSurge = ({ strategy, probe }: Workload) => strategy === 'RollingUpdate' && probe !== undefined;
+/** Several replicas, a budget, a probe, and a shutdown that waits for the endpoints and then finishes its requests. */
+export const isWellBuilt = ({ replicas, budget, probe, preStop, stopSeconds, graceSeconds = 30 }: Workload) =>
+  Boolean(replicas > 1 && budget && probe && preStop) &&
+  (stopSeconds === 'never' || stopSeconds >= SLOW_SECONDS) &&
+  graceSeconds >= preStop!.seconds + SLOW_SECONDS;
 
-export function judgePatch(workload: Workload, { failed, lost }: Pick<Measurement, 'failed' | 'lost'>, way: Way, { json, text }: Forecast) {
-  const target = `${NAMESPACE}/${workload.name}`;
-  const harms = [...json.waves.flatMap((wave) => wave.harms), ...json.possible].filter((harm) => names(harm.target, target));
-  const notes = json.notes.flatMap(({ kind, workloads }) => (workloads.includes(target) ? kind : []));
-  const isRacing = notes.includes('no-prestop-sleep');
-  const mentions: [Mention, boolean][] = [
-    ['not named', !new RegExp(`${target}\\b`).test(text)],
-    ['downtime', harms.some(({ result }) => result !== 'safe')],
-    ['note', harms.length > 0 || notes.length > Number(isRacing)],
-    ['race', isRacing],
-  ];
-  const mention = mentions.find(([, applies]) => applies)?.[0] ?? 'not named';
-  const faults = {
-    'lost a request, and was not named': mention === 'not named' && failed > 0,
-    'lost more than the race': mention === 'race' && lost > 0,
-    'was named for a gap that a surge prevents': canSurge(workload) && harms.some(({ kind }) => kind !== 'failed-requests'),
-    'was named for the race after fix': way === 'fix' && isRacing && mention !== 'downtime',
-  };
-  return { mention, faults: Object.entries(faults).flatMap(([fault, applies]) => (applies ? fault : [])) } satisfies Judgement;
+/** Whether no request of this flow may fail, named or not. */
+export const isPromised = ({ target, mode }: Flow, workloads: readonly Workload[]) =>
+  mode === 'lookup' || ((mode === 'new' || mode === 'slow') && workloads.some((one) => one.name === target && isWellBuilt(one)));
+
+function concerns({ kind, target }: Harm, flow: Flow): boolean {
+  if (flow.target === 'DNS') return kind === 'dns-resolution';
+  if (flow.target === 'API') return kind === 'api-unavailable' || names(target, 'default/kubernetes');
+  return names(target, `${NAMESPACE}/${flow.target}`) || (flow.from === 'outside' && names(target, 'ingress/traefik'));
+}
+
+const isNoted = ({ kind, workloads }: Forecast['notes'][number], { target, mode }: Flow) =>
+  kind === 'open-connections'
+    ? ['keep-alive', 'slow', 'stream'].includes(mode)
+    : workloads.includes(target === 'API' ? 'default/kubernetes' : `${NAMESPACE}/${target}`);
+
+/** The faults of one run, and for each outage that its forecast named, whether a request on a new connection failed there. */
+export function judgePatch({ counts, shape }: Pick<Result, 'counts' | 'shape'>, forecast: Forecast) {
+  const harms = [...forecast.waves.flatMap((wave) => wave.harms), ...forecast.possible];
+  const failed = counts.filter(({ failures }) => failures.length > 0);
+  const faults = failed.flatMap((flow) => {
+    const isNamed = harms.some((harm) => concerns(harm, flow)) || forecast.notes.some((note) => isNoted(note, flow));
+    const fault = isPromised(flow, shape.workloads) ? 'must lose none' : isNamed ? undefined : 'was not named';
+    return fault ? `${flow.target} (${flow.mode}, from ${flow.from}) lost ${flow.failures.length} of ${flow.total}, and ${fault}` : [];
+  });
+  const occurs = (harm: Harm) => failed.some((flow) => ['new', 'lookup', 'connect'].includes(flow.mode) && concerns(harm, flow));
+  const outages = harms.filter(({ result }) => result === 'downtime').map((harm) => [harm.target.split(' ')[0] || harm.kind, occurs(harm)]);
+  return { faults, outages: Object.fromEntries(outages) as Record<string, boolean> };
 }
