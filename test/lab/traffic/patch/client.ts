@@ -51,9 +51,11 @@ const SEND: Record<Flow['mode'], (flow: Flow, agent: Agent) => Promise<unknown>>
   stream: (flow) => request(flow, '/stream', { signal: ended.signal }).catch((error) => ended.signal.aborted || Promise.reject(error)),
   // Two attempts of five seconds are the defaults of resolv.conf(5).
   lookup: (flow) => lookUp(flow).catch(() => lookUp(flow)),
-  connect: ({ address }) =>
+  connect: ({ address, target }) =>
     new Promise((done, failed) => {
-      const socket = connect({ host: address, port: 443, localPort: nextPort(), timeout: TIMEOUT_MS }, () => done(socket.destroy()));
+      const socket = connect({ host: address, port: target === 'API' ? 443 : 80, localPort: nextPort(), timeout: TIMEOUT_MS }, () =>
+        done(socket.destroy()),
+      );
       socket.on('timeout', () => socket.destroy(new Error('timeout'))).on('error', failed);
     }),
 };

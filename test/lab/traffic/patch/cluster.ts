@@ -1,5 +1,5 @@
 /** Starts a cluster whose control plane runs on real nodes behind HAProxy, with DNS, an ingress and the applications. */
-import { execFile, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, openSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { NODE_PROGRAMS } from './hosts.js';
 import { containerSpecOf, GO_SETTINGS, imagesOf } from './images.js';
 import { applicationObjects, haproxyConfigOf, ingressObjects, INVENTORY } from './ingress.js';
 import { DNS_ADDRESS, dnsObjects, KUBECONFIG, kubeProxyObjects, prepareKubeadm, uploadConfig } from './kubeadm.js';
-import { nodesOf, type Shape } from './shape.js';
+import { type Job, nodesOf, type Shape } from './shape.js';
 
 const KUBELET = { staticPodPath: '/etc/kubernetes/manifests', clusterDNS: [DNS_ADDRESS], clusterDomain: 'cluster.local' };
 const START_SECONDS = 400;
@@ -60,6 +60,11 @@ async function assignRoles({ servers, edge }: Shape) {
   }
 }
 
+function setApiMembers(nodes: readonly string[], state: 'drain' | 'ready') {
+  for (const node of nodes)
+    execFileSync('socat', ['stdio', 'UNIX-CONNECT:/run/haproxy.sock'], { input: `set server apiserver/${node} state ${state}\n` });
+}
+
 /** CoreDNS starts on the first control-plane nodes, as in a new cluster and in the published incident. */
 async function startDns(shape: Shape) {
   const others = nodesOf(shape).filter((node) => !shape.servers.slice(0, 2).includes(node));
@@ -70,7 +75,7 @@ async function startDns(shape: Shape) {
 }
 
 /** Writes premortem's inputs to `folder`. Returns the running nodes, and a function that boots one again. */
-export async function startCluster(shape: Shape, folder: string) {
+export async function startCluster({ shape, folder, nodes: [first] }: Job) {
   const [logs, nodes] = [join(folder, 'logs'), [...nodesOf(shape), CLIENT_NODE]];
   Object.assign(process.env, GO_SETTINGS);
   createBridge();
@@ -92,7 +97,11 @@ export async function startCluster(shape: Shape, folder: string) {
   });
   await assignRoles(shape);
   uploadConfig();
+  // The incident hit the nodes whose kube-proxy used the server that rebooted first, and the lab has only one node with a client.
+  const avoided = shape.oldKubeProxy ? shape.servers.filter((node) => node !== first) : [];
+  setApiMembers(avoided, 'drain');
   await startDns(shape);
+  setApiMembers(avoided, 'ready');
   await create([...ingressObjects(shape), ...shape.workloads.flatMap(applicationObjects)]);
   await untilAllReady();
   return { machines, powerOn };

@@ -5,7 +5,7 @@ import { type Job, SLOW_SECONDS } from './shape.js';
 
 export interface Flow {
   readonly from: 'outside' | 'inside';
-  /** The name of a workload, `DNS` or `API`. */
+  /** The name of a workload, `DNS`, `API`, or `ingress` for the cluster IP of Traefik. */
   readonly target: string;
   readonly address: string;
   readonly mode: 'new' | 'keep-alive' | 'slow' | 'stream' | 'lookup' | 'connect';
@@ -43,6 +43,7 @@ export const isPromised = ({ target, mode }: Flow, workloads: readonly Workload[
 
 function concerns({ kind, target }: Harm, flow: Flow): boolean {
   if (flow.target === 'DNS') return kind === 'dns-resolution';
+  if (flow.target === 'ingress') return target === 'ingress/traefik';
   if (flow.target === 'API') return kind === 'api-unavailable' || names(target, 'default/kubernetes');
   return names(target, `${NAMESPACE}/${flow.target}`) || (flow.from === 'outside' && names(target, 'ingress/traefik'));
 }

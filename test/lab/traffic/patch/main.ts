@@ -38,6 +38,7 @@ async function startClients() {
     { from: 'inside', target: 'DNS', mode: 'lookup', address: DNS_ADDRESS },
     { from: 'inside', target: 'API', mode: 'connect', address: addressOf('kubernetes') },
   ];
+  if (shape.port === 'node port') inside.push({ from: 'inside', target: 'ingress', mode: 'connect', address: addressOf('traefik') });
   const command = (flows: readonly Flow[]) => [...commandFor('patch/client.ts'), JSON.stringify(flows)];
   const stops = await Promise.all([command(flowsFrom('outside')), [...onNode(CLIENT_NODE), ...command(inside)]].map(startClient<Count>));
   return async () => (await Promise.all(stops.map((stop) => stop()))).flat();
@@ -51,7 +52,7 @@ process.on('exit', () => {
   }
 });
 
-const { machines, powerOn } = await startCluster(shape, folder);
+const { machines, powerOn } = await startCluster({ ...job, folder });
 const reboots = startHosts({ ...job, folder }, machines, powerOn);
 const setting = { cluster: { kubeconfig: KUBECONFIG }, folder };
 if (way === 'fix') await runScript(setting, 'advice', APPLY_FIX).then(untilAllReady);

@@ -10,6 +10,8 @@ import { incidentWith, type Job, nodesOf, PROGRAMS, shapeOf, type Way } from './
 const USAGE =
   'usage: npm run lab:patch -- FIRST_SEED COUNT FOLDER [--way WAY], or: npm run lab:patch -- incident KUBE_PROXY FOLDER [--way WAY]';
 
+const ORIGINAL_ORDER = ['cp3', 'cp1', 'cp2'];
+
 function stop(problem: string): never {
   console.error(problem);
   process.exit(2);
@@ -30,7 +32,12 @@ const names = isIncident ? [first] : Array.from({ length: Number(second) }, (_, 
 const jobs = names.flatMap((name) => {
   const shape = isIncident ? incidentWith(resolve(second)) : shapeOf(Number(name));
   return ways.map(
-    (way): Job => ({ shape, way, nodes: isIncident ? shape.servers : nodesOf(shape), folder: resolve(parent, `${name}-${way}`) }),
+    (way): Job => ({
+      shape,
+      way,
+      nodes: way === 'original' ? ORIGINAL_ORDER : isIncident ? shape.servers : nodesOf(shape),
+      folder: resolve(parent, `${name}-${way}`),
+    }),
   );
 });
 

@@ -22,7 +22,7 @@ done
 `;
 
 /** Each DNS pod is moved before its node reboots, and its replacement is awaited. */
-const original = () => `${HELPERS}for node in cp3 cp1 cp2; do
+const original = (nodes: string) => `${HELPERS}for node in ${nodes}; do
   again kubectl cordon "$node"
   again kubectl -n kube-system delete pods -l k8s-app=kube-dns --field-selector "spec.nodeName=$node"
   again kubectl -n kube-system rollout status deployment/coredns
