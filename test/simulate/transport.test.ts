@@ -66,6 +66,17 @@ test('1: a returned host is noticed only through a packet, and never behind a fi
   assert.equal(seconds('kube-proxy', inventory(routed, SILENT, { server: ', dropsUnknownConnections: true' }), back('2m')), [300, 300]);
 });
 
+test("a client's PING restarts the idle timer of a proxy", () => {
+  const longest = (timeout: string, client: string) =>
+    seconds('kube-proxy', inventory(`${HAPROXY}, timeouts: { client: ${timeout}, server: ${timeout} }`, client), GONE)[1];
+  assert.is(longest('35s', PINGING), 45);
+  assert.is(longest('20s', PINGING), 20);
+  assert.is(longest('35s', SILENT), 35);
+  const early = `${PINGING}, kubeProxy: { environment: { HTTP2_READ_IDLE_TIMEOUT_SECONDS: "2" } }`;
+  assert.is(longest('3s', early), 5);
+  assert.is(seconds('kube-proxy', inventory('vendor: nginx, timeouts: { proxy: 35s }', PINGING), GONE)[1], 45);
+});
+
 test('2: a full proxy relays a server-side reset at once, and with pass-through the client gets the RST itself', () => {
   const keepAlive = 'vendor: f5-bigip, serviceDownAction: none, tcp: { keepAliveInterval: 60s, keepAlivesRefreshIdle: true }';
   const relayed = detectionsOf('kube-proxy', inventory(keepAlive, SILENT), back('10s')).flat();

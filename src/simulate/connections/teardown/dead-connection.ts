@@ -30,6 +30,8 @@ export interface DeadConnection {
   readonly key: string;
   /** The client closes the connection long before any TCP timeout, so those timings need not be explored. */
   readonly selfHealing: boolean;
+  /** The delay until the client's HTTP/2 PING. Undefined without the health check. */
+  readonly pingsAfter: number | undefined;
   /** Whether the balancer has discarded its server-side connection. */
   readonly serverSideDropped: () => boolean;
   /** Closes the connection after `delay`, if it is still dead and `why` returns a cause. */
@@ -39,6 +41,13 @@ export interface DeadConnection {
   /** The client's name in cause chains: `kube-proxy v1.18.6`. */
   readonly name: string;
 }
+
+/**
+ * The delay until a balancer's idle timer expires. A PING is data, so it restarts the timer even if the member never answers (measured with
+ * `timeout server` and `timeout tunnel` of HAProxy 2.6). If both are due together, the PING is assumed to come first.
+ */
+export const idleExpiry = ({ pingsAfter }: DeadConnection, timeout: number): number =>
+  pingsAfter !== undefined && pingsAfter <= timeout ? pingsAfter + timeout : timeout;
 
 /**
  * Closes the connection at the first packet that the peer answers. `packet` returns the next send time at or after `from`, or undefined if

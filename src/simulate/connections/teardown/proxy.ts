@@ -1,7 +1,7 @@
 import { describeDuration } from '../../../model/duration.js';
 import type { Cause } from '../../../model/timeline.js';
 import { firstWriteTime, scheduleInFlightTeardown } from './in-flight-data.js';
-import { type DeadConnection, closeOnFirstReply } from './dead-connection.js';
+import { type DeadConnection, closeOnFirstReply, idleExpiry } from './dead-connection.js';
 import { nextKeepAliveProbeAt, keepAliveTimeoutAt } from '../../../model/tcp-timers.js';
 
 /** Teardown by a full proxy: when its server-side connection fails, it closes the client's too. */
@@ -54,7 +54,7 @@ function halfClose(connection: DeadConnection): void {
   const { halfClose: after, retransmission } = balancer.traits;
   if (!after) return;
   const place = balancer.placeOf(after.field);
-  scheduleInFlightTeardown(unlessServerSideDropped(connection), after.value, {
+  scheduleInFlightTeardown(unlessServerSideDropped(connection), idleExpiry(connection, after.value), {
     limit: retransmission,
     onTimeout: () => cause(`${balancer.name} times out sending its FIN to ${peer.name}`, place, 'times out sending its FIN'),
     onReset: () =>

@@ -7,7 +7,7 @@ import type { Clock } from '../../engine/clock.js';
 import type { StaleEpisode } from '../stale-episodes.js';
 import type { Balancer } from '../../balancer/balancers.js';
 import { scheduleClientTeardown } from './client.js';
-import type { DeadConnection, Peer } from './dead-connection.js';
+import { type DeadConnection, idleExpiry, type Peer } from './dead-connection.js';
 import { schedulePassThroughTeardown } from './pass-through.js';
 import { scheduleProxyTeardown } from './proxy.js';
 
@@ -15,17 +15,19 @@ import { scheduleProxyTeardown } from './proxy.js';
  * The balancer's idle timeout. Client writes reset it even if the member is dead, but keepalives may not. If the connection expires
  * silently, the client's next keepalive gets a RST, unless the balancer drops that too.
  */
-function scheduleIdleTeardown({ client, balancer, choices, later, cause, name }: DeadConnection): void {
+function scheduleIdleTeardown(connection: DeadConnection): void {
+  const { client, balancer, choices, later, cause, name } = connection;
   const { idle: setting, keepAlivesRefreshIdle, notifiesClientOnIdleTimeout, forwardsUnmatched, dropsUnmatched } = balancer.traits;
   const time = setting.value ?? setting.default;
   if (typeof time !== 'number' || client.writes) return;
   if (client.tcp.keepAlive.idle < time && resolveSetting(choices, balancer, keepAlivesRefreshIdle, [true, false], ['yes', 'no'])) return;
   const place = balancer.placeOf(setting.field);
   const ends = `${balancer.name} drops the connection after ${describeDuration(time)} of inactivity`;
+  const expiry = idleExpiry(connection, time);
   if (notifiesClientOnIdleTimeout)
-    return later(time, () => cause(ends, place, `drops the connection after ${describeDuration(time)} of inactivity`));
+    return later(expiry, () => cause(ends, place, `drops the connection after ${describeDuration(time)} of inactivity`));
   if (dropsUnmatched) return;
-  later(latestKeepAliveProbeAt(client.tcp.keepAlive, time), () =>
+  later(latestKeepAliveProbeAt(client.tcp.keepAlive, expiry), () =>
     cause(
       `${ends} without notifying the client; the next keepalive from ${name} gets a TCP reset${forwardsUnmatched ? ' from a member that has no record of it' : ''}`,
       place,
@@ -78,6 +80,7 @@ export function scheduleTeardown(
     choices,
     key,
     selfHealing: checked || client.closeAll !== undefined,
+    pingsAfter: checked ? client.healthCheckTime.most - client.pingTimeout : undefined,
     serverSideDropped: () => episode.serverSideDropped,
     later,
     cause: (event, place, label) => ({ at: clock.now, event, place, label }),
