@@ -5,6 +5,7 @@ import { findSource, root } from './paths.js';
 export const LAZY_MODULES = {
   // Its Unicode patterns and segmenter cost about a third of a short run.
   'string-width': 'string-width',
+  'linear-search': findSource('linear-search.ts'),
   micromark: findSource('micromark.ts'),
   'render-chart': findSource('render-chart.ts'),
   sheetjs: findSource('sheetjs.ts'),
@@ -18,7 +19,7 @@ export const lazyModules = (from: 'bundle' | 'chunks'): Plugin => ({
   setup(bundle) {
     const namespace = 'lazy-modules';
     bundle.onResolve(
-      { filter: /^(string-width|\.\/(micromark|render-chart|sheetjs|task-runners|validate-object)\.js)$/, namespace: 'file' },
+      { filter: /^(string-width|\.\/(linear-search|micromark|render-chart|sheetjs|task-runners|validate-object)\.js)$/, namespace: 'file' },
       ({ path, importer }) => (/\.tsx?$/.test(importer) ? { path: path.replaceAll(/^\.\/|\.js$/g, ''), namespace } : undefined),
     );
     bundle.onResolve({ filter: /\.cjs$/, namespace }, ({ path }) => ({ path, external: true }));

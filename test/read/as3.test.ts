@@ -9,6 +9,7 @@ import { parseTmos } from '../../src/balancers/f5/tmos/parse.js';
 import type { LoadBalancer } from '../../src/model/inventory.js';
 import type { WithUnsimulated } from '../../src/read/balancers/unsimulated.js';
 import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
+import { balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
 
 const test = suite('read/as3');
 
@@ -156,9 +157,12 @@ test('reads monitors, of which one must pass by default', () => {
     fast: { class: 'Monitor', monitorType: 'tcp', timeout: 4 },
   };
   const of = (rest: object) =>
-    balancersOf(adc({ api: service({}), k8s: pool({ monitors: [{ use: 'slow' }, { use: 'fast' }], ...rest }), ...monitors }))[0]!.monitor;
-  assert.equal(of({}), { type: 'https', interval: '10s', timeout: '31s', timeUntilUp: '0s', recv: '200 OK' });
-  assert.equal(of({ minimumMonitors: 2 }), { type: 'tcp', interval: '5s', timeout: '4s', timeUntilUp: '0s' });
+    balancersOf(adc({ api: service({}), k8s: pool({ monitors: [{ use: 'slow' }, { use: 'fast' }], ...rest }), ...monitors }))[0]!;
+  const slow = { type: 'https', interval: '10s', timeout: '31s', timeUntilUp: '0s', recv: '200 OK' };
+  const fast = { type: 'tcp', interval: '5s', timeout: '4s', timeUntilUp: '0s' };
+  const checks = (one: LoadBalancer) => [one.monitor, one.otherMonitors, one.minimumMonitors, balancerTraitsOf(one).detection?.most];
+  assert.equal(checks(of({})), [fast, [slow], 1, 31_000]);
+  assert.equal(checks(of({ minimumMonitors: 2 })), [slow, [fast], 2, 4000]);
   assert.equal(of({ minimumMonitors: 'all' }), of({ minimumMonitors: 2 }));
 });
 

@@ -4,16 +4,18 @@ for: { balancer: balancer, stop: stop }
 when: >-
   stop.balancer == balancer.name && balancer.monitored && balancer.anyStatus
 say: >-
-  the health check of {{balancer.name}} accepts any HTTP status, including 500 and 403
+  the health check of {{balancer.name}} {{balancer.expects == "" ? "accepts any HTTP status, including 500 and 403" :
+  "accepts errors: the response of a failing API server also satisfies `" + balancer.expects + "`"}}
 identity: >-
   {{balancer.name}}'s
 blame:
-  balancer.anyStatus: 'accepts any status'
+  balancer.anyStatus: '{{balancer.expects == "" ? "accepts any status" : "accepts status 500"}}'
   stop: "stopped here"
 explains: [api-unavailable]
 why: |
-  The load balancer health check accepts error responses. It matches only the start of the status line. An API server
-  that returns 500 (not ready) or 401 to every request therefore stays in rotation.
+  The load balancer health check accepts error responses. It expects nothing, or text that an error contains too: the
+  body of a failing /readyz has lines such as `[+]ping ok`. An API server that returns 500 (not ready) therefore stays
+  in rotation.
 fix: |
   Send GET /readyz and require status 200. Configure credentials or anonymous access for the check.
 unless: |

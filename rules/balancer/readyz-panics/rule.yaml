@@ -3,7 +3,7 @@ confidence: high
 for: { component: component, balancer: balancer }
 when: >-
   component.component == "kube-apiserver" && affected("readyzPanics", component.version) &&
-  balancer.path.contains("/readyz")
+  balancer.path.contains("/readyz") && balancer.checksReadyz
 say: >-
   {{balancer.name}} can mark every member down: kube-apiserver {{component.version}} returns 500 on {{balancer.path}}
   even when healthy
@@ -18,7 +18,7 @@ why: |
 fix: |
   Check /healthz or /livez on these versions, or upgrade to 1.16.14, 1.17.10 or 1.18.8 first.
 unless: |
-  The health check uses another path or only TCP.
+  The health check uses another path or only TCP, or it accepts status 500.
 sources:
   - https://github.com/kubernetes/kubernetes/pull/92644
   - https://github.com/kubernetes/kubernetes/pull/93600

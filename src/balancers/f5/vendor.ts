@@ -1,7 +1,9 @@
 import type { LoadBalancer } from '../../model/inventory.js';
-import { type CheckTimes, ms, NO_CHECK, detectionRange } from '../../kubernetes/balancers/health-checks.js';
+import { type CheckTimes, type Monitor, ms, NO_CHECK, detectionRange } from '../../kubernetes/balancers/health-checks.js';
 import { type BalancerTraits, DEFAULT_BALANCER_TRAITS, fixedSetting, PASS_THROUGH_TRAITS } from '../../kubernetes/balancers/traits.js';
 import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
+import { monitorsOf, reactionTo, toleratedFailures } from '../../kubernetes/balancers/monitors.js';
+import { RECEIVE_JUDGES } from './receive.js';
 import { BIG_IP } from './tmsh.js';
 
 const MONITOR_HINT = { command: 'tmsh list ltm monitor # for HAProxy, add haproxy.cfg instead' };
@@ -16,12 +18,12 @@ export const f5: BalancerVendor = {
   },
   aliases: ['f5', 'bigip'],
   fields: `monitor/interval monitor/timeout tcp/idleTimeout tcp/keepAliveInterval tcp/keepAlivesRefreshIdle serviceDownAction
-    monitor/timeUntilUp tcp/resetOnTimeout tcp/maxRetransmissions tcp/looseInitialization`,
+    monitor/timeUntilUp tcp/resetOnTimeout tcp/maxRetransmissions tcp/looseInitialization monitor/recvDisable monitor/reverse
+    otherMonitors minimumMonitors`,
   traits: (balancer) => (balancer.mode === 'pass-through' ? fastL4Traits(balancer) : standardTraits(balancer)),
   ansibleModules: 'bigip',
   hasCheckDefaults: 'with-monitor',
-  // The default https monitor expects `HTTP/1.` (AS3 schema).
-  acceptsAnyStatus: ({ recv = 'HTTP/1.' }) => /^HTTP\/1\.?$/.test(recv.trim()),
+  responseJudges: RECEIVE_JUDGES,
   appliance: BIG_IP,
 };
 
@@ -88,11 +90,20 @@ function fastL4Traits(balancer: LoadBalancer): BalancerTraits {
 }
 
 /** A monitor's timeout counts from the last good probe. A member is marked up by the next probe, plus `time-until-up` if that is set. */
-function checkTimes({ monitor }: LoadBalancer): CheckTimes {
-  if (monitor === 'none') return NO_CHECK;
+function timesOf(monitor: Monitor | undefined): CheckTimes {
   const interval = ms(monitor?.interval) ?? 5000;
   const detection = detectionRange(ms(monitor?.timeout) ?? 16_000, interval);
   return { detection, refusal: detection, markUp: interval + (ms(monitor?.timeUntilUp) ?? 0) };
+}
+
+/** With several monitors, a member is up again as soon as enough of them pass. */
+function checkTimes(balancer: LoadBalancer): CheckTimes {
+  if (balancer.monitor === 'none') return NO_CHECK;
+  const monitors = monitorsOf(balancer);
+  if (monitors.length < 2) return timesOf(monitors[0]);
+  const detection = reactionTo(balancer, 'host-down')?.time;
+  const slowestFirst = monitors.map((monitor) => timesOf(monitor).markUp).sort((a, b) => b - a);
+  return { detection, refusal: reactionTo(balancer, 'port-closed')?.time ?? detection, markUp: slowestFirst[toleratedFailures(balancer)]! };
 }
 
 /** The timers of the TCP profile. Zero, `disabled` and `indefinite` turn one off. */

@@ -102,7 +102,7 @@ function requestOf(proxy: Proxy, server: Server): CheckRequest {
   if (kind === 'ssl-hello-chk') return { type: { value: 'tcp', place: at } };
   if (kind !== 'tcp-check') return { type: { value: kind === 'external-check' ? 'external' : kind, place: at } };
   // The sent data is not copied, because it may contain a password.
-  return { type: { value: 'tcp', place: at }, ...expected(listed(proxy, 'tcp-check', 'expect')[0]) };
+  return { type: { value: 'tcp', place: at }, ...expected(listed(proxy, 'tcp-check', 'expect').slice(0, 1)) };
 }
 
 /** `option httpchk [METHOD] [URI] [VERSION]`, refined by `http-check send` and `expect`. The default is `OPTIONS /` (manual 2.6). */
@@ -121,12 +121,30 @@ function overHttp(proxy: Proxy, server: Server, line: Line): CheckRequest {
     ...(value !== undefined && value.startsWith('/')
       ? { path: { value, place: path!.place } }
       : !line.words.includes(undefined) && !sent?.words.includes(undefined) && { path: { value: '/', place: wordAt(line, 1) } }),
-    ...expected(listed(proxy, 'http-check', 'expect')[0]),
+    ...expected(firstExpectations(proxy)),
   };
 }
 
-/** The expected response, such as `status 200`. */
-function expected(line: Line | undefined): Pick<CheckRequest, 'recv'> {
-  const words = line?.words.slice(2) ?? [];
-  return line && words.length > 0 && !words.includes(undefined) ? { recv: { value: words.join(' '), place: line.place } } : {};
+/** The `http-check expect` rules that apply to the first request. */
+function firstExpectations(proxy: Proxy): readonly Line[] {
+  const rules = listed(proxy, 'http-check');
+  const second = rules.filter(({ words }) => words[1] === 'send')[1];
+  const later = new Set(second ? rules.slice(rules.indexOf(second)) : []);
+  return listed(proxy, 'http-check', 'expect').filter((line) => !later.has(line));
+}
+
+/** The options of an `expect` rule that do not change what it matches. Each takes one value (manual 2.6). */
+const EXPECT_OPTIONS = /^(?:min-recv|comment|(?:ok|error|tout)-status|on-(?:success|error)|status-code)$/;
+
+/** The expected response, such as `status 200`, with one rule on each line. A placeholder stays, so that the default does not apply. */
+function expected(lines: readonly Line[]): Pick<CheckRequest, 'recv'> {
+  const rules = lines.map(({ words }) => {
+    let start = 2;
+    while (EXPECT_OPTIONS.test(words[start] ?? '')) start += 2;
+    const rule = words.slice(start).includes(undefined) ? ['(a variable)'] : words.slice(start);
+    const end = rule.findIndex((one, index) => index > 1 && index < rule.length - 1 && EXPECT_OPTIONS.test(one!));
+    return (end < 0 ? rule : rule.slice(0, end)).join(' ');
+  });
+  const value = rules.join('\n');
+  return value === '' ? {} : { recv: { value, place: lines[0]!.place } };
 }

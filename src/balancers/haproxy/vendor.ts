@@ -3,6 +3,7 @@ import { retransmissionTimeoutAt, kernelKeepAlive, TCP_RETRIES2, sysctl } from '
 import { CHECK_FIELDS, type CheckTimes, ms, NO_CHECK, detectionRange } from '../../kubernetes/balancers/health-checks.js';
 import { DEFAULT_BALANCER_TRAITS, fixedSetting, type BalancerTraits } from '../../kubernetes/balancers/traits.js';
 import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
+import { judgeExpectations } from './expect.js';
 
 /**
  * HAProxy in TCP mode, from its configuration manual (2.6) and from measurements in test/lab.
@@ -38,6 +39,7 @@ export const haproxy: BalancerVendor = {
   runsAs: 'proxy',
   ansibleModules: 'haproxy',
   hasCheckDefaults: 'always',
+  responseJudges: [judgeExpectations],
   redispatch: false,
   // Unless `option allbackups` is set.
   usesFirstBackupOnly: true,

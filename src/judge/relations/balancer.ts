@@ -1,3 +1,6 @@
+import { requestOf } from '../../kubernetes/balancers/health-responses.js';
+import { acceptsErrors, speaksHttp } from '../../kubernetes/balancers/monitor-verdict.js';
+import { judgesOf, limitingMonitor, reactionTo } from '../../kubernetes/balancers/monitors.js';
 import { balancerTraitsOf, vendorOf } from '../../kubernetes/balancers/vendors.js';
 import type { Inventory, LoadBalancer } from '../../model/inventory.js';
 import { basisOf, placeOf } from '../../model/place.js';
@@ -25,7 +28,8 @@ const fields = {
   },
   path: { type: 'string', what: 'the HTTP health check path, such as /readyz; empty if none', fact: 'monitor/path' },
   expects: { type: 'string', what: 'the expected health check response (recv); empty if unset' },
-  anyStatus: { type: 'bool', what: 'whether the health check accepts every HTTP status', fact: 'monitor/recv' },
+  anyStatus: { type: 'bool', what: 'whether the health check accepts an HTTP error response', fact: 'monitor/recv' },
+  checksReadyz: { type: 'bool', what: 'whether status 500 from /readyz can mark a member down', fact: 'monitor/path' },
   passive: { type: 'bool', what: 'whether it retries refused connections on another member', fact: 'vendor' },
   hosts: { type: 'list<string>', what: 'the hosts that run the load balancer', fact: 'hosts' },
   members: { type: 'int', what: 'how many members it has', fact: 'members' },
@@ -47,6 +51,8 @@ function rowOf(given: LoadBalancer): Row<typeof fields> {
   const { closes, field, fact, words } = markDownSetting(given);
   const time = markDownTime(given, 'detection');
   const [traits, { redispatch }] = [balancerTraitsOf(given), vendorOf(given)];
+  const monitor = limitingMonitor(given) ?? given.monitor;
+  const path = pathOf(monitor);
   return {
     values: {
       name: given.name,
@@ -56,12 +62,13 @@ function rowOf(given: LoadBalancer): Row<typeof fields> {
       byDefault: basisOf(given, field) === 'default',
       passThrough: given.mode ? given.mode === 'pass-through' : given.vendor && traits.passThrough,
       monitored: traits.passive ? false : given.monitor === undefined ? (time === undefined ? undefined : true) : given.monitor !== 'none',
-      monitorType: given.monitor === 'none' ? 'none' : given.monitor?.type,
+      monitorType: monitor === 'none' ? 'none' : monitor?.type,
       detection: time,
       refusal: markDownTime(given, 'refusal'),
-      path: pathOf(given),
-      expects: typeof given.monitor === 'object' ? (given.monitor.recv ?? '') : '',
-      anyStatus: anyStatus(given),
+      path,
+      checksReadyz: path === undefined ? undefined : reactionTo(given, 'readyz-panic') !== undefined,
+      expects: typeof monitor === 'object' ? (monitor.recv ?? '') : '',
+      anyStatus: anyStatus(given, monitor),
       passive: given.vendor && redispatch !== undefined && (given.redispatch ?? redispatch),
       hosts: given.hosts,
       members: given.members?.length,
@@ -77,6 +84,7 @@ function rowOf(given: LoadBalancer): Row<typeof fields> {
       refusal: placeOf(given, 'monitor'),
       members: placeOf(given, 'members'),
       path: placeOf(given, 'monitor'),
+      checksReadyz: placeOf(given, 'monitor'),
       expects: placeOf(given, 'monitor'),
       anyStatus: placeOf(given, 'monitor'),
       hosts: placeOf(given, 'hosts'),
@@ -87,18 +95,15 @@ function rowOf(given: LoadBalancer): Row<typeof fields> {
 }
 
 /** The path of an HTTP health check, declared or taken from an F5 send string. Empty for other checks. */
-function pathOf({ monitor }: LoadBalancer): string | undefined {
+function pathOf(monitor: LoadBalancer['monitor']): string | undefined {
   if (monitor === 'none') return '';
-  if (monitor?.path !== undefined) return monitor.path;
-  const sent = /^(?:GET|HEAD|OPTIONS) (\S+)/.exec(monitor?.send ?? '')?.[1];
-  return sent ?? (monitor?.type === undefined || /^https?$/.test(monitor.type) ? undefined : '');
+  return monitor && (requestOf(monitor)?.target ?? (monitor.type === undefined || speaksHttp(monitor) ? undefined : ''));
 }
 
 /** A TCP check has no status. */
-function anyStatus(given: LoadBalancer): boolean | undefined {
-  const { monitor, vendor } = given;
-  if (monitor === 'none' || (monitor?.type !== undefined && !/^https?$/.test(monitor.type))) return false;
-  return vendor && monitor?.type !== undefined && vendorOf(given).acceptsAnyStatus?.(monitor) === true;
+function anyStatus(given: LoadBalancer, monitor: LoadBalancer['monitor']): boolean | undefined {
+  if (monitor === 'none' || (monitor?.type !== undefined && !speaksHttp(monitor))) return false;
+  return given.vendor && monitor !== undefined && acceptsErrors(judgesOf(given), monitor);
 }
 
 /** The placeholder row for an API balancer that is missing from the inventory, or whose `fronts` is not set. */
@@ -134,6 +139,6 @@ function markDownTime(given: LoadBalancer, kind: 'detection' | 'refusal'): numbe
   if (monitor === 'none' || traits.passive) return undefined;
   const hasDefaults = hasCheckDefaults === 'always' || (hasCheckDefaults === 'with-monitor' && monitor !== undefined);
   if (!hasDefaults && monitor?.interval === undefined && monitor?.timeout === undefined) return undefined;
-  const time = traits[kind];
+  const time = (kind === 'refusal' && reactionTo(given, 'shutting-down')?.time) || traits[kind];
   return time && time.most / 1000;
 }

@@ -2,7 +2,7 @@
 import type { LoadBalancer } from '../../model/inventory.js';
 import type { ProgramSyntax } from '../../model/registry.js';
 import type { SiteBalancer, SiteMember } from '../../model/site.js';
-import type { Monitor } from './health-checks.js';
+import type { ResponseJudge } from './monitor-verdict.js';
 import type { BalancerTraits } from './traits.js';
 
 export interface BalancerVendor extends ProgramSyntax {
@@ -24,8 +24,8 @@ export interface BalancerVendor extends ProgramSyntax {
   readonly ansibleModules?: string;
   /** When rules may rely on the vendor's default health check. Otherwise they need an interval or a timeout. */
   readonly hasCheckDefaults?: 'always' | 'with-monitor';
-  /** Whether an HTTP health check accepts every status. */
-  readonly acceptsAnyStatus?: (monitor: Monitor) => boolean;
+  /** How a monitor judges a response, with one entry for each behaviour that the sources allow. By default, the status decides. */
+  readonly responseJudges?: readonly ResponseJudge[];
   /** Whether the load balancer by default retries a failed connection on another backend. Absent if the product cannot retry. */
   readonly redispatch?: boolean;
   readonly usesFirstBackupOnly?: true;

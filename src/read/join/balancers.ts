@@ -11,6 +11,7 @@ import { evidence, some } from '../../model/remarks.js';
 import { appliesTo, warnUnsimulated, type WithUnsimulated } from '../balancers/unsimulated.js';
 import { knownBy, nodeOf, withNodes } from './members.js';
 import { unusedFields } from './unused-fields.js';
+import { undecidedMonitors } from './undecided-monitors.js';
 
 /**
  * The balancers of a cluster. Members are matched to nodes by InternalIP or name. The API's balancer is found by the endpoint's address and
@@ -34,7 +35,7 @@ export function joinBalancers(cluster: Cluster, nodes: readonly Node[], endpoint
   for (const balancer of balancers.filter(frontsApi)) {
     const settings = sources.get(balancer.name)!.flatMap(({ value }: BalancerSource) => value.unsimulated ?? []);
     const relevant = settings.filter((setting) => appliesTo(setting, nodes.length));
-    warnUnsimulated(balancer.name, [...relevant, ...unusedFields(balancer)], cluster.remarks);
+    warnUnsimulated(balancer.name, [...relevant, ...unusedFields(balancer), ...undecidedMonitors(balancer)], cluster.remarks);
   }
   return balancers;
 }

@@ -4,6 +4,7 @@ import type { OwnEndpoint } from './own-endpoints.js';
 import type { BalancerTraits } from '../../kubernetes/balancers/traits.js';
 import type { HostStop } from '../nodes/machines.js';
 import type { Peer } from '../connections/teardown/dead-connection.js';
+import type { MemberChecks } from './monitor-kind.js';
 
 /** A load balancer during a simulation. It is rebuilt whenever the plan changes its settings. */
 export interface Balancer {
@@ -30,12 +31,7 @@ export interface Balancer {
   readonly hasBackups: boolean;
   /** A member that shuts down gracefully deregisters itself immediately. */
   readonly membersDeregister: boolean;
-  /** The health check requests `/readyz`. */
-  readonly checksReadiness: boolean;
-  /** The health check pings the host, so a member stays in rotation when only its API server is down. */
-  readonly checksHostOnly: boolean;
-  /** The health check only opens the port, so an unresponsive API server may stay in rotation. */
-  readonly checksPortOnly: boolean;
+  readonly checksOf: (host: string) => MemberChecks;
   /** The step that disabled a member, while it is disabled. */
   readonly disabledBy: (host: string) => Cause | undefined;
   /** Set while a member that was just disabled still receives new connections. */

@@ -6,7 +6,7 @@ import { hasUnknownMembers } from '../../model/unknown-members.js';
 import type { VirtualIp } from '../../model/virtual-ip.js';
 import { type Place, placeOf, samePlace } from '../../model/place.js';
 import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
-import { probesHostOnly, probesPortOnly, probesReadiness } from './monitor-kind.js';
+import { memberChecks } from './monitor-kind.js';
 import { balancerTraitsOf, runsAs, vendorOf } from '../../kubernetes/balancers/vendors.js';
 import { generic } from '../../kubernetes/balancers/generic.js';
 import { type BalancerTraits, fixedSetting, PASS_THROUGH_TRAITS } from '../../kubernetes/balancers/traits.js';
@@ -134,7 +134,6 @@ export function createBalancer(
   described?: LoadBalancer,
 ): Balancer {
   const { markedDown, disabled, disableCauses, instances, unreachable, versions, serves } = state;
-  const readiness = described !== undefined && probesReadiness(described);
   const closed = unreachable.get(name);
   if (!markedDown.has(name)) markedDown.set(name, new Set());
   if (!disabled.has(name)) disabled.set(name, new Set());
@@ -151,9 +150,10 @@ export function createBalancer(
   const backups = members.filter(isBackup);
   // A weight of 0 drains a member (HAProxy configuration manual, "weight"). nginx does not allow 0.
   const up = (host: string) => !disabledMembers.has(host) && !zeroWeight.has(host) && (!marked.has(host) || isFailingOpen());
+  const checksOf = (host: string) => memberChecks(traits, described, given.get(host));
   const readyzDefectOf = (host: string) => {
     const known = versions.get(host);
-    return readiness && known && readyzPanics(known.version) ? known.cause : undefined;
+    return known && readyzPanics(known.version) && checksOf(host).reactionTo('readyz-panic') ? known.cause : undefined;
   };
   const usesFirstBackupOnly = described && vendorOf(described).usesFirstBackupOnly;
   const availableMembers = (): readonly string[] => {
@@ -186,9 +186,7 @@ export function createBalancer(
     members,
     membersInRotation,
     membersDeregister,
-    checksReadiness: readiness,
-    checksHostOnly: described !== undefined && probesHostOnly(described),
-    checksPortOnly: described !== undefined && probesPortOnly(described),
+    checksOf,
     closedBy: closed,
     isUp: (host) => closed === undefined && own.has(host) && works() && (traits.spreads ? up(host) : serves(host)),
     inRotation,

@@ -65,7 +65,7 @@ export function createRotation(
   // Members that are not serving at the start are already marked down.
   for (const balancer of list)
     for (const host of balancer.members)
-      if (machines.get(host)?.serving === false && balancer.traits.detection && !balancer.checksHostOnly)
+      if (machines.get(host)?.serving === false && balancer.checksOf(host).reactionTo('port-closed'))
         markedDown.get(balancer.name)!.add(host);
 
   const changed = () => {

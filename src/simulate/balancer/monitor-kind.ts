@@ -1,27 +1,29 @@
-import type { Monitor } from '../../kubernetes/balancers/health-checks.js';
-import type { LoadBalancer } from '../../model/inventory.js';
+import type { Fault } from '../../kubernetes/balancers/monitor-verdict.js';
+import { forMember, type Reaction, reactionTo } from '../../kubernetes/balancers/monitors.js';
+import type { BalancerTraits } from '../../kubernetes/balancers/traits.js';
+import { balancerTraitsOf } from '../../kubernetes/balancers/vendors.js';
+import type { LoadBalancer, Member } from '../../model/inventory.js';
 
-/** The monitor type in lower case, without its F5 partition. */
-const kindOf = ({ type = '' }: Monitor): string => type.slice(type.lastIndexOf('/') + 1).toLowerCase();
-const ECHO: ReadonlySet<string> = new Set(['icmp', 'gateway-icmp', 'gateway_icmp', 'gateway icmp', 'ping', 'ping_check']);
-/** Monitor types that inspect the response. */
-const READS_RESPONSE: ReadonlySet<string> = new Set(['ssl_get', 'http_get', 'misc', 'misc_check', 'external']);
+/** The health checks of one member. */
+export interface MemberChecks {
+  /** Undefined if the member stays in rotation. */
+  readonly reactionTo: (fault: Fault) => Reaction | undefined;
+  readonly markUp: number;
+}
 
-/** During shutdown, an API server fails only `/readyz` (kubernetes#74416, #78458). */
-export const probesReadiness = ({ monitor }: LoadBalancer): boolean =>
-  monitor !== undefined && monitor !== 'none' && /\/readyz\b/.test(`${monitor.path ?? ''} ${monitor.send ?? ''}`);
+/** Whether an error of `/readyz` can take a member out of rotation. */
+export const probesReadiness = (balancer: LoadBalancer): boolean => reactionTo(balancer, 'readyz-panic') !== undefined;
 
-/** The kernel answers pings even if the API server is down (F5 `icmp` and `gateway-icmp` monitors, keepalived PING_CHECK). */
-export const probesHostOnly = ({ monitor }: LoadBalancer): boolean =>
-  monitor !== undefined && monitor !== 'none' && ECHO.has(kindOf(monitor));
-
-/**
- * Whether a check only needs the port to be open. A kube-apiserver that hangs on etcd may accept connections until its liveness probe
- * fails. F5's https monitor without a `send` string accepts any HTTP status (AS3 schema, `recv` `HTTP/1.`).
- */
-export const probesPortOnly = ({ monitor }: LoadBalancer): boolean =>
-  monitor !== undefined &&
-  monitor !== 'none' &&
-  monitor.path === undefined &&
-  monitor.send === undefined &&
-  !READS_RESPONSE.has(kindOf(monitor));
+/** Without a monitor in the input, the times of the traits apply, and `/readyz` is not checked. */
+export function memberChecks(traits: BalancerTraits, described: LoadBalancer | undefined, member: Member | undefined): MemberChecks {
+  const own = described && forMember(described, member);
+  const { detection, refusal, markUp } = own && own !== described ? balancerTraitsOf(own) : traits;
+  if (typeof own?.monitor === 'object') return { reactionTo: (fault) => reactionTo(own, fault), markUp };
+  return {
+    reactionTo(fault) {
+      const time = fault === 'port-closed' ? refusal : fault === 'host-down' || fault === 'etcd-down' ? detection : undefined;
+      return time && { verdict: 'fails', time };
+    },
+    markUp,
+  };
+}

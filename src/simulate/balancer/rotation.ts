@@ -28,8 +28,8 @@ export interface Rotation {
   readonly named: (name: string) => Balancer | undefined;
   /** The members in rotation whose API server is serving, in order. */
   readonly servingMembers: (balancer: Balancer) => readonly string[];
-  /** A member's host or API server has stopped. It is marked down if the outage outlasts the health check. */
-  readonly memberStopped: (host: string, graceful: boolean, which?: (balancer: Balancer) => boolean) => void;
+  /** A member's host or API server has stopped, or is shutting down. It is marked down if the outage outlasts the health check. */
+  readonly memberStopped: (host: string, graceful: boolean) => void;
   /** A member's API server is running but unresponsive. A port check may still pass. */
   readonly memberHung: (host: string) => void;
   readonly memberServing: (host: string) => void;

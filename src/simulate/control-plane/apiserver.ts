@@ -13,10 +13,10 @@ import type { World } from '../engine/world.js';
  */
 export function stopApiserver(world: World, host: string, step: ActionStep, id: string, within: number): void {
   const delay = Math.min(shutdownDelay(world, step), within);
-  world.rotation.memberStopped(host, true, (balancer) => balancer.checksReadiness);
+  world.rotation.memberStopped(host, true);
   const end = (): void => {
     world.machines.serve(host, hostCause(world, step, host, `kube-apiserver on ${host} stops`, `stops kube-apiserver on ${host}`));
-    world.rotation.memberStopped(host, true, (balancer) => !balancer.checksReadiness);
+    world.rotation.memberStopped(host, true);
     world.connections.lose(host, { at: world.clock.now, abrupt: false, step: id, place: placeOf(step, 'action'), gone: false });
   };
   if (delay === 0) end();

@@ -4,13 +4,13 @@ import type { Given } from '../../../read/fragment.js';
 import { isAddress } from '../../../read/join/addresses.js';
 import { definedFields, isRecord } from '../../../model/values.js';
 import { baseName } from '../../../source/paths.js';
-import { known } from '../../../read/draft.js';
 import { bareAddress } from '../bigip/names.js';
 import type { Notes } from '../../../read/notes.js';
 import type { MemberState, Monitor, MonitorRule, Pool, PoolMember, Profile } from '../bigip/objects.js';
 import { type Application, reference } from './pointer.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
-import { monitorTimes, unescaped } from '../bigip/json.js';
+import { monitorTimes } from '../bigip/json.js';
+import { monitorStrings } from '../bigip/monitor-strings.js';
 
 /** AS3's keywords for F5's built-in monitors. */
 const BUILT_IN_MONITORS: Readonly<Record<string, string>> = {
@@ -52,7 +52,7 @@ function ruleOf(json: ApiObject, application: Application): Given<MonitorRule> |
   if (names.length === 0) return undefined;
   const least =
     json.value['minimumMonitors'] === 'all' ? names.length : Math.min(numberOf(json, 'minimumMonitors')?.value ?? 1, names.length);
-  return { value: { names, least: Math.max(1, least) }, place };
+  return { value: { names: names.sort(), least: Math.max(1, least) }, place };
 }
 
 /** One member for each address of an entry, or none with `enable: false` (`map_as3.js`, Pool). */
@@ -123,10 +123,6 @@ function stateOf(entry: ApiObject): Given<MemberState> {
   return state ? { value, place: state.place } : { value, place: entry.place, basis: 'default' };
 }
 
-/** Does not trim, because spaces matter in a monitor's send and receive strings. */
-const verbatim = ({ value, place }: ApiObject, key: string): Given<string> | undefined =>
-  typeof value[key] === 'string' ? { value: value[key], place: below(place, key) } : undefined;
-
 export function monitorOf(json: ApiObject, path: string): Monitor {
   return {
     properties: propertiesOf('monitor', json),
@@ -135,7 +131,7 @@ export function monitorOf(json: ApiObject, path: string): Monitor {
     complete: true,
     type: textOf(json, 'monitorType')?.value ?? 'unknown',
     ...monitorTimes(json),
-    ...known<Partial<Monitor>>({ send: unescaped(verbatim(json, 'send')), recv: unescaped(verbatim(json, 'receive')) }),
+    ...monitorStrings(json, 'receive', 'receiveDown'),
   };
 }
 

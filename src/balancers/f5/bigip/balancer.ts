@@ -1,4 +1,4 @@
-import type { LoadBalancerDocument, MonitorDocument } from '../../../generated/documents.js';
+import type { LoadBalancerDocument } from '../../../generated/documents.js';
 import type { LoadBalancer, Member } from '../../../model/inventory.js';
 import type { Place } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
@@ -7,7 +7,8 @@ import { baseName } from '../../../source/paths.js';
 import { SERVICE_DOWN_ACTION } from './defaults.js';
 import { draft, type Draft, known, origin, take } from '../../../read/draft.js';
 import type { Lookup } from './lookup.js';
-import { monitorOf, type ResolvedMonitor } from './monitor.js';
+import { commonRule, memberRule, type Rule, ruleKey } from './monitor.js';
+import { monitorFields } from './monitor-fields.js';
 import type { Notes } from '../../../read/notes.js';
 import type { MemberState, Pool, PoolMember, Virtual } from './objects.js';
 import { transportOf } from './profile.js';
@@ -169,13 +170,13 @@ function ofPool(pool: Pool, lookup: Lookup, notes: Notes): Part {
         label: 'invalid value',
       });
     }
-    const monitor = monitorOf(pool, members, lookup, notes);
+    const rule = commonRule(pool, members ?? [], lookup);
     if (members) to.fields['members'] = membersPlace(pool, members);
     return known<Partial<LoadBalancer>>({
       pool: take(to, 'pool', { value: pool.path.replace(/^\/Common\/(?=[^/]+$)/, ''), place: { ...pool.place, key: true } }),
-      members: members && unique(members).map((member) => memberOf(member, pool, lookup, notes)),
+      members: members && unique(members).map((member) => memberOf(member, pool, rule, lookup, notes)),
       serviceDownAction: take(to, 'serviceDownAction', action, (value) => (ACTIONS.includes(value) ? (value as Action) : undefined)),
-      monitor: monitor && monitorDocument(to, monitor, notes),
+      ...monitorFields(to, rule, pool, lookup, notes),
     });
   };
 }
@@ -195,7 +196,7 @@ function unique(members: readonly PoolMember[]): PoolMember[] {
 
 const STATES_BY_RESTRICTION: readonly MemberState[] = ['enabled', 'disabled', 'forced-offline'];
 
-function memberOf(member: PoolMember, pool: Pool, lookup: Lookup, notes: Notes): Member {
+function memberOf(member: PoolMember, pool: Pool, common: Rule | undefined, lookup: Lookup, notes: Notes): Member {
   const node = member.node === undefined ? undefined : lookup.node(member.node, pool.path);
   const to = draft(member.place);
   const states = [member.state, node?.state]
@@ -207,6 +208,7 @@ function memberOf(member: PoolMember, pool: Pool, lookup: Lookup, notes: Notes):
       many: (count) => `${count} pool members were marked down when the dump was taken`,
     });
   }
+  const rule = memberRule(member, pool, lookup);
   const fields = known<Omit<Member, 'at'>>({
     name: member.name,
     fullPath: /^\/(?!Common\/[^/%]+$)/.test(member.node ?? '') ? member.node : undefined,
@@ -214,39 +216,9 @@ function memberOf(member: PoolMember, pool: Pool, lookup: Lookup, notes: Notes):
     address: take(to, 'address', member.address ?? node?.address),
     port: take(to, 'port', member.port),
     state: take(to, 'state', states[0]),
+    ...(ruleKey(rule) !== ruleKey(common) && monitorFields(to, rule, pool, lookup, notes)),
   });
   return { ...fields, at: origin(to) };
-}
-
-function monitorDocument(to: Draft, { value, place, basis }: Given<ResolvedMonitor | 'none'>, notes: Notes): MonitorDocument | 'none' {
-  if (value === 'none') {
-    to.fields['monitor'] = basis === 'default' ? { ...place, key: true } : place;
-    if (basis !== undefined) to.basis['monitor'] = basis;
-    return 'none';
-  }
-  to.fields['monitor'] = place;
-  const seconds = (amount: number): string => `${amount}s`;
-  for (const [field, fact, what] of [
-    ['monitor/interval', value.interval, 'an interval'],
-    ['monitor/timeout', value.timeout, 'a timeout'],
-  ] as const)
-    if (fact?.basis === 'default')
-      notes.assume({
-        kind: 'monitor',
-        name: value.name,
-        part: `${what} of ${seconds(fact.value)}`,
-        field,
-        at: fact.place,
-        place: value.place,
-      });
-  return known<MonitorDocument>({
-    type: take(to, 'monitor/type', value.type),
-    interval: take(to, 'monitor/interval', value.interval, seconds),
-    timeout: take(to, 'monitor/timeout', value.timeout, seconds),
-    timeUntilUp: take(to, 'monitor/timeUntilUp', value.timeUntilUp, seconds),
-    send: take(to, 'monitor/send', value.send),
-    recv: take(to, 'monitor/recv', value.recv),
-  });
 }
 
 /** Virtual servers that differ only by route domain. Their addresses keep the `%domain`, to prevent wrong joins. */

@@ -1,6 +1,5 @@
 import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
 import { known } from '../../../read/draft.js';
-import type { Given } from '../../../read/fragment.js';
 import type { Monitor } from './objects.js';
 
 /** The path of a REST object: `fullPath`, else partition, sub-path and name. Undefined without a name. */
@@ -30,9 +29,3 @@ export const monitorTimes = (json: ApiObject): Partial<Monitor> =>
     timeout: numberOf(json, 'timeout'),
     timeUntilUp: numberOf(json, 'timeUntilUp'),
   });
-
-/** A monitor's send or receive string with its line breaks decoded. Undefined if it is empty. */
-export const unescaped = (given: Given<string> | undefined): Given<string> | undefined =>
-  given && given.value !== '' && given.value !== 'none'
-    ? { value: given.value.replaceAll('\\r', '\r').replaceAll('\\n', '\n'), place: given.place }
-    : undefined;

@@ -6,78 +6,48 @@ import { chain, type Lookup, inheritedFields } from './lookup.js';
 import type { Notes } from '../../../read/notes.js';
 import type { Monitor, MonitorRule, Pool, PoolMember } from './objects.js';
 
+const INHERITED = ['interval', 'timeout', 'timeUntilUp', 'send', 'recv', 'recvDisable', 'reverse'] as const;
+
 /** A monitor with its inherited settings. Times are in seconds, and an absent field is unknown. */
-export interface ResolvedMonitor extends Pick<Monitor, 'interval' | 'timeout' | 'timeUntilUp' | 'send' | 'recv'> {
+export interface ResolvedMonitor extends Pick<Monitor, (typeof INHERITED)[number]> {
   readonly name: string;
   /** The monitor's definition, or else the reference to it. */
   readonly place: Place;
   readonly type?: Given<string>;
 }
 
+export type Rule = Given<MonitorRule | 'none'>;
+
+const poolRule = ({ monitor, complete, place }: Pool): Rule | undefined =>
+  monitor ?? (complete ? { value: 'none', place, basis: 'default' } : undefined);
+
 /**
- * The monitor that marks a pool's members down. Undefined if unknown. A member's monitor overrides the pool's, and the node's (or `ltm
- * default-node-monitor`) applies if there is neither. If `least` of n monitors must pass, an unresponsive member goes down at the (n -
- * least + 1)th timeout, so that monitor is returned.
+ * The monitors of a member. Undefined if they are unknown. Its own override the pool's, and those of its node (or else `ltm
+ * default-node-monitor`) apply if that leaves none.
  */
-export function monitorOf(
-  pool: Pool,
-  members: readonly PoolMember[] | undefined,
-  lookup: Lookup,
-  notes: Notes,
-): Given<ResolvedMonitor | 'none'> | Given<'none'> | undefined {
-  const rule = ruleOf(pool, members, lookup, notes);
-  if (!rule) return pool.complete ? { value: 'none', place: pool.place, basis: 'default' } : undefined;
-  if (rule.value === 'none') return { value: 'none', place: rule.place };
-  const { names, least } = rule.value;
-  const all = names.map((name) => resolve(name, pool.path, rule.place, lookup, notes));
-  if (all.length > 1) {
-    notes.believe(`several monitors ${least} ${all.length}`, pool.path, rule.place, {
-      one: (name) => `members of pool ${name} are down when fewer than ${least} of their ${all.length} monitors pass`,
-      many: (count, list) => `members of ${count} pools (${list}) are down when fewer than ${least} of their ${all.length} monitors pass`,
-    });
-  }
-  if (all.length > 1 && all.some((monitor) => monitor.timeout === undefined))
-    return { value: { name: all[0]!.name, place: rule.place }, place: rule.place };
-  const ordered = [...all].sort((a, b) => (a.timeout?.value ?? 0) - (b.timeout?.value ?? 0));
-  return { value: ordered[all.length - least]!, place: rule.place };
+export function memberRule(member: PoolMember, pool: Pool, lookup: Lookup): Rule | undefined {
+  const own = member.monitor ?? poolRule(pool);
+  if (own && own.value !== 'none') return own;
+  const node = member.node === undefined ? undefined : lookup.node(member.node, pool.path);
+  const ofNode = node?.monitor ?? lookup.own.nodeMonitor;
+  return ofNode && ofNode.value !== 'none' ? ofNode : own;
 }
 
-function ruleOf(
-  pool: Pool,
-  members: readonly PoolMember[] | undefined,
-  lookup: Lookup,
-  notes: Notes,
-): Given<MonitorRule | 'none'> | undefined {
-  const own = (members ?? []).filter((member) => member.monitor !== undefined);
-  if (own.length > 0 && own.length === members!.length && own.every((member) => same(member.monitor!.value, own[0]!.monitor!.value)))
-    return own[0]!.monitor;
-  for (const member of own) {
-    notes.ignore('member monitor', [pool.path, member.name], member.monitor!.place, {
-      one: (path, name) =>
-        identified(
-          `member ${name} of pool ${path} has its own monitor; the simulation uses the pool's monitor`,
-          'member-monitor',
-          name,
-          path,
-        ),
-      many: (count) =>
-        identified(`${count} pool members have their own monitors; the simulation uses the pool's monitor`, 'member-monitors', count),
-      label: 'not simulated',
-    });
-  }
-  if (pool.monitor && pool.monitor.value !== 'none') return pool.monitor;
-  for (const member of members ?? []) {
-    const node = member.node === undefined ? undefined : lookup.node(member.node, pool.path);
-    if (node?.monitor && node.monitor.value !== 'none') return node.monitor;
-  }
-  const everywhere = lookup.own.nodeMonitor;
-  if (everywhere && everywhere.value !== 'none' && members && members.length > 0) return everywhere;
-  return pool.monitor;
+export const ruleKey = (rule: Rule | undefined): string => JSON.stringify(rule?.value ?? null);
+
+/** The rule that stands for a pool: its own, unless no member follows that. */
+export function commonRule(pool: Pool, members: readonly PoolMember[], lookup: Lookup): Rule | undefined {
+  const own = poolRule(pool);
+  const rules = new Map(
+    members
+      .toReversed()
+      .map((member) => memberRule(member, pool, lookup))
+      .map((rule) => [ruleKey(rule), rule]),
+  );
+  return rules.size === 0 || rules.has(ruleKey(own)) ? own : rules.get([...rules.keys()].sort()[0]!);
 }
 
-const same = (a: MonitorRule | 'none', b: MonitorRule | 'none'): boolean => JSON.stringify(a) === JSON.stringify(b);
-
-function resolve(reference: string, from: string, place: Place, lookup: Lookup, notes: Notes): ResolvedMonitor {
+export function resolveMonitor(reference: string, from: string, place: Place, lookup: Lookup, notes: Notes): ResolvedMonitor {
   const first = lookup.monitor(reference, from);
   if (!first) {
     const type = builtInMonitor(reference);
@@ -126,7 +96,7 @@ function resolve(reference: string, from: string, place: Place, lookup: Lookup, 
     });
   }
   const inherited: Partial<ResolvedMonitor> = complete && root !== undefined ? defaults(root, first.place) : {};
-  const stated = inheritedFields(links, ['interval', 'timeout', 'timeUntilUp', 'send', 'recv']);
+  const stated = inheritedFields(links, INHERITED);
   return { name: first.path, ...inherited, ...stated, place: first.place, type: { value: first.type, place: first.place } };
 }
 

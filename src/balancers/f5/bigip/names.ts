@@ -114,7 +114,10 @@ export function monitorRule(text: string): MonitorRule | 'none' | undefined {
   if (trimmed === '' || trimmed === 'none' || trimmed === '/Common/none') return 'none';
   if (trimmed === 'default' || trimmed === '/Common/default') return undefined;
   const some = /^min (\d+) of \{?([^{}]*)\}?$/.exec(trimmed);
-  const names = (some ? some[2]! : trimmed).split(/\s+/).filter((word) => word !== '' && word !== 'and');
+  const names = (some ? some[2]! : trimmed)
+    .split(/\s+/)
+    .filter((word) => word !== '' && word !== 'and')
+    .sort();
   if (names.length === 0) return 'none';
   return { names, least: some ? Math.min(Math.max(1, Number(some[1])), names.length) : names.length };
 }

@@ -37,7 +37,7 @@ export interface ProfileUse {
   readonly type?: 'tcp' | 'fastl4';
 }
 
-/** A list of monitors, of which `least` must pass. For `a and b`, that is all of them. */
+/** A sorted list of monitors, of which `least` must pass. For `a and b`, that is all of them. */
 export interface MonitorRule {
   readonly names: readonly string[];
   readonly least: number;
@@ -80,8 +80,11 @@ export interface Monitor extends F5Object {
   readonly interval?: Given<number>;
   readonly timeout?: Given<number>;
   readonly timeUntilUp?: Given<number>;
+  /** An empty string is set to `none`, which overrides the parent's. */
   readonly send?: Given<string>;
   readonly recv?: Given<string>;
+  readonly recvDisable?: Given<string>;
+  readonly reverse?: Given<boolean>;
   readonly manualResume?: Place;
 }
 

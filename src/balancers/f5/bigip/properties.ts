@@ -9,6 +9,7 @@ import { endpoint } from './names.js';
 import type { F5Node, F5Objects, MemberState, Monitor, Pool, PoolMember, Profile, ProfileUse, Virtual } from './objects.js';
 import { entries, has, monitor as monitorAt, number, text } from './stanza.js';
 import { propertiesOf } from './unsimulated.js';
+import { monitorStrings } from './monitor-strings.js';
 
 /** Reads `ltm default-node-monitor`. */
 export const ruleOf = (block: ApiObject): F5Objects['nodeMonitor'] => monitorAt(block, 'rule');
@@ -100,10 +101,6 @@ export function nodeOf(block: ApiObject, path: string): Omit<F5Node, 'path' | 'p
 
 /** Reads an `ltm monitor TYPE`. */
 export function monitorOf(block: ApiObject, type: string): Omit<Monitor, 'path' | 'place' | 'complete'> {
-  const wire = (name: string): Given<string> | undefined => {
-    const found = text(block, name);
-    return found && found.value !== 'none' ? { value: unescaped(found.value), place: found.place } : undefined;
-  };
   const manual = text(block, 'manual-resume');
   return known({
     properties: propertiesOf('monitor', block),
@@ -112,15 +109,10 @@ export function monitorOf(block: ApiObject, type: string): Omit<Monitor, 'path' 
     interval: number(block, 'interval'),
     timeout: number(block, 'timeout'),
     timeUntilUp: number(block, 'time-until-up'),
-    send: wire('send'),
-    recv: wire('recv'),
+    ...monitorStrings(block, 'recv', 'recv-disable'),
     ...(manual?.value === 'enabled' && { manualResume: manual.place }),
   });
 }
-
-/** Decodes the escapes in a monitor's strings, such as `\r\n`. */
-const unescaped = (raw: string): string =>
-  raw.replace(/\\([rnt])/g, (_, letter: string) => ({ r: '\r', n: '\n', t: '\t' })[letter] ?? letter);
 
 /** Reads an `ltm profile tcp` or `ltm profile fastl4`. */
 export function profileOf(block: ApiObject, type: 'tcp' | 'fastl4'): Omit<Profile, 'path' | 'place' | 'complete'> {

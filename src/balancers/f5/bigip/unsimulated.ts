@@ -4,6 +4,8 @@ import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import { anyOf, EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../../read/balancers/unsimulated.js';
 import { chain, type Lookup } from './lookup.js';
 import type { Pool, Virtual } from './objects.js';
+import { builtInMonitor } from './defaults.js';
+import { memberRule } from './monitor.js';
 
 const LIMITS = { connectionlimit: EFFECT.refuses, ratelimit: EFFECT.refuses };
 const MIRRORS = 'connections can survive a failover';
@@ -21,6 +23,7 @@ const PROPERTIES = {
   member: { ...LIMITS, prioritygroup: 'members with a lower priority can be on standby' },
   monitor: {
     upinterval: EFFECT.health,
+    // Its response to an error is simulated, but no source says what it does without a response.
     reverse: EFFECT.health,
     adaptive: EFFECT.health,
     recvdisable: EFFECT.health,
@@ -32,6 +35,8 @@ const PROPERTIES = {
   },
   profile: { looseinitialization: 'packets of unknown connections are forwarded instead of reset' },
 } as const;
+
+const SIMULATED_MONITORS = anyOf('http https http2 tcp tcp-half-open tcp-echo icmp gateway-icmp');
 
 /** Values that switch a property off. */
 const OFF = /^(?:|0|-1|none|disabled|false|no|\*[:.]\*)$/;
@@ -112,18 +117,29 @@ function ofVirtual(virtual: Virtual, lookup: Lookup): Unsimulated[] {
 
 function ofPool(pool: Pool, lookup: Lookup): Unsimulated[] {
   const members = lookup.members(pool) ?? [];
-  const names = new Set([pool, ...members].flatMap(({ monitor }) => (monitor && monitor.value !== 'none' ? monitor.value.names : [])));
+  const applied = members.length > 0 ? members.map((member) => memberRule(member, pool, lookup)) : [pool.monitor];
+  const rules = applied.flatMap((rule) => (rule && rule.value !== 'none' ? [{ ...rule.value, place: rule.place }] : []));
+  const names = new Set(rules.flatMap((rule) => rule.names));
   const monitors = [...names].flatMap((name) => lookup.monitor(name, pool.path) ?? []);
   const checksOwnPort = ({ effect, value }: Property) =>
     effect === EFFECT.otherTarget && members.every(({ port }) => String(port?.value) === value.replace(/^\*[:.]/, ''));
   const isPriority = ({ name }: Property) => name === 'prioritygroup';
   const priorities = new Set(members.map((member) => active([member]).find(isPriority)?.value));
-  const checks = new Set(members.map(({ monitor }) => JSON.stringify((monitor ?? pool.monitor)?.value)));
-  const ownMonitors = checks.size > 1 ? members.flatMap(({ monitor }) => monitor ?? []) : [];
+  // No source says how a monitor that disables a member combines with others.
+  const isSimulated = ({ name }: Property): boolean =>
+    /^(?:recvdisable|receivedown)$/.test(name) && rules.every((rule) => rule.names.length === 1);
+  const otherTypes = uniqueBy(rules, (rule) => rule.place).flatMap(({ names: used, place }) =>
+    used
+      .flatMap((name) => lookup.monitor(name, pool.path)?.type ?? builtInMonitor(name) ?? [])
+      .filter((type) => !SIMULATED_MONITORS.test(type))
+      .map((type) => ({ setting: `a monitor of type ${type}`, effect: EFFECT.health, place })),
+  );
   return [
     ...active([pool]),
     ...members.flatMap((member) => active([member])).filter((one) => !isPriority(one) || priorities.size > 1),
-    ...monitors.flatMap((monitor) => active(chain(monitor, lookup.monitor).links)).filter((one) => !checksOwnPort(one)),
-    ...ownMonitors.map(({ place }) => ({ setting: "a member's monitor", effect: "the pool's monitor is used for all members", place })),
+    ...monitors
+      .flatMap((monitor) => active(chain(monitor, lookup.monitor).links))
+      .filter((one) => !checksOwnPort(one) && !isSimulated(one)),
+    ...otherTypes,
   ];
 }

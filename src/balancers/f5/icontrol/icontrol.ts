@@ -19,10 +19,11 @@ import type {
   Virtual,
 } from '../bigip/objects.js';
 import type { Adapter, Given } from '../../../read/fragment.js';
-import { linkedPath, monitorTimes, pathOf, unescaped } from '../bigip/json.js';
+import { linkedPath, monitorTimes, pathOf } from '../bigip/json.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
 import { readingOf } from '../../../read/balancers/reading.js';
 import { SIDES } from '../bigip/properties.js';
+import { monitorStrings } from '../bigip/monitor-strings.js';
 
 /** `tm:ltm:pool:poolstate`, `tm:ltm:profile:tcp:tcpcollectionstate`. */
 const KIND = /^tm:[a-z0-9-]+(?::[a-z0-9_-]+)+$/i;
@@ -232,8 +233,9 @@ function monitorOf(json: ApiObject, type: string): Omit<Monitor, 'path' | 'place
     type,
     defaultsFrom: reference(json, 'defaultsFrom'),
     ...monitorTimes(json),
-    send: unescaped(textOf(json, 'send')),
-    recv: unescaped(textOf(json, 'recv')),
+    // A response lists inherited values too, so a receive string that it omits next to a send string is not set.
+    ...(has(json, ['send']) && { recv: { value: '', place: json.place } }),
+    ...monitorStrings(json, 'recv', 'recvDisable'),
     manualResume: json.value['manualResume'] === 'enabled' ? below(json.place, 'manualResume') : undefined,
   });
 }
