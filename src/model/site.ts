@@ -1,7 +1,10 @@
 import type { LoadBalancer, Member } from './inventory.js';
 
 export type SiteMember = Pick<Member, 'name' | 'node' | 'address' | 'port' | 'state' | 'fullPath' | 'routeDomain'>;
-export type SiteBalancer = Pick<LoadBalancer, 'name' | 'vendor' | 'fronts' | 'pool' | 'hosts' | 'adminSocket'> & {
+export type SiteBalancer = Pick<
+  LoadBalancer,
+  'name' | 'vendor' | 'fronts' | 'pool' | 'hosts' | 'adminSocket' | 'managedBy' | 'persistence'
+> & {
   readonly members: readonly SiteMember[];
 };
 

@@ -32,7 +32,8 @@ function setMember(step: ActionStep, site: Site, balancer: SiteBalancer, member:
   const declares = { ...step, member: nameOf(member) };
   const title = `${VERBS[operation]} ${nameOf(member)} on ${balancer.name}`;
   const { appliance, memberCommand, memberHint, runsAs } = vendorOf(balancer);
-  if (appliance) return { title, text: appliance.setMember(balancer, member, operation, site.apiPort), appliance, declares };
+  if (appliance?.canName(balancer, member))
+    return { title, text: appliance.setMember(balancer, member, operation, site.apiPort), appliance, declares };
   const text = memberCommand?.(balancer, member, operation);
   if (text !== undefined && runsAs === 'proxy' && host === undefined)
     return manualStep(declares, `${title}, on each host of that load balancer`, text);
@@ -75,6 +76,7 @@ export function lbConnections(step: ActionStep, site: Site, node: string): Comma
     if (member.address === undefined) return manualStep(declares, title, text('MEMBER_ADDRESS'));
     // No source shows that the filter takes a route domain, so the operator checks that command.
     if (member.routeDomain !== undefined) return manualStep(declares, title, text(shellWord(`${member.address}%${member.routeDomain}`)));
+    if (!appliance.canName(balancer, member) || member.port === 0) return manualStep(declares, title);
     return { title, text: text(shellWord(member.address)), appliance, declares };
   });
 }

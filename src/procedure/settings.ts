@@ -50,8 +50,10 @@ function workloadCommands(before: Inventory, after: Inventory): string[] {
 function balancerCommands({ path, value, more }: Difference, inventory: Inventory, balancer: LoadBalancer): string[] {
   const own = siteBalancer(inventory, balancer);
   const { name, pool = name } = own;
-  const { appliance, settingHint } = vendorOf(own);
+  const { appliance, managedEdit, settingHint } = vendorOf(own);
   const field = path.join('.');
+  const edit = managedEdit?.(balancer, field, shown(more ? (more.item['name'] ?? more.item['node']) : value));
+  if (edit !== undefined) return [comment(edit)];
   if (more && appliance) return appliance.addMember(own, more.item, siteOf(inventory, { steps: [] }).apiPort);
   if (more) return [comment(`add ${shown(more.item['name'])} to the ${field} of ${name}`)];
   const hint = settingHint?.(pool, field, shown(value)) ?? `on ${name}, set ${field} to ${shown(value)}`;

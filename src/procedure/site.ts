@@ -44,7 +44,7 @@ function drainFlagsOf({ workloads }: Inventory, minor: number): Site['drainFlags
 
 export function siteBalancer(
   inventory: Inventory,
-  { name, vendor, fronts, pool, hosts, adminSocket, members = [] }: LoadBalancer,
+  { name, vendor, fronts, pool, hosts, adminSocket, managedBy, persistence, members = [] }: LoadBalancer,
 ): SiteBalancer {
   const own = members.map(({ at: _at, ...member }) => {
     const address = member.address ?? findNode(inventory, member.node ?? '')?.internalIP;
@@ -55,6 +55,8 @@ export function siteBalancer(
     ...(vendor && { vendor }),
     ...(fronts && { fronts }),
     ...(pool && { pool }),
+    ...(managedBy && { managedBy }),
+    ...(persistence && { persistence }),
     ...(adminSocket && { adminSocket, hosts: hosts ?? [] }),
     members: own,
   };

@@ -290,7 +290,7 @@ for (const pair of ['acc.pool', 'acc.pool4', 'acc.service_tcp', 'acc.service_udp
     // States and persistence differ because the converter left them out of the declaration, and it moved the pools.
     const facts = (fragment: Fragment) =>
       fragment.loadBalancers!.map(
-        ({ at: _, members, persistence: __, pool: ___, unsimulated, ...rest }: WithUnsimulated<LoadBalancer>) => ({
+        ({ at: _, members, persistence: __, pool: ___, managedBy: ____, unsimulated, ...rest }: WithUnsimulated<LoadBalancer>) => ({
           unsimulated: unsimulated?.map(({ effect }) => effect).sort(),
           ...rest,
           members: members?.map(({ name, address, port }) => [name, address, port]),

@@ -2,9 +2,9 @@ import { check } from '../../src/check.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';
 
-type Files = Record<string, string | object>;
+export type Files = Record<string, string | object>;
 
-const document = (kind: string, spec: object) => ({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'test' }, spec });
+export const document = (kind: string, spec: object) => ({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'test' }, spec });
 
 export const inventory = (more: object = {}) =>
   document('ClusterInventory', {
@@ -28,7 +28,7 @@ export const haproxy = (server = '', line = '') => ({
   'haproxy.cfg': `defaults\n mode tcp\n timeout connect 1s\n timeout server 1h\n option redispatch\nlisten api\n bind :6443\n${[1, 2, 3].map((n) => ` server cp-${n} 192.0.2.${n}:6443 check on-marked-down shutdown-sessions ${server}\n`).join('')} ${line}\n`,
 });
 
-const parse = (files: Files) =>
+export const parse = (files: Files) =>
   Object.entries({ 'inventory.json': inventory(), ...files }).map(([file, content]) =>
     parseInput({ file, text: typeof content === 'string' ? content : JSON.stringify(content) }),
   );

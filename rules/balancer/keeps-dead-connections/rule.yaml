@@ -21,9 +21,9 @@ why: |
   the connection. The default server-side keepalive is 30 minutes on F5 and off on HAProxy. A graceful stop sends a FIN,
   which closes the connection immediately.
 fix: |
-  On F5, set Action On Service Down to Reject (service-down-action reset); on HAProxy, set on-marked-down
-  shutdown-sessions. This also disconnects clients when a health check flaps. Alternatively, stop kube-apiserver before
-  the host (mode: graceful), or restart the clients after each stop.
+  On F5, set Action On Service Down to Reject (service-down-action reset, or serviceDownAction in an AS3 declaration);
+  on HAProxy, set on-marked-down shutdown-sessions. This also disconnects clients when a health check flaps.
+  Alternatively, stop kube-apiserver before the host (mode: graceful), or restart the clients after each stop.
 unless: |
   Hosts stop gracefully, the load balancer forwards packets without terminating TCP, or clients have the HTTP/2 health
   check.

@@ -1,6 +1,6 @@
 /**
  * The commands for pools follow https://clouddocs.f5.com/cli/tmsh-reference/latest/modules/ltm/ltm_pool.html.
- * On deleting a member's connections, see https://itadminguide.com/ltm-disable-forced-offline-pool-member-application-maintenance/.
+ * On a member's states and connections, see https://itadminguide.com/ltm-disable-forced-offline-pool-member-application-maintenance/.
  */
 import { shellWord } from '../../model/shell-words.js';
 import type { SiteBalancer, SiteMember } from '../../model/site.js';
@@ -10,11 +10,16 @@ import type { Appliance } from '../../kubernetes/balancers/vendor.js';
 const poolOf = ({ name, pool }: SiteBalancer): string =>
   pool === undefined ? `"$(tmsh list ltm virtual ${shellWord(name)} pool | awk '$1 == "pool" { print $2 }')"` : shellWord(pool);
 
-/** F5 names a member by its node and port. */
-function memberOf({ node, address, name = node ?? address ?? '', fullPath, port }: SiteMember, apiPort: string): string {
-  if (fullPath !== undefined) return shellWord(`${fullPath}:${port ?? apiPort}`);
-  return shellWord(/:\d+$/.test(name) ? name : `${name}:${port ?? apiPort}`);
+/** F5 names a member by its node and port, with a dot between them if the node's name is an IPv6 address (`map_as3.js`, addMember). */
+function memberOf({ node, address, name, fullPath, routeDomain, port }: SiteMember, apiPort: string): string {
+  const host = fullPath ?? name ?? node ?? `${address ?? ''}${routeDomain === undefined ? '' : `%${routeDomain}`}`;
+  const hasPort = fullPath === undefined && /^[^:]*:\d+$|:[^.]*\.\d+$/.test(host);
+  return shellWord(hasPort ? host : `${host}${host.includes(':') ? '.' : ':'}${port ?? apiPort}`);
 }
+
+/** A disabled member still accepts new connections of persistent clients, so only forcing it offline stops all of them. */
+const stateFor = ({ persistence = 'none' }: SiteBalancer, operation: string): string | undefined =>
+  STATES[operation === 'disable' && persistence !== 'none' ? 'force-offline' : operation];
 
 const STATES: Readonly<Record<string, string>> = {
   enable: 'session user-enabled state user-up',
@@ -30,14 +35,18 @@ export const BIG_IP: Appliance = {
   product: 'BIG-IP',
   variable: 'bigip',
   program: 'tmsh',
+  // The device creates and deletes the `_auto_` members of an FQDN itself.
+  canName: ({ managedBy, pool }, { name, fullPath }) =>
+    !name?.startsWith('_auto_') && (managedBy === undefined || (pool !== undefined && fullPath !== undefined)),
   setMember(balancer, member, operation, apiPort) {
     const name = memberOf(member, apiPort);
     if (operation === 'remove') return modify(balancer, `members delete { ${name} }`);
     const isNew = balancer.members.length > 0 && !balancer.members.includes(member);
-    return modify(balancer, isNew ? `members add { ${name} }` : `members modify { ${name} { ${STATES[operation]} } }`);
+    return modify(balancer, isNew ? `members add { ${name} }` : `members modify { ${name} { ${stateFor(balancer, operation)} } }`);
   },
   deleteConnections: (address, port) => `tmsh delete sys connection ss-server-addr ${address} ss-server-port ${port}`,
-  showMembers: (balancer) => `tmsh show ltm pool ${poolOf(balancer)} members`,
+  showMembers: (balancer) =>
+    balancer.managedBy !== undefined && balancer.pool === undefined ? '' : `tmsh show ltm pool ${poolOf(balancer)} members`,
   setField: (balancer, field, value) =>
     field === 'serviceDownAction' ? [modify(balancer, `service-down-action ${shellWord(value)}`), SAVE] : undefined,
   addMember: (balancer, member, apiPort) => [modify(balancer, `members add { ${memberOf(member, apiPort)} }`), SAVE],

@@ -3,6 +3,7 @@ import { type CheckTimes, type Monitor, ms, NO_CHECK, detectionRange } from '../
 import { type BalancerTraits, DEFAULT_BALANCER_TRAITS, fixedSetting, PASS_THROUGH_TRAITS } from '../../kubernetes/balancers/traits.js';
 import type { BalancerVendor } from '../../kubernetes/balancers/vendor.js';
 import { monitorsOf, reactionTo, toleratedFailures } from '../../kubernetes/balancers/monitors.js';
+import { declarationEdit } from './as3/edit.js';
 import { RECEIVE_JUDGES } from './receive.js';
 import { BIG_IP } from './tmsh.js';
 
@@ -24,6 +25,7 @@ export const f5: BalancerVendor = {
   ansibleModules: 'bigip',
   hasCheckDefaults: 'with-monitor',
   responseJudges: RECEIVE_JUDGES,
+  managedEdit: declarationEdit,
   appliance: BIG_IP,
 };
 
@@ -33,9 +35,16 @@ const MIN_RTO = 1000;
 const MAX_RETRANS = 8;
 const DOWN_ACTION = { field: 'serviceDownAction', default: false, words: { true: 'reset', false: 'none' } };
 
+const declaredAction = (keeps = 'none'): NonNullable<BalancerTraits['closesInUi']> => ({
+  name: "the AS3 declaration's serviceDownAction",
+  keeps,
+  closes: 'reset',
+  value: 'reset',
+});
+
 /**
  * F5 BIG-IP with a standard virtual server, which is a full proxy. Defaults are from the AS3 schema in F5Networks/f5-appsvcs-extension:
- * Pool.serviceDownAction none, monitors 5 s / 16 s, and TCP_Profile idleTimeout 300, keepAliveInterval 1800 and maximumRetransmissions 8.
+ * Pool.serviceDownAction none, monitors 5 s / 16 s, and TCP_Profile idleTimeout 300, keepAliveInterval 1800 and maxRetrans 8.
  * With a minimum RTO of 1 s that doubles, retransmissions last about 255 s (inferred).
  *
  * Action On Service Down (F5 K15095, through secondary sources): `none` keeps the connection, and `reset` sends RST to both sides.
@@ -61,7 +70,10 @@ function standardTraits(balancer: LoadBalancer): BalancerTraits {
     ...checkTimes(balancer),
     ...profileTimers(balancer, KEEPALIVE),
     closes: action === 'drop' ? afterDrop : { ...DOWN_ACTION, value: action && (action === 'reset' || action === 'reselect') },
-    closesInUi: { name: 'Action On Service Down', keeps: action === 'drop' ? 'Drop' : 'None', closes: 'Reject', value: 'reset' },
+    closesInUi:
+      balancer.managedBy === 'as3'
+        ? declaredAction(action)
+        : { name: 'Action On Service Down', keeps: action === 'drop' ? 'Drop' : 'None', closes: 'Reject', value: 'reset' },
     closing: action === 'drop' ? 'next-packet' : 'at-once',
     dropsServerSide: action === 'drop',
     keepAlivesRefreshIdle: { value: balancer.tcp?.keepAlivesRefreshIdle, field: 'tcp/keepAlivesRefreshIdle', default: true, words: {} },
@@ -82,6 +94,7 @@ function fastL4Traits(balancer: LoadBalancer): BalancerTraits {
     ...checkTimes(balancer),
     ...profileTimers(balancer, 'none'),
     closes: { ...DOWN_ACTION, value: action && action !== 'none' },
+    ...(balancer.managedBy === 'as3' && { closesInUi: declaredAction(action) }),
     forwardsUnmatched: balancer.tcp?.looseInitialization ?? false,
     closing: action === 'drop' || action === 'reselect' ? 'next-packet' : 'at-once',
     // The client's keepalives belong to the flow, so they reset its idle timer.

@@ -40,6 +40,8 @@ export interface BalancerVendor extends ProgramSyntax {
   readonly memberCommand?: (balancer: SiteBalancer, member: SiteMember, operation: string) => string | undefined;
   /** Instructions for changing a member or a setting by hand, where `fix` has no command to print. */
   readonly memberHint?: (pool: string, member: string, operation: string) => string;
+  /** Where to change a setting or add a member, if another tool owns the configuration and would undo a command. */
+  readonly managedEdit?: (balancer: LoadBalancer, field: string, value: string) => string | undefined;
   readonly settingHint?: (pool: string, field: string, value: string) => string | undefined;
 }
 
@@ -50,6 +52,8 @@ export interface Appliance {
   /** The Ansible variable with the appliance's ssh destination. Scripts use the name in upper case. */
   readonly variable: string;
   readonly program: string;
+  /** Whether the input shows what the device calls a member. Otherwise its commands must not be printed. */
+  readonly canName: (balancer: SiteBalancer, member: SiteMember) => boolean;
   readonly setMember: (balancer: SiteBalancer, member: SiteMember, operation: string, apiPort: string) => string;
   readonly deleteConnections: (address: string, port: string | number) => string;
   readonly showMembers: (balancer: SiteBalancer) => string;

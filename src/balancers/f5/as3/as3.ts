@@ -80,7 +80,9 @@ function applicationsOf(document: unknown, place: Place, depth: number): Found {
 
 function tenant(document: Record<string, unknown>, name: string | undefined, place: Place): Found {
   const applications = Object.entries(document).flatMap(([key, value]): Application[] =>
-    isRecord(value) && value['class'] === 'Application' ? [{ tenant: name, name: key, value, place: below(place, key) }] : [],
+    isRecord(value) && value['class'] === 'Application'
+      ? [{ tenant: name, parent: { value: document, place }, name: key, value, place: below(place, key) }]
+      : [],
   );
   return { applications, found: true };
 }

@@ -1,10 +1,13 @@
 import { isRecord } from '../../../model/values.js';
 import { below, type Place } from '../../../model/place.js';
 import type { Given } from '../../../read/fragment.js';
+import type { ApiObject } from '../../../read/balancers/api-fields.js';
 
 /** An application of a declaration. A per-application declaration has no tenant. */
 export interface Application {
   readonly tenant: string | undefined;
+  /** The Tenant object, with the settings that its applications share. */
+  readonly parent?: ApiObject;
   readonly name: string;
   readonly value: Readonly<Record<string, unknown>>;
   readonly place: Place;

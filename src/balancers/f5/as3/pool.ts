@@ -11,6 +11,7 @@ import { type Application, reference } from './pointer.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
 import { monitorTimes } from '../bigip/json.js';
 import { monitorStrings } from '../bigip/monitor-strings.js';
+import { addressName, impliedRouteDomain, nodePath } from './node.js';
 
 /** AS3's keywords for F5's built-in monitors. */
 const BUILT_IN_MONITORS: Readonly<Record<string, string>> = {
@@ -28,17 +29,24 @@ export function poolOf(pool: ApiObject, path: string, application: Application, 
   const action = textOf(pool, 'serviceDownAction');
   const monitor = ruleOf(pool, application);
   const members = Array.isArray(pool.value['members']) ? (pool.value['members'] as readonly unknown[]) : [];
+  const listed = members.flatMap((member, index) =>
+    isRecord(member) ? membersOf({ value: member, place: below(below(pool.place, 'members'), index) }, path, application, remarks) : [],
+  );
   return {
     path,
     place: pool.place,
     complete: true,
-    members: members.flatMap((member, index) =>
-      isRecord(member) ? membersOf({ value: member, place: below(below(pool.place, 'members'), index) }, path, application, remarks) : [],
-    ),
+    declared: pool.place,
+    lacksTenant: application.tenant === undefined,
+    // If one entry needs service discovery, that adds all members, under names of its own (`map_as3.js`, Pool).
+    members: members.some(needsDiscovery) ? listed.map(({ node: _, ...member }) => member) : listed,
     properties: propertiesOf('pool', pool),
     ...definedFields({ serviceDownAction: action, monitor }),
   };
 }
+
+const needsDiscovery = (entry: unknown): boolean =>
+  isRecord(entry) && ![undefined, 'static', 'fqdn'].some((kind) => kind === entry['addressDiscovery']);
 
 /** `monitors` with `minimumMonitors`, whose default is 1 (AS3's schema, Pool). */
 function ruleOf(json: ApiObject, application: Application): Given<MonitorRule> | undefined {
@@ -64,13 +72,16 @@ function membersOf(entry: ApiObject, pool: string, application: Application, rem
   const common = { state: stateOf(entry), properties: propertiesOf('member', entry), ...definedFields({ port, monitor }) };
   const discovery = value['addressDiscovery'];
   const hostname = textOf(entry, 'hostname');
-  if (hostname) return [{ ...common, name: hostname.value, place }];
+  const existing = textOf(entry, 'bigip');
+  if (existing) return [{ ...common, name: baseName(existing.value), node: existing.value, place, ...onDevice(existing) }];
+  const implied = impliedRouteDomain(entry, application);
+  const nodeNamed = (name: string): Pick<PoolMember, 'node'> => definedFields({ node: nodePath(name, entry, application) });
+  const prefix = textOf(entry, 'fqdnPrefix')?.value ?? '';
+  if (hostname) return [{ ...common, name: hostname.value, ...nodeNamed(prefix + hostname.value), routeDomain: implied, place }];
   const listed = [
     ...strings(value['serverAddresses'], below(place, 'serverAddresses')),
     ...servers(value['servers'], below(place, 'servers')),
   ];
-  const node = textOf(entry, 'bigip');
-  if (listed.length === 0 && node) return [{ ...common, name: baseName(node.value), node: node.value, place, ...onDevice(node) }];
   if (listed.length === 0 && (discovery === undefined || discovery === 'static')) return [];
   if (listed.length === 0) {
     remarks.missing('discovery', pool, below(place, 'addressDiscovery'), {
@@ -83,18 +94,21 @@ function membersOf(entry: ApiObject, pool: string, application: Application, rem
   }
   return listed.map(({ address, name, at }) => {
     const bare = bareAddress(address);
+    const routeDomain = bare.routeDomain ?? implied;
     return {
       ...common,
       name: name ?? bare.address,
+      ...nodeNamed(name ?? addressName(bare.address, routeDomain)),
+      routeDomain,
       place: at,
       ...(isAddress(bare.address) && { address: { value: bare.address, place: at } }),
     };
   });
 }
 
-const onDevice = (node: Given<string>): { address?: Given<string> } => {
-  const bare = bareAddress(baseName(node.value)).address;
-  return isAddress(bare) ? { address: { value: bare, place: node.place } } : {};
+const onDevice = (node: Given<string>): Pick<PoolMember, 'address' | 'routeDomain'> => {
+  const { address, routeDomain } = bareAddress(baseName(node.value));
+  return isAddress(address) ? { address: { value: address, place: node.place }, routeDomain } : {};
 };
 
 interface Listed {

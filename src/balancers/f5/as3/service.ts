@@ -42,13 +42,20 @@ export function virtualsOf(service: ApiObject, type: string, name: string, appli
   const port = portOf(service, type);
   const protocol = textOf(service, 'layer4')?.value ?? (type === 'Service_UDP' ? 'udp' : type === 'Service_SCTP' ? 'sctp' : undefined);
   const forwards = type === 'Service_Forwarding' ? 'forwardingType' : undefined;
+  const off = [application, application.parent].find((one) => one?.value['enable'] === false);
   const common = {
     place: service.place,
     complete: true,
     profiles,
     attached,
     properties: propertiesOf('virtual', service),
-    ...definedFields({ pool, port, protocol }),
+    ...definedFields({
+      pool,
+      port,
+      protocol,
+      persistence: persistenceOf(service, type, application),
+      disabled: off && below(off.place, 'enable'),
+    }),
     ...(forwards && { forwards: { value: forwards, place: service.place } }),
     ...(service.value['adminState'] === 'disable' && { disabled: below(service.place, 'adminState') }),
   };
@@ -68,6 +75,23 @@ export function virtualsOf(service: ApiObject, type: string, name: string, appli
     ...(address?.value.routeDomain !== undefined && { routeDomain: address.value.routeDomain }),
   }));
 }
+
+/** The schema gives Service_TCP and Service_L4 persistence by source address unless `persistenceMethods` is empty. */
+function persistenceOf(service: ApiObject, type: string, application: Application): Given<string> | undefined {
+  const methods = service.value['persistenceMethods'];
+  if (!Array.isArray(methods))
+    return /^Service_(?:TCP|L4)$/.test(type)
+      ? { value: builtInPersistence('source-address'), place: service.place, basis: 'default' }
+      : undefined;
+  const place = below(service.place, 'persistenceMethods');
+  return typeof methods[0] === 'string'
+    ? { value: builtInPersistence(methods[0]), place }
+    : reference(methods[0], below(place, 0), application);
+}
+
+/** The built-in profile of a keyword (`map_as3.js`, Service_Core). */
+const builtInPersistence = (keyword: string): string =>
+  `/Common/${keyword.replace('destination', 'dest').replace('tls-session-id', 'ssl').replace('address', 'addr').replace('-info', '').replace('-', '_')}`;
 
 function portOf(service: ApiObject, type: string): Given<number> | undefined {
   if (service.value['virtualPort'] !== undefined) return numberOf(service, 'virtualPort');

@@ -170,15 +170,29 @@ function ofPool(pool: Pool, lookup: Lookup, notes: Notes): Part {
         label: 'invalid value',
       });
     }
+    const declared = declarationOf(pool, lookup);
     const rule = commonRule(pool, members ?? [], lookup);
     if (members) to.fields['members'] = membersPlace(pool, members);
     return known<Partial<LoadBalancer>>({
-      pool: take(to, 'pool', { value: pool.path.replace(/^\/Common\/(?=[^/]+$)/, ''), place: { ...pool.place, key: true } }),
+      managedBy: take(to, 'managedBy', declared && { value: 'as3' as const, place: declared }),
+      pool: pool.lacksTenant
+        ? undefined
+        : take(to, 'pool', { value: pool.path.replace(/^\/Common\/(?=[^/]+$)/, ''), place: { ...pool.place, key: true } }),
       members: members && unique(members).map((member) => memberOf(member, pool, rule, lookup, notes)),
       serviceDownAction: take(to, 'serviceDownAction', action, (value) => (ACTIONS.includes(value) ? (value as Action) : undefined)),
       ...monitorFields(to, rule, pool, lookup, notes),
     });
   };
+}
+
+/** AS3 keeps each application in a folder of its tenant's partition. */
+const isInFolder = ({ path }: Pool): boolean => path.split('/').length > 3;
+
+/** What shows that AS3 owns a pool. It signs the partitions that it changes (`src/lib/fetch.js`), but owns only `Shared` in /Common. */
+function declarationOf(pool: Pool, lookup: Lookup): Place | undefined {
+  const description = lookup.partition(pool.path)?.description;
+  const isSigned = description?.value.startsWith('Updated by AS3') && isInFolder(pool) && !/^\/Common\/(?!Shared\/)/.test(pool.path);
+  return pool.declared ?? (isSigned ? description?.place : undefined);
 }
 
 function membersPlace(pool: Pool, members: readonly PoolMember[]): Place {
@@ -208,11 +222,12 @@ function memberOf(member: PoolMember, pool: Pool, common: Rule | undefined, look
       many: (count) => `${count} pool members were marked down when the dump was taken`,
     });
   }
+  const routeDomain = member.routeDomain ?? node?.routeDomain ?? lookup.partition(member.node ?? pool.path)?.defaultRouteDomain;
   const rule = memberRule(member, pool, lookup);
   const fields = known<Omit<Member, 'at'>>({
     name: member.name,
-    fullPath: /^\/(?!Common\/[^/%]+$)/.test(member.node ?? '') ? member.node : undefined,
-    routeDomain: member.routeDomain,
+    fullPath: /^\/(?!Common\/[^/%:]+$)/.test(member.node ?? '') || isInFolder(pool) ? member.node : undefined,
+    routeDomain: routeDomain === '0' ? undefined : routeDomain,
     address: take(to, 'address', member.address ?? node?.address),
     port: take(to, 'port', member.port),
     state: take(to, 'state', states[0]),

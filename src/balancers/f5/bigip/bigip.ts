@@ -7,7 +7,7 @@ import type { Adapter, Given } from '../../../read/fragment.js';
 import { fragmentOf } from './fragment.js';
 import { candidates, endpoint } from './names.js';
 import { Notes } from '../../../read/notes.js';
-import type { F5Node, F5Objects, Monitor, Pool, Profile, Virtual } from './objects.js';
+import type { F5Node, F5Objects, Monitor, Partition, Pool, Profile, Virtual } from './objects.js';
 import { monitorOf, nodeOf, poolOf, profileOf, ruleOf, virtualOf } from './properties.js';
 import { blockOf, text } from './stanza.js';
 import { readingOf } from '../../../read/balancers/reading.js';
@@ -41,6 +41,7 @@ function objectsOf(document: unknown, place: Place, text: string, remarks: Notes
   const nodes: F5Node[] = [];
   const monitors: Monitor[] = [];
   const profiles: Profile[] = [];
+  const partitions: Partition[] = [];
   const addresses = new Map<string, Given<string>>();
   let nodeMonitor: F5Objects['nodeMonitor'];
   let whole = /^#TMSH-VERSION/m.test(text.slice(0, 4096));
@@ -51,7 +52,7 @@ function objectsOf(document: unknown, place: Place, text: string, remarks: Notes
     const path = pathOf(name, block);
     const object = { path, place: at, complete: true };
     const type = kind.slice(kind.lastIndexOf(' ') + 1);
-    whole ||= !EXCERPT.test(head);
+    whole ||= !EXCERPT.test(head) && !head.startsWith('auth partition ');
     if (kind === 'ltm virtual') virtuals.push({ ...object, ...virtualOf(block) });
     else if (kind === 'ltm pool') pools.push({ ...object, ...poolOf(block, path) });
     else if (kind === 'ltm node') nodes.push({ ...object, ...nodeOf(block, path) });
@@ -59,6 +60,7 @@ function objectsOf(document: unknown, place: Place, text: string, remarks: Notes
     else if (kind.startsWith('ltm monitor ')) monitors.push({ ...object, ...monitorOf(block, type) });
     else if (kind === 'ltm profile tcp' || kind === 'ltm profile fastl4')
       profiles.push({ ...object, ...profileOf(block, type === 'tcp' ? 'tcp' : 'fastl4') });
+    else if (head.startsWith('auth partition ')) partitions.push(partitionOf(head.split(' ')[2]!, block));
     else if (head === 'ltm default-node-monitor') nodeMonitor = ruleOf(block);
     else if (!ATTACHED.test(head)) ignored(head, { ...at, key: true }, remarks);
   }
@@ -70,11 +72,20 @@ function objectsOf(document: unknown, place: Place, text: string, remarks: Notes
     nodes,
     monitors,
     profiles,
+    partitions,
     members: [],
     ...(nodeMonitor && { nodeMonitor }),
     virtuals: virtuals.map((virtual) => addressed(virtual, addresses, remarks)),
   };
 }
+
+const partitionOf = (name: string, block: ApiObject): Partition => ({
+  path: `/${name}`,
+  place: block.place,
+  complete: true,
+  defaultRouteDomain: text(block, 'default-route-domain')?.value,
+  description: text(block, 'description'),
+});
 
 function ignored(head: string, place: Place, remarks: Notes): void {
   const [module = '', kind = ''] = head.split(' ');
@@ -126,7 +137,7 @@ function addressed(virtual: Virtual, addresses: ReadonlyMap<string, Given<string
           list,
         ),
       label: 'address or port unknown',
-      remediation: 'list it with numbers: tmsh list ltm virtual-address; tmsh modify cli preference display-service-names disabled',
+      remediation: 'list it with numbers: tmsh list ltm virtual-address; tmsh modify cli global-settings service number',
     });
   }
   return resolved;

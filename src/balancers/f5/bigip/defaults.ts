@@ -20,6 +20,7 @@ const MONITORS: Readonly<Record<string, string>> = {
   tcp: 'tcp',
   tcp_half_open: 'tcp-half-open',
   'tcp-half-open': 'tcp-half-open',
+  tcp_echo: 'tcp-echo',
   udp: 'udp',
   icmp: 'icmp',
   gateway_icmp: 'gateway-icmp',

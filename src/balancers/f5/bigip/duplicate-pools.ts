@@ -57,7 +57,12 @@ function mergePools(kept: Pool, other: Pool, remarks: Remarks): Pool {
   if (differ) disagree('serviceDownAction', kept, takesOther ? next : action, takesOther ? action : next, remarks);
   const [monitor, check] = [kept.monitor, other.monitor];
   if (monitor && check && JSON.stringify(monitor.value) !== JSON.stringify(check.value)) disagree('monitor', kept, monitor, check, remarks);
-  return { ...kept, ...((takesOther || !action) && next && { serviceDownAction: next }), ...(!monitor && check && { monitor: check }) };
+  return {
+    ...kept,
+    ...(other.declared && { declared: other.declared }),
+    ...((takesOther || !action) && next && { serviceDownAction: next }),
+    ...(!monitor && check && { monitor: check }),
+  };
 }
 
 const actionOf = ({ serviceDownAction, complete, place }: Pool): Given<string> | undefined =>

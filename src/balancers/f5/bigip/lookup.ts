@@ -1,6 +1,7 @@
 import { append } from '../../../model/collections.js';
 import { candidates } from './names.js';
-import type { F5Node, F5Object, F5Objects, MemberList, Monitor, Pool, PoolMember, Profile, Virtual } from './objects.js';
+import type { F5Node, F5Object, F5Objects, MemberList, Monitor, Partition, Pool, PoolMember, Profile, Virtual } from './objects.js';
+import { withResolvedNames } from './fqdn.js';
 
 /** Resolves a dump's references: in the dump itself, or else in the only other dump that has the object. */
 export interface Lookup {
@@ -9,6 +10,8 @@ export interface Lookup {
   readonly monitor: (reference: string, from: string) => Monitor | undefined;
   readonly profile: (reference: string, from: string) => Profile | undefined;
   readonly node: (reference: string, from: string) => F5Node | undefined;
+  /** The partition that holds an object. */
+  readonly partition: (path: string) => Partition | undefined;
   /** A pool's members, which may come from a separate response. */
   readonly members: (pool: Pool) => readonly PoolMember[] | undefined;
   /** The virtual servers of all dumps that use a pool. */
@@ -33,6 +36,7 @@ export function lookupOf(own: F5Objects, others: readonly F5Objects[]): Lookup {
     };
   };
   const pool = finder((objects) => objects.pools);
+  const partition = finder((objects) => objects.partitions ?? []);
   const lists = new Map<string, MemberList>();
   for (const list of [...others, own].flatMap((objects) => objects.members)) if (list.pool !== undefined) lists.set(list.pool, list);
   const users = new Map<Pool, Virtual[]>();
@@ -52,7 +56,11 @@ export function lookupOf(own: F5Objects, others: readonly F5Objects[]): Lookup {
     monitor: finder((objects) => objects.monitors),
     profile: finder((objects) => objects.profiles),
     node: finder((objects) => objects.nodes),
-    members: (of) => of.members ?? lists.get(of.path)?.members,
+    partition: (path) => partition(`/${path.split('/')[1]}`, path),
+    members(of) {
+      const listed = of.members ?? lists.get(of.path)?.members;
+      return listed && withResolvedNames(listed);
+    },
     usersOf: (of) => users.get(of) ?? [],
   };
 }

@@ -1,5 +1,6 @@
 import { lookUp } from '../../../model/values.js';
 import type { MonitorRule } from './objects.js';
+import { isAddress } from '../../../read/join/addresses.js';
 
 /** The paths that a reference may resolve to, in order: in the referrer's partition, in its folder, and in /Common. */
 export function candidates(reference: string, from: string): string[] {
@@ -91,6 +92,9 @@ export function endpoint(text: string): Endpoint {
     ...(percent >= 0 && { routeDomain: withDomain.slice(percent + 1) }),
   };
 }
+
+/** The address of an FQDN node is `any6`, which no server has. */
+export const isServerAddress = (host: string): boolean => isAddress(host) && host !== '::' && host !== '0.0.0.0';
 
 /** A port by number or name; undefined for a name that is not known. */
 export function portNumber(text: string): number | undefined {

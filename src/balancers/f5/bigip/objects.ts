@@ -44,6 +44,10 @@ export interface MonitorRule {
 }
 
 export interface Pool extends F5Object {
+  /** Its place in an AS3 declaration. */
+  readonly declared?: Place;
+  /** A per-application declaration does not name its tenant, so `path` is not the path on the device. */
+  readonly lacksTenant?: boolean;
   readonly serviceDownAction?: Given<string>;
   readonly monitor?: Given<MonitorRule | 'none'>;
   /** Absent: the dump does not list them. */
@@ -59,6 +63,10 @@ export interface PoolMember {
   readonly node?: string;
   readonly address?: Given<string>;
   readonly routeDomain?: string | undefined;
+  /** The host name that the device resolves. */
+  readonly fqdn?: string | undefined;
+  /** The device created it for one address of that host name. */
+  readonly ephemeral?: boolean;
   readonly port?: Given<number>;
   readonly state?: Given<MemberState>;
   /** Its own monitor instead of the pool's. */
@@ -68,7 +76,13 @@ export interface PoolMember {
 }
 export type MemberState = 'enabled' | 'disabled' | 'forced-offline';
 
+export interface Partition extends F5Object {
+  readonly defaultRouteDomain?: string | undefined;
+  readonly description?: Given<string> | undefined;
+}
+
 export interface F5Node extends F5Object {
+  readonly routeDomain?: string;
   readonly address?: Given<string>;
   readonly state?: Given<MemberState>;
   readonly monitor?: Given<MonitorRule | 'none'>;
@@ -118,6 +132,7 @@ export interface F5Objects {
   readonly nodes: readonly F5Node[];
   readonly monitors: readonly Monitor[];
   readonly profiles: readonly Profile[];
+  readonly partitions?: readonly Partition[];
   /** The rule of `ltm default-node-monitor`. */
   readonly nodeMonitor?: Given<MonitorRule | 'none'>;
 }

@@ -1,13 +1,12 @@
 import { definedFields } from '../../../model/values.js';
 import type { ApiObject } from '../../../read/balancers/api-fields.js';
 import type { Given } from '../../../read/fragment.js';
-import { isAddress } from '../../../read/join/addresses.js';
 import type { Place } from '../../../model/place.js';
 import { baseName } from '../../../source/paths.js';
 import { known } from '../../../read/draft.js';
-import { endpoint } from './names.js';
+import { endpoint, isServerAddress } from './names.js';
 import type { F5Node, F5Objects, MemberState, Monitor, Pool, PoolMember, Profile, ProfileUse, Virtual } from './objects.js';
-import { entries, has, monitor as monitorAt, number, text } from './stanza.js';
+import { blockOf, entries, has, monitor as monitorAt, number, text } from './stanza.js';
 import { propertiesOf } from './unsimulated.js';
 import { monitorStrings } from './monitor-strings.js';
 
@@ -68,11 +67,13 @@ function memberOf(name: string, block: ApiObject, pool: string): PoolMember {
   return {
     properties: propertiesOf('member', block),
     name: end.host,
-    routeDomain,
+    routeDomain: routeDomain ?? end.routeDomain,
+    fqdn: text(blockOf(block.value['fqdn'], place), 'name')?.value,
+    ephemeral: text(block, 'ephemeral')?.value === 'true',
     place,
     node: `${folder}/${name.slice(name.lastIndexOf('/') + 1, name.length - end.portText.length - (end.portText === '' ? 0 : 1))}`,
     state: state ?? { value: 'enabled', place: head, basis: 'default' },
-    ...(isAddress(host) && { address: { value: host, place: written?.place ?? head } }),
+    ...(isServerAddress(host) && { address: { value: host, place: written?.place ?? head } }),
     ...(end.port !== undefined && { port: { value: end.port, place: head } }),
     ...(monitor && { monitor }),
     ...(down?.value === 'down' && { down: down.place }),
@@ -94,9 +95,9 @@ function stateOf(block: ApiObject): Given<MemberState> | undefined {
 /** Reads an `ltm node`. */
 export function nodeOf(block: ApiObject, path: string): Omit<F5Node, 'path' | 'place' | 'complete'> {
   const written = text(block, 'address');
-  const host = endpoint(written?.value ?? baseName(path)).host;
-  const address = isAddress(host) ? { value: host, place: written?.place ?? { ...block.place, key: true as const } } : undefined;
-  return known({ address, state: stateOf(block), monitor: monitorAt(block, 'monitor') });
+  const { host, routeDomain } = endpoint(written?.value ?? baseName(path));
+  const address = isServerAddress(host) ? { value: host, place: written?.place ?? { ...block.place, key: true as const } } : undefined;
+  return known({ address, routeDomain, state: stateOf(block), monitor: monitorAt(block, 'monitor') });
 }
 
 /** Reads an `ltm monitor TYPE`. */

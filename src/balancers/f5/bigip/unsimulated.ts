@@ -41,8 +41,8 @@ const SIMULATED_MONITORS = anyOf('http https http2 tcp tcp-half-open tcp-echo ic
 /** Values that switch a property off. */
 const OFF = /^(?:|0|-1|none|disabled|false|no|\*[:.]\*)$/;
 
-/** Retransmission timers at the values that iControl REST lists for the built-in tcp profile. */
-const DEFAULTS = new Set(['minimumrto=1000', 'synmaxretrans=3', 'synrtobase=3000']);
+/** Timers at the values that iControl REST lists for the built-in tcp profile, and the defaults of AS3's L4_Profile. */
+const DEFAULTS = new Set(['minimumrto=1000', 'synmaxretrans=3', 'synrtobase=3000', 'clienttimeout=30', 'tcphandshaketimeout=5']);
 
 /** A property that could change the result; `value` decides whether it does. */
 export interface Property extends Unsimulated {
@@ -66,7 +66,8 @@ const RECOGNIZED = {
     minimummembersactive minimummonitors minupmembers minupmembersaction monitor monitors queue* reselecttries servicedownaction slowramptime`),
   member:
     anyOf(`${METADATA} address addressdiscovery addressfamily adminstate autopopulate bigip down dynamicratio enable ephemeral fqdn hostname
-    inheritprofile logging minimummonitors monitor monitors ratio routedomain serveraddresses servers serviceport session sharenodes state userdown`),
+    inheritprofile logging minimummonitors monitor monitors ratio routedomain serveraddresses servers serviceport session sharenodes state userdown
+    downinterval fqdnprefix queryinterval`),
   monitor:
     anyOf(`${METADATA} adaptive* cert cipherlist ciphers clientcertificate clienttls compatibility debug defaultsfrom dscp interval ipdscp
     key monitortype passphrase password receive recv send sslprofile timeout timeuntilup username`),
@@ -74,7 +75,7 @@ const RECOGNIZED = {
     cmetrics* congestion* delayedacks delaywindowcontrol dsack earlyretransmit ecn enhancedlossrecovery fastopen* finwait* *syncookie* initcwnd
     initrwnd ipdfmode iptos* ipttl* limitedtransmit linkqos* maxsegmentsize mptcp* mssoverride nagle pktloss* proxymss proxyoptions pushflag
     pva* ratepace* receivewindowsize rexmtthresh selective* slowstart taillossprobe timestamps timewait* zerowindowtimeout looseclose
-    tcpclosetimeout tcptimestampmode tcpwscalemode`),
+    tcpclosetimeout tcptimestampmode tcpwscalemode retransmitthreshold ttlmode ttlipv*`),
 } as const;
 
 /** The unsimulated properties of an object in any F5 format. Those that are off are kept, because they override a parent's. */

@@ -4,7 +4,7 @@ import { definedFields, isRecord } from '../../../model/values.js';
 import { below, type Place } from '../../../model/place.js';
 import { known } from '../../../read/draft.js';
 import { fragmentOf } from '../bigip/fragment.js';
-import { endpoint, monitorRule } from '../bigip/names.js';
+import { endpoint, isServerAddress, monitorRule } from '../bigip/names.js';
 import { Notes } from '../../../read/notes.js';
 import type {
   F5Node,
@@ -13,6 +13,7 @@ import type {
   MemberState,
   Monitor,
   MonitorRule,
+  Partition,
   Pool,
   PoolMember,
   Profile,
@@ -70,6 +71,7 @@ function objectsOf(answers: readonly RestObject[], place: Place, remarks: Notes)
   const nodes: F5Node[] = [];
   const monitors: Monitor[] = [];
   const profiles: Profile[] = [];
+  const partitions: Partition[] = [];
   const stray = new Map<string, { pool?: string; members: PoolMember[]; place: Place }>();
   for (const answer of answers) {
     const { kind } = answer;
@@ -99,13 +101,22 @@ function objectsOf(answers: readonly RestObject[], place: Place, remarks: Notes)
         complete: has(answer, ['resetOnTimeout']) && has(answer, ['idleTimeout']),
         ...profileOf(answer, part === 'profile:tcp' ? 'tcp' : 'fastl4'),
       });
-    } else unread(answer, remarks);
+    } else if (kind === 'tm:auth:partition:partitionstate') partitions.push(partitionOf(answer, path));
+    else unread(answer, remarks);
   }
   const members: MemberList[] = [...stray.values()];
-  return { place, what: 'this API response', whole: false, virtuals, pools, members, nodes, monitors, profiles };
+  return { place, what: 'this API response', whole: false, virtuals, pools, members, nodes, monitors, profiles, partitions };
 }
 
 const has = ({ value }: ApiObject, fields: readonly string[]): boolean => fields.some((field) => Object.hasOwn(value, field));
+
+const partitionOf = (json: ApiObject, path: string): Partition => ({
+  path: path.slice(path.lastIndexOf('/')),
+  place: json.place,
+  complete: true,
+  defaultRouteDomain: textOf(json, 'defaultRouteDomain')?.value,
+  description: textOf(json, 'description'),
+});
 
 function unread(answer: RestObject, remarks: Notes): void {
   if (HARMLESS.test(answer.kind)) return;
@@ -198,14 +209,17 @@ function memberOf(json: ApiObject): PoolMember {
   const place = textOf(json, 'name')?.place ?? json.place;
   const state = stateOf(json);
   const monitor = rule(json);
+  const { fqdn, ephemeral } = json.value;
   const observed = textOf(json, 'state');
   return {
     properties: propertiesOf('member', json),
     name: end.host,
-    routeDomain,
+    routeDomain: routeDomain ?? end.routeDomain,
+    fqdn: isRecord(fqdn) && typeof fqdn['tmName'] === 'string' ? fqdn['tmName'] : undefined,
+    ephemeral: ephemeral === true || ephemeral === 'true',
     place: json.place,
     node: end.portText === '' ? path : path.slice(0, -end.portText.length - 1),
-    ...(isAddress(host) && { address: { value: host, place: written?.place ?? place } }),
+    ...(isServerAddress(host) && { address: { value: host, place: written?.place ?? place } }),
     ...(end.port !== undefined && { port: { value: end.port, place } }),
     ...definedFields({ state, monitor }),
     ...(observed?.value === 'down' && { down: observed.place }),
@@ -222,9 +236,9 @@ function stateOf(json: ApiObject): Given<MemberState> | undefined {
 
 function nodeOf(json: ApiObject): Omit<F5Node, 'path' | 'place' | 'complete'> {
   const written = textOf(json, 'address');
-  const host = written && endpoint(written.value).host;
-  const address = host !== undefined && isAddress(host) ? { value: host, place: written!.place } : undefined;
-  return known({ address, state: stateOf(json), monitor: rule(json) });
+  const { host, routeDomain } = endpoint(written?.value ?? '');
+  const address = isServerAddress(host) ? { value: host, place: written!.place } : undefined;
+  return known({ address, routeDomain, state: stateOf(json), monitor: rule(json) });
 }
 
 function monitorOf(json: ApiObject, type: string): Omit<Monitor, 'path' | 'place' | 'complete'> {

@@ -1,0 +1,25 @@
+apiVersion: premortem.dev/v1alpha1
+kind: ClusterInventory
+metadata: { name: case }
+spec:
+  nodes:
+    - { name: cp-1, roles: [control-plane], kubeletVersion: v1.31.4, kubeProxyVersion: v1.31.4 }
+    - { name: cp-2, roles: [control-plane], kubeletVersion: v1.31.4, kubeProxyVersion: v1.31.4 }
+    - { name: cp-3, roles: [control-plane], kubeletVersion: v1.31.4, kubeProxyVersion: v1.31.4 }
+    - { name: worker-a, kubeletVersion: v1.31.4, kubeProxyVersion: v1.31.4 }
+    - { name: worker-b, kubeletVersion: v1.31.4, kubeProxyVersion: v1.31.4 }
+    - { name: worker-c, kubeletVersion: v1.31.4, kubeProxyVersion: v1.31.4 }
+  loadBalancers:
+    - name: api
+      vendor: f5-bigip
+      fronts: kube-apiserver
+      members: [cp-1, cp-2, cp-3]
+      serviceDownAction: reset
+      monitor: { type: https, send: "GET /readyz HTTP/1.0", recv: ok } # <-
+---
+apiVersion: premortem.dev/v1alpha1
+kind: ChangePlan
+metadata: { name: patch }
+spec:
+  steps:
+    - { id: reboot-cp-1, action: reboot, node: cp-1, mode: graceful, duration: 4m }
