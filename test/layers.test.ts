@@ -40,7 +40,7 @@ const SCRIPTS = /^tooling\//;
 const ONLY: readonly (readonly [RegExp, RegExp])[] = [
   [/^js-yaml(\/|$)/, /^source\//],
   [/^ajv(-formats)?(\/|$)/, /^read\/schema\/|^gitops\/validation\/constraints\.ts$/],
-  [/^re2js$/, /^gitops\/validation\/constraints\.ts$/],
+  [/^re2js$/, /^gitops\/validation\/constraints\.ts$|^kubernetes\/balancers\/linear-search\.ts$/],
   [/^@marcbachmann\/cel-js$/, /^judge\/cel\/expression\.ts$|^gitops\/validation\/rules\.ts$/],
   [/^(react|ink)(\/|$)/, /^review\//],
   [/^diff$/, /^(repair|report|compare)\//],

@@ -108,7 +108,7 @@ test('an inventory lists several monitors in any order', () => {
 });
 
 test('recv none overrides the receive string of the parent monitor', () => {
-  const text = FORMATS.tmsh({ monitors: [readyz()], order: [1] })['bigip.conf'];
+  const text = FORMATS.tmsh({ monitors: [readyz()], order: [1] })['bigip.conf'] as string;
   const child = (line: string) => outcome({ 'bigip.conf': `${text}ltm monitor https m1 {\n defaults-from m0\n ${line}\n}\n` });
   assert.equal([child(''), child('recv none')], ['fails', 'accepts errors']);
 });
