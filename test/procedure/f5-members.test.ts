@@ -88,6 +88,10 @@ test('with persistence, only forcing a member offline stops its new connections'
   assert.not.match(commands(as3({}, { Shared: application(at(), { persistenceMethods: [] }) }))[0]!, 'user-down');
 });
 
+test("the API's port does not stand in for the unknown port of another pool", () => {
+  assert.is(names(conf('/k8s/web:unlisted-service { address 192.0.2.9 }'), 'web'), 'prompt prompt');
+});
+
 test('a disabled tenant is reported', () => {
   assert.equal(load(as3(at(), { enable: false })).warned, ['disabled']);
 });

@@ -10,10 +10,20 @@ import type { Appliance } from '../../kubernetes/balancers/vendor.js';
 const poolOf = ({ name, pool }: SiteBalancer): string =>
   pool === undefined ? `"$(tmsh list ltm virtual ${shellWord(name)} pool | awk '$1 == "pool" { print $2 }')"` : shellWord(pool);
 
+const WITH_PORT = /^[^:]*:\d+$|:[^.]*\.\d+$/;
+
+function canName({ fronts, managedBy, pool }: SiteBalancer, { name = '', fullPath, port }: SiteMember): boolean {
+  // The device creates and deletes the `_auto_` members of an FQDN itself.
+  if (name.startsWith('_auto_')) return false;
+  // Only the API's port can stand in for one that the input lacks.
+  if (port === undefined && fronts !== 'kube-apiserver') return false;
+  return managedBy === undefined || (pool !== undefined && fullPath !== undefined);
+}
+
 /** F5 names a member by its node and port, with a dot between them if the node's name is an IPv6 address (`map_as3.js`, addMember). */
 function memberOf({ node, address, name, fullPath, routeDomain, port }: SiteMember, apiPort: string): string {
   const host = fullPath ?? name ?? node ?? `${address ?? ''}${routeDomain === undefined ? '' : `%${routeDomain}`}`;
-  const hasPort = fullPath === undefined && /^[^:]*:\d+$|:[^.]*\.\d+$/.test(host);
+  const hasPort = fullPath === undefined && WITH_PORT.test(host);
   return shellWord(hasPort ? host : `${host}${host.includes(':') ? '.' : ':'}${port ?? apiPort}`);
 }
 
@@ -35,9 +45,7 @@ export const BIG_IP: Appliance = {
   product: 'BIG-IP',
   variable: 'bigip',
   program: 'tmsh',
-  // The device creates and deletes the `_auto_` members of an FQDN itself.
-  canName: ({ managedBy, pool }, { name, fullPath }) =>
-    !name?.startsWith('_auto_') && (managedBy === undefined || (pool !== undefined && fullPath !== undefined)),
+  canName,
   setMember(balancer, member, operation, apiPort) {
     const name = memberOf(member, apiPort);
     if (operation === 'remove') return modify(balancer, `members delete { ${name} }`);

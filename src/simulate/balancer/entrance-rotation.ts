@@ -39,7 +39,14 @@ export function createEntranceRotation(
   const traits = { ...balancerTraitsOf(described), closes: fixedSetting(false, 'vendor') };
   const names = members.length > 0 ? [...new Set(members.map(({ node }) => node!))] : [...hosts.keys()];
   const created = createBalancer(state, name, traits, (field) => placeOf(described, field), names, false, described);
-  const balancer = { ...created, checksReadiness: false };
+  const balancer: Balancer = {
+    ...created,
+    // The defect of kube-apiserver's `/readyz` does not concern these members.
+    checksOf(host) {
+      const { reactionTo, markUp } = created.checksOf(host);
+      return { reactionTo: (fault) => (fault === 'readyz-panic' ? undefined : reactionTo(fault)), markUp };
+    },
+  };
   const context = {
     ...run,
     state,
@@ -55,12 +62,13 @@ export function createEntranceRotation(
     version: () => state.revision,
     isMarkedDown: (host) => state.markedDown.get(name)!.has(host),
     setFailing(current) {
-      for (const host of current)
-        if (!failing) state.markedDown.get(name)!.add(host);
-        else if (!failing.has(host)) checks.memberStopped(host, true);
-      for (const host of failing ?? []) if (!current.has(host)) checks.memberServing(host);
-      if (!failing) context.changed();
+      const before = failing;
       failing = current;
+      for (const host of current)
+        if (!before) state.markedDown.get(name)!.add(host);
+        else if (!before.has(host)) checks.memberStopped(host, true);
+      for (const host of before ?? []) if (!current.has(host)) checks.memberServing(host);
+      if (!before) context.changed();
     },
     administer: (host, operation, cause) => administer(context, name, host, operation, cause),
   };

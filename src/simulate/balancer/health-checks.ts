@@ -67,8 +67,7 @@ export function healthChecks(
   return {
     memberStopped(host, graceful) {
       notifyInstances();
-      const machine = machines.get(host);
-      const fault = !machine?.up ? 'host-down' : machine.serving ? 'shutting-down' : 'port-closed';
+      const fault = !machines.get(host)?.up ? 'host-down' : state.serves(host) ? 'shutting-down' : 'port-closed';
       for (const balancer of balancersOf(host)) fail(balancer, host, fault, graceful);
     },
     memberHung(host) {
