@@ -8,7 +8,7 @@ import { SERVICE_DOWN_ACTION } from './defaults.js';
 import { draft, type Draft, known, origin, take } from '../../../read/draft.js';
 import type { Lookup } from './lookup.js';
 import { commonRule, memberRule, type Rule, ruleKey } from './monitor.js';
-import { monitorFields } from './monitor-fields.js';
+import { monitorFields, noteOwnMonitor } from './monitor-fields.js';
 import type { Notes } from '../../../read/notes.js';
 import type { MemberState, Pool, PoolMember, Virtual } from './objects.js';
 import { transportOf } from './profile.js';
@@ -224,6 +224,8 @@ function memberOf(member: PoolMember, pool: Pool, common: Rule | undefined, look
   }
   const routeDomain = member.routeDomain ?? node?.routeDomain ?? lookup.partition(member.node ?? pool.path)?.defaultRouteDomain;
   const rule = memberRule(member, pool, lookup);
+  const differs = ruleKey(rule) !== ruleKey(common);
+  if (differs && member.monitor) noteOwnMonitor(member.name, pool, member.monitor.place, notes);
   const fields = known<Omit<Member, 'at'>>({
     name: member.name,
     fullPath: /^\/(?!Common\/[^/%:]+$)/.test(member.node ?? '') || isInFolder(pool) ? member.node : undefined,
@@ -231,7 +233,7 @@ function memberOf(member: PoolMember, pool: Pool, common: Rule | undefined, look
     address: take(to, 'address', member.address ?? node?.address),
     port: take(to, 'port', member.port),
     state: take(to, 'state', states[0]),
-    ...(ruleKey(rule) !== ruleKey(common) && monitorFields(to, rule, pool, lookup, notes)),
+    ...(differs && monitorFields(to, rule, pool, lookup, notes)),
   });
   return { ...fields, at: origin(to) };
 }

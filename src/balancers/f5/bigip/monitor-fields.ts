@@ -2,6 +2,8 @@
 import type { MonitorDocument } from '../../../generated/documents.js';
 import { limitingMonitor } from '../../../kubernetes/balancers/monitors.js';
 import type { LoadBalancer } from '../../../model/inventory.js';
+import type { Place } from '../../../model/place.js';
+import { identified } from '../../../model/wording.js';
 import { draft, type Draft, known, take } from '../../../read/draft.js';
 import type { Notes } from '../../../read/notes.js';
 import type { Lookup } from './lookup.js';
@@ -62,4 +64,14 @@ function noteAssumedTimes(value: ResolvedMonitor, notes: Notes): void {
         at: fact.place,
         place: value.place,
       });
+}
+
+export function noteOwnMonitor(member: string, pool: Pool, place: Place, notes: Notes): void {
+  const limit = "but the rules about health checks judge only the pool's monitor";
+  notes.ignore('member monitor', [pool.path, member], place, {
+    one: (path, name) =>
+      identified(`member ${name} of pool ${path} has its own monitor; it is simulated, ${limit}`, 'member-monitor', name, path),
+    many: (count) => identified(`${count} pool members have their own monitors; they are simulated, ${limit}`, 'member-monitors', count),
+    label: 'not judged by rules',
+  });
 }
