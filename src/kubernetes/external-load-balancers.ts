@@ -11,7 +11,7 @@ const TARGET_TYPES = ['nlb-target-type', 'type'].map(
 export const LOAD_BALANCER_SERVICES: ResourceRequest = {
   group: '',
   kind: 'Service',
-  paths: TARGET_TYPES,
+  paths: [...TARGET_TYPES, 'spec.loadBalancerClass'],
   when: (content) => textAt(content, 'spec.type') === 'LoadBalancer',
 };
 

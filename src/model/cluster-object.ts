@@ -92,6 +92,24 @@ export interface OwnAddress {
   readonly pointer: string;
 }
 
+/** A program announces the addresses of LoadBalancer Services only while it can renew a Lease. */
+export interface AddressLease {
+  readonly program: string;
+  /** For how long it keeps the addresses without a renewal, in milliseconds. */
+  readonly renewDeadline: number;
+  /** The values of `loadBalancerClass` that it serves. The empty string stands for Services without one. Absent if they are unknown. */
+  readonly classes?: readonly string[];
+  /** It serves only these namespaces. */
+  readonly namespaces?: readonly string[];
+  /** The path of a field that exempts a Service if it is "true". */
+  readonly exemption?: string;
+  /** It reaches the API through a kubeconfig, and not through the Service default/kubernetes. */
+  readonly hasKubeconfig?: boolean;
+  /** The input does not show all settings that select its Services. */
+  readonly isUncertain?: boolean;
+  readonly pointer: string;
+}
+
 export interface PolicyPeer {
   readonly podSelector?: LabelSelector;
   readonly namespaceSelector?: LabelSelector;
@@ -135,6 +153,9 @@ export interface ClusterObject extends EntityName, Located {
   readonly isScraped?: true;
   /** Of a static Pod. */
   readonly node?: string;
+  /** Of the static Pod of an API server: its `--advertise-address`. */
+  readonly advertises?: OwnAddress;
+  readonly addressLease?: AddressLease;
   /** Of a pod template. */
   readonly containers?: readonly Container[];
   readonly hostNetwork?: true;

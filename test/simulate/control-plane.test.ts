@@ -264,8 +264,8 @@ test('new connections fail once all members are disabled', () => {
 test('the kubernetes Service lists a stopped API server until its lease expires; from 1.28 the server removes itself', () => {
   const more = `${flags('0s')}\n  clients: [{ name: agent, clientGoVersion: v0.26.0, via: service }]`;
   const service = (version: string) =>
-    of(timelineOf({ version, more, balancers: haproxy(READY, ', onMarkedDown: none'), steps: [restart] }), 'api-unavailable')
-      .filter((impact) => impact.class.loadBalancer === 'Service kubernetes')
+    of(timelineOf({ version, more, balancers: haproxy(READY, ', onMarkedDown: none'), steps: [restart] }), 'client-disconnected')
+      .filter(({ target }) => target === 'some clients of Service default/kubernetes')
       .map(span);
   assert.equal(service('v1.27.5'), [[0, 25]]);
   assert.equal(service('v1.28.0'), []);

@@ -7,7 +7,7 @@ say: >-
   "fail"}} on {{share(outage.nodes, outage.total, outage.exact)}} {{outage.endless ? "from " + clock(outage.from) +
   (outage.onlyPinned ? " until clients open a new socket" : outage.deaf ? " until " + outage.agent + " is restarted" : "
   until DNS pods run again") : timespan(outage.from, outage.to, outage.times, outage.longest)}}{{outage.onlyPinned ? "" :
-  " (" + part(outage.fraction, "lookups") + " at peak)"}}
+  " (" + part(outage.fraction, "lookups") + " at peak)"}}{{outage.reason == "" ? "" : ": " + outage.reason}}
 identity: >-
   {{outage.certainty == "possible" ? "may fail" : "fail"}}{{outage.onlyPinned ? " for clients" : ""}} on {{share(outage.nodes,
   outage.total, outage.exact)}}, {{outage.endless ? clock(outage.from) + (outage.onlyPinned ? " until they open" : outage.deaf ?

@@ -6,7 +6,7 @@ say: >-
   {{part(outage.fraction, "connections")}} to {{has(outage.target) ? outage.target : "a Service"}} {{outage.certainty ==
   "possible" ? "may fail" : "fail"}} {{outage.endless ? "from " + clock(outage.from) + (outage.reason == "" ? " until the pods run again" : "") :
   timespan(outage.from, outage.to, outage.times, outage.longest)}}{{outage.background != "" ? ": " +
-  (outage.many ? "they serve" : "it serves") + " only " + outage.background : outage.alone ? ": no other pod can take over" :
+  (outage.many ? "they serve" : "it serves") + " only " + outage.background : outage.alone && !outage.endpointGone ? ": no other pod can take over" :
   outage.reason == "" ? "" : ": " + outage.reason}}{{outage.dependents == "" ? "" : "; " + outage.dependents}}
 identity: >-
   {{part(outage.fraction, "connections")}} {{has(outage.target) ? outage.target : "a Service"}} {{outage.certainty == "possible" ?

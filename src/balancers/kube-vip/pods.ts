@@ -4,7 +4,7 @@ import { formatDuration, range } from '../../model/duration.js';
 import type { LoadBalancer } from '../../model/inventory.js';
 import type { PodBalancer } from '../../read/balancers/reading.js';
 import { electionTime, LEASE } from './vendor.js';
-import { parseVersion, reachesVersion } from '../../kubernetes/versions.js';
+import { parseVersion, reachesVersion, type Version } from '../../kubernetes/versions.js';
 import { draft, known, origin, take } from '../../read/draft.js';
 import type { Given } from '../../read/fragment.js';
 import type { Remarks } from '../../model/remarks.js';
@@ -12,6 +12,7 @@ import { type Cursor, placeAt, text } from '../../model/cursor.js';
 import { imageOf } from '../../read/kubectl/image.js';
 import { unsimulatedField, warnUnsimulated, type WithUnsimulated } from '../../read/balancers/unsimulated.js';
 import { collectedSettings, isOn, type Settings, settingsOf, unrecognizedOf } from './settings.js';
+import { IGNORED_SERVICES, serviceLeaseOf } from './services.js';
 
 const IMAGE = /(?:^|[/-])kube-vip(?:-iptables)?(?:[:@]|$)/;
 const ROUTED_MODES = ['bgp_enable', 'vip_routingtable', 'vip_wireguard'] as const;
@@ -49,6 +50,11 @@ export const pods: PodBalancer = {
     const balancer = kubeVipOf(spec, remarks);
     if (balancer) loadBalancers.push(balancer);
   },
+  addressLease(spec) {
+    const container = containerOf(spec);
+    return container && serviceLeaseOf(container, defaultTimers(versionOf(container)).renew);
+  },
+  requests: [IGNORED_SERVICES],
   join: joinKubeVip,
   containerSettings: (container, image) => (/(?:^|-)kube-vip(?:-iptables)?$/.test(image) ? collectedSettings(container) : undefined),
 };
@@ -93,12 +99,16 @@ function containerOf(spec: Cursor): Cursor | undefined {
   return index < 0 ? undefined : { value: containers[index], parent: spec, key: 'containers', index, base: spec.base };
 }
 
+const versionOf = (container: Cursor): Version | undefined => parseVersion(imageOf(text(container, 'image')!).version ?? '');
+
+const defaultTimers = (version: Version | undefined): (typeof LEASE)['before' | 'since'] =>
+  version && !reachesVersion(version, parseVersion(LEASE.raisedIn)!) ? LEASE.before : LEASE.since;
+
 function failoverOf(container: Cursor, settings: Settings): Given<LoadBalancer['failover']> | undefined {
   const { vip_leaseduration: duration, vip_retryperiod: retry } = settings;
-  const version = parseVersion(imageOf(text(container, 'image')!).version ?? '');
+  const version = versionOf(container);
   if (!version && !duration && !retry) return undefined;
-  const { raisedIn, before, since } = LEASE;
-  const defaults = version && !reachesVersion(version, parseVersion(raisedIn)!) ? before : since;
+  const defaults = defaultTimers(version);
   const time = electionTime({ duration: Number(duration?.value ?? defaults.duration), retry: Number(retry?.value ?? defaults.retry) });
   const value = { least: formatDuration(time.least), likely: formatDuration(time.likely), most: formatDuration(time.most) };
   return duration ? { value, place: duration.place } : { value, place: placeAt(container, 'image'), basis: 'default' };

@@ -25,6 +25,21 @@ const SETTINGS = {
   port: { flag: '--port', format: NUMBER },
 } as const;
 
+/** The settings that decide which Services it announces, and whether it needs a Lease for them. */
+const SERVICE_SETTINGS = {
+  svc_enable: { flag: '--services', format: BOOLEAN },
+  svc_election: { flag: '--servicesElection', format: BOOLEAN },
+  svc_namespace: { format: /^[a-z\d,-]+$/ },
+  vip_arp: { flag: '--arp', format: BOOLEAN },
+  vip_leaderelection: { flag: '--leaderElection', format: BOOLEAN },
+  vip_renewdeadline: { flag: '--leaseRenewDuration', format: NUMBER },
+  lb_class_only: { flag: '--lbClassOnly', format: BOOLEAN },
+  lb_class_name: { flag: '--lbClassName', format: /^[a-z\d][\w./-]*$/ },
+  lb_class_legacy_handling: { flag: '--lbClassNameLegacyHandling', format: BOOLEAN },
+  bgp_enable: SETTINGS.bgp_enable,
+  vip_routingtable: SETTINGS.vip_routingtable,
+} as const;
+
 /** Settings for Services, logs, addressing and routing peers. The routed modes have their own warning. */
 const IRRELEVANT_VARIABLES = anyOf(`vip_arp vip_arpRate vip_leaderelection vip_leasename vip_renewdeadline vip_leaseannotations vip_loglevel
   vip_interface* vip_servicesinterface vip_subnet vip_cidr vip_ddns vip_nodename vip_routing* vip_cleanroutingtable vip_skipdad vip_configmap
@@ -38,18 +53,32 @@ const IRRELEVANT_FLAGS =
   --prometheusHTTPServer --k8sConfigPath --instanceName --egress* --mirrorDestInterface --loInterfaceGlobalScope --debounceTime`);
 const READ = new Set(['config_file', '--config-file', ...Object.entries(SETTINGS).flatMap(([name, { flag }]) => [name, flag])]);
 
-export type Settings = { -readonly [Name in keyof typeof SETTINGS]?: Given<string> };
+export type Settings<Name extends string = keyof typeof SETTINGS> = Partial<Record<Name, Given<string>>>;
+
+interface SettingSyntax {
+  readonly flag?: string;
+  readonly format: RegExp;
+}
+
+interface ReadSettings<Name extends string> {
+  readonly settings: Settings<Name>;
+  readonly unknown: Unsimulated[];
+}
+
+export const settingsOf = (container: Cursor): ReadSettings<keyof typeof SETTINGS> => readSettings(container, SETTINGS);
+export const serviceSettingsOf = (container: Cursor): ReadSettings<keyof typeof SERVICE_SETTINGS> =>
+  readSettings(container, SERVICE_SETTINGS);
 
 export const isOn = (setting: Given<string> | undefined): boolean => /^[1t]/i.test(setting?.value ?? '');
 
 /** The settings of a kube-vip container, and those whose values are not in the manifest. Variables override flags. */
-export function settingsOf(container: Cursor): { settings: Settings; unknown: Unsimulated[] } {
-  const settings: Settings = {};
+function readSettings<Name extends string>(container: Cursor, table: Readonly<Record<Name, SettingSyntax>>): ReadSettings<Name> {
+  const settings: Settings<Name> = {};
   const unknown: Unsimulated[] = [];
-  for (const [name, { flag, format }] of Object.entries(SETTINGS)) {
-    const given = variable(container, name) ?? argument(container, flag, format === BOOLEAN);
+  for (const [name, { flag, format }] of Object.entries<SettingSyntax>(table)) {
+    const given = variable(container, name) ?? (flag && argument(container, flag, format === BOOLEAN));
     if (!given) continue;
-    if (format.test(given.value)) settings[name as keyof Settings] = given;
+    if (format.test(given.value)) settings[name as Name] = given;
     else unknown.push({ setting: name, effect: EFFECT.unreadable, place: given.place });
   }
   const effect = 'the settings that it provides are unknown';
@@ -95,7 +124,7 @@ function argument(container: Cursor, flag: string, isSwitch: boolean): Given<str
 }
 
 const COLLECTED =
-  /^(?:(?:cp|bgp|lb|svc)_enable|address|port|config_file|vip_(?:arp|routingtable|wireguard|leaderelection|leaseduration|renewdeadline|retryperiod|address))$/;
+  /^(?:(?:cp|bgp|lb|svc)_enable|svc_(?:election|namespace)|lb_class_(?:only|name|legacy_handling)|address|port|config_file|vip_(?:arp|routingtable|wireguard|leaderelection|leaseduration|renewdeadline|retryperiod|address))$/;
 
 /** What a snapshot keeps of a kube-vip container. */
 export function collectedSettings(container: Json): Json {

@@ -9,8 +9,12 @@ interface Lease {
   readonly retry: number;
 }
 
-/** Defaults of `leaseDuration` and `leaseRetry` (kube-vip `cmd/kube-vip.go`); commit 7caf5f6 raised them for v1.1.0. */
-export const LEASE = { raisedIn: '1.1.0', before: { duration: 5, retry: 1 }, since: { duration: 15, retry: 2 } } as const;
+/** Defaults of `leaseDuration`, `leaseRenewDuration` and `leaseRetry` (kube-vip `cmd/kube-vip.go`); commit 7caf5f6 raised them for v1.1.0. */
+export const LEASE = {
+  raisedIn: '1.1.0',
+  before: { duration: 5, renew: 3, retry: 1 },
+  since: { duration: 15, renew: 10, retry: 2 },
+} as const;
 
 /**
  * From the leader's failure to the next leader. The lease runs from the last renewal, up to one retry period earlier; a candidate can be

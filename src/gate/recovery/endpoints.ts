@@ -7,6 +7,7 @@ import type { PodState } from '../pod-state.js';
 import { idOf, type ListedObject } from '../state.js';
 import { type Comparison, type Difference, differenceOf } from './difference.js';
 import { excusedPods } from './pod-groups.js';
+import { API_SERVICE } from '../../kubernetes/api-service.js';
 
 /** Whether each endpoint of a Service is ready, by its pod or address. A dual-stack pod is in two slices. */
 type Endpoints = ReadonlyMap<string, boolean>;
@@ -50,7 +51,13 @@ export function endpointDifferences(comparison: Comparison): Difference[] {
     const missing = pods.filter(({ name }) => !current?.get(name)).sort((a, b) => a.created - b.created || 0);
     const aspect = missing[0] ? `${missing[0].name} ${missing[0].created}` : '';
     const node = missing.every((pod) => pod.node === missing[0]!.node) ? missing[0]?.node : undefined;
-    return [{ ...differenceOf('endpoints', service, aspect, `has ${has} of ${wanted} endpoints ready`, 'blocks'), node }];
+    return [
+      {
+        ...differenceOf('endpoints', service, aspect, `has ${has} of ${wanted} endpoints ready`, 'blocks'),
+        node,
+        ...(service.id === API_SERVICE && { isShared: true }),
+      },
+    ];
   });
 }
 
@@ -86,8 +93,7 @@ export function selectedPods({ namespace = 'default', spec }: ListedObject, stat
 
 /** The endpoints of `default/kubernetes` are the API servers. A provider changes their number, so only a cluster's own are counted. */
 function expectedEndpoints(service: ListedObject, selected: number, listed: number, { before, now }: Comparison): number {
-  if (service.id === 'Service default/kubernetes' && [...now.nodes.values()].some(({ isServer }) => isServer))
-    return Number.POSITIVE_INFINITY;
+  if (service.id === API_SERVICE && [...now.nodes.values()].some(({ isServer }) => isServer)) return Number.POSITIVE_INFINITY;
   if (!hasContent(service.spec.selector)) return Math.max(1, listed);
   if (selected > 0) return selected;
   // Its former pods still run: the selector has changed, or it follows a leader by a label that no pod has taken over.

@@ -4,6 +4,7 @@ import { qualifiedKind } from '../../model/resource.js';
 import { recordAt, recordOf } from '../../model/values.js';
 import type { ListedObject } from '../state.js';
 import { addressDifferences } from './addresses.js';
+import { apiServiceDifferences } from './api-service.js';
 import { conditionDifferences } from './conditions.js';
 import { failedPods, restartDifferences, stuckTerminating } from './containers.js';
 import { blocks, type Comparison, type Difference, differenceOf } from './difference.js';
@@ -61,6 +62,7 @@ const CHECKS: readonly ((comparison: Comparison) => Difference[])[] = [
   restartDifferences,
   stuckTerminating,
   failedPods,
+  apiServiceDifferences,
   endpointDifferences,
   portDifferences,
   addressDifferences,

@@ -85,6 +85,17 @@ const FAILURE_REMEDIES: Readonly<Partial<Record<ImpactKind, string>>> = {
   'etcd-no-quorum': SPREAD_SERVERS,
 };
 
+/** By what an impact `needs`. These outages do not come from the placement of pods, so the general advice would not help. */
+const NEED_REMEDIES: Readonly<Record<string, string>> = {
+  'api-service':
+    'Before the change, make sure that each API server advertises its own address (--advertise-address). List the endpoints with: kubectl get endpoints kubernetes -n default',
+  'endpoint-removal':
+    'Stop API servers gracefully, so that they remove their endpoints. Each must advertise its own address and use the lease reconciler, which are the defaults.',
+  lease:
+    'Keep an API server reachable for the holder of the Lease, which takes three control-plane nodes. Otherwise announce the downtime of these Services.',
+  'api-watch': 'Before the change, mount an emptyDir at /tmp in the CoreDNS pods, or upgrade CoreDNS.',
+};
+
 const LOSS_REMEDIES: Readonly<Record<string, string>> = {
   job: 'Wait for the Job before its pod is stopped (kubectl wait --for=condition=complete). Give future Jobs a podFailurePolicy that ignores DisruptionTarget.',
   emptyDir: 'Back up the data first, and then move it to a PersistentVolumeClaim. Tolerate the loss if the data can be rebuilt.',
@@ -135,6 +146,8 @@ function awaitsNewPool({ kind, from, target }: Impact, { plan, timeline }: World
 /** The remedy that fits these impacts of an outage rule, whose own `fix` covers every possible cause. Undefined if there is none. */
 export function specificRemedy(rule: string, impacts: readonly Impact[], world: World): string | undefined {
   const own = impacts.filter(({ kind }) => rule === `outage/${kind}`);
+  const need = own[0]?.class['needs'];
+  if (need && own.every((impact) => impact.class['needs'] === need)) return NEED_REMEDIES[need];
   if (own[0] && isOnlyFailures(world.plan) && FAILURE_REMEDIES[own[0].kind]) return FAILURE_REMEDIES[own[0].kind];
   if (own[0] && awaitsNewPool(own[0], world)) return SECOND_POOL;
   return own[0] && REMEDIES[own[0].kind]?.(own, world);

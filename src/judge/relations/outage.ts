@@ -210,7 +210,7 @@ function rowOf(indices: readonly number[], world: World, stepAt: (place: Place) 
 }
 
 /** Impacts with one of these class keys explain themselves in their last cause. */
-const SELF_EXPLAINING = ['addon', 'endpoint', 'root', 'hang', 'loss'];
+const SELF_EXPLAINING = ['addon', 'endpoint', 'root', 'hang', 'loss', 'needs'];
 const reasonOf = (impact: Impact): string => (SELF_EXPLAINING.some((key) => impact.class[key]) ? (impact.cause.at(-1)?.event ?? '') : '');
 
 const least = (numbers: readonly number[]): number => numbers.reduce((a, b) => Math.min(a, b));

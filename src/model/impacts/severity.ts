@@ -88,7 +88,8 @@ export function isRisk({
   if (kind === 'node-not-ready') return brief;
   if (kind === 'service-routing-stale') return !named;
   if (kind === 'api-unavailable') return !endless && fraction <= HALF;
-  if (kind === 'client-disconnected') return !endless;
+  // Only the loss of the Service default/kubernetes counts nodes. It affects every pod that uses the API.
+  if (kind === 'client-disconnected') return !endless && (nodes === 0 || fraction <= HALF);
   if (kind === 'pods-pending') return !endless && fraction < 1;
   // It is unknown whether the workload needs a quorum.
   return kind === 'api-overloaded' || kind === 'client-stale' || kind === 'workload-no-majority';
@@ -99,13 +100,14 @@ const isAlone = memoize((nodes: readonly Node[]): boolean => sumOf(nodes.filter(
 
 /** Whether the impact is on the only API server or etcd member, before any step has added another. */
 export function isOnlyOne(
-  { kind, from }: Pick<Impact, 'kind' | 'from'>,
+  { kind, from, class: key }: Pick<Impact, 'kind' | 'from'> & Partial<Pick<Impact, 'class'>>,
   { etcd, nodes }: Pick<Inventory, 'etcd' | 'nodes'>,
   steps: readonly TimelineStep[],
 ): boolean {
   if (steps.some(({ step, to }) => step.servers !== undefined && to <= from)) return false;
   if (kind === 'etcd-no-quorum' && etcd?.members?.length === 1) return true;
-  return (kind === 'api-unavailable' || kind === 'etcd-no-quorum') && etcd?.topology !== 'external' && isAlone(nodes);
+  const followsApi = kind === 'api-unavailable' || key?.['needs'] === 'lease';
+  return (followsApi || kind === 'etcd-no-quorum') && etcd?.topology !== 'external' && isAlone(nodes);
 }
 
 /**

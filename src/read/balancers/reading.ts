@@ -5,6 +5,8 @@ import type { Adapter, Fragment, Reading } from '../fragment.js';
 import type { Cursor } from '../../model/cursor.js';
 import type { Draft } from '../kubectl/draft.js';
 import type { Notes } from '../notes.js';
+import type { AddressLease } from '../../model/cluster-object.js';
+import type { ResourceRequest } from '../../model/resource.js';
 
 /** What the `reader.ts` of a balancer exports. */
 export interface BalancerReader {
@@ -20,6 +22,10 @@ export interface PodBalancer {
   readonly vendor: string;
   /** Adds the instance that a pod spec runs, if any. */
   readonly read: (spec: Cursor, draft: Draft) => void;
+  /** The Lease through which a pod spec holds the addresses of Services, if any. */
+  readonly addressLease?: (spec: Cursor) => AddressLease | undefined;
+  /** The fields of other objects that the balancer reads. */
+  readonly requests?: readonly ResourceRequest[];
   /** Combines the instances into balancers. */
   readonly join: (instances: readonly LoadBalancer[], controlPlane: ReadonlySet<string>) => LoadBalancer[];
   /** The `args` and `env` that a snapshot keeps of a container. Undefined for unrelated images. */

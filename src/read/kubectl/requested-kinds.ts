@@ -22,5 +22,6 @@ export const requestedKinds = lazy((): readonly ResourceRequest[] => [
   INGRESSES,
   OWNED_BUDGETS,
   LOAD_BALANCER_SERVICES,
+  ...registered('balancerPods').flatMap(({ requests = [] }) => requests),
   POD_AUTOSCALERS,
 ]);

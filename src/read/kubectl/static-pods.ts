@@ -6,9 +6,10 @@ import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
 import { definedFields } from '../../model/values.js';
 import type { ListedPod } from '../fragment.js';
 import { hostOf } from './api-clients.js';
-import { children, type Cursor, stepOf, texts } from '../../model/cursor.js';
+import { children, type Cursor, pointerOf, stepOf, texts } from '../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { imageOf } from './image.js';
+import type { OwnAddress } from '../../model/cluster-object.js';
 
 const COMPONENTS = {
   'kube-apiserver': 'apiserver',
@@ -111,6 +112,13 @@ export function readControlPlanePod(pod: ListedPod, spec: Cursor, draft: Draft):
   // An API server that uses the etcd member on its own host reveals nothing about the others.
   if (servers.length > 0 && !servers.some((host) => /^(localhost|127\.|::1$)/.test(host)))
     draft.once.etcdServers.push({ value: servers, place: place(pointerToFlag(container, 'etcd-servers')) });
+}
+
+/** The address that the API server in a pod gives to the Service default/kubernetes. */
+export function advertisedAddressOf(spec: Cursor | undefined): OwnAddress | undefined {
+  const container = children(spec, 'containers').find(({ value }) => value.name === 'kube-apiserver');
+  const host = container && flagsOf(container)['advertise-address'];
+  return host === undefined ? undefined : { host, pointer: pointerOf(container!, pointerToFlag(container!, 'advertise-address')) };
 }
 
 function pointerToFlag(container: Cursor, flag: string): string {

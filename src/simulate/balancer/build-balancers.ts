@@ -5,7 +5,6 @@ import type { Inventory, LoadBalancer, Member } from '../../model/inventory.js';
 import { hasUnknownMembers } from '../../model/unknown-members.js';
 import type { VirtualIp } from '../../model/virtual-ip.js';
 import { type Place, placeOf, samePlace } from '../../model/place.js';
-import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { memberChecks } from './monitor-kind.js';
 import { balancerTraitsOf, runsAs, vendorOf } from '../../kubernetes/balancers/vendors.js';
 import { generic } from '../../kubernetes/balancers/generic.js';
@@ -13,8 +12,7 @@ import { type BalancerTraits, fixedSetting, PASS_THROUGH_TRAITS } from '../../ku
 import { directVirtualIpAt } from './direct-virtual-ips.js';
 import { type OwnEndpoint, ownEndpointsOf } from './own-endpoints.js';
 import { isDirectApiPath, type Population } from '../nodes/population.js';
-import { KUBERNETES_SERVICE_PATH } from '../connections/clients/watcher.js';
-import { kubernetesService } from './kubernetes-service.js';
+import { kubernetesService, servicePathOf } from './kubernetes-service.js';
 import { withoutItems } from '../engine/lists.js';
 import type { Balancer, BalancerState, HaInstances } from './balancers.js';
 
@@ -78,13 +76,11 @@ export function balancersOf(from: Inventory, population: Population, state: Bala
         : placeOf(from.controlPlane!, 'endpoint');
     made.push(createBalancer(state, direct, unknown, () => place, members, false));
   }
-  if (population.classes.some((nodeClass) => nodeClass.others.some(({ client }) => client.path === KUBERNETES_SERVICE_PATH))) {
-    const members = servers.map(({ name }) => name);
-    const place = { file: from.at.file, pointer: `${from.at.pointer}/spec/controlPlane` };
-    // Since 1.28.0, an API server removes its own endpoint on graceful shutdown (kubernetes#116685).
-    made.push(
-      createBalancer(state, KUBERNETES_SERVICE_PATH, kubernetesService, () => place, members, isAtLeast(from.kubernetesVersion, '1.28.0')),
-    );
+  const service = servicePathOf(from, population, servers);
+  if (service) {
+    const { own, members, membersDeregister } = service;
+    if (!state.markedDown.has(own.name)) state.markedDown.set(own.name, new Set(members.filter((host) => !state.serves(host))));
+    made.push({ ...createBalancer(state, own.name, kubernetesService, () => own.place, members, membersDeregister), own });
   }
   const current = ownEndpointsOf(from);
   // While such a client uses the common endpoint, its path leads to the same API servers.
@@ -213,11 +209,6 @@ export function createBalancer(
       members.some((host) => serves(host) && !disabledMembers.has(host) && !zeroWeight.has(host) && readyzDefectOf(host) === undefined),
   };
 }
-
-const isAtLeast = (version: string | undefined, least: string): boolean => {
-  const parsed = parseVersion(version ?? '');
-  return parsed !== undefined && compareVersions(parsed, parseVersion(least)!) >= 0;
-};
 
 export const isDisabled = (member: Member): boolean => member.state === 'disabled' || member.state === 'forced-offline';
 

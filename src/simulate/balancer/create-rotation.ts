@@ -109,7 +109,7 @@ export function createRotation(
     ownPaths: () => ownPaths,
     named,
     servingMembers: watchServingMembers(machines, () => state.revision),
-    ...healthChecks(inventory, context),
+    ...healthChecks(inventory, { ...context, balancers: () => [...list, ...ownPaths.filter(({ own }) => own?.role === 'pods')] }),
     ...instanceEvents(context),
     admit(host, leads) {
       state.joined.set(host, leads);

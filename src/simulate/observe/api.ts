@@ -4,7 +4,6 @@ import type { Cause, ClassKey } from '../../model/timeline.js';
 import type { Balancer } from '../balancer/balancers.js';
 import { trackDisconnectedClients } from '../balancer/disconnected-clients.js';
 import { ENDPOINT_HAZARD } from '../balancer/own-endpoints.js';
-import { KUBERNETES_SERVICE_PATH } from '../connections/clients/watcher.js';
 import type { ImpactState } from '../engine/ledger.js';
 import { BRIEF_IMPACT_THRESHOLD, TLS_HANDSHAKE_TIMEOUT } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
@@ -66,10 +65,8 @@ export function observeApi({ population, machines, rotation, etcd, clock, ledger
   let seen:
     | { readonly machines: number; readonly rotation: number; readonly has: boolean | undefined; readonly lost: number | undefined }
     | undefined;
-  // Every node can use the `kubernetes` Service. Which clients do is tracked with their connections.
-  const nodesByPath = new Map<string, number>([[KUBERNETES_SERVICE_PATH, population.total]]);
-  for (const { balancer, count } of population.classes)
-    if (balancer !== KUBERNETES_SERVICE_PATH) nodesByPath.set(balancer, (nodesByPath.get(balancer) ?? 0) + count);
+  const nodesByPath = new Map<string, number>();
+  for (const { balancer, count } of population.classes) nodesByPath.set(balancer, (nodesByPath.get(balancer) ?? 0) + count);
   const observeOwnEndpoints = trackDisconnectedClients({ machines, rotation, clock, ledger });
   const inOutage = new Set<string>();
   /** Each load balancer has three lanes: a full outage, a partial one, and no member for new connections. */

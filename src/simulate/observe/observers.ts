@@ -3,6 +3,9 @@ import type { PodEffects } from '../workload/run-context.js';
 import { observeDeletedObjects } from './deleted-objects.js';
 import { observeDependencies } from './dependencies.js';
 import { observeApi, observeEtcd } from './api.js';
+import { observeApiService } from './api-service.js';
+import { observeDnsExits } from './dns-exits.js';
+import { observeLeasedAddresses } from './leased-addresses.js';
 import { observeDownNodes } from './down-nodes.js';
 import { observeBudgets } from './budgets.js';
 import { observeWatchers, type StaleClients } from './stale-clients.js';
@@ -33,6 +36,9 @@ export function observersOf(
     lifecycle.update,
     observeEtcd(world),
     observeApi(world),
+    observeApiService(world),
+    ...observeLeasedAddresses(world),
+    observeDnsExits(world),
     observeHosts(world),
     observeDownNodes(world),
     clients.kubelets.observe,

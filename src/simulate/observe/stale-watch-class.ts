@@ -4,6 +4,7 @@ import type { Population } from '../nodes/population.js';
 import type { ClientTraits, Component } from '../connections/clients/traits.js';
 import { type StaleEpisode, clientSignature } from '../connections/stale-episodes.js';
 import type { Rotation } from '../balancer/rotation.js';
+import { KUBERNETES_SERVICE_PATH } from '../connections/clients/watcher.js';
 
 /** Identifies the nodes of an episode: the key of their lane, and their class as reports show it. */
 export interface StaleWatchClass {
@@ -54,7 +55,7 @@ export function staleWatchClass(population: Population, rotation: Rotation): Sta
     },
     classOf(episode) {
       const { component, backend, client, balancer } = episode;
-      const several = rotation.balancers().length > 1;
+      const several = rotation.balancers().length > 1 || balancer === KUBERNETES_SERVICE_PATH;
       let known = classes.get(episode);
       if (known?.several !== several) {
         const names = fieldNames(component);

@@ -182,7 +182,7 @@ export function isMaskedByRetries(interval: ImpactInterval, length: number, frac
   if (interval.kind === 'drain-blocked') return interval.endedBy === undefined && length <= BRIEF_BUDGET_WAIT;
   if (length <= BRIEF_IMPACT_THRESHOLD) return true;
   // In a full outage, controller leaders give up first. Their last attempt is one retry period before the renew deadline.
-  if (interval.kind === 'api-unavailable')
+  if (interval.kind === 'api-unavailable' || interval.class['needs'] === 'api-service')
     return fraction < 1 ? length <= DIAL_TIMEOUT : length < LEADER_RENEW_DEADLINE - LEADER_RETRY_PERIOD;
   if (interval.kind === 'client-stale' || interval.kind === 'client-disconnected') return length <= 60_000;
   return interval.kind === 'service-routing-stale' && interval.target === undefined && length <= 60_000;

@@ -8,7 +8,7 @@ import { REDACTED } from '../../../kubernetes/kept-fields.js';
 const TEXT_FLAGS = new Set(
   `address admission-control api-audiences authorization-mode cloud-provider cluster-cidr controllers disable-admission-plugins
   enable-admission-plugins etcd-servers feature-gates ipvs-scheduler leader-elect-resource-lock name proxy-mode
-  runtime-config service-account-issuer service-cluster-ip-range vip`.split(/\s+/),
+  runtime-config service-account-issuer service-cluster-ip-range vip advertise-address endpoint-reconciler-type`.split(/\s+/),
 );
 
 /** A boolean, number or duration, or nothing. */

@@ -12,6 +12,7 @@ import { isHistory, podDetails } from './workload-state.js';
 import { child, childAt, type Cursor, quietCursor, strings, text } from '../../../model/cursor.js';
 import type { Owner } from '../owner.js';
 import { builtInKinds } from '../kinds.js';
+import { advertisedAddressOf } from '../static-pods.js';
 
 const byKind = lazy(
   () =>
@@ -51,7 +52,9 @@ export function podObjectOf(value: Json, owner: Owner, at: Place): ClusterObject
   if (owner.kind === 'Pod') {
     const node = text(child(object, 'spec'), 'nodeName');
     const owners = ownerReferences(metadata, 'Pod', namespace, owner.name);
-    return complete(object, { ...owner, group: '', namespace }, { ...details, ...(node && { node }) }, owners, at);
+    const advertises = advertisedAddressOf(child(object, 'spec'));
+    const own = { ...details, ...(node && { node }), ...(advertises && { advertises }) };
+    return complete(object, { ...owner, group: '', namespace }, own, owners, at);
   }
   // Each pod has its own claims: they are read from the pods.
   const references = details.references?.filter(({ type }) => type !== 'storage') ?? [];

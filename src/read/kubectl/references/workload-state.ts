@@ -14,6 +14,8 @@ import type { DetailReader, Details } from './details.js';
 import { annotationMentions, podMentions } from './mentions.js';
 import { containerPorts, podReferences } from './pod-spec.js';
 import { claimTemplateReferences } from './storage.js';
+import { findResult } from '../../../model/collections.js';
+import { registered } from '../../../model/registry.js';
 
 export function podDetails(kind: string, object: Cursor | undefined, template: Cursor | undefined, namespace: string): Details {
   const spec = child(template, 'spec');
@@ -24,6 +26,7 @@ export function podDetails(kind: string, object: Cursor | undefined, template: C
   const containers = recordsOf(spec.value.containers);
   const leaderElection = leaderElectionOf(containers);
   const scales = containers.flatMap((container) => proportionalTargetsOf(container, namespace));
+  const addressLease = findResult(registered('balancerPods'), (balancer) => balancer.addressLease?.(spec));
   return {
     references: [...podReferences(spec, namespace), ...claimTemplateReferences(object)],
     mentions: [...podMentions(spec), ...annotationMentions(child(template, 'metadata'))],
@@ -33,6 +36,7 @@ export function podDetails(kind: string, object: Cursor | undefined, template: C
     ...(hostNetwork === true && { hostNetwork }),
     ...(!usesDns && { withoutClusterDns: true }),
     ...(leaderElection && { leaderElection }),
+    ...(addressLease && { addressLease }),
     ...(scales.length > 0 && { scales }),
     ...(childrenAt(spec, 'containers.readinessProbe').some(connects) && { hasNetworkProbe: true }),
   };

@@ -1,0 +1,49 @@
+/** The LoadBalancer Services whose addresses are announced by the holder of a Lease. */
+import { type AddressLease, type ClusterObject, placeBelow } from '../model/cluster-object.js';
+import { uniqueBy } from '../model/collections.js';
+import { hostAddresses, type Inventory, type Service } from '../model/inventory.js';
+import { memoize } from '../model/memoize.js';
+import type { Place } from '../model/place.js';
+import { qualifiedName } from '../model/resource.js';
+import { textAt } from '../model/values.js';
+import { installationsOf } from './addons/installations.js';
+import { findResource } from './addons/members.js';
+import { serviceId } from './dependencies/entity.js';
+import { LOAD_BALANCER_SERVICES } from './external-load-balancers.js';
+
+export interface LeasedService {
+  /** namespace/name */
+  readonly key: string;
+  readonly addresses: readonly string[];
+  /** Another program may announce the Service, or it may have no address. */
+  readonly isUncertain: boolean;
+}
+
+export interface LeaseHolder {
+  readonly object: ClusterObject;
+  readonly lease: AddressLease;
+  readonly place: Place;
+  readonly services: readonly LeasedService[];
+}
+
+function leasedService(inventory: Inventory, lease: AddressLease, service: Service): LeasedService | undefined {
+  const { type, namespace = 'default', name } = service;
+  if (type !== 'LoadBalancer' || lease.namespaces?.includes(namespace) === false) return undefined;
+  const content = findResource(inventory, LOAD_BALANCER_SERVICES, namespace, name)?.content;
+  const className = textAt(content, 'spec.loadBalancerClass') ?? '';
+  if (lease.classes?.includes(className) === false || (lease.exemption && textAt(content, lease.exemption) === 'true')) return undefined;
+  const addresses = inventory.objects?.get(serviceId(service))?.addresses?.map(({ host }) => host) ?? [];
+  if (addresses.length > 0 && addresses.every((address) => hostAddresses(inventory.nodes).has(address))) return undefined;
+  const hasRival = className === '' && installationsOf(inventory).some(({ announcesServices }) => announcesServices);
+  return { key: qualifiedName(service), addresses, isUncertain: lease.isUncertain === true || hasRival || addresses.length === 0 };
+}
+
+/** Static Pods with the same settings are one holder. */
+export const leaseHoldersOf = memoize((inventory: Inventory): readonly LeaseHolder[] => {
+  const holders = [...(inventory.objects?.values() ?? [])].filter(({ addressLease }) => addressLease);
+  return uniqueBy(holders, ({ addressLease }) => JSON.stringify(addressLease)).flatMap((object) => {
+    const lease = object.addressLease!;
+    const services = inventory.services.flatMap((service) => leasedService(inventory, lease, service) ?? []);
+    return services.length > 0 ? { object, lease, place: placeBelow(object, lease.pointer), services } : [];
+  });
+});
