@@ -16,6 +16,7 @@ const SUBJECTS = [
     aliases: 'talosctl talosconfig talhelper tuppr siderolabs eksctl k0sctl k0sproject doctl nodeup rancher ocp upgrade.cattle',
     /** The names that a file may use, and why. */
     exceptions: {
+      'addons/aws-target-groups/pod-targets.ts': ['eks', 'the API group of a copy of that add-on'],
       'judge/cel/version-functions.ts': ['kubeadm', 'a component that rules pass to a released function'],
       'kubernetes/dependencies/api-endpoints.ts': ['kubeadm', 'an API client in the inventory format, and the id of its entity'],
       'read/hosts/records.ts': ['k3s kubeadm rke2', 'words in the output of the host script, which users have stored'],
@@ -27,6 +28,7 @@ const SUBJECTS = [
     aliases: 'ceph cnpg',
     exceptions: {
       'judge/rule/manifest-rules.ts': ['argo-cd', 'the address of a source'],
+      'kubernetes/dependencies/extractors/selection.ts': ['traefik', 'an ingress controller'],
       'gitops/bumps/declared.ts': ['vault', 'Ansible Vault'],
       'gitops/desired/classify.ts': ['vault', 'Ansible Vault'],
       'runbooks/ansible/documents.ts': ['vault', 'Ansible Vault'],

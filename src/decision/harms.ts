@@ -90,6 +90,7 @@ function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, ti
   if (kind === 'pods-pending') return `${fraction === 1 ? 'all' : 'some'} pods of ${target} ${stay} Pending ${during}`;
   if (kind === 'data-unavailable' || kind === 'dependency-down') return `${target} ${is} unavailable ${during}`;
   if (kind !== 'service-unreachable') return `${possibly}${KINDS[kind].noun}${target === undefined ? '' : ` (${target})`} ${during}`;
+  if (first.class['needs']) return `${target} ${is} unreachable ${during}: ${cause.at(-1)!.event}`;
   return fraction === 1
     ? `${target} ${is} unreachable ${during}`
     : `some connections to ${target} ${isPossible ? 'may ' : ''}fail ${during}`;

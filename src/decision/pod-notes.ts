@@ -32,7 +32,7 @@ const LOCAL_FAILURES = {
   externalTrafficPolicy: 'until the load balancer notices that a node has lost its pod',
 } as const;
 
-function failedRequestsOf({ stoppedAt, unprobedFor = [], localFor = [] }: StepPod): Harm[] {
+function failedRequestsOf({ stoppedAt, unprobedFor = [], ungatedFor = [], localFor = [] }: StepPod): Harm[] {
   const noteOn = (service: string, cause: NonNullable<Harm['cause']>, when: string): Harm => ({
     ...plainHarm('safe', 'failed-requests', service, `requests to ${service} ${when}`, stoppedAt),
     isPossible: true,
@@ -44,6 +44,13 @@ function failedRequestsOf({ stoppedAt, unprobedFor = [], localFor = [] }: StepPo
         service,
         'no-readiness-probe',
         'may fail while a pod starts: without a readinessProbe it is Ready before it listens, and no budget prevents that',
+      ),
+    ),
+    ...ungatedFor.map(({ service, namespaceLabel }) =>
+      noteOn(
+        service,
+        'no-readiness-gate',
+        `may fail if its next pod stops soon, because it has no readiness gate (namespace label ${namespaceLabel})`,
       ),
     ),
     ...localFor.map(({ service, policy }) => noteOn(service, 'local-policy', `fail ${LOCAL_FAILURES[policy]} (${policy}: Local)`)),

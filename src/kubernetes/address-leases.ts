@@ -8,7 +8,8 @@ import { qualifiedName } from '../model/resource.js';
 import { textAt } from '../model/values.js';
 import { installationsOf } from './addons/installations.js';
 import { findResource } from './addons/members.js';
-import { serviceId } from './dependencies/entity.js';
+import { L2_LEASE, l2AnnouncersOf } from './cilium.js';
+import { serviceId, workloadId } from './dependencies/entity.js';
 import { LOAD_BALANCER_SERVICES } from './external-load-balancers.js';
 
 export interface LeasedService {
@@ -41,6 +42,8 @@ function leasedService(inventory: Inventory, lease: AddressLease, service: Servi
 /** Static Pods with the same settings are one holder. */
 export const leaseHoldersOf = memoize((inventory: Inventory): readonly LeaseHolder[] => {
   const holders = [...(inventory.objects?.values() ?? [])].filter(({ addressLease }) => addressLease);
+  const agents = l2AnnouncersOf(inventory).flatMap((agent) => inventory.objects?.get(workloadId(agent)) ?? []);
+  holders.push(...agents.map((agent) => ({ ...agent, addressLease: L2_LEASE })));
   return uniqueBy(holders, ({ addressLease }) => JSON.stringify(addressLease)).flatMap((object) => {
     const lease = object.addressLease!;
     const services = inventory.services.flatMap((service) => leasedService(inventory, lease, service) ?? []);

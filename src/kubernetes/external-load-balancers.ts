@@ -15,5 +15,10 @@ export const LOAD_BALANCER_SERVICES: ResourceRequest = {
   when: (content) => textAt(content, 'spec.type') === 'LoadBalancer',
 };
 
-/** Whether a Service's load balancer sends traffic to pod addresses instead of nodes. */
-export const targetsPods = (service: unknown): boolean => TARGET_TYPES.some((path) => /^(?:nlb-)?ip$/.test(textAt(service, path) ?? ''));
+const INGRESS_TARGET_TYPE = 'metadata.annotations[alb.ingress.kubernetes.io/target-type]';
+
+export const LOAD_BALANCER_INGRESSES: ResourceRequest = { group: 'networking.k8s.io', kind: 'Ingress', paths: [INGRESS_TARGET_TYPE] };
+
+/** Whether the load balancer of a Service or an Ingress sends traffic to pod addresses instead of nodes. */
+export const targetsPods = (object: unknown): boolean =>
+  [...TARGET_TYPES, INGRESS_TARGET_TYPE].some((path) => /^(?:nlb-)?ip$/.test(textAt(object, path) ?? ''));

@@ -6,6 +6,7 @@ import { type EntityId, serviceId, workloadId } from './dependencies/entity.js';
 import { referenceEdges } from './dependencies/objects.js';
 import { isPassivePort } from './dependencies/port-use.js';
 import { servicesSelecting } from './dependencies/selected-pods.js';
+import { hasUnseenRoutes } from './custom-routes.js';
 
 export interface Serving {
   /** The Services that send requests to the workload. Those for scrapers and probes are left out. */
@@ -79,4 +80,5 @@ export const isOnlyProxied = (inventory: Inventory, service: Service): boolean =
   service.type !== 'LoadBalancer' &&
   service.externalTrafficPolicy !== 'Local' &&
   !inventory.objects?.get(serviceId(service))?.publishesNotReady &&
+  !hasUnseenRoutes(inventory) &&
   !directlyRouted(inventory).has(serviceId(service));

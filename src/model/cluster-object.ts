@@ -158,6 +158,9 @@ export interface ClusterObject extends EntityName, Located {
   readonly addressLease?: AddressLease;
   /** Of a pod template. */
   readonly containers?: readonly Container[];
+  /** The condition types of its readiness gates, and of those of a running pod. */
+  readonly readinessGates?: readonly string[];
+  readonly admittedGates?: readonly string[];
   readonly hostNetwork?: true;
   readonly withoutClusterDns?: true;
   readonly leaderElection?: LeaderElection;

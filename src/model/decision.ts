@@ -30,7 +30,7 @@ export interface Harm {
   /** The namespace/name under which a toleration applies to the harm. Absent if the harm concerns the whole cluster. */
   readonly subject?: string;
   /** Why a note says that requests may fail. */
-  readonly cause?: 'terminating-pod' | 'no-readiness-probe' | 'local-policy';
+  readonly cause?: 'terminating-pod' | 'no-readiness-probe' | 'no-readiness-gate' | 'local-policy';
   /** The lost data is that of an emptyDir. */
   readonly isEmptyDir?: true;
   /** What keeps an evicted pod of a blocked or failed drain in the API. */

@@ -29,6 +29,13 @@ export interface DeclaredFields {
 /** Declarations by the path of their mapping, such as `spec.postgresql`. A list on the way contributes each of its items. */
 export type FieldDeclarations = Readonly<Record<string, DeclaredFields>>;
 
+/** A kind whose objects route requests from outside to Services. */
+export interface RouteKind extends GroupKind {
+  readonly plural: string;
+  /** The paths of the mappings that have the `name` of a Service, and optionally its `namespace`, `port` and `kind`. */
+  readonly backends: readonly string[];
+}
+
 /** A kind to keep, and the fields that `collect` gathers besides the metadata. */
 export interface ResourceRequest extends GroupKind {
   readonly plural?: string;

@@ -45,6 +45,8 @@ export interface StepPod {
   readonly servesFor?: number;
   /** The Services that send requests to its replacement before that is known to listen, because it has no readiness probe. */
   readonly unprobedFor?: readonly string[];
+  /** The Services whose load balancer its replacement does not wait for, with the namespace label that adds a readiness gate. */
+  readonly ungatedFor?: readonly { readonly service: string; readonly namespaceLabel: string }[];
   /** The Services that do not send the requests of its node to a pod on another node, each with the field that says so. */
   readonly localFor?: readonly { readonly service: string; readonly policy: 'internalTrafficPolicy' | 'externalTrafficPolicy' }[];
   /** What does not come back, as a noun phrase. */

@@ -1,12 +1,15 @@
 /** Registers the traits of all subjects, without their parsers. This is enough to generate schemas and to print a report. */
 import { argoCd } from '../addons/argo-cd/argo-cd.js';
+import { awsTargetGroups } from '../addons/aws-target-groups/aws-target-groups.js';
 import { cloudNativePg } from '../addons/cloudnative-pg/cloudnative-pg.js';
+import { contour } from '../addons/contour/contour.js';
 import { elasticsearch } from '../addons/elasticsearch/elasticsearch.js';
 import { karpenter } from '../addons/karpenter/karpenter.js';
 import { longhorn } from '../addons/longhorn/longhorn.js';
 import { metalLb } from '../addons/metallb/metallb.js';
 import { rookCeph } from '../addons/rook/rook-ceph.js';
 import { strimzi } from '../addons/strimzi/strimzi.js';
+import { traefik } from '../addons/traefik/traefik.js';
 import { vault } from '../addons/vault/vault.js';
 import { awsNlb } from '../balancers/aws-nlb/vendor.js';
 import { azureLb } from '../balancers/azure-lb/vendor.js';
@@ -33,7 +36,20 @@ import { systemUpgradeController } from '../platforms/system-upgrade-controller/
 import { talos } from '../platforms/talos/platform.js';
 import { register } from '../model/registry.js';
 
-const addons = [argoCd, cloudNativePg, elasticsearch, karpenter, longhorn, metalLb, rookCeph, strimzi, vault];
+const addons = [
+  argoCd,
+  awsTargetGroups,
+  cloudNativePg,
+  contour,
+  elasticsearch,
+  karpenter,
+  longhorn,
+  metalLb,
+  rookCeph,
+  strimzi,
+  traefik,
+  vault,
+];
 const balancers = [f5, haproxy, nginx, keepalived, ipvs, kubeVip, awsNlb, azureLb];
 const platforms = [
   aks,

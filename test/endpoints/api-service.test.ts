@@ -113,6 +113,13 @@ for (const [why, items] of Object.entries({
 }))
   test(`a Service keeps its address without the API if ${why}`, () => assert.is(findings(items, ALL_SERVERS), ''));
 
+test('the L2 announcements of Cilium may end without the API', () => {
+  const agent = daemonSet('cilium', { image: 'quay.io/cilium/cilium:v1.18.2' });
+  const withSetting = (value: string) => [agent, configMap('cilium-config', { 'enable-l2-announcements': value }), exposed()];
+  assert.match(findings(withSetting('true'), ALL_SERVERS), /^warning .*shop\/web from outside may fail .*Cilium cannot renew/);
+  assert.is(findings(withSetting('false'), ALL_SERVERS), '');
+});
+
 function coreDns(version: string, container = {}, spec = {}) {
   const labels = { 'k8s-app': 'kube-dns' };
   const own = template('coredns', { image: `coredns/coredns:${version}`, ...container }, spec).spec;

@@ -8,6 +8,7 @@ import { isOperatorBudget } from '../../kubernetes/addons/unknown-operators.js';
 import { workloadId } from '../../kubernetes/dependencies/entity.js';
 import { sharesVolume } from '../../kubernetes/pod-data.js';
 import { exhaustedQuota } from '../../kubernetes/quotas.js';
+import { missingGatesOf } from '../../kubernetes/readiness-gates.js';
 import { deployersOfWorkload, podAutoscalerOf, reconciles } from '../../kubernetes/reconcilers.js';
 import { rolloutPace, startsBeforeStopping } from '../../kubernetes/rolling-update.js';
 import { HOSTNAME } from '../../kubernetes/scheduler/topology.js';
@@ -54,6 +55,12 @@ export function rolloutObstacle(inventory: Inventory, workload: Workload, replic
   if (pods.some(({ protectedBy }) => protectedBy)) return 'asks not to be disrupted';
   if (hasUnfinishedRollout(workload)) return 'is in the middle of a rollout, which a restart would continue';
   if (pods.some(({ ready, terminating }) => ready === false && !terminating)) return 'has a pod that is not Ready';
+  if (
+    missingGatesOf(inventory)
+      .get(workloadPath(workload))
+      ?.some(({ delay }) => delay > (workload.minReadySeconds ?? 0) * 1000)
+  )
+    return 'has no readiness gate, so its old pods would stop before the load balancer uses the new ones';
   return pace.surge > 0 ? quotaObstacle(inventory, workload) : undefined;
 }
 

@@ -42,7 +42,7 @@ const isPartialApiOutage = ({ kind, fraction, covered }: Impact): boolean => kin
 
 /** Impacts of one kind and target that differ in this are separate outages. */
 const variantOf = (impact: Impact): string =>
-  impact.class['loss'] ?? impact.class['hang'] ?? holdOf(impact) ?? String(isPartialApiOutage(impact));
+  impact.class['loss'] ?? impact.class['hang'] ?? impact.class['needs'] ?? holdOf(impact) ?? String(isPartialApiOutage(impact));
 
 /** The target without the suffix for external traffic. */
 export const serviceOf = ({ target }: Pick<Impact, 'target'>): string | undefined =>
@@ -79,6 +79,7 @@ function mechanismOf(impacts: readonly Impact[]): string {
     told[0]!.kind,
     told[0]!.class['loss'] === 'start' ? told[0]!.target : told[0]!.class['loss'],
     told[0]!.class['selection'],
+    told[0]!.class['needs'],
     'hang' in told[0]!.class,
     holdOf(told[0]!),
     certainty,

@@ -93,6 +93,8 @@ const NEED_REMEDIES: Readonly<Record<string, string>> = {
     'Stop API servers gracefully, so that they remove their endpoints. Each must advertise its own address and use the lease reconciler, which are the defaults.',
   lease:
     'Keep an API server reachable for the holder of the Lease, which takes three control-plane nodes. Otherwise announce the downtime of these Services.',
+  'readiness-gate':
+    'Before the change, label the namespace so that new pods get a readiness gate. Otherwise wait until each new target is healthy before the next pod stops.',
   'api-watch': 'Before the change, mount an emptyDir at /tmp in the CoreDNS pods, or upgrade CoreDNS.',
 };
 

@@ -4,7 +4,7 @@ import type { HostDirectory } from '../host-directories.js';
 import type { Range } from '../../model/duration.js';
 import type { Inventory, Node, Workload } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
-import type { ResourceRequest } from '../../model/resource.js';
+import type { ResourceRequest, RouteKind } from '../../model/resource.js';
 import type { NodeTemplate } from '../../model/rollout.js';
 import type { Json } from '../../model/values.js';
 import type { FieldMap } from '../kept-fields.js';
@@ -16,6 +16,10 @@ export interface Addon extends ProgramSyntax {
   readonly name: string;
   /** The kinds to read for the add-on. A PodDisruptionBudget whose owner is in one of these API groups belongs to the add-on. */
   readonly requests: readonly ResourceRequest[];
+  /** The kinds by which the add-on routes requests to the pods of a Service, without kube-proxy. */
+  readonly routes?: readonly RouteKind[];
+  /** The workloads whose new pods are Ready before the add-on's load balancer sends them requests. */
+  readonly missingGates?: (inventory: Inventory) => MissingGate[];
   readonly health?: HealthReport;
   readonly conditions?: ConditionReport;
   /** The image of the add-on's controller, which watches the API, and the controller's `role` among the inventory's clients. */
@@ -41,6 +45,18 @@ export interface Addon extends ProgramSyntax {
   /** Returns extra facts about a workload of the add-on, which are merged into the workload's entry in the inventory. */
   readonly refine?: (workload: Workload, inventory: Inventory) => Partial<Workload> | undefined;
   readonly detect: (inventory: Inventory) => readonly Installation[];
+}
+
+/** A load balancer has pods as its targets, and no readiness gate makes them wait for it. */
+export interface MissingGate {
+  readonly workload: Workload;
+  /** namespace/name */
+  readonly service: string;
+  /** How long after its pod a target may become healthy, in milliseconds. */
+  readonly delay: number;
+  /** The label that gives the new pods of a namespace the gate, as `key=value`. */
+  readonly namespaceLabel: string;
+  readonly place: Place;
 }
 
 /** An add-on that adds and removes nodes. */

@@ -10,6 +10,7 @@ import { controllerEdges } from './extractors/selection.js';
 import { edgesOf } from './graph.js';
 import { referenceEdges, servicesById, workloadsById } from './objects.js';
 import { backendsOf, servicesSelecting, workloadsIn } from './selected-pods.js';
+import { customRouteKinds } from '../custom-routes.js';
 
 export interface Dependent {
   readonly id: EntityId;
@@ -93,7 +94,7 @@ export function entryPointRank(inventory: Inventory, id: EntityId): number | und
   if (kind === 'APIService' || kind === 'CustomResourceDefinition') return 0;
   const workload = workloadsById(inventory).get(id);
   if (workload && inventory.dns && isDns(workload, inventory.dns)) return 1;
-  if (kind === 'Ingress' || kind === 'Gateway' || kind.endsWith('Route')) return 2;
+  if (kind === 'Ingress' || kind === 'Gateway' || kind.endsWith('Route') || customRouteKinds().has(kind)) return 2;
   const type = servicesById(inventory).get(id)?.type;
   return type === 'LoadBalancer' || type === 'NodePort' ? 3 : undefined;
 }

@@ -25,7 +25,7 @@ const knownClients = lazy((): readonly { readonly image: RegExp; readonly role: 
   { image: /(^|\/)kube-ovn$/, role: 'cni', cni: 'kube-ovn' },
   {
     image:
-      /(ingress-nginx\/controller|nginx-ingress-controller|nginx-ingress|haproxy-ingress(-controller)?|kubernetes-ingress|traefik|contour|kong|ambassador|emissary)$/,
+      /(ingress-nginx\/controller|nginx-ingress-controller|nginx-ingress|haproxy-ingress(-controller)?|kubernetes-ingress|kong|ambassador|emissary)$/,
     role: 'ingress',
   },
   { image: /(istio\/pilot|istiod|pilot|linkerd.*\/controller|linkerd-controller)$/, role: 'mesh' },

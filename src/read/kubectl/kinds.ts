@@ -20,11 +20,12 @@ import { cronJobKind, jobKind, workloadKinds } from './workloads.js';
 import type { Kind } from './kind.js';
 import { whole } from '../../kubernetes/kept-fields.js';
 import { nameOnly } from './references/details.js';
-import { GATEWAYS, INGRESSES, ROUTES } from './references/routes.js';
+import { customRoute, GATEWAYS, INGRESSES, ROUTES } from './references/routes.js';
 import { NETWORK_POLICIES } from './references/network-policy.js';
 import { API_SERVICES, DEFINITIONS } from './references/api-extensions.js';
 import { GENERATORS } from './references/owners.js';
 import { qualifiedKind } from '../../model/resource.js';
+import { customRouteKinds } from '../../kubernetes/custom-routes.js';
 
 /** A kind that pods refer to by name, and that only has to exist. */
 const REFERENCED = { fields: {}, details: nameOnly, provesAbsence: true } as const;
@@ -82,6 +83,7 @@ export const builtInKinds = lazy((): readonly Kind[] => [
   DEFINITIONS,
   GATEWAYS,
   ...ROUTES,
+  ...[...customRouteKinds().values()].map(customRoute),
   ...GENERATORS,
   ...healthCheckKinds(),
   ...registered('platformReader').flatMap(({ kinds = [] }) => kinds),

@@ -3,6 +3,7 @@ import { append } from '../../model/collections.js';
 import { allWorkloads, schedulingProfile } from '../scheduler/constrained-workloads.js';
 import { conflictingHostPort } from '../../kubernetes/host-ports.js';
 import { isEtcdCluster } from '../../kubernetes/pod-data.js';
+import { missingGatesOf } from '../../kubernetes/readiness-gates.js';
 import { POD_START_TIME } from '../engine/timing.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
@@ -106,6 +107,7 @@ function workloadSimilarityKey(facts: WorkloadFacts, services: readonly ServiceF
     [Object.keys(facts.requests ?? {}), [...new Set(facts.volumes?.map(({ type }) => type))]],
     services.map(({ udp, local, selections }) => [udp, local, selections?.get(facts.key)?.successor]),
     schedulingProfile(inventory, facts),
+    missingGatesOf(inventory).has(facts.key),
     [isEtcdCluster(facts), Math.ceil((facts.observedStart?.longest ?? 0) / POD_START_TIME.most)],
   ];
   const ownNames = [facts.key, facts.label, facts.name, facts.namespace, budget?.name, ...Object.values(facts.labels ?? {})];

@@ -6,6 +6,7 @@ import { observeApi, observeEtcd } from './api.js';
 import { observeApiService } from './api-service.js';
 import { observeDnsExits } from './dns-exits.js';
 import { observeLeasedAddresses } from './leased-addresses.js';
+import { observeNewTargets } from './new-targets.js';
 import { observeDownNodes } from './down-nodes.js';
 import { observeBudgets } from './budgets.js';
 import { observeWatchers, type StaleClients } from './stale-clients.js';
@@ -49,6 +50,7 @@ export function observersOf(
     observeRoutes(world),
     observeWatchers(world, clients.of),
     observeServices(world),
+    ...observeNewTargets(world),
     operatorsOf(world)?.observe,
     observeBudgets(workloads, ledger),
     observeWorkloadQuorum(workloads, ledger),

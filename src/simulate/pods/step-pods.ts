@@ -27,6 +27,7 @@ import type { PodSet } from '../workload/pod-set.js';
 import { hasStableIdentity } from '../workload/pods.js';
 import { fallbackTimeOf, isReadyBeforeServing, servingOfFacts, workloadOfFacts } from '../workload/serving.js';
 import { type PodRecord, type PodWatch, watchPods } from './watch-pods.js';
+import { missingGatesOf } from '../../kubernetes/readiness-gates.js';
 
 /** Beyond this many nodes, a list of pods is of no use to a reader. The project's own limit. */
 const MAX_DRAINED_NODES = 10;
@@ -170,14 +171,21 @@ const namespacesWithLocalPolicy = memoize(
 );
 
 /** What happens to requests while a deleted pod is replaced. */
-function requestsOf({ set: { facts }, stop }: PodRecord, inventory: Inventory): Pick<StepPod, 'servesFor' | 'unprobedFor' | 'localFor'> {
+function requestsOf(
+  { set: { facts }, stop }: PodRecord,
+  inventory: Inventory,
+): Pick<StepPod, 'servesFor' | 'unprobedFor' | 'ungatedFor' | 'localFor'> {
   const services = (): readonly Service[] => servingOfFacts(inventory, facts)?.services ?? [];
   const servesFor = stop!.isLastReady ? fallbackTimeOf(inventory, facts) : 0;
   const mayBeLocal = facts.kind !== 'DaemonSet' && namespacesWithLocalPolicy(inventory).has(facts.namespace ?? 'default');
   const localFor = (mayBeLocal ? services() : []).flatMap((one) =>
     TRAFFIC_POLICIES.flatMap((policy) => (one[policy] === 'Local' ? { service: qualifiedName(one), policy } : [])),
   );
+  const ungatedFor = missingGatesOf(inventory)
+    .get(facts.key)
+    ?.map(({ service, namespaceLabel }) => ({ service, namespaceLabel }));
   return {
+    ...(ungatedFor && { ungatedFor }),
     ...(servesFor > 0 && { servesFor }),
     ...(isReadyBeforeServing(inventory, facts) && { unprobedFor: services().map(qualifiedName) }),
     ...(localFor.length > 0 && { localFor }),

@@ -6,6 +6,7 @@ import { openText } from '../../../source/open.js';
 import { type FieldMap, type Fields, pickFields, REDACTED, whole } from '../../../kubernetes/kept-fields.js';
 import { recordsOf, stringOf } from '../../../model/values.js';
 import { trimExtraArgs, withoutUrlCredentials } from './flags.js';
+import { CILIUM_KEYS } from '../../../kubernetes/cilium.js';
 
 /** Replaces a document with a syntax error. It is invalid too, so `lint` reports the key without the text being copied. */
 const INVALID_DOCUMENT = '[ not valid YAML in the cluster';
@@ -80,6 +81,7 @@ export const configMapData = lazy(
     'kubeconfig.conf': KUBECONFIG,
     kubelet: embedded(KUBELET),
     'kube-proxy-replacement': true,
+    ...whole(Object.values(CILIUM_KEYS).join(' ')),
     ...Object.assign({}, ...fromAddons(({ configMap }) => configMap?.data)),
   }),
 );

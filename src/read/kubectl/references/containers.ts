@@ -7,7 +7,7 @@ import { preStopSleepOf } from '../pre-stop.js';
 import { requestsOf } from '../requests.js';
 import { portsOf } from './pod-spec.js';
 
-type ContainerFacts = Pick<ClusterObject, 'containers' | 'quotaUse'>;
+type ContainerFacts = Pick<ClusterObject, 'containers' | 'quotaUse' | 'readinessGates'>;
 
 function describeContainer(container: Cursor, spec: Cursor): Container {
   const { readinessProbe, startupProbe } = container.value;
@@ -55,6 +55,9 @@ function quotaUseOf(spec: Cursor): QuotaUse {
 export const containerFactsOf = (spec: Cursor): ContainerFacts => ({
   containers: children(spec, 'containers').map((container) => describeContainer(container, spec)),
   quotaUse: quotaUseOf(spec),
+  ...(spec.value.readinessGates != null && {
+    readinessGates: children(spec, 'readinessGates').flatMap((gate) => text(gate, 'conditionType') ?? []),
+  }),
 });
 
 /** A workload with what webhooks and LimitRanges have given to one of its pods, and will give to the next. */
@@ -72,5 +75,5 @@ export function withAdmitted(object: ClusterObject, pod: ContainerFacts): Cluste
       isProbed: own.isProbed || running.isProbed,
     };
   });
-  return { ...object, containers, quotaUse: pod.quotaUse };
+  return { ...object, containers, quotaUse: pod.quotaUse, ...(pod.readinessGates && { admittedGates: pod.readinessGates }) };
 }

@@ -9,6 +9,8 @@ import { SCRAPE } from '../allow-lists/metadata.js';
 import { maskedPath } from '../allow-lists/messages.js';
 import type { Kind } from '../kind.js';
 import { type FieldMap, whole } from '../../../kubernetes/kept-fields.js';
+import type { RouteKind } from '../../../model/resource.js';
+import { groupBy } from '../../../model/collections.js';
 
 function addressesAt(object: Cursor, path: string, ...keys: string[]): OwnAddress[] {
   return childrenAt(object, path).flatMap((field) =>
@@ -78,7 +80,8 @@ function ingressDetails(object: Cursor, namespace: string): Details {
 function objectRef(field: Cursor, defaultKind: string, namespace: string, via: string): Reference[] {
   const name = text(field, 'name');
   const kind = text(field, 'kind') ?? defaultKind;
-  if (name === undefined || !['Service', 'Gateway', 'Secret'].includes(kind)) return [];
+  // No object has an @ in its name. Routers use it for backends that are defined outside of Kubernetes.
+  if (name === undefined || name.includes('@') || !['Service', 'Gateway', 'Secret'].includes(kind)) return [];
   return [routeTo(entityId(kind, text(field, 'namespace') ?? namespace, name), via, field, intOrString(field, 'port'))];
 }
 
@@ -143,3 +146,21 @@ export const ROUTES = ['HTTP', 'GRPC', 'TLS', 'TCP', 'UDP'].map(
     hasAddresses: true,
   }),
 );
+
+/** Keeps the object references at the ends of some paths. */
+function referenceFields(paths: readonly (readonly string[])[]): FieldMap {
+  const longer = paths.filter(({ length }) => length > 0);
+  const below = [...groupBy(longer, ([key]) => key!)].map(([key, own]) => [key, referenceFields(own.map((path) => path.slice(1)))]);
+  return { ...(longer.length < paths.length && OBJECT_REFERENCE), ...Object.fromEntries(below) };
+}
+
+/** Only the backends of a custom route are kept, because its other fields can hold credentials. */
+export const customRoute = ({ backends, ...kind }: RouteKind): Kind => ({
+  ...kind,
+  supplementary: true,
+  provesAbsence: true,
+  fields: referenceFields(backends.map((path) => path.split('.'))),
+  details: (object, namespace) => ({
+    references: backends.flatMap((path) => childrenAt(object, path).flatMap((backend) => objectRef(backend, 'Service', namespace, path))),
+  }),
+});
