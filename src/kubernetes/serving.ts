@@ -5,7 +5,7 @@ import { memoize, memoizePerKey } from '../model/memoize.js';
 import { type EntityId, serviceId, workloadId } from './dependencies/entity.js';
 import { referenceEdges } from './dependencies/objects.js';
 import { isPassivePort } from './dependencies/port-use.js';
-import { servicesSelecting } from './dependencies/selected-pods.js';
+import { backendsOf, servicesSelecting } from './dependencies/selected-pods.js';
 import { hasUnseenRoutes } from './custom-routes.js';
 
 export interface Serving {
@@ -71,6 +71,19 @@ const directlyRouted = memoize(
     ]),
 );
 
+const addressesBesideNodes = memoize(
+  ({ loadBalancers }: Inventory): ReadonlySet<string | undefined> =>
+    new Set(
+      loadBalancers.flatMap(({ members = [] }) => members.flatMap(({ node, address }) => (node === undefined ? (address ?? []) : []))),
+    ),
+);
+
+/** Whether a load balancer of the input has pods of the Service as its members. A controller is assumed to keep those members current. */
+function hasPodsAsMembers(inventory: Inventory, service: Service): boolean {
+  const addresses = addressesBesideNodes(inventory);
+  return addresses.size > 0 && backendsOf(inventory, service).some(({ pods }) => pods?.some(({ ip }) => addresses.has(ip)));
+}
+
 /**
  * Whether all known clients of a Service reach it through kube-proxy. DNS lists only Ready pods of a headless Service, and a cloud's load
  * balancer may have the pods as its targets.
@@ -81,4 +94,5 @@ export const isOnlyProxied = (inventory: Inventory, service: Service): boolean =
   service.externalTrafficPolicy !== 'Local' &&
   !inventory.objects?.get(serviceId(service))?.publishesNotReady &&
   !hasUnseenRoutes(inventory) &&
+  !hasPodsAsMembers(inventory, service) &&
   !directlyRouted(inventory).has(serviceId(service));

@@ -6,7 +6,8 @@ import { type NodeMaintenance, stopsHost } from '../model/work.js';
 import { canStopEvictions, seesEvictionsOf } from '../kubernetes/maintenance-webhooks.js';
 import { containersWithoutPreStop, servingOf } from '../kubernetes/serving.js';
 import { compareText } from '../model/compare-text.js';
-import type { Inventory, Workload } from '../model/inventory.js';
+import { apiServiceOf } from '../kubernetes/api-service.js';
+import { type Inventory, isControlPlane, namesOfNode, type Workload } from '../model/inventory.js';
 import type { ClusterNote } from '../model/maintenance.js';
 import { qualifiedName } from '../model/resource.js';
 
@@ -28,8 +29,8 @@ export function requestNotes(inventory: Inventory, nodes: readonly string[]): Cl
   ].filter(({ workloads }) => workloads.length > 0);
 }
 
-/** What happens to requests from outside when the work stops `nodes`. */
-export function entranceNotes(inventory: Inventory, work: NodeMaintenance, nodes: readonly string[]): ClusterNote[] {
+/** What happens to requests from outside, and to those of pods to the API, when the work stops `nodes`. */
+export function stoppedNodeNotes(inventory: Inventory, work: NodeMaintenance, nodes: readonly string[]): ClusterNote[] {
   if (nodes.length === 0 || !(work.reboots || work.commands.some(stopsHost))) return [];
   const balanced = departureOf(inventory, nodes).entrances.map(({ target }) => target);
   const unseen = [
@@ -40,6 +41,11 @@ export function entranceNotes(inventory: Inventory, work: NodeMaintenance, nodes
   ].map(qualifiedName);
   const noteOn = (kind: ClusterNote['kind'], targets: readonly string[]): ClusterNote[] =>
     targets.length > 0 ? [{ kind, workloads: [...new Set(targets)].sort(compareText) }] : [];
-  if (work.balancerCommands) return noteOn('open-connections', [...balanced, ...unseen]);
-  return [...noteOn(work.leavesBalancers ? 'open-connections' : 'stays-in-balancer', balanced), ...noteOn('unseen-balancer', unseen)];
+  const outside = work.balancerCommands
+    ? noteOn('open-connections', [...balanced, ...unseen])
+    : [...noteOn(work.leavesBalancers ? 'open-connections' : 'stays-in-balancer', balanced), ...noteOn('unseen-balancer', unseen)];
+  const servers = inventory.nodes.filter(isControlPlane).flatMap(namesOfNode);
+  // The stop of the only API server is an outage, and no note.
+  const stopsEndpoint = servers.length > 1 && servers.some((name) => nodes.includes(name)) && apiServiceOf(inventory)?.isBalanced === false;
+  return [...outside, ...noteOn('api-endpoint', stopsEndpoint ? ['default/kubernetes'] : [])];
 }

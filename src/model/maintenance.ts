@@ -55,7 +55,8 @@ export interface ClusterNote {
     | 'eviction-webhook'
     | 'unseen-balancer'
     | 'stays-in-balancer'
-    | 'open-connections';
+    | 'open-connections'
+    | 'api-endpoint';
   /** The name of the webhook that sees the evictions of the workloads. */
   readonly webhook?: string;
   /** namespace/name. */

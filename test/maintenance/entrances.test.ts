@@ -1,7 +1,8 @@
 /** Requests from outside: through a load balancer to a node, or to the host port of a DaemonSet. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { app, filesOf, json, run } from '../decision/cluster.js';
+import { app, drainable, filesOf, json, run } from '../decision/cluster.js';
+import { PROBE, server } from '../patches/cluster.js';
 import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('requests from outside');
@@ -97,6 +98,13 @@ test('a DaemonSet that takes requests is a service without a balancer too, and a
   assert.is(of('exporter:1', 9100), '');
   assert.is(of('agent:1', 80, { hostNetwork: true }), '');
   assert.equal(outages(filesOf([daemonSet([1, 2])]), reboot(1)), []);
+});
+
+test('a balancer whose members are pods does not fall back on a terminating pod', () => {
+  const items = server('shop/web', [1], { container: { ...PROBE, lifecycle: { preStop: { sleep: { seconds: 29 } } } } });
+  const resultWith = (address) =>
+    drainable(withInventory(filesOf([items]), { vendor: 'f5-bigip', members: [{ address, port: 80 }] }), 'worker-1', 'lb.json').result;
+  assert.equal(['192.0.2.9', items[1].status.podIP].map(resultWith), ['safe', 'downtime']);
 });
 
 test('fix takes a node out of its balancer, and puts it back only after the reboot', () => {

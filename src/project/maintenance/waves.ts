@@ -10,7 +10,7 @@ import { hasRemedy } from '../../advice/before-drain.js';
 import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
 import { type UpgradeOrder, upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
 import { departureOf } from '../../kubernetes/entrances.js';
-import { entranceNotes } from '../../maintenance/request-notes.js';
+import { stoppedNodeNotes } from '../../maintenance/request-notes.js';
 import { buildWaveSteps } from '../../maintenance/wave-steps.js';
 import { groupBy, sumOf, uniqueBy } from '../../model/collections.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
@@ -185,7 +185,7 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   return {
     result: {
       ...about,
-      notes: [...entranceNotes(inventory, work, inService), ...about.notes],
+      notes: [...stoppedNodeNotes(inventory, work, inService), ...about.notes],
       ...order,
       ...conclude(likelyHarms, parts),
       doubtfulFiles: doubtfulFiles(cluster),

@@ -70,6 +70,7 @@ export const markdownParagraphs = (texts: readonly string[]): string[] => texts.
 
 const NOTES: Readonly<Record<ClusterNote['kind'], (workloads: string, webhook?: string) => string>> = {
   'eviction-webhook': (workloads, webhook) => `Note: webhook ${webhook} sees evictions, and can stop a drain: ${workloads}.`,
+  'api-endpoint': (service) => `Note: when an API server stops, some new connections of pods to ${service} may fail.`,
   'unseen-balancer': (workloads) =>
     `Note: requests from outside may fail when a node stops, because no load balancer is known for ${workloads}. Add its configuration, or pass --leave-balancer and --join-balancer.`,
   'stays-in-balancer': (workloads) =>
