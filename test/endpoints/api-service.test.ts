@@ -3,8 +3,9 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { collectedResources, configMaps } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
+import { json } from '../decision/cluster.js';
 import { env, object, pod, service, template } from '../dependencies/objects.js';
-import { BALANCER, findingsOf, inventory, join, reboot, remove, rulesNamed } from './cluster.js';
+import { BALANCER, findingsOf, inventory, join, NODES, reboot, remove, rulesNamed } from './cluster.js';
 
 const test = suite('endpoints: the Service default/kubernetes');
 
@@ -51,6 +52,15 @@ for (const [evidence, items] of Object.entries({
     assert.match(findings(items, reboot('cp-1')), /^error .*default\/kubernetes will lose the API for 4m.*only to cp-1 \(10.0.0.11\)/);
     assert.is(findings(items, reboot('cp-2')), '');
   });
+
+test('waves notes the failing connections of pods only if it stops an API server', () => {
+  const files = { 'dump.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...NODES, ...HEALTHY] }) };
+  const isNoted = (name) => json(files, 'waves', name, 'dump.json').notes.some(({ kind }) => kind === 'api-endpoint');
+  assert.equal(
+    [NODES[0], NODES.at(-1)].map(({ metadata }) => isNoted(metadata.name)),
+    [true, false],
+  );
+});
 
 test('a server that joins becomes an endpoint, unless the configuration pins the address', () => {
   assert.match(findings([PINNED, ...endpoints(ONE)], join('cp-4'), remove('cp-1')), /^error .*lose the API from T\+3m on/);

@@ -9,7 +9,7 @@ export const rulesNamed = (...ids: string[]) =>
   loadRules(ids.map((id) => ({ id, file: id, text: readFileSync(new URL(`../../rules/${id}/rule.yaml`, import.meta.url), 'utf8') }))).rules;
 
 const CONTROL_PLANE = { 'node-role.kubernetes.io/control-plane': '' };
-const NODES = [
+export const NODES = [
   ...[1, 2, 3].map((n) => node(`cp-${n}`, `10.0.0.1${n}`, CONTROL_PLANE)),
   node('w-1', '10.0.0.21', { disk: 'ssd', pool: 'general' }),
   node('w-2', '10.0.0.22', { pool: 'general' }),

@@ -13,7 +13,7 @@ import { SLOW_SECONDS } from './shape.js';
 
 const TIMEOUT_MS = 10_000;
 const INTERVAL_MS = { new: 250, 'keep-alive': 500, slow: 2000, stream: 1000, lookup: 250, connect: 500 };
-/** As in `../client.ts`, no request reuses the source port of an unanswered one. */
+/** As in `../client.ts`, no request reuses the source port of an unanswered one. A lasting connection gets its port from the kernel. */
 const PORTS = { first: 11_000, count: 19_000 };
 
 const ended = new AbortController();
@@ -48,7 +48,10 @@ const SEND: Record<Flow['mode'], (flow: Flow, agent: Agent) => Promise<unknown>>
   new: (flow) => request(flow, '/'),
   'keep-alive': (flow, agent) => request(flow, '/', { agent, localPort: undefined }),
   slow: (flow) => request(flow, `/slow/${SLOW_SECONDS}`, { timeout: TIMEOUT_MS + SLOW_SECONDS * 1000 }),
-  stream: (flow) => request(flow, '/stream', { signal: ended.signal }).catch((error) => ended.signal.aborted || Promise.reject(error)),
+  stream: (flow) =>
+    request(flow, '/stream', { signal: ended.signal, localPort: undefined }).catch(
+      (error) => ended.signal.aborted || Promise.reject(error),
+    ),
   // Two attempts of five seconds are the defaults of resolv.conf(5).
   lookup: (flow) => lookUp(flow).catch(() => lookUp(flow)),
   connect: ({ address, target }) =>

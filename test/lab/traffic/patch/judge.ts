@@ -45,7 +45,7 @@ function concerns({ kind, target }: Harm, flow: Flow): boolean {
   if (flow.target === 'DNS') return kind === 'dns-resolution';
   if (flow.target === 'ingress') return target === 'ingress/traefik';
   if (flow.target === 'API') return kind === 'api-unavailable' || names(target, 'default/kubernetes');
-  return names(target, `${NAMESPACE}/${flow.target}`) || (flow.from === 'outside' && names(target, 'ingress/traefik'));
+  return names(target, `${NAMESPACE}/${flow.target}`) || (flow.from === 'outside' && target === 'ingress/traefik from outside');
 }
 
 const isNoted = ({ kind, workloads }: Forecast['notes'][number], { target, mode }: Flow) =>
