@@ -68,6 +68,10 @@ export const entrancesOf = memoize((inventory: Inventory): readonly Entrance[] =
   ),
 );
 
+/** Whether one of the nodes is a member that its configuration keeps out of use, and that no step may therefore enable. */
+export const hasUnusedMember = ({ balancer }: Entrance, nodes: readonly string[]): boolean =>
+  balancer.members!.some((member) => !isInUse(member) && nodes.includes(member.node!));
+
 const [HTTP, HTTPS] = [80, 443];
 
 /** The DaemonSets that take requests from outside at a host port, where no load balancer of the input leads to them. */

@@ -1,5 +1,6 @@
 /** The plan that simulates waves. It mirrors the steps that the script runs, which are in `procedure/waves/steps.ts`. */
 import { installationsSeenByGate } from '../kubernetes/addons/recovery.js';
+import { hasUnusedMember } from '../kubernetes/entrances.js';
 import { platformOf } from '../kubernetes/platforms/detect.js';
 import { formatDuration } from '../model/duration.js';
 import { SETTLE_TIME } from '../model/gate-command.js';
@@ -104,14 +105,12 @@ function balancerPhase(
   const departure = departureFor(inventory, work, nodes);
   if (!departure) return [];
   const [operation, wait] = verb === 'leave' ? ['disable', departure.afterLeaving] : ['enable', departure.afterJoining];
+  const targets = departure.entrances.flatMap((entrance) => {
+    const members = hasUnusedMember(entrance, nodes) ? nodes.filter((node) => entrance.nodes.includes(node)) : [undefined];
+    return members.map((member) => ({ loadBalancer: entrance.balancer.name, ...(member !== undefined && { member }) }));
+  });
   const steps: StepDocument[] = [
-    ...departure.entrances.map(({ balancer }, index) => ({
-      id: `${verb}${index + 1}-${suffix}`,
-      action: 'lb-member',
-      loadBalancer: balancer.name,
-      operation,
-      duration: '1s',
-    })),
+    ...targets.map((target, index) => ({ id: `${verb}${index + 1}-${suffix}`, action: 'lb-member', ...target, operation, duration: '1s' })),
     ...(wait > 0 ? [{ id: `${verb}-wait-${suffix}`, action: 'wait', duration: formatDuration(wait) }] : []),
   ];
   return steps.length > 0 ? [{ steps, isTogether: true }] : [];

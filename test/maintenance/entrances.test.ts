@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, drainable, filesOf, json, run } from '../decision/cluster.js';
-import { PROBE, server } from '../patches/cluster.js';
+import { served } from '../decision/serving.js';
 import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('requests from outside');
@@ -101,7 +101,7 @@ test('a DaemonSet that takes requests is a service without a balancer too, and a
 });
 
 test('a balancer whose members are pods does not fall back on a terminating pod', () => {
-  const items = server('shop/web', [1], { container: { ...PROBE, lifecycle: { preStop: { sleep: { seconds: 29 } } } } });
+  const items = served([1], { sleep: 15 });
   const resultWith = (address) =>
     drainable(withInventory(filesOf([items]), { vendor: 'f5-bigip', members: [{ address, port: 80 }] }), 'worker-1', 'lb.json').result;
   assert.equal(['192.0.2.9', items[1].status.podIP].map(resultWith), ['safe', 'downtime']);
@@ -190,6 +190,8 @@ test('a member that was disabled before, or is the only one, is left alone', () 
   const disabled = withHaproxy([], [1, 2, 3], 5000);
   disabled['haproxy.cfg'] = disabled['haproxy.cfg'].replace('check', 'check disabled');
   for (const files of [disabled, withHaproxy([], [1], 5000)]) assert.not.match(stepsOf(files, '--prepare'), 'set server');
+  const planned = withPlan(disabled, [{ ...reboot(1, 2), batch: 1 }]);
+  assert.not.match(run(planned, 'fix', ...Object.keys(planned)).stdout, 'lb-member');
 });
 
 test("the user's commands replace those steps, reach the script as typed, and need each other", () => {

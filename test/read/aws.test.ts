@@ -96,6 +96,7 @@ test('combines six AWS API responses into one load balancer, and matches targets
     fronts: 'kube-apiserver',
     address: 'api-1.elb.eu-west-1.amazonaws.com',
     port: 443,
+    pool: 'arn:aws:elasticloadbalancing:eu-west-1:000000000000:targetgroup/masters/2',
     monitor: { type: 'https', interval: '10s', timeout: '6s', fall: 2, rise: 3, path: '/readyz' },
     connectionTermination: false,
     drainingInterval: '30s',

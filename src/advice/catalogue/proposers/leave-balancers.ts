@@ -1,5 +1,5 @@
 /** Takes nodes out of the load balancers for outside requests while the plan stops them. */
-import { departureOf } from '../../../kubernetes/entrances.js';
+import { departureOf, hasUnusedMember } from '../../../kubernetes/entrances.js';
 import { exactDuration } from '../../../model/duration.js';
 import { firstOf } from '../../../model/list.js';
 import { namesOfPart } from '../../../model/node-set.js';
@@ -16,20 +16,19 @@ export const leaveBalancers: Proposer = (situation) => {
   const { inventory, plan } = situation;
   const impacts = situation.impacts.filter(({ target }) => target?.endsWith(OUTSIDE));
   const stops = stepsCausing({ ...situation, impacts }, ['service-unreachable'], STOPS);
-  const departureIn = (step: ActionStep): ReturnType<typeof departureOf> =>
-    departureOf(
-      inventory,
-      situation.steps.flatMap((entry) => (entry.step === step ? entry.parts.flatMap(namesOfPart) : [])),
-    );
+  const nodesOf = (step: ActionStep): string[] =>
+    situation.steps.flatMap((entry) => (entry.step === step ? entry.parts.flatMap(namesOfPart) : []));
   // A plan that changes the members of a balancer itself must not get a second, earlier return.
   const handled = new Set(actionsOf(plan.steps).flatMap(({ action, loadBalancer }) => (action === 'lb-member' ? [loadBalancer] : [])));
   const namesIn = (step: ActionStep): string[] =>
-    departureIn(step).entrances.flatMap(({ balancer: { name } }) => (handled.has(name) ? [] : name));
+    departureOf(inventory, nodesOf(step)).entrances.flatMap((one) =>
+      handled.has(one.balancer.name) || hasUnusedMember(one, nodesOf(step)) ? [] : one.balancer.name,
+    );
   const steps = stops.filter((step) => namesIn(step).length > 0);
   if (steps.length === 0) return [];
 
   function around(step: ActionStep, own: ActionStep, member: string | undefined): Step[] {
-    const [names, { afterLeaving, afterJoining }] = [namesIn(step), departureIn(step)];
+    const [names, { afterLeaving, afterJoining }] = [namesIn(step), departureOf(inventory, nodesOf(step))];
     const set = (prefix: string, operation: string, wait: number): ActionStep[] =>
       names.map((loadBalancer, index) =>
         insertedStep(own, {
