@@ -5,6 +5,7 @@ import { collectedResources, configMaps } from '../../src/collect/resources.js';
 import { trimObject } from '../../src/collect/trim.js';
 import { json } from '../decision/cluster.js';
 import { env, object, pod, service, template } from '../dependencies/objects.js';
+import { workload } from '../gate/cluster.js';
 import { BALANCER, findingsOf, inventory, join, NODES, reboot, remove, rulesNamed } from './cluster.js';
 
 const test = suite('endpoints: the Service default/kubernetes');
@@ -54,7 +55,13 @@ for (const [evidence, items] of Object.entries({
   });
 
 test('waves notes the failing connections of pods only if it stops an API server', () => {
-  const files = { 'dump.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...NODES, ...HEALTHY] }) };
+  const files = {
+    'dump.json': JSON.stringify({
+      apiVersion: 'v1',
+      kind: 'List',
+      items: [...NODES, ...HEALTHY, ...servers([ONE, TWO, THREE]), ...workload('Deployment', 'shop/web', ['cp-2'])],
+    }),
+  };
   const isNoted = (name) => json(files, 'waves', name, 'dump.json').notes.some(({ kind }) => kind === 'api-endpoint');
   assert.equal(
     [NODES[0], NODES.at(-1)].map(({ metadata }) => isNoted(metadata.name)),
