@@ -105,9 +105,11 @@ export interface Departure {
   readonly afterJoining: number;
 }
 
-/** The only member of a load balancer stays, because its absence would only lengthen the outage. */
+/** The absence of an only member would lengthen the outage. A step enables all members of its node, and so also one that was out of use. */
+const mayBeLeft = memoize((entrance: Entrance): boolean => entrance.nodes.length > 1 && !hasUnusedMember(entrance, entrance.nodes));
+
 export function departureOf(inventory: Inventory, nodes: readonly string[]): Departure {
-  const entrances = entrancesOf(inventory).filter((one) => one.nodes.length > 1 && nodes.some((node) => one.nodes.includes(node)));
+  const entrances = entrancesOf(inventory).filter((one) => mayBeLeft(one) && nodes.some((node) => one.nodes.includes(node)));
   const traits = entrances.map(({ balancer }) => balancerTraitsOf(balancer));
   return {
     entrances,

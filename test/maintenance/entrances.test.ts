@@ -194,6 +194,12 @@ test('a member that was disabled before, or is the only one, is left alone', () 
   assert.not.match(run(planned, 'fix', ...Object.keys(planned)).stdout, 'lb-member');
 });
 
+test('a node with an enabled and a disabled member stays in that pool, and its failures are named', () => {
+  const files = { ...NODE_PORT, 'haproxy.cfg': `${NODE_PORT['haproxy.cfg']}  server spare worker-1:30081 check disabled\n` };
+  assert.equal(outages(files, reboot(1)), ['ingress/router 0.5 12 certain']);
+  assert.not.match(stepsOf(files, '--prepare', '--tolerate', '1m'), 'set server');
+});
+
 test("the user's commands replace those steps, reach the script as typed, and need each other", () => {
   const own = ['--leave-balancer', 'lb out "$NODE"\necho done', '--join-balancer', 'lb in "$NODE"'];
   assert.match(

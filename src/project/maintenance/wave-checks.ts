@@ -3,6 +3,7 @@ import { decide } from '../../decision/decide.js';
 import { compareHarms } from '../../advice/compare.js';
 import { hasAftereffects, judgeNextStep, type PastRestart } from '../../gate/next-step.js';
 import { isManifestRule } from '../../judge/manifests/judge.js';
+import { entrancesOf } from '../../kubernetes/entrances.js';
 import type { WaveCheck } from '../../maintenance/next-wave.js';
 import { loadPlan, planText } from '../../maintenance/plans.js';
 import { isClusterDns } from '../../maintenance/precautions.js';
@@ -111,7 +112,9 @@ export function waveChecksOf({ inventory, context }: Cluster, assessor: ClusterA
     const work = withPrecautions(assessor, request, agreed, nodes);
     const planOf = (own: NodeMaintenance): Plan => loadPlan(inventory, planText('waves', buildWaveSteps(inventory, own, [nodes]))).plan;
     const written = planOf(work);
-    const plan = progress ? written : withGracefulReboots(planOf({ ...work, leavesBalancers: true }));
+    const plan = progress
+      ? written
+      : withGracefulReboots(entrancesOf(inventory).length > 0 ? planOf({ ...work, leavesBalancers: true }) : written);
     const trial = runTrial(assessor, plan);
     return { work, plan, harms: trial.decide().harms, takes: trial.run.end, inAnyMode: lazy(() => unforeseen(written, [])) };
   }

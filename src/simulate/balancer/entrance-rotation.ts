@@ -34,7 +34,7 @@ export function createEntranceRotation(
   const { name, members = [] } = described;
   let failing: ReadonlySet<string> | undefined;
   const state = createBalancerState((host) => failing?.has(host) !== true);
-  state.disabled.set(name, new Set(members.filter(isDisabled).map(({ node }) => node!)));
+  state.disabled.set(name, new Set(members.filter(isDisabled).flatMap(({ node }) => (entrance.nodes.includes(node!) ? [] : node!))));
   // Only new connections count, so the slowest detection is the worst case, and no other is explored.
   const traits = { ...balancerTraitsOf(described), closes: fixedSetting(false, 'vendor') };
   const names = members.length > 0 ? [...new Set(members.map(({ node }) => node!))] : [...hosts.keys()];
