@@ -20,8 +20,8 @@ const SECONDS_PER_WORKER = 15;
 const MAX_WORKERS = 4;
 /** Lab tests mostly wait, so their number at a time does not depend on the cores. */
 const LAB_WORKERS = 3;
-/** These compare with timers of the kernel, to fractions of a second. They run last, one at a time. */
-const TIMING_SENSITIVE = /^lab\/(lab|lookups|new-connections)\./;
+/** These run last, one at a time. `production` needs all cores, and the others compare with timers of the kernel, to fractions of a second. */
+const TIMING_SENSITIVE = /^lab\/(lab|lookups|new-connections|production)\./;
 /** A long run has this many times the cases of `npm test`, unless `--count` is given. */
 const LONG_RUN_COUNT = 3;
 

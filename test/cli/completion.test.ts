@@ -6,6 +6,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { COMMANDS } from '../../src/cli/commands.js';
 import { FORMATS } from '../../src/report/reporters.js';
+import { HANG_TIMEOUT_MS } from '../hang-timeout.js';
 import { requiresPrograms } from '../requires.js';
 import { entry, folderWith, premortem } from './premortem.js';
 
@@ -17,7 +18,8 @@ symlinkSync(entry, join(folder, 'kubectl-premortem'));
 test.after(remove);
 const env = { PATH: `${folder}:${process.env['PATH']}`, HOME: folder, TERM: 'xterm', LANG: 'C' };
 
-const run = (shell: string, args: readonly string[]) => spawnSync(shell, args, { cwd: folder, env, encoding: 'utf8', timeout: 20_000 });
+const run = (shell: string, args: readonly string[]) =>
+  spawnSync(shell, args, { cwd: folder, env, encoding: 'utf8', timeout: HANG_TIMEOUT_MS });
 const on = (program: string) => requiresPrograms(test, program);
 for (const shell of ['bash', 'zsh', 'fish']) writeFileSync(join(folder, shell), premortem(['completion', shell]).stdout);
 
@@ -77,7 +79,7 @@ zpty -w z 'autoload -Uz compinit; compinit -u -D; source ./zsh; say() { print -r
 for line in "$@"; do
   rm -f said
   zpty -n -w z "$line"$'\\t\\C-x'
-  repeat 200 { [[ -f said ]] && break; sleep 0.05 }
+  until [[ -f said ]]; do sleep 0.05; done
   cat said
   zpty -n -w z $'\\C-u'
 done

@@ -9,11 +9,12 @@ import { folderWith, premortem } from '../cli/premortem.js';
 import { freePort } from '../ports.js';
 import { requiresPrograms } from '../requires.js';
 import { snapshot, workersOnly } from './cluster.js';
+import { HANG_TIMEOUT_MS } from '../hang-timeout.js';
 
 const test = suite('gate: alerts of real servers');
 
 async function until(url: string, text: string) {
-  for (let tries = 0; tries < 600; tries++, await pause(200))
+  for (const end = Date.now() + HANG_TIMEOUT_MS; Date.now() < end; await pause(200))
     if ((await fetch(url).then((response) => response.text(), String)).includes(text)) return;
   assert.unreachable(`${url} never had ${text}`);
 }

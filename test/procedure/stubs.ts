@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { folderWith } from '../cli/premortem.js';
+import { HANG_TIMEOUT_MS } from '../hang-timeout.js';
 
 /** Logs the call. It fails if it is the call with the number FAIL_AT, or if it contains FAIL_ON. */
 const LOGGED = `logged() {
@@ -69,7 +70,7 @@ export function stubs() {
       encoding: 'utf8',
       input: '',
       // In CI these tests yield the cores to the lab.
-      timeout: 600_000,
+      timeout: HANG_TIMEOUT_MS,
     });
     const calls = readFileSync(join(folder, 'log'), 'utf8').split('\n').filter(Boolean);
     const cordoned = [...(stdout + stderr).matchAll(/([\w-]+) is left cordoned/g)].map(([, node]) => node);

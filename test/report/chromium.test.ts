@@ -7,6 +7,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Report } from '../../src/model/report.js';
 import { folderWith } from '../cli/premortem.js';
+import { HANG_TIMEOUT_MS } from '../hang-timeout.js';
 import { requires } from '../requires.js';
 import { plain } from './build.js';
 import { reporters } from './formats.js';
@@ -23,6 +24,7 @@ test.before(async (context) => {
   Object.assign(context, folderWith({}));
   context.browser = await chromium.launch({
     executablePath: executable,
+    timeout: HANG_TIMEOUT_MS,
     args: [
       '--no-sandbox',
       '--disable-gpu',
@@ -48,6 +50,7 @@ async function open(
   const file = join(context.folder, 'report.html');
   writeFileSync(file, reporters.html(report, from, plain(100)));
   const page = await (await context.browser.newContext({ viewport: { width: 1100, height: 900 }, ...options })).newPage();
+  page.setDefaultTimeout(HANG_TIMEOUT_MS);
   page.setDefaultTimeout(5000);
   const wrong: string[] = [];
   page.on('console', (message) => wrong.push(`${message.type()}: ${message.text()}`));

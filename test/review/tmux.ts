@@ -1,5 +1,6 @@
 /** Runs the built CLI in tmux, so that input and output go through a real terminal. */
 import { spawnSync } from 'node:child_process';
+import { HANG_TIMEOUT_MS } from '../hang-timeout.js';
 
 export const hasTmux = spawnSync('tmux', ['-V']).status === 0;
 
@@ -20,8 +21,6 @@ export interface Session {
   readonly close: () => void;
 }
 
-/** Far more than a loaded machine takes. */
-const WAIT_TIMEOUT_MS = 60_000;
 const POLL_MS = 50;
 
 let sessions = 0;
@@ -47,7 +46,7 @@ export function openTmux(
   tmux('send-keys', '-t', 'x', 'Enter');
   const screen = () => tmux('capture-pane', '-p', '-t', 'x');
   async function wait(wanted: RegExp | ((screen: string) => boolean)): Promise<string> {
-    for (let waited = 0; waited < WAIT_TIMEOUT_MS; waited += POLL_MS) {
+    for (const end = Date.now() + HANG_TIMEOUT_MS; Date.now() < end; ) {
       const shown = screen();
       if (wanted instanceof RegExp ? wanted.test(shown) : wanted(shown)) return shown;
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));

@@ -9,6 +9,7 @@ import { openShell } from '../../src/runbooks/shell/shell.js';
 import { propertyTests } from '../property.js';
 import { outline, problemsOf } from './shell-outline.js';
 import { generateScript } from './shell-scripts.js';
+import { HANG_TIMEOUT_MS } from '../hang-timeout.js';
 
 const test = suite('runbooks: redirections');
 const available = spawnSync('bash', ['-c', '((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] >= 502)) && tac </dev/null']).status === 0;
@@ -20,7 +21,7 @@ property('nested loops with redirections print what Bash prints', ({ forSeeds })
   try {
     forSeeds({ seed: 1, cases: 100 }, (seed, checked) => {
       const text = generateScript(seed);
-      const bash = spawnSync('bash', ['-c', `${SSH}\n${text}`], { cwd, encoding: 'utf8', input: '', timeout: 30_000 });
+      const bash = spawnSync('bash', ['-c', `${SSH}\n${text}`], { cwd, encoding: 'utf8', input: '', timeout: HANG_TIMEOUT_MS });
       assert.is(bash.status, 0, text);
       assert.is(openShell(createContext()).run({ text, at: { file: 'a.sh', start: 0, end: text.length } }).stdout, bash.stdout, text);
       checked();
