@@ -10,7 +10,7 @@ import { boot } from '../node.js';
 import { untilNone } from '../until.js';
 import { NODE_PROGRAMS } from './hosts.js';
 import { containerSpecOf, GO_SETTINGS, imagesOf } from './images.js';
-import { applicationObjects, haproxyConfigOf, ingressObjects, INVENTORY } from './ingress.js';
+import { applicationObjects, haproxyConfigOf, ingressObjects, inventoryOf } from './ingress.js';
 import { DNS_ADDRESS, dnsObjects, KUBECONFIG, kubeProxyObjects, prepareKubeadm, uploadConfig } from './kubeadm.js';
 import { type Job, nodesOf, type Shape } from './shape.js';
 
@@ -81,7 +81,7 @@ export async function startCluster({ shape, folder, nodes: [first] }: Job) {
   createBridge();
   mkdirSync(logs, { recursive: true });
   writeFileSync(join(folder, 'haproxy.cfg'), haproxyConfigOf(shape));
-  writeFileSync(join(folder, 'inventory.json'), JSON.stringify(INVENTORY));
+  writeFileSync(join(folder, 'inventory.json'), JSON.stringify(inventoryOf(shape)));
   spawn('haproxy', ['-db', '-f', join(folder, 'haproxy.cfg')], {
     detached: true,
     stdio: ['ignore', 'ignore', openSync(join(logs, 'haproxy.log'), 'w')],

@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { type boot, folderOf } from '../node.js';
 import { CLI } from '../premortem.js';
 import { BALANCER_HOST } from './ingress.js';
+import type { Result } from './judge.js';
 import type { Job } from './shape.js';
 
 /** Longer than HAProxy takes to mark a member down. */
@@ -41,20 +42,23 @@ end=$(($(date +%s) + 30))
 while [ -n "$(running)" ] && [ "$(date +%s)" -lt $end ]; do sleep 1; done
 kill -KILL $(running); sleep 1`;
 
+const COUNT_APPLICATIONS = 'pgrep --count --full "^/node/bin/node /server.mjs" || true';
+
 type Machine = ReturnType<typeof boot>;
 
 /** Writes the programs to the job's `bin`. Returns the list of reboots, which grows. */
 export function startHosts({ shape, folder }: Job, machines: ReadonlyMap<string, Machine>, powerOn: (node: string) => Machine) {
   mkdirSync(join(folder, 'bin'));
   for (const [name, text] of Object.entries(PROGRAMS)) writeFileSync(join(folder, 'bin', name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
-  const reboots: { node: string; at: number }[] = [];
+  const reboots: Result['reboots'][number][] = [];
+  const ssh = (node: string, command: string) => promisify(execFile)(join(folder, 'bin/ssh'), [node, command]);
   async function serve(node: string, first: Machine) {
     const [marker, pid] = [join(folderOf(node), 'reboot'), join(folderOf(node), 'pid')];
     for (let machine = first; ; machine = powerOn(node)) {
       writeFileSync(pid, `${machine.pid}`);
       while (!existsSync(marker)) await pause(500);
-      reboots.push({ node, at: Date.now() });
-      if (shape.reboot === 'orderly') await promisify(execFile)(join(folder, 'bin/ssh'), [node, SHUT_DOWN]);
+      reboots.push({ node, at: Date.now(), applications: Number((await ssh(node, COUNT_APPLICATIONS)).stdout) });
+      if (shape.reboot === 'orderly') await ssh(node, SHUT_DOWN);
       rmSync(pid);
       await machine.powerOff();
       await pause(OFF_MS);

@@ -34,13 +34,13 @@ ${membersOf(shape)
   .join('\n')}
 `;
 
-/** What haproxy.cfg does not tell premortem: where HAProxy runs. */
-export const INVENTORY = {
+/** What haproxy.cfg does not tell premortem: where HAProxy runs. Without that, the script leaves the members of the API alone. */
+export const inventoryOf = ({ leavesApiBalancer }: Shape) => ({
   apiVersion: 'premortem.dev/v1alpha1',
   kind: 'ClusterInventory',
   metadata: { name: 'lab' },
-  spec: { loadBalancers: [{ name: 'ingress', hosts: [BALANCER_HOST] }] },
-};
+  spec: { loadBalancers: ['ingress', ...(leavesApiBalancer ? ['apiserver'] : [])].map((name) => ({ name, hosts: [BALANCER_HOST] })) },
+});
 
 const RBAC = 'rbac.authorization.k8s.io';
 const NETWORKING = 'networking.k8s.io/v1';

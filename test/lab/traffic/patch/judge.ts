@@ -25,7 +25,8 @@ export interface Forecast {
 
 export interface Result extends Omit<Job, 'folder'> {
   readonly counts: readonly Count[];
-  readonly reboots: readonly { readonly node: string; readonly at: number }[];
+  /** `applications` counts the processes of the workloads that still ran on the node. */
+  readonly reboots: readonly { readonly node: string; readonly at: number; readonly applications: number }[];
   readonly forecast?: Forecast;
   readonly problems: readonly string[];
   readonly seconds: number;

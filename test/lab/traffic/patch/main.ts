@@ -68,6 +68,7 @@ const counts = await stopClients();
 
 const rebooted = reboots.map(({ node }) => node);
 if (rebooted.toSorted().join() !== nodes.toSorted().join()) problems.push(`the reboots were: ${rebooted.join(', ')}`);
+for (const { node, applications } of reboots) if (applications > 0) problems.push(`${node} was rebooted before it was empty`);
 if (counts.some(({ failures }) => failures.some(({ at, ms }) => at + ms < began))) problems.push('a request failed before the patch');
 const state = join(folder, 'state');
 const [forecast] = (existsSync(state) ? readdirSync(state) : []).map((id) =>

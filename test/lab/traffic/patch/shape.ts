@@ -12,6 +12,8 @@ export interface Shape {
   readonly ingress: 'Deployment' | 'DaemonSet';
   readonly port: 'node port' | 'host port';
   readonly reboot: 'orderly' | 'power cut';
+  /** The input lets the script take a control-plane node out of HAProxy too. */
+  readonly leavesApiBalancer?: boolean;
   readonly workloads: readonly Workload[];
   /** The path of kube-proxy 1.18, for the published incident. The load balancer then keeps dead connections. */
   readonly oldKubeProxy?: string;
@@ -52,6 +54,7 @@ export const shapeOf = (seed: number): Shape => ({
   ingress: seed & 2 ? 'DaemonSet' : 'Deployment',
   port: (seed + 1) & 2 ? 'host port' : 'node port',
   reboot: seed & 1 ? 'orderly' : 'power cut',
+  leavesApiBalancer: seed % 3 === 2,
   workloads: [cleanWorkloadOf(seed * 100), ...[1, 2, 3].map((index) => adapted(workloadOf(seed * 100 + index)))],
 });
 
