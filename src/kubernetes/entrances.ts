@@ -17,14 +17,20 @@ import { ingressControllersOf } from './dependencies/extractors/selection.js';
 import { hasClientHostPort } from './dependencies/port-use.js';
 import { backendsOf } from './dependencies/selected-pods.js';
 
-/** A load balancer whose members are nodes, and that does not front the API. */
-export interface Entrance {
+/** A load balancer whose members are nodes. */
+export interface NodeBalancer {
   /** Each member has the name of one node. */
   readonly balancer: LoadBalancer;
-  /** What answers at the members' port: a Service or a workload as namespace/name, or else the load balancer itself. */
-  readonly target: string;
   /** The members that are enabled and have a weight. Empty if the input does not list them. */
   readonly nodes: readonly string[];
+}
+
+/** Such a load balancer that does not front the API. */
+export interface Entrance extends NodeBalancer {
+  /** What answers at the members' port: a Service or a workload as namespace/name, or else the load balancer itself. */
+  readonly target: string;
+  /** The members in use that match no node. They may be other servers, or nodes that no longer exist. */
+  readonly unknownMembers: readonly Member[];
   readonly service: Service | undefined;
   /** A member serves only with a pod of these workloads. Empty if the node forwards to any pod, or if the port is unknown. */
   readonly localWorkloads: readonly Workload[];
@@ -40,10 +46,15 @@ function membersOnNodes(inventory: Inventory, { members = [] }: LoadBalancer): M
   });
 }
 
+export function nodeBalancerOf(inventory: Inventory, balancer: LoadBalancer): NodeBalancer {
+  const members = membersOnNodes(inventory, balancer);
+  return { balancer: { ...balancer, members }, nodes: [...new Set(members.filter(isInUse).map(({ node }) => node!))] };
+}
+
 function entranceOf(inventory: Inventory, balancer: LoadBalancer): Entrance | undefined {
   const { services, workloads, objects } = inventory;
-  const members = membersOnNodes(inventory, balancer);
-  const nodes = new Set<string | undefined>(members.filter(isInUse).map(({ node }) => node));
+  const onNodes = nodeBalancerOf(inventory, balancer);
+  const [members, nodes] = [onNodes.balancer.members!, new Set<string | undefined>(onNodes.nodes)];
   const ports = new Set<number | undefined>(members.flatMap(({ port }) => port ?? balancer.port ?? []));
   const service =
     services.find((one) => [qualifiedName(one), one.name].includes(balancer.fronts ?? '')) ??
@@ -59,7 +70,8 @@ function entranceOf(inventory: Inventory, balancer: LoadBalancer): Entrance | un
   const isOfControlPlane = !behind && members.every(({ node }) => isControlPlane(findNode(inventory, node!)!));
   if (balancer.members === undefined ? !isLocal : nodes.size === 0 || isOfControlPlane) return undefined;
   const target = behind ? qualifiedName(behind) : `load balancer ${balancer.name}`;
-  return { balancer: { ...balancer, members }, target, nodes: [...nodes] as string[], service, localWorkloads };
+  const unknownMembers = (balancer.members ?? []).filter((member) => isInUse(member) && !findNode(inventory, member.node ?? ''));
+  return { ...onNodes, target, unknownMembers, service, localWorkloads };
 }
 
 export const entrancesOf = memoize((inventory: Inventory): readonly Entrance[] =>
@@ -69,7 +81,7 @@ export const entrancesOf = memoize((inventory: Inventory): readonly Entrance[] =
 );
 
 /** Whether one of the nodes is a member that its configuration keeps out of use, and that no step may therefore enable. */
-export const hasUnusedMember = ({ balancer }: Entrance, nodes: readonly string[]): boolean =>
+export const hasUnusedMember = ({ balancer }: NodeBalancer, nodes: readonly string[]): boolean =>
   balancer.members!.some((member) => !isInUse(member) && nodes.includes(member.node!));
 
 const [HTTP, HTTPS] = [80, 443];
@@ -93,27 +105,6 @@ export const entranceWorkloads = (inventory: Inventory): Workload[] => [
   ...unbalancedDaemonSets(inventory),
 ];
 
-/** The time that requests in progress get: the default `terminationGracePeriodSeconds`, which they would get from a pod. */
-const REQUEST_GRACE = 30_000;
-
-/** How some nodes leave their load balancers, and return. Times are in milliseconds. */
-export interface Departure {
-  readonly entrances: readonly Entrance[];
-  /** The wait until a disabled member gets no new connections, and has finished its requests. */
-  readonly afterLeaving: number;
-  /** The wait until the health checks have marked an enabled member up. */
-  readonly afterJoining: number;
-}
-
-/** The absence of an only member would lengthen the outage. A step enables all members of its node, and so also one that was out of use. */
-const mayBeLeft = memoize((entrance: Entrance): boolean => entrance.nodes.length > 1 && !hasUnusedMember(entrance, entrance.nodes));
-
-export function departureOf(inventory: Inventory, nodes: readonly string[]): Departure {
-  const entrances = entrancesOf(inventory).filter((one) => mayBeLeft(one) && nodes.some((node) => one.nodes.includes(node)));
-  const traits = entrances.map(({ balancer }) => balancerTraitsOf(balancer));
-  return {
-    entrances,
-    afterLeaving: REQUEST_GRACE + Math.max(0, ...traits.map(({ disableDelay }) => disableDelay?.most ?? 0)),
-    afterJoining: Math.max(0, ...traits.map(({ markUp }) => markUp)),
-  };
-}
+/** The workloads at a host port whose pods a drain replaces. A host port reaches a new pod whether or not the pod is Ready. */
+export const replacedAtHostPort = ({ service, localWorkloads }: Entrance): Workload[] =>
+  service?.externalTrafficPolicy === 'Local' ? [] : localWorkloads.filter(({ kind }) => kind !== 'DaemonSet');

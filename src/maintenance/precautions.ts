@@ -72,12 +72,12 @@ function describeDeparture(inventory: Inventory, work: NodeMaintenance, nodes: r
   const departure = departureFor(inventory, work, nodes);
   if (!departure) return [];
   const names = firstOf(
-    departure.entrances.map(({ balancer }) => balancer.name),
+    departure.balancers.map(({ balancer }) => balancer.name),
     MOST_NAMED,
   );
   const balancers = work.balancerCommands
     ? 'its load balancers with your command'
-    : `the load ${departure.entrances.length === 1 ? 'balancer' : 'balancers'} ${names}`;
+    : `the load ${departure.balancers.length === 1 ? 'balancer' : 'balancers'} ${names}`;
   const asks = leaveSteps(inventory, wholeSite(inventory), work, nodes).some(({ verb }) => verb === 'ask');
   const manual = asks ? ' (by hand, unless you pass --leave-balancer and --join-balancer)' : '';
   return [

@@ -1,7 +1,8 @@
 /** Notes on settings that can fail requests or evictions on any node. They are reported once for the cluster. */
 import { ingressControllersOf } from '../kubernetes/dependencies/extractors/selection.js';
 import { servicesSelecting } from '../kubernetes/dependencies/selected-pods.js';
-import { departureOf, entrancesOf, unbalancedDaemonSets } from '../kubernetes/entrances.js';
+import { departureFrom } from '../kubernetes/departures.js';
+import { entrancesOf, replacedAtHostPort, unbalancedDaemonSets } from '../kubernetes/entrances.js';
 import { type NodeMaintenance, stopsHost } from '../model/work.js';
 import { canStopEvictions, seesEvictionsOf } from '../kubernetes/maintenance-webhooks.js';
 import { containersWithoutPreStop, servingOf } from '../kubernetes/serving.js';
@@ -11,7 +12,13 @@ import { type Inventory, isControlPlane, namesOfNode, type Workload } from '../m
 import type { ClusterNote } from '../model/maintenance.js';
 import { qualifiedName } from '../model/resource.js';
 
-/** Lists the workloads on `nodes` that lack a readiness probe or a preStop sleep, or whose eviction a webhook can block. */
+/** A health check without a path passes as soon as a new pod listens at its host port. */
+const servedBeforeReady = (inventory: Inventory): Workload[] =>
+  entrancesOf(inventory)
+    .filter(({ balancer: { monitor } }) => typeof monitor !== 'object' || monitor.path === undefined)
+    .flatMap(replacedAtHostPort);
+
+/** Lists the workloads on `nodes` whose pods can fail requests while they start or stop, or whose eviction a webhook can block. */
 export function requestNotes(inventory: Inventory, nodes: readonly string[]): ClusterNote[] {
   const selected = new Set<string | undefined>(nodes);
   const evicted = inventory.workloads.filter(({ kind, pods }) => kind !== 'DaemonSet' && pods?.some(({ node }) => selected.has(node)));
@@ -19,9 +26,11 @@ export function requestNotes(inventory: Inventory, nodes: readonly string[]): Cl
     kind,
     workloads: evicted.filter(applies).map(qualifiedName).sort(compareText),
   });
+  const unchecked = servedBeforeReady(inventory);
   return [
     noteOn('no-readiness-probe', (workload) => servingOf(inventory, workload)?.lacksProbe === true),
     noteOn('no-prestop-sleep', (workload) => containersWithoutPreStop(inventory, workload).length > 0),
+    noteOn('unchecked-host-port', (workload) => unchecked.includes(workload)),
     ...inventory.webhooks.filter(canStopEvictions).map((webhook) => ({
       ...noteOn('eviction-webhook', (workload) => seesEvictionsOf(inventory, webhook, workload)),
       webhook: webhook.name,
@@ -32,7 +41,7 @@ export function requestNotes(inventory: Inventory, nodes: readonly string[]): Cl
 /** What happens to requests from outside, and to those of pods to the API, when the work stops `nodes`. */
 export function stoppedNodeNotes(inventory: Inventory, work: NodeMaintenance, nodes: readonly string[]): ClusterNote[] {
   if (nodes.length === 0 || !(work.reboots || work.commands.some(stopsHost))) return [];
-  const balanced = departureOf(inventory, nodes).entrances.map(({ target }) => target);
+  const balanced = departureFrom(entrancesOf(inventory), nodes).balancers.map(({ target }) => target);
   const unseen = [
     ...unbalancedDaemonSets(inventory).filter(({ pods = [] }) => pods.length > 1 && pods.some(({ node }) => nodes.includes(node!))),
     ...ingressControllersOf(inventory)

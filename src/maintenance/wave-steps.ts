@@ -9,7 +9,7 @@ import { memoize } from '../model/memoize.js';
 import { type NodeMaintenance, stopsHost, type WorkCommand } from '../model/work.js';
 import { API_SERVER_STOP_TIME, stopApiServer } from '../procedure/api-server.js';
 import { platformCommandsFor } from '../procedure/platform.js';
-import { departureFor } from '../procedure/waves/balancers.js';
+import { departureFor, namesOfLeftBalancers } from '../procedure/waves/balancers.js';
 import { recoveryChecks } from '../procedure/waves/precautions.js';
 import { buildPlacementCommands, workloadsWithRemedy } from '../procedure/waves/preparation.js';
 import { POD_START_TIME } from '../simulate/engine/timing.js';
@@ -105,9 +105,9 @@ function balancerPhase(
   const departure = departureFor(inventory, work, nodes);
   if (!departure) return [];
   const [operation, wait] = verb === 'leave' ? ['disable', departure.afterLeaving] : ['enable', departure.afterJoining];
-  const targets = departure.entrances.flatMap((entrance) => {
-    const members = hasUnusedMember(entrance, nodes) ? nodes.filter((node) => entrance.nodes.includes(node)) : [undefined];
-    return members.map((member) => ({ loadBalancer: entrance.balancer.name, ...(member !== undefined && { member }) }));
+  const targets = departure.balancers.flatMap((one) => {
+    const members = hasUnusedMember(one, nodes) ? nodes.filter((node) => one.nodes.includes(node)) : [undefined];
+    return members.map((member) => ({ loadBalancer: one.balancer.name, ...(member !== undefined && { member }) }));
   });
   const steps: StepDocument[] = [
     ...targets.map((target, index) => ({ id: `${verb}${index + 1}-${suffix}`, action: 'lb-member', ...target, operation, duration: '1s' })),
@@ -186,8 +186,7 @@ export function buildWaveSteps(
   const fixed = buildPlacementCommands(inventory, remedies, layout);
   const needsOwnSteps = (index: number): boolean =>
     layout[index]!.length > 1 || fixed[index]!.switchovers.length + fixed[index]!.jobWaits.length > 0;
-  const balancersOf = (index: number): string =>
-    (departureFor(inventory, work, layout[index]!)?.entrances ?? []).map(({ balancer }) => balancer.name).join();
+  const balancersOf = (index: number): string => namesOfLeftBalancers(inventory, work, layout[index]!).join();
   const loopKey = (index: number): string =>
     needsOwnSteps(index) ? `${index}` : `${isControlPlaneNode(inventory, layout[index]![0]!)} ${balancersOf(index)}`;
   const waveByNode = new Map(layout.flatMap((nodes, index) => nodes.map((name): [string | undefined, number] => [name, index])));

@@ -53,6 +53,7 @@ export interface ClusterNote {
     | 'no-readiness-probe'
     | 'no-prestop-sleep'
     | 'eviction-webhook'
+    | 'unchecked-host-port'
     | 'unseen-balancer'
     | 'stays-in-balancer'
     | 'open-connections'

@@ -56,6 +56,8 @@ export interface Precautions {
   readonly stopsApiServer?: boolean;
   /** Each node is out of the load balancers for outside requests from before its drain until it serves again. */
   readonly leavesBalancers?: boolean;
+  /** The same for the load balancers of the API whose members the script can change by itself. */
+  readonly leavesApiBalancers?: boolean;
   /** The installations of add-ons whose own check must pass after each wave, as namespace/name. */
   readonly recoveries?: readonly string[];
 }

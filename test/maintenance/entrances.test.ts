@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, drainable, filesOf, json, run } from '../decision/cluster.js';
 import { served } from '../decision/serving.js';
+import { node } from '../gate/cluster.js';
 import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('requests from outside');
@@ -85,6 +86,13 @@ test('all requests fail while the members are stopped or disabled, and until one
   assert.equal(outages(NODE_PORT, member('disable', 2), reboot(1)), ['ingress/router 1 184 certain']);
 });
 
+test('a member that matches no node makes a full outage possible, and does not rule it out', () => {
+  const files = withHaproxy([], [1], 5000);
+  assert.equal(outages(files, reboot(1)), ['load balancer web 1 184 certain']);
+  files['haproxy.cfg'] += '  server other 198.51.100.7:5000 check\n';
+  assert.equal(outages(files, reboot(1)).sort(), ['load balancer web 0.5 12 certain', 'load balancer web 1 184 possible']);
+});
+
 test('with a local policy, a member without a pod is no alternative', () => {
   const files = withHaproxy([behindNodePort([1, 3], 'Local')], [1, 2], 30_080);
   assert.match(outages(files, reboot(1))[0], /^ingress\/router 1 /);
@@ -141,11 +149,12 @@ test('waves names the failures and --prepare removes them, but for one note', ()
   assert.is(summary(filesOf([daemonSet([1, 2])]), '--prepare'), 'safe,unseen-balancer');
 });
 
-/** The steps for worker-1. */
-function stepsOf(files, ...options) {
+const stepsOf = (...args) => stepsFor('worker-1', ...args);
+
+function stepsFor(name, files, ...options) {
   const request = [
     'waves',
-    'worker-1',
+    name,
     ...Object.keys(files)
       .slice(1)
       .flatMap((file) => ['--inventory', file]),
@@ -184,6 +193,39 @@ test('the script runs a command only if the input has all that it needs, and oth
     of({ vendor: 'aws-nlb', pool }),
     `run worker-1 - aws elbv2 deregister-targets --region eu-west-1 --target-group-arn ${pool} --targets Id=i-01,Port=30080\nrun - - sleep 210\n`,
   );
+});
+
+const AT_HOST_PORT = app('ingress/edge', [1, 2], { service: false, budget: { maxUnavailable: 1 }, spec: listening('traefik:v3', 8080) });
+
+test('a node joins only after the new pod at its host port is Ready, and a check without a path is noted', () => {
+  const files = withInventory(withHaproxy([AT_HOST_PORT], [1, 2, 3, 4], 8080), { hosts: ['lb-1'] });
+  assert.match(stepsOf(files, '--prepare'), /\nuncordon .*\nrun .* rollout status deployment\/edge .*\n.*wait pods.*\n.*state ready/);
+  const isNoted = (own) => waves(own).notes.some(({ kind }) => kind === 'unchecked-host-port');
+  const others = [withHaproxy([AT_HOST_PORT], [1, 2], 8080, 'option httpchk GET /ping'), withHaproxy([daemonSet([1, 2])], [1, 2], 8080)];
+  assert.equal([files, ...others].map(isNoted), [true, false, false]);
+  assertPassesLint(files, '--prepare');
+});
+
+function assertPassesLint(files, ...options) {
+  const script = run(files, 'waves', ...Object.keys(files), ...options, '--emit', 'shell').stdout;
+  const { status, stdout } = run({ ...files, 'patch.sh': script }, 'lint', 'patch.sh', ...Object.keys(files));
+  assert.is(status, 0, stdout);
+}
+
+test("a control-plane node leaves the API's load balancer if the script needs no operator for that", () => {
+  const servers = [1, 2, 3].map((number) => `master-${number}`);
+  const files = {
+    ...filesOf([servers.map((name) => node(name))]),
+    'haproxy.cfg': haproxy([1, 2, 3], 6443).replaceAll('worker-', 'master-').replace(':80', ':6443'),
+  };
+  const onHost = withInventory(files, { hosts: ['lb-1'] });
+  assert.match(
+    stepsFor('master-1', onHost, '--prepare'),
+    /web\/master-1 state drain.*\ndrain .*readyz.*web\/master-1 state ready.*\nuncordon /s,
+  );
+  for (const steps of [stepsFor('master-1', files, '--prepare'), stepsFor('master-1', onHost), stepsOf(onHost, '--prepare')])
+    assert.not.match(steps, 'set server');
+  assertPassesLint(onHost, ...servers, '--prepare');
 });
 
 test('a member that was disabled before, or is the only one, is left alone', () => {

@@ -1,26 +1,53 @@
 /** The steps with which the nodes of a wave leave their load balancers before the drain, and join them once they serve. */
-import { type Departure, departureOf, entranceWorkloads } from '../../kubernetes/entrances.js';
+import { apiBalancersOf, type Departure, departureFrom } from '../../kubernetes/departures.js';
+import { entrancesOf, entranceWorkloads, type NodeBalancer, replacedAtHostPort } from '../../kubernetes/entrances.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import type { WaveStep } from '../../model/maintenance.js';
+import { memoize } from '../../model/memoize.js';
 import { kubectlIn, shellWord } from '../../model/shell-words.js';
 import type { Site } from '../../model/site.js';
-import type { NodeMaintenance } from '../../model/work.js';
-import { actionSteps } from './action-steps.js';
+import type { NodeMaintenance, Precautions } from '../../model/work.js';
+import { actionSteps, wholeSite } from './action-steps.js';
+import { rolloutStatus } from './preparation.js';
+
+const memberSteps = (site: Site, balancers: readonly NodeBalancer[], node: string, operation: 'disable' | 'enable'): WaveStep[] =>
+  balancers.flatMap(({ balancer, nodes }) =>
+    nodes.includes(node) ? actionSteps(site, node, { action: 'lb-member', operation, loadBalancer: balancer.name, member: node }) : [],
+  );
+
+/** The API's load balancers whose members the script can change without asking the operator. */
+const scriptedApiBalancers = memoize((inventory: Inventory): readonly NodeBalancer[] =>
+  apiBalancersOf(inventory).filter((one) =>
+    one.nodes.every((node) => memberSteps(wholeSite(inventory), [one], node, 'disable').every(({ verb }) => verb !== 'ask')),
+  ),
+);
+
+/** What `--prepare` does about the load balancers of `nodes`. The user's commands replace all of the script's own. */
+export const balancerPrecautions = (
+  inventory: Inventory,
+  { balancerCommands }: NodeMaintenance,
+  nodes: readonly string[],
+): Precautions => ({
+  leavesBalancers: departureFrom(entrancesOf(inventory), nodes).balancers.length > 0,
+  leavesApiBalancers: !balancerCommands && departureFrom(scriptedApiBalancers(inventory), nodes).balancers.length > 0,
+});
 
 /** Undefined if the nodes stay in their load balancers. The user's commands run for every node, since the input may lack a balancer. */
 export function departureFor(
   inventory: Inventory,
-  { leavesBalancers, balancerCommands }: NodeMaintenance,
+  { leavesBalancers, leavesApiBalancers, balancerCommands }: NodeMaintenance,
   nodes: readonly string[],
 ): Departure | undefined {
-  const departure = nodes.length > 0 && (leavesBalancers || balancerCommands) ? departureOf(inventory, nodes) : undefined;
-  return balancerCommands || departure?.entrances.length ? departure : undefined;
+  const candidates = [
+    ...(leavesBalancers || balancerCommands ? entrancesOf(inventory) : []),
+    ...(leavesApiBalancers && !balancerCommands ? scriptedApiBalancers(inventory) : []),
+  ];
+  const departure = departureFrom(candidates, nodes);
+  return departure.balancers.length > 0 || (balancerCommands && nodes.length > 0) ? departure : undefined;
 }
 
-const memberSteps = (site: Site, { entrances }: Departure, node: string, operation: 'disable' | 'enable'): WaveStep[] =>
-  entrances.flatMap(({ balancer, nodes }) =>
-    nodes.includes(node) ? actionSteps(site, node, { action: 'lb-member', operation, loadBalancer: balancer.name, member: node }) : [],
-  );
+export const namesOfLeftBalancers = (inventory: Inventory, work: NodeMaintenance, nodes: readonly string[]): string[] =>
+  (departureFor(inventory, work, nodes)?.balancers ?? []).map(({ balancer }) => balancer.name);
 
 const sleep = (milliseconds: number): WaveStep[] =>
   milliseconds > 0 ? [{ verb: 'run', detail: `sleep ${Math.ceil(milliseconds / 1000)}` }] : [];
@@ -29,7 +56,7 @@ export function leaveSteps(inventory: Inventory, site: Site, work: NodeMaintenan
   const departure = departureFor(inventory, work, nodes);
   if (!departure) return [];
   const leave = (node: string): WaveStep[] =>
-    work.balancerCommands ? [{ verb: 'leave', node }] : memberSteps(site, departure, node, 'disable');
+    work.balancerCommands ? [{ verb: 'leave', node }] : memberSteps(site, departure.balancers, node, 'disable');
   return [...nodes.flatMap(leave), ...sleep(departure.afterLeaving)];
 }
 
@@ -45,12 +72,18 @@ function waitsForDaemonSets({ workloads }: Inventory, needed: readonly Workload[
   });
 }
 
-export function joinSteps(inventory: Inventory, site: Site, work: NodeMaintenance, nodes: readonly string[]): WaveStep[] {
+/** An evicted pod with a host port may be Pending until its node is uncordoned. That node joins only once the pod is Ready. */
+export function joinAndUncordonSteps(inventory: Inventory, site: Site, work: NodeMaintenance, nodes: readonly string[]): WaveStep[] {
+  const uncordon = nodes.map((node): WaveStep => ({ verb: 'uncordon', node }));
   const departure = departureFor(inventory, work, nodes);
-  if (!departure) return [];
+  if (!departure) return uncordon;
   const join = (node: string): WaveStep[] => [
     ...waitsForDaemonSets(inventory, entranceWorkloads(inventory), node),
-    ...(work.balancerCommands ? [{ verb: 'join', node } as const] : memberSteps(site, departure, node, 'enable')),
+    ...(work.balancerCommands ? [{ verb: 'join', node } as const] : memberSteps(site, departure.balancers, node, 'enable')),
   ];
-  return [...nodes.flatMap(join), ...sleep(departure.afterJoining)];
+  const joins = [...nodes.flatMap(join), ...sleep(departure.afterJoining)];
+  const replaced = new Set(entrancesOf(inventory).flatMap((one) => (departure.balancers.includes(one) ? replacedAtHostPort(one) : [])));
+  // The workload may have lacked a replica before, so the gate decides about its health.
+  const waits = [...replaced].map((workload): WaveStep => ({ verb: 'run', detail: `${rolloutStatus(workload)} || true` }));
+  return waits.length > 0 ? [...uncordon, ...waits, ...joins] : [...joins, ...uncordon];
 }

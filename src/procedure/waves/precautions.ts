@@ -6,16 +6,19 @@ import type { Precautions } from '../../model/work.js';
 
 const STOP_API_SERVER = 'stop-api-server';
 const LEAVE_BALANCERS = 'leave-balancers';
+const LEAVE_API_BALANCERS = 'leave-api-balancers';
 
 export const precautionNames = ({
   stopsApiServer,
   leavesBalancers,
+  leavesApiBalancers,
   remedies = [],
   awaitedOnServer = [],
   recoveries = [],
 }: Precautions): string[] => [
   ...(stopsApiServer ? [STOP_API_SERVER] : []),
   ...(leavesBalancers ? [LEAVE_BALANCERS] : []),
+  ...(leavesApiBalancers ? [LEAVE_API_BALANCERS] : []),
   ...remedies.map(({ kind, workload }) => `${kind}:${workloadPath(workload)}`),
   ...awaitedOnServer.map((path) => `await:${path}`),
   ...recoveries.map((name) => `recovery:${name}`),
@@ -29,6 +32,7 @@ export function precautionsNamed(inventory: Inventory, names: readonly string[])
   return {
     stopsApiServer: named.has(STOP_API_SERVER),
     leavesBalancers: named.has(LEAVE_BALANCERS),
+    leavesApiBalancers: named.has(LEAVE_API_BALANCERS),
     remedies: (['switchover', 'surge', 'job'] as const).flatMap((kind) => workloadsWith(kind).map((workload) => ({ kind, workload }))),
     awaitedOnServer: workloadsWith('await').map(workloadPath),
     recoveries: installationsOf(inventory)

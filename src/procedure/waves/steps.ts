@@ -12,7 +12,7 @@ import { hasSsh, rebootCommand, STEADY_BOOT_ID } from '../hosts.js';
 import { platformCommands } from '../platform.js';
 import { oneLine } from '../shell.js';
 import { actionStep, actionSteps, stepOf, wholeSite } from './action-steps.js';
-import { joinSteps, leaveSteps } from './balancers.js';
+import { joinAndUncordonSteps, leaveSteps } from './balancers.js';
 import { recoveryChecks } from './precautions.js';
 import { commandsBeforeDrain, rolloutStatus } from './preparation.js';
 
@@ -112,8 +112,7 @@ export function returnSteps(inventory: Inventory, work: NodeMaintenance, wave: W
   const finished = [...wave.keys()].filter((node) => wave.get(node)! >= countParts(work));
   return [
     ...[...wave].flatMap(([node, step]) => (finished.includes(node) ? waitsFor(site, node) : mark(node, `started step=${step}`))),
-    ...joinSteps(inventory, site, work, finished),
-    ...finished.map((node): WaveStep => ({ verb: 'uncordon', node })),
+    ...joinAndUncordonSteps(inventory, site, work, finished),
     ...(finished.length > 0 ? recoveryChecks(inventory, work).map((detail): WaveStep => ({ verb: 'retry', detail })) : []),
     ...finished.map((node) => mark(node, 'done')),
   ];

@@ -4,7 +4,6 @@ import { readFile } from '../../load/documents.js';
 import { compareNames } from '../../model/compare-text.js';
 import type { ControlPlaneUpgrade } from '../../model/maintenance.js';
 import { uniqueBy } from '../../model/collections.js';
-import { departureOf } from '../../kubernetes/entrances.js';
 import { type NodeMaintenance, typedCommands } from '../../model/work.js';
 import type { Settings } from '../../procedure/waves/emit.js';
 import { precautionNames } from '../../procedure/waves/precautions.js';
@@ -14,6 +13,7 @@ import { holdsVersionTables } from '../../read/version-tables.js';
 import { isLiveDump } from '../gate/inputs.js';
 import type { Cluster } from './cluster.js';
 import type { PlannedWaves, WavesRequest } from './waves.js';
+import { namesOfLeftBalancers } from '../../procedure/waves/balancers.js';
 
 type Options = Readonly<Record<string, boolean | number | string | readonly string[] | undefined>>;
 
@@ -58,11 +58,7 @@ export function settingsOf(
   const commands = work.commands.map(({ text }) => mask(text));
   const balancerCommands = mask(work.balancerCommands);
   // Nodes with the same load balancers take the same steps, and the last node is of the control plane if any is.
-  const sampled = uniqueBy(order, (node) =>
-    departureOf(inventory, [node])
-      .entrances.map(({ balancer }) => balancer.name)
-      .join(),
-  );
+  const sampled = uniqueBy(order, (node) => namesOfLeftBalancers(inventory, work, [node]).join());
   const samples = sampled.map((node) => waveSteps(inventory, work, new Map([[node, 0]])));
   return {
     cluster: inventory.name,

@@ -63,8 +63,8 @@ function withPrecautions(
 ): NodeMaintenance {
   const { inventory } = assessor;
   const { prepares, isMarked, progress } = request;
-  const { stopsApiServer, leavesBalancers, recoveries } = agreed;
-  const given = { ...request.work, stopsApiServer, leavesBalancers, recoveries, isSimultaneous: !progress };
+  const { stopsApiServer, leavesBalancers, leavesApiBalancers, recoveries } = agreed;
+  const given = { ...request.work, stopsApiServer, leavesBalancers, leavesApiBalancers, recoveries, isSimultaneous: !progress };
   const work: NodeMaintenance = prepares || isMarked ? addDrainPrecautions(assessor, given, nodes, prepares).work : given;
   const { remedies = [] } = work;
   const ofDns = agreed.remedies.filter(

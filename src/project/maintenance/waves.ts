@@ -9,7 +9,6 @@ import { PRECAUTION_PROPOSERS, routinePrecautions } from '../../maintenance/prec
 import { hasRemedy } from '../../advice/before-drain.js';
 import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
 import { type UpgradeOrder, upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
-import { departureOf } from '../../kubernetes/entrances.js';
 import { stoppedNodeNotes } from '../../maintenance/request-notes.js';
 import { buildWaveSteps } from '../../maintenance/wave-steps.js';
 import { groupBy, sumOf, uniqueBy } from '../../model/collections.js';
@@ -25,6 +24,7 @@ import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster } from './cluster.js';
 import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';
 import { settingsOf } from './settings.js';
+import { balancerPrecautions } from '../../procedure/waves/balancers.js';
 
 export interface WavesRequest {
   readonly nodes: readonly string[];
@@ -167,8 +167,8 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   const pooled = new Set(pools.flatMap((pool) => pool.nodes));
   const nodes = selected.filter((name) => !pooled.has(name));
   const inService = nodes.filter((name) => excludeIfOutOfService(inventory, name).length === 0);
-  const leavesBalancers = request.prepares && departureOf(inventory, inService).entrances.length > 0;
-  const { work: prepared, preparation } = addDrainPrecautions(assessor, { ...request.work, leavesBalancers }, inService, request.prepares);
+  const requested = { ...request.work, ...(request.prepares && balancerPrecautions(inventory, request.work, inService)) };
+  const { work: prepared, preparation } = addDrainPrecautions(assessor, requested, inService, request.prepares);
   const orderWith = findOrder(assessor, { ...request, work: prepared, nodes, onProgress: progress.stage });
   const { work, order, upgrade, parts, precautions } = await withPrecautions(cluster, prepared, (tried) =>
     lintOrder(cluster, { work: tried, order: orderWith(tried), upgrade: upgradeWith(tried) }, window, progress),

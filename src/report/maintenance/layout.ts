@@ -71,6 +71,8 @@ export const markdownParagraphs = (texts: readonly string[]): string[] => texts.
 const NOTES: Readonly<Record<ClusterNote['kind'], (workloads: string, webhook?: string) => string>> = {
   'eviction-webhook': (workloads, webhook) => `Note: webhook ${webhook} sees evictions, and can stop a drain: ${workloads}.`,
   'api-endpoint': (service) => `Note: when an API server stops, some new connections of pods to ${service} may fail.`,
+  'unchecked-host-port': (workloads) =>
+    `Note: a host port gets requests before its new pod is Ready, unless the load balancer checks the readiness endpoint: ${workloads}.`,
   'unseen-balancer': (workloads) =>
     `Note: requests from outside may fail when a node stops, because no load balancer is known for ${workloads}. Add its configuration, or pass --leave-balancer and --join-balancer.`,
   'stays-in-balancer': (workloads) =>

@@ -24,7 +24,8 @@ function observeBalancer(world: World, rotation: EntranceRotation): Observer {
   const { before: inventory, population, machines, clock, ledger } = world;
   const { balancer, entrance } = rotation;
   const { name, members, traits } = balancer;
-  const { target, localWorkloads } = entrance;
+  const { target, localWorkloads, unknownMembers } = entrance;
+  const unknownWeight = sumOf(unknownMembers, ({ weight = 1, backup }) => (backup ? 0 : weight));
   const local = world.services.find(({ facts }) => facts.local && facts.service === entrance.service);
   const sets = local?.sets ?? localWorkloads.flatMap((workload) => setOf(world, workload) ?? []);
   const unaffected = localWorkloads.flatMap((one) => (setOf(world, one) ? [] : (one.pods ?? []).filter(({ ready }) => ready !== false)));
@@ -71,9 +72,10 @@ function observeBalancer(world: World, rotation: EntranceRotation): Observer {
   function fullOutage(failing: ReadonlySet<string>): ImpactState | null {
     // `observeExternalTraffic` reports that no member has a pod.
     if (local && entrance.balancer.fronts === target && members.every((host) => failing.has(host))) return null;
-    const event = `no member in the rotation of ${name} answers`;
+    const isUnsure = unknownMembers.length > 0;
+    const event = `no member in the rotation of ${name} answers${isUnsure ? ', unless one that matches no node does' : ''}`;
     const causes = [...causesOf(members), { at: clock.now, event, label: 'has no other member', place: balancer.placeOf('members') }];
-    return { causes, ...(entrance.nodes.length === 1 && { alone: true }) };
+    return { causes, ...(isUnsure ? { exposure: true } : entrance.nodes.length === 1 && { alone: true }) };
   }
 
   const report = (part: string, impact: ImpactState | null): void =>
@@ -97,7 +99,9 @@ function observeBalancer(world: World, rotation: EntranceRotation): Observer {
     const serving = elsewhere + sumOf(inRotation, (host) => (failing.has(host) ? 0 : balancer.weightOf(host)));
     // A balancer that fails open has all members in rotation if it knows of no pod.
     const dead = inRotation.filter((host) => failing.has(host) && (elsewhere === 0 || !rotation.isMarkedDown(host)));
-    report(', in part', serving > 0 ? partialOutage(dead, serving) : null);
+    // A member that matches no node may be gone, so it counts for the failing share only if no known member serves.
+    const others = serving || unknownWeight;
+    report(', in part', others > 0 ? partialOutage(dead, others) : null);
     report('', serving > 0 ? null : fullOutage(failing));
   };
 }

@@ -1,5 +1,6 @@
 /** Takes nodes out of the load balancers for outside requests while the plan stops them. */
-import { departureOf, hasUnusedMember } from '../../../kubernetes/entrances.js';
+import { departureFrom } from '../../../kubernetes/departures.js';
+import { entrancesOf, hasUnusedMember } from '../../../kubernetes/entrances.js';
 import { exactDuration } from '../../../model/duration.js';
 import { firstOf } from '../../../model/list.js';
 import { namesOfPart } from '../../../model/node-set.js';
@@ -21,14 +22,14 @@ export const leaveBalancers: Proposer = (situation) => {
   // A plan that changes the members of a balancer itself must not get a second, earlier return.
   const handled = new Set(actionsOf(plan.steps).flatMap(({ action, loadBalancer }) => (action === 'lb-member' ? [loadBalancer] : [])));
   const namesIn = (step: ActionStep): string[] =>
-    departureOf(inventory, nodesOf(step)).entrances.flatMap((one) =>
+    departureFrom(entrancesOf(inventory), nodesOf(step)).balancers.flatMap((one) =>
       handled.has(one.balancer.name) || hasUnusedMember(one, nodesOf(step)) ? [] : one.balancer.name,
     );
   const steps = stops.filter((step) => namesIn(step).length > 0);
   if (steps.length === 0) return [];
 
   function around(step: ActionStep, own: ActionStep, member: string | undefined): Step[] {
-    const [names, { afterLeaving, afterJoining }] = [namesIn(step), departureOf(inventory, nodesOf(step))];
+    const [names, { afterLeaving, afterJoining }] = [namesIn(step), departureFrom(entrancesOf(inventory), nodesOf(step))];
     const set = (prefix: string, operation: string, wait: number): ActionStep[] =>
       names.map((loadBalancer, index) =>
         insertedStep(own, {
