@@ -1,7 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { read } from '../../src/load/read.js';
 import { requestNotes } from '../../src/maintenance/request-notes.js';
-import { cluster, findings, upgrade } from './case.js';
+import { cluster, findings, parsed, upgrade } from './case.js';
 
 const test = suite('versions/webhooks');
 
@@ -32,7 +33,8 @@ test('names a webhook that sees evictions, and fails closed or asks for them by 
 });
 
 test('the answers about drains name that webhook too', () => {
-  const notes = requestNotes({ workloads, services: [], nodes: [], webhooks: [hook('pods/eviction'), hook('pods')] }, ['cp-1']);
+  const webhooks = [hook('pods/eviction'), hook('pods', { name: 'other' })];
+  const notes = requestNotes(read(parsed(cluster('v1.32.9', { workloads, webhooks }))).inventories[0], ['cp-1']);
   assert.equal(notes, [{ kind: 'eviction-webhook', workloads: ['shop/web'], webhook: 'policy' }]);
 });
 
