@@ -84,11 +84,17 @@ export async function runNextWave(
   const progress = terminalProgress(values.quiet === true);
   try {
     const options = optionsOf(values);
-    const gate = await openGate([], { ...options, run: undefined, node: undefined, since, current, accept, strict }, progress);
+    const marks = { maintenance, isMarked: values.marked === true || maintenance !== undefined, continues: values.continue === true };
+    // A script that marks its nodes waits for each reboot itself, and resumes a node that it has only drained.
+    const expectsReboots = request.work.reboots && !marks.isMarked;
+    const gate = await openGate(
+      [],
+      { ...options, run: undefined, node: undefined, since, current, accept, strict, expectsReboots },
+      progress,
+    );
     if (gate.ruleProblems.length > 0) return printRuleProblems(gate.ruleProblems);
     const names = words.filter((word) => !isPath(word) || gate.before!.nodes.has(nodeNameOf(word))).map(nodeNameOf);
     const selection = { names, selector, paths: words.filter(isPath) };
-    const marks = { maintenance, isMarked: values.marked === true || maintenance !== undefined, continues: values.continue === true };
     const rollout = openRollout(gate, { ...request, ...selection, ...marks, forecast, options }, progress);
     refuseOverwriting(values.output, rollout.files);
     const answer = await (gate.current

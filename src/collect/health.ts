@@ -7,6 +7,7 @@ import { maskedMessage } from '../read/kubectl/allow-lists/messages.js';
 import { isKindForNodes, NODE_FIELDS } from './node-references.js';
 import { fieldsOfPath, mergeFields, withRequests } from './requests.js';
 import type { Resource } from './resources.js';
+import { WITH_RESTART_MARK } from './restart-mark.js';
 import { SIGNING_REQUESTS } from './signing-requests.js';
 
 export const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io';
@@ -62,7 +63,9 @@ const FIELDS: Readonly<Record<string, FieldMap>> = {
   pods: {
     status: { reason: true, conditions: whole('lastTransitionTime'), containerStatuses: CONTAINER, initContainerStatuses: CONTAINER },
   },
-  'statefulsets.apps': mergeFields(CONVENTIONS, { status: whole('currentRevision') }),
+  'deployments.apps': { ...CONVENTIONS, ...WITH_RESTART_MARK },
+  'daemonsets.apps': { ...CONVENTIONS, ...WITH_RESTART_MARK },
+  'statefulsets.apps': mergeFields(CONVENTIONS, { ...WITH_RESTART_MARK, status: whole('currentRevision') }),
   'ingresses.networking.k8s.io': { status: { loadBalancer: { ingress: whole('ip hostname') } } },
   'gateways.gateway.networking.k8s.io': mergeFields(CONVENTIONS, { status: { addresses: whole('value') } }),
   [DEFINITIONS]: mergeFields(CONVENTIONS, { [OTHER_FIELDS]: definitionFlag }),
@@ -77,6 +80,10 @@ const forGate = (group: string, kind: string, plural: string, fields: FieldMap):
 });
 
 const ERROR: FieldMap = { message: word };
+
+export const RESOURCE_SLICES = forGate('resource.k8s.io', 'ResourceSlice', 'resourceslices', {
+  spec: { ...whole('driver nodeName'), pool: whole('name'), devices: whole('name') },
+});
 
 /** The built-in kinds that only the gate reads. */
 export const GATE_RESOURCES: readonly Resource[] = [
@@ -103,6 +110,7 @@ export const GATE_RESOURCES: readonly Resource[] = [
   forGate('storage.k8s.io', 'CSINode', 'csinodes', { spec: { drivers: whole('name') } }),
   forGate('', 'ResourceQuota', 'resourcequotas', { spec: whole('hard scopes scopeSelector'), status: whole('hard used') }),
   SIGNING_REQUESTS,
+  RESOURCE_SLICES,
 ];
 
 function withStatus(resource: Resource): Resource {

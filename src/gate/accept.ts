@@ -15,7 +15,7 @@ export const withAccepted = (differences: readonly Difference[], patterns: reado
   });
 
 /** Control characters, which a terminal would not show as they are, and the times that change with every poll. */
-const UNSTABLE = /[^ -~]+|\b\d[\dhms ]* (?=ago\b|ahead\b)/g;
+const UNSTABLE = /[^ -~]+|\b\d[\dhms ]* (?=ago\b|ahead\b|behind\b)/g;
 
 /** The pattern of `--accept` that lifts a fault, if one can. That of a Node is its message, so that the node's next fault still blocks. */
 export function acceptPatternOf(difference: Difference): string | undefined {

@@ -12,6 +12,8 @@ export interface NodeState extends ListedObject {
   readonly isCordoned: boolean;
   /** It is being deleted, as by an autoscaler. */
   readonly isLeaving: boolean;
+  /** When its removal began, in milliseconds since the epoch. NaN if that is unknown. */
+  readonly leavingSince: number;
   /** It runs the control plane or etcd. */
   readonly isServer: boolean;
   /** Empty in a snapshot of an earlier version. */
@@ -22,7 +24,7 @@ export interface NodeState extends ListedObject {
   readonly transitionTime: number;
 }
 
-/** kubernetes/autoscaler `cluster-autoscaler/utils/taints/taints.go`. */
+/** kubernetes/autoscaler `cluster-autoscaler/utils/taints/taints.go`. The value of that taint is the Unix time at which it was set. */
 const leavingTaints = lazy((): readonly unknown[] => [
   'ToBeDeletedByClusterAutoscaler',
   ...provisioners().map(({ leavingTaint }) => leavingTaint),
@@ -33,13 +35,15 @@ export function nodeStateOf(object: ListedObject): NodeState {
   const ready = recordsOf(status.conditions).find(({ type }) => type === 'Ready');
   const labels = recordOf(metadata.labels) as LabelMap;
   const info = recordOf(status.nodeInfo);
+  const taint = recordsOf(spec.taints).find(({ key }) => leavingTaints().includes(key));
   return {
     ...object,
     uid: stringOf(metadata.uid),
     labels,
     isReady: ready?.status === 'True',
     isCordoned: spec.unschedulable === true,
-    isLeaving: metadata.deletionTimestamp != null || recordsOf(spec.taints).some(({ key }) => leavingTaints().includes(key)),
+    isLeaving: metadata.deletionTimestamp != null || taint !== undefined,
+    leavingSince: Number(taint?.value) * 1000 || Date.parse(stringOf(taint?.timeAdded ?? metadata.deletionTimestamp)),
     isServer: isControlPlane({ name, labels, at: place }) || 'node-role.kubernetes.io/etcd' in labels,
     bootId: stringOf(info.bootID),
     kernel: stringOf(info.kernelVersion),

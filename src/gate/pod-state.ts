@@ -91,3 +91,8 @@ export const isEvictable = ({ owner, isBatch }: PodState): boolean => !isBatch &
 /** When it last became Ready or stopped being so. NaN if unknown. */
 export const readinessChangeOf = ({ status }: PodState): number =>
   Date.parse(stringOf(recordsOf(status.conditions).find(({ type }) => type === 'Ready')?.lastTransitionTime));
+
+export function revisionOf({ metadata }: ListedObject): unknown {
+  const labels = recordOf(metadata.labels);
+  return labels['pod-template-hash'] ?? labels['controller-revision-hash'];
+}

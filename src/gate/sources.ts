@@ -1,6 +1,6 @@
 /** The lists that each of the gate's two tests reads. */
 import { healthReports } from '../kubernetes/addons/health.js';
-import { DEFINITIONS } from '../collect/health.js';
+import { DEFINITIONS, RESOURCE_SLICES } from '../collect/health.js';
 import type { Resource } from '../collect/resources.js';
 import { lazy } from '../model/memoize.js';
 import { qualifiedKind } from '../model/resource.js';
@@ -77,6 +77,9 @@ export function unseenIn(before: ClusterState, now: ClusterState): string[] {
       ? ['the custom resources, other than those of known add-ons, are unknown without their definitions']
       : []),
     ...(unknown.length > 0 ? [`${before.file} lacks ${firstOf(unknown, 6)}, so only their own times show what is new`] : []),
+    ...(now.sources[RESOURCE_SLICES.name] === 'collected' && !(RESOURCE_SLICES.name in before.sources)
+      ? [`${before.file} is from an earlier version of collect, which left out the devices in ResourceSlices`]
+      : []),
     ...unseenOfNodes(before, now),
     ...(!now.hasHealth ? [`${now.file} is from an earlier version of collect, which left out ${HEALTH}`] : []),
     ...(now.hasHealth && !before.hasHealth

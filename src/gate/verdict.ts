@@ -15,8 +15,10 @@ export interface Question {
   readonly since: { readonly file: string; readonly time: number } | undefined;
   /** Patterns for the differences that the user has made on purpose. */
   readonly accept?: readonly string[];
-  /** Every new fault blocks, whether or not the maintenance can have caused it. */
+  /** Every new fault blocks, also after a change by its owner. */
   readonly strict?: boolean;
+  /** Whether a drained node must have rebooted. By default it must if the next step is a reboot, or if another node has rebooted. */
+  readonly expectsReboots?: boolean | undefined;
 }
 
 export const hasNextStep = ({ node, commands }: Pick<Question, 'node' | 'commands'>): boolean => node !== undefined || commands.length > 0;

@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { at, find, type Item, pod, unready } from './cluster.js';
-import { type Change, compare, named, remove, young } from './compare.js';
+import { type Change, compare, named, remove, young, inNodeGroup } from './compare.js';
 
 const test = suite('gate: changes in progress');
 
@@ -43,14 +43,11 @@ test('the last pod of a DaemonSet may start with a new revision, but a replaceme
 });
 
 test('the DaemonSet pod of a deleted node is not counted', () => {
-  const { blocking } = compare(
-    (items) => {
-      remove(items, named('worker-3'));
-      unready(find(items, 'Pod', 'kube-proxy-5'));
-      proxy(items).status = { desiredNumberScheduled: 5, numberReady: 5 };
-    },
-    (items) => (find(items, 'Node', 'worker-3').spec.providerID = 'aws:///a/i-1'),
-  );
+  const { blocking } = compare((items) => {
+    remove(items, named('worker-3'));
+    unready(find(items, 'Pod', 'kube-proxy-5'));
+    proxy(items).status = { desiredNumberScheduled: 5, numberReady: 5 };
+  }, inNodeGroup);
   assert.equal(blocking, []);
 });
 

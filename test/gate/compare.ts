@@ -6,7 +6,7 @@ import { proofsOf } from '../../src/gate/proof.js';
 import { differencesOf } from '../../src/gate/recovery/recovery.js';
 import { restartsBetween } from '../../src/gate/restarts.js';
 import { clusterStateOf } from '../../src/gate/state.js';
-import { at, cluster, type Item, pod, snapshot } from './cluster.js';
+import { at, cluster, type Item, pod, snapshot, find } from './cluster.js';
 
 export type Change = (items: Item[]) => unknown;
 export const RESOURCES_OF_GATE = withHealthFields(collectedResources());
@@ -48,5 +48,11 @@ export const named =
   (item: Item) =>
     names.includes(item.metadata.name);
 export const young = (item: Item) => ({ ...item, metadata: { ...item.metadata, creationTimestamp: at(9.5) } });
+/** Puts worker-3 into a managed node group, whose autoscaler may run outside of the cluster. */
+export const inNodeGroup: Change = (items) => {
+  const { spec, metadata } = find(items, 'Node', 'worker-3');
+  spec.providerID = 'aws:///a/i-1';
+  metadata.labels['eks.amazonaws.com/nodegroup'] = 'a';
+};
 export const webPod = (name: string, on?: string, hash = '5d8') =>
   pod(`shop/${name}`, on, `ReplicaSet/web-${hash}`, { app: 'web', 'pod-template-hash': hash });

@@ -1,7 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clockDifferences, isElection, leaderChanges, leaseDifferences } from '../../src/gate/recovery/leases.js';
-import { controlPlaneDifferences, drainedWithoutRestart, missingNodes, nodeDifferences } from '../../src/gate/recovery/nodes.js';
+import { drainedWithoutRestart } from '../../src/gate/recovery/node-steps.js';
+import { controlPlaneDifferences, missingNodes, nodeDifferences } from '../../src/gate/recovery/nodes.js';
 import { attachmentDifferences, driverDifferences } from '../../src/gate/recovery/storage.js';
 import { at, pod } from './cluster.js';
 import {
@@ -49,7 +50,7 @@ test('a symptom of a node blocks unless the node had it, is leaving, or is cordo
 
 test('a new node may be joining unless a usable one is missing, and may have the symptoms of usable ones', () => {
   const joined = (fields: object, earlier = {}, later = earlier) =>
-    nodes([host('a', earlier)], [host('b', fields), host('a', later)]).all.filter(({ node }) => node === 'b');
+    nodes([host('a', earlier)], [host('b', created(9), fields), host('a', later)]).all.filter(({ node }) => node === 'b');
   const pressure = condition('DiskPressure', 'True');
   assert.equal(
     joined({}).map(({ message, outcome }) => `${outcome}: ${message}`),
@@ -165,7 +166,7 @@ test('a usable worker that is gone blocks, unless as many workers have joined or
   const onGke = { 'status.nodeInfo.kubeletVersion': 'v1.34.0-gke.1' };
   assert.equal(
     [outcome('aws:///a'), outcome('other://a', onGke), outcome('other://a', {}, ...autoscaler)],
-    ['autoscaled', 'autoscaled', 'autoscaled'],
+    ['blocks', 'autoscaled', 'autoscaled'],
   );
   assert.equal([outcome('other://a'), outcome('', {}, ...autoscaler)], ['blocks', 'blocks']);
 });

@@ -109,7 +109,7 @@ test('a provider ID alone is no sign of an autoscaler', () => {
   const isBlocked = (earlier: Change) => compare(gone, earlier).blocking.includes('Node worker-3 is gone, and no node has replaced it');
   const autoscaler = pod('kube-system/cluster-autoscaler', 'worker-2', '', {}, 'registry.k8s.io/autoscaling/cluster-autoscaler:v1.34.0');
   assert.ok(isBlocked(withId('k3s://worker-3')));
-  assert.not(isBlocked(withId('gce://project/zone/worker-3')));
+  assert.ok(isBlocked(withId('gce://project/zone/worker-3')));
   assert.not(isBlocked((items) => [withId('hcloud://1')(items), items.push(autoscaler)]));
 });
 

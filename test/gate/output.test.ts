@@ -106,8 +106,8 @@ const DIFFERENCES = [
   difference('blocks'),
   difference('rollout'),
   difference('accepted', 'event'),
-  difference('retried', 'event'),
-  difference('status-update', 'object'),
+  difference('recovered', 'event'),
+  difference('controller-managed', 'object'),
 ];
 const COMPARED = new Map([
   ['Pod', 3],
@@ -131,15 +131,15 @@ test('each difference is in the section of its outcome, and excused changes and 
 });
 
 test('--verbose lists every excused difference, and with --since the rule of each', () => {
-  const differences = DIFFERENCES.filter(({ outcome }) => ['listed', 'blocks', 'retried'].includes(outcome));
+  const differences = DIFFERENCES.filter(({ outcome }) => ['listed', 'blocks', 'recovered'].includes(outcome));
   const excused = (question: object) => lines(question, { differences }, { verbose: true }).slice(5, -1);
   assert.equal(excused(SINCE), [
     'Not blocking:',
-    '  - event retried [retried]',
+    '  - event recovered [recovered]',
     'Excused, because:',
-    '  - retried: the controller retries a write that conflicted',
+    '  - recovered: it has not recurred for a while',
   ]);
-  assert.equal(excused(NEXT), ['Not blocking (no --since to compare with):', '  - event retried']);
+  assert.equal(excused(NEXT), ['Not blocking (no --since to compare with):', '  - event recovered']);
   assert.is(lines(NEXT, { compared: COMPARED, step: step() }).length, 1);
 });
 
@@ -246,7 +246,7 @@ test('JSON has each difference under its outcome, and times only where they are 
       { ...entry('event', 'event accepted'), excusedBy: 'accepted' },
     ],
     changes: [entry('workload', 'workload listed')],
-    excused: { rollout: 1, accepted: 1, retried: 1, 'status-update': 1 },
+    excused: { rollout: 1, accepted: 1, recovered: 1, 'controller-managed': 1 },
     compared: {},
     notCompared: [],
     returned: [

@@ -83,7 +83,10 @@ const excuse = (earlier: object[], ...later: object[]) => [...excusedPods(betwee
 
 test('a pod is excused on a node that is leaving or joining, but not on one that went down', () => {
   assert.is(excuse(HEALTHY, LEAVING, second(waiting('CrashLoopBackOff'))), 'node-leaving');
-  assert.equal([excuse([], host('b', NOT_READY), second()), excuse(HEALTHY, host('b', NOT_READY), second())], ['node-joining', '']);
+  assert.equal(
+    [excuse([], host('b', NOT_READY, created(9)), second()), excuse(HEALTHY, host('b', NOT_READY), second())],
+    ['node-joining', ''],
+  );
 });
 
 test('a replica that scaling has added may start for ten minutes, for two on a returned node, or wait for a node', () => {

@@ -1,4 +1,4 @@
-/** Which faults the maintenance can have caused. worker-1 is the node that is maintained, and the tenants run on worker-3 and worker-4. */
+/** Which new faults block. worker-1 is the node that is maintained, and the tenants run on worker-3 and worker-4. */
 import { execFileSync } from 'node:child_process';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -127,25 +127,59 @@ const warning = (name: string, reason: string, message: string) =>
     }),
   );
 
-test('a fault of a tenant that the maintenance has not touched is listed, and blocks with --strict', () => {
-  assertListed('out-of-reach', crash('a-api-0'));
-  assertListed('out-of-reach', all(failedJob, jobPod('worker-3')), { earlier: cronJob });
-  assertBlocks('evident', crash('a-api-0'), { question: { strict: true } });
+const UNCHANGED = 'the fault is new since the maintenance began, and no change by an owner explains it';
+const NO_STEP = { node: null };
+
+test('what worked and was not changed blocks wherever it runs, from the first step on', () => {
+  assertBlocks(UNCHANGED, crash('a-api-0'));
+  assertBlocks(UNCHANGED, all(failedJob, jobPod('worker-3')), { earlier: cronJob });
+  assertListed('out-of-reach', crash('a-api-0'), NO_STEP);
+  assertListed('out-of-reach', all(failedJob, jobPod('worker-3')), { earlier: cronJob, ...NO_STEP });
+  assertBlocks('evident', crash('a-api-0'), { question: { strict: true }, ...NO_STEP });
 });
 
-test("a fault that its owner's change explains is listed, also after an upgrade", () => {
+test("a fault that its owner's change explains is listed on any node, also after an upgrade", () => {
   const newDeployment = all(add(...workload('Deployment', 'dev/scratch', ['worker-3'])), crash('scratch-0'));
   for (const change of [newImage, scaledToZero, newDeployment]) {
-    assertListed('owner-change', change);
+    for (const node of ['worker-1', 'worker-3', 'worker-4', null]) assertListed('owner-change', change, { node });
     assertListed('owner-change', change, { snapshots: upgrade });
   }
 });
 
-test('a fault blocks in a workload that has or had a pod on a maintained node, whatever its owner has changed', () => {
+test('a change does not explain the failure of a revision that worked', () => {
+  assertBlocks('the revision of Pod team-a/a-api-0 has worked', all(newImage, crash('a-api-0')));
+});
+
+test('something new blocks if it works elsewhere, and fails only on maintained nodes', () => {
+  const scratch = (...nodes) => add(...workload('Deployment', 'dev/scratch', nodes));
+  const reason = 'its images have worked, and fail only on maintained nodes such as worker-1';
+  assertBlocks(reason, all(scratch('worker-1', 'worker-3'), crash('scratch-0')));
+  assertListed('owner-change', all(scratch('worker-1', 'worker-1'), crash('scratch-0')));
+  assertListed('owner-change', all(scratch('worker-1', 'worker-3', 'worker-4'), crash('scratch-0', 'scratch-1')));
+  const run = (job, node, phase, tag) =>
+    set(pod(`ci/${job}-x`, node, `Job/${job}`, {}, tag), created(6), { 'spec.restartPolicy': 'Never', 'status.phase': phase });
+  const red = item('batch/v1', 'Job', 'ci/red', created(6), { 'status.conditions': [{ type: 'Failed', status: 'True' }] });
+  const besideSuccessOf = (tag) => add(red, run('red', 'worker-1', 'Failed', 'ci:1'), run('green', 'worker-3', 'Succeeded', tag));
+  assertBlocks(reason, besideSuccessOf('ci:1'));
+  assertListed('owner-change', besideSuccessOf('ci:2'));
+});
+
+test('something new blocks if it fails for a reason of a maintained node', () => {
+  const pull = (message) => all(newImage, warning('a-api-new', 'Failed', `Failed to pull image "api:typo": ${message}`));
+  assertBlocks('worker-4 cannot pull or start its container', pull('no space left on device'), { node: 'worker-4' });
+  assertListed('owner-change', pull('not found'), { node: 'worker-4' });
+  const stuck = all(newImage, (items) => delete unready(find(items, 'Pod', 'a-api-new'), 'ContainerCreating').status.podIP);
+  assertBlocks('worker-4 has not started its pod', stuck, { node: 'worker-4' });
+});
+
+test('a new upgrade Plan whose Job has failed blocks', () => {
+  const status = { 'status.conditions': [{ type: 'Complete', status: 'False', reason: 'JobFailed' }] };
+  assertBlocks('evident', add(item('upgrade.cattle.io/v1', 'Plan', 'system-upgrade/agents', created(1), status)));
+});
+
+test('a pod on a maintained node explains a fault', () => {
   assertBlocks('it has a pod on worker-1', crash('web-1'));
   assertBlocks('it had a pod on worker-1', all(edit('Pod', 'web-0', { 'spec.nodeName': 'worker-3' }), crash('web-0')));
-  assertBlocks('it has a pod on worker-3', newImage, { node: 'worker-3' });
-  assertBlocks('it had a pod on worker-3', scaledToZero, { node: 'worker-3' });
   assertBlocks('it has a pod on worker-1', all(failedJob, jobPod('worker-1')), { earlier: cronJob });
 });
 
@@ -167,7 +201,7 @@ function stateAfter(change: Change, minutes: number) {
   return snapshotOf(items, minutes);
 }
 
-test('a Job that has failed out of reach stays listed when its node is maintained later, unlike a pod that keeps crashing', () => {
+test('a Job that has failed before the first step stays listed when its node is maintained later, unlike a pod that keeps crashing', () => {
   const poll = gateOver(stateAfter(cronJob, 0));
   const faults = all(cronJob, failedJob, jobPod('worker-3'), crash('a-api-0'));
   assert.is(poll(stateAfter(faults, 8)).reasons, '');
@@ -189,12 +223,12 @@ test('a node stays maintained in later polls', () => {
   assert.is(poll(stateAfter(crash('a-api-1'), 10)).reasons, 'it has a pod on worker-3');
 });
 
-test('a fault blocks in what relies on a workload that had a pod on a maintained node', () => {
+test('a dependency explains a fault, and never excuses one', () => {
   const reliesOn = (id: string) => edit('Deployment', 'a-api', { 'metadata.annotations': { 'premortem.dev/depends-on': id } });
   assertBlocks('it relies on Deployment shop/web, which had a pod on worker-1', crash('a-api-0'), {
     earlier: reliesOn('service/shop/web'),
   });
-  assertListed('out-of-reach', crash('a-api-0'), { earlier: reliesOn('deployment/team-b/b-api') });
+  assertBlocks(UNCHANGED, crash('a-api-0'), { earlier: reliesOn('deployment/team-b/b-api') });
 });
 
 test('a fault blocks in a part that everything relies on', () => {
@@ -207,15 +241,15 @@ test('a fault blocks in a part that everything relies on', () => {
   assertBlocks('it belongs to the whole cluster', NOT_READY, { earlier: widget('w'), node: null });
 });
 
-test('a pod that gets no network blocks, but not one that names a missing ConfigMap', () => {
+test('before any step, a pod that gets no network blocks, but not one that names a missing ConfigMap', () => {
   const stuck: Change = (items) => unready(find(items, 'Pod', 'a-api-0'), 'ContainerCreating');
-  assert.match(judge(all(stuck, warning('a-api-0', 'FailedCreatePodSandBox', 'no IP addresses'))).reasons, /^the network/);
-  assertListed('out-of-reach', all(stuck, warning('a-api-0', 'FailedMount', 'configmap "settings" not found')));
+  assert.match(judge(all(stuck, warning('a-api-0', 'FailedCreatePodSandBox', 'no IP addresses')), NO_STEP).reasons, /^the network/);
+  assertListed('out-of-reach', all(stuck, warning('a-api-0', 'FailedMount', 'configmap "settings" not found')), NO_STEP);
 });
 
-test('faults in many unrelated workloads block together', () => {
-  assertListed('out-of-reach', crash('a-api-0', 'b-api-0'));
-  const { reasons, text } = judge(crash('a-api-0', 'b-api-0', 'c-api-0'));
+test('faults in many unrelated workloads block together, although no step shows', () => {
+  assertListed('out-of-reach', crash('a-api-0', 'b-api-0'), NO_STEP);
+  const { reasons, text } = judge(crash('a-api-0', 'b-api-0', 'c-api-0'), NO_STEP);
   assert.is(reasons, '3 unrelated workloads fail at once, which points to a common cause');
   assert.is(text.match(/To go on anyway/g)!.length, 1);
 });
@@ -225,57 +259,46 @@ test('a fault blocks anywhere after a change of the control plane or of the vers
   assertBlocks('master-3 rebooted', crash('a-api-0'), { node: 'master-3' });
   const proxy = edit('DaemonSet', 'kube-proxy', image('registry.k8s.io/kube-proxy:v1.34.1'));
   assertBlocks('DaemonSet kube-system/kube-proxy has changed its version', all(proxy, crash('a-api-0')));
-  assertListed('out-of-reach', all(edit('Deployment', 'b-api', image('app:2')), crash('a-api-0')));
+  assertListed('out-of-reach', all(edit('Deployment', 'b-api', image('app:2')), crash('a-api-0')), NO_STEP);
 });
 
-test('a fault blocks if the snapshots do not show that it is out of reach', () => {
+test('a fault blocks if the snapshots do not show its cause', () => {
   const blocksWith = (reason: string, snapshots: Settings['snapshots']) => assertBlocks(reason, crash('a-api-0'), { snapshots });
   blocksWith('it has a pod on worker-3', (before) => before.items.forEach(({ status }) => delete status?.nodeInfo?.bootID));
-  blocksWith('before.json does not show what it relies on', (before) => delete before.sources['jobs.batch']);
+  blocksWith(UNCHANGED, (before) => delete before.sources['jobs.batch']);
   blocksWith('it is unknown whether the version of the API server has changed', (before) => delete before.serverVersion);
-  assertBlocks('it is unknown where its controller runs', NOT_READY, { earlier: widget('team-a/w') });
-  assertBlocks('a drain may have evicted its pod', failedJob, { earlier: cronJob });
-  assertBlocks('it is unknown why its pods are not created', (items) => remove(items, named('b-api-0')));
+  assertBlocks(UNCHANGED, NOT_READY, { earlier: widget('team-a/w') });
+  assertBlocks(UNCHANGED, failedJob, { earlier: cronJob });
+  assertBlocks(UNCHANGED, (items) => remove(items, named('b-api-0')));
   const pending = all(edit('Pod', 'b-api-0', { 'spec.nodeName': undefined }), (items) => unready(find(items, 'Pod', 'b-api-0')));
-  assertBlocks('the maintenance may have taken the room for its pod', pending);
+  assertBlocks(UNCHANGED, pending);
   assertListed('out-of-reach', NOT_READY, { earlier: widget('team-a/w'), node: null });
 });
 
-test('a status that the pods of its object do not explain blocks, unless its controller is known to be out of reach', () => {
-  const owned = all(widget('team-a/w'), edit('Deployment', 'a-api', { 'metadata.ownerReferences': [{ kind: 'Widget', name: 'w' }] }));
-  assertBlocks('it is unknown where its controller runs', NOT_READY, { earlier: owned });
-  assertListed('out-of-reach', all(NOT_READY, crash('a-api-0')), { earlier: owned });
-  const argoOn = (node: string) =>
-    add(
-      item('argoproj.io/v1alpha1', 'Application', 'argocd/app'),
-      ...workload('Deployment', 'argocd/repo-server', [node], undefined, 'quay.io/argoproj/argocd:v3.1.0'),
-    );
-  const error = edit('Application', 'app', { 'status.conditions': [{ type: 'ComparisonError', lastTransitionTime: at(7) }] });
-  assertBlocks('its controller had a pod on worker-1', error, { earlier: argoOn('worker-1') });
-  assertListed('out-of-reach', error, { earlier: argoOn('worker-3') });
-});
-
-test('the health of an Argo CD Application blocks if its destination namespace had a pod on a maintained node', () => {
-  const deploysTo = (node: string) =>
-    add(
-      item('argoproj.io/v1alpha1', 'Application', 'argocd/app', { 'spec.destination.namespace': 'team-d' }),
-      ...workload('Deployment', 'argocd/repo-server', ['worker-3'], undefined, 'quay.io/argoproj/argocd:v3.1.0'),
-      ...workload('Deployment', 'team-d/d-api', [node]),
-    );
+test('the health of an Argo CD Application blocks, unless only changed workloads fail in its destination namespace', () => {
+  const earlier = add(
+    item('argoproj.io/v1alpha1', 'Application', 'argocd/app', { 'spec.destination.namespace': 'team-a' }),
+    ...workload('Deployment', 'team-a/other', ['worker-3']),
+  );
   const degraded = edit('Application', 'app', { 'status.health.status': 'Degraded' });
-  assertBlocks('it has a pod on worker-1', degraded, { earlier: deploysTo('worker-1') });
-  assertListed('out-of-reach', degraded, { earlier: deploysTo('worker-3') });
+  const error = edit('Application', 'app', { 'status.conditions': [{ type: 'ComparisonError', lastTransitionTime: at(7) }] });
+  for (const fault of [degraded, error]) assertBlocks(UNCHANGED, fault, { earlier });
+  assertListed('owner-change', all(degraded, newImage), { earlier });
 });
 
-test('a pod of a new revision blocks if it has replaced one that a drain may have evicted', () => {
+test('a new revision blocks if its rollout had completed before the failing pod was created', () => {
   const revision = (minutes: number) =>
     add(
       item('apps/v1', 'ReplicaSet', 'team-a/a-api-7f9', created(minutes), {
         'metadata.ownerReferences': [{ kind: 'Deployment', name: 'a-api' }],
       }),
     );
-  assertBlocks('a drain may have evicted its pod', all(newImage, revision(1)));
-  assertListed('owner-change', all(newImage, revision(6)));
+  const complete = edit('Deployment', 'a-api', {
+    'status.conditions': [{ type: 'Progressing', status: 'True', reason: 'NewReplicaSetAvailable' }],
+  });
+  assertBlocks('the revision of Pod team-a/a-api-new has worked', all(newImage, revision(1), complete));
+  assertListed('owner-change', all(newImage, revision(1)));
+  assertListed('owner-change', all(newImage, revision(6), complete));
 });
 
 test('a condition whose meaning is unknown blocks only within reach', () => {
@@ -307,7 +330,7 @@ test('no toleration hides a fault of a shared part, or of a node that no pod has
 const serviceDown = all(crash('web-0'), edit('EndpointSlice', 'web-x', { 'endpoints[0].conditions.ready': false }));
 
 test('what blocks comes first, with one entry for each cause, and the rest is listed', () => {
-  const { text, json } = judge(all(serviceDown, crash('a-api-0')));
+  const { text, json } = judge(all(serviceDown, newImage));
   assert.equal(text.split('\n').slice(0, 7), [
     'Waiting for the cluster:',
     '  - Deployment shop/web has 1 of 2 pods ready: web-0 on worker-1 is in CrashLoopBackOff; also affected: Service shop/web',
@@ -315,13 +338,13 @@ test('what blocks comes first, with one entry for each cause, and the rest is li
     "    To go on anyway: --accept 'Deployment shop/web' --accept 'Service shop/web'",
     '',
     'New faults that block only with --strict:',
-    '  - Deployment team-a/a-api has 1 of 2 pods ready: a-api-0 on worker-3 is in CrashLoopBackOff [out-of-reach]',
+    '  - pod a-api-new of Deployment team-a/a-api on worker-4 is in ErrImagePull [owner-change]',
   ]);
   assert.equal(
     json.waitingFor.map(({ cause, accept }) => `${cause}: ${accept}`),
     ['Node worker-1: Deployment shop/web', 'Node worker-1: Service shop/web'],
   );
-  assert.match(judge(crash('a-api-0')).text, 'PASSED: 1 new fault does not block, and nothing else that was compared is worse');
+  assert.match(judge(newImage).text, 'PASSED: 1 new fault does not block, and nothing else that was compared is worse');
 });
 
 test('the faults of a node that is down are one entry', () => {
@@ -339,6 +362,38 @@ test('the printed options lift what blocks when they are pasted into a shell', (
   const words = execFileSync('sh', ['-c', `printf '%s\\n' ${options}`], { encoding: 'utf8' }).split('\n');
   const accept = words.filter((_word, index) => index % 2 === 1);
   assert.equal([accept.length, judge(change, { question: { accept } }).json.passed], [3, true]);
+});
+
+test('a new revision is an edit by its owner, unless a restart or an earlier edit can explain that revision', () => {
+  const revised = (...fields: object[]) =>
+    all(
+      edit('Deployment', 'a-api', { 'metadata.generation': 9, 'status.observedGeneration': 9 }, ...fields),
+      add(
+        unready(
+          set(
+            pod('team-a/a-api-new', 'worker-4', 'ReplicaSet/a-api-7f9', {
+              'pod-template-hash': '7f9',
+            }),
+            created(6),
+          ),
+          'CrashLoopBackOff',
+        ),
+      ),
+    );
+  const annotated = (value: string) =>
+    revised({
+      'spec.template.metadata.annotations': { 'example.com/mark': value },
+    });
+  const variable = {
+    'spec.template.spec.containers[0].env': [{ name: 'THEME', value: 'missing' }],
+  };
+  assertListed('owner-change', revised(variable));
+  assertListed('owner-change', annotated('9f86d081884c7d65'));
+  for (const time of [at(6), 'Tue Dec 29 21:11:07 UTC 2026', '1798578469', '1798578469392'])
+    assert.not(judge(annotated(time)).json.passed, time);
+  assert.not(judge(revised({ 'spec.updateStrategy.type': 'OnDelete' })).json.passed);
+  const snapshots = (...both: Item[]) => both.map(({ items }) => delete find(items, 'Deployment', 'a-api')['premortem.dev/restartMark']);
+  assert.not(judge(revised(variable), { snapshots }).json.passed, 'snapshots of an earlier version');
 });
 
 test.run();

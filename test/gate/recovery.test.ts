@@ -1,11 +1,11 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { at, find, type Item, node, pod, reboot, unready, workload } from './cluster.js';
-import { type Change, compare, named, remove, webPod, young } from './compare.js';
+import { type Change, compare, named, remove, webPod, young, inNodeGroup } from './compare.js';
 
 const test = suite('gate: recovery');
 
-const joining = (name: string) => ({ ...node(name), status: { conditions: [{ type: 'Ready', status: 'False' }] } });
+const joining = (name: string) => young({ ...node(name), status: { conditions: [{ type: 'Ready', status: 'False' }] } });
 const inCloud: Change = (items) => (find(items, 'Node', 'worker-3').spec.providerID = 'aws:///a/i-1');
 const taint =
   (key: string, effect = 'NoSchedule', name = 'worker-1'): Change =>
@@ -145,7 +145,9 @@ const PASSES: Record<string, Change> = {
 for (const [name, change] of Object.entries(PASSES)) test(`${name} does not block`, () => assert.equal(compare(change).blocking, []));
 
 test('a node that an autoscaler may have removed does not block', () => {
-  assert.equal(compare((items) => removeNode(items, 'worker-3'), inCloud).blocking, []);
+  const blocking = (earlier: Change) => compare((items) => removeNode(items, 'worker-3'), earlier).blocking;
+  assert.equal(blocking(inNodeGroup), []);
+  assert.equal(blocking(inCloud), ['Node worker-3 is gone, and no node has replaced it'], 'a provider ID shows no autoscaler');
 });
 
 test('a node must offer the devices that it had', () => {

@@ -84,12 +84,12 @@ test('a fault that ends in time is reported, and so is its end', async () => {
   assert.ok(log.includes('9 recovered: Deployment shop/web'));
 });
 
-test('a fault out of the reach of the rollout does not fail it', async () => {
+test('a fault on another node counts from the first step of the rollout', async () => {
   const initial = workersOnly();
   find(initial, 'Node', 'worker-3').metadata.labels.pool = 'spare';
   const { log, outcome } = await watch((items, minute) => [maintain(items, 'worker-3', 8, minute), crash(items)], 'pool=spare', initial);
-  assert.is(outcome, 'passed at 12');
-  assert.not.match(log.join('\n'), 'WORSE');
+  assert.is(outcome, 'failed at 13');
+  assert.match(log.find((line) => line.includes('WORSE'))!, /^8 WORSE: Deployment shop\/web/);
 });
 
 test('a fault that comes and goes fails too', async () => {

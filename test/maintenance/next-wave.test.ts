@@ -67,6 +67,13 @@ test('the first wave is one node that runs pods', () => {
   assert.match(result.text, 'NEXT: worker-1; 0 of 5 nodes done');
 });
 
+test('a fault that is only listed is printed with the next wave', () => {
+  const [deployment, pod] = workload('Deployment', 'dev/scratch', ['worker-5']);
+  const { status, text } = next('', (items) => items.push(deployment, unready(pod, 'CrashLoopBackOff')));
+  assert.is(status, 0);
+  assert.match(text, /only with --strict: Deployment dev\/scratch .*\[owner-change\].*NEXT: /);
+});
+
 test('waves grow with the nodes that are done, to a third of the workers or to --max-wave', () => {
   assert.equal(answerOf(next('', rebooted(2, 3))), [0, 'worker-1\n']);
   assert.equal(answerOf(next('--max-wave 5', rebooted(3))), [0, 'worker-1 worker-4\n']);

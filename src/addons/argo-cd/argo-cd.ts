@@ -24,7 +24,6 @@ export const argoCd: Addon = {
     kind: 'Application.argoproj.io',
     isTrueIfPresent: true,
     meaningOf: (type) => (type.endsWith('Error') ? 'bad' : 'activity'),
-    controllerImage: /\/argocd[:@]/,
     health: { paths: [STATE, SINCE, LAST_SYNC, DESTINATION], unhealthyState },
   },
   detect: () => [],

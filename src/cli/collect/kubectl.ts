@@ -17,7 +17,7 @@ export interface Failure {
 export type Kubectl = (args: readonly string[], onOutput: (chunk: string) => void, timeout?: number) => Promise<Failure | undefined>;
 
 const CONCURRENCY = 4;
-const STDERR_KEPT = 20_480;
+const STDERR_KEPT = 32_768;
 /** Milliseconds. Enforced here, because `--request-timeout` stops kubectl from using its in-cluster configuration. */
 const DEFAULT_TIMEOUT = 15 * 60_000;
 

@@ -140,7 +140,7 @@ export const notServed = (resource: Resource): Source =>
   unavailable(resource, { status: 'not-served', message: `the server has no API group ${resource.group}` });
 
 /** So many errors fit in what is kept of kubectl's standard error. */
-const MOST_TOGETHER = 48;
+const MOST_TOGETHER = 64;
 
 /** Starting kubectl costs more than a small list, so many share one process. If that fails, each is listed alone. */
 export async function listTogether(kubectl: Kubectl, resources: readonly Resource[], keep = keepAsText): Promise<Source[]> {

@@ -83,7 +83,7 @@ Exit status: 0 continue; 1 not recovered, not safe, or the cluster could not be 
     { name: 'check', value: 'COMMAND', repeatable: true, help: 'run this shell command in every poll; it must exit with 0' },
     { name: 'alerts', value: 'URL', repeatable: true, help: 'block on new alerts of this Prometheus or Alertmanager' },
     { name: 'accept', value: 'PATTERN', repeatable: true, help: 'do not block on this object or message; * matches any text' },
-    { name: 'strict', help: 'also block on faults that the maintenance cannot have caused' },
+    { name: 'strict', help: 'also block on listed faults, and on nodes that join or leave' },
     { name: 'watch', help: 'follow a rollout that a provider or operator runs, until all nodes are done' },
     { name: 'selector', short: 'l', value: 'SELECTOR', help: 'with --watch: the labels of the nodes in the rollout (default: all)' },
     { name: 'current', value: 'FILE', help: 'check this snapshot once instead of the live cluster' },

@@ -8,7 +8,7 @@ import { blocks, type Difference } from '../recovery/difference.js';
 export interface Cause {
   /** The message of the likeliest cause, and the other objects that show it. */
   readonly text: string;
-  /** Why the maintenance can have caused it, unless the message shows that. */
+  /** Why the fault blocks, unless the message shows that. */
   readonly reason: string | undefined;
   /** The messages of its other faults. */
   readonly effects: readonly string[];

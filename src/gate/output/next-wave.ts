@@ -10,6 +10,7 @@ import type { DisplayOptions } from '../../report/reporter.js';
 import { hanging } from '../../report/text/frame.js';
 import { paint } from '../../report/text/paint.js';
 import { plural } from '../../report/text/phrases.js';
+import { isSetAside } from '../recovery/difference.js';
 import { passes, type Question, type Verdict } from '../verdict.js';
 import { verdictFields } from './json.js';
 import { gateText } from './text.js';
@@ -53,7 +54,11 @@ export function nextWaveText(answer: NextWaveAnswer, look: DisplayOptions): stri
   const { question, verdict, status, harms, refused, notChecked, joined } = answer;
   const shown = look.verbose ? refused : refused.slice(0, MOST_NAMED);
   const again = namesAt(answer, 'interrupted').filter((name) => answer.nodes.includes(name));
+  const showsGate =
+    status === 'finished' || (status === 'not yet' && !passes(question, verdict)) || (look.verbose && answer.nodes.length > 0);
+  const listed = showsGate ? [] : verdict.differences.filter(isSetAside);
   const paragraphs = [
+    ...listed.map(({ message, outcome }) => `New fault that blocks only with --strict: ${message} [${outcome}].`),
     ...shown.map(({ node, reason, remedy }) => `Not now: ${node}, because ${reason}. ${remedy}`),
     ...(shown.length < refused.length ? [`Not now: ${refused.length - shown.length} more; --verbose lists all.`] : []),
     ...(joined.length > 0 ? [`Joined after ${question.since!.file}, and not maintained: ${firstOf(joined, MOST_NAMED)}.`] : []),
@@ -64,8 +69,6 @@ export function nextWaveText(answer: NextWaveAnswer, look: DisplayOptions): stri
     ...notChecked.map((text) => `Not checked: ${text}.`),
     conclusionOf(answer),
   ];
-  const showsGate =
-    status === 'finished' || (status === 'not yet' && !passes(question, verdict)) || (look.verbose && answer.nodes.length > 0);
   const lines = paragraphs.flatMap((text) => hanging('', text, Math.min(look.columns ?? COLUMNS, COLUMNS), 2));
   return (showsGate ? gateText(question, verdict, look) : '') + paint(lines, look.colour);
 }

@@ -1,8 +1,10 @@
-/** Decides for each fault whether the maintenance can have caused it, and excuses the others. docs/gate.md has the table. */
+/** Decides which new faults are only listed. It asks first what changed, and then where. docs/gate.md has the table. */
+import { isNodeControllerKind } from '../../kubernetes/platforms/node-controllers.js';
 import { blocks, type Difference, type Excuse, isSetAside, keyOf } from '../recovery/difference.js';
+import { evidenceAgainstChange, failingPodsOf } from './evidence.js';
 import { isUnknownNodeCondition } from './maintained-nodes.js';
 import { isChangedByOwner } from './owner-changes.js';
-import { describedNode, doubtAboutEviction, doubtAboutReach, type Reach, reachedThroughDependencies, reachedThroughPods } from './reach.js';
+import { describedNode, type Reach, reachedThroughDependencies, reachedThroughPods } from './reach.js';
 import { clusterWideChange, isInSharedPart, isRefusedBySharedPart } from './shared-parts.js';
 import { type Subject, subjectOf } from './subject.js';
 import { isTolerated, type Tolerates } from './tolerated.js';
@@ -22,42 +24,49 @@ const OF_TENANTS: ReadonlySet<Difference['check']> = new Set([
 
 type Judgement = { readonly reason: string | undefined } | { readonly outcome: Excuse };
 
+/** Whether an owner has changed the object, or else every workload behind it that fails. */
+function followsChange({ check, aspect }: Difference, subject: Subject, { comparison }: Reach): boolean {
+  // A change does not explain why a controller ignores it.
+  if (check === 'condition' && aspect.startsWith('generation ')) return false;
+  const isChanged = (id: string): boolean => isChangedByOwner(id, comparison);
+  const failing = check === 'condition' ? failingPodsOf(subject, comparison).map(({ id }) => id) : [];
+  return isChanged(subject.id) || (failing.length > 0 ? failing : subject.workloads).every(isChanged);
+}
+
 /** `everywhere` finds a change that can have an effect anywhere. */
 function judge(fault: Difference, subject: Subject, reach: Reach, tolerates: Tolerates, everywhere: () => string | undefined): Judgement {
-  const { comparison } = reach;
-  const { id, namespace, workloads, pods, currentPods } = subject;
+  const { comparison, maintained } = reach;
+  const { id, object, namespace, pods, currentPods } = subject;
   const mayBeHealthy = fault.mayBeHealthy === true || isUnknownNodeCondition(fault, comparison);
   const node = describedNode(fault, subject, reach);
   // The message of such a fault shows by itself why it blocks.
-  const isEvident = fault.isShared === true || !(mayBeHealthy || OF_TENANTS.has(fault.check));
-  if (isEvident || (node !== undefined && pods.length === 0)) return { reason: undefined };
+  const isEvident = fault.isShared === true || isNodeControllerKind(object?.kind) || !(mayBeHealthy || OF_TENANTS.has(fault.check));
+  if (isEvident || (node !== undefined && pods.length === 0)) return { reason: fault.reason };
+  const hasBegun = (): boolean => maintained.size > 0 || everywhere() !== undefined;
   if (namespace === undefined) {
-    const isConfined = mayBeHealthy || (fault.check === 'event' && id.startsWith('Node '));
-    if (!isConfined) return { reason: 'it belongs to the whole cluster' };
-    return everywhere() === undefined ? { outcome: 'out-of-reach' } : { reason: everywhere() };
+    if (!mayBeHealthy && !(fault.check === 'event' && id.startsWith('Node '))) return { reason: 'it belongs to the whole cluster' };
+  } else {
+    if (isRefusedBySharedPart([...subject.ids, ...(fault.related ?? []), ...currentPods.map((pod) => pod.id)], comparison))
+      return { reason: 'the network, storage, the runtime or admission refuses its pods' };
+    if (isInSharedPart(subject, comparison)) return { reason: 'the whole cluster relies on it' };
+    if (isTolerated(fault, subject, comparison, tolerates)) return { outcome: 'tolerated' };
+    if (followsChange(fault, subject, reach)) {
+      const evidence = hasBegun() ? evidenceAgainstChange(subject, reach) : undefined;
+      return evidence === undefined ? { outcome: 'owner-change' } : { reason: evidence };
+    }
   }
-  if (isRefusedBySharedPart([...subject.ids, ...(fault.related ?? []), ...currentPods.map((pod) => pod.id)], comparison))
-    return { reason: 'the network, storage, the runtime or admission refuses its pods' };
-  if (isInSharedPart(subject, comparison)) return { reason: 'the whole cluster relies on it' };
-  if (isTolerated(fault, subject, comparison, tolerates)) return { outcome: 'tolerated' };
-  const reason =
-    reachedThroughPods(subject, reach) ??
-    (node && `it refers to ${node}`) ??
-    reachedThroughDependencies(subject, reach) ??
-    doubtAboutEviction(subject, reach);
-  if (reason !== undefined) return { reason };
-  // A change does not explain why a controller ignores it.
-  const isIgnored = fault.check === 'condition' && fault.aspect.startsWith('generation ');
-  const isChanged = (one: string): boolean => isChangedByOwner(one, comparison);
-  if (!isIgnored && (isChanged(id) || workloads.every(isChanged))) return { outcome: 'owner-change' };
-  const doubt = everywhere() ?? (mayBeHealthy ? undefined : doubtAboutReach(fault, subject, reach));
-  return doubt === undefined ? { outcome: 'out-of-reach' } : { reason: doubt };
+  if (!hasBegun()) return { outcome: 'out-of-reach' };
+  const link =
+    reachedThroughPods(subject, reach) ?? (node && `it refers to ${node}`) ?? reachedThroughDependencies(subject, reach) ?? everywhere();
+  // Only a change that may be no fault at all needs a link to the maintenance.
+  if (link === undefined && mayBeHealthy) return { outcome: 'out-of-reach' };
+  return { reason: link ?? 'the fault is new since the maintenance began, and no change by an owner explains it' };
 }
 
 /** Faults have a common cause from this many namespaces or workloads on, or this share of those with pods. The project's own thresholds. */
 const MANY = { namespaces: 3, workloads: 5, share: 0.02 };
 
-/** The reason why faults that are each out of reach block together, if they are that many. */
+/** The reason why faults block together although no step shows, if they are that many. Some work leaves no trace on a node. */
 function commonCause(subjects: readonly Subject[], { comparison: { now } }: Reach): string | undefined {
   const count = (names: readonly unknown[]): number => new Set(names).size;
   const namespaces = count(subjects.map(({ namespace }) => namespace));
@@ -72,10 +81,7 @@ function commonCause(subjects: readonly Subject[], { comparison: { now } }: Reac
 const isFinal = ({ check, object, aspect }: Difference): boolean =>
   (check === 'condition' && object.startsWith('Job ')) || (check === 'reference' && aspect === 'stopped');
 
-/**
- * The same differences, in which a fault either has an excuse or still blocks. Where the reach is unknown, it blocks. `earlier` is the
- * result for the previous poll.
- */
+/** The same differences, in which a fault either has an excuse or still blocks. `earlier` is the result for the previous poll. */
 export function withAttribution(
   differences: readonly Difference[],
   earlier: readonly Difference[],

@@ -35,10 +35,10 @@ function withNeeds(ids: readonly string[], inventory: Inventory): ReadonlySet<st
   return found;
 }
 
-/** What the objects rely on, without themselves. Undefined if the snapshot has no dependency data. */
-export function dependenciesIn(state: ClusterState, ids: readonly string[]): string[] | undefined {
+/** What the objects rely on, without themselves. */
+export function dependenciesIn(state: ClusterState, ids: readonly string[]): string[] {
   const inventory = inventoryOf(state);
-  return inventory && !inventory.lacksReferences ? [...withNeeds(ids, inventory)].slice(new Set(ids).size) : undefined;
+  return inventory ? [...withNeeds(ids, inventory)].slice(new Set(ids).size) : [];
 }
 
 const leadsToSharedPart = ({ type, from, to, anyOf }: Edge): boolean =>

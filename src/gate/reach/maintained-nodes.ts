@@ -1,10 +1,11 @@
 /** The nodes that the maintenance has touched, or may have. */
 import { groupBy } from '../../model/collections.js';
-import { isEqual, recordOf, stringOf } from '../../model/values.js';
+import { isEqual, recordOf } from '../../model/values.js';
 import type { NodeState } from '../node-state.js';
-import { isEvictable, type PodState } from '../pod-state.js';
+import { isEvictable } from '../pod-state.js';
 import { meaningOf, NOT_UNDERSTOOD } from '../recovery/condition-meaning.js';
 import { blocks, type Comparison, type Difference } from '../recovery/difference.js';
+import { stayedIn } from '../recovery/node-steps.js';
 import { isChangedByOwner } from './owner-changes.js';
 
 /** The labels and annotations with which a script of premortem marks its progress. */
@@ -25,12 +26,10 @@ const hasChanged = (node: NodeState, earlier: NodeState): boolean =>
 /** The nodes that have lost every evictable pod, at least one of them without a change by its owner. */
 function drainedNodes(comparison: Comparison): string[] {
   const { before, now } = comparison;
-  const hasStayed = (pod: PodState): boolean => {
-    const current = now.find(pod);
-    return current !== undefined && stringOf(current.spec.nodeName) === pod.node && current.metadata.uid === pod.metadata.uid;
-  };
   return [...groupBy(before.pods.filter(isEvictable), ({ node }) => node)].flatMap(([node, pods]) =>
-    node === undefined || pods.some(hasStayed) || pods.every(({ owner }) => isChangedByOwner(owner.id, comparison)) ? [] : node,
+    node === undefined || pods.some((pod) => stayedIn(now, pod)) || pods.every(({ owner }) => isChangedByOwner(owner.id, comparison))
+      ? []
+      : node,
   );
 }
 

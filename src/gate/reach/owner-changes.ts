@@ -1,10 +1,16 @@
 /** Whether the owner of an object has changed it since the earlier state. */
+import { RESTART_MARK } from '../../collect/restart-mark.js';
 import { isEqual, valueAt } from '../../model/values.js';
+import { revisionOf } from '../pod-state.js';
 import type { Comparison } from '../recovery/difference.js';
 import type { ListedObject } from '../state.js';
 import { lineageOf, objectNamed, objectsIn, podsIn } from './ownership.js';
 
-const templateOf = ({ spec }: ListedObject): unknown => spec.template ?? valueAt(spec, 'jobTemplate.spec.template');
+/** The pod template without its annotations, which a restart changes too. */
+function templateOf({ spec }: ListedObject): unknown {
+  const template = spec.template ?? valueAt(spec, 'jobTemplate.spec.template');
+  return template && { ...template, metadata: valueAt(template, 'metadata.labels') };
+}
 
 function isEdited(object: ListedObject, earlier: ListedObject): boolean {
   if (object.metadata.uid !== earlier.metadata.uid || (object.spec.replicas === 0 && earlier.spec.replicas !== 0)) return true;
@@ -16,6 +22,15 @@ function isEdited(object: ListedObject, earlier: ListedObject): boolean {
   return typeof object.status.observedGeneration === 'number' && Number(object.metadata.generation) > Number(earlier.metadata.generation);
 }
 
+/** A new revision that no restart explains shows an edit of a field that the snapshot leaves out, such as a variable. */
+function hasEditedRevision(object: ListedObject, earlier: ListedObject, { before, now }: Comparison): boolean {
+  const mark = object.content[RESTART_MARK];
+  const former = podsIn(before, earlier.id).map(revisionOf);
+  if (mark === undefined || mark !== earlier.content[RESTART_MARK] || former.length === 0) return false;
+  if (object.metadata.generation === earlier.metadata.generation) return false;
+  return podsIn(now, object.id).some((pod) => !former.includes(revisionOf(pod)));
+}
+
 /** Whether the topmost owner of an object was created, deleted, scaled to zero, or given another pod template or spec. */
 export function isChangedByOwner(id: string, comparison: Comparison): boolean {
   const { before, now } = comparison;
@@ -25,7 +40,7 @@ export function isChangedByOwner(id: string, comparison: Comparison): boolean {
   const [[earlier], [object]] = [objectsIn(before, top), objectsIn(now, top)];
   // A drain deletes a pod that has no controller.
   if (!object) return known.kind !== 'Pod';
-  if (earlier) return isEdited(object, earlier);
+  if (earlier) return isEdited(object, earlier) || hasEditedRevision(object, earlier, comparison);
   // One more object of its kind that runs no pod, such as the next backup, need not be anybody's change.
   const isRoutine = before.objects(object.kind).some(({ namespace }) => namespace === object.namespace);
   return !isRoutine || templateOf(object) !== undefined || podsIn(now, top).length > 0;

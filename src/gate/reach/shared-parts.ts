@@ -1,14 +1,13 @@
 /** The parts of a cluster that everything relies on: the control plane, DNS, the network, storage and admission. */
 import { healthReports } from '../../kubernetes/addons/health.js';
-import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import { qualifiedKind } from '../../model/resource.js';
 import { isEqual, recordOf, stringOf, textAt, valuesAt } from '../../model/values.js';
 import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
-import { timeOf } from '../../read/kubectl/pod-start.js';
 import type { Comparison } from '../recovery/difference.js';
+import { warningsAbout } from '../recovery/events.js';
 import { describeRestart, isOfHost, restartsBetween } from '../restarts.js';
-import { type ClusterState, idOf, type ListedObject } from '../state.js';
+import type { ClusterState, ListedObject } from '../state.js';
 import { sharedPartsIn } from './dependencies.js';
 import { objectsIn, podStateIn } from './ownership.js';
 import type { Subject } from './subject.js';
@@ -46,25 +45,19 @@ export const isInSharedPart = ({ id, namespace = '', ids, pods }: Subject, compa
  * `pkg/kubelet/events/event.go` and `pkg/controller/controller_utils.go`), and the messages that show a mistake in the pod's own namespace.
  */
 const REFUSAL = /^(?:Failed(?:CreatePodSandBox|KillPod|AttachVolume|Mount|MapVolume|Create)|NetworkNotReady)$/;
-const OWN_MISTAKE = /(?:configmap|secret|serviceaccount) "[^"]*" not found|(?:exceeded|failed) quota|violates PodSecurity/;
-
-const refusalsByObject = memoize(({ objects }: ClusterState) =>
-  groupBy(
-    objects('Event').filter(({ content }) => REFUSAL.test(stringOf(content.reason)) && !OWN_MISTAKE.test(stringOf(content.message))),
-    ({ content }) => {
-      const { kind, namespace, name } = recordOf(content.involvedObject);
-      return idOf(kind, namespace, name);
-    },
-  ),
-);
+export const OWN_MISTAKE = /(?:configmap|secret|serviceaccount) "[^"]*" not found|(?:exceeded|failed) quota|violates PodSecurity/;
 
 /** Whether a shared part has refused one of these objects since the earlier state. A pod whose container has failed is past that. */
 export const isRefusedBySharedPart = (ids: readonly string[], { before, now }: Comparison): boolean =>
   ids.some((id) => {
     const pod = podStateIn(now, id);
     const isWaiting = !id.startsWith('Pod ') || pod?.problem?.isFailing === false || pod?.metadata.deletionTimestamp != null;
-    const isNew = ({ content }: ListedObject): boolean => !(timeOf(content.lastTimestamp) < before.time);
-    return isWaiting && (refusalsByObject(now).get(id) ?? []).some(isNew);
+    return (
+      isWaiting &&
+      warningsAbout(now, id).some(
+        ({ reason, message, last }) => REFUSAL.test(reason) && !OWN_MISTAKE.test(message) && !(last < before.time),
+      )
+    );
   });
 
 const podSpecOf = ({ spec }: ListedObject): unknown => recordOf(spec.template).spec;

@@ -29,11 +29,15 @@ const split = (name: string): string =>
     .replaceAll(/([a-z\d])([A-Z])|([A-Z])([A-Z][a-z])/g, '$1$3 $2$4')
     .toLowerCase()} `;
 
+/** The node conditions that report the progress of a maintenance (KEP-5683, kubernetes/kubernetes#139993). */
+const NODE_LIFECYCLE: ReadonlySet<string> = new Set(['MaintenancePlanned', 'MaintenanceInProgress', 'DrainInProgress', 'Drained']);
+
 /** A cluster has a few hundred names. */
 const MAX_CACHED = 2000;
 
 export const meaningOf = memoizeRecent((type): Meaning => {
   if (isNodeProblem(type)) return 'bad';
+  if (NODE_LIFECYCLE.has(type)) return 'activity';
   const name = split(type).replace(' read only ', ' readonly ');
   const isNegated = NEGATION.test(name);
   if (BAD.test(name)) return isNegated ? 'good' : 'bad';

@@ -3,6 +3,7 @@
  * observed its generation (kubernetes-sigs/cli-utils `pkg/kstatus/status/generic.go`).
  */
 import { conditionReports } from '../../kubernetes/addons/health.js';
+import { isProgressCondition } from '../../kubernetes/platforms/node-controllers.js';
 import { PHASE } from '../../model/condition.js';
 import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
@@ -26,7 +27,7 @@ function conditionsOf({ kind, status, content }: ListedObject): Condition[] {
   return [...recordsOf(status.conditions), ...phase, ...reported].map((condition) => {
     const type = stringOf(condition.type);
     const declared = type.startsWith(HEALTH) ? 'bad' : report?.meaningOf(type, stringOf(condition.reason));
-    const meaning = declared ?? (type === PHASE ? 'activity' : meaningOf(type));
+    const meaning = declared ?? (type === PHASE || isProgressCondition(kind, type) ? 'activity' : meaningOf(type));
     return { ...(report?.isTrueIfPresent && { status: 'True' }), ...condition, meaning };
   });
 }

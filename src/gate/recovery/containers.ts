@@ -71,10 +71,13 @@ export function stuckTerminating({ before, now }: Comparison): Difference[] {
   });
 }
 
-/** A pod that its kubelet rejected or evicted stays behind, although its controller replaces it. One that a shutdown stopped is ordinary. */
+export const isStoppedByShutdown = ({ status }: ListedObject): boolean =>
+  /^(?:Terminated|NodeShutdown|Shutdown)$/.test(textAt(status, 'reason') ?? '');
+
+/** A pod that its kubelet rejected or evicted stays behind, although its controller replaces it. */
 export const failedPods = ({ before, now }: Comparison): Difference[] =>
   now.objects('Pod').flatMap((pod) => {
     const reason = pod.status.phase === 'Failed' && textAt(pod.status, 'reason');
-    if (!reason || /^(?:Terminated|NodeShutdown|Shutdown)$/.test(reason) || before.find(pod)?.status.phase === 'Failed') return [];
+    if (!reason || isStoppedByShutdown(pod) || before.find(pod)?.status.phase === 'Failed') return [];
     return differenceOf('container', pod, 'failed', `on ${textAt(pod.spec, 'nodeName') ?? 'no node'} has failed (${reason})`, 'listed');
   });

@@ -14,14 +14,12 @@ export const EXCUSES = {
   rollout: 'a rollout is within its limit of unavailable pods',
   'scaled-down': 'its workload was scaled down or deleted',
   'next-node': 'the node is about to be drained',
-  'node-leaving': 'the node is being removed',
-  'node-joining': 'the node is new, and no other node is missing',
+  'node-leaving': 'the removal of the node began in the last 15 minutes, or is complete',
+  'node-joining': 'the node was added in the last five minutes, and no other node is missing',
   autoscaled: 'an autoscaler or the provider may have removed the node',
   unselected: 'no selector names the label',
-  retried: 'the controller retries a write that conflicted',
-  'controller-managed': 'a controller creates, updates and deletes these objects',
-  'status-update': 'the field does not report health',
-  'out-of-reach': 'the maintenance has touched neither it nor what it relies on',
+  'controller-managed': 'it is the routine work of a controller, and does not report health',
+  'out-of-reach': 'no step of the maintenance can explain it',
   'owner-change': 'its owner has changed it',
   tolerated: 'any downtime of its workload is tolerated',
   accepted: 'given with --accept',
@@ -64,7 +62,7 @@ export interface Difference {
   readonly mayBeHealthy?: true;
   /** It blocks in any namespace: it is a fault of a part that everything relies on, or it would keep evicted pods from starting. */
   readonly isShared?: boolean;
-  /** Why the maintenance can have caused it, unless the message shows that. One sentence without a full stop. */
+  /** Why the fault blocks, unless the message shows that. One sentence without a full stop. */
   readonly reason?: string | undefined;
   /** The same for the faults that have one cause. */
   readonly cause?: string;
@@ -74,6 +72,9 @@ export const blocks = ({ outcome }: Difference): boolean => outcome === 'blocks'
 /** Whether it is a new fault that does not block only because the maintenance has not caused it, it is tolerated, or nothing selects its label. */
 export const isSetAside = ({ outcome }: Difference): boolean =>
   outcome === 'out-of-reach' || outcome === 'owner-change' || outcome === 'tolerated' || outcome === 'unselected';
+/** `--strict` also waits for every node that joins, leaves or is gone without a replacement. */
+export const blocksIfStrict = (difference: Difference): boolean =>
+  isSetAside(difference) || (difference.check === 'node' && ['node-joining', 'node-leaving', 'autoscaled'].includes(difference.outcome));
 export const keyOf = ({ check, object, aspect }: Difference): string => `${check} ${object} ${aspect}`;
 
 /** `predicate` completes a sentence about the object. */
@@ -85,6 +86,11 @@ export const differenceOf = (
   outcome: Difference['outcome'],
 ): Difference => ({ check, object: id, aspect, message: `${id} ${predicate}`, outcome, place });
 
+export const nodeDifference = (node: ListedObject, aspect: string, predicate: string, outcome: Difference['outcome']): Difference => ({
+  ...differenceOf('node', node, aspect, predicate, outcome),
+  node: node.name,
+});
+
 export interface Comparison {
   /** The same as `now` if there is no earlier state, so that no fault is new. */
   readonly before: ClusterState;
@@ -93,6 +99,8 @@ export interface Comparison {
   readonly next: string | undefined;
   /** The nodes that were rebooted, replaced or added in between. */
   readonly returned: ReadonlyMap<string, Proof>;
+  /** The maintenance reboots each node that it drains. */
+  readonly expectsReboots?: boolean;
 }
 
 /** For this long, a new object may be unready and an update unfinished. The project's own threshold. */

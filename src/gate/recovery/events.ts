@@ -50,6 +50,10 @@ const warningsOf = memoize(({ objects }: ClusterState): readonly Warning[] =>
     .sort((a, b) => b.last - a.last || 0),
 );
 
+const warningsByObject = memoize((state: ClusterState) => groupBy(warningsOf(state), ({ object }) => object));
+
+export const warningsAbout = (state: ClusterState, id: string): readonly Warning[] => warningsByObject(state).get(id) ?? [];
+
 const describe = ({ reason, message }: Warning): string => (message === '' ? reason : `${reason}: ${message}`);
 
 /** A kubelet reports these whenever it starts or its host has rebooted (kubernetes `pkg/kubelet/events/event.go`). */
@@ -65,7 +69,8 @@ function excuseOf(
   pods: ReadonlyMap<string, PodState>,
 ): Difference['outcome'] | undefined {
   const { before, now } = comparison;
-  if (message.includes('the object has been modified')) return 'retried';
+  // A controller retries a write that conflicted.
+  if (message.includes('the object has been modified')) return 'controller-managed';
   if (object.startsWith('Node ')) {
     const node = now.nodes.get(object.slice('Node '.length));
     if (node?.isLeaving !== false) return 'node-leaving';
@@ -95,7 +100,7 @@ const NORMAL_EVENTS = 10;
 /** The objects with so many warnings, of all reasons together, that client-go may be dropping further ones. */
 const throttledObjects = memoize((state: ClusterState): ReadonlySet<string> => {
   const isThrottled = (warnings: readonly Warning[]): boolean => totalOf(warnings) >= SPAM_BURST - NORMAL_EVENTS;
-  return new Set([...groupBy(warningsOf(state), ({ object }) => object)].flatMap(([object, all]) => (isThrottled(all) ? object : [])));
+  return new Set([...warningsByObject(state)].flatMap(([object, all]) => (isThrottled(all) ? object : [])));
 });
 
 const totalOf = (warnings: readonly Warning[]): number => warnings.reduce((sum, { count }) => sum + count, 0);

@@ -8,6 +8,8 @@ import { groupsOf, rolloutLimit } from './pod-groups.js';
 
 export const LEASE = 'Lease.coordination.k8s.io';
 const NODE_LEASES = 'kube-node-lease';
+/** A kubelet's clock may differ this much from the local one. The project's own threshold. */
+const CLOCK_TOLERANCE = 60_000;
 
 /** NaN for a Lease that is not held for a limited time. */
 const expiryOf = ({ spec }: ListedObject): number => timeOf(spec.renewTime) + 1000 * (numberAt(spec, 'leaseDurationSeconds') ?? Number.NaN);
@@ -42,19 +44,22 @@ export function leaseDifferences(comparison: Comparison): Difference[] {
     if (earlier ? !isHeld(earlier, before) : !(renewed > before.time)) return [];
     const node = lease.namespace === NODE_LEASES ? now.nodes.get(lease.name) : undefined;
     if (node && !node.isReady) return [];
+    if (node && renewed < timeOf(earlier?.spec.renewTime)) {
+      const behind = `has a clock that is ${approximateDuration(now.time - renewed)} behind, according to its Lease`;
+      return [{ ...differenceOf('lease', node, 'clock', behind, 'blocks'), node: node.name }];
+    }
     const holder = stringOf(lease.spec.holderIdentity);
     const age = describeDuration(Math.round((now.time - renewed) / 1000) * 1000);
-    const predicate = holder === '' ? 'has no holder' : `has expired: ${holder} last renewed it ${age} ago`;
+    // The node controller judges a Lease by whether it changes, and so keeps such a node Ready.
+    const clock = node && now.time - renewed > CLOCK_TOLERANCE ? ', or the clock of that Ready node is behind' : '';
+    const predicate = holder === '' ? 'has no holder' : `has expired: ${holder} last renewed it ${age} ago${clock}`;
     // A Lease that is new may be a lock that was taken once.
     const outcome = !earlier && before.lists(LEASE) && !node ? 'listed' : (excuseOf(earlier ?? lease, comparison) ?? 'blocks');
     return [{ ...differenceOf('lease', lease, 'expired', predicate, outcome), node: node?.name }];
   });
 }
 
-/** A kubelet's clock may be this far ahead of the local one. The project's own threshold. */
-const CLOCK_TOLERANCE = 60_000;
-
-/** A kubelet dates its Lease by its node's clock. One that is behind shows as an expired Lease. */
+/** A kubelet dates its Lease by its node's clock. `leaseDifferences` finds a clock that is behind. */
 export function clockDifferences({ before, now }: Comparison): Difference[] {
   const leadOf = (lease: ListedObject | undefined, { time }: ClusterState): number => timeOf(lease?.spec.renewTime) - time;
   const leases = now.objects(LEASE).filter(({ namespace }) => namespace === NODE_LEASES);

@@ -1,15 +1,15 @@
 /** Whether each node is there and usable. */
 import { isAutoscaler } from '../../kubernetes/addons/autoscaler.js';
 import { approximateDuration } from '../../model/duration.js';
-import { groupBy } from '../../model/collections.js';
 import { recordsOf, stringOf, valuesAt } from '../../model/values.js';
 import { providerOf } from '../../kubernetes/platforms/detect.js';
 import type { NodeState } from '../node-state.js';
-import { componentOf, isEvictable, type PodState } from '../pod-state.js';
+import { componentOf, type PodState } from '../pod-state.js';
 import type { ClusterState } from '../state.js';
-import { type Comparison, type Difference, differenceOf, MIN_QUIET_TIME } from './difference.js';
+import { type Comparison, type Difference, differenceOf, MIN_QUIET_TIME, nodeDifference } from './difference.js';
 import { meaningOf, NOT_UNDERSTOOD } from './condition-meaning.js';
 import { isOlderVersion, propertyDifferences } from './node-properties.js';
+import { isJoining } from './node-steps.js';
 import { returnedNodeDifferences } from './returned-node/returned-node.js';
 
 export const CORDONED = 'is cordoned';
@@ -27,12 +27,7 @@ function symptomsOf({ isReady, isCordoned, status }: NodeState): string[] {
 const countNodes = ({ nodes }: ClusterState, test: (node: NodeState) => boolean): number => [...nodes.values()].filter(test).length;
 const isUsable = ({ isReady, isCordoned }: NodeState): boolean => isReady && !isCordoned;
 
-export const nodeDifference = (node: NodeState, aspect: string, predicate: string, outcome: Difference['outcome']): Difference => ({
-  ...differenceOf('node', node, aspect, predicate, outcome),
-  node: node.name,
-});
-
-/** Nodes may come and go. A node that is still joining counts only while it has to make up for one that is gone. */
+/** Nodes may come and go. A new node gets time to join, unless it has to make up for one that is gone. */
 function stateDifferences(comparison: Comparison): Difference[] {
   const { before, now, next } = comparison;
   const isShort = countNodes(now, isUsable) < countNodes(before, isUsable);
@@ -44,7 +39,7 @@ function stateDifferences(comparison: Comparison): Difference[] {
       if (node.name === next && symptom === CORDONED) return 'next-node';
       if (earlier) return symptomsOf(earlier).includes(symptom) ? 'there-before' : 'blocks';
       if (usualSymptoms.has(symptom)) return 'there-before';
-      return isShort || isUsable(node) ? 'blocks' : 'node-joining';
+      return isShort || isUsable(node) || !isJoining(node, comparison) ? 'blocks' : 'node-joining';
     }
     const properties = earlier && node.isReady && !node.isLeaving ? propertyDifferences(node, earlier, comparison) : [];
     return [
@@ -73,45 +68,26 @@ export const flappingNodes = ({ before, now, returned }: Comparison): Difference
     return nodeDifference(node, `flap ${node.transitionTime}`, predicate, age < MIN_QUIET_TIME ? 'blocks' : 'listed');
   });
 
-/** The scaling groups of these clouds remove machines by themselves (the provider IDs of kubernetes/cloud-provider-aws, -azure and -gcp). */
-const SCALING_CLOUD = /^(?:aws|azure|gce):/;
-
+/** The autoscaler of a managed cluster may run outside of it. */
 function mayBeAutoscaled(node: NodeState, { pods }: ClusterState): boolean {
   const providerId = stringOf(node.spec.providerID);
   // An autoscaler ignores a node without a provider ID (kubernetes/autoscaler, NodeGroupForNode of the cloud providers).
   if (providerId === '') return false;
   const runsAutoscaler = ({ owner, spec }: PodState): boolean =>
     isAutoscaler({ name: owner.name, images: valuesAt(spec, 'containers.image').map(String) });
-  return SCALING_CLOUD.test(providerId) || providerOf(node) !== undefined || pods.some(runsAutoscaler);
+  return providerOf(node) !== undefined || pods.some(runsAutoscaler);
 }
 
 /** A worker may be gone if an autoscaler can have removed it, or if as many have joined. The control plane is counted separately. */
 export function missingNodes({ before, now }: Comparison): Difference[] {
   const gone = [...before.nodes.values()].filter(({ name }) => !now.nodes.has(name));
   const unexplained = gone.filter((node) => isUsable(node) && !node.isServer && !node.isLeaving && !mayBeAutoscaled(node, before));
-  const isShort = unexplained.length > countNodes(now, ({ name, isServer }) => !isServer && !before.nodes.has(name));
+  const added = countNodes(now, ({ name, isServer }) => !isServer && !before.nodes.has(name));
+  const isShort = unexplained.length > added;
   return gone.map((node) => {
     if (isShort && unexplained.includes(node)) return nodeDifference(node, 'gone', 'is gone, and no node has replaced it', 'blocks');
-    const isAutoscaled = !node.isServer && isUsable(node) && !unexplained.includes(node);
+    const isAutoscaled = gone.length > added && !node.isServer && isUsable(node) && !unexplained.includes(node);
     return nodeDifference(node, 'gone', 'is gone', isAutoscaled ? 'autoscaled' : 'listed');
-  });
-}
-
-/** A node that lost every pod that a drain evicts, but has the same boot and kubelet: its reboot or upgrade may have failed silently. */
-export function drainedWithoutRestart({ before, now, next, returned }: Comparison): Difference[] {
-  const current = new Map(now.pods.map((pod) => [pod.id, pod]));
-  const hasStayed = ({ id, metadata, node }: PodState): boolean =>
-    current.get(id)?.node === node && current.get(id)!.metadata.uid === metadata.uid;
-  return [...groupBy(before.pods.filter(isEvictable), ({ node }) => node ?? '')].flatMap(([name, pods]) => {
-    const node = now.nodes.get(name);
-    if (!node?.isReady || node.isLeaving || name === next || returned.has(name) || pods.some(hasStayed)) return [];
-    if (node.kubeletVersion !== before.nodes.get(name)?.kubeletVersion) return [];
-    return nodeDifference(
-      node,
-      'drained',
-      'seems to have been drained, but has not restarted: its boot ID and kubelet version are the same',
-      'listed',
-    );
   });
 }
 

@@ -4,11 +4,12 @@ import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { numberAt, recordAt, recordOf, recordsOf, stringOf } from '../../model/values.js';
-import { type PodState, readinessChangeOf } from '../pod-state.js';
+import { type PodState, readinessChangeOf, revisionOf } from '../pod-state.js';
 import { unprovenFor } from '../proof.js';
 import type { ClusterState, ListedObject } from '../state.js';
 import { restartCountOf } from './containers.js';
 import { type Comparison, type Excuse, START_ALLOWANCE } from './difference.js';
+import { isJoining } from './node-steps.js';
 
 export interface Group {
   readonly id: string;
@@ -46,8 +47,6 @@ export const groupsOf = memoize(({ pods, objects, nodes }: ClusterState): Readon
   return groups;
 });
 
-const revisionOf = ({ labels }: PodState): string | undefined => labels['pod-template-hash'] ?? labels['controller-revision-hash'];
-
 /** The reasons of a Deployment's Progressing condition until all new pods are available (kubernetes `pkg/controller/deployment/util/deployment_util.go`). */
 const IN_PROGRESS = /^(?:NewReplicaSetCreated|FoundNewReplicaSet|ReplicaSetUpdated)$/;
 
@@ -82,7 +81,7 @@ function excuseOf(pod: PodState, group: Group, comparison: Comparison): Excuse |
   const node = now.nodes.get(pod.node ?? '');
   const earlier = groupsOf(before).get(group.id);
   if (node?.isLeaving) return 'node-leaving';
-  if (node && !node.isReady) return before.nodes.has(node.name) ? undefined : 'node-joining';
+  if (node && !node.isReady) return isJoining(node, comparison) && !pod.problem!.isFailing ? 'node-joining' : undefined;
   // A pod that was Ready after its containers had started is no longer starting.
   if (pod.problem!.isFailing || readinessChangeOf(pod) > pod.lastStarted || unprovenFor(pod, returned)) return undefined;
   const age = now.time - pod.created;

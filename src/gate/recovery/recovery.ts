@@ -12,7 +12,9 @@ import { endpointDifferences, portDifferences } from './endpoints.js';
 import { eventDifferences, withExplanations } from './events.js';
 import { lostSources } from '../sources.js';
 import { clockDifferences, leaderChanges, leaseDifferences } from './leases.js';
-import { controlPlaneDifferences, drainedWithoutRestart, flappingNodes, missingNodes, nodeDifferences } from './nodes.js';
+import { deviceDifferences } from './devices.js';
+import { drainedWithoutRestart, leavingNodes, rebootedWithoutDrain } from './node-steps.js';
+import { controlPlaneDifferences, flappingNodes, missingNodes, nodeDifferences } from './nodes.js';
 import { otherChanges } from './other-changes.js';
 import { deletedButNeeded, webhookDifferences } from './references.js';
 import { deletedServices, stoppedWorkloads } from './stopped-workloads.js';
@@ -43,7 +45,10 @@ const CHECKS: readonly ((comparison: Comparison) => Difference[])[] = [
   lostSources,
   drainedWithoutRestart,
   nodeDifferences,
+  rebootedWithoutDrain,
+  deviceDifferences,
   flappingNodes,
+  leavingNodes,
   missingNodes,
   controlPlaneDifferences,
   leaseDifferences,

@@ -32,7 +32,7 @@ export const attachmentDifferences = ({ before, now }: Comparison): Difference[]
   });
 
 /** The rollout of a driver's DaemonSet unregisters it for a moment. That is no excuse on a returned node, where it may never have registered. */
-const isReplacingDaemon = (name: string, comparison: Comparison): boolean =>
+export const isReplacingDaemon = (name: string, comparison: Comparison): boolean =>
   !comparison.returned.has(name) &&
   comparison.now.pods.some(
     ({ id, node, owner }) => node === name && owner.kind === 'DaemonSet' && excusedPods(comparison).get(id) === 'rollout',

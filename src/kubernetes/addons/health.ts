@@ -48,8 +48,6 @@ export interface ConditionReport {
   readonly meaningOf: (type: string, reason: string) => ConditionMeaning | undefined;
   /** Set if the resource's conditions have no `status` field. */
   readonly isTrueIfPresent?: true;
-  /** Matches the images of the pods that reconcile objects of this kind. */
-  readonly controllerImage?: RegExp;
   /** Set if the resource reports health outside of its conditions. `collect` keeps the text at `paths`, masked. */
   readonly health?: { readonly paths: readonly string[]; readonly unhealthyState: (object: Json) => ReportedHealth | undefined };
 }

@@ -141,6 +141,10 @@ export interface NodeController {
   readonly kinds: readonly string[];
   /** Set if the controller only upgrades nodes, so that applying one of its custom resources starts an upgrade. */
   readonly onlyUpgrades?: true;
+  /** The type of a condition that is False until the last node is done. Only its reason can report a failure. */
+  readonly progressCondition?: string;
+  /** The label of the Jobs and pods that do the controller's work. Its drains skip those pods. */
+  readonly jobLabel?: string;
 }
 
 /** How a platform's cluster DNS differs from CoreDNS in kube-system. */

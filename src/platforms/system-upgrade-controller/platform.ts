@@ -14,5 +14,11 @@ export const systemUpgradeController: Platform = {
       update: { drain: false, drainTimeout: JOB_DEADLINE, onDrainTimeout: 'fail' },
     },
   },
-  controller: { group: PLAN_GROUP, kinds: ['Plan'], onlyUpgrades: true },
+  controller: {
+    group: PLAN_GROUP,
+    kinds: ['Plan'],
+    onlyUpgrades: true,
+    progressCondition: 'Complete',
+    jobLabel: `${PLAN_GROUP}/controller`,
+  },
 };

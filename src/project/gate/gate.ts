@@ -10,7 +10,7 @@ import { withAttribution } from '../../gate/reach/attribution.js';
 import { withCauses } from '../../gate/reach/causes.js';
 import { maintainedNodes } from '../../gate/reach/maintained-nodes.js';
 import type { Tolerates } from '../../gate/reach/tolerated.js';
-import { type Comparison, type Difference, isSetAside } from '../../gate/recovery/difference.js';
+import { blocksIfStrict, type Comparison, type Difference } from '../../gate/recovery/difference.js';
 import { startingPods } from '../../gate/recovery/pod-groups.js';
 import { differencesOf } from '../../gate/recovery/recovery.js';
 import { marksOf } from '../../gate/settle.js';
@@ -35,7 +35,7 @@ import { today } from '../system/today.js';
 import { discoverFacts, loadSnapshot, NO_FACTS, type Observation } from './inputs.js';
 import { checkCommands, checkNextStep, type StepContext } from './step.js';
 
-interface GateOptions extends RunOptions {
+interface GateOptions extends RunOptions, Pick<Question, 'expectsReboots'> {
   readonly node: string | undefined;
   /** The paths of snapshots. */
   readonly since: string | undefined;
@@ -66,7 +66,7 @@ export interface OpenedGate extends Gate {
 
 /** Reads everything but the cluster. Throws a CommandError for invalid options and snapshots. */
 export async function openGate(paths: readonly string[], options: GateOptions, progress: Progress): Promise<OpenedGate> {
-  const { node, run: commands = [], accept = [], strict = false } = options;
+  const { node, run: commands = [], accept = [], strict = false, expectsReboots } = options;
   checkCommands(commands);
   const before = options.since === undefined ? undefined : checkedBaseline(loadSnapshot(options.since, progress).state);
   const current = options.current === undefined ? undefined : loadSnapshot(options.current, progress);
@@ -79,7 +79,7 @@ export async function openGate(paths: readonly string[], options: GateOptions, p
     [current?.state.file ?? '.', ...facts.parsed.map(({ file }) => file)].flatMap((file) => config.of(relativeToCwd(file)).rules),
   );
   function gateSince(state: ClusterState | undefined): Gate {
-    const question = { node, commands, accept, strict, since: state && { file: state.file, time: state.time } };
+    const question = { node, commands, accept, strict, expectsReboots, since: state && { file: state.file, time: state.time } };
     return createGate({ question, options, config, facts, ruleset, progress }, state);
   }
   return {
@@ -133,8 +133,10 @@ export function createGate(context: StepContext, before: ClusterState | undefine
       }),
     );
     returned = proofsOf(before ?? now, now, found, returned);
-    const comparison = { before: before ?? now, now, next: node, returned };
-    const asStrict = (one: Difference): Difference => (question.strict && isSetAside(one) ? { ...one, outcome: 'blocks' } : one);
+    const expectsReboots =
+      question.expectsReboots ?? (question.commands.length === 0 && (node !== undefined || found.some(({ what }) => what === 'reboot')));
+    const comparison = { before: before ?? now, now, next: node, returned, expectsReboots };
+    const asStrict = (one: Difference): Difference => (question.strict && blocksIfStrict(one) ? { ...one, outcome: 'blocks' } : one);
     const all = withAccepted(differencesOf(comparison).map(asStrict), question.accept);
     for (const name of maintainedNodes(comparison, all)) maintained.add(name);
     const reach = { comparison, maintained };

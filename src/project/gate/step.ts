@@ -9,7 +9,6 @@ import { counts } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { COMMANDS_FILE } from '../../model/plan.js';
 import type { Timeline } from '../../model/timeline.js';
-import { recordOf, recordsOf } from '../../model/values.js';
 import { parseInput } from '../../read/parse.js';
 import { simpleCommands, unknownNames } from '../../source/shell.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';
@@ -23,6 +22,7 @@ import type { Progress } from '../progress.js';
 import { type Ruleset, selectRules } from '../rules/ruleset.js';
 import { today } from '../system/today.js';
 import { runWork } from '../workers/run-work.js';
+import { endedMaintenanceJobs, readyPods, withStatuses } from './assumed-status.js';
 import { errorWith, type Observation, severalClusters } from './inputs.js';
 import { declarationsUnder } from '../config/declarations.js';
 
@@ -44,30 +44,22 @@ type Outcome = Omit<StepResult, 'safeFrom'>;
  */
 export async function checkNextStep(
   context: StepContext,
-  observation: Observation,
+  observed: Observation,
   restarts: readonly PastRestart[],
   starting: readonly string[],
   previous: StepResult | undefined,
 ): Promise<StepResult> {
-  const result = await simulateStep(context, observation, restarts, previous);
+  const own = endedMaintenanceJobs(observed.state);
+  const result = await simulateStep(context, withStatuses(observed, own), restarts, previous);
   if (starting.length === 0 || !result.blocking.some(isBlockedDrain)) return result;
   // The simulation keeps a pod that is not Ready as it is. A real drain retries until the budget allows the eviction.
-  const later = await simulateStep(context, withReadyPods(observation, starting), restarts, previous);
+  const later = await simulateStep(context, withStatuses(observed, [...readyPods(observed.state, starting), ...own]), restarts, previous);
   if (later.blocking.some(isBlockedDrain)) return later;
   const others = result.blocking.filter((finding) => !isBlockedDrain(finding));
   return { ...(others.length > 0 ? { ...result, blocking: others } : later), awaitedPods: starting };
 }
 
 const isBlockedDrain = ({ rule }: Finding): boolean => rule === 'outage/drain-blocked';
-
-function withReadyPods({ parsed, state }: Observation, ids: readonly string[]): Observation {
-  const pods = new Set(ids.map((id) => state.find({ kind: 'Pod', id })?.content));
-  const ready = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
-  const items = recordsOf(state.snapshot.items).map((item) =>
-    pods.has(item) ? { ...item, status: { ...recordOf(item.status), ...ready } } : item,
-  );
-  return { state, parsed: { ...parsed, documents: [{ ...state.snapshot, items }] } };
-}
 
 async function simulateStep(
   context: StepContext,

@@ -1,5 +1,5 @@
 /** The objects that describe each node. */
-import { GATE_RESOURCES } from '../../../collect/health.js';
+import { GATE_RESOURCES, RESOURCE_SLICES } from '../../../collect/health.js';
 import { nodesNamedBy, owningNode } from '../../../collect/node-references.js';
 import { SIGNING_REQUESTS } from '../../../collect/signing-requests.js';
 import { isCustomGroup } from '../../../kubernetes/dependencies/entity.js';
@@ -25,7 +25,7 @@ export const NODE_ROLE = 'Node';
 export const hasNodeDetails = ({ sources }: ClusterState): boolean => SIGNING_REQUESTS.name in sources;
 
 const asksForOtherLists = ({ sources }: ClusterState): boolean =>
-  GATE_RESOURCES.every((one) => one === SIGNING_REQUESTS || one.name in sources);
+  GATE_RESOURCES.every((one) => one === SIGNING_REQUESTS || one === RESOURCE_SLICES || one.name in sources);
 
 /** What the comparison of returned nodes cannot show, as sentences. A snapshot without any health data has a sentence of its own. */
 export const unseenOfNodes = (before: ClusterState, now: ClusterState): string[] =>
