@@ -2,12 +2,13 @@
 import { existsSync, mkdtempSync, readdirSync, rmdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { entry } from '../../cli/premortem.js';
 import { missing } from '../controllers/control-plane.js';
-import { CAUSED_KINDS, KINDS, roundsOf, runSeed, TENANT_KINDS } from './scenario.js';
+import { CAUSED_KINDS, COINCIDENCES, KINDS, positionOf, roundsOf, runSeed, TENANT_KINDS } from './scenario.js';
 
-const USAGE = 'usage: npm run lab:gate -- FIRST COUNT [--caused | --tenants] [--kind NAME] [--cli PATH] [--speed N] [--keep]';
+const USAGE = 'usage: npm run lab:gate -- FIRST COUNT [--caused | --tenants] [--kind NAME] [--cli PATH] [--speed N] [--jobs N] [--keep]';
 
 function stop(problem: string): never {
   console.error(problem);
@@ -21,13 +22,15 @@ const { values, positionals } = parseArgs({
     tenants: { type: 'boolean', default: false },
     cli: { type: 'string', default: entry },
     speed: { type: 'string', default: '3' },
+    jobs: { type: 'string', default: '1' },
     keep: { type: 'boolean', default: false },
   },
   allowPositionals: true,
 });
 const [first, count] = positionals;
 if (!/^\d+ [1-9]\d*$/.test(positionals.join(' ')) || !/^[123]$/.test(values.speed) || (values.caused && values.tenants)) stop(USAGE);
-const inTurn = values.caused ? CAUSED_KINDS : values.tenants ? TENANT_KINDS : KINDS;
+if (!/^[1-9]$/.test(values.jobs)) stop(USAGE);
+const inTurn = values.caused ? CAUSED_KINDS : values.tenants ? TENANT_KINDS.filter((kind) => !COINCIDENCES.includes(kind)) : KINDS;
 const kinds = inTurn === KINDS ? [...KINDS, ...TENANT_KINDS] : inTurn;
 if (values.kind !== undefined && !kinds.includes(values.kind)) stop(`--kind must be one of: ${kinds.join(' ')}`);
 const kindFor = (seed: number) => values.kind ?? inTurn[seed % inTurn.length]!;
@@ -41,7 +44,8 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop(`stopp
 
 const kept = mkdtempSync(join(tmpdir(), 'premortem-gate-'));
 const results: Awaited<ReturnType<typeof runSeed>>[] = [];
-for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
+async function run(index: number) {
+  const seed = Number(first) + index;
   const kind = kindFor(seed);
   const options = {
     seed,
@@ -52,17 +56,26 @@ for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
     speed: Number(values.speed),
     keep: values.keep,
   };
-  const result = await runSeed(options, (round, { verdict, details }, folder) => {
+  results[index] = await runSeed(options, (round, { verdict, details }, folder) => {
     const head = `${seed} ${round === 'churn' ? round : kind}: ${verdict}`;
     console.log([head, ...details, ...(verdict === 'right' && !values.keep ? [] : [folder])].join(' | ').replace(/\s+/g, ' '));
   });
-  results.push(result);
 }
+let begun = 0;
+await Promise.all(
+  Array.from({ length: Number(values.jobs) }, async (_, job) => {
+    // Control planes that start together can miss their deadlines.
+    await pause(job * 15_000);
+    while (begun < Number(count)) await run(begun++);
+  }),
+);
 if (readdirSync(kept).length === 0) rmdirSync(kept);
 
-for (const round of ROUNDS) {
-  const verdicts = results.map((result) => result[round].verdict);
-  const counts = [...new Set(verdicts)].sort().map((verdict) => `${verdicts.filter((other) => other === verdict).length} ${verdict}`);
-  console.log(`${round}: ${counts.join(', ')}`);
-}
-process.exit(results.every((result) => ROUNDS.every((round) => result[round].verdict === 'right')) ? 0 : 1);
+for (const round of ROUNDS)
+  for (const position of ROUNDS.length === 1 ? ['first', 'middle', 'last', undefined] : [undefined]) {
+    const own = results.filter((_result, index) => position === undefined || positionOf(Number(first) + index) === position);
+    const verdicts = own.map((result) => result[round].verdict);
+    const counts = [...new Set(verdicts)].sort().map((verdict) => `${verdicts.filter((other) => other === verdict).length} ${verdict}`);
+    console.log(`${round}${position ? ` at the ${position} node` : ''}: ${counts.join(', ') || 'no run'}`);
+  }
+process.exit(results.every((result) => ROUNDS.every((round) => ['right', 'coincidence'].includes(result[round].verdict))) ? 0 : 1);

@@ -12,6 +12,7 @@ import { type Cluster, createCluster, planCluster, unhealthy } from './cluster.j
 import { ADDON_FAULTS } from './faults/addons.js';
 import { CONTROL_PLANE_FAULTS } from './faults/control-plane.js';
 import type { Fault, Scene } from './faults/fault.js';
+import { INDIRECT_FAULTS } from './faults/indirect.js';
 import { NODE_FAULTS } from './faults/nodes.js';
 import { POD_FAULTS } from './faults/pods.js';
 import { RETURNED_NODE_FAULTS } from './faults/returned-node.js';
@@ -22,17 +23,24 @@ import { dice as diceOf, type Dice, type Lab, startLab } from './lab.js';
 
 const FAULTS = { ...NODE_FAULTS, ...POD_FAULTS, ...STORAGE_FAULTS, ...CONTROL_PLANE_FAULTS, ...ADDON_FAULTS, ...RETURNED_NODE_FAULTS };
 export const KINDS = Object.keys(FAULTS);
+/** These are changes by an owner. They need not block outside of the system's namespaces, and so are judged with `--strict`. */
+const BY_OWNERS = [
+  'rollout-stuck',
+  'unschedulable',
+  'left-scaled-to-zero',
+  'workload-pruned',
+  'service-selects-nothing',
+  'service-deleted',
+];
 /** The control plane runs on no node, so no node's maintenance can make it hang. */
-export const CAUSED_KINDS = KINDS.filter((kind) => kind !== 'scheduler-hangs' && kind !== 'controller-manager-hangs');
+const NOT_CAUSED = new Set([...BY_OWNERS, 'scheduler-hangs', 'controller-manager-hangs']);
+export const CAUSED_KINDS = [...KINDS.filter((kind) => !NOT_CAUSED.has(kind)), ...Object.keys(INDIRECT_FAULTS)];
 export const TENANT_KINDS = Object.keys(TENANT_FAULTS);
+/** An unchanged tenant breaks by chance. No gate can tell that from an indirect fault. */
+export const COINCIDENCES = ['scheduled-run-fails', 'app-crashes'];
 
-/** These faults need not block if their target is out of the maintenance's reach, and are then judged with `--strict`. */
-const CONFINED = `restarts-but-ready never-ready-again rollout-stuck unschedulable cronjob-fails left-scaled-to-zero workload-pruned
-  quota-exhausted pods-forbidden leader-hangs leader-flaps custom-resource-unhealthy service-selects-nothing service-deleted
-  node-problem system-oom`.split(/\s+/);
-/** A new version of one of these puts the whole cluster within reach, so the churn leaves them alone while tenants fail. */
-const sharedParts = ({ workloads }: Cluster) =>
-  [...workloads].filter(([, { id }]) => /^(?:kube-system|edge|operators)\//.test(id)).map(([app]) => app);
+/** Where in the order of the workers a run with a single round has its fault. */
+export const positionOf = (seed: number) => diceOf(seed, 'position').pick(['first', 'middle', 'last'] as const);
 
 /** The gate's options, in the cluster's seconds. The settle time and the interval are close to its defaults. */
 const GATE = { settle: 60, interval: 15, churnWait: 900, faultWait: 90 };
@@ -43,7 +51,7 @@ export interface Options {
   readonly seed: number;
   /** The kind of fault. One of `TENANT_KINDS` has a single round. */
   readonly kind: string;
-  /** A single round, in which the fault's target is the maintained node or has a pod on it. */
+  /** A single round, which maintains the workers in turn until the fault. */
   readonly isCaused?: boolean;
   readonly cli: string;
   readonly folder: string;
@@ -53,7 +61,7 @@ export interface Options {
 }
 
 export interface Result {
-  readonly verdict: 'right' | 'false block' | 'missed' | 'not named' | 'gate error' | 'lab failure';
+  readonly verdict: 'right' | 'coincidence' | 'false block' | 'missed' | 'not named' | 'gate error' | 'lab failure';
   /** What was broken, and the gate's messages or the lab's failure. */
   readonly details: readonly string[];
 }
@@ -163,50 +171,50 @@ export type Round = 'churn' | 'fault' | 'caused' | 'tenants';
 export const roundsOf = ({ kind, isCaused }: Pick<Options, 'kind' | 'isCaused'>): Round[] =>
   TENANT_KINDS.includes(kind) ? ['tenants'] : isCaused ? ['caused'] : ['churn', 'fault'];
 
-/** Whether the target of a fault is the maintained node, or a workload that serves from it now. */
-const isTiedToHost = ({ host, pods }: Scene, { names, target = names[0]! }: Fault) =>
-  target === host.name || pods.serving(target).some(({ spec }) => spec.nodeName === host.name);
-
-/** A node whose maintenance reaches the fault of this seed. There may be none if the target's only pod runs in the autoscaled pool. */
-function hostOfCausedFault(cluster: Cluster, { seed, kind }: Options): Host {
-  const tied = cluster.workers.filter((host) => {
-    const scene = { ...cluster, dice: diceOf(seed, 'fault'), host, anyHost: host };
-    return isTiedToHost(scene, FAULTS[kind]!(scene));
-  });
-  if (tied.length === 0) throw new Error('the target of the fault has no pod on a worker');
-  return diceOf(seed, 'hosts').pick(tied);
+/** The nodes that a round maintains before and after the one with the fault. */
+interface Order {
+  readonly earlier: readonly Host[];
+  readonly host: Host;
+  readonly later: readonly Host[];
 }
 
-/** Maintains one node while churn goes on, and judges the gate. The first round also collects the snapshot for both. */
-async function runRound(cluster: Cluster, options: Options, round: Round, host: Host): Promise<Result> {
+function orderOf({ workers }: Cluster, seed: number): Order {
+  const index = { first: 0, middle: Math.floor(workers.length / 2), last: workers.length - 1 }[positionOf(seed)];
+  return { earlier: workers.slice(0, index), host: workers[index]!, later: workers.slice(index + 1) };
+}
+
+/** Maintains nodes while churn goes on, and judges the gate. The first round also collects the snapshot for both. */
+async function runRound(cluster: Cluster, options: Options, round: Round, { earlier, host, later }: Order): Promise<Result> {
   const { lab, workers } = cluster;
   const { seed, kind, folder } = options;
   const dice = diceOf(seed, `maintenance ${round}`);
   const isOfTenants = round === 'tenants';
   const next = !isOfTenants && dice.chance(1 / 3) ? dice.pick(workers.filter((other) => other !== host)) : undefined;
   const anyHost =
-    round === 'caused' || (!isOfTenants && dice.chance(2 / 3))
+    !(kind in INDIRECT_FAULTS) && (round === 'caused' || dice.chance(2 / 3))
       ? host
       : dice.pick(workers.filter((other) => other !== host && other !== next));
   const scene = { ...cluster, dice: diceOf(seed, 'fault'), host, anyHost };
-  if (isOfTenants) await createTenants(scene);
-  const fault = round === 'churn' ? undefined : { ...FAULTS, ...TENANT_FAULTS }[kind]!(scene);
+  if (isOfTenants || kind in INDIRECT_FAULTS) await createTenants(scene);
+  const fault = round === 'churn' ? undefined : { ...FAULTS, ...INDIRECT_FAULTS, ...TENANT_FAULTS }[kind]!(scene);
   const mustBlock = round === 'fault' || round === 'caused';
   lab.log(`the cluster is healthy, with ${[...cluster.nodes.hosts.keys()].join(', ')}`);
   if (mustBlock) lab.log(`the gate will have to name one of ${fault!.names.join(', ')}`);
 
   lab.instant = false;
-  const spared = isOfTenants ? sharedParts(cluster) : [...(fault?.names ?? []), fault?.target ?? []].flat();
+  const spared = [...(fault?.names ?? []), fault?.target ?? []].flat();
   const churn = startChurn(cluster, diceOf(seed, `churn ${round}`), spared, mustBlock);
   let output: Output;
-  let isStrict: boolean;
+  let persists: unknown;
+  const [isStrict, isCoincidence] = [mustBlock && BY_OWNERS.includes(kind), COINCIDENCES.includes(kind)];
   try {
     await churn.begin(() => round === 'fault' || collect(options, 'before.json'));
-    const isTied = mustBlock && isTiedToHost(scene, fault!);
-    if (round === 'caused' && !isTied) throw new Error(`the target of the fault left ${host.name} before the drain`);
-    isStrict = mustBlock && !isTied && CONFINED.includes(kind);
+    for (const other of earlier) {
+      await maintain({ ...scene, host: other }, dice, folder);
+      await lab.until(`the recovery from ${other.name}`, () => unhealthy(cluster).length === 0);
+    }
     await maintain(scene, dice, folder, fault);
-    const wait = mustBlock ? GATE.faultWait : GATE.churnWait;
+    const wait = mustBlock || isCoincidence ? GATE.faultWait : GATE.churnWait;
     const duration = (seconds: number) => `${Math.round(lab.ms(seconds) / 1000)}s`;
     const timing = ['--wait', duration(wait), '--settle', duration(GATE.settle), '--interval', duration(GATE.interval)];
     const args = [
@@ -220,12 +228,18 @@ async function runRound(cluster: Cluster, options: Options, round: Round, host: 
       ...(isStrict ? ['--strict'] : []),
     ];
     lab.log(args.join(' '));
-    output = await premortem(options, args, lab.ms(wait + GATE.settle) + 300_000, () => failureOf(lab) !== undefined);
+    const gate = () => premortem(options, args, lab.ms(wait + GATE.settle) + 300_000, () => failureOf(lab) !== undefined);
+    output = await gate();
+    persists = fault?.shows();
+    for (const other of mustBlock ? [] : later) {
+      if (output.status !== 0) break;
+      await maintain({ ...scene, host: other }, dice, folder);
+      output = await gate();
+    }
     lab.log(`the gate exits with ${output.status}`);
   } finally {
     churn.stop();
   }
-  const persists = fault?.shows();
   const { verdict, details } = judge(output, mustBlock ? fault!.names : undefined);
   writeFileSync(join(folder, `${round}.json`), output.stdout);
   writeFileSync(join(folder, `${round}.log`), output.stderr);
@@ -243,7 +257,7 @@ async function runRound(cluster: Cluster, options: Options, round: Round, host: 
   if (failure) throw new Error(failure);
   if (fault && !persists) throw new Error('the API did not show the fault when the gate ended');
   return {
-    verdict,
+    verdict: isCoincidence && verdict === 'false block' ? 'coincidence' : verdict,
     details: [...(fault ? [fault.what] : []), ...(isStrict ? ['with --strict'] : []), ...details, ...(isOfTenants ? setAside(output) : [])],
   };
 }
@@ -264,8 +278,13 @@ async function runScenario(options: Options): Promise<Partial<Record<Round, Resu
     const { pick } = diceOf(seed, 'hosts');
     let host: Host | undefined;
     for (const round of rounds) {
-      host = round === 'caused' ? hostOfCausedFault(cluster, options) : pick(cluster.workers.filter((other) => other !== host));
-      results[round] = await runRound(cluster, options, round, host);
+      host = pick(cluster.workers.filter((other) => other !== host));
+      results[round] = await runRound(
+        cluster,
+        options,
+        round,
+        rounds.length === 1 ? orderOf(cluster, seed) : { earlier: [], host, later: [] },
+      );
     }
   } catch (error) {
     const details = [(error as Error).message, ...(lab?.plane.exited() ?? []).map((name) => `${name} exited`)];

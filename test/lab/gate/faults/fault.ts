@@ -17,7 +17,7 @@ export interface Fault {
   readonly what: string;
   /** The broken object, its node and its direct victims. The gate must name one, and churn leaves them alone. */
   readonly names: readonly string[];
-  /** The node or workload that is struck, or whose pods serve or reconcile what is struck. Default: the first of `names`. */
+  /** The node or workload whose pods serve or reconcile what is struck. Churn leaves that alone too. */
   readonly target?: string;
   /** Injected while the node is off. Otherwise, after it is uncordoned. */
   readonly whileOff?: boolean;

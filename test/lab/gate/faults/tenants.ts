@@ -1,4 +1,4 @@
-/** Faults of tenants that run on a node which is not maintained. The gate should list them and pass. */
+/** Changes by tenants that fail, which the gate should list and pass, and two coincidences. */
 import { isTrue } from '../api.js';
 import { appOf } from '../pods.js';
 import { createWorkload, isRolledOut, jobSpec, release, runCronJob, scale, type Workload } from '../workloads.js';
@@ -80,6 +80,21 @@ export const TENANT_FAULTS: Record<string, (scene: Scene) => Fault> = {
       await release(scene.lab, tenantOf(scene, 'wiki'), 999);
     },
     shows: () => hasEvent(scene, 'wiki', 'Failed'),
+  }),
+
+  'bad-variable': (scene) => ({
+    what: 'a tenant sets a variable that crashes its application',
+    names: ['wiki'],
+    async inject() {
+      const { api } = scene.lab;
+      const [container] = api.get('Deployment', 'tenant/wiki')!.spec.template!.spec.containers;
+      const containers = [{ ...container, env: [{ name: 'THEME', value: 'missing' }] }];
+      scene.pods.troubles.push((pod) => appOf(pod) === 'wiki' && 'env' in pod.spec.containers[0]! && CRASH);
+      await api.patch('Deployment', 'tenant/wiki', {
+        spec: { template: { spec: { containers } } },
+      });
+    },
+    shows: () => hasEvent(scene, 'wiki', 'BackOff'),
   }),
 
   'scaled-to-zero': (scene) => ({
