@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { load } from 'js-yaml';
+import { load, loadAll } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { withHealthFields } from '../../src/collect/health.js';
@@ -30,6 +30,10 @@ test('the documented RBAC role allows exactly what collect requests', () => {
     'get /metrics',
   ]);
   assert.equal(permissionsOf(documented).sort(), [...requested].sort());
+});
+
+test('the shipped role is the documented one', () => {
+  assert.equal(loadAll(read('../../examples/gate/rbac.yaml')).at(-1).rules, documented);
 });
 
 test('every kind that the first released RBAC role does not allow is optional', () => {
