@@ -20,7 +20,7 @@ const identitiesIn = (text: string): Identity[] =>
     return kind && field('name') ? [[kind, field('namespace'), field('name')]] : [];
   });
 
-function identitiesAt(tree: Tree, path: string, known: Map<string, readonly Identity[]>): readonly Identity[] {
+export function identitiesAt(tree: Tree, path: string, known: Map<string, readonly Identity[]>): readonly Identity[] {
   return cached(known, path, () => {
     known.set(path, []);
     const file = tree.kustomizationIn(path);

@@ -21,7 +21,7 @@ const isApplied = (object: DeployedObject): boolean =>
   !keyOf(object).includes('${');
 
 /** Applications commonly bring their own copy of these kinds. */
-const isHarmless = ([first, ...others]: readonly DeployedObject[]): boolean =>
+export const isHarmless = ([first, ...others]: readonly DeployedObject[]): boolean =>
   /^(?:Namespace|CustomResourceDefinition) /.test(keyOf(first!)) &&
   others.every(({ value }) => isEqual([value.spec, labelsOf(value)], [first!.value.spec, labelsOf(first!.value)]));
 

@@ -9,6 +9,7 @@ import { isBelow, type Tree } from './tree.js';
 import { allUnits, deploysOwnFolder, type Unit, unitsOf, valuesUnitsOf } from './render/units.js';
 import { bootstrapUnits, deployedUnits } from './unused-units.js';
 import { nameRivals } from './rival-overlays.js';
+import { withRivalRoots } from './rival-roots.js';
 import { doubtfulEntries } from './render/entry-points.js';
 import { needsEnvironment, selectEnvironments, valuesName, variantsOf } from './values-files.js';
 
@@ -98,7 +99,11 @@ export function renderRepository(
   // A Kustomization that is applied by hand goes to the only installation of Flux.
   const [flux, ...otherFluxes] = new Set(entries.filter(({ file }) => file.includes('flux-system/')).map(namedTarget));
   const fluxOf = ({ file }: Unit): string | undefined => (otherFluxes.length === 0 && deploysOwnFolder(tree, file) ? flux : undefined);
-  const entryTarget = withRivals((unit) => namedTarget(unit) ?? fluxOf(unit) ?? UNNAMED, entries, otherEntries);
+  const overlayTarget = withRivals((unit) => namedTarget(unit) ?? fluxOf(unit) ?? UNNAMED, entries, otherEntries);
+  const entryTarget = withRivalRoots(overlayTarget, [
+    [tree, entries],
+    [other, otherEntries],
+  ]);
   const wasDeployedByOther = ({ file, path }: Unit): boolean =>
     base?.used.has(file) === true && !base.renderings.some(({ owner }) => owner === path);
   const doubtful = entries.length > 1 ? doubtfulEntries(tree, entries) : [];

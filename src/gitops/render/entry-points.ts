@@ -35,7 +35,7 @@ function declaredDeployers(tree: Tree, path: string): readonly DesiredObject[] {
   });
 }
 
-const deployedPaths = (tree: Tree, deployers: readonly DesiredObject[]): string[] =>
+export const deployedPaths = (tree: Tree, deployers: readonly DesiredObject[]): string[] =>
   deployers
     .flatMap((object) => [object.value.spec, ...sourcesOf(object)])
     .map((source) => tree.fromRoot(textAt(source, 'path') ?? '.'))
