@@ -5,7 +5,7 @@ import type { Deployments } from './deploy.js';
 import { renderReached, type Simulated } from './reach.js';
 import { isSnapshotOf, renderRepository } from './targets.js';
 import type { Tools } from './render/tools.js';
-import { mayAffectCluster } from './unjudged.js';
+import { mayAffectCluster } from './infrastructure-files.js';
 
 export interface RenderedRepository extends Repository {
   readonly deployments: Deployments;

@@ -9,7 +9,7 @@ import type { Gap, RenderContext } from './render/context.js';
 import { renderFluxKustomization } from './render/flux.js';
 import { isHelmChart, renderHelmChart } from './render/helm-controller.js';
 import { isHelmRelease, renderHelmRelease } from './render/helm-release.js';
-import { NoTimeLeft, RenderError, type Tools } from './render/tools.js';
+import { LocalFailure, NoTimeLeft, RenderError, type Tools } from './render/tools.js';
 
 export interface Location {
   /** The target that gets the objects. */
@@ -48,7 +48,7 @@ export function renderOrRecord(context: RenderContext, task: Task): DesiredObjec
   } catch (error) {
     if (!(error instanceof RenderError)) throw error;
     // If a part was left out, such as a remote base that a patch needs, the failure may be ours.
-    const omitted = context.gaps.find(({ hasAllObjects }) => !hasAllObjects);
+    const omitted = error instanceof LocalFailure ? undefined : context.gaps.find(({ hasAllObjects }) => !hasAllObjects);
     context.gaps.push({
       place: task.place,
       content: contentOf(context, task),

@@ -1,5 +1,4 @@
 /** Says what a change touches that was not judged. */
-import { posix } from 'node:path';
 import { NOT_JUDGED, UNDEPLOYED } from '../compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
 import { isEqual } from '../model/values.js';
@@ -14,21 +13,8 @@ import type { RepositoryChange } from './change.js';
 import type { ClusterChange } from './clusters.js';
 import { isDeployer, type OwnedGap } from './deploy.js';
 import { externalChange, isFluxSource } from './external-changes.js';
-import { isBelow, isKustomization, isVariablesFile, type Tree } from './tree.js';
-
-const INFRASTRUCTURE =
-  /\.(?:ya?ml|tf|tofu|tfvars|hcl|bicep|jsonnet|libsonnet|cue|nix|j2|jinja2?|gotmpl|tmpl|tpl|age|gpg|enc|ini|tf(?:vars)?\.json)$/i;
-const UNRELATED =
-  /^(?:premortem|mkdocs|taskfile|(?:docker-)?compose|pnpm-\w+|codecov|openapi|swagger|lefthook|_config|action|catalog-info|tox|pytest|mypy)\./i;
-
-const isTerraformOutput = (tree: Tree, file: string): boolean =>
-  file.endsWith('.json') && /"(?:terraform_version|resource_changes)"/.test(tree.text(file) ?? '');
-
-export function mayAffectCluster(tree: Tree, file: string): boolean {
-  if (tree.onlyDeclaresObjects(file) || tree.role(file) !== 'other') return true;
-  if (isTerraformOutput(tree, file) || isVariablesFile(file)) return true;
-  return INFRASTRUCTURE.test(file) && !UNRELATED.test(posix.basename(file)) && !/^docs?\//.test(file);
-}
+import { isTerraformOutput } from './infrastructure-files.js';
+import { isBelow, isKustomization } from './tree.js';
 
 export interface Unjudged {
   readonly file: string;

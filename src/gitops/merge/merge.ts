@@ -11,6 +11,7 @@ import { fieldNames } from '../desired/changed-fields.js';
 import { isJudgedAsWhole, unjudgedFields } from '../desired/judged-fields.js';
 import { type DesiredObject, isWorkload, kindOf, nameOf } from '../../read/desired-object.js';
 import type { ClusterChange } from '../clusters.js';
+import { abandonedBindings } from './abandoned-bindings.js';
 import { brokenDependencies } from './broken-dependencies.js';
 import { forcedKeys } from './forced-syncs.js';
 import { missingPaths } from './missing-paths.js';
@@ -79,6 +80,7 @@ export const mergeOf = memoize((cluster: ClusterChange): Merge => {
     findings: [
       ...outcomes.flatMap(({ findings }) => findings),
       ...missingPaths(cluster),
+      ...abandonedBindings(cluster),
       ...(hasChanges ? brokenDependencies(cluster) : []),
     ],
     restarts: updates.flatMap(({ restart }) => (restart && restart.pace.pods > 0 ? [restart] : [])),

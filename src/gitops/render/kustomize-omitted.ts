@@ -7,9 +7,9 @@ import { isRecord, type Json, listAt, omit, recordsOf, textAt, valueAt } from '.
 import { parseYaml } from '../../source/yaml/parse.js';
 import { mapStrings } from '../desired/values.js';
 import { joinPath } from '../tree.js';
-import { type Layer, layersOf, patchText } from './kustomize-layers.js';
+import { ENTRY, type Layer, layersOf, patchText } from './kustomize-layers.js';
 import type { ObjectName, Stage } from './kustomize-stage.js';
-import { type StagedFiles, textOf } from './tools.js';
+import { LocalFailure, RenderError, type StagedFiles, textOf, TimedOut } from './tools.js';
 
 const GENERATORS = [
   ['ConfigMap', 'configMapGenerator'],
@@ -29,6 +29,23 @@ export function shapingOfOmitted(stage: Stage): unknown[] {
     .map(({ name, fields }) =>
       mapStrings(omit(fields, ['resources', 'bases', 'components']), (text) => inlined(posix.dirname(name), text, 0)),
     );
+}
+
+/** Builds the outermost bases that lack no object. Throws a LocalFailure if one of them fails. */
+export function checkLocalBases(stage: Stage, build: (folder: string) => unknown): void {
+  const layers = layersOf(stage);
+  // A component needs its parent, and a variable may name an object of an overlay.
+  const withVariables = new Set(layers.filter(({ fields }) => listAt(fields, 'vars').length > 0).map(({ name }) => name));
+  const bases = layers.filter(
+    ({ name, fields, scope, isIncomplete }) =>
+      name !== ENTRY && !isIncomplete && fields.kind !== 'Component' && !scope.some((item) => withVariables.has(item)),
+  );
+  try {
+    for (const { name } of bases)
+      if (!bases.some((outer) => outer.name !== name && outer.scope.includes(name))) build(`./${posix.dirname(name)}`);
+  } catch (error) {
+    throw error instanceof RenderError && !(error instanceof TimedOut) ? new LocalFailure(error.message, error.output) : error;
+  }
 }
 
 const extendsAnother = (generator: unknown): boolean => /^(?:merge|replace)$/.test(textAt(generator, 'behavior') ?? '');

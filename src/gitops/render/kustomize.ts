@@ -11,9 +11,9 @@ import { type Release, type RenderContext, startOf } from './context.js';
 import { renderRelease } from './helm.js';
 import { readValues } from './helm-values.js';
 import { stageEntry } from './kustomize-entry.js';
-import { shapingOfOmitted, withoutOmittedTargets } from './kustomize-omitted.js';
+import { checkLocalBases, shapingOfOmitted, withoutOmittedTargets } from './kustomize-omitted.js';
 import { type ObjectName, requireFile, resolveReference, type Stage, stagedName } from './kustomize-stage.js';
-import { RenderError, type StagedFiles } from './tools.js';
+import { RenderError, type StagedFiles, unlessRefused } from './tools.js';
 import { asYaml11, withOctals } from './yaml-1-1.js';
 import { isBelow, isKustomization, joinPath, type Tree } from '../tree.js';
 
@@ -143,14 +143,15 @@ function runKustomize(context: RenderContext, build: Build): DesiredObject[] {
   const texts = [...[...stage.files.values()].map(String), JSON.stringify([context.gaps, stage.generated])];
   if (context.postpones({ paths: [...stage.files.keys()], texts, names })) return [];
   // Like Flux, allow files outside a kustomization's own folder. Staging has confined every path to the repository.
-  const render = (files: StagedFiles): readonly Json[] =>
-    context.tools.render(tool[0], [tool[1], 'entry', '--load-restrictor=LoadRestrictionsNone'], files);
+  const render = (files: StagedFiles, folder = 'entry'): readonly Json[] =>
+    context.tools.render(tool[0], [tool[1], folder, '--load-restrictor=LoadRestrictionsNone'], files);
   const resources = new Map([...stage.resources].map((file) => [stagedName(stage, file), file]));
   const declaredIn = (staged: string): readonly DesiredObject[] =>
     resources.has(staged) ? plainObjects(context.tree.parsed(resources.get(staged)!)) : (declared.get(staged) ?? []);
   const omitted = context.gaps.find(({ hasAllObjects }) => !hasAllObjects);
   if (omitted) context.gaps.push({ ...omitted, content: shapingOfOmitted(stage) });
   const files = omitted ? withoutOmittedTargets(stage, (staged) => declaredIn(staged).map(identityOf)) : stage.files;
+  if (omitted && !unlessRefused(() => render(files))) checkLocalBases(stage, (folder) => render(files, folder));
   const values = render(files);
   context.overrides.push(kustomizeOverrides({ ...stage, files }, build, render, values));
   const inputs = [...context.used].filter((file) => !stage.resources.has(file));

@@ -12,6 +12,9 @@ export class RenderError extends Error {
   }
 }
 
+/** A part of a build fails by itself, whatever the parts that were left out contain. */
+export class LocalFailure extends RenderError {}
+
 /** A program was stopped at its time limit, so nothing follows from its failure. */
 export class TimedOut extends RenderError {}
 

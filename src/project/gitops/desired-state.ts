@@ -1,7 +1,7 @@
 import type { Rule } from '../../judge/rule/rule.js';
 import type { Finding } from '../../model/finding.js';
 import { isDocument } from '../../source/file-names.js';
-import { mayAffectCluster } from '../../gitops/unjudged.js';
+import { mayAffectCluster } from '../../gitops/infrastructure-files.js';
 import { groupBy } from '../../model/collections.js';
 import type { Parsed } from '../../read/fragment.js';
 import { type Configuration, relativeToCwd } from '../config/settings.js';

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
+import { basename, delimiter, dirname, join } from 'node:path';
 import { describeDuration } from '../../model/duration.js';
 import { objectsIn } from '../../read/desired-object.js';
-import type { Json } from '../../model/values.js';
+import { type Json, unlessThrows } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type TemporaryFolder, temporaryFolder } from '../changes/temporary-folder.js';
 import {
@@ -21,9 +21,11 @@ import { cached, lazy, memoize } from '../../model/memoize.js';
 import { unpackChart } from './chart-archive.js';
 import { ChartCache, type HelmSession } from './chart-cache.js';
 import { HelmCredentials } from './helm-credentials.js';
+import { CommandError } from '../errors.js';
 import { NO_PROGRESS, type Progress } from '../progress.js';
 import { VERSION } from '../version.js';
 import { type Ended, openProcessRunner, type ProcessRunner } from './process-runner.js';
+import { findProgram, isScript, searchPath } from './programs.js';
 import { openRenderCache } from './render-cache.js';
 
 export interface RenderOptions {
@@ -50,6 +52,7 @@ export class InstalledTools implements Tools {
   private remaining: number;
   private folder: TemporaryFolder | undefined;
   private readonly programs = new Map<string, string | undefined>();
+  private readonly versionChecks = new Map<string, Ended>();
   private readonly results = new Map<string, readonly Json[] | RenderError>();
   private readonly archives = new Map<string, Uint8Array | RenderError>();
   /** The runs that have been started, as functions that wait for their objects. */
@@ -65,16 +68,10 @@ export class InstalledTools implements Tools {
     this.remaining = this.timeout * TOTAL_TIMEOUTS;
   }
 
-  /** Relative entries of PATH are skipped: they would find programs in the pull request. */
-  readonly find = (name: string): string | undefined =>
-    cached(this.programs, name, () => {
-      const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => isAbsolute(folder));
-      const files = folders.map((folder) => join(folder, process.platform === 'win32' ? `${name}.exe` : name));
-      return files.find((file) => existsSync(file));
-    });
+  readonly find = (name: string): string | undefined => cached(this.programs, name, () => findProgram(name, this.timeout));
 
   readonly close = (): void => {
-    for (const digest of this.running.keys()) unlessFailing(() => this.finish(digest));
+    for (const digest of this.running.keys()) unlessThrows(() => unlessFailing(() => this.finish(digest)), CommandError);
     this.runner?.close();
     this.folder?.remove();
     [this.runner, this.folder] = [undefined, undefined];
@@ -139,13 +136,13 @@ export class InstalledTools implements Tools {
     if (args.some((argument) => argument.includes('\0'))) throw new RenderError('a name contains a null character');
     const exceeded = (limit: number): string => `exceeded the time limit of ${describeDuration(limit)} (--render-timeout)`;
     if (this.remaining <= 0) throw new NoTimeLeft(`all builds together ${exceeded(this.timeout * TOTAL_TIMEOUTS)}`);
-    const limits = { timeout: this.timeout, killSignal: 'SIGKILL', maxBuffer: MAX_OUTPUT } as const;
-    const wait = (this.runner ??= openProcessRunner()).start(program, args, { cwd, env: this.environment(cwd), ...limits });
+    const wait = this.spawn(program, args, cwd);
     return () => {
       const started = performance.now();
       const ended = wait();
       this.remaining -= performance.now() - started;
       if (ended.hasTimedOut) throw new TimedOut(`rendering ${exceeded(this.timeout)}`);
+      if (ended.code !== 0) this.requireStart(program, cwd);
       if (typeof ended.code !== 'number')
         throw new RenderError(`${basename(program)} did not finish: ${ended.code ?? 'a signal ended it'}`);
       if (ended.code !== 0) throw failureOf(ended, cwd);
@@ -153,14 +150,31 @@ export class InstalledTools implements Tools {
     };
   }
 
-  private environment(folder: string): NodeJS.ProcessEnv {
+  private spawn(program: string, args: readonly string[], cwd: string): () => Ended {
+    const limits = { timeout: this.timeout, killSignal: 'SIGKILL', maxBuffer: MAX_OUTPUT } as const;
+    return (this.runner ??= openProcessRunner()).start(program, args, { cwd, env: this.environment(program, cwd), ...limits });
+  }
+
+  /** A program that cannot print its version fails on both sides, which would pass for a build that was broken before. */
+  private requireStart(program: string, cwd: string): void {
+    const args = basename(program).startsWith('kubectl') ? ['version', '--client'] : ['version'];
+    const ended = cached(this.versionChecks, program, () => this.spawn(program, args, cwd)());
+    if (ended.code === 0) return;
+    throw new CommandError(
+      `${program} cannot be started: ${failureOf(ended, cwd).message || `it ended with ${ended.code ?? 'a signal'}`}`,
+      'it runs without your environment and home folder: put the folder of the real program first in PATH',
+    );
+  }
+
+  private environment(program: string, folder: string): NodeJS.ProcessEnv {
     const home = join(folder, 'home');
     const inherited = Object.entries(process.env).filter(
       ([name]) => /^SystemRoot$/i.test(name) || (this.allowRemote && NETWORK_VARIABLE.test(name)),
     );
     const git = { GIT_ALLOW_PROTOCOL: 'http:https', GIT_TERMINAL_PROMPT: '0', GIT_CONFIG_NOSYSTEM: '1' };
     return {
-      PATH: home,
+      // A wrapper needs its interpreter.
+      PATH: isScript(program) ? searchPath().join(delimiter) : home,
       ...Object.fromEntries(inherited),
       ...git,
       HOME: home,

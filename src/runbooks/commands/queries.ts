@@ -7,6 +7,8 @@ export const isQuery = matcherOf(() => ({
   ...platformPatterns('queries'),
   'terraform tofu terragrunt':
     /^(?:-chdir=\S+ |--terragrunt-working-dir \S+ )?(?:plan|show|output|validate|version|state (?:list|show))(?: |$)/,
+  // aws/aws-cdk `packages/aws-cdk/README.md`. The options are not known, and --app runs a command.
+  cdk: /^(?:diff|list|synth|doctor)(?: [^-\s]\S*)*$/,
   istioctl: /^(?:analyze|proxy-status|version|(?:x|experimental) precheck)(?: |$)/,
   linkerd: /^(?:check|version)(?: |$)/,
   pvecm: /^(?:status|nodes)$/,

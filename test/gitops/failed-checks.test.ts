@@ -1,0 +1,84 @@
+/** Changes that must not pass in silence, although a program, a download or a format is missing. */
+import { chmodSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { folderWith, premortem } from '../cli/premortem.js';
+import { requires } from '../requires.js';
+import { prepared } from './prepared.js';
+import { deployment, diffOf, hasRenderers, object, texts } from './pull-request.js';
+
+const test = suite('gitops: checks that cannot run');
+const rendering = requires(test, 'kustomize and helm', hasRenderers);
+
+const KUSTOMIZE = '#!/usr/bin/env sh\ncat repository/web.yaml\n';
+
+/** Scales a Deployment, with these scripts in the folder `bin`. */
+function diffWith(scripts, files = {}) {
+  const side = (replicas, prefix) => texts({ 'web.yaml': deployment(replicas), 'kustomization.yaml': { resources: ['web.yaml'] } }, prefix);
+  const { folder, remove } = folderWith({ ...side(2, 'base/'), ...side(3, 'head/'), ...texts(scripts, 'bin/'), ...files });
+  for (const name of Object.keys(scripts)) chmodSync(join(folder, 'bin', name), 0o755);
+  if (scripts.mise) symlinkSync('mise', join(folder, 'bin/kustomize'));
+  const env = { PATH: `${folder}/bin:${process.env.PATH}`, INSTALLS: `${folder}/bin` };
+  const result = premortem(['diff', 'base', 'head'], { cwd: folder, env, alone: true });
+  remove();
+  return result;
+}
+
+test('a wrapper script finds its interpreter', () =>
+  assert.match(diffWith({ kustomize: KUSTOMIZE }).stdout, /update +Deployment shop\/web/));
+
+test('a program that cannot start fails the check', () => {
+  for (const kustomize of ['#!/nonexistent\n', '#!/bin/sh\necho no version is set >&2; exit 126\n']) {
+    const { status, stderr } = diffWith({ kustomize });
+    assert.is(status, 2);
+    assert.match(stderr, 'kustomize cannot be started');
+  }
+});
+
+test('a version manager gets only a version number from the repository', () => {
+  const manager = '#!/bin/sh\n[ "$1" = which ] && read -r name version < .tool-versions && echo "$INSTALLS/$version/$name"\n';
+  const installed = { '5.4.1/kustomize': KUSTOMIZE, 'path:own/kustomize': KUSTOMIZE };
+  const asdf = { ...installed, asdf: manager, kustomize: '#!/bin/sh\nexec asdf exec "kustomize" "$@"\n' };
+  assert.match(diffWith(asdf, { '.tool-versions': 'helm 3.1.0\nkustomize 5.4.1\n' }).stdout, 'Deployment shop/web');
+  assert.match(diffWith({ ...installed, mise: manager }, { 'mise.toml': '[tools]\nkustomize = "5.4.1"\n' }).stdout, 'Deployment shop/web');
+  assert.is(diffWith(asdf, { '.tool-versions': 'kustomize path:own\n' }).status, 2);
+});
+
+rendering('a local base that stops building fails, although its overlay has a remote resource', () => {
+  const [remote, patches] = ['https://example.invalid/proxy.yaml', [{ patch: JSON.stringify(deployment(1, {}, 'proxy')) }]];
+  const files = (common, prod) => ({
+    'common/web.yaml': deployment(2),
+    'common/kustomization.yaml': { resources: ['web.yaml'], ...common },
+    'prod/kustomization.yaml': { resources: ['../common', remote], ...prod },
+  });
+  assert.equal([diffOf(files({}, {}), files({ patches }, {})).status, diffOf(files({}, {}), files({}, { patches })).status], [2, 0]);
+});
+
+test('a changed node group in a format that is not read is named', () => {
+  const unjudged = (file, text, more = {}) => prepared({ ...more, [file]: text }, { [file]: text.replace('old', 'new') }).unjudged;
+  for (const [file, text] of Object.entries({
+    'stack.json': '{"Resources": {"old": {"Type": "AWS::EKS::Nodegroup"}}}',
+    'azure.json': '{"resources": [{"type": "Microsoft.ContainerService/managedClusters", "name": "old"}]}',
+    'lib/stack.py': 'cluster.add_nodegroup_capacity("old")',
+  }))
+    assert.is(unjudged(file, text, { 'cdk.json': '{}' }), `${file}: unsupported format`);
+  assert.equal([unjudged('package.json', '{"name": "old"}'), unjudged('graph.ts', 'new NodeGroup("old")')], ['', '']);
+});
+
+test('a binding that a renamed ServiceAccount leaves behind is a warning, unless another binding grants its role', () => {
+  const runningAs = (name) => ({ 'web.yaml': [object('v1', 'ServiceAccount', name), deployment(2, { serviceAccountName: name })] });
+  const binding = (kind, name) => ({
+    ...object('rbac.authorization.k8s.io/v1', kind, name),
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'view' },
+    subjects: [{ kind: 'ServiceAccount', name, namespace: 'shop' }],
+  });
+  const fresh = (kind, more = {}) =>
+    prepared({ ...runningAs('old'), 'old.yaml': binding(kind, 'old') }, { ...runningAs('new'), ...more }).fresh.join();
+  assert.match(fresh('RoleBinding'), /^warning .*RoleBinding shop\/old still names ServiceAccount shop\/old, .* lack ClusterRole view$/);
+  assert.match(fresh('ClusterRoleBinding', { 'new.yaml': binding('RoleBinding', 'new') }), 'ClusterRoleBinding old still names');
+  assert.is(fresh('RoleBinding', { 'new.yaml': binding('ClusterRoleBinding', 'new') }), '');
+  assert.is(fresh('RoleBinding', { 'old.yaml': undefined }), '');
+});
+
+test.run();
