@@ -9,3 +9,12 @@
   files: \.(ya?ml|json|conf|cfg|txt)$
   pass_filenames: false
   require_serial: true
+- id: premortem-manifests
+  name: premortem diff
+  description: Says what a change of Kubernetes manifests will break
+  entry: src/tooling/pre-commit.mjs diff HEAD --quiet --format pretty
+  language: script
+  # pre-commit skips other hooks if a commit only deletes files.
+  always_run: true
+  pass_filenames: false
+  require_serial: true

@@ -10,8 +10,8 @@ inputs:
     description: Files and folders to check, one per line
     default: .
   fail-on:
-    description: 'The lowest severity that fails the step: error, warning, info or never'
-    default: error
+    description: 'The lowest severity that fails the step: error, warning, info or never. By default, failOn of the configuration, or else error'
+    default: ''
   changed-since:
     description: 'Check only what changed since this revision. HEAD^ is the base of a pull request that was checked out with fetch-depth: 2'
     default: ''
@@ -20,6 +20,9 @@ inputs:
     default: auto
   allow-remote:
     description: Let kustomize and helm download the bases and charts that the repository names
+    default: 'false'
+  uncommitted:
+    description: Count the edits that earlier steps made to the checkout as part of the change
     default: 'false'
   comment:
     description: 'Post the report of premortem diff on the pull request, or update the earlier comment. Needs pull-requests: write'
@@ -68,13 +71,13 @@ runs:
     # actions/cache alone would save nothing when a finding fails the job.
     - id: build
       if: inputs.package == ''
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
       with:
         path: ${{ runner.temp }}/premortem-${{ steps.sources.outputs.hash }}
         key: premortem-build-${{ runner.os }}-${{ runner.arch }}-${{ steps.sources.outputs.hash }}
     - id: charts
       if: inputs.allow-remote == 'true'
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
       with:
         path: ${{ runner.temp }}/premortem-cache
         key: premortem-charts-${{ github.run_id }}-${{ github.run_attempt }}
@@ -88,6 +91,7 @@ runs:
         CHANGED_SINCE: ${{ inputs.changed-since }}
         DIFF: ${{ inputs.diff }}
         ALLOW_REMOTE: ${{ inputs.allow-remote }}
+        UNCOMMITTED: ${{ inputs.uncommitted }}
         CONFIG: ${{ inputs.config }}
         SARIF: ${{ inputs.sarif }}
         MARKDOWN: ${{ inputs.markdown }}
@@ -112,10 +116,12 @@ runs:
         fi
         downloads() { find "$XDG_CACHE_HOME/premortem" -type f 2> /dev/null | sort; }
         restored=$(downloads)
-        common=(--fail-on "$FAIL_ON")
+        common=()
+        if [ -n "$FAIL_ON" ]; then common+=(--fail-on "$FAIL_ON"); fi
+        if [ "$UNCOMMITTED" = true ]; then common+=(--uncommitted); fi
         if [ -n "$CONFIG" ]; then common+=(--config "$CONFIG"); fi
         if [ "$ALLOW_REMOTE" = true ]; then common+=(--allow-remote); fi
-        options=(--gitops "${common[@]}" -f github -f sarif -o "$SARIF" -f markdown -o "$MARKDOWN")
+        options=(--gitops ${common[@]+"${common[@]}"} -f github -f sarif -o "$SARIF" -f markdown -o "$MARKDOWN")
         if [ -n "$CHANGED_SINCE" ]; then options+=(--changed-since "$CHANGED_SINCE"); fi
         paths=()
         while IFS= read -r path; do
@@ -139,7 +145,7 @@ runs:
         if [ "$DIFF" = true ] && [ -n "$CHANGED_SINCE" ]; then
           base=$(git merge-base --end-of-options "$CHANGED_SINCE" HEAD) || base=$CHANGED_SINCE
           comment=${MARKDOWN%.md}-diff.md
-          compared=$(premortem diff "${common[@]}" -f github -f markdown -o "$comment" -- "$base")
+          compared=$(premortem diff ${common[@]+"${common[@]}"} -f github -f markdown -o "$comment" -- "$base")
           changed=$?
           if [ "$changed" -gt "$status" ]; then status=$changed; fi
           echo "diff=$comment" >> "$GITHUB_OUTPUT"
@@ -162,12 +168,12 @@ runs:
         } >> "$GITHUB_OUTPUT"
         exit "$status"
     - if: ${{ !cancelled() && steps.premortem.outputs.built == 'true' }}
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
       with:
         path: ${{ runner.temp }}/premortem-${{ steps.sources.outputs.hash }}
         key: ${{ steps.build.outputs.cache-primary-key }}
     - if: ${{ !cancelled() && steps.premortem.outputs.downloaded == 'true' }}
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
       with:
         path: ${{ runner.temp }}/premortem-cache
         key: ${{ steps.charts.outputs.cache-primary-key }}

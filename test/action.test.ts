@@ -12,6 +12,9 @@ import { requiresPrograms } from './requires.js';
 const test = suite('the GitHub action');
 const withBash = requiresPrograms(test, 'bash', 'awk');
 
+const removals: (() => void)[] = [];
+test.after(() => removals.forEach((remove) => remove()));
+
 /** A workspace in which `npm` fails, and `npm` and `gh` record their arguments. */
 function workspace(files: Record<string, string> = {}) {
   const { folder, remove } = folderWith({
@@ -20,7 +23,7 @@ function workspace(files: Record<string, string> = {}) {
     '.gitignore': '.runner*\npremortem*.md\npremortem.sarif\n',
     ...files,
   });
-  process.on('exit', remove);
+  removals.push(remove);
   for (const name of ['npm', 'gh']) chmodSync(join(folder, '.bin', name), 0o755);
   const PATH = `${folder}/.bin:${process.env.PATH}`;
   return { folder, run: (id: string, given = {}, more = {}) => runStep(id, folder, given, { PATH, ...more }) };
@@ -50,6 +53,16 @@ withBash('annotates lines, writes its reports and outputs, and uses the cached b
   const withoutGit = again({ 'changed-since': 'HEAD^' });
   assert.equal([withoutGit.status, /git|HEAD\^/.test(withoutGit.stderr)], [2, true]);
   assert.match(again({ paths: 'nowhere' }).outputs, /^status=2\n/);
+});
+
+withBash('the threshold is that of the repository, unless the workflow sets one', () => {
+  const { run } = workspace(texts({ 'premortem.yaml': { failOn: 'never' }, 'pdb.yaml': budget({ maxUnavailable: 0 }) }));
+  assert.equal([run('premortem').status, run('premortem', { 'fail-on': 'error' }).status], [0, 1]);
+});
+
+test('nested actions are pinned by commit', () => {
+  const nested = action.runs.steps.flatMap(({ uses }) => uses ?? []);
+  assert.equal([...new Set(nested.map((name) => /@[\da-f]{40}$/.test(name)))], [true]);
 });
 
 withBash('without a cached build it runs npm ci in its own checkout, and exits with 2 if that fails', () => {

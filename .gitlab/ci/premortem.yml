@@ -3,17 +3,18 @@
 #   include:
 #     - project: PATH/OF/premortem
 #       file: /.gitlab/ci/premortem.yml
-#       inputs: { package: 'git+https://HOST/PATH/OF/premortem.git#TAG' }
+#       inputs: { package: 'git+https://HOST/PATH/OF/premortem.git#COMMIT' }
 spec:
   inputs:
     stage: { default: test }
     paths: { default: ., description: 'Files and folders to check, separated by spaces' }
-    fail-on: { default: error, options: [error, warning, info, never] }
+    fail-on: { default: '', options: ['', error, warning, info, never], description: 'By default, failOn of the configuration, or else error' }
     diff:
       default: auto
       options: [auto, 'true', 'false']
       description: Also run premortem diff on the whole repository in a merge request (auto means if paths is the whole repository)
     allow-remote: { default: 'false', options: ['true', 'false'], description: Let kustomize and helm download remote bases and charts }
+    uncommitted: { default: 'false', options: ['true', 'false'], description: Count the job's own edits of the checkout as part of the change }
     image: { default: 'node:24', description: 'An image with Node and git, and with kustomize and helm if the repository uses them' }
     package: { default: '', description: 'A tarball, git URL or other package for npm to install. Leave it out if the image has premortem' }
 ---
@@ -23,9 +24,10 @@ premortem:
   variables:
     GIT_DEPTH: 0              # the base of a merge request must be in the clone
     PREMORTEM_PATHS: $[[ inputs.paths ]]
-    PREMORTEM_FAIL_ON: $[[ inputs.fail-on ]]
+    PREMORTEM_FAIL_ON: '$[[ inputs.fail-on ]]'
     PREMORTEM_DIFF: $[[ inputs.diff ]]
     PREMORTEM_ALLOW_REMOTE: $[[ inputs.allow-remote ]]
+    PREMORTEM_UNCOMMITTED: $[[ inputs.uncommitted ]]
     PREMORTEM_PACKAGE: '$[[ inputs.package ]]'
   # shellcheck disable=SC2086 # the paths are split into separate arguments
   script:
@@ -35,23 +37,24 @@ premortem:
         echo "premortem is not installed: set the input package to a tarball or git URL of it, or choose an image that has it" >&2
         exit 2
       fi
-    - status=0 remote=
-    - if [ "$PREMORTEM_ALLOW_REMOTE" = true ]; then remote=--allow-remote; fi
+    - status=0 options=
+    - if [ "$PREMORTEM_ALLOW_REMOTE" = true ]; then options=--allow-remote; fi
+    - if [ "$PREMORTEM_UNCOMMITTED" = true ]; then options="$options --uncommitted"; fi
     # Merge requests check changed files, with the old and the new configuration. The default branch checks all files.
     - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
-    - premortem lint --gitops $remote --fail-on "$PREMORTEM_FAIL_ON" ${base:+--changed-since "$base"}
+    - premortem lint --gitops $options ${PREMORTEM_FAIL_ON:+"--fail-on=$PREMORTEM_FAIL_ON"} ${base:+--changed-since "$base"}
       -f pretty -f junit -o premortem.xml -f html -o premortem.html -f markdown -o premortem.md
       $PREMORTEM_PATHS || status=$?
     - if [ "$PREMORTEM_DIFF" = auto ] && [ "$PREMORTEM_PATHS" = . ]; then PREMORTEM_DIFF=true; fi
     - |
       if [ "$PREMORTEM_DIFF" = true ] && [ -n "$base" ]; then
-        premortem diff "$base" $remote --fail-on "$PREMORTEM_FAIL_ON" \
+        premortem diff "$base" $options ${PREMORTEM_FAIL_ON:+"--fail-on=$PREMORTEM_FAIL_ON"} \
           -f pretty -f markdown -o premortem-diff.md || status=$(( $? > status ? $? : status ))
         cat premortem.md >> premortem-diff.md && mv premortem-diff.md premortem.md
       fi
     # GitLab compares code quality with the target branch, so this report holds every finding. It is written last, so that
     # the other commands do not read it as input.
-    - premortem lint --gitops $remote --quiet --fail-on never -f gitlab -o gl-code-quality-report.json $PREMORTEM_PATHS
+    - premortem lint --gitops $options --quiet --fail-on never -f gitlab -o gl-code-quality-report.json $PREMORTEM_PATHS
       || [ -s gl-code-quality-report.json ]
     - exit "$status"
   artifacts:

@@ -46,6 +46,7 @@ export interface Values {
   readonly 'allow-remote'?: boolean;
   readonly 'show-diff'?: boolean;
   readonly 'show-uncommitted'?: boolean;
+  readonly uncommitted?: boolean;
   readonly 'render-timeout'?: string;
   readonly 'no-ignores'?: boolean;
   readonly scalable?: readonly string[];

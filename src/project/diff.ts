@@ -13,6 +13,8 @@ import { withBaseConfiguration } from './config/base-config.js';
 import { tolerationsOfFiles } from './config/tolerations.js';
 import { isUserFile } from './discovery/drills.js';
 import { plansNoLongerRead } from './changes/hidden-plans.js';
+import { checkOutHead, findJobEdits, jobEditRemarks, repeatInBase } from './changes/job-edits.js';
+import { doubtfulRootRemarks } from '../gitops/doubtful-roots.js';
 import type { Analysis, AnalysisHooks } from './analyze.js';
 import {
   findRemovedFacts,
@@ -39,13 +41,15 @@ import { withIncludes } from '../runbooks/open.js';
 /** Compares the findings of two states of a project. Both the command and the library call this. */
 export async function diffProject(base: string, head: string, given: ProjectOptions, progress: Progress): Promise<DiffResult> {
   const opened: SideLocation[] = [];
-  const open = (word: string): SideLocation => {
-    const where = locateSide(word, existsSync(head));
+  const keep = (where: SideLocation): SideLocation => {
     opened.push(where);
     return where;
   };
   try {
-    const [was, is] = [open(base), open(head)];
+    const was = keep(locateSide(base, existsSync(head)));
+    const edits = given.committedOnly && head === '.' ? findJobEdits(was) : undefined;
+    if (edits) repeatInBase(edits, was);
+    const is = keep(edits?.overlapping.length ? checkOutHead(edits) : locateSide(head, existsSync(head)));
     const options = withSharedInventory(given, [was, is]);
     progress.stage('rendering manifests');
     const gitops = prepareDiff(was, is, options, 'reached', progress);
@@ -96,8 +100,18 @@ export async function diffProject(base: string, head: string, given: ProjectOpti
     const borrowed = opened.map((where, i) => untrackedFileRemarks(where, [base, head][i]!, [old, now][i]!));
     const lost = [...(facts.length === 0 ? [] : [removedFactsRemark(facts)]), ...changedRulesRemarks(rewritten)];
     const apart = left === 0 ? [] : [`${left} plans and drills were not simulated because this change does not affect them.`];
-    const besides = new Set([...gitops.remarks, ...lost, ...apart, ...opened.flatMap((where) => where.remarks), ...borrowed.flat()]);
-    const hasRemarks = [remarks, lost, ...opened.map((where) => where.remarks)].some(({ length }) => length > 0);
+    const doubts = doubtfulRootRemarks(gitops.change);
+    const uncounted = edits ? jobEditRemarks(edits, gitops.change.head.deployments.used) : [];
+    const besides = new Set([
+      ...doubts,
+      ...gitops.remarks,
+      ...uncounted,
+      ...lost,
+      ...apart,
+      ...opened.flatMap((where) => where.remarks),
+      ...borrowed.flat(),
+    ]);
+    const hasRemarks = [remarks, doubts, lost, ...opened.map((where) => where.remarks)].some(({ length }) => length > 0);
     const passOrFail = failing.length > 0 ? 1 : 0;
     const result: DiffResult = {
       status: now.isInvalid || hidden.length > 0 ? 2 : passOrFail,

@@ -32,6 +32,8 @@ export interface ProjectOptions extends RenderOptions {
   readonly scalable?: readonly string[] | undefined;
   /** Show the values of manifests that git does not store in every format, and not only in `pretty`. */
   readonly showUncommitted?: boolean | undefined;
+  /** Do not count uncommitted edits as part of a change since an earlier commit. The command line sets this in CI. */
+  readonly committedOnly?: boolean | undefined;
 }
 
 export interface LintOptions extends ProjectOptions {
@@ -93,6 +95,7 @@ export const PROJECT_OPTIONS: Readonly<Record<keyof ProjectOptions, OptionType>>
   },
   allowRemote: SWITCH,
   showUncommitted: SWITCH,
+  committedOnly: SWITCH,
   renderTimeout: {
     expected: 'a whole number of seconds, at least 1',
     accepts: (value) => Number.isSafeInteger(value) && Number(value) > 0,

@@ -6,6 +6,7 @@ import { addToSummary, stepSummary, SUMMARY_ROOM } from '../step-summary.js';
 import { outputTargets } from '../flags/targets.js';
 import type { Values } from '../command.js';
 import { diffProject } from '../../project/diff.js';
+import { isPublished } from '../flags/ci.js';
 import { optionsOf } from '../flags/options.js';
 
 /** Prints the differences between two versions. The exit status is 1 if a finding at or above the threshold is new or worse. */
@@ -16,7 +17,8 @@ export async function run([base = '', head = '.']: readonly string[], values: Va
   progress.end();
   printRuleProblems(result.ruleProblems);
   for (const { format = 'pretty', output } of targets) {
-    writeOutput(formatDiff({ ...result, showDiff: values['show-diff'] ?? false }, format as DiffFormat), output);
+    const shown = (isPublished(output) && result.published) || result;
+    writeOutput(formatDiff({ ...shown, showDiff: values['show-diff'] ?? false }, format as DiffFormat), output);
     const summary = format === 'github' ? stepSummary() : undefined;
     if (summary !== undefined) addToSummary(summary, formatDiff({ ...result, room: SUMMARY_ROOM }, 'markdown'));
   }

@@ -13,6 +13,7 @@ import { outputTargets } from '../flags/targets.js';
 import { withRepairs } from '../../project/reporting/repairs.js';
 import { lintProject } from '../../project/lint.js';
 import { formatReport, type ReportFormat } from '../../project/reporting/format-report.js';
+import { isPublished } from '../flags/ci.js';
 import { optionsOf } from '../flags/options.js';
 
 /** Lints and prints the report. The exit status is 1 if a finding is at or above the threshold. */
@@ -32,7 +33,7 @@ export async function run(paths: readonly string[], values: Values): Promise<num
     if (format === 'partial') return serializePartial({ ...result, sources, ...published }, about);
     const display = outputCapabilities({ ...values, ...(output !== undefined && { output }) });
     return formatReport(
-      { report, sources, published, about: { ...about, ...(room !== undefined && { room }) } },
+      { report, sources, ...(isPublished(output) && published), published, about: { ...about, ...(room !== undefined && { room }) } },
       format as ReportFormat,
       display,
     );

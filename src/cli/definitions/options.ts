@@ -58,6 +58,7 @@ export const failOnUnknown: Option = { name: 'fail-on-unknown', help: 'also exit
 export const rendering = [
   { name: 'allow-remote', help: 'let kustomize and helm download remote bases and charts' },
   { name: 'render-timeout', value: 'N', help: 'seconds allowed for each run of kustomize or helm (default: 60)' },
+  { name: 'uncommitted', help: 'count uncommitted edits as part of the change, also in CI' },
   { name: 'show-uncommitted', help: 'do not mask the values of manifests that git does not store' },
 ] as const;
 export const cluster = [

@@ -5,6 +5,7 @@ import type { Values } from '../command.js';
 import { parseSeed } from './seed.js';
 import { runbookOptions } from './runbook-options.js';
 import { parseScalableOption, SCALABLE_FORMS } from '../../model/declaration.js';
+import { isInCi } from './ci.js';
 
 /** Converts parsed flags to the application's options. Throws a CommandError for an invalid value. */
 export const optionsOf = (values: Values): RunOptions => ({
@@ -21,6 +22,7 @@ export const optionsOf = (values: Values): RunOptions => ({
   gitops: values.gitops,
   allowRemote: values['allow-remote'],
   showUncommitted: values['show-uncommitted'],
+  committedOnly: isInCi() && !values.uncommitted,
   renderTimeout: renderTimeoutOf(values),
   run: values.run,
   drill: values.drill,

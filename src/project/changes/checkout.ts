@@ -11,6 +11,7 @@ import type { StoredFiles } from './stored-files.js';
 
 /** A temporary checkout of a revision's documents. */
 export interface Checkout {
+  readonly commit: string;
   /** The counterpart of the working directory. */
   readonly folder: string;
   /** The counterpart of the file system root. A path that resolves to somewhere outside it has its current content. */
@@ -55,7 +56,16 @@ export function checkOutRevision(revision: string, asHere: boolean): Checkout {
     if (top !== undefined) surround(top, root);
     const folder = join(home, prefix);
     mkdirSync(folder, { recursive: true });
-    return { folder, root, remarks, stored, workingTree: top, complete: () => others.splice(0).forEach((write) => write()), remove };
+    return {
+      commit,
+      folder,
+      root,
+      remarks,
+      stored,
+      workingTree: top,
+      complete: () => others.splice(0).forEach((write) => write()),
+      remove,
+    };
   } catch (error) {
     remove();
     throw error;
@@ -104,10 +114,7 @@ function fill(repository: Repository, commit: string): Filled {
       ...below.flatMap((one) => one.remarks),
     ],
     patterns,
-    stored: new Map([
-      ...entries.map(({ path, object }) => [join(home, path), { object, repository: top ?? process.cwd() }] as const),
-      ...below.flatMap((one) => [...one.stored]),
-    ]),
+    stored: new Map(entries.map(({ path, object }) => [join(home, path), { object, repository: top ?? process.cwd() }])),
     others: [others, ...below.flatMap((one) => one.others)],
   };
 }

@@ -50,7 +50,7 @@ export function resolveCommit(revision: string): string {
     if (!(error instanceof GitError && error.status === 1)) throw error;
     throw new CommandError(
       `${quoted(revision)} is neither a path nor a git revision`,
-      'in a shallow clone, fetch it first: git fetch --depth=1 origin REVISION',
+      'in a shallow clone, fetch it first: git fetch --unshallow, or set fetch-depth: 0 (GitHub) or GIT_DEPTH: 0 (GitLab)',
     );
   }
 }

@@ -1,4 +1,7 @@
-/** What git stores of the files of a checkout. A filter, a decryption in place or any other edit makes a file differ from that. */
+/**
+ * What git stores of the files of a checkout. A filter, a decryption in place or any other edit makes a file differ from that.
+ * The files of a submodule do not count, because a reader of the repository may have no access to them.
+ */
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandError } from '../errors.js';
@@ -12,7 +15,7 @@ export function indexedFiles(folder: string): StoredFiles | undefined {
   const repository = repositoryOf(realpathSync(folder));
   if (repository === undefined) return undefined;
   try {
-    const lines = namesIn(git(['-C', repository, 'ls-files', '--stage', '--recurse-submodules', '-z']));
+    const lines = namesIn(git(['-C', repository, 'ls-files', '--stage', '-z']));
     return new Map(
       lines.map((line) => [join(repository, line.slice(line.indexOf('\t') + 1)), { object: line.split(' ')[1]!, repository }]),
     );

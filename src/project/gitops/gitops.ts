@@ -10,6 +10,7 @@ import { clusterVersions } from '../../gitops/bumps/clusters.js';
 import { declaredSides } from '../../gitops/bumps/declared.js';
 import { isAtBump } from '../../gitops/bumps/plan.js';
 import { changedSince } from '../changes/git.js';
+import { findJobEdits, repeatInBase } from '../changes/job-edits.js';
 import { configFrom, inFolder, locateSide, type SideLocation } from '../changes/load-side.js';
 import { loadConfiguration, relativeToCwd } from '../config/settings.js';
 import type { GitOpsSettings, Repository } from '../../gitops/repository.js';
@@ -104,6 +105,8 @@ export function prepareLint(paths: readonly string[], options: LintOptions, prog
   }
   const revision = locateSide(changedSince(options.changedSince).base, true);
   try {
+    const edits = options.committedOnly && findJobEdits(revision);
+    if (edits) repeatInBase(edits, revision);
     const { base, head, views } = prepareDiff(
       { ...revision, paths: paths.map((path) => relativeToCwd(path)) },
       here,

@@ -57,7 +57,10 @@ function createView(change: RepositoryChange, unstored: readonly string[]): View
       line: (file, n) => (hidden.get(file)?.has(n) ? sources.line(file, n)?.replace(/\S.*/, blank) : sources.line(file, n)),
       repairs: (...which) => mask(sources.repairs?.(...which) ?? []),
     }),
-    remarks: unstored.length > 0 ? [`The values from ${firstOf(unstored, 3)} are masked, because git does not store them.`] : [],
+    remarks:
+      unstored.length > 0
+        ? [`The values from ${firstOf(unstored, 3)} are masked, because git does not store them in this repository.`]
+        : [],
   };
 }
 
