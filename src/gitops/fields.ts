@@ -63,10 +63,10 @@ const FIELDS: Readonly<Record<string, FieldTable>> = {
       ${below(ARGO_SOURCES, 'kustomize.forceCommonLabels kustomize.forceCommonAnnotations')}`,
   },
   ApplicationSet: {
-    applied: `template goTemplate syncPolicy.preserveResourcesOnDeletion syncPolicy.applicationsSync
-      ${below(GENERATORS, 'selector list.elements list.template clusters.values clusters.template matrix.template merge.template merge.mergeKeys')}
+    applied: `template templatePatch goTemplate goTemplateOptions syncPolicy.preserveResourcesOnDeletion syncPolicy.applicationsSync
+      ${below(GENERATORS, 'selector list.elements list.elementsYaml list.template clusters.values clusters.template matrix.template merge.template merge.mergeKeys')}
       ${below(below(GENERATORS, 'git'), 'directories files values template pathParamPrefix')}`,
-    irrelevant: `goTemplateOptions strategy applyNestedSelectors ${below(GENERATORS, 'git.requeueAfterSeconds')}`,
+    irrelevant: `strategy applyNestedSelectors ${below(GENERATORS, 'git.requeueAfterSeconds')}`,
     external: `preservedFields ignoreApplicationDifferences ${below(GENERATORS, 'git.repoURL git.revision clusters.selector')}`,
   },
   'HelmChart.helm.cattle.io': {

@@ -97,7 +97,7 @@ test('ApplicationSet merge and matrix generators and selectors choose the direct
     {
       merge: {
         mergeKeys: ['id'],
-        generators: [list({ id: 1, path: 'apps/other' }), list({ id: 1, path: 'apps/web' }, { id: 2, path: 'apps/other' })],
+        generators: [list({ id: '1', path: 'apps/other' }), list({ id: '1', path: 'apps/web' }, { id: '2', path: 'apps/other' })],
       },
     },
     { matrix: { generators: [list({ app: 'web' }), { git: { directories: [{ path: 'apps/{{app}}' }] } }] } },

@@ -1,33 +1,72 @@
 /** Argo CD ApplicationSets (argoproj/argo-cd `docs/operator-manual/applicationset`). */
 import { type DesiredObject, generatedPlace, isKind } from '../../read/desired-object.js';
-import { mapStrings } from '../desired/values.js';
-import { fieldOf, isRecord, type Json, listAt, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
+import { mapStrings, mergeValues } from '../desired/values.js';
+import { fieldOf, isRecord, type Json, listAt, omit, pick, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
+import { parseYaml } from '../../source/yaml/parse.js';
 import { type RenderContext, skip } from './context.js';
 import { RESOURCES_FINALIZER } from '../policies.js';
 import { EVERY_CLUSTER, EXCEPTIONS, existsOnlyElsewhere, LISTED_AS } from './generators/clusters.js';
-import { generateParameters, hasClusters } from './generators/generate.js';
-import { fill } from './generators/parameters.js';
+import { expand } from './generators/expand.js';
+import { generateParameters, hasClusters, type Scope } from './generators/generate.js';
+import { fill, NotExpanded } from './generators/parameters.js';
 import { sourcesOf } from './argo.js';
 
 export const isApplicationSet = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'ApplicationSet');
 
-/** The Applications of list, git, cluster, matrix and merge generators whose template only inserts parameters. */
+interface Filled {
+  readonly parameters: Json;
+  readonly filled: Json;
+}
+
+/** The template for each set of parameters. Labels and annotations may keep a parameter that is not known. */
+function fillTemplates(scope: Scope, generator: unknown, templatePatch = ''): Filled[] {
+  const sets = generateParameters(scope, generator);
+  const essential = { metadata: pick(recordAt(scope.template, 'metadata'), ['name', 'finalizers']), spec: scope.template.spec };
+  return expand(scope, { essential, templatePatch }, sets).map((parts, index) => {
+    const parameters = sets[index]!;
+    const inserted = mapStrings(scope.template, (text) => fill(text, parameters, scope)) as Json;
+    return { parameters, filled: patched(mergeValues(inserted, parts.essential), parts.templatePatch) };
+  });
+}
+
+/** A patch cannot change the project: `applyTemplatePatch` in `applicationset/controllers/template/patch.go`. */
+function patched(application: Json, patch: string): Json {
+  if (patch.trim() === '') return application;
+  const { documents, complete } = parseYaml('templatePatch', patch);
+  // A strategic merge treats these differently from other fields.
+  if (!complete || /"\$[^"]*":|"finalizers":|:null\b/.test(JSON.stringify(documents)))
+    throw new NotExpanded('has a templatePatch that is not understood');
+  const changes = recordOf(documents[0]);
+  return mergeValues(application, { ...changes, spec: omit(recordAt(changes, 'spec'), ['project']) });
+}
+
+/** The Applications of list, git, cluster, matrix and merge generators. */
 export function renderApplicationSet(context: RenderContext, { value, place }: DesiredObject): DesiredObject[] {
-  const unsupported = (): [] => skip(context, place, 'the ApplicationSet uses an unsupported generator or template', value.spec);
-  if (valueAt(value, 'spec.templatePatch') !== undefined) return unsupported();
+  const notExpanded = (reason: string): [] =>
+    skip(context, place, `the ApplicationSet ${reason}`, [value.spec, ...[...context.used].map((file) => context.tree.text(file))]);
+  const isGo = valueAt(value, 'spec.goTemplate') === true;
+  const isStrict = textsAt(value, 'spec.goTemplateOptions').includes('missingkey=error');
+  const templatePatch = textAt(value, 'spec.templatePatch');
+  if (templatePatch && !isGo) return notExpanded('has a templatePatch without goTemplate');
   const finalizers = valueAt(value, 'spec.syncPolicy.preserveResourcesOnDeletion') === true ? [] : [RESOURCES_FINALIZER];
   const shared = overridden({ metadata: { finalizers } }, recordAt(value, 'spec.template')) as Json;
   const selectors = new Set<string>();
   return listAt(value, 'spec.generators').flatMap((generator) => {
     const own = Object.values(recordOf(generator)).map((options) => valueAt(options, 'template'));
     const template = own.reduce(overridden, shared) as Json;
-    const sets = generateParameters({ context, template, clusters: [], selectors }, generator) ?? unsupported();
+    const scope = { context, template, clusters: [], selectors, isGo, isStrict, hasClusters: hasClusters(generator) };
+    let templates: Filled[];
+    try {
+      templates = fillTemplates(scope, generator, templatePatch);
+    } catch (error) {
+      if (error instanceof NotExpanded) return notExpanded(error.message);
+      throw error;
+    }
     const inputs = [...context.used];
-    const isPerCluster =
-      hasClusters(generator) && ['name', 'server'].some((key) => textAt(template, `spec.destination.${key}`)?.includes('{{'));
-    return sets.flatMap((parameters): DesiredObject[] => {
-      const filled = mapStrings(template, (text) => fill(text, parameters)) as Json;
-      if (JSON.stringify([filled.spec, valueAt(filled, 'metadata.name')]).includes('{{')) return unsupported();
+    const isPerCluster = scope.hasClusters && ['name', 'server'].some((key) => textAt(template, `spec.destination.${key}`)?.includes('{{'));
+    return templates.flatMap(({ parameters, filled }): DesiredObject[] => {
+      const [tag] = (!isGo && /\{\{[ \w./[\]-]{0,60}\}{0,2}/.exec(JSON.stringify([filled.spec, valueAt(filled, 'metadata.name')]))) || [];
+      if (tag) return notExpanded(`has no value for ${tag}${/^\{\{ *\./.test(tag) ? ', which needs goTemplate' : ''}`);
       // The namespace of a template is ignored: `GenerateApplications` in `applicationset/controllers/template/template.go`.
       const metadata = { ...recordAt(filled, 'metadata'), namespace: textAt(value, 'metadata.namespace') };
       const application = { ...filled, metadata, apiVersion: value.apiVersion, kind: 'Application' };

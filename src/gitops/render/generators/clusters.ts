@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../../model/values.js';
 import { joinPath, type Tree } from '../../tree.js';
 import { foldersOf } from './git.js';
-import { fill, PARAMETER } from './parameters.js';
+import { type Dialect, fill, PARAMETER } from './parameters.js';
 import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 
@@ -26,7 +26,7 @@ export function describeSelector(selector: unknown): string {
 }
 
 /** If a path of the template has a parameter of the cluster, each folder or file that fits stands for a cluster of that name. */
-export function clustersByPath(tree: Tree, template: Json, values: Json): Json[] | undefined {
+export function clustersByPath(tree: Tree, template: Json, values: Json, dialect: Dialect): Json[] | undefined {
   const sources = [valueAt(template, 'spec.source'), ...listAt(template, 'spec.sources')];
   const paths = sources.flatMap((source) => {
     const folder = textAt(source, 'path') ?? '.';
@@ -34,7 +34,7 @@ export function clustersByPath(tree: Tree, template: Json, values: Json): Json[]
     return [joinPath(folder), ...files.map((file) => (/^[$/]/.test(file) ? file.replace(/^[^/]*\//, '') : joinPath(folder, file)))];
   });
   for (const path of paths) {
-    const [prefix = '', parameter = '', suffix = '', ...more] = fill(path, { values }).split(PARAMETER);
+    const [prefix = '', parameter = '', suffix = '', ...more] = fill(path, { values }, dialect).split(PARAMETER);
     if (more.length > 0 || !/^(?:name|nameNormalized|metadata\..+)$/.test(parameter)) continue;
     const fitting = [...foldersOf(tree), ...tree.files].filter((candidate) => candidate.startsWith(prefix) && candidate.endsWith(suffix));
     const names = fitting.map((candidate) => candidate.slice(prefix.length, candidate.length - suffix.length));
