@@ -43,7 +43,8 @@ export function describeClusters(clusters: readonly string[], most: number): str
 
 /** Clusters with the same effect share a section. Those with the most drastic effect come first. */
 export function mergeSections(effects: readonly MergeEffect[]): MergeSection[] {
-  const rankOf = ([first]: readonly MergeEffect[]): number => MERGE_ACTIONS.indexOf(first!.objects[0]?.action ?? 'update');
+  const rankOf = ([first]: readonly MergeEffect[]): number =>
+    MERGE_ACTIONS.indexOf(MERGE_ACTIONS.find((one) => first!.objects.some(({ action }) => action === one)) ?? 'update');
   const same = groupBy(effects, ({ objects, unknown }) => JSON.stringify([objects, unknown]));
   const groups = [...same.values()].toSorted((a, b) => rankOf(a) - rankOf(b));
   const namesOf = (group: readonly MergeEffect[]): string =>
@@ -64,8 +65,16 @@ export function mergeSections(effects: readonly MergeEffect[]): MergeSection[] {
 }
 
 function countsOf({ objects, unknown = [] }: MergeEffect): string {
-  const groups = groupBy(objects, ({ action, uncertain }) => `${uncertain ? 'may be ' : ''}${PARTICIPLES[action]}`);
-  const counts = [...groups].map(([word, own]) => `${own.flatMap(({ cascades = [] }) => [0, ...cascades]).length} ${word}`);
+  const wordOf = ({ action, uncertain }: ObjectEffect): string => `${uncertain ? 'may be ' : ''}${PARTICIPLES[action]}`;
+  const nodes = objects.filter(({ object, action }) => object.startsWith('Nodes of ') && action !== 'skip');
+  const groups = groupBy(
+    objects.filter((one) => !nodes.includes(one)),
+    wordOf,
+  );
+  const counts = [
+    ...new Set(nodes.map((one) => `nodes ${wordOf(one)}`)),
+    ...[...groups].map(([word, own]) => `${own.flatMap(({ cascades = [] }) => [0, ...cascades]).length} ${word}`),
+  ];
   if (unknown.length === 0) return counts.join(', ');
   return counts.length === 0 ? 'unknown' : `${counts.join(', ')}, the rest unknown`;
 }

@@ -32,6 +32,12 @@ export interface InstalledChart {
   readonly version: string | undefined;
   /** May hold credentials: compare them, but never print them. */
   readonly values: unknown;
+  /** The remote charts that a local chart depends on. `key` holds their values, to which the local chart's defaults belong too. */
+  readonly wrapped: readonly WrappedChart[];
+}
+
+export interface WrappedChart extends Pick<InstalledChart, 'chart' | 'version' | 'values'> {
+  readonly key: string;
 }
 
 /** A Flux, Argo CD or k3s object that deploys others, or a `folder`: a manifest, kustomization or chart that none of them refers to. */

@@ -49,7 +49,7 @@ export interface ObjectDiff {
 
 export interface MergeEffect {
   readonly cluster: string;
-  /** In the order of `MERGE_ACTIONS`. */
+  /** The nodes that a new version reaches, and then the objects in the order of `MERGE_ACTIONS`. */
   readonly objects: readonly ObjectEffect[];
   readonly unknown?: readonly UnknownEffect[];
   /** The rendered diff, without chart labels and checksums. */

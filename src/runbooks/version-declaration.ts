@@ -35,6 +35,8 @@ export interface VersionDeclaration {
   readonly chained?: boolean;
   /** The rollout evicts the pods of workers, and respects their budgets. */
   readonly drainsWorkers?: boolean;
+  /** Which nodes the controller restarts or replaces once the object is applied, and at what pace. */
+  readonly onNodes?: { readonly action: 'restart' | 'replace'; readonly text: string } | undefined;
   /** The machine image or template. Changing it replaces the nodes even if the version stays. */
   readonly image?: { readonly field: string; readonly name: string | undefined; readonly previous?: string | undefined };
   /** Whether a snapshot with a different name can be of its cluster, which ran `previous` before the change. */

@@ -17,7 +17,7 @@ import { apisRemovedByBump, budgetsBlockingBump } from './manifest-checks.js';
 import { type NodeChanges, plannedNodeChanges } from './node-changes.js';
 import { bumpPlan, type SimulatedBump } from './plan.js';
 
-export function versionBumps(change: RepositoryChange, sides: DeclaredSides): DerivedPlans {
+export function versionBumps(change: RepositoryChange, sides: DeclaredSides): DerivedPlans & { readonly bumps: readonly Bump[] } {
   const bumps = findBumps(change, sides);
   const outcomes = bumps.map((bump) => ({ bump, rollout: deriveRollout(bump, change) }));
   const simulated = outcomes.filter((outcome): outcome is SimulatedBump => !('notSimulated' in outcome.rollout));
@@ -31,6 +31,7 @@ export function versionBumps(change: RepositoryChange, sides: DeclaredSides): De
   );
   const byFile = [...groupBy(bumps, ({ place }) => place.file)];
   return {
+    bumps,
     inputs: plans.flatMap(({ inputs }) => inputs),
     problems: planned.flatMap(({ problem }) => problem ?? []),
     findings: (rules) => [

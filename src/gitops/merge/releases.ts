@@ -2,10 +2,9 @@
 import { posix } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
-import type { ObjectEffect } from '../../model/merge.js';
 import { identified } from '../../model/wording.js';
 import { changedFields, type FieldPath, fieldText } from '../desired/changed-fields.js';
-import { isEqual, textAt, valueAt } from '../../model/values.js';
+import { isEqual, recordOf, textAt, valueAt } from '../../model/values.js';
 import { problem } from '../../read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import type { Deployer, InstalledChart } from '../delivery.js';
@@ -26,8 +25,10 @@ const releasesOf = (deployers: ReadonlyMap<string, Deployer>): Release[] =>
       .map((chart) => ({ ...chart, deployer, key: deployer.charts.length > 1 ? `${deployer.id} ${chart.chart}` : deployer.id })),
   );
 
+type Chart = Pick<InstalledChart, 'chart' | 'version'>;
+
 const nameOf = ({ namespace, name }: Release): string => `Release ${namespace}/${name}`;
-const chartOf = ({ chart, version }: Release): string => `chart ${posix.basename(chart)}${version === undefined ? '' : ` ${version}`}`;
+const chartOf = ({ chart, version }: Chart): string => `chart ${posix.basename(chart)}${version === undefined ? '' : ` ${version}`}`;
 const specOf = ({ deployer }: Release, path: string): string | undefined => textAt(deployer.object?.value, `spec.${path}`);
 
 /** `installer` is the key of the release's deployer. Deleted releases are listed with their deployers instead. */
@@ -79,19 +80,31 @@ function reinstallation(old: Release, now: Release): Outcome {
   };
 }
 
-/** Of all values, only an image tag is shown. */
-function describeValue(path: FieldPath, old: Release, now: Release): string {
+/** Of all values, only an image tag and a version number are shown. */
+function describeValue(path: FieldPath, sides: readonly unknown[]): string {
   const field = fieldText(path);
-  const [before, after] = [old, now].map(({ values }) => String(valueAt(values, field) ?? '').split('@')[0]);
-  return /(?:^|\.)image\.tag$/.test(field) && before && after && before !== after ? `${field} ${before} to ${after}` : field;
+  const [before, after] = sides.map((values) => String(valueAt(values, field) ?? '').split('@')[0]!);
+  const isVersion = /version$/i.test(field) && [before, after].every((text) => /^v?\d+(?:\.\d+){1,2}$/.test(text!));
+  return (isVersion || /(?:^|\.)image\.tag$/.test(field)) && before && after && before !== after ? `${field} ${before} to ${after}` : field;
 }
 
+const versionChange = (old: Chart, now: Chart): string[] =>
+  chartOf(old) === chartOf(now)
+    ? []
+    : [`from ${chartOf(old)} to ${old.chart === now.chart ? (now.version ?? 'the latest') : chartOf(now)}`];
+
 function upgrade(old: Release, now: Release): Outcome[] {
-  const values = changedFields(old.values ?? {}, now.values ?? {}).map((path) => describeValue(path, old, now));
-  const details: ObjectEffect['details'] = [
-    ...(chartOf(old) === chartOf(now)
-      ? []
-      : [`upgraded from ${chartOf(old)} to ${old.chart === now.chart ? (now.version ?? 'the latest') : chartOf(now)}`]),
+  const pairs = now.wrapped.flatMap((chart) =>
+    old.wrapped.filter(({ key }) => key === chart.key).map((former) => [former, chart] as const),
+  );
+  const sides = [old, now].map(({ values }, side) => ({
+    ...recordOf(values),
+    ...Object.fromEntries(pairs.map((pair) => [pair[0].key, pair[side]!.values])),
+  }));
+  const values = changedFields(sides[0]!, sides[1]!).map((path) => describeValue(path, sides));
+  const details = [
+    ...versionChange(old, now).map((text) => `upgraded ${text}`),
+    ...pairs.flatMap((pair) => versionChange(...pair)).map((text) => `its dependency goes ${text}`),
     ...(values.length === 0 ? [] : [`reconfigured: ${firstOf(values, LISTED)}`]),
   ];
   return details.length === 0 ? [] : [{ effect: { action: 'update', object: nameOf(now), details }, findings: [] }];

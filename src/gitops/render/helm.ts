@@ -10,6 +10,7 @@ import { readValues, withParameters } from './helm-values.js';
 import { resolveReference } from './kustomize-stage.js';
 import { type RemoteChart, RenderError, textOf } from './tools.js';
 import { joinPath } from '../tree.js';
+import type { WrappedChart } from '../delivery.js';
 import { isIdleHook } from '../hooks.js';
 
 interface ChartCopy extends StagedChart {
@@ -17,6 +18,7 @@ interface ChartCopy extends StagedChart {
   readonly derived: DesiredObject[];
   /** The files in `crds` folders. */
   readonly crds: string[];
+  readonly wrapped: WrappedChart[];
 }
 
 /** Renders a release with `helm template`, or derives what it can from the values. Throws a RenderError. */
@@ -24,7 +26,8 @@ export function renderRelease(context: RenderContext, given: Release): DesiredOb
   const release = { ...given, values: receiveValues(context, withParameters(given.values, given.parameters ?? [])) };
   const { chart, name, namespace, values } = release;
   const source = typeof chart === 'string' ? { chart, version: undefined } : { chart: chart.name, version: chart.version };
-  context.charts.push({ name, namespace, values, ...source });
+  const wrapped: WrappedChart[] = [];
+  context.charts.push({ name, namespace, values, wrapped, ...source });
   if (typeof chart !== 'string' && !canDownload(context, chart)) return deriveFromValues(context, chart, release);
   const copy: ChartCopy = {
     files: new Map([['values.json', JSON.stringify(values)]]),
@@ -32,6 +35,7 @@ export function renderRelease(context: RenderContext, given: Release): DesiredOb
     absent: [],
     derived: [],
     crds: [],
+    wrapped,
   };
   if (typeof chart === 'string') copyChart(context, { ...release, chart }, 'chart', copy);
   else copy.downloads.set('chart', chart);
@@ -124,7 +128,10 @@ function copyChart(context: RenderContext, release: Release & { readonly chart: 
       return true;
     const condition = textAt(dependency, 'condition');
     if (condition !== undefined && valueAt(values, condition) === false) return false;
-    const own = { ...release, values: recordAt(values, textAt(dependency, 'alias') ?? chart.name) };
+    const key = textAt(dependency, 'alias') ?? chart.name;
+    const own = { ...release, values: recordAt(values, key) };
+    if (target === 'chart' && !chart.repository?.startsWith('file://'))
+      copy.wrapped.push({ key, chart: chart.name, version: chart.version, values: own.values });
     if (chart.repository?.startsWith('file://')) {
       copyChart(
         context,

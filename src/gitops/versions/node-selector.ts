@@ -3,6 +3,8 @@ import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/
 import { quietCursor } from '../../model/cursor.js';
 import type { Json } from '../../model/values.js';
 import { selectorOf } from '../../read/kubectl/selector.js';
+import type { VersionDeclaration } from '../../runbooks/version-declaration.js';
+import { describeSelector } from '../render/generators/clusters.js';
 
 const CONTROL_PLANE_ROLE = /^node-role\.kubernetes\.io\/(?:control-?plane|master)$/;
 
@@ -28,4 +30,10 @@ export function selectedNodes({ nodes }: Inventory, selector: Json): Node[] {
       ? isControlPlane(node) !== isNegative(requirement)
       : matchesRequirement(labelOf(node, requirement.key), requirement) === true;
   return nodes.filter((node) => requirements.every((requirement) => meets(node, requirement)));
+}
+
+/** `predicate` says what happens to each selected node. */
+export function restartOfNodes(selector: Json, predicate: string, atOnce = 1): VersionDeclaration['onNodes'] {
+  const labels = describeSelector(selector);
+  return { action: 'restart', text: `every node${labels && ` with ${labels}`} ${predicate}, ${Math.max(1, atOnce)} at a time` };
 }

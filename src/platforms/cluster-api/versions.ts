@@ -76,6 +76,13 @@ function settingsOf(spec: unknown): Json {
   };
 }
 
+/** The defaults are those of the pool traits in platform.ts. */
+function replacementOf(spec: unknown): Details['onNodes'] {
+  const { maxSurge = 1, maxUnavailable = 0 } = settingsOf(spec);
+  const text = `every machine is drained and replaced, with maxSurge ${String(maxSurge)} and maxUnavailable ${String(maxUnavailable)}`;
+  return isOnDelete(spec) || valueAt(spec, 'replicas') === 0 ? undefined : { action: 'replace', text };
+}
+
 function controlPlaneSteps(spec: unknown, to: string, inventory: Inventory): Json[] {
   const nodes = controlPlaneOf(inventory);
   return nodes.length === 0 ? [upgradeControlPlane(to)] : upgradePool('control-plane', nodes, to, settingsOf(spec));
@@ -87,6 +94,9 @@ function controlPlane(document: SourceDocument): Details {
     .find((other) => textAt(other.value, 'spec.controlPlaneRef.name') === nameOf(document) && namespaceOf(other) === namespaceOf(document));
   return {
     scope: 'control-plane',
+    ...(valueAt(document.value, 'spec.machineTemplate') !== undefined && {
+      onNodes: { action: 'replace', text: 'every control-plane machine is drained and replaced, 1 at a time' },
+    }),
     field: 'spec.version',
     ...machineTemplate(document, 'spec.machineTemplate', 'spec.machineTemplate.spec'),
     cluster: owner ? nameOf(owner) : nameOf(document).replace(/-(?:control-?plane|k?cp)$/, ''),
@@ -116,7 +126,14 @@ function machineDeployment(document: SourceDocument): Details {
       .filter((other) => isKind(other, GROUP, 'MachineDeployment') && textAt(other.value, 'spec.clusterName') === cluster);
     return rolloutOf(upgradePool(nameOf(document), machinesOf(nameOf(document), all.map(nameOf), observed), to, settingsOf(spec)));
   };
-  return { scope: 'nodes', field: 'spec.template.spec.version', ...machineTemplate(document, 'spec.template.spec'), cluster, rollout };
+  return {
+    scope: 'nodes',
+    field: 'spec.template.spec.version',
+    ...machineTemplate(document, 'spec.template.spec'),
+    cluster,
+    rollout,
+    onNodes: replacementOf(spec),
+  };
 }
 
 const machinePool = ({ value }: SourceDocument): Details => ({
@@ -146,7 +163,11 @@ function topology(document: SourceDocument): Details {
     return { steps: [...controlPlaneSteps(spec.controlPlane, to, observed.inventory), ...workers] };
   };
   const chained = (valueAt(clusterClass, 'spec.kubernetesVersions') ?? valueAt(clusterClass, 'spec.upgrade.external')) !== undefined;
-  return { scope: 'cluster', field: 'spec.topology.version', cluster: nameOf(document), chained, rollout };
+  const pools = deployments.map(
+    (deployment) => `then in ${deployment.name} ${replacementOf(deployment)?.text ?? 'no machine is replaced'}`,
+  );
+  const onNodes = { action: 'replace', text: ['the control plane is upgraded first', ...pools].join('; ') } as const;
+  return { scope: 'cluster', field: 'spec.topology.version', cluster: nameOf(document), chained, rollout, onNodes };
 }
 
 export const versions: VersionSources = { objects: [clusterApi] };

@@ -2,10 +2,10 @@
 import { factsOf } from '../../gitops/desired/apply.js';
 import { isKind, nameOf } from '../../read/desired-object.js';
 import { mergeValues } from '../../gitops/desired/values.js';
-import { recordAt, textAt, valueAt } from '../../model/values.js';
+import { numberAt, recordAt, textAt, valueAt } from '../../model/values.js';
 import { imageOf } from '../../read/kubectl/image.js';
 import type { VersionDeclaration, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
-import { hasNodeOfSelectedRole, mayTargetControlPlane } from '../../gitops/versions/node-selector.js';
+import { hasNodeOfSelectedRole, mayTargetControlPlane, restartOfNodes } from '../../gitops/versions/node-selector.js';
 import { NO_NODES } from '../../gitops/versions/steps.js';
 import { PLAN_GROUP } from './platform.js';
 
@@ -26,8 +26,11 @@ function distributionPlan({ value, file }: SourceDocument): Omit<VersionDeclarat
   const selector = recordAt(value, 'spec.nodeSelector');
   const versionField = isPinnedByImage ? 'spec.upgrade.image' : 'spec.version';
   const scope = plan.after === undefined && mayTargetControlPlane(selector) ? 'control-plane' : 'nodes';
+  const predicate =
+    valueAt(value, 'spec.drain') === undefined ? 'restarts Kubernetes without a drain' : 'is drained and restarts Kubernetes';
   return {
     scope,
+    onNodes: restartOfNodes(selector, predicate, numberAt(value, 'spec.concurrency')),
     field: plan.version === undefined ? 'spec.channel' : versionField,
     version: plan.version ?? textAt(value, 'spec.channel')?.split('/').at(-1),
     drainsWorkers: scope === 'nodes' && valueAt(value, 'spec.drain') !== undefined && valueAt(value, 'spec.drain.disableEviction') !== true,

@@ -8,7 +8,7 @@ import type {
   VersionSource,
   VersionSources,
 } from '../../runbooks/version-declaration.js';
-import { selectedNodes } from '../../gitops/versions/node-selector.js';
+import { restartOfNodes, selectedNodes } from '../../gitops/versions/node-selector.js';
 import { type Inventory, type Node, nodesIn } from '../../model/inventory.js';
 import { type Json, numberAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { apiGroupOf, kindOf, nameOf } from '../../read/desired-object.js';
@@ -30,16 +30,24 @@ export function upgradeTalos(nodes: readonly Node[], batch = 1, preparation: rea
 
 export const OS_VERSION = { scope: 'os', product: talos.title } as const;
 
+const REBOOTS = 'stops its pods and reboots';
+const UPGRADE_K8S = {
+  scope: 'cluster',
+  rollout: upgradeKubernetes,
+  onNodes: { action: 'restart', text: 'the control plane and then each kubelet restart, one node at a time' },
+} as const;
+
 /** A Plan of the system-upgrade-controller that runs talosctl or tnu. */
 export function talosPlan({ value }: SourceDocument): Omit<VersionDeclaration, 'tool' | 'subject'> | undefined {
   const image = imageOf(textAt(value, 'spec.upgrade.image') ?? '').name;
   const args = image === 'talosctl' ? textsAt(value, 'spec.upgrade.args') : [];
-  if (args.includes('upgrade-k8s')) return { scope: 'cluster', field: 'spec.version', rollout: upgradeKubernetes };
+  if (args.includes('upgrade-k8s')) return { ...UPGRADE_K8S, field: 'spec.version' };
   // tnu, the Talos node updater, only upgrades the operating system.
   if (!args.includes('upgrade') && image !== 'tnu') return undefined;
   return {
     ...OS_VERSION,
     field: 'spec.version',
+    onNodes: restartOfNodes(recordAt(value, 'spec.nodeSelector'), REBOOTS, numberAt(value, 'spec.concurrency')),
     rollout: (_, { inventory }) =>
       upgradeTalos(selectedNodes(inventory, recordAt(value, 'spec.nodeSelector')), numberAt(value, 'spec.concurrency')),
   };
@@ -83,10 +91,11 @@ const machineConfig: VersionSource = ({ value }) => {
 const tuppr: VersionSource = (document) => {
   if (apiGroupOf(document) !== TUPPR_GROUP) return [];
   const spec = recordAt(document.value, 'spec');
+  const onNodes = restartOfNodes(recordAt(spec, 'nodeSelector'), REBOOTS, numberAt(spec, 'parallelism'));
   const common = { tool: 'tuppr', subject: `${kindOf(document)} ${nameOf(document)}`, startsWhenAdded: true };
   return [
-    { ...common, scope: 'cluster', field: 'spec.kubernetes.version', rollout: upgradeKubernetes },
-    { ...common, ...OS_VERSION, field: 'spec.talos.version', rollout: (_, { inventory }) => upgradeNodes(spec, inventory) },
+    { ...common, ...UPGRADE_K8S, field: 'spec.kubernetes.version' },
+    { ...common, ...OS_VERSION, field: 'spec.talos.version', onNodes, rollout: (_, { inventory }) => upgradeNodes(spec, inventory) },
   ];
 };
 

@@ -75,7 +75,7 @@ export function prepareDiff(
   return {
     change,
     base: desiredState(change, 'base', versions),
-    ...closing(tools, () => ({ head: desiredState(change, 'head', versions, derived), views: createViews(change) })),
+    ...closing(tools, () => ({ head: desiredState(change, 'head', versions, derived), views: createViews(change, derived.bumps) })),
     changedSnapshots: new Set(change.clusters.flatMap(({ changed, snapshot }) => (snapshot && changed.length > 0 ? [snapshot.file] : []))),
     unjudged,
     remarks: [...derived.remarks, ...guessedSnapshotRemarks(change), ...snapshotRemarks(change), ...unjudgedRemarks(unjudged)],
@@ -100,7 +100,7 @@ export function prepareLint(paths: readonly string[], options: LintOptions, prog
     const repository = openSide(here, options, cachingParser());
     const tools = new InstalledTools(options, progress);
     const state = compareRepositories(repository, repository, repository.settings, tools, 'all');
-    const views = closing(tools, () => createViews(state));
+    const views = closing(tools, () => createViews(state, []));
     return { ...desiredState(state, 'head', clusterVersions(state, declaredSides(state).head)), views };
   }
   const revision = locateSide(changedSince(options.changedSince).base, true);

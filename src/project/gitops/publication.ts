@@ -1,4 +1,6 @@
 /** Applies a disclosure to the results of `diff` and `lint --gitops`. */
+import type { Bump } from '../../gitops/bumps/find.js';
+import { nodeEffectsOf } from '../../gitops/bumps/node-effects.js';
 import type { RenderedRepository, RepositoryChange } from '../../gitops/change.js';
 import type { ClusterChange } from '../../gitops/clusters.js';
 import { renderedDiff } from '../../gitops/diff/rendered-diff.js';
@@ -36,22 +38,29 @@ function unstoredLines({ tree }: RenderedRepository, file: string): Set<number> 
 }
 
 /** The effect on each cluster that a merge reaches or may reach, with its rendered diff. */
-const mergeEffects = (clusters: readonly ClusterChange[], disclosure: Disclosure): MergeEffect[] =>
+const mergeEffects = (clusters: readonly ClusterChange[], bumps: readonly Bump[], disclosure: Disclosure): MergeEffect[] =>
   clusters.flatMap((change) => {
     const { cluster, objects, unknown } = mergeOf(change);
     if (objects.length + unknown.length === 0) return [];
     const diff = renderedDiff(change, disclosure);
-    return [{ cluster, objects, ...(unknown.length > 0 && { unknown }), ...(diff.length > 0 && { diff }) }];
+    return [
+      {
+        cluster,
+        objects: [...nodeEffectsOf(bumps, change), ...objects],
+        ...(unknown.length > 0 && { unknown }),
+        ...(diff.length > 0 && { diff }),
+      },
+    ];
   });
 
-function createView(change: RepositoryChange, unstored: readonly string[]): View {
+function createView(change: RepositoryChange, bumps: readonly Bump[], unstored: readonly string[]): View {
   const disclosure = disclose(change, unstored.length > 0 ? 'unstored' : 'credentials', [report, difference, MERGE_ACTIONS]);
   const mask = maskingStrings(disclosure.maskText);
   const present = unstored.filter((file) => change.head.tree.text(file) !== undefined);
   const hidden = new Map(present.map((file) => [file, unstoredLines(change.head, file)]));
   return {
     mask,
-    effects: () => mask(mergeEffects(change.clusters, disclosure)),
+    effects: () => mask(mergeEffects(change.clusters, bumps, disclosure)),
     sources: (sources) => ({
       ...sources,
       line: (file, n) => (hidden.get(file)?.has(n) ? sources.line(file, n)?.replace(/\S.*/, blank) : sources.line(file, n)),
@@ -65,7 +74,7 @@ function createView(change: RepositoryChange, unstored: readonly string[]): View
 }
 
 /** Runs kustomize and helm again. */
-export function createViews(change: RepositoryChange): Views {
+export function createViews(change: RepositoryChange, bumps: readonly Bump[]): Views {
   const unstored = [...new Set([change.base, change.head].flatMap((side) => unstoredFiles(side, change)))].sort();
-  return { local: createView(change, []), published: unstored.length > 0 ? createView(change, unstored) : undefined };
+  return { local: createView(change, bumps, []), published: unstored.length > 0 ? createView(change, bumps, unstored) : undefined };
 }
