@@ -41,8 +41,8 @@ function repeatEdits(files: readonly string[], { folder, root, complete }: SideL
   complete!();
   for (const file of files) {
     const copy = join(folder, file);
-    if (!isInCheckout(copy, root!) || (existsSync(file) && !isRegular(file))) continue;
-    rmSync(copy, { force: true, recursive: true });
+    if (!isInCheckout(copy, root!) || [file, copy].some((path) => existsSync(path) && !isRegular(path))) continue;
+    rmSync(copy, { force: true });
     if (!isRegular(file)) continue;
     mkdirSync(dirname(copy), { recursive: true });
     copyFileSync(file, copy);
