@@ -14,7 +14,7 @@ export const isTerraformOutput = (tree: Tree, file: string): boolean =>
   file.endsWith('.json') && TERRAFORM_OUTPUT.test(tree.text(file) ?? '');
 
 /** How templates and programs name a cluster or its nodes. The project's own list. */
-const NAMES_NODES = /(?:node|agent)_?(?:group|pool)|AWS::EKS::|ContainerService|AutoScaling_?Group|Launch_?Template|\beks\.Cluster/i;
+const NAMES_NODES = /(?:node|agent)_?(?:group|pool)|(?:::|\.|managed_?)Clusters?["(]|AutoScaling_?Group|Launch_?Template/i;
 
 /** Whether the repository has a project of the AWS CDK, CDK for Terraform or Pulumi. */
 const hasInfrastructureCode = memoize(({ files }: Tree): boolean =>
