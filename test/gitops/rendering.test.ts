@@ -158,7 +158,7 @@ test('an ApplicationSet deploys to registered clusters and to those in files', (
   };
   assert.equal(deployedTo({ clusters: {} }, 'apps/west', '{{server}}'), ['default']);
   assert.equal(deployedTo({ clusters: {} }, 'apps/{{name}}', '{{server}}'), ['west']);
-  assert.equal(deployedTo({ git: { files: [{ path: 'config/*.json' }] } }, 'apps/{{.cluster.name}}', '{{.cluster.name}}'), ['west']);
+  assert.equal(deployedTo({ git: { files: [{ path: 'config/*.json' }] } }, 'apps/{{cluster.name}}', '{{cluster.name}}'), ['west']);
 });
 
 rendering('a chart that nothing installs is rendered with its defaults and for each environment', () => {
