@@ -6,6 +6,7 @@ import { checkValues } from './check-values.js';
 import { text } from './checks/check.js';
 import { objectMetadata } from './checks/metadata.js';
 import { decode } from './decode.js';
+import { deployerSchema } from './deployer-schemas.js';
 import type { Fault, PodSecurityPolicy } from './fault.js';
 import { attempt, Field } from './field.js';
 import { dnsLabel } from '../../kubernetes/formats.js';
@@ -48,9 +49,13 @@ export default function validateObject(
   const builtIn = fieldOf(BUILT_IN_KINDS, `${apiVersion} ${kind}`) as (typeof BUILT_IN_KINDS)[string] | undefined;
   const version = listAt(definition, 'spec.versions').find((one) => textAt(one, 'name') === apiVersion.split('/')[1]);
   const schema = builtIn ?? (valueAt(version, 'schema.openAPIV3Schema') ? customSchema(version, definition) : undefined);
-  if (!schema) return { faults: definition ? [] : [unknownKind(apiVersion, kind, defined) ?? []].flat() };
   const faults: Fault[] = [];
   const decoding = { isSubstituted, mayBeNewer: minor > SCHEMA_MINOR };
+  if (!schema) {
+    const types = deployerSchema(apiVersion, kind);
+    if (types) decode(applied(value), types, { ...decoding, faults });
+    return { faults: definition || types ? faults : [unknownKind(apiVersion, kind, defined) ?? []].flat() };
+  }
   const object = new Field(decode(applied(value), schema, { ...decoding, faults }), faults);
   const old = previous?.apiVersion === apiVersion ? decode(applied(previous), schema, { ...decoding, faults: [] }) : undefined;
   checkValues(object, schema, old);
