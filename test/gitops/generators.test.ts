@@ -30,6 +30,19 @@ function generated(...args) {
   return changed.flatMap((key) => /^Application\..*\/(.*)/.exec(key)?.[1] ?? []).join(' ') || unjudged;
 }
 
+test('a selector and a flat parameter reach the items of a list', () => {
+  const selector = { matchLabels: { 'tiers.0': 'gold' } };
+  assert.is(generated({ ...list({ id: 'a', tiers: ['gold'] }, { id: 'b', tiers: ['tin'] }), selector }, '{{.id}}', GO), 'a');
+  assert.is(generated(files('teams/a.json'), '{{zones.1}}', {}, { 'teams/a.json': '{"zones":["x","y"]}' }), 'y');
+});
+
+test('hidden folders generate nothing, and an item with two generators is not taken for one of them', () => {
+  const folders = { git: { directories: [{ path: 'teams/*' }] } };
+  const teams = { 'teams/a/x.yaml': 'a: 1', 'teams/.old/x.yaml': 'a: 1' };
+  assert.is(generated(folders, '{{path.basenameNormalized}}', {}, teams), 'a');
+  assert.match(generated({ ...folders, ...list({ path: 'b' }) }, '{{path}}', {}, teams), 'several generators in one item');
+});
+
 property('a file pattern finds what git ls-files finds', ({ forSeeds }) => {
   const paths = ['a.y', 'a/a.y', 'a/b/a.y', 'a/b/c.j', 'ab/c.y', 'b/a/b.y', 'c'];
   const { folder, remove } = folderWith(Object.fromEntries(paths.map((path) => [path, ''])));

@@ -26,6 +26,10 @@ export interface Scope extends Expansion {
 }
 
 export const hasClusters = (generator: unknown): boolean => JSON.stringify(generator).includes('"clusters":');
+const kindsOf = (generator: unknown): string[] =>
+  Object.entries(recordOf(generator)).flatMap(([key, options]) =>
+    options && !['selector', 'template', 'values'].includes(key) ? key : [],
+  );
 /** The labels, annotations and project of a registered cluster are not known. */
 const isUnknownKey = (key: string): boolean => /^(?:metadata\.|project$)/.test(key);
 
@@ -51,6 +55,7 @@ export function generateParameters(scope: Scope, generator: unknown): Json[] {
 
 function generate(scope: Scope, generator: unknown): Json[] {
   const has = (path: string): boolean => valueAt(generator, path) !== undefined;
+  if (kindsOf(generator).length > 1) throw new NotExpanded('has several generators in one item, which is not supported');
   function withValues(key: string, sets: Json[]): Json[] {
     if (!has(`${key}.values`)) return sets;
     return expand(scope, recordAt(generator, `${key}.values`), sets).map((values, index) =>
@@ -62,9 +67,7 @@ function generate(scope: Scope, generator: unknown): Json[] {
   if (has('clusters')) return withValues('clusters', clusterSets(scope, recordAt(generator, 'clusters')));
   if (has('merge')) return mergeSets(scope, listAt(generator, 'merge.generators'), textsAt(generator, 'merge.mergeKeys'));
   if (has('matrix')) return multiplySets(scope, listAt(generator, 'matrix.generators'));
-  throw new NotExpanded(
-    `uses the generator ${Object.keys(recordOf(generator)).find((key) => key !== 'selector') ?? '{}'}, which is not supported`,
-  );
+  throw new NotExpanded(`uses the generator ${kindsOf(generator)[0] ?? '{}'}, which is not supported`);
 }
 
 function listSets({ isGo }: Scope, options: Json): Json[] {

@@ -79,8 +79,11 @@ function setsIn(tree: Tree, file: string): Json[] {
 export function gitParameters({ context: { tree, used }, isGo }: Expansion, options: unknown): Json[] {
   const [directories, files, prefix] = [listAt(options, 'directories'), listAt(options, 'files'), textAt(options, 'pathParamPrefix')];
   if (JSON.stringify([directories, files]).includes('{{')) throw new NotExpanded('has a path pattern with a parameter that is not known');
-  if (directories.length > 0)
-    return included(foldersOf(tree), directories, matchesDirectory).map((path) => pathParameters(isGo, prefix, path));
+  if (directories.length > 0) {
+    // Hidden folders are skipped by default: `GetGitDirectories` in `reposerver/repository/repository.go`.
+    const visible = foldersOf(tree).filter((folder) => !/(?:^|\/)\./.test(folder));
+    return included(visible, directories, matchesDirectory).map((path) => pathParameters(isGo, prefix, path));
+  }
   const found = includedFiles(tree, files);
   for (const file of found) used.add(file);
   return found.flatMap((file) =>

@@ -1,5 +1,5 @@
 /** Puts the parameters of an ApplicationSet into its templates: `Replace` in argoproj/argo-cd `applicationset/utils/utils.go`. */
-import { type Json, valueAt } from '../../../model/values.js';
+import { type Json, valueAt, valueAtKeys } from '../../../model/values.js';
 
 /** Argo CD may well generate Applications, but which ones is unknown. The message continues "the ApplicationSet". */
 export class NotExpanded extends Error {}
@@ -14,7 +14,8 @@ export const PARAMETER = /\{\{\s*\.?([\w./[\]-]+)\s*\}\}/g;
 const TAG = /\{\{\s*([^\s{}.][^\s{}]*)\s*\}\}/g;
 const FIELD = /\{\{\s*(?:\.(\w+(?:\.\w+)*)|index \.((?:\w+\.)?path\.segments) (\d+))\s*\}\}/g;
 
-export const parameterOf = (parameters: Json, name: string): unknown => parameters[name] ?? valueAt(parameters, name);
+export const parameterOf = (parameters: Json, name: string): unknown =>
+  parameters[name] ?? valueAtKeys(parameters, name.split('.')) ?? undefined;
 
 /** Go prints a larger number with an exponent. */
 const isPlain = (value: unknown): boolean =>
