@@ -22,7 +22,9 @@ export function renderFindings(change: RepositoryChange): Finding[] {
   if (base === head)
     return unique([...all.map((gap) => notRendered(gap, gap.kind === 'skipped' ? 'info' : 'warning')), ...refusedValues(renderings, [])]);
   const gaps = differingGaps(all, base.deployments.gaps).filter(({ kind }) => kind !== 'skipped');
-  const failures = gaps.flatMap((gap) => (isBrokenByChange(change, gap) ? errorsOf(change, gap) : [notRendered(gap, 'warning')]));
+  const failures = gaps.flatMap((gap) =>
+    isBrokenByChange(change, gap) ? errorsOf(change, gap) : [notRendered(gap, gap.lacksProgram ? 'error' : 'warning')],
+  );
   const errors = [...failures, ...undeployedFindings(change), ...refusedValues(renderings, base.deployments.renderings)];
   const places = new Set(errors.map(({ evidence }) => JSON.stringify(evidence[0].place)));
   const warnings = [...overrideFindings(change), ...embeddedSyntaxFindings(change)];

@@ -105,7 +105,7 @@ test('without kustomize and helm, plain resource lists are still checked and the
   const change = { 'apps/web/all.yaml': [deployment(1), budget({ minAvailable: 1 })] };
   assert.equal(diffOf(app, change, [], '').rules, [BLOCKS]);
   const result = diffOf({ ...app, 'kustomization.yaml': { resources: ['apps/web'], namePrefix: 'x-' } }, change, [], '');
-  assert.equal(result.rules, ['manifest/not-rendered']);
+  assert.equal([result.status, result.rules], [1, ['manifest/not-rendered']]);
   assert.match(result.remarks, 'Not judged: apps/web/all.yaml (kustomize or kubectl is not installed)');
 });
 

@@ -24,6 +24,8 @@ export interface Gap {
   readonly error?: string;
   /** No object is missing from the result because of it. */
   readonly hasAllObjects?: true;
+  /** The program that would render it is not installed, so a change of it fails the check. */
+  readonly lacksProgram?: true;
 }
 
 /** A value that the schema of a chart refuses. */

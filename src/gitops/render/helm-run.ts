@@ -53,7 +53,13 @@ export function runHelm(context: RenderContext, release: Release, { files: stage
   const { name, namespace, place, apiVersions = [], parameters = [] } = release;
   const helm = tools.find('helm');
   if (helm === undefined) {
-    context.gaps.push({ place, kind: 'incomplete', reason: 'helm is not installed', content: [...staged.values()].map(String) });
+    context.gaps.push({
+      place,
+      kind: 'incomplete',
+      reason: 'helm is not installed',
+      lacksProgram: true,
+      content: [...staged.values()].map(String),
+    });
     return { objects: [], crds: [] };
   }
   const unpacked: StagedFiles = new Map();

@@ -132,7 +132,13 @@ function runKustomize(context: RenderContext, build: Build): DesiredObject[] {
   stageEntry(stage, build);
   const tool = findKustomize(context);
   if (!tool) {
-    context.gaps.push({ place, kind: 'incomplete', reason: 'kustomize or kubectl is not installed', content: [...stage.files] });
+    context.gaps.push({
+      place,
+      kind: 'incomplete',
+      reason: 'kustomize or kubectl is not installed',
+      lacksProgram: true,
+      content: [...stage.files],
+    });
     return [];
   }
   const names = lazy(() => [
