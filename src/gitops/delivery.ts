@@ -32,6 +32,8 @@ export interface InstalledChart {
   readonly version: string | undefined;
   /** May hold credentials: compare them, but never print them. */
   readonly values: unknown;
+  /** The files that may hold the values. */
+  readonly valuesFiles: readonly string[];
   /** The remote charts that a local chart depends on. `key` holds their values, to which the local chart's defaults belong too. */
   readonly wrapped: readonly WrappedChart[];
 }

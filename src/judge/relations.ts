@@ -51,6 +51,7 @@ import { skew } from './relations/skew.js';
 import { staleReference } from './relations/stale-reference.js';
 import { step } from './relations/step.js';
 import { stop } from './relations/stop.js';
+import { bundledHazard } from './relations/bundled-hazard.js';
 import { retiredAddon } from './relations/retired-addon.js';
 import { unlistedControllers } from './relations/unlisted-controllers.js';
 import { upgrade } from './relations/upgrade.js';
@@ -116,6 +117,7 @@ export const RELATIONS: readonly Relation[] = [
   upgrade,
   addonVersion,
   retiredAddon,
+  bundledHazard,
   unlistedControllers,
   upgradeWebhook,
   platformChange,

@@ -150,6 +150,8 @@ export interface ActionStep extends StepBase {
   readonly pool?: PoolRollout;
   /** `reboot`: Talos recreates its EPHEMERAL partition. */
   readonly wipesEphemeral?: true;
+  /** `reboot`: the release of the operating system that the node boots into. */
+  readonly osRelease?: string;
   /** `upgrade`: the program whose command the step stands for. */
   readonly installer?: string;
   /** The platform of its rollout moves the etcd member to the new machine. The inventory need not show that platform. */

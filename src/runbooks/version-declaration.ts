@@ -19,6 +19,10 @@ export interface VersionDeclaration {
   readonly scope: 'cluster' | 'control-plane' | 'nodes' | 'os';
   /** What the version is of. Default: Kubernetes. */
   readonly product?: string;
+  /** The name of the platform whose release this is, if neither the product nor the version shows that. */
+  readonly distribution?: string;
+  /** Only the name of the field suggests that this is the version of a cluster. */
+  readonly isInferred?: true;
   /** The path of the field in the document, joined with dots. */
   readonly field: string;
   /** Default: the value of the field. Empty if that may not be read. */

@@ -39,22 +39,35 @@ test('a MachineDeployment replaces its machines, unless its strategy is OnDelete
   assert.is(lines({ type: 'OnDelete' })[0], 'Effect of the merge on prod: 1 changed in place');
 });
 
+const files = (version, values) => ({
+  'app.yaml': application({ path: 'chart' }),
+  'chart/Chart.yaml': {
+    apiVersion: 'v2',
+    name: 'own',
+    version: '1.0.0',
+    dependencies: [{ name: 'nodes', version, repository: 'https://charts.example.invalid' }],
+  },
+  'chart/values.yaml': { nodes: values },
+});
+
 test('a chart that wraps a remote one shows both versions and the changed values', () => {
-  const files = (version, values) => ({
-    'app.yaml': application({ path: 'chart' }),
-    'chart/Chart.yaml': {
-      apiVersion: 'v2',
-      name: 'own',
-      version: '1.0.0',
-      dependencies: [{ name: 'nodes', version, repository: 'https://charts.example.invalid' }],
-    },
-    'chart/values.yaml': { nodes: values },
-  });
-  const [, line] = linesOf(
+  const [heading, , line] = linesOf(
     files('4.2.0', { kubernetesVersion: '1.33.1', mode: 'a' }),
     files('3.9.0', { kubernetesVersion: '1.32.4', mode: 'b' }),
   );
   assert.match(line, /from chart nodes 4\.2\.0 to 3\.9\.0; reconfigured: nodes.kubernetesVersion 1\.33\.1 to 1\.32\.4 and nodes.mode$/);
+  assert.match(heading, /: nodes may be replaced/);
+});
+
+test('a Kubernetes version among the values of a remote chart is checked', () => {
+  const fresh = (key, to) =>
+    prepared(...['1.33.1', to].map((one) => files('4.2.0', { [key]: one }))).fresh.filter((one) => /minor/.test(one));
+  assert.match(
+    fresh('kubernetesVersion', '1.32.4').join(),
+    /^warning manifest\/minor-downgrade .* from 1.33.1 to 1.32.4, unless the chart/,
+  );
+  assert.match(fresh('k8s_version', 'v1.35.0').join(), /^warning manifest\/skipped-minor/);
+  assert.equal([fresh('kubernetesVersion', '1.34.0'), fresh('kubeVersion', '1.30.0')], [[], []]);
 });
 
 test.run();

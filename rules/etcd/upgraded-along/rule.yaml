@@ -25,7 +25,7 @@ why: |
   control-plane nodes as learners. --etcd-upgrade=false postpones the problem only until the next upgrade.
 fix: |
   Upgrade etcd to 3.5.26 or later, let it run, and check `etcdctl member list` before upgrading the cluster. With
-  kubeadm, set etcd.local.imageTag. Up to 1.33, the latest Kubernetes patch also includes a newer etcd 3.5.
+  kubeadm, set etcd.local.imageTag. The latest 1.33 patches of k3s and RKE2 already include etcd 3.6.
 unless: |
   etcd is external, has one member, is upgraded to 3.5.26 first, or is pinned (permanently with etcd.local.imageTag, or
   once with --etcd-upgrade=false).

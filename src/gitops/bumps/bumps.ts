@@ -9,6 +9,8 @@ import { changedValues } from '../desired/values.js';
 import type { RepositoryChange } from '../change.js';
 import type { DerivedPlans } from './derived-plans.js';
 import type { Unjudged } from '../unjudged.js';
+import { bundleRemarks, checkBundles } from './bundles.js';
+import { chartBumps, NOT_RENDERED } from './chart-values.js';
 import { checkVersions } from './checks.js';
 import { clusterOf } from './clusters.js';
 import { type DeclaredSides, parsedFile } from './declared.js';
@@ -18,7 +20,7 @@ import { type NodeChanges, plannedNodeChanges } from './node-changes.js';
 import { bumpPlan, type SimulatedBump } from './plan.js';
 
 export function versionBumps(change: RepositoryChange, sides: DeclaredSides): DerivedPlans & { readonly bumps: readonly Bump[] } {
-  const bumps = findBumps(change, sides);
+  const bumps = [...findBumps(change, sides), ...chartBumps(change)];
   const outcomes = bumps.map((bump) => ({ bump, rollout: deriveRollout(bump, change) }));
   const simulated = outcomes.filter((outcome): outcome is SimulatedBump => !('notSimulated' in outcome.rollout));
   const planned = plannedNodeChanges(change, bumps);
@@ -36,6 +38,7 @@ export function versionBumps(change: RepositoryChange, sides: DeclaredSides): De
     problems: planned.flatMap(({ problem }) => problem ?? []),
     findings: (rules) => [
       ...outcomes.flatMap(({ bump, rollout }) => staticFindings(bump, rollout, sides, change, rules)),
+      ...checkBundles(outcomes.flatMap(({ bump, rollout }) => (simulationComparesVersions(bump, rollout) ? [] : bump))),
       ...planned.flatMap(({ findings }) => findings),
     ],
     sources: [...new Set([...byFile.map(([file]) => file), ...planned.map(({ file }) => file)])].map((file) =>
@@ -47,6 +50,7 @@ export function versionBumps(change: RepositoryChange, sides: DeclaredSides): De
     ],
     remarks: [
       ...outcomes.map(({ bump, rollout }) => describe(bump, rollout)),
+      ...new Set(bumps.flatMap(bundleRemarks)),
       ...simulated.flatMap(({ bump }) => driftRemarks(bump)),
       ...planned.flatMap(({ remarks }) => remarks),
       ...(planned.length > 0 ? [] : terraformRemarks(change, bumps)),
@@ -55,7 +59,11 @@ export function versionBumps(change: RepositoryChange, sides: DeclaredSides): De
   };
 }
 
-function deriveRollout({ version, previous, snapshot, chained, clusterName, rollout }: Bump, { head }: RepositoryChange): Rollout {
+function deriveRollout(
+  { version, previous, snapshot, chained, clusterName, rollout, isInferred }: Bump,
+  { head }: RepositoryChange,
+): Rollout {
+  if (isInferred) return NOT_RENDERED;
   if (!parseVersion(version)) return { notSimulated: 'the version number is unknown' };
   if (head.snapshots.length === 0) return { notSimulated: 'there is no snapshot' };
   if (!snapshot) return { notSimulated: `no snapshot matches ${clusterName} (set gitops.clusters in premortem.yaml)` };

@@ -32,8 +32,11 @@ function checkDistance(bump: Bump, { base }: DeclaredSides): Finding[] {
   const isAlreadyThere = ({ tool, cluster, version: other }: DeclaredSides['base'][number]): boolean =>
     tool !== bump.tool && (!cluster || !bump.cluster || cluster === bump.cluster) && other === version;
   const ahead = base.filter(coversControlPlane).find(isAlreadyThere);
-  const doubt = ahead ? `, unless the cluster already runs the version in ${ahead.place.file}` : '';
-  const severity = ahead || scope === 'os' ? 'warning' : 'error';
+  const unless = bump.isInferred
+    ? 'the chart uses that value for something else'
+    : ahead && `the cluster already runs the version in ${ahead.place.file}`;
+  const doubt = unless ? `, unless ${unless}` : '';
+  const severity = unless || scope === 'os' ? 'warning' : 'error';
   if (minors > 1 && !bump.chained) {
     const message = `${subject} upgrades ${productOf(bump)} by ${minors} minor versions at once, ${range}${doubt}`;
     return [bumpFinding(bump, 'manifest/skipped-minor', message, severity)];

@@ -88,17 +88,23 @@ export function snapshotOf(
 const environmentsIn = (names: readonly string[]): string[] =>
   names.flatMap((name) => name.split(/[-_.]/)).flatMap((word) => environmentOf(word) ?? []);
 
-/** The version field itself, unless a patch, a variable or a chart value sets it. */
-function editedPlace({ deployed, place, version }: DeclaredVersion, change: RepositoryChange): Place {
-  if (!deployed) return place;
-  const { cluster, key } = deployed;
-  for (const file of [place.file, ...cluster.head.get(key)!.inputs].filter((input) => change.changedFiles.has(input))) {
+/** Where a change writes a version in one of `files`: at `expected` if that line is edited, or else on the only edited line with it. */
+export function editedVersion(change: RepositoryChange, files: readonly string[], version: string, expected?: Place): Place | undefined {
+  for (const file of files.filter((input) => change.changedFiles.has(input))) {
     const { source } = change.head.tree.parsed(file);
     const lines = [...touchedLines(change.base.tree.text(file), source.text)].filter((line) => lineOf(source, line)?.includes(version));
-    if (file === place.file && lines.includes(locationOf(source, source.locate(place.pointer)).line)) return place;
+    if (file === expected?.file && lines.includes(locationOf(source, source.locate(expected.pointer)).line)) return expected;
     if (lines.length !== 1) continue;
     const start = source.text.indexOf(version, startsOf(source, lines[0]! + 1)[lines[0]! - 1]);
     return offsets(file, start, start + version.length);
   }
-  return changedPlace(change, cluster, key, place) ?? place;
+  return undefined;
+}
+
+/** The version field itself, unless a patch, a variable or a chart value sets it. */
+function editedPlace({ deployed, place, version }: DeclaredVersion, change: RepositoryChange): Place {
+  if (!deployed) return place;
+  const { cluster, key } = deployed;
+  const files = [place.file, ...cluster.head.get(key)!.inputs];
+  return editedVersion(change, files, version, place) ?? changedPlace(change, cluster, key, place) ?? place;
 }

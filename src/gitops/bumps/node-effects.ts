@@ -12,5 +12,5 @@ export const nodeEffectsOf = (bumps: readonly Bump[], cluster: ClusterChange): O
     const cause = newImage ? `machine template ${newImage}` : [productOf(bump), ...(previous ? [previous, 'to'] : []), version].join(' ');
     const effect = { action: onNodes.action, object: `Nodes of ${subject}`, details: [onNodes.text, cause] };
     // The nodes may already run the version of a new object.
-    return previous === undefined ? { ...effect, uncertain: true as const } : effect;
+    return previous === undefined || bump.isInferred ? { ...effect, uncertain: true as const } : effect;
   });

@@ -27,7 +27,8 @@ export function renderRelease(context: RenderContext, given: Release): DesiredOb
   const { chart, name, namespace, values } = release;
   const source = typeof chart === 'string' ? { chart, version: undefined } : { chart: chart.name, version: chart.version };
   const wrapped: WrappedChart[] = [];
-  context.charts.push({ name, namespace, values, wrapped, ...source });
+  const valuesFiles = [release.place.file, ...release.inputs, ...(typeof chart === 'string' ? [joinPath(chart, 'values.yaml')] : [])];
+  context.charts.push({ name, namespace, values, valuesFiles, wrapped, ...source });
   if (typeof chart !== 'string' && !canDownload(context, chart)) return deriveFromValues(context, chart, release);
   const copy: ChartCopy = {
     files: new Map([['values.json', JSON.stringify(values)]]),

@@ -1,4 +1,6 @@
 import { MISMATCHES, type Support, SUPPORT_STATUSES, supportOf } from '../../kubernetes/addon-support.js';
+import { arrivingVersion } from '../../kubernetes/bundles/changes.js';
+import { distributionOf } from '../../kubernetes/platforms/detect.js';
 import { ADDON_SIGNS, versionsOf } from '../../kubernetes/installed-addons.js';
 import { type AddonSupport, addonsIn, addonsNamed, releaseOfChart } from '../../kubernetes/versions/addons.js';
 import { type VersionTables, versionTablesOf } from '../../kubernetes/versions/tables.js';
@@ -75,24 +77,31 @@ function remedyFor({ status, mismatch, failure }: Support, builtBy: string): str
 function rowsOf(addon: AddonSupport, allChanges: readonly VersionChange[], world: World): Row<typeof fields>[] {
   const changes = allChanges.filter(({ changesMinor, installs }) => changesMinor || installs.has(addon));
   if (changes.length === 0) return [];
-  let versions = versionsOf(world.inventory, addon).map(({ version, object, foundBy, builtBy }) => ({
-    version,
-    at: placeOf(object),
-    foundBy: foundBy as string,
-    builtBy,
+  const { inventory } = world;
+  const [platform, from] = [distributionOf(inventory), changes[0]!.before];
+  let versions = versionsOf(inventory, addon).map((running) => ({
+    version: running.version,
+    at: placeOf(running.object),
+    foundBy: running.foundBy as string,
+    builtBy: running.builtBy,
+    bundledWith: (to: string) => platform && arrivingVersion({ platform, from, to, inventory }, running),
   }));
   return changes.flatMap(({ execution, before, after: kubernetes, installs }, index) => {
     const place = placeOf(execution.step, execution.action === 'run' ? 'command' : 'to');
     const installed = installs.get(addon);
     const preexisting =
       installed !== undefined && versions.some(({ version }) => supportOf(addon, version, kubernetes).status === 'unsupported');
-    if (installed !== undefined) versions = [{ version: installed, at: place, foundBy: 'step', builtBy: '' }];
+    if (installed !== undefined) versions = [{ version: installed, at: place, foundBy: 'step', builtBy: '', bundledWith: () => undefined }];
     if (!world.timeline.steps.includes(execution)) return [];
     const next = changes[index + 1];
     const { name, retired } = addon;
-    return versions.map(({ version, at, foundBy, builtBy }) => {
+    return versions.map(({ version: running, at, foundBy, builtBy, bundledWith }) => {
+      const bundled = bundledWith(kubernetes);
+      const version = bundled ?? running;
       const temporary = !!next && supportOf(addon, next.installs.get(addon) ?? version, next.after).status === 'supported';
-      const support = supportOf(addon, version, kubernetes);
+      const upstream = supportOf(addon, version, kubernetes);
+      // A distribution supports what it bundles.
+      const support: Support = bundled && !upstream.failure ? { ...upstream, status: 'supported', mismatch: '', suitable: '' } : upstream;
       const staysTooNew =
         installed === undefined && support.mismatch === 'too-new' && supportOf(addon, version, before).mismatch === 'too-new';
       const values = {

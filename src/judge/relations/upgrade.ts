@@ -1,3 +1,5 @@
+import { bundledEtcd } from '../../kubernetes/bundles/changes.js';
+import { etcdRemedy } from '../../kubernetes/bundles/hazards.js';
 import { isAllOfKubernetes } from '../../kubernetes/platforms/components.js';
 import { platformInPlan } from '../../kubernetes/platforms/detect.js';
 import { setupTools } from '../../kubernetes/platforms/names.js';
@@ -58,8 +60,8 @@ export const upgrade = relation({
     const here = new Set(own.timeline.steps);
     const reached = reachesOf(timeline.steps, inventory);
     const all = versionSnapshots(inventory, timeline.steps);
-    const installer =
-      platformInPlan(inventory, timeline.steps)?.name ?? inventory.controlPlane?.installer ?? registered('defaultPlatform').name;
+    const platform = platformInPlan(inventory, timeline.steps);
+    const installer = platform?.name ?? inventory.controlPlane?.installer ?? registered('defaultPlatform').name;
     const tools = setupTools().includes(installer) && !inventory.controlPlane?.managed ? [installer] : [];
     const drained = new NodeSet();
     const switched = new NodeSet();
@@ -83,7 +85,9 @@ export const upgrade = relation({
         !before.some(({ component }) => component === 'kube-apiserver');
       const known = servers.length > 0 ? servers : unseen ? [] : changed;
       const from = versionSpan(known.map(({ version }) => version))?.oldest ?? otherVersions.version(step.component);
-      const etcd = otherVersions.version('etcd');
+      const release = platform?.bundlesKubelet && servers.length > 0 ? { platform, from: from!, to: step.to!, inventory } : undefined;
+      const [seen, bundled] = [otherVersions.version('etcd'), release && bundledEtcd(release)];
+      const etcd = servers.some((one) => all[0]!.running.includes(one)) ? (seen ?? bundled) : (bundled ?? seen);
       otherVersions.record(execution);
       if (!here.has(execution)) return [];
       const [a, b] = [from, step.to].map((text) => (text === undefined ? undefined : parseVersion(text)));
@@ -113,6 +117,7 @@ export const upgrade = relation({
           place: placeOf(step, 'to'),
           places: { step: placeOf(step, 'action'), component: placeOf(step, 'component'), nodes: placeOf(step, 'nodes') },
           facts: { ...(fact !== undefined && { from: fact, minors: fact }), etcd: 'etcd/version' },
+          remedies: { 'etcd/upgraded-along': release && etcd && etcdRemedy(release, etcd) },
           of: id,
           steps: [id],
         },

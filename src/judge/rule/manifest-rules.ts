@@ -109,6 +109,11 @@ export const MANIFEST_RULES: readonly Description[] = [
     why: 'The older API server may be unable to read what the newer one stored. This is a warning if another tool in the repository already declares the older version.',
     fix: 'Follow the rollback procedure of your distribution. If the newer version was never rolled out, accept the finding with an ignore comment.',
   }),
+  rule('bundled-component', 'warning', {
+    what: 'A version bump of a distribution brings an incompatible version of a component',
+    why: 'A release of k3s, RKE2 or Talos includes etcd, containerd and other components. Even a patch release can bring a new minor or major version of one.',
+    fix: 'Read the release notes of the component, and try the release on another cluster first.',
+  }),
   rule('nodes-newer', 'error', {
     what: 'A version bump takes nodes past the minor version of the control plane',
     why: 'The Kubernetes version skew policy does not allow a kubelet that is newer than the API server.',
@@ -136,7 +141,7 @@ export const MANIFEST_RULES: readonly Description[] = [
   }),
   rule('not-rendered', 'warning', {
     what: 'A kustomization or a chart was not rendered',
-    why: 'Its objects were not checked. A program is missing, a part is remote, or it already failed before the change.',
+    why: 'Its objects were not checked. A part is remote, or the build already failed before the change. If a changed build lacks its program, this is an error.',
     fix: 'Install kustomize and helm, pass --allow-remote if you trust the change, or correct the reported error.',
   }),
 ];

@@ -3,6 +3,7 @@ import type { ControlPlane, Inventory, Node } from '../../model/inventory.js';
 import { lazy, memoize } from '../../model/memoize.js';
 import type { ActionStep } from '../../model/plan.js';
 import { registered } from '../../model/registry.js';
+import { compareVersions, parseVersion } from '../versions.js';
 import type { Platform } from './platform.js';
 
 /** The fallback for an installer that premortem does not know. It has no platform-specific behavior. */
@@ -26,6 +27,13 @@ export const providerOfVersion = createVersionDetector(providers);
 /** The platform that a node's OS image identifies, such as Talos. */
 export const platformOfOs = ({ osImage = '' }: Pick<Node, 'osImage'>): Platform | undefined =>
   installers().find(({ signs }) => signs?.osImage !== undefined && osImage.startsWith(signs.osImage));
+
+/** The oldest release of such a platform among some nodes, from an OS image like `Talos (v1.11.2)`. */
+export const osReleaseOf = ({ nodes }: Pick<Inventory, 'nodes'>): string | undefined =>
+  nodes
+    .filter(platformOfOs)
+    .flatMap(({ osImage = '' }) => parseVersion(/\((v[^)]+)\)/.exec(osImage)?.[1] ?? '') ?? [])
+    .sort(compareVersions)[0]?.text;
 
 export const platformOfService = (service = ''): Platform | undefined =>
   installers().find(({ services = {} }) => Object.hasOwn(services, service));

@@ -33,6 +33,8 @@ export interface Platform extends ProgramSyntax, HostTraits, RunbookTraits {
   readonly services?: Readonly<Record<string, ServiceScope>>;
   /** The kubelet is part of the distribution. On a server it has the version of the local API server, and connects to it. */
   readonly bundlesKubelet?: true;
+  /** A text in the image of each add-on that comes with a release. */
+  readonly bundledImagePart?: string;
   /** The API server and etcd are static Pods that keep running while the distribution's service restarts. */
   readonly keepsStaticPods?: true;
   /** Each worker node balances its API connections over all control-plane nodes, whichever one it registered with. */

@@ -9,6 +9,8 @@ export const INSTALLER_HOST = /\bget\.(?:k3s|rke2)\.io\b/;
 export const SHARED_WITH_RKE2 = {
   // k3s-io/k3s `pkg/cli/server/server.go`
   bundlesKubelet: true,
+  // rancher/rke2 `scripts/build-images`
+  bundledImagePart: 'rancher/',
   // `pkg/daemons/control/deps/deps.go`, genClientCerts.
   connectsLocally: (component, version) => component === 'controllers' && isSince(version, '1.20.0'),
   // https://docs.k3s.io/architecture, "Fixed Registration Address"

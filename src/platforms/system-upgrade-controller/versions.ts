@@ -22,7 +22,8 @@ export const planSource =
 function distributionPlan({ value, file }: SourceDocument): Omit<VersionDeclaration, 'tool' | 'subject'> | undefined {
   const plan = factsOf({ value, place: { file, pointer: '' }, inputs: [], owners: [] })[0]?.upgradePlans?.[0];
   if (!plan) return undefined;
-  const isPinnedByImage = imageOf(textAt(value, 'spec.upgrade.image') ?? '').version !== undefined;
+  const image = imageOf(textAt(value, 'spec.upgrade.image') ?? '');
+  const isPinnedByImage = image.version !== undefined;
   const selector = recordAt(value, 'spec.nodeSelector');
   const versionField = isPinnedByImage ? 'spec.upgrade.image' : 'spec.version';
   const scope = plan.after === undefined && mayTargetControlPlane(selector) ? 'control-plane' : 'nodes';
@@ -30,6 +31,7 @@ function distributionPlan({ value, file }: SourceDocument): Omit<VersionDeclarat
     valueAt(value, 'spec.drain') === undefined ? 'restarts Kubernetes without a drain' : 'is drained and restarts Kubernetes';
   return {
     scope,
+    distribution: image.name.replace(/-upgrade$/, ''),
     onNodes: restartOfNodes(selector, predicate, numberAt(value, 'spec.concurrency')),
     field: plan.version === undefined ? 'spec.channel' : versionField,
     version: plan.version ?? textAt(value, 'spec.channel')?.split('/').at(-1),

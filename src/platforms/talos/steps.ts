@@ -2,6 +2,7 @@ import type { NodeApiCall } from '../../model/effects.js';
 import { findNode, type Inventory } from '../../model/inventory.js';
 import { type Action, type ActionStep, type Gate, type NodeTarget, type Plan, type Step } from '../../model/plan.js';
 import { reachesControlPlane } from '../../model/targets.js';
+import { osReleaseOf } from '../../kubernetes/platforms/detect.js';
 import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { canonical } from '../../read/join/addresses.js';
 import { hasUnknown } from '../../source/shell.js';
@@ -58,7 +59,7 @@ const soleNode = ({ nodes: [node, ...others] }: Inventory): NodeTarget | undefin
 
 function talosFacts({ flags }: NodeApiCall, inventory: Inventory, target: NodeTarget | undefined): TalosFacts {
   const node = (target && selectNodes(inventory, target).find(({ osImage }) => osImage)) ?? inventory.nodes[0];
-  const version = parseVersion(/^Talos \((v[^)]+)\)/.exec(node?.osImage ?? '')?.[1] ?? '');
+  const version = parseVersion(osReleaseOf({ nodes: node ? [node] : [] }) ?? '');
   const upgradesItself = flags['legacy'] === 'true' || (version !== undefined && compareVersions(version, UPGRADED_BY_CLIENT) < 0);
   return {
     onControlPlane: target !== undefined && reachesControlPlane(inventory, target),
@@ -142,7 +143,8 @@ function stepsFor(
       const installer = parseVersion(/:(v\d[\d.]*)[^:/]*(?:@.*)?$/.exec(flags['image'] ?? '')?.[1] ?? '');
       const wipes = installer !== undefined && compareVersions(installer, ALWAYS_PRESERVES) < 0 && !isOn('preserve');
       const reboot = drains ? drainedReboot(mode, upgradesItself) : [own('reboot', { mode })];
-      return [...healthCheck, ...reboot.map((one) => (wipes && one.action === 'reboot' ? { ...one, wipesEphemeral: true as const } : one))];
+      const installs = { ...(installer && { osRelease: installer.text }), ...(wipes && { wipesEphemeral: true as const }) };
+      return [...healthCheck, ...reboot.map((one) => (one.action === 'reboot' ? { ...one, ...installs } : one))];
     }
     case 'shutdown':
       return [...(isOn('force') ? [] : [drain(true)]), own('shutdown', { mode: 'graceful' })];

@@ -5,6 +5,7 @@ import { decide } from '../../decision/decide.js';
 import { judge, type Judgement } from '../../judge/judge.js';
 import type { World } from '../../judge/relation.js';
 import type { Rule } from '../../judge/rule/rule.js';
+import { describeChanges } from '../../kubernetes/bundles/changes.js';
 import { type InstalledAddon, installedAddons } from '../../kubernetes/installed-addons.js';
 import { dataDate, endOfLife, isBeyondTables, isDataStale, notesUpTo } from '../../kubernetes/versions/releases.js';
 import { versionTablesOf } from '../../kubernetes/versions/tables.js';
@@ -138,11 +139,16 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
   const shown = final.report.findings.filter(({ rule, severity }) => severity !== 'info' || !open.some((gap) => gap.rule === rule));
   const unchecked = [...open, ...(lastRead ? [unread] : [])];
   const ended = { text: `upstream stopped maintaining the minor version of ${target} on ${end}`, remedy: 'Plan the next upgrade.' };
-  const notes = end !== undefined && end < today ? [ended] : [];
+  const platform = platformOf(inventory);
+  const bundled = platform?.bundlesKubelet && describeChanges({ platform, from: current.version.text, to: target, inventory });
+  const notes = [
+    ...(bundled ? [{ text: bundled, remedy: 'Read the release notes of these components.' }] : []),
+    ...(end !== undefined && end < today ? [ended] : []),
+  ];
   const readiness: Readiness = {
     result: decideUpgrade(cluster, final, timeline, dataProblem !== undefined).result,
     cluster: inventory.name,
-    platform: platformOf(inventory)?.title,
+    platform: platform?.title,
     from: current.version.text.replace(/^v/, ''),
     fromSource: current.source,
     path,

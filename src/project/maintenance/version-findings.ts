@@ -13,6 +13,7 @@ const VERSION_RELATIONS: ReadonlySet<string> = new Set([
   'skew',
   'addonVersion',
   'retiredAddon',
+  'bundledHazard',
   'unlistedControllers',
   'platformChange',
   'upgradeWebhook',

@@ -15,7 +15,7 @@ export const TOPICS = {
   'removed APIs': ['upgrade/api-removed'],
   flags: ['upgrade/flag-removed', 'upgrade/admission-plugin-gone', 'upgrade/in-tree-cloud-provider'],
   'feature gates': ['upgrade/feature-gate-removed', 'upgrade/feature-gate-locked', 'upgrade/feature-gate-needs-another'],
-  etcd: ['etcd/*'],
+  etcd: ['etcd/*', 'upgrade/bundled-component'],
   'container runtimes': ['upgrade/dockershim-gone', 'upgrade/runtime-too-old', 'kubelet/cgroup-v1-refused'],
   'volume types': ['upgrade/volume-type-gone'],
   'node labels and taints': ['upgrade/removed-label', 'upgrade/taint-added'],

@@ -1,4 +1,6 @@
 import addonSupport from './versions/addon-support.json' with { type: 'json' };
+import breakingChanges from './versions/breaking-changes.json' with { type: 'json' };
+import bundles from './versions/bundles.json' with { type: 'json' };
 import defects from './versions/defects.json' with { type: 'json' };
 import featureGates from './versions/feature-gates.json' with { type: 'json' };
 import knownSoftware from './versions/known-software.json' with { type: 'json' };
@@ -29,6 +31,8 @@ const SPECS: Readonly<Record<string, SpecSchema>> = {
   Defects: defects,
   ProviderBuilds: providerBuilds,
   KnownSoftware: knownSoftware,
+  Bundles: bundles,
+  BreakingChanges: breakingChanges,
 };
 
 const documentOf = (kind: string, { description, required = [], properties, $defs }: SpecSchema) => ({

@@ -1,0 +1,59 @@
+/**
+ * Rewrites `versions/bundles/PLATFORM.yaml` from a git repository of the distribution. Nothing in the repository is built or run.
+ *
+ *   npm run -s versions:bundles -- PLATFORM REPOSITORY
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { BundleSource, Repository } from '../kubernetes/platforms/bundle-source.js';
+import { bundleSource as k3s } from '../platforms/k3s/bundle-source.js';
+import { bundleSource as rke2 } from '../platforms/rke2/bundle-source.js';
+import { bundleSource as talos } from '../platforms/talos/bundle-source.js';
+import { root } from './paths.js';
+
+const SOURCES = new Map<string, BundleSource>(Object.entries({ k3s, rke2, talos }));
+
+const [platform = '', folder] = process.argv.slice(2);
+const source = SOURCES.get(platform);
+if (!source || folder === undefined) {
+  console.error(`usage: npm run versions:bundles -- ${[...SOURCES.keys()].join('|')} REPOSITORY`);
+  process.exit(2);
+}
+
+const git = (...args: string[]): string => execFileSync('git', ['-C', folder, ...args], { encoding: 'utf8' }).trim();
+const repository: Repository = {
+  tags: git('tag').split('\n'),
+  read: (revision, ...paths) =>
+    spawnSync('git', ['-C', folder, 'grep', '-h', '', revision, '--', ...paths], { encoding: 'utf8', maxBuffer: Infinity }).stdout,
+};
+
+const rows = source
+  .releases(repository)
+  .toSorted((a, b) => a.release.localeCompare(b.release, 'en', { numeric: true }))
+  .map(({ release, text }) => {
+    const versions = Object.entries(source.components).flatMap(([name, pattern]) => {
+      const version = new RegExp(`(?:${pattern.source})v?(\\d+\\.\\d+\\.\\d+)`).exec(text)?.[1];
+      if (version === undefined) console.error(`${release} names no version of ${name}`);
+      return version === undefined ? [] : `${name}: ${version}`;
+    });
+    return `    - { release: ${release.replace(/^v/, '')}, components: { ${versions.join(', ')} } }`;
+  });
+if (rows.length === 0) throw new Error(`${folder} has no release of ${platform}`);
+
+writeFileSync(
+  join(root, 'versions/bundles', `${platform}.yaml`),
+  `# Written by npm run versions:bundles.
+apiVersion: premortem.dev/v1alpha1
+kind: Bundles
+metadata:
+  name: ${platform}
+spec:
+  date: "${git('log', '-1', '--format=%cs')}"
+  sources:
+    - ${source.url}
+  platform: ${platform}
+  releases:
+${rows.join('\n')}
+`,
+);

@@ -1,0 +1,220 @@
+# Written by npm run versions:bundles.
+apiVersion: premortem.dev/v1alpha1
+kind: Bundles
+metadata:
+  name: rke2
+spec:
+  date: "2026-08-21"
+  sources:
+    - https://github.com/rancher/rke2/tags
+  platform: rke2
+  releases:
+    - { release: 1.24.1+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.4, coredns: 1.9.1, ingress-nginx: 1.2.0 } }
+    - { release: 1.24.1+rke2r2, components: { etcd: 3.5.4, containerd: 1.6.6, coredns: 1.9.1, ingress-nginx: 1.2.1 } }
+    - { release: 1.24.2+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.6, coredns: 1.9.3, ingress-nginx: 1.2.1 } }
+    - { release: 1.24.3+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.6, coredns: 1.9.3, ingress-nginx: 1.2.1 } }
+    - { release: 1.24.4+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.6, coredns: 1.9.3, ingress-nginx: 1.2.1 } }
+    - { release: 1.24.6+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.8, coredns: 1.9.3, ingress-nginx: 1.2.1 } }
+    - { release: 1.24.7+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.8, coredns: 1.9.3, ingress-nginx: 1.2.1 } }
+    - { release: 1.24.8+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.8, coredns: 1.9.3, ingress-nginx: 1.2.1 } }
+    - { release: 1.24.9+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.12, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.24.9+rke2r2, components: { etcd: 3.5.4, containerd: 1.6.14, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.24.10+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.15, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.24.11+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.15, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.24.12+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.19, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.24.13+rke2r1, components: { etcd: 3.5.7, containerd: 1.6.19, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.24.14+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.24.15+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.24.16+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.24.17+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.3, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.25.0+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.8, coredns: 1.9.3, ingress-nginx: 1.2.1 } }
+    - { release: 1.25.2+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.8, coredns: 1.9.3, ingress-nginx: 1.2.1 } }
+    - { release: 1.25.3+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.8, coredns: 1.9.3, ingress-nginx: 1.2.1 } }
+    - { release: 1.25.4+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.8, coredns: 1.9.3, ingress-nginx: 1.2.1 } }
+    - { release: 1.25.5+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.12, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.25.5+rke2r2, components: { etcd: 3.5.4, containerd: 1.6.14, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.25.6+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.15, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.25.7+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.15, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.25.8+rke2r1, components: { etcd: 3.5.4, containerd: 1.6.19, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.25.9+rke2r1, components: { etcd: 3.5.7, containerd: 1.6.19, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.25.10+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.25.11+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.25.12+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.25.13+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.3, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.25.14+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.3, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.25.15+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.25.15+rke2r2, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.25.16+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.25.16+rke2r2, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.26.0+rke2r1, components: { etcd: 3.5.5, containerd: 1.6.12, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.26.0+rke2r2, components: { etcd: 3.5.5, containerd: 1.6.14, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.26.1+rke2r1, components: { etcd: 3.5.5, containerd: 1.6.15, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.26.2+rke2r1, components: { etcd: 3.5.5, containerd: 1.6.15, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.26.3+rke2r1, components: { etcd: 3.5.5, containerd: 1.6.19, coredns: 1.9.3, ingress-nginx: 1.4.1 } }
+    - { release: 1.26.4+rke2r1, components: { etcd: 3.5.7, containerd: 1.6.19, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.26.5+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.26.6+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.26.7+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.26.8+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.3, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.26.9+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.3, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.26.10+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.26.10+rke2r2, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.26.11+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.26.12+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.26.13+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.26.14+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.26.15+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.27.1+rke2r1, components: { etcd: 3.5.7, containerd: 1.6.19, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.27.2+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.27.3+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.6.4 } }
+    - { release: 1.27.4+rke2r1, components: { etcd: 3.5.7, containerd: 1.7.1, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.27.5+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.3, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.27.6+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.3, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.27.7+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.27.7+rke2r2, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.27.8+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.27.9+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.27.10+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.27.11+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.27.12+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.27.13+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.6 } }
+    - { release: 1.27.14+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.6 } }
+    - { release: 1.27.15+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.17, coredns: 1.11.1, ingress-nginx: 1.10.1 } }
+    - { release: 1.27.16+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.17, coredns: 1.11.1, ingress-nginx: 1.10.1 } }
+    - { release: 1.27.16+rke2r2, components: { etcd: 3.5.13, containerd: 1.7.20, coredns: 1.11.1, ingress-nginx: 1.10.4 } }
+    - { release: 1.28.1+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.3, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.28.2+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.3, coredns: 1.10.1, ingress-nginx: 1.7.1 } }
+    - { release: 1.28.3+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.28.3+rke2r2, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.28.4+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.7, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.28.5+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.28.6+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.28.7+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.28.8+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.28.9+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.6 } }
+    - { release: 1.28.10+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.6 } }
+    - { release: 1.28.11+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.17, coredns: 1.11.1, ingress-nginx: 1.10.1 } }
+    - { release: 1.28.12+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.17, coredns: 1.11.1, ingress-nginx: 1.10.1 } }
+    - { release: 1.28.13+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.20, coredns: 1.11.1, ingress-nginx: 1.10.4 } }
+    - { release: 1.28.14+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.21, coredns: 1.11.1, ingress-nginx: 1.10.4 } }
+    - { release: 1.28.15+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.22, coredns: 1.11.3, ingress-nginx: 1.10.5 } }
+    - { release: 1.29.0+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.29.1+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.10.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.29.2+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.29.3+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.3 } }
+    - { release: 1.29.4+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.6 } }
+    - { release: 1.29.5+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.6 } }
+    - { release: 1.29.6+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.17, coredns: 1.11.1, ingress-nginx: 1.10.1 } }
+    - { release: 1.29.7+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.17, coredns: 1.11.1, ingress-nginx: 1.10.1 } }
+    - { release: 1.29.8+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.20, coredns: 1.11.1, ingress-nginx: 1.10.4 } }
+    - { release: 1.29.9+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.21, coredns: 1.11.1, ingress-nginx: 1.10.4 } }
+    - { release: 1.29.10+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.22, coredns: 1.11.3, ingress-nginx: 1.10.5 } }
+    - { release: 1.29.11+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.11.3, ingress-nginx: 1.10.5 } }
+    - { release: 1.29.12+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.12.0, ingress-nginx: 1.10.5 } }
+    - { release: 1.29.13+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.12.0, ingress-nginx: 1.12.0 } }
+    - { release: 1.29.14+rke2r1, components: { etcd: 3.5.18, containerd: 1.7.23, coredns: 1.12.0, ingress-nginx: 1.12.0 } }
+    - { release: 1.29.15+rke2r1, components: { etcd: 3.5.19, containerd: 1.7.26, coredns: 1.12.0, ingress-nginx: 1.12.1 } }
+    - { release: 1.30.0+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.6 } }
+    - { release: 1.30.1+rke2r1, components: { etcd: 3.5.9, containerd: 1.7.11, coredns: 1.11.1, ingress-nginx: 1.9.6 } }
+    - { release: 1.30.2+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.17, coredns: 1.11.1, ingress-nginx: 1.10.1 } }
+    - { release: 1.30.3+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.17, coredns: 1.11.1, ingress-nginx: 1.10.1, traefik: 2.10.7 } }
+    - { release: 1.30.4+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.20, coredns: 1.11.1, ingress-nginx: 1.10.4, traefik: 2.10.7 } }
+    - { release: 1.30.5+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.21, coredns: 1.11.1, ingress-nginx: 1.10.4, traefik: 2.10.7 } }
+    - { release: 1.30.6+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.22, coredns: 1.11.3, ingress-nginx: 1.10.5, traefik: 2.11.10 } }
+    - { release: 1.30.7+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.11.3, ingress-nginx: 1.10.5, traefik: 2.11.10 } }
+    - { release: 1.30.8+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.12.0, ingress-nginx: 1.10.5, traefik: 2.11.10 } }
+    - { release: 1.30.9+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.12.0, ingress-nginx: 1.12.0, traefik: 2.11.10 } }
+    - { release: 1.30.10+rke2r1, components: { etcd: 3.5.18, containerd: 1.7.23, coredns: 1.12.0, ingress-nginx: 1.12.0, traefik: 2.11.20 } }
+    - { release: 1.30.11+rke2r1, components: { etcd: 3.5.19, containerd: 1.7.26, coredns: 1.12.0, ingress-nginx: 1.12.1, traefik: 2.11.20 } }
+    - { release: 1.30.12+rke2r1, components: { etcd: 3.5.21, containerd: 1.7.26, coredns: 1.12.1, ingress-nginx: 1.12.1, traefik: 2.11.24 } }
+    - { release: 1.30.13+rke2r1, components: { etcd: 3.5.21, containerd: 1.7.27, coredns: 1.12.1, ingress-nginx: 1.12.1, traefik: 2.11.24 } }
+    - { release: 1.30.14+rke2r1, components: { etcd: 3.5.21, containerd: 1.7.27, coredns: 1.12.2, ingress-nginx: 1.12.2, traefik: 2.11.24 } }
+    - { release: 1.30.14+rke2r2, components: { etcd: 3.5.21, containerd: 1.7.27, coredns: 1.12.2, ingress-nginx: 1.12.4, traefik: 2.11.24 } }
+    - { release: 1.30.14+rke2r4, components: { etcd: 3.5.21, containerd: 1.7.27, coredns: 1.12.3, ingress-nginx: 1.12.4, traefik: 2.11.24 } }
+    - { release: 1.31.0+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.20, coredns: 1.11.1, ingress-nginx: 1.10.4, traefik: 2.10.7 } }
+    - { release: 1.31.1+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.21, coredns: 1.11.1, ingress-nginx: 1.10.4, traefik: 2.10.7 } }
+    - { release: 1.31.1+rke2r2, components: { etcd: 3.5.13, containerd: 1.7.22, coredns: 1.11.1, ingress-nginx: 1.10.5, traefik: 2.11.10 } }
+    - { release: 1.31.2+rke2r1, components: { etcd: 3.5.13, containerd: 1.7.22, coredns: 1.11.3, ingress-nginx: 1.10.5, traefik: 2.11.10 } }
+    - { release: 1.31.3+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.11.3, ingress-nginx: 1.10.5, traefik: 2.11.10 } }
+    - { release: 1.31.4+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.12.0, ingress-nginx: 1.10.5, traefik: 2.11.10 } }
+    - { release: 1.31.5+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.12.0, ingress-nginx: 1.12.0, traefik: 2.11.10 } }
+    - { release: 1.31.6+rke2r1, components: { etcd: 3.5.18, containerd: 2.0.2, coredns: 1.12.0, ingress-nginx: 1.12.0, traefik: 2.11.20 } }
+    - { release: 1.31.7+rke2r1, components: { etcd: 3.5.19, containerd: 2.0.4, coredns: 1.12.0, ingress-nginx: 1.12.1, traefik: 2.11.20 } }
+    - { release: 1.31.8+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.4, coredns: 1.12.1, ingress-nginx: 1.12.1, traefik: 2.11.24 } }
+    - { release: 1.31.9+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1, ingress-nginx: 1.12.1, traefik: 2.11.24 } }
+    - { release: 1.31.10+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.2, ingress-nginx: 1.12.2, traefik: 2.11.24 } }
+    - { release: 1.31.11+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.2, ingress-nginx: 1.12.4, traefik: 2.11.24 } }
+    - { release: 1.31.12+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.3, ingress-nginx: 1.12.4, traefik: 2.11.24 } }
+    - { release: 1.31.13+rke2r1, components: { etcd: 3.5.21, containerd: 2.1.4, coredns: 1.12.3, ingress-nginx: 1.12.6, traefik: 2.11.24 } }
+    - { release: 1.31.14+rke2r1, components: { etcd: 3.5.21, containerd: 2.1.5, coredns: 1.13.1, ingress-nginx: 1.13.4, traefik: 2.11.30 } }
+    - { release: 1.31.14+rke2r2, components: { etcd: 3.5.21, containerd: 2.1.5, coredns: 1.13.1, ingress-nginx: 1.13.5, traefik: 2.11.32 } }
+    - { release: 1.32.0+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.12.0, ingress-nginx: 1.10.5, traefik: 2.11.10 } }
+    - { release: 1.32.1+rke2r1, components: { etcd: 3.5.16, containerd: 1.7.23, coredns: 1.12.0, ingress-nginx: 1.12.0, traefik: 2.11.10 } }
+    - { release: 1.32.2+rke2r1, components: { etcd: 3.5.18, containerd: 2.0.2, coredns: 1.12.0, ingress-nginx: 1.12.0, traefik: 3.3.2 } }
+    - { release: 1.32.3+rke2r1, components: { etcd: 3.5.19, containerd: 2.0.4, coredns: 1.12.0, ingress-nginx: 1.12.1, traefik: 3.3.2 } }
+    - { release: 1.32.4+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.4, coredns: 1.12.1, ingress-nginx: 1.12.1, traefik: 3.3.6 } }
+    - { release: 1.32.5+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1, ingress-nginx: 1.12.1, traefik: 3.3.6 } }
+    - { release: 1.32.6+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.2, ingress-nginx: 1.12.2, traefik: 3.3.6 } }
+    - { release: 1.32.7+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.2, ingress-nginx: 1.12.4, traefik: 3.3.6 } }
+    - { release: 1.32.8+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.3, ingress-nginx: 1.12.4, traefik: 3.3.6 } }
+    - { release: 1.32.9+rke2r1, components: { etcd: 3.5.21, containerd: 2.1.4, coredns: 1.12.3, ingress-nginx: 1.12.6, traefik: 3.3.6 } }
+    - { release: 1.32.10+rke2r1, components: { etcd: 3.5.21, containerd: 2.1.5, coredns: 1.13.1, ingress-nginx: 1.13.4, traefik: 3.5.4 } }
+    - { release: 1.32.11+rke2r1, components: { etcd: 3.5.25, containerd: 2.1.5, coredns: 1.13.1, ingress-nginx: 1.13.5, traefik: 3.6.4 } }
+    - { release: 1.32.11+rke2r2, components: { etcd: 3.5.26, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.1, traefik: 3.6.7 } }
+    - { release: 1.32.11+rke2r3, components: { etcd: 3.5.26, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.7 } }
+    - { release: 1.32.12+rke2r1, components: { etcd: 3.5.26, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.7 } }
+    - { release: 1.32.13+rke2r1, components: { etcd: 3.5.26, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.9 } }
+    - { release: 1.32.13+rke2r2, components: { etcd: 3.5.26, containerd: 2.2.2, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.12 } }
+    - { release: 1.33.0+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.4, coredns: 1.12.1, ingress-nginx: 1.12.1, traefik: 3.3.6 } }
+    - { release: 1.33.1+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1, ingress-nginx: 1.12.1, traefik: 3.3.6 } }
+    - { release: 1.33.2+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.2, ingress-nginx: 1.12.2, traefik: 3.3.6 } }
+    - { release: 1.33.3+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.2, ingress-nginx: 1.12.4, traefik: 3.3.6 } }
+    - { release: 1.33.4+rke2r1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.3, ingress-nginx: 1.12.4, traefik: 3.3.6 } }
+    - { release: 1.33.5+rke2r1, components: { etcd: 3.5.21, containerd: 2.1.4, coredns: 1.12.3, ingress-nginx: 1.12.6, traefik: 3.3.6 } }
+    - { release: 1.33.6+rke2r1, components: { etcd: 3.5.21, containerd: 2.1.5, coredns: 1.13.1, ingress-nginx: 1.13.4, traefik: 3.5.4 } }
+    - { release: 1.33.7+rke2r1, components: { etcd: 3.5.25, containerd: 2.1.5, coredns: 1.13.1, ingress-nginx: 1.13.5, traefik: 3.6.4 } }
+    - { release: 1.33.7+rke2r2, components: { etcd: 3.5.26, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.1, traefik: 3.6.7 } }
+    - { release: 1.33.7+rke2r3, components: { etcd: 3.5.26, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.7 } }
+    - { release: 1.33.8+rke2r1, components: { etcd: 3.5.26, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.7 } }
+    - { release: 1.33.9+rke2r1, components: { etcd: 3.5.26, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.9 } }
+    - { release: 1.33.10+rke2r1, components: { etcd: 3.5.26, containerd: 2.2.2, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.10 } }
+    - { release: 1.33.10+rke2r2, components: { etcd: 3.5.26, containerd: 2.2.2, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.10 } }
+    - { release: 1.33.10+rke2r3, components: { etcd: 3.5.26, containerd: 2.2.2, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.10 } }
+    - { release: 1.33.11+rke2r1, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.13 } }
+    - { release: 1.33.12+rke2r1, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.3, ingress-nginx: 1.14.5, traefik: 3.6.16 } }
+    - { release: 1.33.12+rke2r2, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.3, ingress-nginx: 1.14.5, traefik: 3.6.16 } }
+    - { release: 1.33.13+rke2r1, components: { etcd: 3.6.12, containerd: 2.2.5, coredns: 1.14.4, ingress-nginx: 1.14.5, traefik: 3.7.4 } }
+    - { release: 1.33.13+rke2r2, components: { etcd: 3.6.14, containerd: 2.2.6, coredns: 1.14.6, ingress-nginx: 1.14.5, traefik: 3.7.8 } }
+    - { release: 1.34.1+rke2r1, components: { etcd: 3.6.4, containerd: 2.1.4, coredns: 1.12.3, ingress-nginx: 1.12.6, traefik: 3.3.6 } }
+    - { release: 1.34.2+rke2r1, components: { etcd: 3.6.5, containerd: 2.1.5, coredns: 1.13.1, ingress-nginx: 1.13.4, traefik: 3.5.4 } }
+    - { release: 1.34.3+rke2r1, components: { etcd: 3.6.6, containerd: 2.1.5, coredns: 1.13.1, ingress-nginx: 1.13.5, traefik: 3.6.4 } }
+    - { release: 1.34.3+rke2r2, components: { etcd: 3.6.7, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.1, traefik: 3.6.7 } }
+    - { release: 1.34.3+rke2r3, components: { etcd: 3.6.7, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.7 } }
+    - { release: 1.34.4+rke2r1, components: { etcd: 3.6.7, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.7 } }
+    - { release: 1.34.5+rke2r1, components: { etcd: 3.6.7, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.9 } }
+    - { release: 1.34.6+rke2r1, components: { etcd: 3.6.7, containerd: 2.2.2, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.10 } }
+    - { release: 1.34.6+rke2r2, components: { etcd: 3.6.7, containerd: 2.2.2, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.10 } }
+    - { release: 1.34.6+rke2r3, components: { etcd: 3.6.7, containerd: 2.2.2, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.10 } }
+    - { release: 1.34.7+rke2r1, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.13 } }
+    - { release: 1.34.8+rke2r1, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.3, ingress-nginx: 1.14.5, traefik: 3.6.16 } }
+    - { release: 1.34.8+rke2r2, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.3, ingress-nginx: 1.14.5, traefik: 3.6.16 } }
+    - { release: 1.34.9+rke2r1, components: { etcd: 3.6.12, containerd: 2.2.5, coredns: 1.14.4, ingress-nginx: 1.14.5, traefik: 3.7.4 } }
+    - { release: 1.34.10+rke2r1, components: { etcd: 3.6.14, containerd: 2.2.6, coredns: 1.14.6, ingress-nginx: 1.14.5, traefik: 3.7.8 } }
+    - { release: 1.35.0+rke2r1, components: { etcd: 3.6.6, containerd: 2.1.5, coredns: 1.13.1, ingress-nginx: 1.13.5, traefik: 3.6.4 } }
+    - { release: 1.35.0+rke2r2, components: { etcd: 3.6.7, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.1, traefik: 3.6.7 } }
+    - { release: 1.35.0+rke2r3, components: { etcd: 3.6.7, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.7 } }
+    - { release: 1.35.1+rke2r1, components: { etcd: 3.6.7, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.7 } }
+    - { release: 1.35.2+rke2r1, components: { etcd: 3.6.7, containerd: 2.1.5, coredns: 1.14.1, ingress-nginx: 1.14.3, traefik: 3.6.9 } }
+    - { release: 1.35.3+rke2r1, components: { etcd: 3.6.7, containerd: 2.2.2, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.10 } }
+    - { release: 1.35.3+rke2r2, components: { etcd: 3.6.7, containerd: 2.2.2, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.10 } }
+    - { release: 1.35.3+rke2r3, components: { etcd: 3.6.7, containerd: 2.2.2, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.10 } }
+    - { release: 1.35.4+rke2r1, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.2, ingress-nginx: 1.14.5, traefik: 3.6.13 } }
+    - { release: 1.35.5+rke2r1, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.3, ingress-nginx: 1.14.5, traefik: 3.6.16 } }
+    - { release: 1.35.5+rke2r2, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.3, ingress-nginx: 1.14.5, traefik: 3.6.16 } }
+    - { release: 1.35.6+rke2r1, components: { etcd: 3.6.12, containerd: 2.2.5, coredns: 1.14.4, ingress-nginx: 1.14.5, traefik: 3.7.4 } }
+    - { release: 1.35.7+rke2r1, components: { etcd: 3.6.14, containerd: 2.2.6, coredns: 1.14.6, ingress-nginx: 1.14.5, traefik: 3.7.8 } }
+    - { release: 1.36.0+rke2r1, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.3, ingress-nginx: 1.14.5, traefik: 3.6.16 } }
+    - { release: 1.36.1+rke2r1, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.3, ingress-nginx: 1.14.5, traefik: 3.6.16 } }
+    - { release: 1.36.1+rke2r2, components: { etcd: 3.6.7, containerd: 2.2.3, coredns: 1.14.3, ingress-nginx: 1.14.5, traefik: 3.6.16 } }
+    - { release: 1.36.2+rke2r1, components: { etcd: 3.6.12, containerd: 2.3.2, coredns: 1.14.4, ingress-nginx: 1.14.5, traefik: 3.7.4 } }
+    - { release: 1.36.3+rke2r1, components: { etcd: 3.6.14, containerd: 2.3.3, coredns: 1.14.6, ingress-nginx: 1.14.5, traefik: 3.7.8 } }

@@ -1,0 +1,123 @@
+# Written by npm run versions:bundles.
+apiVersion: premortem.dev/v1alpha1
+kind: Bundles
+metadata:
+  name: talos
+spec:
+  date: "2026-08-21"
+  sources:
+    - https://github.com/siderolabs/talos/blob/main/pkg/machinery/constants/constants.go
+  platform: talos
+  releases:
+    - { release: 1.0.0, components: { etcd: 3.5.2, containerd: 1.6.2, coredns: 1.9.1 } }
+    - { release: 1.0.1, components: { etcd: 3.5.2, containerd: 1.6.2, coredns: 1.9.1 } }
+    - { release: 1.0.2, components: { etcd: 3.5.2, containerd: 1.6.2, coredns: 1.9.1 } }
+    - { release: 1.0.3, components: { etcd: 3.5.3, containerd: 1.6.2, coredns: 1.9.1 } }
+    - { release: 1.0.4, components: { etcd: 3.5.3, containerd: 1.6.2, coredns: 1.9.1 } }
+    - { release: 1.0.5, components: { etcd: 3.5.3, containerd: 1.6.4, coredns: 1.9.2 } }
+    - { release: 1.0.6, components: { etcd: 3.5.3, containerd: 1.6.6, coredns: 1.9.2 } }
+    - { release: 1.1.0, components: { etcd: 3.5.4, containerd: 1.6.6, coredns: 1.9.3 } }
+    - { release: 1.1.1, components: { etcd: 3.5.4, containerd: 1.6.6, coredns: 1.9.3 } }
+    - { release: 1.1.2, components: { etcd: 3.5.4, containerd: 1.6.6, coredns: 1.9.3 } }
+    - { release: 1.2.0, components: { etcd: 3.5.4, containerd: 1.6.8, coredns: 1.9.3 } }
+    - { release: 1.2.1, components: { etcd: 3.5.4, containerd: 1.6.8, coredns: 1.9.3 } }
+    - { release: 1.2.2, components: { etcd: 3.5.4, containerd: 1.6.8, coredns: 1.9.3 } }
+    - { release: 1.2.3, components: { etcd: 3.5.5, containerd: 1.6.8, coredns: 1.9.3 } }
+    - { release: 1.2.4, components: { etcd: 3.5.5, containerd: 1.6.8, coredns: 1.9.3 } }
+    - { release: 1.2.5, components: { etcd: 3.5.5, containerd: 1.6.8, coredns: 1.9.3 } }
+    - { release: 1.2.6, components: { etcd: 3.5.5, containerd: 1.6.8, coredns: 1.9.3 } }
+    - { release: 1.2.7, components: { etcd: 3.5.5, containerd: 1.6.8, coredns: 1.9.3 } }
+    - { release: 1.2.8, components: { etcd: 3.5.5, containerd: 1.6.12, coredns: 1.9.3 } }
+    - { release: 1.2.9, components: { etcd: 3.5.5, containerd: 1.6.12, coredns: 1.9.3 } }
+    - { release: 1.3.0, components: { etcd: 3.5.6, containerd: 1.6.12, coredns: 1.10.0 } }
+    - { release: 1.3.1, components: { etcd: 3.5.6, containerd: 1.6.14, coredns: 1.10.0 } }
+    - { release: 1.3.2, components: { etcd: 3.5.6, containerd: 1.6.15, coredns: 1.10.0 } }
+    - { release: 1.3.3, components: { etcd: 3.5.7, containerd: 1.6.15, coredns: 1.10.0 } }
+    - { release: 1.3.4, components: { etcd: 3.5.7, containerd: 1.6.16, coredns: 1.10.0 } }
+    - { release: 1.3.5, components: { etcd: 3.5.7, containerd: 1.6.18, coredns: 1.10.0 } }
+    - { release: 1.3.6, components: { etcd: 3.5.7, containerd: 1.6.18, coredns: 1.10.0 } }
+    - { release: 1.3.7, components: { etcd: 3.5.7, containerd: 1.6.20, coredns: 1.10.0 } }
+    - { release: 1.4.0, components: { etcd: 3.5.8, containerd: 1.6.20, coredns: 1.10.1 } }
+    - { release: 1.4.1, components: { etcd: 3.5.8, containerd: 1.6.20, coredns: 1.10.1 } }
+    - { release: 1.4.2, components: { etcd: 3.5.8, containerd: 1.6.21, coredns: 1.10.1 } }
+    - { release: 1.4.3, components: { etcd: 3.5.8, containerd: 1.6.21, coredns: 1.10.1 } }
+    - { release: 1.4.4, components: { etcd: 3.5.8, containerd: 1.6.21, coredns: 1.10.1 } }
+    - { release: 1.4.5, components: { etcd: 3.5.9, containerd: 1.6.21, coredns: 1.10.1 } }
+    - { release: 1.4.6, components: { etcd: 3.5.9, containerd: 1.6.21, coredns: 1.10.1 } }
+    - { release: 1.4.7, components: { etcd: 3.5.9, containerd: 1.6.21, coredns: 1.10.1 } }
+    - { release: 1.4.8, components: { etcd: 3.5.9, containerd: 1.6.21, coredns: 1.10.1 } }
+    - { release: 1.5.0, components: { etcd: 3.5.9, containerd: 1.6.23, coredns: 1.10.1 } }
+    - { release: 1.5.1, components: { etcd: 3.5.9, containerd: 1.6.23, coredns: 1.10.1 } }
+    - { release: 1.5.2, components: { etcd: 3.5.9, containerd: 1.6.23, coredns: 1.10.1 } }
+    - { release: 1.5.3, components: { etcd: 3.5.9, containerd: 1.6.23, coredns: 1.10.1 } }
+    - { release: 1.5.4, components: { etcd: 3.5.9, containerd: 1.6.23, coredns: 1.10.1 } }
+    - { release: 1.5.5, components: { etcd: 3.5.10, containerd: 1.6.23, coredns: 1.10.1 } }
+    - { release: 1.5.6, components: { etcd: 3.5.10, containerd: 1.6.28, coredns: 1.10.1 } }
+    - { release: 1.6.0, components: { etcd: 3.5.11, containerd: 1.7.10, coredns: 1.11.1 } }
+    - { release: 1.6.1, components: { etcd: 3.5.11, containerd: 1.7.11, coredns: 1.11.1 } }
+    - { release: 1.6.2, components: { etcd: 3.5.11, containerd: 1.7.11, coredns: 1.11.1 } }
+    - { release: 1.6.3, components: { etcd: 3.5.11, containerd: 1.7.11, coredns: 1.11.1 } }
+    - { release: 1.6.4, components: { etcd: 3.5.11, containerd: 1.7.13, coredns: 1.11.1 } }
+    - { release: 1.6.5, components: { etcd: 3.5.11, containerd: 1.7.13, coredns: 1.11.1 } }
+    - { release: 1.6.6, components: { etcd: 3.5.11, containerd: 1.7.13, coredns: 1.11.1 } }
+    - { release: 1.6.7, components: { etcd: 3.5.11, containerd: 1.7.13, coredns: 1.11.1 } }
+    - { release: 1.6.8, components: { etcd: 3.5.11, containerd: 1.7.20, coredns: 1.11.1 } }
+    - { release: 1.7.0, components: { etcd: 3.5.13, containerd: 1.7.15, coredns: 1.11.1 } }
+    - { release: 1.7.1, components: { etcd: 3.5.13, containerd: 1.7.16, coredns: 1.11.1 } }
+    - { release: 1.7.2, components: { etcd: 3.5.13, containerd: 1.7.16, coredns: 1.11.1 } }
+    - { release: 1.7.3, components: { etcd: 3.5.13, containerd: 1.7.16, coredns: 1.11.1 } }
+    - { release: 1.7.4, components: { etcd: 3.5.13, containerd: 1.7.16, coredns: 1.11.1 } }
+    - { release: 1.7.5, components: { etcd: 3.5.13, containerd: 1.7.18, coredns: 1.11.1 } }
+    - { release: 1.7.6, components: { etcd: 3.5.13, containerd: 1.7.18, coredns: 1.11.1 } }
+    - { release: 1.7.7, components: { etcd: 3.5.13, containerd: 1.7.22, coredns: 1.11.1 } }
+    - { release: 1.8.0, components: { etcd: 3.5.16, containerd: 2.0.0, coredns: 1.11.3 } }
+    - { release: 1.8.1, components: { etcd: 3.5.16, containerd: 2.0.0, coredns: 1.11.3 } }
+    - { release: 1.8.2, components: { etcd: 3.5.16, containerd: 2.0.0, coredns: 1.11.3 } }
+    - { release: 1.8.3, components: { etcd: 3.5.16, containerd: 2.0.0, coredns: 1.11.3 } }
+    - { release: 1.8.4, components: { etcd: 3.5.17, containerd: 2.0.0, coredns: 1.11.3 } }
+    - { release: 1.9.0, components: { etcd: 3.5.17, containerd: 2.0.1, coredns: 1.12.0 } }
+    - { release: 1.9.1, components: { etcd: 3.5.17, containerd: 2.0.1, coredns: 1.12.0 } }
+    - { release: 1.9.2, components: { etcd: 3.5.17, containerd: 2.0.2, coredns: 1.12.0 } }
+    - { release: 1.9.3, components: { etcd: 3.5.18, containerd: 2.0.2, coredns: 1.12.0 } }
+    - { release: 1.9.4, components: { etcd: 3.5.18, containerd: 2.0.2, coredns: 1.12.0 } }
+    - { release: 1.9.5, components: { etcd: 3.5.19, containerd: 2.0.3, coredns: 1.12.0 } }
+    - { release: 1.9.6, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.0 } }
+    - { release: 1.10.0, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1 } }
+    - { release: 1.10.1, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1 } }
+    - { release: 1.10.2, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1 } }
+    - { release: 1.10.3, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1 } }
+    - { release: 1.10.4, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1 } }
+    - { release: 1.10.5, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1 } }
+    - { release: 1.10.6, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1 } }
+    - { release: 1.10.7, components: { etcd: 3.5.21, containerd: 2.0.5, coredns: 1.12.1 } }
+    - { release: 1.10.8, components: { etcd: 3.5.21, containerd: 2.0.7, coredns: 1.12.1 } }
+    - { release: 1.10.9, components: { etcd: 3.5.26, containerd: 2.0.7, coredns: 1.12.1 } }
+    - { release: 1.11.0, components: { etcd: 3.6.4, containerd: 2.1.4, coredns: 1.12.2 } }
+    - { release: 1.11.1, components: { etcd: 3.6.4, containerd: 2.1.4, coredns: 1.12.3 } }
+    - { release: 1.11.2, components: { etcd: 3.6.4, containerd: 2.1.4, coredns: 1.12.3 } }
+    - { release: 1.11.3, components: { etcd: 3.6.5, containerd: 2.1.4, coredns: 1.12.4 } }
+    - { release: 1.11.4, components: { etcd: 3.6.5, containerd: 2.1.4, coredns: 1.12.4 } }
+    - { release: 1.11.5, components: { etcd: 3.6.5, containerd: 2.1.5, coredns: 1.12.4 } }
+    - { release: 1.11.6, components: { etcd: 3.6.5, containerd: 2.1.5, coredns: 1.12.4 } }
+    - { release: 1.12.0, components: { etcd: 3.6.7, containerd: 2.1.6, coredns: 1.13.2 } }
+    - { release: 1.12.1, components: { etcd: 3.6.7, containerd: 2.1.6, coredns: 1.13.2 } }
+    - { release: 1.12.2, components: { etcd: 3.6.7, containerd: 2.1.6, coredns: 1.13.2 } }
+    - { release: 1.12.3, components: { etcd: 3.6.7, containerd: 2.1.6, coredns: 1.13.2 } }
+    - { release: 1.12.4, components: { etcd: 3.6.7, containerd: 2.1.6, coredns: 1.13.2 } }
+    - { release: 1.12.5, components: { etcd: 3.6.8, containerd: 2.1.6, coredns: 1.13.2 } }
+    - { release: 1.12.6, components: { etcd: 3.6.8, containerd: 2.1.6, coredns: 1.13.2 } }
+    - { release: 1.12.7, components: { etcd: 3.6.9, containerd: 2.1.7, coredns: 1.13.2 } }
+    - { release: 1.12.8, components: { etcd: 3.6.11, containerd: 2.2.4, coredns: 1.14.3 } }
+    - { release: 1.12.9, components: { etcd: 3.6.11, containerd: 2.2.5, coredns: 1.14.2 } }
+    - { release: 1.12.10, components: { etcd: 3.6.11, containerd: 2.2.5, coredns: 1.14.2 } }
+    - { release: 1.12.11, components: { etcd: 3.6.11, containerd: 2.2.5, coredns: 1.14.2 } }
+    - { release: 1.13.0, components: { etcd: 3.6.9, containerd: 2.2.3, coredns: 1.14.2 } }
+    - { release: 1.13.1, components: { etcd: 3.6.11, containerd: 2.2.3, coredns: 1.14.2 } }
+    - { release: 1.13.2, components: { etcd: 3.6.11, containerd: 2.2.3, coredns: 1.14.2 } }
+    - { release: 1.13.3, components: { etcd: 3.6.11, containerd: 2.2.4, coredns: 1.14.2 } }
+    - { release: 1.13.4, components: { etcd: 3.6.12, containerd: 2.2.4, coredns: 1.14.2 } }
+    - { release: 1.13.5, components: { etcd: 3.6.12, containerd: 2.2.5, coredns: 1.14.2 } }
+    - { release: 1.13.6, components: { etcd: 3.6.12, containerd: 2.2.5, coredns: 1.14.2 } }
+    - { release: 1.13.7, components: { etcd: 3.6.12, containerd: 2.2.6, coredns: 1.14.4 } }
+    - { release: 1.13.8, components: { etcd: 3.6.12, containerd: 2.2.6, coredns: 1.14.6 } }
+    - { release: 1.13.9, components: { etcd: 3.6.12, containerd: 2.2.7, coredns: 1.14.6 } }
