@@ -104,4 +104,18 @@ test('two deployers of one object are a warning, but not two of one Namespace or
   assert.equal([second('prod', namespace), second('test', deployment(3))], [[], []]);
 });
 
+test('a folder that only another branch fills in creates no objects with placeholders', () => {
+  const source = (name) => object('source.toolkit.fluxcd.io/v1', 'GitRepository', name, { ref: { branch: name } }, 'flux-system');
+  const from = (name, path) => [source(name), fluxKustomization(name, { path, sourceRef: { kind: 'GitRepository', name } })];
+  const added = (namespace) =>
+    prepared(
+      { 'clusters/prod/sync.yaml': from('flux-system', './clusters/prod'), 'apps/preview/web.yaml': deployment(2, {}, 'web', namespace) },
+      { 'clusters/prod/preview.yaml': from('preview', './apps/preview') },
+    );
+  const { actions, unknown } = added('${BRANCH}');
+  assert.not.match(actions.join(), 'Deployment');
+  assert.match(unknown.join(), 'follows another revision');
+  assert.match(added('shop').actions.join(), 'create Deployment shop/web');
+});
+
 test.run();

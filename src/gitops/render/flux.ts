@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { apiGroupOf, type DesiredObject, isKind, keyOf, kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
 import { mapStrings, mergeValues, scalarOf } from '../desired/values.js';
-import { type Json, listAt, pick, recordAt, textAt, valueAt } from '../../model/values.js';
+import { isEqual, type Json, listAt, pick, recordAt, textAt, valueAt } from '../../model/values.js';
 import { variableOverrides } from '../overrides/flux-variables.js';
 import { omitsObjects, receiveValues, type RenderContext, skip } from './context.js';
 import { fieldsOf } from '../fields.js';
@@ -55,7 +55,23 @@ export function renderFluxKustomization(outer: RenderContext, object: DesiredObj
     path,
     place: object.place,
   });
+  if (!spec.postBuild && rendered.some(hasVariableName) && followsOtherRevision(context, object)) {
+    const content = rendered.map(({ value }) => value);
+    return skip(context, object.place, 'its source follows another revision, and in this one its path is a template', content);
+  }
   return withCommonMetadata(spec.postBuild ? substituteVariables(context, object, rendered) : rendered, spec);
+}
+
+const hasVariableName = (object: DesiredObject): boolean => keyOf(object).includes('${');
+
+/** Whether the source of a Kustomization has another branch or tag than the source that Flux is bootstrapped from. */
+function followsOtherRevision(context: RenderContext, object: DesiredObject): boolean {
+  const sources = [
+    resolveObject(context, valueAt(object.value, 'spec.sourceRef'), object),
+    context.find('GitRepository', 'flux-system')[0],
+  ];
+  const [own, bootstrap] = sources.map((source) => valueAt(source?.value, 'spec.ref'));
+  return own !== undefined && bootstrap !== undefined && !isEqual(own, bootstrap);
 }
 
 const appliedFields = (object: DesiredObject): unknown =>
@@ -93,7 +109,7 @@ const VARIABLE = /(?<!\$)\$\{(\w+)(?::?[=-]([^}]*))?\}/g;
 /** In a folder that Flux is bootstrapped from, an object with a variable in its name exists only once a Kustomization has substituted the variable. */
 export function withoutVariableNames(objects: DesiredObject[]): DesiredObject[] {
   const substitutes = objects.some((object) => isFluxKustomization(object) && valueAt(object.value, 'spec.postBuild'));
-  return substitutes ? objects.filter((object) => isFluxKustomization(object) || !keyOf(object).includes('${')) : objects;
+  return substitutes ? objects.filter((object) => isFluxKustomization(object) || !hasVariableName(object)) : objects;
 }
 
 function takesVariables({ value }: DesiredObject): boolean {
