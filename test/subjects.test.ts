@@ -29,6 +29,8 @@ const SUBJECTS = [
     exceptions: {
       'judge/rule/manifest-rules.ts': ['argo-cd', 'the address of a source'],
       'kubernetes/dependencies/extractors/selection.ts': ['traefik', 'an ingress controller'],
+      'platforms/k3s/bundle-source.ts': ['traefik', 'a component of its releases'],
+      'platforms/rke2/bundle-source.ts': ['traefik', 'a component of its releases'],
       'gitops/bumps/declared.ts': ['vault', 'Ansible Vault'],
       'gitops/desired/classify.ts': ['vault', 'Ansible Vault'],
       'runbooks/ansible/documents.ts': ['vault', 'Ansible Vault'],
@@ -47,6 +49,7 @@ const SUBJECTS = [
       'gitops/desired/known-charts.ts': ['nginx', 'an ingress controller'],
       'kubernetes/dependencies/extractors/selection.ts': ['haproxy nginx', 'ingress controllers'],
       'platforms/aks/changes.ts': ['nginx', 'an ingress controller'],
+      'platforms/rke2/bundle-source.ts': ['nginx', 'an ingress controller'],
       'read/join/clients.ts': ['haproxy nginx', 'ingress controllers'],
     },
   },

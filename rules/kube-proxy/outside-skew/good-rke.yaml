@@ -1,3 +1,4 @@
+# ok: upgrade/bundled-component
 apiVersion: premortem.dev/v1alpha1
 kind: ClusterInventory
 metadata: { name: case }

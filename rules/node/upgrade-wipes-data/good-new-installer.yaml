@@ -1,3 +1,4 @@
+# ok: upgrade/bundled-component
 apiVersion: v1
 kind: List
 items:

@@ -1,3 +1,4 @@
+# ok: etcd/no-snapshot, outage/api-unavailable
 apiVersion: premortem.dev/v1alpha1
 kind: ClusterInventory
 metadata: { name: case }

@@ -7,7 +7,7 @@ identity: 'bundled/{{hazard.component}} {{hazard.id}}'
 blame:
   hazard: 'bundles {{hazard.component}} {{hazard.to}}'
 why: |
-  The new release of the distribution replaces a component with an incompatible version. k3s, RKE2 and Talos bundle etcd,
+  The new release bundles an incompatible version of a component. k3s, RKE2 and Talos bundle etcd,
   containerd and other components, and even a patch release can bring a new minor or major version of one.
 fix: |
   Read the release notes of the component, and try the release on another cluster first.

@@ -6,6 +6,9 @@ import type { ClusterChange } from '../clusters.js';
 import type { Deployer } from '../delivery.js';
 import { shortName, sidesOf } from './sides.js';
 
+/** What decides the objects of a deployer. The files that hold the values do not. */
+const settingsOf = ({ object, charts }: Deployer): unknown => [object?.value, charts.map((chart) => ({ ...chart, valuesFiles: [] }))];
+
 /** The deployers with unknown contents that may deploy to the namespace of an entity. */
 export function opaqueDeployers(id: EntityId, { deployers }: ClusterChange): Deployer[] {
   const { namespace } = nameOfEntity(id);
@@ -17,9 +20,9 @@ export function opaqueDeployers(id: EntityId, { deployers }: ClusterChange): Dep
 
 /** A changed chart that was not rendered, or a changed custom resource, whose unknown output may include the entity. */
 export function possibleSource(id: EntityId, cluster: ClusterChange): string | undefined {
-  const deployer = opaqueDeployers(id, cluster).find(({ id: own, charts, object }) => {
-    const old = cluster.deployers.base.get(own);
-    return !old || !isEqual([old.object?.value, old.charts], [object?.value, charts]);
+  const deployer = opaqueDeployers(id, cluster).find((now) => {
+    const old = cluster.deployers.base.get(now.id);
+    return !old || !isEqual(settingsOf(old), settingsOf(now));
   });
   if (deployer) return deployer.id;
   const { providers } = sidesOf(cluster).after;
