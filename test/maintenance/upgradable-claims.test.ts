@@ -221,4 +221,10 @@ propertyTests(test)('upgradable reports what lint reports about the versions, wi
   }),
 );
 
+test("the date of the version data includes that of the distribution's bundles", () => {
+  const old = table('Bundles', { date: '2020-01-01', platform: 'k3s', releases: [] });
+  assert.is(upgradable([clusterOf(33, { build: '+k3s1' }), old]).dataDate, '2020-01-01');
+  assert.is.not(upgradable([clusterOf(33), old]).dataDate, '2020-01-01');
+});
+
 test.run();

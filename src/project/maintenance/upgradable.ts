@@ -36,7 +36,9 @@ import { deriveCheckedTopics, findGaps } from './version-topics.js';
 /** The date of the oldest table that the rules read for this cluster. The path upgrades neither etcd itself nor an operator. */
 function oldestTableDate(inventory: Inventory, addons: readonly InstalledAddon[]): string {
   const tables = versionTablesOf(inventory);
+  const { name, bundlesKubelet } = platformOf(inventory) ?? {};
   const read = [
+    ...(bundlesKubelet ? tables.of('Bundles').filter(({ platform }) => platform === name) : []),
     ...tables.of('Defects').filter(({ program }) => program !== 'etcd' || !isManaged(inventory)),
     ...tables.of('RemovedApis').filter(({ component }) => component === undefined),
     ...tables.of('RemovedFlags').filter(({ component }) => component !== 'etcd'),
