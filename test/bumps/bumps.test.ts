@@ -8,6 +8,8 @@ import { diffOf } from './diff.js';
 import { cluster, clusterApi, kubespray, SOURCES, talconfig, terraformPlan, update, upgradePlan } from './repositories.js';
 
 const SKIPPED = 'manifest/skipped-minor';
+/** k3s 1.32 brings new major versions of containerd and Traefik. */
+const BUNDLED = ['manifest/bundled-component', 'manifest/bundled-component'];
 const plan = (version: string, more = {}) => ({ 'upgrade.yaml': upgradePlan('server', { version, ...more }) });
 const k3s = cluster({ suffix: '+k3s1' });
 
@@ -66,7 +68,7 @@ test('Plans and machine configuration distinguish the Talos version from the Kub
 
 test('a release channel such as v1.30 counts as a version, and any other channel is reported as not checked', () => {
   const channel = (name: string) => ({ 'upgrade.yaml': upgradePlan('server', { channel: `https://example.com/channels/${name}` }) });
-  assert.equal(diffOf(channel('v1.30'), channel('v1.32')).rules, [SKIPPED]);
+  assert.equal(diffOf(channel('v1.30'), channel('v1.32')).rules, [SKIPPED, ...BUNDLED]);
   const { status, unjudged } = diffOf({ ...k3s, ...channel('v1.30') }, channel('stable'));
   assert.equal([status, unjudged], [0, [{ file: 'upgrade.yaml', reason: 'the version number is unknown' }]]);
 });
@@ -78,7 +80,7 @@ test('a downgrade fails, also in a file that was moved', () => {
 
 test('skipping minors to reach a version that another file already declares does not fail the check', () => {
   const { status, rules } = diffOf({ ...plan('v1.29.4+k3s1'), 'vars.yml': { k3s_version: 'v1.32.4+k3s1' } }, plan('v1.32.4+k3s1'));
-  assert.equal([status, rules], [0, [SKIPPED]]);
+  assert.equal([status, rules], [0, [...BUNDLED, SKIPPED]]);
 });
 
 test('workers may skip a minor version, but may not be newer than the control plane', () => {

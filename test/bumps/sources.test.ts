@@ -6,7 +6,9 @@ import { cluster, SOURCES } from './repositories.js';
 for (const [name, { files, cluster: options, drains = true }] of Object.entries(SOURCES)) {
   test(`${name}: a skipped minor fails at the edited line without a snapshot`, () => {
     const { status, rules, lineOf } = diffOf(files('1.30'), files('1.32'));
-    assert.equal([status, rules], [1, ['manifest/skipped-minor']]);
+    // k3s 1.32 brings new major versions of containerd and Traefik.
+    const bundled = name === 'system-upgrade-controller' ? ['manifest/bundled-component', 'manifest/bundled-component'] : [];
+    assert.equal([status, rules], [1, ['manifest/skipped-minor', ...bundled]]);
     assert.match(lineOf('manifest/skipped-minor'), '1.32');
   });
 

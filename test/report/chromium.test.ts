@@ -51,7 +51,6 @@ async function open(
   writeFileSync(file, reporters.html(report, from, plain(100)));
   const page = await (await context.browser.newContext({ viewport: { width: 1100, height: 900 }, ...options })).newPage();
   page.setDefaultTimeout(HANG_TIMEOUT_MS);
-  page.setDefaultTimeout(5000);
   const wrong: string[] = [];
   page.on('console', (message) => wrong.push(`${message.type()}: ${message.text()}`));
   page.on('pageerror', (error) => wrong.push(error.message));
