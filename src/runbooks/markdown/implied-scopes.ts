@@ -73,8 +73,12 @@ function withCues(session: Session, group: readonly Instruction[]): Instruction[
   while (result.length < group.length) {
     const { cue, ...instruction } = group[result.length]!;
     const earlier = result.slice(-REACH).filter((one) => one.scope === enclosing);
+    // After the drain of a named node, a comment about every node cannot mean only that one.
+    const isForOthers = cue?.source === 'comment' && (cue.kind === 'all' || cue.kind === 'each') && nodesIn(session, earlier).length > 0;
     const isInHand =
-      (enclosing && !isGiven(enclosing)) || leavesDrained(earlier) || (cue?.source === 'service' && earlier.some(isAboutNode));
+      (enclosing && !isGiven(enclosing)) ||
+      (leavesDrained(earlier) && !isForOthers) ||
+      (cue?.source === 'service' && earlier.some(isAboutNode));
     const passage = cue && !isInHand ? passageOf(session, group.slice(result.length, result.length + REACH), cue) : [];
     const scope = passage.length > 0 && scopeOf(session, passage, cue!);
     const limits = isInHand && cue?.source === 'comment' && cue.nodes.some((node) => enclosing?.nodes.includes(node) ?? true);

@@ -162,7 +162,7 @@ function addSteps(outline: Outline, sentence: Sentence, clauses: readonly Clause
     (around.delegates || isAnnouncement(session, clause, around.code));
   const own = clauses.filter((clause) => !isPreview(clause) && !isAnnouncement(session, clause, details));
   if (around.kind !== 'title' && !around.isSummary) readUpgradeInWords(outline, sentence, hasDisruptiveLine(details) ? own : clauses);
-  const typed = isTyped(sentence, clauses, around);
+  const typed = isTyped(session, sentence, clauses, around);
   const remaining = [...commands];
   const pending: Clause[] = [];
   let followsDetails = false;

@@ -1,7 +1,7 @@
 /** Tells instructions from announcements, descriptions and prohibitions. */
-import type { Clause } from './prose/clauses.js';
+import { changesCluster, type Clause } from './prose/clauses.js';
 import { namedTarget } from './prose/targets.js';
-import { isFiller, isStatement, namesSoftware, PROHIBITION } from './prose/vocabulary.js';
+import { isFiller, isImperative, isStatement, namesSoftware, PROHIBITION } from './prose/vocabulary.js';
 import { COMMAND, type Sentence } from './sentences.js';
 import type { Session } from './session.js';
 import type { Surroundings } from './surroundings.js';
@@ -19,8 +19,22 @@ export function isAnnouncement({ inventory }: Session, { text, verb, target, doc
   return !named || target.nodes.some((node) => named.nodes.includes(node));
 }
 
+/** The start of what follows a subject: a verb in the third person, which no preposition or adverb that ends in s is. */
+const PREDICATE =
+  /^\s*(?:(?:only|also|now|just|never|always|\w+ly) )?(?!(?:as|plus|this|its|afterwards|towards|always|nodes|hosts|workers)\b)[a-z]*[a-rt-z]s /;
+
+/** Whether the command is the subject of a remark, as in "We use an agent now: `qm shutdown` talks to it". */
+function isTalkedAbout({ inventory }: Session, { words, commands }: Sentence, clauses: readonly Clause[]): boolean {
+  const [before = '', after = ''] = words.split(COMMAND);
+  const hasPredicate = PREDICATE.test(after) || says(after.trim().split(' ', 1)[0]!, 'finite');
+  const isOrdered = isImperative(before) || clauses.some(changesCluster) || /^\W*(?:on|for)\b/i.test(before);
+  return commands.length === 1 && hasPredicate && !isOrdered && !namedTarget(`${before} ${commands[0]!.text}`, inventory);
+}
+
 /** Whether a sentence tells the reader to run its inline commands. */
-export function isTyped({ words }: Sentence, clauses: readonly Clause[], { kind }: Surroundings): boolean {
+export function isTyped(session: Session, sentence: Sentence, clauses: readonly Clause[], { kind }: Surroundings): boolean {
+  if (isTalkedAbout(session, sentence, clauses)) return false;
+  const { words } = sentence;
   const [before = '', after = ''] = words.split(COMMAND);
   if (/[:：]\s*$/.test(before)) return !/\([^)]*$|^\W*(?:note|warning|caution|tip|example|e\.g\.)/i.test(before);
   if (isFiller(before) && (isFiller(after) || /^\s*(?:[:：#—–]|- |\p{sc=Han})/u.test(after))) return true;

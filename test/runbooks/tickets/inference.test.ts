@@ -17,6 +17,8 @@ for (const text of [
   'Otherwise the next `ssh cp-2 reboot` loses it.',
   'The operator ran `ssh cp-2 reboot` too early.',
   '- The upgrade is a swap and `systemctl restart k3s`.',
+  '- Our machines run an agent now: `qm shutdown` talks to it.',
+  '- One lesson: `systemctl restart kubelet` only restarts the agent.',
   '- Restart counts',
   '- Restart count per node',
   '- Node reboot',
@@ -33,6 +35,18 @@ for (const text of [
   test(`asks about a description, and reports nothing: ${JSON.stringify(text)}`, () => {
     assert.is(summary('a.md', STEPS + text), DONE);
     assert.ok(guessedLines(STEPS + text).includes((STEPS + text).split('\n').length));
+  });
+
+test('a command with a remark stays a step if the sentence asks for it, or names its node', () => {
+  for (const text of ['- Reboot cp-2: `sudo reboot` takes five minutes.', '- Last: `ssh cp-2 reboot` takes five minutes.'])
+    assert.is(summary('a.md', STEPS + text), `${DONE}; reboot cp-2`);
+});
+
+for (const comment of ['# 所有节点执行', '# all nodes'])
+  test(`a comment selects all nodes after the drain of a named one too: ${comment}`, () => {
+    const stop = `${comment}\nsystemctl stop kubelet`;
+    assert.match(summary('a.md', fence(stop)), /cp-1.*worker-2/);
+    assert.is(summary('a.md', fence(`${DRAIN}\n${stop}`)), `drain worker-1; ${summary('a.md', fence(stop))}`);
   });
 
 test('a dry run does not stand for the drain that the text mentions', () =>
