@@ -209,7 +209,10 @@ readme('the glossary has the verdicts of every command', () => {
     'gate/watch/view',
     'project/fix/summary',
   ]) {
-    const verdicts = textOf(`src/${file}.ts`).match(/(?<=(?:[=?:]|return)\s+['`]|\[`|return \[')[A-Z]{2,}(?: [A-Z]+\b)*/g) ?? [];
+    const verdicts =
+      textOf(`src/${file}.ts`)
+        .replaceAll(/head: '\w+'/g, '')
+        .match(/(?<=(?:[=?:]|return)\s+['`]|\[`|return \[')[A-Z]{2,}(?: [A-Z]+\b)*/g) ?? [];
     assert.ok(verdicts.length > 0, file);
     for (const verdict of verdicts) assert.ok(glossary.includes(verdict.replace(/ IN$/, '')), `${file}: ${verdict}`);
   }

@@ -3,10 +3,11 @@ import { subjectOf } from '../decision/subjects.js';
 import { compareHarms } from './compare.js';
 import { installationsByWorkload } from '../kubernetes/addons/installations.js';
 import { counts, type Harm } from '../model/decision.js';
+import { declaredName } from '../model/declaration.js';
 import { type Inventory, type Workload, workloadPath } from '../model/inventory.js';
 import type { Preparation } from '../model/maintenance.js';
 import { qualifiedName } from '../model/resource.js';
-import type { Remedy } from '../model/work.js';
+import type { Prepared, Remedy } from '../model/work.js';
 import { surgeObstacle } from './catalogue/obstacles.js';
 import { runToCompletion, type SimulationTask } from '../simulate/explore/work.js';
 import { type Trial, verifyChanges } from './verify.js';
@@ -18,11 +19,11 @@ export interface ChosenRemedies extends Pick<Preparation, 'avoided' | 'obstacles
   readonly remedies: readonly Remedy[];
 }
 
-const findHarmedWorkloads = (inventory: Inventory, harm: Harm): readonly Workload[] =>
+export const findHarmedWorkloads = (inventory: Inventory, harm: Harm): readonly Workload[] =>
   counts(harm) && harm.result !== 'unknown' ? (subjectOf(inventory, harm)?.workloads ?? []) : [];
 
 /** How to protect a workload before a drain (wait for the Job, switch over, or restart), or the reason why nothing can. */
-function proposeRemedy(inventory: Inventory, workload: Workload): Remedy | string {
+export function proposeRemedy(inventory: Inventory, workload: Workload): Remedy | string {
   if (workload.kind === 'Job') return { kind: 'job', workload };
   if (installationsByWorkload(inventory).get(workloadPath(workload))?.switchover) return { kind: 'switchover', workload };
   return surgeObstacle(inventory, workload) ?? { kind: 'surge', workload };
@@ -35,11 +36,19 @@ export const hasRemedy = (inventory: Inventory, harm: Harm): boolean =>
 const NO_GAIN = 'is no better off with a restart in the simulation';
 
 /** Chooses preparations for a drain (restarts, switchovers, waits for Jobs) that each avoid a disruption, and together cause none. */
-export function chooseRemedies(inventory: Inventory, harms: readonly Harm[], simulate: RemedySimulator): ChosenRemedies {
-  const found = [...new Set(harms.flatMap((harm) => findHarmedWorkloads(inventory, harm)))].map((workload) => ({
-    workload,
-    remedy: proposeRemedy(inventory, workload),
-  }));
+export function chooseRemedies(
+  inventory: Inventory,
+  harms: readonly Harm[],
+  simulate: RemedySimulator,
+  prepares: Exclude<Prepared, false>,
+): ChosenRemedies {
+  const harmed = [...new Set(harms.flatMap((harm) => findHarmedWorkloads(inventory, harm)))];
+  const found = harmed
+    .filter((workload) => prepares === true || prepares.includes(declaredName(workload)))
+    .map((workload) => ({
+      workload,
+      remedy: proposeRemedy(inventory, workload),
+    }));
   function* tryRemedies(some: readonly Remedy[]): SimulationTask<Trial<Remedy, readonly Harm[]>> {
     // The simulator runs on this thread, so there are no runs to hand out.
     yield [];

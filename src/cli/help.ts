@@ -1,6 +1,7 @@
 import { wrap } from '../report/text/wrap.js';
 import type { Command, Option } from './command.js';
 import { COMMANDS } from './commands.js';
+import { tableText } from '../report/text/table.js';
 
 /** The help of the whole program. */
 export function overview(): string {
@@ -41,10 +42,7 @@ function describe(option: Option): string {
 const COLUMNS = 110;
 
 function table(rows: readonly [string, string][]): string {
-  const width = Math.max(...rows.map(([left]) => left.length));
-  return rows
-    .flatMap(([left, right]) =>
-      wrap(right, COLUMNS - width - 4).map((line, index) => `  ${(index === 0 ? left : '').padEnd(width)}  ${line}`),
-    )
-    .join('\n');
+  return tableText({ columns: [{}, { overflow: 'wrap' }], rows: rows.map((cells) => ({ cells })) }, { width: COLUMNS, indent: 2 }).join(
+    '\n',
+  );
 }

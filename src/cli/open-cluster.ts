@@ -7,7 +7,14 @@ import { settings } from '../project/config/settings.js';
 import { type DiscoveredInputs, inputPaths } from '../project/discovery/discover.js';
 import { normalizePath, readTextFile } from '../project/discovery/files.js';
 import { observationOf } from '../project/gate/inputs.js';
-import { type Cluster, factsOfMaintenance, hasPlacedPods, openCluster, refuseUnknownWorkloads } from '../project/maintenance/cluster.js';
+import {
+  type Cluster,
+  factsOfMaintenance,
+  hasPlacedPods,
+  openCluster,
+  refuseOversized,
+  refuseUnknownWorkloads,
+} from '../project/maintenance/cluster.js';
 import type { Progress } from '../project/progress.js';
 import { loadRuleset } from '../project/rules/ruleset.js';
 import type { Parsed } from '../read/fragment.js';
@@ -70,9 +77,10 @@ export async function openFromArguments(
   const options = optionsOf(values);
   const facts = current === undefined ? undefined : factsOfMaintenance(paths, options, [current], progress);
   const cluster = await openCluster(paths, options, progress, snapshot, snapshot ? facts : discovered);
-  refuseUnknownWorkloads(cluster.inventory, options);
+  refuseUnknownWorkloads(cluster.inventory, '--scalable', options.scalable);
   const { context, inventory, warnings, sources } = cluster;
   progress.end();
+  if (need !== 'versions') refuseOversized(cluster);
   if (need !== 'versions' && !hasPlacedPods(inventory))
     throw new CommandError('the input has no pods with their nodes', 'run premortem collect first, or add --live');
   if (printRuleProblems(context.ruleset.problems) !== 0) throw new CommandError('a custom rule is invalid');

@@ -4,7 +4,7 @@ import type { Finding } from '../model/finding.js';
 import { list } from '../model/list.js';
 import type { Shown } from './print.js';
 import { isRegression } from './sentence.js';
-import { countSteps } from '../model/coverage.js';
+import { countAndNameSteps } from '../model/coverage.js';
 import { coverageText } from '../report/sections/coverage.js';
 
 /** Missing facts are only counted here. `lint` lists them. */
@@ -43,7 +43,7 @@ export function verdict(
     ...acceptedWords(differences),
     ...remarks,
     ...(after.report.timelines.length > 0
-      ? [`${coverageText(countSteps(after.report.timelines, after.report.suppressed))} after the change.`]
+      ? [`${coverageText(countAndNameSteps(after.report.timelines, after.report.suppressed))} after the change.`]
       : []),
   ];
 }

@@ -8,9 +8,10 @@ import { GUESS_RULE } from '../model/reading.js';
 import type { Report } from '../model/report.js';
 import type { Suppression } from '../model/suppression.js';
 import { OUTSIDE, type Timeline } from '../model/timeline.js';
-import { combineAllowances } from '../model/toleration.js';
+import { type Allowance, combineAllowances } from '../model/toleration.js';
 import { ALWAYS, harmsOf, type Period, plainHarm, type RankedHarm } from './harms.js';
 import { podNotes } from './pod-notes.js';
+import { approximateDuration } from '../model/duration.js';
 
 /** The findings of a report after policy. */
 export type Findings = Pick<Report, 'findings' | 'suppressed'>;
@@ -53,6 +54,15 @@ export function topicOf({ kind, target, message, result, accepted }: Harm): stri
   return `${isOwnTopic ? kind : 'down'} ${target.replace(OUTSIDE, '')}`;
 }
 
+/** If a toleration must allow more than the length in the message, the message states that range. */
+function withNeeds(harm: Harm, needs: Allowance): Harm {
+  const { lasts, message } = harm;
+  if (lasts === null || needs.downtime === undefined || (needs.downtime !== 'any' && needs.downtime < lasts + 1000))
+    return { ...harm, needs };
+  const [stated, most] = [approximateDuration(lasts), needs.downtime === 'any' ? 'without end' : approximateDuration(needs.downtime)];
+  return { ...harm, needs, message: stated === most ? message : message.replace(`for about ${stated}`, `$& (at worst ${most})`) };
+}
+
 /** The worst harm of a topic stands for the others, and needs a toleration that covers them too. */
 function oneForEachTopic(all: readonly RankedHarm[]): Harm[] {
   const topics = groupBy(all.toSorted(worstFirst), topicOf);
@@ -60,7 +70,7 @@ function oneForEachTopic(all: readonly RankedHarm[]): Harm[] {
     const { rank: _, needs, ...worst } = own[0]!;
     const counted = own.filter(counts);
     const isTolerable = needs !== undefined && counted.every((harm) => harm.needs);
-    return { ...worst, ...(isTolerable && { needs: combineAllowances(counted.map((harm) => harm.needs!)) }) };
+    return isTolerable ? withNeeds(worst, combineAllowances(counted.map((harm) => harm.needs!))) : worst;
   });
 }
 

@@ -4,7 +4,7 @@ import { approximateDuration } from '../model/duration.js';
 import type { Finding, Severity } from '../model/finding.js';
 import { groupBy, sumOf } from '../model/collections.js';
 import { feltRank } from '../model/impacts/audience.js';
-import { mostCertain } from '../model/impacts/certainty.js';
+import { mostCertain, restsOnAssumption } from '../model/impacts/certainty.js';
 import { headlineLength, longestOutage } from '../model/impacts/intervals.js';
 import { KINDS, kindHas } from '../model/impacts/kinds.js';
 import { isBrief, isRisk } from '../model/impacts/severity.js';
@@ -116,7 +116,7 @@ function harmOfImpacts(impacts: readonly Impact[], severity: Severity, timeline:
     nodes: sumOf(told, ({ nodes }) => nodes),
     lasts,
     isAtLeast: lasts !== null && first.kind === 'service-unreachable' && indexOfPods(timeline).unprobedServices.has(first.target!),
-    isPossible: certainty === 'possible' || (!kindHas(told[0]!.kind, 'stopsDrain') && told.every(({ assumes }) => assumes?.length)),
+    isPossible: certainty === 'possible' || (!kindHas(told[0]!.kind, 'stopsDrain') && restsOnAssumption(told)),
   };
   return {
     result: resultOf(outage, severity, timeline),

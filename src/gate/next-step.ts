@@ -1,16 +1,11 @@
-/** The next step as a plan, and its simulation after the restarts that have already happened. */
+/** The next step as a plan, and the restarts that have already happened as the steps before it. */
 import { RESYNC_TIME } from '../kubernetes/addons/members.js';
-import { type JudgedPair, judgePair, type Options } from '../check.js';
-import { judge } from '../judge/judge.js';
-import type { Rule } from '../judge/rule/rule.js';
+import type { EarlierSteps } from '../maintenance/earlier-steps.js';
 import type { Inventory } from '../model/inventory.js';
-import { samePlace } from '../model/place.js';
-import type { ActionStep, Pair, Plan, Step, StepProgress } from '../model/plan.js';
-import type { Impact, Timeline } from '../model/timeline.js';
+import type { ActionStep, StepProgress } from '../model/plan.js';
+import type { Impact } from '../model/timeline.js';
 import { API_VERSION } from '../read/native/kind.js';
-import { coverageOf } from '../runbooks/plan/unrecognized.js';
 import { DEFAULT_ACTION_DURATIONS } from '../simulate/engine/timing.js';
-import type { SimulationTask } from '../simulate/explore/work.js';
 import { isOfHost, type Restart } from './restarts.js';
 
 /** The text of a plan that runs the commands, on the node if they need a host, or else drains and reboots the node. */
@@ -92,18 +87,9 @@ function stepOf(restart: PastRestart): ActionStep {
   };
 }
 
-/**
- * Judges a plan that starts at `start`, in milliseconds since the epoch. The restarts are simulated before it, at their times. The rules
- * see only the plan and what it takes part in, with times from its start.
- */
-export function* judgeNextStep(
-  { plan, inventory }: Pair,
-  restarts: readonly PastRestart[],
-  start: number,
-  rules: readonly Rule[],
-  options: Options,
-): SimulationTask<JudgedPair> {
-  if (restarts.length === 0) return yield* judgePair({ plan, inventory }, rules, options);
+/** The restarts as the steps that precede a plan which begins at `start`, in milliseconds since the epoch. */
+export function restartsAsSteps(restarts: readonly PastRestart[], start: number): EarlierSteps | undefined {
+  if (restarts.length === 0) return undefined;
   const stops = restarts.map((restart) => restart.time - downtimeOf(restart));
   const origin = Math.min(...stops);
   const past = restarts.map(stepOf);
@@ -113,49 +99,7 @@ export function* judgeNextStep(
       return [id, { from: stops[index]! - origin, lasts: { least: downtime, likely: downtime, most: downtime }, ended: true, over: true }];
     }),
   );
-  const next = start - origin;
-  const earlier: Step = { kind: 'parallel', id: 'earlier', steps: past, gates: [], at: past[0]!.at, unwritten: true };
-  const simulate = (steps: readonly Step[]): SimulationTask<JudgedPair> =>
-    judgePair({ plan: { ...plan, steps: [earlier, ...steps], course: { known, next } }, inventory }, [], options);
-  const { timeline: whole } = yield* simulate(plan.steps);
-  // What the restarts alone would cause is left out: the observed state shows whether it happened. A chain of causes may omit the plan's
-  // part in an impact, so in doubt the restarts are simulated alone.
-  const citesPlan = ({ cause }: Impact): boolean => cause.some(({ place }) => place.file === plan.at.file);
-  const citesPast = ({ cause }: Impact): boolean => cause.some(({ place }) => past.some(({ at }) => samePlace(at, place)));
-  const later = whole.impacts.filter((impact) => citesPlan(impact) || impact.worst.from >= next);
-  const isInDoubt = (impact: Impact): boolean => citesPast(impact) && !citesPlan(impact);
-  const alone = later.some(isInDoubt) ? (yield* simulate([])).timeline.impacts : [];
-  const impacts = later.filter((one) => !isInDoubt(one) || !alone.some(({ kind, target }) => kind === one.kind && target === one.target));
-  const timeline = fromStart({ ...whole, impacts }, next, plan);
-  return {
-    plan,
-    timeline,
-    judged: judge(rules, { inventory, plan, timeline, ...(options.today !== undefined && { today: options.today }) }),
-  };
-}
-
-/** The timeline without the restarts' steps, and with times from `start`. */
-function fromStart(timeline: Timeline, start: number, plan: Plan): Timeline {
-  const shift = (time: number): number => Math.max(0, time - start);
-  const span = ({ from, to }: Pick<Impact, 'from' | 'to'>): Pick<Impact, 'from' | 'to'> => ({ from: shift(from), to: to && shift(to) });
-  const steps = timeline.steps
-    .filter(({ step }) => !step.observed)
-    .map((step) => ({ ...step, from: shift(step.from), to: shift(step.to) }));
-  const { duration, stuck, fullest } = timeline;
-  return {
-    ...timeline,
-    steps,
-    coverage: coverageOf(plan, steps),
-    duration: { least: shift(duration.least), likely: shift(duration.likely), most: shift(duration.most) },
-    impacts: timeline.impacts.map((impact) => ({
-      ...impact,
-      ...span(impact),
-      worst: { ...impact.worst, ...span(impact.worst) },
-      cause: impact.cause.map((cause) => ({ ...cause, at: shift(cause.at) })),
-    })),
-    ...(stuck && { stuck: { ...stuck, since: shift(stuck.since) } }),
-    ...(fullest && { fullest: { ...fullest, at: shift(fullest.at) } }),
-  };
+  return { steps: past, known, next: start - origin };
 }
 
 /** Longer than any aftereffect that ends by itself, except for idle timeouts of many hours. */

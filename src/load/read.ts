@@ -21,7 +21,7 @@ import { withJoiningServers } from './plan/servers.js';
 import { withBatchSizes } from './plan/batch-sizes.js';
 import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
 import { consistencyProblems } from './validate/consistency.js';
-import { replicaLimitProblems } from './validate/replica-limit.js';
+import { replicaLimitProblems } from './validate/size-limits.js';
 import { settingProblems } from './validate/settings.js';
 import { canonicalPlan } from './plan/canonical.js';
 import { expandRunbooks } from '../runbooks/expand.js';
@@ -54,7 +54,7 @@ export interface ReadOptions {
 const variantsOf = memoize((_: Inventory) => new Map<string, Inventory>());
 
 /** Returns the same object for the same declarations, so that the plans of one cluster share its indexes. */
-function withDeclarations(inventory: Inventory, added: readonly Declaration[] = []): Inventory {
+export function withDeclarations(inventory: Inventory, added: readonly Declaration[] = []): Inventory {
   const { declarations: own = [] } = inventory;
   const key = JSON.stringify(added);
   if (added.length === 0 || key === JSON.stringify(own)) return inventory;

@@ -1,12 +1,19 @@
 import type { Findings } from '../decision/decide.js';
+import type { Rule } from '../judge/rule/rule.js';
+import type { Finding } from '../model/finding.js';
 import type { Inventory, Workload } from '../model/inventory.js';
-import type { Plan } from '../model/plan.js';
 import type { Timeline } from '../model/timeline.js';
 
-/** A cluster with the user's policy, against which `drainable` and `waves` judge their generated plans. */
-export interface ClusterWithPolicy {
+/** A cluster, and what judges the plans that are generated for it. */
+export interface ClusterWithRules {
   readonly inventory: Inventory;
-  /** Returns the findings of a simulated plan, about outages and missing input, with the user's policy applied. */
-  readonly findingsOf: (plan: Plan, timeline: Timeline) => Findings;
+  readonly rules: readonly Rule[];
+  readonly today?: string | undefined;
+  readonly seed?: number | undefined;
+}
+
+export interface ClusterWithPolicy extends ClusterWithRules {
+  /** Applies the user's policy to the findings of a simulated plan, and to what the input leaves in doubt. */
+  readonly applyPolicy: (timeline: Timeline, findings: readonly Finding[]) => Findings;
   readonly toleratesAnyDowntime: (workload: Workload) => boolean;
 }

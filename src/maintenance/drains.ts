@@ -1,24 +1,16 @@
-/** What draining one node, or several together, would do to the cluster as it is. */
-import { withBlockedWorkloads } from '../decision/blocked-workloads.js';
-import { decide, type Findings } from '../decision/decide.js';
 import { plainHarm } from '../decision/harms.js';
 import { workloadOfPod } from '../decision/pod-harms.js';
 import { isCordoned } from '../kubernetes/scheduler/filters/node-unschedulable.js';
-import { compareNames } from '../model/compare-text.js';
-import { type Harm, rankOf } from '../model/decision.js';
 import { uniqueBy } from '../model/collections.js';
-import { findNode, type Inventory } from '../model/inventory.js';
+import { countPods, findNode, type Inventory } from '../model/inventory.js';
 import type { EndedJob, NodeResult } from '../model/maintenance.js';
-import { memoize } from '../model/memoize.js';
+import { cached, memoize } from '../model/memoize.js';
 import type { ActionStep, Plan } from '../model/plan.js';
 import type { Timeline } from '../model/timeline.js';
-import { varyOneFactAtATime } from '../simulate/engine/choices.js';
-import { simulateRun } from '../simulate/engine/run.js';
-import { likelyTimeline } from '../simulate/likely-timeline.js';
-import { buildDrainPopulation } from '../simulate/nodes/build-population.js';
-import { simulateWithPods } from '../simulate/pods/step-pods.js';
+import { runToCompletion } from '../simulate/explore/work.js';
 import type { ClusterWithPolicy } from './assessor.js';
 import { DRAIN_STEP, drainsFile, loadPlan, planText } from './plans.js';
+import { type Answer, type Depth, type Outcome, underPolicy, whatIf } from './what-if.js';
 
 /** A plan with one drain step, which is parsed once and reused for every node. */
 const readDrainTemplate = memoize((inventory: Inventory): Plan => {
@@ -32,15 +24,25 @@ export function planDrain(inventory: Inventory, names: readonly string[]): Plan 
   return { ...template, name: `drain-${names[0]}`, steps: [{ ...(template.steps[0] as ActionStep), nodes: { names: [...names] } }] };
 }
 
-export interface JudgedPlan {
-  readonly timeline: Timeline;
-  /** The findings of the simulated plan, after the user's policy has been applied. */
-  readonly findings: Findings;
-}
+/** Every scenario and every rule cost time for each node and each pod of the cluster. The project's own limit on their product. */
+const MAX_THOROUGH = 60_000;
 
-/** The downtime, data loss and blocked drains of a plan, with one entry for each workload that blocks a drain. Needs `timeline.pods`. */
-export const harmsByWorkload = ({ timeline, findings }: JudgedPlan): Harm[] =>
-  withBlockedWorkloads(decide(findings, timeline).harms, timeline);
+export const canAffordThorough = (inventory: Inventory, drains: number): boolean => drains * countPods(inventory) <= MAX_THOROUGH;
+
+/** The cost of a drain that is not simulated thoroughly hardly grows with the cluster. */
+export const drainDepth = (isThorough: boolean): Depth => (isThorough ? { scenarios: 'all', pods: true } : { scenarios: 'facts' });
+
+/** A policy does not change the simulation, and `review` asks again after each toleration. */
+const thoroughAnswers = memoize((_: Inventory) => memoize((_rules: ClusterWithPolicy['rules']) => new Map<string, Answer>()));
+const MAX_KEPT_ANSWERS = 100;
+
+export function outcomeOfDrain(cluster: ClusterWithPolicy, nodes: readonly string[], isThorough: boolean): Outcome {
+  const { inventory, rules, today, seed } = cluster;
+  const ask = (): Answer => runToCompletion(whatIf(cluster, planDrain(inventory, nodes), drainDepth(isThorough)));
+  const known = thoroughAnswers(inventory)(rules);
+  if (known.size > MAX_KEPT_ANSWERS) known.clear();
+  return underPolicy(cluster, isThorough ? cached(known, JSON.stringify([nodes, today, seed]), ask) : ask());
+}
 
 function findEndedJobs(inventory: Inventory, { pods = [] }: Timeline): EndedJob[] {
   const jobs = pods
@@ -52,9 +54,9 @@ function findEndedJobs(inventory: Inventory, { pods = [] }: Timeline): EndedJob[
   return uniqueBy(jobs, ({ name }) => name);
 }
 
-/** The result that `drainable` reports for `nodes`. `timeline` must come from the plan of `planDrain`, and include pods. */
-export function summarizeDrain(inventory: Inventory, nodes: readonly string[], timeline: Timeline, findings: Findings): NodeResult {
-  const { result, harms } = decide(findings, timeline);
+/** The result that `drainable` reports for `nodes`. The outcome must be that of `outcomeOfDrain`. */
+export function summarizeDrain(inventory: Inventory, nodes: readonly string[], { timeline, decide }: Outcome): NodeResult {
+  const { result, harms } = decide();
   const cordoned = nodes.filter((name) => isCordoned(findNode(inventory, name)!));
   const neverEnds = harms.some((harm) => (harm.accepted ?? harm).result === 'blocked' && harm.kind !== 'rule' && !harm.isPossible);
   return {
@@ -67,25 +69,3 @@ export function summarizeDrain(inventory: Inventory, nodes: readonly string[], t
     jobs: findEndedJobs(inventory, timeline),
   };
 }
-
-/** Judges a node's drain with likely durations, varying one unknown fact at a time. The cost hardly grows with the cluster. */
-export function simulateQuickDrain({ inventory, findingsOf }: ClusterWithPolicy, name: string): JudgedPlan {
-  const plan = planDrain(inventory, [name]);
-  const population = buildDrainPopulation(inventory, plan, name);
-  const watched = simulateWithPods(inventory, plan, population);
-  const others = varyOneFactAtATime(watched.run.asked).map((picks) => simulateRun(inventory, plan, { picks, bias: 'likely' }, population));
-  const timeline = likelyTimeline(plan, watched, others);
-  return { timeline, findings: findingsOf(plan, timeline) };
-}
-
-export function summarizeQuickDrain(assessor: ClusterWithPolicy, name: string): NodeResult {
-  const { timeline, findings } = simulateQuickDrain(assessor, name);
-  return summarizeDrain(assessor.inventory, [name], timeline, findings);
-}
-
-const worstDowntime = ({ harms: [worst] }: NodeResult): number =>
-  worst?.result === 'downtime' ? (worst.lasts ?? Number.MAX_SAFE_INTEGER) : 0;
-const rankByAnyHarm = ({ harms }: NodeResult): number => Number(harms.length > 0);
-
-export const worstNodeFirst = (a: NodeResult, b: NodeResult): number =>
-  rankOf(a) - rankOf(b) || worstDowntime(b) - worstDowntime(a) || rankByAnyHarm(b) - rankByAnyHarm(a) || compareNames(a.name, b.name);

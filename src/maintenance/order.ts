@@ -12,12 +12,12 @@ import type { NodeMaintenance } from '../model/work.js';
 import type { Run } from '../simulate/engine/run.js';
 import { membersByNode } from '../simulate/plan/disruption-limits.js';
 import type { ClusterWithPolicy } from './assessor.js';
-import { summarizeQuickDrain } from './drains.js';
 import { forecastWaves } from './forecast-waves.js';
 import { rankNodes, waveLimit } from './next-wave.js';
 import type { GeneratedPlan } from './plans.js';
-import { runSerialTrial, createNewHarmTest, limitsUnderPolicy, type PlanTrial, type WavesTrial, createWavesSimulator } from './trials.js';
-import { splitSerialHarms } from './unavoidable.js';
+import { runSerialTrial, createNewHarmTest, limitsUnderPolicy, type WavesTrial, createWavesSimulator } from './trials.js';
+import { type QuickOutcome } from './what-if.js';
+import { harmsOfDrain, splitSerialHarms } from './unavoidable.js';
 import { findWorkloadsAtRisk, isControlPlaneNode, type WaveLayout } from './wave-steps.js';
 
 export interface OrderRequest {
@@ -60,7 +60,7 @@ function preventsNodeMaintenance({ result, accepted, lasts, isPossible, kind }: 
 }
 
 /** The drains of a run with one node at a time, each with the downtime, data loss or blocks that begin before the next drain. */
-function harmsByDrain({ run, decide }: PlanTrial): { readonly drain: TimelineStep; readonly harms: readonly Harm[] }[] {
+function harmsByDrain({ run, decide }: QuickOutcome): { readonly drain: TimelineStep; readonly harms: readonly Harm[] }[] {
   const drains = run.steps.filter(({ action }) => action === 'drain');
   return drains.map((drain, index) => ({ drain, harms: decide(drain.from, drains[index + 1]?.from).harms }));
 }
@@ -104,7 +104,7 @@ const COSTS: Partial<Record<Harm['result'], number>> = { 'data loss': 1e6, downt
 
 function costsOf(assessor: ClusterWithPolicy, nodes: readonly string[], { byNode }: SerialBaseline): Map<string, number> {
   const harmsOf = (node: string): readonly Harm[] =>
-    nodes.length > MAX_NODES_SIMULATED_SEPARATELY ? (byNode.get(node) ?? []) : summarizeQuickDrain(assessor, node).harms;
+    nodes.length > MAX_NODES_SIMULATED_SEPARATELY ? (byNode.get(node) ?? []) : harmsOfDrain(assessor, node);
   return new Map(nodes.map((node) => [node, sumOf(harmsOf(node), ({ result }) => COSTS[result] ?? 0)]));
 }
 

@@ -5,7 +5,8 @@ import { everyStep, type Plan } from '../model/plan.js';
 import type { ClusterWithPolicy } from './assessor.js';
 import { loadPlan, planText } from './plans.js';
 import type { RolloutOffer, NodePool } from './pool-rollouts.js';
-import { createNewHarmTest, limitsUnderPolicy, describeObstacle, runTrial } from './trials.js';
+import { createNewHarmTest, limitsUnderPolicy, describeObstacle } from './trials.js';
+import { outcomeOf } from './what-if.js';
 import { splitSerialHarms } from './unavoidable.js';
 
 /** The largest batch that, in any order of nodes, stops no more pods than each workload without a budget can spare. */
@@ -35,7 +36,7 @@ const planRollout = ({ inventory }: ClusterWithPolicy, { step }: RolloutOffer): 
 /** Finds a node pool's largest batch sizes, with and without surge, that disrupt no more than a rollout with one surge node does. */
 export function findPoolSettings(assessor: ClusterWithPolicy, pool: NodePool): PoolSettings {
   const plan = planRollout(assessor, pool.offer(1, true));
-  const singleSurgeTrial = runTrial(assessor, plan);
+  const singleSurgeTrial = outcomeOf(assessor, plan, { scenarios: 'likely' });
   const { harms } = singleSurgeTrial.decide();
   const isNew = createNewHarmTest(harms);
   const bound = boundBatchSize(assessor, pool);
@@ -47,7 +48,10 @@ export function findPoolSettings(assessor: ClusterWithPolicy, pool: NodePool): P
     let found = { nodes: 0, takes: 0, limitedBy: blocker ? describeObstacle(blocker) : bound.limitedBy };
     for (let [low, high] = [1, blocker ? 0 : bound.most]; low <= high; ) {
       const batch = Math.ceil((low + high) / 2);
-      const trial = batch === 1 && surges ? singleSurgeTrial : runTrial(assessor, planRollout(assessor, pool.offer(batch, surges)));
+      const trial =
+        batch === 1 && surges
+          ? singleSurgeTrial
+          : outcomeOf(assessor, planRollout(assessor, pool.offer(batch, surges)), { scenarios: 'likely' });
       const newHarm = trial.decide().harms.find(isNew);
       if (newHarm || trial.run.stuck)
         [high, found] = [batch - 1, { ...found, limitedBy: newHarm ? describeObstacle(newHarm) : 'the room for the evicted pods' }];

@@ -32,7 +32,9 @@ const canStopApiServer = (inventory: Inventory, { reboots, commands }: NodeMaint
 
 /** No input shows whether a host closes its connections when it goes down. A client on a dead connection misses updates. */
 const stopApiServer: Proposer = (inventory, work, impacts) =>
-  canStopApiServer(inventory, work) && impacts.some(({ kind }) => kind === 'service-routing-stale' || kind === 'node-not-ready')
+  !work.stopsApiServer &&
+  canStopApiServer(inventory, work) &&
+  impacts.some(({ kind }) => kind === 'service-routing-stale' || kind === 'node-not-ready')
     ? { description: 'stop kube-apiserver gracefully before its node reboots', precautions: { stopsApiServer: true } }
     : undefined;
 

@@ -1,38 +1,18 @@
-/** Simulates an order of nodes, and compares it with maintaining the same nodes one at a time. */
-import { decide } from '../decision/decide.js';
 import { createAddedTest, type Extent } from '../advice/compare.js';
 import { workloadsNamed } from '../kubernetes/dependencies/selected-pods.js';
-import { type Decision, type Harm, isTolerated } from '../model/decision.js';
+import { type Harm, isTolerated } from '../model/decision.js';
 import type { Inventory } from '../model/inventory.js';
 import { cached, lazy } from '../model/memoize.js';
 import type { Plan } from '../model/plan.js';
 import type { NodeMaintenance } from '../model/work.js';
-import { likelyTimeline } from '../simulate/likely-timeline.js';
 import { mapSteps } from '../advice/catalogue/recovery.js';
 import { buildPopulation } from '../simulate/nodes/build-population.js';
-import type { Population } from '../simulate/nodes/population.js';
 import { type Limit, limitsOf } from '../simulate/plan/disruption-limits.js';
-import { simulateWithPods, type WatchedRun } from '../simulate/pods/step-pods.js';
 import { limitsOfAlternatives } from './alternatives.js';
 import type { ClusterWithPolicy } from './assessor.js';
 import { type GeneratedPlan, loadPlan, planText } from './plans.js';
 import { isControlPlaneNode, type WaveLayout, buildWaveSteps, parseWaveIndex } from './wave-steps.js';
-
-/** One simulation of a maintenance plan, with the most likely value for every unknown fact and duration. */
-export interface PlanTrial extends WatchedRun {
-  /** The verdict on the downtime, data loss and blocked drains that begin between two times, by default in the whole simulation. */
-  readonly decide: (from?: number, to?: number) => Decision;
-}
-
-export function runTrial({ inventory, findingsOf }: ClusterWithPolicy, plan: Plan, population?: Population): PlanTrial {
-  const watched = simulateWithPods(inventory, plan, population && { ...population, steps: plan.steps });
-  const timeline = likelyTimeline(plan, watched);
-  const findings = lazy(() => findingsOf(plan, timeline));
-  return {
-    ...watched,
-    decide: (from = 0, to = Number.POSITIVE_INFINITY) => decide(findings(), timeline, (time) => time >= from && time < to),
-  };
-}
+import { outcomeOf, type QuickOutcome } from './what-if.js';
 
 /** How many pods may be down at once. A workload whose downtime the user tolerates is limited only by its disruption budget. */
 export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: ClusterWithPolicy): Limit[] =>
@@ -57,8 +37,8 @@ const withDrainTimeouts = (plan: Plan): Plan => ({
   ),
 });
 
-export const runSerialTrial = (assessor: ClusterWithPolicy, work: NodeMaintenance, nodes: readonly string[]): PlanTrial =>
-  runTrial(assessor, withDrainTimeouts(serialPlan(assessor.inventory, work, nodes)));
+export const runSerialTrial = (assessor: ClusterWithPolicy, work: NodeMaintenance, nodes: readonly string[]): QuickOutcome =>
+  outcomeOf(assessor, withDrainTimeouts(serialPlan(assessor.inventory, work, nodes)), { scenarios: 'likely' });
 
 /** A disruption or a blocked step that occurs when nodes are maintained together, but not with one node at a time. */
 export interface WaveRegression {
@@ -70,7 +50,7 @@ export interface WaveRegression {
   readonly isCapacity: boolean;
 }
 
-export interface WavesTrial extends PlanTrial {
+export interface WavesTrial extends QuickOutcome {
   readonly generated: GeneratedPlan;
   /** When each wave starts, followed by the end of the last wave. */
   readonly starts: readonly number[];
@@ -99,7 +79,7 @@ export function describeObstacle({ kind, target, message, heldBy }: Harm): strin
 }
 
 /** When each wave starts. A wave that the plan never reaches starts at its end. */
-function findWaveStarts({ run: { steps, end } }: PlanTrial, count: number): number[] {
+function findWaveStarts({ run: { steps, end } }: QuickOutcome, count: number): number[] {
   const starts = new Map<number, number>();
   for (const { id, from } of steps) cached(starts, parseWaveIndex(id), () => from);
   // The simulation merges the rounds of a loop over equivalent nodes, which take equally long.
@@ -123,7 +103,10 @@ export function createWavesSimulator(
   const population = lazy(() => buildPopulation(inventory, serialPlan(inventory, work, nodes)));
   return (layout) => {
     const generated = loadPlan(inventory, planText('waves', buildWaveSteps(inventory, work, layout)));
-    const trial = runTrial(assessor, generated.plan, layout.flat().length === nodes.length ? undefined : population());
+    const trial = outcomeOf(assessor, generated.plan, {
+      scenarios: 'likely',
+      population: layout.flat().length === nodes.length ? undefined : population(),
+    });
     const starts = findWaveStarts(trial, layout.length);
     const { stuck } = trial.run;
     const firstParallel = layout.findIndex((wave) => wave.length > 1);

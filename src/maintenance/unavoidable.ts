@@ -3,21 +3,24 @@ import { topicOf } from '../decision/decide.js';
 import { subjectOf } from '../decision/subjects.js';
 import { counts, type Harm } from '../model/decision.js';
 import type { SerialHarms } from '../model/maintenance.js';
-import { cached } from '../model/memoize.js';
+import { memoizePerKey } from '../model/memoize.js';
 import type { ClusterWithPolicy } from './assessor.js';
-import { summarizeQuickDrain } from './drains.js';
+import { outcomeOfDrain } from './drains.js';
 import { createNewHarmTest } from './trials.js';
 
 const lastsLonger = (one: Harm, other: Harm): boolean => other.lasts !== null && (one.lasts === null || one.lasts > other.lasts);
 
+export const harmsOfDrain = memoizePerKey(
+  (assessor: ClusterWithPolicy, node: string) => outcomeOfDrain(assessor, [node], false).decide().harms,
+);
+
 /** Splits the disruptions of maintaining one node at a time into those that a single drain causes too (unavoidable), and the rest. */
 export function splitSerialHarms(assessor: ClusterWithPolicy, nodes: readonly string[], harms: readonly Harm[]): SerialHarms {
   const selected = new Set(nodes);
-  const drained = new Map<string, readonly Harm[]>();
   function causedByOneDrain(harm: Harm): Harm | undefined {
     const pods = subjectOf(assessor.inventory, harm)?.workloads.flatMap((workload) => workload.pods ?? []) ?? [];
     for (const { node = '' } of pods) {
-      const alone = selected.has(node) ? cached(drained, node, () => summarizeQuickDrain(assessor, node).harms) : [];
+      const alone = selected.has(node) ? harmsOfDrain(assessor, node) : [];
       const same = alone.find((other) => other.result === harm.result && topicOf(other) === topicOf(harm));
       if (same) return same;
     }

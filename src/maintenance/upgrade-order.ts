@@ -6,7 +6,7 @@ import type { ControlPlaneUpgrade } from '../model/maintenance.js';
 import type { NodeMaintenance } from '../model/work.js';
 import type { ClusterWithPolicy } from './assessor.js';
 import { loadPlan, planText, type StepDocument } from './plans.js';
-import { runTrial } from './trials.js';
+import { outcomeOf } from './what-if.js';
 import { clusterVersion, isManaged } from './upgrade-path.js';
 import { batchSteps, isControlPlaneNode } from './wave-steps.js';
 
@@ -51,7 +51,7 @@ export function upgradeOrder(
   const nodes = isBundled ? outdated.filter((name) => !servers.includes(name)) : outdated;
   if (isManaged(inventory) ? !isBehind : servers.length === 0) return { steps: [], controlPlane: undefined, nodes };
   const steps = controlPlaneUpgradeSteps(inventory, work, to, servers);
-  const { run, decide } = runTrial(assessor, loadPlan(inventory, planText('control-plane', steps)).plan);
+  const { run, decide } = outcomeOf(assessor, loadPlan(inventory, planText('control-plane', steps)).plan, { scenarios: 'likely' });
   return { steps, controlPlane: { to, nodes: servers, takes: run.end, harms: decide().harms }, nodes };
 }
 

@@ -38,6 +38,19 @@ export function countSteps(timelines: readonly Timeline[], suppressed: readonly 
   return { ...counts, ...(unconfirmed > 0 && { unconfirmed }) };
 }
 
+/** The counts for a reader, who needs to know which steps are `unrecognized`. */
+export type NamedStepCounts = StepCounts & { readonly names: readonly string[] };
+
+export function countAndNameSteps(timelines: readonly Timeline[], suppressed: readonly Suppressed[]): NamedStepCounts {
+  const names = timelines.flatMap((timeline) => {
+    const { unrecognized = [], unrecognizedIds = [] } = timeline.coverage ?? {};
+    const isAccepted = (place: Place): boolean =>
+      suppressed.some((entry) => entry.finding.rule === 'input/plan' && accepts(entry, place, timeline));
+    return unrecognizedIds.filter((_, index) => !isAccepted(unrecognized[index]!));
+  });
+  return { ...countSteps(timelines, suppressed), names };
+}
+
 /** Disabling the rule hides the finding but gives no reason, so it does not accept the step. */
 function accepts({ finding, suppression }: Suppressed, step: Place, { cluster }: Timeline): boolean {
   if (suppression.disabled || suppression.reason === undefined) return false;

@@ -162,6 +162,8 @@ export const namesOfNode = ({ name, count }: Node): string[] =>
 
 export const nodesIn = (inventory: Inventory): number => sumOf(inventory.nodes, countOf);
 
+export const countPods = ({ workloads }: Inventory): number => sumOf(workloads, ({ pods }) => pods?.length ?? 0);
+
 /** Whether a node runs the control plane: its role, or the label or taint that kubeadm gives it (`control-plane`; `master` before 1.24). */
 export function isControlPlane(node: Node): boolean {
   if (node.roles?.some((role) => CONTROL_PLANE_ROLES.has(role))) return true;

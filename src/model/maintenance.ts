@@ -182,8 +182,8 @@ export interface Waves extends ClusterAnswer, Order {
   readonly result: Result;
   /** What could change the order, and was not seen or not simulated. */
   readonly doubts: readonly Harm[];
-  /** The files of the input that raise those doubts, by rule. */
-  readonly doubtfulFiles: Readonly<Record<string, readonly string[]>>;
+  /** The globs for the files of the input that raise those doubts, by rule. */
+  readonly ignoredPaths: Readonly<Record<string, readonly string[]>>;
   /** When a suggested entry of `ignores` expires, as YYYY-MM-DD. */
   readonly ignoredUntil: string;
   /** With `--fail-on never`, the doubts fail nothing. */

@@ -41,6 +41,8 @@ export interface StepPod {
   readonly waitsFor?: string;
   /** Its workload has no Ready pod once it has stopped. */
   readonly isLastReady?: true;
+  /** A Service of the pod is unreachable, and that outage has the length to report. */
+  readonly hasOutage?: true;
   /** For how long it still answers the requests of its Services then. */
   readonly servesFor?: number;
   /** The Services that send requests to its replacement before that is known to listen, because it has no readiness probe. */

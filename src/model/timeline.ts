@@ -118,6 +118,8 @@ export interface Coverage {
   readonly simulated: number;
   /** The command or manifest of each step whose effect is unknown. */
   readonly unrecognized: readonly Place[];
+  /** The ids of those steps, in the same order. */
+  readonly unrecognizedIds?: readonly string[];
   /** The unconfirmed guesses of a runbook or an imported plan. */
   readonly guesses?: readonly Place[];
   readonly lines?: readonly LineStatus[];

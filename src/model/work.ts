@@ -63,3 +63,6 @@ export interface Precautions {
 }
 
 export type NodeMaintenance = Work & Precautions;
+
+/** The workloads that get a remedy before a drain: all, none, or those with these names, as namespace/name. */
+export type Prepared = boolean | readonly string[];

@@ -1,7 +1,8 @@
-import type { Drainable } from '../model/maintenance.js';
 import type { Timeline } from '../model/timeline.js';
 import type { Change } from '../repair/change.js';
 import type { Subject } from './subject.js';
+import type { NodeRow } from '../model/staging.js';
+import type { Answer, Question } from './cluster/questions.js';
 
 /** Receives progress messages of long work, and can cancel it. */
 export interface ProgressListener {
@@ -26,21 +27,6 @@ export interface FixOffer {
   readonly changes: readonly Change[];
 }
 
-export interface DrainQuestion {
-  /** Undefined if the files describe only one cluster. */
-  readonly cluster: string | undefined;
-  /** The nodes to drain together, with pods and advice. Without a list, each node is decided on its own. */
-  readonly nodes?: readonly string[];
-}
-
-export interface DrainsDecided extends Drainable {
-  /** The input file whose configuration applies to the drains. */
-  readonly file: string;
-}
-
-/** The decisions, or why `drainable` refuses the input. */
-export type DrainAnswer = DrainsDecided | { readonly why: string };
-
 /** The file access, simulation and clipboard that a review needs. */
 export interface ReviewHost {
   /** The files as read at the start. Throws if the command line is invalid. */
@@ -51,8 +37,8 @@ export interface ReviewHost {
   readonly withChanges: (changes: readonly Change[], lost: readonly { readonly host: string; readonly step: string }[]) => Files;
   /** Runs the search of `premortem fix` on the files as they were read. */
   readonly fix: (waiting: ProgressListener) => Promise<FixOffer>;
-  /** Decides drains as `premortem drainable` does, on the files as they were read. */
-  readonly drains: (question: DrainQuestion, waiting: ProgressListener) => Promise<DrainAnswer>;
+  /** Answers as `drainable`, `fix` and `waves` do, on the files as they were read. `onRows` gets the nodes as they are decided. */
+  readonly ask: (question: Question, signal: AbortSignal, onRows: (rows: readonly NodeRow[]) => void) => Promise<Answer>;
   /** Replaces files that are unchanged on disk. Returns the reason for a refusal. */
   readonly write: (changes: readonly Change[]) => string | undefined;
   /** The text of a file (undefined if it does not exist), or why it cannot be read. */

@@ -8,11 +8,29 @@ const MOVE: readonly KeyHelp[] = [
   ['space ^d ^u', 'page down, half a page down, up'],
 ];
 
+const STAGING: readonly KeyHelp[] = [
+  ['u', 'undo'],
+  ['W', 'save'],
+];
+
+/** Keys that work in every table about a cluster. */
+export const IN_TABLES: readonly KeyHelp[] = [
+  ['/TEXT', 'the rows with these words; a node is also found by its pods'],
+  ['/!TEXT', 'the rows without this text'],
+  ['/-l SELECTOR', 'the rows of the nodes with these labels'],
+  ['s S', 'sort by the next column, reverse the order'],
+  ['i', 'the row in full, and what was not checked'],
+  ['c', 'the table as text, to copy or save'],
+  ['Esc', 'clear the filter, then the marks'],
+  ...MOVE.slice(0, 2),
+  ['PgDn PgUp ^d ^u', 'page down, up; half a page down, up'],
+];
+
 /** Keys that work on every screen without a text field. */
 export const EVERYWHERE: readonly KeyHelp[] = [
   ['1 2 3 4', 'findings, timeline, plan, what if'],
   ['5', 'the guesses of a runbook'],
-  ['6', 'which nodes can be drained now'],
+  ['6 7 8 9', 'the nodes, the workloads in their way, the waves, the staged choices'],
   ['[ ]', 'previous, next plan or cluster'],
   ['F', 'fix: search for a plan that passes, and show its diff'],
   ['o', 'show the files with or without the trial changes'],
@@ -72,22 +90,29 @@ export const KEYS: Readonly<Record<Screen['name'], readonly KeyHelp[]>> = {
     ['J K', 'scroll'],
   ],
   guesses: [['y', 'confirm'], ['c', 'correct'], ['s', 'skip'], ['r', 'make it a step'], ['W', 'save'], ['1', 'findings'], ...MOVE],
-  nodes: [
-    ['Enter', 'open'],
-    ['/', 'filter'],
-    ['Space', 'mark'],
-    ['t', 'tolerate'],
-    ['1', 'findings'],
-    ['i', 'what was not checked'],
-    ['/!TEXT', 'the rows without this text'],
-    ['/-l SELECTOR', 'the nodes with these labels'],
-    ['Enter, t', 'with several rows marked: open or tolerate their drain as one wave'],
-    ['Esc', 'clear the filter, then the marks'],
-    ['c', 'the table as text, to copy or save'],
-    ...MOVE.slice(0, 2),
-    ['PgDn PgUp ^d ^u', 'page down, up; half a page down, up'],
+  nodes: [['Enter', 'open'], ['t', 'its harms'], ['/', 'filter'], ['s', 'sort'], ['Space', 'mark'], ...STAGING],
+  workloads: [['Enter', 'choose'], ['/', 'filter'], ['s', 'sort'], ...STAGING],
+  waves: [
+    ['W', 'save'],
+    ['r', 'add a command'],
+    ['b', 'reboot'],
+    ['m', 'size'],
+    ['t', 'its harms'],
+    ['u', 'undo'],
+    ['p', 'leave load balancers, and prepare every workload'],
+    ['P', 'maintain managed pools in place'],
   ],
-  drain: [['t', 'tolerate'], ['j k', 'scroll'], ['Esc', 'back'], ...MOVE.slice(1)],
+  staged: [['Space', 'unstage'], ...STAGING],
+  workload: [['Space', 'stage'], ['t', 'tolerate'], ['c', 'copy'], ...STAGING, ['Esc', 'back'], ['i', 'the choice in full']],
+  drain: [
+    ['Enter', 'fold'],
+    ['Tab', 'section'],
+    ['/', 'search'],
+    ['c', 'copy'],
+    ['t', 'its harms'],
+    ['n N', 'next, previous match'],
+    ...MOVE.slice(0, 2),
+  ],
   accept: [
     ['Tab ↓ ↑', 'field'],
     ['Enter', 'next field, then the diff'],

@@ -1,8 +1,9 @@
-import { nextQuestion, withDrainAnswer, withOutdatedDrains } from './drains.js';
+import { nextTopic, questionOf, withMaintenance, withoutAnswers, withRows } from './cluster/answers.js';
+import { followCluster, withAnswer } from './cluster/staging.js';
 import type { FixOffer, ProgressListener, ReviewHost } from './host.js';
 import { tried } from './perform.js';
 import { choose } from './screens/findings.js';
-import { type Busy, opened, screenOf, type State, withNotice } from './state.js';
+import { type Busy, isEditing, opened, type State, withNotice } from './state.js';
 import type { Subject } from './subject.js';
 
 /** Updates the current state, which keys may have changed since the work began. */
@@ -10,10 +11,8 @@ export type UpdateState = (update: (state: State) => State) => void;
 
 export function hasPendingWork(state: State): boolean {
   const { stale, fixing, trial, subject, tried: after } = state;
-  return (stale ?? fixing ?? nextQuestion(state) ?? trial ?? subject.search ?? after?.search) !== undefined;
+  return (stale ?? fixing ?? nextTopic(state) ?? trial ?? subject.search ?? after?.search) !== undefined;
 }
-
-const isEditing = (state: State): boolean => state.prompt !== undefined || ['accept', 'diff'].includes(screenOf(state).name);
 
 /** Shows the result of `fix`: as a diff to confirm, or as text if there is nothing to write. */
 function withFixOffer({ fixing: _, ...state }: State, { summary, changes }: FixOffer): State {
@@ -24,7 +23,7 @@ function withFixOffer({ fixing: _, ...state }: State, { summary, changes }: FixO
 }
 
 /**
- * Does the pending work in order of urgency: reload saved files, run `fix`, decide drains, simulate trial changes, search for fixes.
+ * Does the pending work in order of urgency: reload saved files, run `fix`, answer about the cluster, simulate trial changes, search for fixes.
  * Each result updates the state at once. After an abort, nothing is updated.
  */
 export async function runPendingWork(now: () => State, tell: UpdateState, host: ReviewHost, signal: AbortSignal): Promise<void> {
@@ -37,21 +36,23 @@ export async function runPendingWork(now: () => State, tell: UpdateState, host: 
   };
   while (!signal.aborted && hasPendingWork(now())) {
     const { stale, fixing, trial, subject, tried: after } = now();
-    const question = nextQuestion(now());
+    const topic = nextTopic(now());
     if (stale) {
       const files = host.read();
       if ('why' in files) {
         alone(({ stale: _, ...state }) => ({ ...state, notice: { text: `${files.why}: showing the previous results`, bad: true } }));
         continue;
       }
-      const next = await files.simulate(waiting('files'));
-      alone((state) => withOutdatedDrains(received(state, next, host)));
+      const next = await files.simulate(waiting('reload'));
+      alone((state) => followCluster(withMaintenance(withoutAnswers(received(state, next, host)), { lastWaves: undefined })));
     } else if (fixing) {
       const offer = await host.fix(waiting('fix'));
       alone((state) => withFixOffer(state, offer));
-    } else if (question) {
-      const answer = await host.drains(question, waiting(question.nodes ? 'drain' : 'nodes'));
-      alone((state) => withDrainAnswer(state, question, answer));
+    } else if (topic) {
+      const answer = await host.ask(questionOf(now(), topic), waiting(topic.asks).signal, (rows) =>
+        alone((state) => withRows(state, rows)),
+      );
+      alone((state) => withAnswer(state, topic, answer));
     } else if (trial) {
       const played = await trial.simulate(waiting('tries'));
       alone((state) => {

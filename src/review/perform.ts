@@ -1,20 +1,19 @@
 import { patchText } from '../repair/diff.js';
 import { repair, type Repaired } from '../repair/repair.js';
 import type { WhatIf } from '../repair/what-if.js';
-import { requestDrains } from './drains.js';
+import { afterSaving } from './cluster/staging.js';
 import type { ReviewHost } from './host.js';
 import { back } from './press.js';
-import { type Effect, type Notice, opened, shown, type State } from './state.js';
+import { type Effect, type Notice, opened, screenOf, shown, type State } from './state.js';
 import type { Subject } from './subject.js';
 
 /** Carries out an effect. Long work is left to `runPendingWork`, and `quit` and `suspend` to the caller. */
 export function perform(state: State, effect: Effect, host: ReviewHost): State | Promise<State> {
   switch (effect.do) {
+    case 'ask':
     case 'quit':
     case 'suspend':
       return state;
-    case 'nodes':
-      return requestDrains(state, effect.wanted);
     case 'fix':
       return { ...state, fixing: true };
     case 'try':
@@ -39,14 +38,18 @@ export function perform(state: State, effect: Effect, host: ReviewHost): State |
       if (why !== undefined) return noted(state, why, true);
       const files = effect.changes.map(({ file }) => file).join(', ');
       const saved = effect.changes.every(({ file }) => state.subject.documents.has(file)) && effect.back === 1;
-      const { answers, ...rest } = state;
+      const screen = screenOf(state);
+      const { answers, ...rest } = screen.name === 'diff' && screen.saves ? afterSaving(state, screen.saves) : state;
       const answersSaved = state.subject.readings.some((reading) => effect.changes.some(({ file }) => file === reading.answers.file));
       const next = back({ ...rest, ...(answers && !answersSaved && { answers }), tries: saved ? [] : state.tries }, effect.back);
       return { ...next, stale: 'written', notice: { text: `written: ${files}`, bad: false } };
     }
     case 'copy':
       host.copy(effect.text);
-      return noted(state, 'sent to the terminal clipboard; if that is unsupported, W saves it to a file');
+      return noted(
+        state,
+        `sent to the terminal clipboard${screenOf(state).name === 'text' ? '; if that is unsupported, W saves it to a file' : ''}`,
+      );
     case 'preview': {
       const there = host.text(effect.file);
       if ('why' in there) return noted(state, there.why, true);

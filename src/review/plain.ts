@@ -13,7 +13,10 @@ import { verdict } from '../report/sections/verdict.js';
 import { plural, formatOffset } from '../report/text/phrases.js';
 import { acceptedOf, describeExpiry, describeOrigin } from './accepted.js';
 import { clusterStateLines } from './cluster-state.js';
-import { requestDrains } from './drains.js';
+import { withMaintenance } from './cluster/answers.js';
+import { answerOnCluster, CLUSTER_HELP, screenText } from './cluster/plain.js';
+import { countUnsaved } from './cluster/staging.js';
+import { isClusterScreen } from './cluster/state.js';
 import type { ReviewHost } from './host.js';
 import { itemsOf } from './list.js';
 import { spokenTimeline } from './linear.js';
@@ -23,17 +26,14 @@ import { finishPendingWork } from './pending-work.js';
 import { perform } from './perform.js';
 import { savingAnswers } from './guesses.js';
 import { answerGuess, listGuesses } from './plain-guesses.js';
-import { listNodes } from './plain-nodes.js';
-import { press } from './press.js';
+import { press, withItsCluster } from './press.js';
 import { describeHelp } from './effects.js';
 import { measuredOutages, rowsOf } from './proposals.js';
 import { accepting } from './screens/accept.js';
 import { cardScreen } from './screens/plan.js';
-import { begin, FINDINGS, NODES, type NodesScreen, screenOf, shown, type State } from './state.js';
+import { begin, FINDINGS, isSnapshotOnly, screenOf, shown, type State, stay } from './state.js';
 import type { Subject } from './subject.js';
 import { noTimelineReason } from './no-timeline.js';
-import { offerToleration } from './toleration.js';
-import { drainLines } from './views/drain.js';
 import { findingLines } from './views/finding.js';
 import { planSteps } from './views/plan.js';
 import { podsLines } from './views/pods.js';
@@ -53,10 +53,7 @@ next              continue a long list
 timeline          list events in order; bars draws a chart; at 9m10s shows the cluster at that time
 plan              list the steps; plans lists the plans; plan N selects one
 pods STEP         list the pods that a step or a batch (drain#2) stops; card STEP shows its card
-nodes [FILTER]    list which nodes can be drained now; FILTER is WORDS, !WORDS, -l SELECTOR or all
-node NAME ...     show the pods, harms and advice of a drain; several nodes are drained together
-tolerate NAME[,NAME] REASON
-                  add the downtime and data loss of that drain to tolerate in premortem.yaml
+${CLUSTER_HELP}
 changes           list proposed fixes; try N or try set PATH VALUE simulates one; drop discards all
 fix               search for a plan that passes, and show its diff
 with, without     show results with or without the trial changes
@@ -64,7 +61,8 @@ guesses           list the guesses of a runbook; guess N confirm, skip, run or n
 accept N REASON   accept a finding; owner=NAME ticket=ID until=DATE may precede the reason;
                   start with "document" to write an ignore comment
 accepted          list accepted findings with reason and expiry; withdraw N removes one
-save              save answers or trial changes; also ticket [FILE], markdown N, export FORMAT FILE
+save              save answers, trial changes, or the settings, patches and script of a cluster
+export FORMAT FILE  save the report; also ticket [FILE] and markdown N
 again             reload the files; also help, quit
 No file is written until you confirm its diff with yes.`;
 
@@ -74,7 +72,8 @@ export const openPlain = (subject: Subject, look: DisplayOptions): Plain => ({
 
 /** The verdict and the first findings, or for a snapshot alone the first nodes. */
 export function greeting({ state }: Plain): string {
-  const first = screenOf(state).name === 'nodes' ? listNodes(state, NODES, MOST) : `${verdictOf(state)}${listed(state, '', 0)}`;
+  const screen = screenOf(state);
+  const first = isClusterScreen(screen) ? screenText(state, screen) : `${verdictOf(state)}${listed(state, '', 0)}`;
   return `${first}Type help to list the commands.`;
 }
 
@@ -93,19 +92,24 @@ export async function answer({ state }: Plain, typed: string, host: ReviewHost):
     says: says === '' || says.endsWith('\n') ? says : `${says}\n`,
     over: false,
   });
-  const decide = (screen: NodesScreen, wanted?: readonly string[]): Promise<State> =>
-    finishPendingWork(requestDrains({ ...state, stack: [screen] }, wanted), host);
   const waiting = screenOf(state);
   if (waiting.name === 'diff') {
     const done = press(state, verb === 'yes' ? 'y' : 'n');
     let next = done.state;
     for (const effect of done.effects) next = await finishPendingWork(await perform(next, effect, host), host);
     const { notice, ...after } = next;
-    const tolerated = verb === 'yes' && !notice?.bad && screenOf(next).name === 'nodes' ? next.drains?.wanted : undefined;
-    const result = tolerated ? `\n${painted(drainLines(next, tolerated))}` : '';
+    const below = screenOf(next);
+    const result = verb === 'yes' && below.name === 'drain' ? `\n${screenText(next, below)}` : '';
     // A failed write is not offered again.
     return say(escape(notice?.text ?? '') + result, { ...after, stack: [FINDINGS] });
   }
+  const reply = await answerOnCluster(
+    state,
+    verb === 'fix' && isSnapshotOnly(state.subject) ? 'workloads' : verb,
+    text.slice(verb.length).trim(),
+    host,
+  );
+  if (reply) return reply.says === undefined ? asked(reply.state, say) : say(reply.says, reply.state);
   switch (verb) {
     case '':
       return say('');
@@ -121,10 +125,6 @@ export async function answer({ state }: Plain, typed: string, host: ReviewHost):
         stack: [{ ...FINDINGS, query: rest[0] === 'all' ? '' : rest.join(' ') }],
       });
     case 'next': {
-      if (waiting.name === 'nodes') {
-        const page = { ...waiting, top: waiting.top + MOST };
-        return say(listNodes(state, page, MOST), { ...state, stack: [page] });
-      }
       const screen = waiting.name === 'findings' ? waiting : FINDINGS;
       return say(listed(state, screen.query, screen.top + MOST), { ...state, stack: [{ ...screen, top: screen.top + MOST }] });
     }
@@ -159,7 +159,8 @@ export async function answer({ state }: Plain, typed: string, host: ReviewHost):
       if (rest[0] === undefined) return say(steps(state));
       const other = /^\d+$/.test(rest[0]) ? shown(state).report.timelines[Number(rest[0]) - 1] : undefined;
       if (!other) return say('plan N: use a number from plans; plan without a number lists the steps.');
-      const next = { ...state, timeline: Number(rest[0]) - 1 };
+      const next = withItsCluster(state, stay({ ...state, timeline: Number(rest[0]) - 1 })).state;
+      if (next.notice) return asked(next, say);
       return say(`${escape(other.plan)} on ${escape(other.cluster)}:\n${steps(next)}`, next);
     }
     case 'pods':
@@ -169,22 +170,6 @@ export async function answer({ state }: Plain, typed: string, host: ReviewHost):
       const next = await finishPendingWork({ ...state, fixing: true }, host);
       const screen = screenOf(next);
       return screen.name === 'text' ? say(screen.text) : asked(next, say);
-    }
-    case 'nodes': {
-      const screen = { ...NODES, query: rest[0] === 'all' ? '' : rest.join(' ') };
-      const next = await decide(screen);
-      return say(listNodes(next, screen, rest[0] === 'all' ? Infinity : MOST), next);
-    }
-    case 'node': {
-      const nodes = namesIn(rest.join(','));
-      if (nodes.length === 0) return say('node NAME: use a name from nodes; several names are drained together.');
-      const next = await decide(NODES, nodes);
-      return say(painted(drainLines(next, nodes)), next);
-    }
-    case 'tolerate': {
-      const nodes = namesIn(rest[0] ?? '');
-      if (nodes.length === 0 || rest.length < 2) return say('tolerate NAME REASON: a name from nodes, and why its harms are acceptable.');
-      return asked(offerToleration(await decide(NODES, nodes), nodes, rest.slice(1).join(' ')).state, say);
     }
     case 'changes':
       return say(
@@ -209,6 +194,8 @@ export async function answer({ state }: Plain, typed: string, host: ReviewHost):
     case 'guess':
       return say(...answerGuess(state, rest));
     case 'save':
+      if (isSnapshotOnly(state.subject) || countUnsaved(state.maintenance) > 0 || waiting.name === 'waves')
+        return asked(await finishPendingWork(withMaintenance(state, { saving: 'all' }), host), say);
       return asked(state.answers?.size ? savingAnswers(state, 1).state : await perform(state, { do: 'patch' }, host), say);
     case 'accept':
       return asked(accepted(state, rest), say);
@@ -260,7 +247,6 @@ export async function answer({ state }: Plain, typed: string, host: ReviewHost):
 }
 
 const NONE = 'There is no finding with this number; list shows them.';
-const namesIn = (list: string): string[] => [...new Set(list.split(',').filter((name) => name !== ''))];
 const painted = (lines: readonly Line[]): string => paint(lines, false);
 
 /** Numbers refer to the unfiltered list, so that they are stable. */

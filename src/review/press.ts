@@ -1,16 +1,19 @@
-import { selectedCluster } from './drains.js';
+import { nextTopic, withMaintenance } from './cluster/answers.js';
+import { press as drain } from './cluster/drain-screen.js';
+import { countUnsaved, followCluster, undo } from './cluster/staging.js';
+import { isClusterScreen, isTable, tableScreen } from './cluster/state.js';
+import { press as table } from './cluster/table-screen.js';
+import { press as workload } from './cluster/workload-screen.js';
 import { itemsOf } from './list.js';
 import { typed } from './prompt.js';
 import { accepting, press as accept } from './screens/accept.js';
 import { press as accepted } from './screens/accepted.js';
 import { press as diff } from './screens/diff.js';
-import { press as drain } from './screens/drain.js';
 import { press as exporting } from './screens/export.js';
 import { press as finding } from './screens/finding.js';
 import { choose, press as findings, rowOf } from './screens/findings.js';
 import { press as guesses } from './screens/guesses.js';
 import { press as help } from './screens/help.js';
-import { press as nodes } from './screens/nodes.js';
 import { planAt, press as plan } from './screens/plan.js';
 import { press as pods } from './screens/pods.js';
 import { press as text } from './screens/text.js';
@@ -20,9 +23,8 @@ import { markdownOf } from './markdown.js';
 import {
   FINDINGS,
   GUESSES,
-  hasGuesses,
   type Next,
-  NODES,
+  isSnapshotOnly,
   opened,
   withNotice,
   type Screen,
@@ -32,6 +34,7 @@ import {
   stay,
   unfinished,
 } from './state.js';
+import { type TabName, TABS, whyHidden } from './tabs.js';
 
 /**
  * The next state and the effects of a key. Pure. Ctrl-C always quits. An open prompt gets the key first, then the visible
@@ -41,9 +44,13 @@ export function press(given: State, key: string): Next {
   if (key === 'ctrl-c') return { state: given, effects: [{ do: 'quit' }] };
   if (key === 'ctrl-z') return { state: given, effects: [{ do: 'suspend' }] };
   const { notice: _, leaving, ...state } = given;
-  if (state.prompt) return typed(state, state.prompt, key);
   const screen = screenOf(state);
-  return ofScreen(state, screen, key) ?? everywhere(state, screen, key, leaving ?? false);
+  const next = state.prompt
+    ? typed(state, state.prompt, key)
+    : (ofScreen(state, screen, key) ?? everywhere(state, screen, key, leaving ?? false));
+  const asksAnew =
+    next.state.maintenance !== state.maintenance || JSON.stringify(nextTopic(next.state)) !== JSON.stringify(nextTopic(state));
+  return asksAnew ? { ...next, effects: [...next.effects, { do: 'ask' }] } : next;
 }
 
 function ofScreen(state: State, screen: Screen, key: string): Next | undefined {
@@ -63,7 +70,12 @@ function ofScreen(state: State, screen: Screen, key: string): Next | undefined {
     case 'guesses':
       return guesses(state, screen, key);
     case 'nodes':
-      return nodes(state, screen, key);
+    case 'workloads':
+    case 'waves':
+    case 'staged':
+      return table(state, screen, key);
+    case 'workload':
+      return workload(state, screen, key);
     case 'drain':
       return drain(state, screen, key);
     case 'accept':
@@ -82,11 +94,17 @@ function ofScreen(state: State, screen: Screen, key: string): Next | undefined {
 }
 
 function everywhere(state: State, screen: Screen, key: string, leaving: boolean): Next {
+  const numbered = TABS.find((one) => one.key === key);
+  if (numbered) return tab(state, numbered.name);
+  if (isClusterScreen(screen) && key === 'u') return stay(undo(state));
+  if (isClusterScreen(screen) && key === 'W') return stay(withMaintenance(state, { saving: 'all' }));
   switch (key) {
     case 'esc':
     case 'backspace':
       return stay(state.stack.length > 1 ? back(state) : state);
     case 'q':
+      if (countUnsaved(state.maintenance) > 0 && !leaving)
+        return stay({ ...state, leaving: true, notice: { text: 'staged choices are unsaved: q again quits, 9 then W saves', bad: true } });
       if (state.answers?.size && !leaving)
         return stay({ ...state, leaving: true, notice: { text: 'answers are unsaved: q again quits, 5 then W saves', bad: true } });
       if (state.tries.length > 0 && !leaving)
@@ -98,24 +116,15 @@ function everywhere(state: State, screen: Screen, key: string, leaving: boolean)
       return { state, effects: [{ do: 'quit' }] };
     case '?':
       return screen.name === 'help' ? stay(state) : opened(state, { name: 'help', top: 0 });
-    case '1':
-      return tab(state, 'findings');
-    case '2':
     case 't':
       return tab(state, 'timeline');
-    case '3':
     case 'p':
       return tab(state, 'plan');
-    case '4':
     case 'w':
       return tab(state, 'tries');
-    case '5':
-      return hasGuesses(state.subject) ? tab(state, 'guesses') : withNotice(state, 'nothing was guessed');
-    case '6':
-      return { ...tab(state, 'nodes'), effects: [{ do: 'nodes' }] };
     case '[':
     case ']':
-      return withOpenTable((shown(state).report.timelines.length > 0 ? otherPlan : otherCluster)(state, key === ']' ? 1 : -1));
+      return withItsCluster(state, (shown(state).report.timelines.length > 0 ? otherPlan : otherCluster)(state, key === ']' ? 1 : -1));
     case 'o':
       if (!state.tried && !state.trial) return withNotice(state, 'no trial changes: 4 lists the fixes');
       return withNotice(
@@ -134,7 +143,7 @@ function everywhere(state: State, screen: Screen, key: string, leaving: boolean)
           opened(state, { name: 'text', title: 'Markdown', text: markdownOf(shown(state), name), file: 'finding.md', top: 0 }),
       );
     case 'F':
-      return { state, effects: [{ do: 'fix' }] };
+      return isClusterScreen(screen) || isSnapshotOnly(state.subject) ? tab(state, 'workloads') : { state, effects: [{ do: 'fix' }] };
     case 'x':
       return opened(state, { name: 'export', row: 0 });
     default:
@@ -149,16 +158,22 @@ export const back = (state: State, by = 1): State => {
 };
 
 /** Opens a tab. If it is already on the stack, the screens above it are closed. */
-function tab(state: State, name: 'findings' | 'timeline' | 'plan' | 'tries' | 'guesses' | 'nodes'): Next {
+function tab(state: State, name: TabName): Next {
+  // The workloads are known only once the nodes have been decided, which opening their table begins.
+  const hidden = whyHidden(state, name === 'workloads' ? 'nodes' : name);
+  if (hidden !== undefined) return withNotice(state, hidden);
   const from = screenOf(state);
   const against = from.name === 'finding' ? { against: from.finding } : {};
-  const there = state.stack.findIndex((screen) => screen.name === name);
+  const there = state.stack.findIndex((screen) => screen.name === name && !(screen.name === 'workloads' && screen.marked.length > 0));
   if (there >= 0) return stay({ ...state, stack: state.stack.slice(0, there + 1) as unknown as State['stack'] });
   const selected = shown(state).report.timelines[state.timeline];
   const screens = {
     findings: FINDINGS,
     guesses: GUESSES,
-    nodes: NODES,
+    nodes: tableScreen('nodes'),
+    workloads: tableScreen('workloads'),
+    waves: tableScreen('waves'),
+    staged: tableScreen('staged'),
     timeline: momentOf(state),
     plan: selected ? planAt(state, selected, 0) : ({ name: 'plan', step: 0, top: 0 } as const),
     tries: { name: 'tries', row: 0, top: 0, below: 0, ...against },
@@ -193,12 +208,12 @@ function otherCluster(state: State, by: number): Next {
   return withNotice({ ...state, timeline }, `${timeline + 1} of ${clusters.length}: ${clusters[timeline]!.name}`);
 }
 
-/** If another cluster has been selected, an open node table starts afresh, and the details of a drain are closed. */
-function withOpenTable(next: Next): Next {
-  const { state } = next;
-  if (!state.stack.some(({ name }) => name === 'nodes') || state.drains?.cluster === selectedCluster(state)?.name) return next;
-  const stack = state.stack.flatMap((screen) => (screen.name === 'drain' ? [] : screen.name === 'nodes' ? NODES : screen));
-  return { state: { ...state, stack: stack as unknown as State['stack'] }, effects: [{ do: 'nodes' }] };
+/** The staged choices belong to one cluster, so another cannot be selected while some are unsaved. */
+export function withItsCluster(before: State, { state }: Next): Next {
+  const next = followCluster(state);
+  return next !== state && countUnsaved(before.maintenance) > 0
+    ? withNotice(before, 'save or undo the staged choices first', true)
+    : stay(next);
 }
 
 /** A notice if results are still being computed and cannot be exported yet. */
@@ -214,7 +229,7 @@ function ofFinding(state: State, then: (name: string) => Next): Next {
 
 /** The open finding, or the one selected in the list. A node table that covers both has no selected finding. */
 function chosenOf(state: State): string | undefined {
-  const screen = state.stack.findLast((one) => one.name === 'finding' || one.name === 'findings' || one.name === 'nodes');
+  const screen = state.stack.findLast((one) => one.name === 'finding' || one.name === 'findings' || isTable(one));
   if (screen?.name === 'finding') return screen.finding;
   if (screen?.name !== 'findings') return undefined;
   const item = itemsOf(shown(state), screen, state.timeline)[rowOf(state, screen)];

@@ -1,11 +1,14 @@
 import type { Inventory } from '../model/inventory.js';
 import { everyStep } from '../model/plan.js';
 import { commonPrefix, completions, parseWhatIf, type Names } from '../repair/parse-what-if.js';
+import { searched as searchedDrain } from './cluster/drain-screen.js';
+import { stageWork } from './cluster/staging.js';
+import { isTable } from './cluster/state.js';
+import { stageWithReason } from './cluster/workload-screen.js';
 import { isText, shortened } from './key.js';
 import { searched } from './screens/findings.js';
 import { correctSelected } from './screens/guesses.js';
 import { type Next, type Prompt, withNotice, screenOf, type State, stay, withScreen } from './state.js';
-import { offerToleration } from './toleration.js';
 
 /** Handles a key while the prompt is open. */
 export function typed(state: State, prompt: Prompt, key: string): Next {
@@ -32,22 +35,24 @@ function retyped(state: State, prompt: Prompt, text: string, open = true): State
   const screen = screenOf(state);
   const next: State = open ? { ...state, prompt: { ...prompt, text } } : state;
   if (prompt.asks !== 'search') return next;
-  if (screen.name === 'nodes') return withScreen(next, { ...screen, query: text });
+  if (screen.name === 'drain') return searchedDrain(next, screen, text);
+  if (isTable(screen)) return withScreen(next, { ...screen, query: text });
   return screen.name === 'findings' ? searched(next, screen, text) : next;
 }
 
 function done(state: State, { asks, text }: Prompt): Next {
-  if (asks === 'reason') {
-    const nodes = state.drains?.wanted;
-    return nodes ? offerToleration(state, nodes, text) : withNotice(state, 'the files now describe another cluster', true);
-  }
+  const screen = screenOf(state);
+  if (asks === 'reason')
+    return screen.name === 'workload'
+      ? stageWithReason(state, screen, text)
+      : withNotice(state, 'the files now describe another cluster', true);
+  if (asks === 'run' || asks === 'max-wave') return stay(stageWork(state, asks, text));
   if (asks === 'search' || text.trim() === '') return stay(state);
   if (asks === 'try') {
     const one = parseWhatIf(text);
     if ('trouble' in one) return stay({ ...state, prompt: { asks, text, before: '' }, notice: { text: one.trouble, bad: true } });
     return { state, effects: [{ do: 'try', tries: [...state.tries, one] }] };
   }
-  const screen = screenOf(state);
   if (screen.name === 'guesses') return correctSelected(state, screen, text);
   return screen.name === 'text'
     ? { state, effects: [{ do: 'preview', file: text.trim(), text: screen.text, title: screen.title }] }

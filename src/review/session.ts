@@ -68,11 +68,11 @@ export function openSession(
         suspend();
         continue;
       }
-      const { trial, stale, fixing, drains } = state;
+      const { trial, stale, fixing } = state;
       const done = perform(state, effect, host);
       if (!(done instanceof Promise)) {
         become(done);
-        if (done.trial !== trial || done.stale !== stale || done.fixing !== fixing || done.drains !== drains) resume();
+        if (done.trial !== trial || done.stale !== stale || done.fixing !== fixing || effect.do === 'ask') resume();
       } else {
         waiting = [];
         done.then((then) => {

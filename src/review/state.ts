@@ -3,7 +3,9 @@ import type { Answer } from '../model/reading.js';
 import type { DisplayOptions } from '../report/reporter.js';
 import type { Change } from '../repair/change.js';
 import type { WhatIf } from '../repair/what-if.js';
-import type { DrainAnswer, Files } from './host.js';
+import type { Topic } from './cluster/questions.js';
+import { type ClusterScreen, type Maintenance, newMaintenance, tableScreen } from './cluster/state.js';
+import type { Files } from './host.js';
 import type { Subject } from './subject.js';
 
 /** The terminal's size in cells. */
@@ -99,6 +101,8 @@ export interface DiffScreen {
   readonly top: number;
   /** The number of screens to close after writing. */
   readonly back: number;
+  /** The staged choices that the changes save. */
+  readonly saves?: Maintenance['saving'];
 }
 
 export interface TextScreen {
@@ -121,22 +125,6 @@ export interface GuessesScreen {
   readonly top: number;
 }
 
-export interface NodesScreen {
-  readonly name: 'nodes';
-  readonly query: string;
-  /** The name of the selected node. If that node is not listed, the first row is selected. */
-  readonly chosen: string;
-  readonly marked: readonly string[];
-  readonly top: number;
-}
-
-/** The details of draining one node, or several together. */
-export interface DrainScreen {
-  readonly name: 'drain';
-  readonly nodes: readonly string[];
-  readonly top: number;
-}
-
 export interface HelpScreen {
   readonly name: 'help';
   readonly top: number;
@@ -150,8 +138,7 @@ export type Screen =
   | PodsScreen
   | WhatIfScreen
   | GuessesScreen
-  | NodesScreen
-  | DrainScreen
+  | ClusterScreen
   | AcceptScreen
   | AcceptedScreen
   | DiffScreen
@@ -161,7 +148,7 @@ export type Screen =
 
 /** The input line at the bottom. */
 export interface Prompt {
-  readonly asks: 'search' | 'try' | 'file' | 'correction' | 'reason';
+  readonly asks: 'search' | 'try' | 'file' | 'correction' | 'reason' | 'run' | 'max-wave';
   readonly text: string;
   /** The text that Esc restores. */
   readonly before: string;
@@ -169,7 +156,7 @@ export interface Prompt {
 
 /** The background work in progress. */
 export interface Busy {
-  readonly with: 'files' | 'tries' | 'search' | 'fix' | 'nodes' | 'drain';
+  readonly with: 'reload' | 'tries' | 'search' | 'fix' | Topic['asks'];
   /** Its progress, if known. */
   readonly far?: string;
 }
@@ -178,19 +165,6 @@ export interface Busy {
 export interface Notice {
   readonly text: string;
   readonly bad: boolean;
-}
-
-/** What has been asked and decided about the drains of one cluster. */
-export interface Drains {
-  readonly cluster: string | undefined;
-  /** Each node on its own. */
-  readonly table?: DrainAnswer;
-  /** The files have been reloaded since `table` was decided. */
-  readonly isOutdated?: true;
-  /** The nodes of the drain that the user last opened or began to tolerate. */
-  readonly wanted?: readonly string[];
-  /** The answers about single drains, by all scenarios and rules. */
-  readonly thorough: ReadonlyMap<string, DrainAnswer>;
 }
 
 /** The immutable state of all screens. */
@@ -209,8 +183,7 @@ export interface State {
   readonly stale?: 'saved' | 'written';
   /** The search of `fix` was requested and has not finished. */
   readonly fixing?: true;
-  /** Absent until the node table is opened. */
-  readonly drains?: Drains;
+  readonly maintenance: Maintenance;
   readonly busy?: Busy;
   /** Whether the screens show `subject` or `tried`. */
   readonly shows: 'written' | 'tried';
@@ -232,7 +205,7 @@ export type Effect =
   | { readonly do: 'write'; readonly changes: readonly Change[]; readonly back: number }
   | { readonly do: 'patch' }
   | { readonly do: 'fix' }
-  | { readonly do: 'nodes'; readonly wanted?: readonly string[] }
+  | { readonly do: 'ask' }
   | { readonly do: 'export'; readonly format: string; readonly file: string }
   | { readonly do: 'copy'; readonly text: string }
   | { readonly do: 'preview'; readonly file: string; readonly text: string; readonly title: string };
@@ -246,8 +219,6 @@ export interface Next {
 export const FINDINGS: FindingsScreen = { name: 'findings', order: 'severity', query: '', least: 'info', chosen: '', row: 0, top: 0 };
 
 export const GUESSES: GuessesScreen = { name: 'guesses', row: 0, top: 0 };
-
-export const NODES: NodesScreen = { name: 'nodes', query: '', chosen: '', marked: [], top: 0 };
 
 /** Whether the files are a valid snapshot or dump with pods, and have no plan, drill or runbook. */
 export const isSnapshotOnly = ({ report, readings, clusters }: Subject): boolean =>
@@ -265,7 +236,8 @@ export const begin = (subject: Subject, size: Size, look: DisplayOptions): State
   shows: 'written',
   timeline: 0,
   stack: subject.readings.some(({ guesses }) => guesses.some(({ answer }) => !answer)) ? [FINDINGS, GUESSES] : [FINDINGS],
-  ...(isSnapshotOnly(subject) && { stack: [NODES], drains: { cluster: subject.clusters[0]!.name, thorough: new Map() } }),
+  maintenance: newMaintenance(subject.report.timelines[0]?.cluster ?? subject.clusters[0]?.name),
+  ...(isSnapshotOnly(subject) && { stack: [tableScreen('nodes')] }),
 });
 
 /** The subject that the screens show, with or without the trial changes. */
@@ -292,3 +264,7 @@ export function withScreen(state: State, screen: Screen): State {
 export const opened = (state: State, screen: Screen): Next => stay({ ...state, stack: [...state.stack, screen] });
 
 export const withNotice = (state: State, text: string, bad = false): Next => stay({ ...state, notice: { text, bad } });
+
+export const prompted = (state: State, asks: Prompt['asks'], text = ''): Next => stay({ ...state, prompt: { asks, text, before: text } });
+
+export const isEditing = (state: State): boolean => state.prompt !== undefined || ['accept', 'diff'].includes(screenOf(state).name);

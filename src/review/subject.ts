@@ -38,6 +38,9 @@ export interface Configuration {
 /** A cluster that the files describe. */
 export interface ReviewedCluster {
   readonly name: string;
+  /** The input file whose configuration applies to the cluster. */
+  readonly file: string;
+  readonly nodes: number;
   /** The input says on which nodes pods run. */
   readonly hasPods: boolean;
   /** The names of the nodes that match a label selector. */

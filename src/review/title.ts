@@ -10,7 +10,7 @@ export const messageOf = (finding: Finding, { timelines }: Report): string => re
 
 /** A message in at most `height` rows. If it is longer, it names only the worst victim and drops its assumptions, before it is cut. */
 export function titleRows(message: string, columns: number, height: number, ellipsis: string): string[] {
-  const brief = message.replace(/\(the worst: ([^,()]+), [^()]*\)/, '(the worst: $1)').replace(/^if .*? \(assumed\), /, 'likely, ');
+  const brief = message.replace(/\(the worst: ([^,()]+), [^()]*\)/, '(the worst: $1)').replace(/^if .*? \(assumed\), /, 'possibly, ');
   const whole = wrap(escape(message), columns);
   const rows = whole.length <= height ? whole : wrap(escape(brief), columns);
   return rows.length <= height ? rows : [...rows.slice(0, height - 1), shorten(rows.slice(height - 1).join(' '), columns, ellipsis)];

@@ -1,26 +1,28 @@
 import { cells, escape } from '../report/text/escape.js';
 import { type Line, line } from '../report/text/paint.js';
-import { plural } from '../report/text/phrases.js';
 import { wrap } from '../report/text/wrap.js';
+import { selectedCluster } from './cluster/answers.js';
+import { view as drain } from './cluster/drain-screen.js';
+import { view as table } from './cluster/table-screen.js';
+import { view as workload } from './cluster/workload-screen.js';
 import { KEYS, keyWords } from './keys.js';
 import { choicesOf } from './prompt.js';
-import { bodyRows, type Busy, hasGuesses, isSnapshotOnly, type Prompt, type Screen, screenOf, shown, type State } from './state.js';
+import { bodyRows, type Busy, type Prompt, type Screen, screenOf, type State } from './state.js';
 import { view as accept } from './views/accept.js';
 import { view as accepted } from './views/accepted.js';
 import { view as diff } from './views/diff.js';
-import { view as drain } from './views/drain.js';
 import { view as exporting } from './views/export.js';
 import { view as findings } from './views/findings.js';
 import { findingLines } from './views/finding.js';
 import { view as guesses } from './views/guesses.js';
 import { view as help } from './views/help.js';
-import { view as nodes, resultCounts } from './views/nodes.js';
 import { view as plan } from './views/plan.js';
 import { view as pods } from './views/pods.js';
-import { ends, exactly, filled } from './views/row.js';
+import { exactly, filled } from './views/row.js';
 import { view as text } from './views/text.js';
 import { view as timeline } from './views/timeline.js';
 import { view as tries } from './views/what-if.js';
+import { title } from './views/title.js';
 
 /** The whole screen: title, body, notice or prompt, and keys. It has exactly the size of the terminal. Pure. */
 export function view(state: State): Line[] {
@@ -55,7 +57,12 @@ function body(state: State, screen: Screen): Line[] {
     case 'guesses':
       return guesses(state, screen);
     case 'nodes':
-      return nodes(state, screen);
+    case 'workloads':
+    case 'waves':
+    case 'staged':
+      return table(state, screen);
+    case 'workload':
+      return workload(state, screen);
     case 'drain':
       return drain(state, screen);
     case 'accept':
@@ -73,85 +80,13 @@ function body(state: State, screen: Screen): Line[] {
   }
 }
 
-const TABS = [
-  ['1', 'Findings', 'findings'],
-  ['2', 'Timeline', 'timeline'],
-  ['3', 'Plan', 'plan'],
-  ['4', 'What if', 'tries'],
-  ['5', 'Guesses', 'guesses'],
-  ['6', 'Nodes', 'nodes'],
-] as const;
-
-/** The tab, the cluster and the counts by result, which leave no room for the other tabs. */
-function nodesTitle(state: State): Line {
-  const { size, look, subject, drains, timeline } = state;
-  const count = subject.report.timelines.length || subject.clusters.length;
-  const name = `${drains?.cluster ?? ''}${count > 1 ? ` (${timeline + 1}/${count} [ ])` : ''}`;
-  return ends([...line('[6 Nodes]', 'bold'), { text: ` ${name}` }], resultCounts(state), size.columns, look.unicode ? '…' : '...');
-}
-
-/** The tabs, the plan and the counts of findings. */
-function title(state: State): Line {
-  const { size, look } = state;
-  const screen = screenOf(state);
-  if (screen.name === 'nodes' || screen.name === 'drain') return nodesTitle(state);
-  const subject = shown(state);
-  const { report } = subject;
-  const at = report.timelines[state.timeline];
-  const several = report.timelines.length > 1 ? ` (${state.timeline + 1}/${report.timelines.length} [ ])` : '';
-  const here = TABS.find(([, , name]) => name === screen.name || (screen.name === 'finding' && name === 'findings'));
-  const tabs = TABS.flatMap(([key, words, name]): Line => {
-    if (name === 'guesses' && !hasGuesses(subject)) return [];
-    if (name === 'nodes' && !isSnapshotOnly(subject)) return [];
-    const is = here?.[2] === name;
-    return [{ text: is ? `[${key} ${words}]` : ` ${key} ${words} `, style: is ? 'bold' : 'dim' }];
-  });
-  const special = here
-    ? []
-    : [
-        {
-          text: ` ${screen.name === 'text' || screen.name === 'diff' ? screen.title : (SPECIAL[screen.name] ?? '')} `,
-          style: 'bold' as const,
-        },
-      ];
-  const { error, warning, suppressed } = report.summary;
-  const counts: Line = [
-    ...(state.shows === 'tried' && state.tried
-      ? [{ text: `WITH ${plural(state.tries.length, 'CHANGE')} `, style: 'warning' as const }]
-      : state.shows === 'tried' && state.trial
-        ? [{ text: 'AS WRITTEN, SIMULATING CHANGES ', style: 'warning' as const }]
-        : []),
-    { text: plural(error, 'error'), ...(error > 0 && { style: 'error' as const }) },
-    { text: ', ' },
-    { text: plural(warning, 'warning'), ...(warning > 0 && { style: 'warning' as const }) },
-    ...(suppressed > 0 ? [{ text: `, ${suppressed} accepted` }] : []),
-  ];
-  const tab = state.stack.findLast((one) => TABS.some(([, , name]) => name === one.name));
-  if (!here && tab?.name === 'nodes') return ends(special, resultCounts(state), size.columns, look.unicode ? '…' : '...');
-  const wide = size.columns >= 100;
-  const name = at === undefined ? '' : `${escape(at.plan)}${wide ? ` on ${escape(at.cluster)}` : ''}${several}`;
-  const right: Line = wide ? [{ text: `${name}  ` }, ...counts] : counts;
-  return ends(
-    [...(here ? tabs : special), ...(wide ? [] : [{ text: `  ${name}`, style: 'dim' as const }])],
-    right,
-    size.columns,
-    look.unicode ? '…' : '...',
-  );
-}
-
-const SPECIAL: Partial<Record<Screen['name'], string>> = {
-  accept: 'Accept a finding',
-  accepted: 'Accepted findings',
-  pods: 'Pods of a step',
-  export: 'Export',
-  help: 'Help',
-};
-
 const PROMPTS: Readonly<Record<Prompt['asks'], { readonly lead: string; readonly enter: string; readonly hint?: string }>> = {
   search: { lead: '/', enter: 'keep' },
   try: { lead: 'try: ', enter: 'try it' },
   file: { lead: 'save to: ', enter: 'show the diff' },
-  reason: { lead: 'reason to tolerate: ', enter: 'show the entries' },
+  reason: { lead: 'reason: ', enter: 'stage it' },
+  run: { lead: 'run for each node: ', enter: 'stage it' },
+  'max-wave': { lead: 'most nodes of a wave: ', enter: 'stage it' },
   correction: { lead: 'correct: ', enter: 'correct it', hint: 'any of action=NAME nodes=A,B batch=N|all' },
 };
 
@@ -163,7 +98,8 @@ function saying(state: State): Line[] {
   const { prompt, notice, size } = state;
   const wrapped = notice === undefined ? [] : wrap(notice.text, size.columns).slice(0, NOTICE_ROWS);
   if (notice && !prompt) return wrapped.map((text) => line(text, notice.bad ? 'warning' : 'bold'));
-  if (!prompt) return [line(state.busy ? busyWords(state.busy) : '', 'dim')];
+  const decided = state.busy?.with === 'nodes' && { far: `${state.maintenance.rows.size} of ${selectedCluster(state)?.nodes ?? '?'}` };
+  if (!prompt) return [line(state.busy ? busyWords({ ...state.busy, ...decided }) : '', 'dim')];
   const { lead, hint = '' } = PROMPTS[prompt.asks];
   const hints = notice ? '' : prompt.asks === 'try' ? choicesOf(state, prompt.text).slice(0, 8).join('  ') : hint;
   const room = state.size.columns - cells(escape(prompt.text)) - lead.length - 3;
@@ -184,12 +120,15 @@ function saying(state: State): Line[] {
 }
 
 const BUSY: Readonly<Record<Busy['with'], string>> = {
-  files: 'files changed: reloading and simulating',
+  reload: 'files changed: reloading and simulating',
   tries: 'simulating all scenarios with the changes',
   search: 'searching for fixes',
   fix: 'searching for a plan that passes',
   nodes: 'simulating the drain of each node',
   drain: 'simulating all scenarios of the drain',
+  offers: 'simulating the remedies',
+  waves: 'simulating the waves',
+  files: 'preparing the diff',
 };
 
 export const busyWords = ({ with: what, far }: Busy): string => `${BUSY[what]}${far === undefined ? ' ...' : `: ${far}`}`;

@@ -19,7 +19,7 @@ import { changeInFleet, changeInOne, gitopsRuns } from './gitops.js';
 import type * as Gate from './gate.js';
 import { judging } from './judge.js';
 import type * as NextWave from './next-wave.js';
-import { answers, largeDump, production, smallCluster } from './production.js';
+import { againstEarlier, answers, largeDump, production, smallCluster } from './production.js';
 import type { inProcess as InProcess } from './simulate.js';
 import { longScript } from './runbook.js';
 
@@ -144,9 +144,9 @@ if (process.argv[2] === 'gitops') {
   process.exit();
 }
 
-if (process.argv[2] === 'checks') {
-  if (process.argv[3] === undefined) throw new Error('usage: npm run bench -- checks EARLIER/dist/cli.cjs');
-  addedByChecks(cli, resolve(process.argv[3]), folder);
+if (process.argv[2] === 'checks' || process.argv[2] === 'example') {
+  if (process.argv[3] === undefined) throw new Error(`usage: npm run bench -- ${process.argv[2]} EARLIER/dist/cli.cjs`);
+  (process.argv[2] === 'checks' ? addedByChecks : againstEarlier)(cli, resolve(process.argv[3]), folder);
   process.exit();
 }
 

@@ -177,6 +177,17 @@ export function writeDump(file: string, shape: ClusterShape): void {
   closeSync(handle);
 }
 
+/** The first worker with the only pod of a workload, and the first without one. */
+export function sampleNodes(shape: ClusterShape) {
+  const withSingles = new Set<string>();
+  let replicas = 0;
+  for (const { kind, spec } of clusterObjects(shape) as Iterable<{ kind: string; spec: { replicas: number; nodeName: string } }>)
+    if (kind !== 'Pod') replicas = spec?.replicas;
+    else if (replicas === 1) withSingles.add(spec.nodeName);
+  const names = times(shape.workers, (index) => `worker-${index + 1}`);
+  return { unsafe: names.find((name) => withSingles.has(name))!, safe: names.find((name) => !withSingles.has(name))! };
+}
+
 export const planOf = (steps: readonly object[]): string =>
   JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind: 'ChangePlan', metadata: { name: 'patch' }, spec: { steps } }, undefined, 2);
 

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { planOf, rollingPatch, writeDump } from './production-cluster.js';
+import { planOf, rollingPatch, sampleNodes, writeDump } from './production-cluster.js';
 
 const METER = "process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())));";
 const PARSE = "JSON.parse(require('node:fs').readFileSync(process.argv[1], 'utf8'))";
@@ -58,22 +58,43 @@ export function production(cli: string, folder: string, largest: number, plan: k
   console.log(`10 times the size: ${ratio(large!, small!, 12)}\nmemory under 2048 MiB: ${large!.mib < 2048 ? 'ok' : 'TOO MUCH'}`);
 }
 
-/** `drainable` and `upgradable` against the parse, and `waves` against `lint` of a whole patch in 20 batches. */
+/** Stands in for a terminal, and ends the process when the first row of a node is drawn. */
+const TERMINAL = `Object.assign(process.stdin, { isTTY: true, setRawMode() { return this; } });
+process.env.TERM = 'xterm';
+Object.assign(process.stdout, { isTTY: true, columns: 80, rows: 24, write: (text) => !/ (cp|worker)-\\d+ /.test(text) || process.exit(0) });`;
+
+/** The answers about a cluster against the parse, in turns. With autoscalers, the advice for a node includes verified patches. */
 export function answers(cli: string, folder: string, workers: number, rounds = ROUNDS): void {
   console.log(generate(folder, workers, Math.ceil(workers / 20), false));
+  writeDump(join(folder, 'autoscaled.json'), { workers, autoscaled: true });
   writeFileSync(join(folder, 'version.json'), JSON.stringify({ serverVersion: { gitVersion: 'v1.33.4' } }));
-  const costOf = (...args: string[]) => typical(Array.from({ length: rounds }, () => measure(folder, [...args, 'cluster.json'])));
-  const [parse, lint] = [costOf('-e', PARSE), costOf(cli, 'lint', 'plan.json')];
-  console.log(`JSON.parse ${describe(parse)}; lint ${describe(lint)}`);
-  for (const [command, base, most] of [
-    ['drainable', parse, 15],
-    ['drainable worker-1', parse, 5],
-    ['upgradable version.json', parse, 6],
-    ['waves', lint, 2],
-  ] as const) {
-    const cost = costOf(cli, ...command.split(' '));
-    console.log(`${command}: ${describe(cost)}; against ${base === parse ? 'JSON.parse' : 'lint'} ${ratio(cost, base, most)}`);
+  writeFileSync(join(folder, 'terminal.cjs'), TERMINAL);
+  const { safe, unsafe } = sampleNodes({ workers });
+  const commands = [
+    [`drainable ${safe} cluster.json`, 5],
+    [`drainable ${unsafe} cluster.json`, 8],
+    [`drainable ${unsafe} autoscaled.json`, 8],
+    ['drainable cluster.json', 15],
+    ['upgradable version.json cluster.json', 6],
+    ['waves cluster.json', 20],
+    ['lint plan.json cluster.json', 15],
+    ['review cluster.json', 6],
+  ] as const;
+  for (const [command, most] of commands) {
+    const args = [...(command.startsWith('review') ? ['-r', './terminal.cjs'] : []), cli, ...command.split(' ')];
+    const pairs = Array.from({ length: rounds }, () => [measure(folder, args), measure(folder, ['-e', PARSE, args.at(-1)!])]);
+    const [cost, parse] = [0, 1].map((index) => typical(pairs.map((pair) => pair[index])));
+    console.log(`${command}: ${describe(cost)}; against JSON.parse (${parse.wall.toFixed(2)} s) ${ratio(cost, parse, most)}`);
   }
+}
+
+/** The CPU time of the published incident against that of an earlier build. Medians of 15 alternating runs. */
+export function againstEarlier(cli: string, earlier: string, folder: string): void {
+  const pairs = Array.from({ length: 15 }, () =>
+    [cli, earlier].map((one) => measure(folder, [one, 'lint', resolve('examples/master-reboot')]).cpu),
+  );
+  const [now, before] = [0, 1].map((index) => pairs.map((pair) => pair[index]).sort((a, b) => a - b)[7]);
+  console.log(`lint the example: ${(now / before).toFixed(2)} (${now.toFixed(2)} s / ${before.toFixed(2)} s of CPU), at most 1.25`);
 }
 
 /** A dump with pods of realistic size: 2 GB for 5,000 workers. The plan patches one node, so reading dominates. */

@@ -1,11 +1,12 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
-import { earliestSafeTime, hasAftereffects, judgeNextStep, likelySafeTime, nextStepPlan } from '../../src/gate/next-step.js';
+import { earliestSafeTime, hasAftereffects, restartsAsSteps, likelySafeTime, nextStepPlan } from '../../src/gate/next-step.js';
 import { parseInput } from '../../src/read/parse.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { budget, snapshot, workersOnly } from './cluster.js';
 import { MINUTE, time } from './states.js';
+import { whatIf } from '../../src/maintenance/what-if.js';
 
 const test = suite('gate: the next step');
 
@@ -75,7 +76,9 @@ function timelineAfter(node: string, restarts: object[], ...more: object[]) {
     place: { file: 'now.json', pointer: '/0/items/2' },
     ...restart,
   }));
-  return runToCompletion(judgeNextStep(pair, past, time(60), [], { changes: false, runs: 4 })).timeline;
+  return runToCompletion(
+    whatIf({ inventory: pair.inventory, rules: [] }, pair.plan, { scenarios: 'all', after: restartsAsSteps(past, time(60)) }),
+  ).timeline;
 }
 
 test('an unrelated earlier reboot leaves the steps and times of the plan as they are', () => {

@@ -1,5 +1,5 @@
 /** Small random inventories, with budgets, quorums and little spare capacity. The same seed gives the same cluster. */
-import { judgeTimeline, reportsHarms } from '../../src/check.js';
+import { reportsHarms } from '../../src/check.js';
 import type { ClusterWithPolicy } from '../../src/maintenance/assessor.js';
 import type { Inventory } from '../../src/model/inventory.js';
 import { parseInput } from '../../src/read/parse.js';
@@ -21,7 +21,8 @@ export function withoutPolicy(inventory: Inventory): ClusterWithPolicy {
   const rules = catalogueRules.filter(reportsHarms);
   return {
     inventory,
-    findingsOf: (plan, timeline) => ({ findings: judgeTimeline(rules, { inventory, plan, timeline }).findings, suppressed: [] }),
+    rules,
+    applyPolicy: (_, findings) => ({ findings, suppressed: [] }),
     toleratesAnyDowntime: () => false,
   };
 }

@@ -1,8 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { planDrain, summarizeDrain, summarizeQuickDrain } from '../../src/maintenance/drains.js';
-import { likelyTimeline } from '../../src/simulate/likely-timeline.js';
-import { simulateWithPods } from '../../src/simulate/pods/step-pods.js';
+import { outcomeOfDrain, planDrain, summarizeDrain } from '../../src/maintenance/drains.js';
+import { outcomeOf } from '../../src/maintenance/what-if.js';
+import { wholePopulation } from '../../src/simulate/nodes/build-population.js';
 import { clusterObjects } from '../bench/production-cluster.js';
 import { inventoryOf, inventoryText, withoutPolicy } from './clusters.js';
 import { ask, onCluster, shop, workload } from './shop.js';
@@ -121,9 +121,12 @@ test('leaving out the workloads of other nodes changes no result', () => {
   const assessor = withoutPolicy(inventory);
   const results = inventory.nodes.map(({ name }) => {
     const plan = planDrain(inventory, [name]);
-    const timeline = likelyTimeline(plan, simulateWithPods(inventory, plan));
-    const whole = summarizeDrain(inventory, [name], timeline, assessor.findingsOf(plan, timeline));
-    assert.equal(summarizeQuickDrain(assessor, name), whole);
+    const whole = summarizeDrain(
+      inventory,
+      [name],
+      outcomeOf(assessor, plan, { scenarios: 'likely', population: wholePopulation(inventory, plan) }),
+    );
+    assert.equal(summarizeDrain(inventory, [name], outcomeOfDrain(assessor, [name], false)), whole);
     return whole.result;
   });
   assert.ok(new Set(results).size > 1, results.join());

@@ -97,7 +97,7 @@ test('rows of every kind are followed by a remedy', () => {
   const rows = upgradable(cluster('v1.31.2', { controlPlane: { managed: true }, workloads })).stdout.match(
     /^(?:unknown|note) .*(?:\n .*)*/gm,
   )!;
-  assert.equal([rows.length, rows.filter((row) => !row.includes('Fix: '))], [6, []]);
+  assert.equal([rows.length, rows.filter((row) => !row.includes('Fix: '))], [10, []]);
 });
 
 test('a target beyond the version data, and data that is too old, are never clean', () => {

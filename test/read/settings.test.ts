@@ -104,7 +104,7 @@ test('a command without declared effects is not reported as safe', () => {
   const look = { colour: false, unicode: false, columns: 100 };
   assert.is(report.findings.length, 1);
   assert.match(report.findings[0]!.message, /x changes files that the node depends on, which looks disruptive and is not simulated/);
-  assert.match(concise(report, sources, look), /INCOMPLETE: 0 of 1 plan step simulated, 1 unrecognized\n$/);
+  assert.match(concise(report, sources, look), /INCOMPLETE: 0 of 1 plan step simulated, 1 unrecognized \([\w-]+\)\n$/);
   assert.match(pretty(report, sources, look), /\nDO NOT START AS WRITTEN \(INCOMPLETE\)/);
   const silenced = { ...report, findings: [], summary: { ...report.summary, error: 0 } };
   assert.match(pretty(silenced, sources, look), /\nINCOMPLETE: /);

@@ -23,7 +23,7 @@ test('a fix counts as verified only if it removes all of the outage, and otherwi
   assert.equal(judged({ removes: [0] }), [true, 'prevents it']);
   assert.equal(judged(leaving(0.01, 16)), [false, 'shortens the worst case from 30m to 16s']);
   assert.equal(judged(leaving(0.03, 50)), [false, 'shortens the worst case from 30m to 50s']);
-  assert.equal(judged(leaving(0.5, 1800)), [false, 'removes about 50% of it; the rest still lasts up to 30m']);
+  assert.equal(judged(leaving(0.5, 1800)), [false, 'removes about 50% of it; the rest still lasts up to 30m at worst']);
   assert.equal(judged({}), [false, 'no effect']);
 });
 

@@ -5,7 +5,7 @@ import type { DisplayOptions } from '../../src/report/reporter.js';
 import { replaceFile } from '../../src/cli/output.js';
 import { copyToClipboard } from '../../src/cli/terminal/terminal.js';
 import type { LintOptions } from '../../src/project/options.js';
-import { openReviewHost } from '../../src/project/review-host.js';
+import { openReviewHost } from '../../src/project/review/host.js';
 import { finishPendingWork } from '../../src/review/pending-work.js';
 import type { ReviewHost, Files, ProgressListener } from '../../src/review/host.js';
 import { perform } from '../../src/review/perform.js';

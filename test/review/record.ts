@@ -1,15 +1,12 @@
-/**
- * Records a session in a real terminal as `examples/master-reboot/review.svg`, which the README shows: a reviewer opens the published incident, scrubs
- * through time, tries a change, looks at its patch and accepts a finding. `npm run recording` rewrites it; it needs tmux.
- */
+/** Records the way from a snapshot to a script in a real terminal, for the README. `npm run recording` rewrites the picture, and needs tmux. */
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { entry, root } from '../cli/premortem.js';
-import { openTmux, type Session } from './tmux.js';
+import { openTmux, openWorkload, pick, type Session } from './tmux.js';
 
-const COLUMNS = 100;
-const ROWS = 30;
+const COLUMNS = 80;
+const ROWS = 24;
 const [WIDTH, HEIGHT, FONT] = [8.4, 18, 14];
 /** Seconds that a frame stands. */
 const FRAME_SECONDS = 4;
@@ -24,40 +21,29 @@ const captureFrame = (session: Session, says: string): Frame => ({ says, painted
 /** Drives the review and captures the frames. */
 async function record(session: Session): Promise<Frame[]> {
   const frames: Frame[] = [];
-  await session.wait(/\(availability verified by simulation\)/);
-  frames.push(captureFrame(session, 'premortem review plan.yaml: the findings, each outage with its causes'));
-  session.keys('Enter', 'Tab', 'Tab');
-  await session.wait(/STEP BY STEP/);
-  frames.push(captureFrame(session, 'Enter: one finding, its lines, and its causes step by step'));
-  session.keys('2');
-  await session.wait(/\[2 Timeline\]/);
-  for (let at = ''; !at.startsWith('AT T+6m'); ) {
-    at = /^AT .*$/m.exec(await session.wait((screen) => /^AT /m.test(screen) && /^AT .*$/m.exec(screen)![0] !== at))![0];
-    if (!at.startsWith('AT T+6m')) session.keys('n');
+  async function show(wanted: RegExp, says: string) {
+    await session.wait((screen) => wanted.test(screen) && !/^simulating/m.test(screen));
+    frames.push(captureFrame(session, says));
   }
-  frames.push(captureFrame(session, '2: the timeline, and the state of the cluster at the cursor'));
-  session.keys('4');
-  await session.wait(/\[4 What if\]/);
-  await session.wait(/\[ \] set Action On Service Down to Reject/);
-  await session.choose(/\[ \] set Action On Service Down to Reject/);
-  session.keys('Space');
-  await session.wait(/GONE +DNS lookups fail/);
-  frames.push(captureFrame(session, '4: what if; Space simulates a change and compares the timelines'));
+  await show(/nodes can be drained now/, 'premortem review: which nodes can be drained now');
+  session.keys('7');
+  await show(/still in the way/, '7: the workloads that stand in the way');
+  await openWorkload(session, 'shop/search');
+  await show(/answer: it may run/, 'Enter: each harm, with its remedies and its questions');
+  await pick(session, /answer: it may run/);
+  await pick(session, /patch it/);
+  await show(/settled: /, 'Space stages a choice, and u undoes it');
+  await openWorkload(session, 'shop/orders-db');
+  await pick(session, /tolerate/, 'agreed for the night');
+  await openWorkload(session, 'shop/redis-cart');
+  await pick(session, /tolerate the loss/, 'carts may be lost');
+  await pick(session, /tolerate \w+ of downtime/, 'agreed for the night');
+  await show(/settled: /, 'What has no remedy is tolerated harm by harm, with a reason');
+  session.keys('8');
+  await show(/open harms/, '8: the waves, with your choices');
   session.keys('W');
-  await session.wait(/serviceDownAction: reset/);
-  await session.wait(/y write it/);
-  frames.push(captureFrame(session, 'W: the change as a diff; y writes it and keeps your comments'));
-  session.keys('n', '1', '/');
-  session.type('replicas-on-control');
-  session.keys('Enter', 'a');
-  await session.wait(/reason \(needed\)/);
-  session.type('moved to workers in OPS-7');
-  session.keys('Tab');
-  session.type('team-dns');
-  session.keys('Enter', 'Enter', 'Enter', 'Enter');
-  await session.wait(/\+ +owner: team-dns/);
-  frames.push(captureFrame(session, 'a: accept a finding with a reason; nothing is written until you confirm the diff'));
-  session.keys('Escape', 'C-c');
+  await show(/y write it/, 'W: one diff saves the settings, the patches and the script');
+  session.keys('C-c');
   return frames;
 }
 
@@ -108,7 +94,7 @@ function svg(frames: readonly Frame[]): string {
 ${rows.join('')}</g>`;
   });
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img">
-<title>premortem review on the published incident: ${xml(frames.map(({ says }) => says).join('; '))}</title>
+<title>premortem review on a cluster: ${xml(frames.map(({ says }) => says).join('; '))}</title>
 <style>
 text { font: ${FONT}px ui-monospace, 'DejaVu Sans Mono', Menlo, Consolas, monospace; fill: #e6edf3; white-space: pre; }
 .says { fill: #79c0ff; font-weight: bold; }
@@ -122,11 +108,11 @@ ${groups.join('\n')}
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'premortem-'));
-cpSync(join(root, 'examples/master-reboot'), folder, { recursive: true });
-const session = openTmux(`${process.execPath} ${entry} review plan.yaml --today 2026-11-24`, { columns: COLUMNS, rows: ROWS, cwd: folder });
+for (const name of ['cluster.yaml', 'version.json']) cpSync(join(root, 'examples/shop', name), join(folder, name));
+const session = openTmux(`${process.execPath} ${entry} review --today 2026-11-24`, { columns: COLUMNS, rows: ROWS, cwd: folder });
 try {
   const frames = await record(session);
-  writeFileSync(join(root, 'examples/master-reboot/review.svg'), svg(frames));
+  writeFileSync(join(root, 'examples/shop/review.svg'), svg(frames));
   console.log(`recorded ${frames.length} frames`);
 } finally {
   session.close();

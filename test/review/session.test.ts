@@ -238,7 +238,7 @@ session('secrets are masked in the diff, but written to the file unchanged', asy
 
 session('configured drills open like plans, and changes to their steps can be tried but not saved', async ({ folder }) => {
   for (const name of ['plan.yaml', 'README.md']) rmSync(join(folder, name));
-  const none = await pressed(await stateOf(hostOf(folder)), '1', hostOf(folder));
+  const none = await pressed(await stateOf(hostOf(folder)), '3', hostOf(folder));
   assert.match(screen(none), /list\s+drills\s+in\s+premortem\.yaml[^]*control-plane-reboots/);
   writeFileSync(join(folder, 'premortem.yaml'), 'drills: [dns-restarted]\n');
   const host = hostOf(folder);

@@ -114,7 +114,7 @@ export const hostOf = (more: Partial<ReviewHost> = {}): ReviewHost => ({
   read: () => filesOf(written),
   withChanges: () => filesOf(changed),
   fix: async () => ({ summary: [], changes: [] }),
-  drains: async () => ({ why: 'the input has no nodes' }),
+  ask: async () => ({ why: 'the input has no nodes' }),
   write: () => undefined,
   text: () => ({ text: undefined }),
   copy: () => undefined,

@@ -9,7 +9,7 @@ test('at 80 columns, a long title still says who is affected and what happens', 
   assert.is(rows.length, 2);
   assert.match(rows.join(' '), /4 Services \(the worst: argocd\/argocd-notifications-controller-metrics\) fail 3 times/);
   assert.equal(titleRows('if cp-1 is out and cp-2 is out (assumed), the API is unavailable', 40, 1, '…'), [
-    'likely, the API is unavailable',
+    'possibly, the API is unavailable',
   ]);
 });
 

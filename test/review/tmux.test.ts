@@ -6,7 +6,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entry, premortem, root } from '../cli/premortem.js';
 import { requires } from '../requires.js';
-import { hasTmux, openTmux, type Session } from './tmux.js';
+import { hasTmux, openTmux, pick, type Session } from './tmux.js';
 
 const real = suite<{ folder: string; session: Session | undefined }>('a session in tmux');
 
@@ -182,16 +182,19 @@ test('a snapshot opens on its nodes, and after t drainable accepts the node', as
   context.session = session;
   await session.wait(/> worker-3 +data loss/);
   session.keys('Enter');
-  await session.wait(/Drain of worker-3/);
+  await session.wait(/2 pods move/);
   session.resize(80, 24);
-  await session.wait(/^\[6 Nodes\].*safe\n.*\nworker-3 is not safe to drain now/);
+  await session.wait(/^\[6 Nodes\].*safe\n.*\n> worker-3 is not safe to drain now/);
   session.keys('Escape');
   await session.wait(/NODE +RESULT/);
   session.keys('t');
-  session.type('a cache: #1');
-  session.keys('Enter');
+  await pick(session, /tolerate the loss/, 'a cache: #1');
+  await pick(session, /tolerate \w+ of downtime/, 'a cache: #1');
+  session.keys('W');
   await session.wait(/\+ +reason: "a cache: #1"/);
   session.keys('y');
+  await session.wait(/written: /);
+  session.keys('6');
   await session.wait(/> worker-3 +safe .*tolerated/);
   session.keys('q');
   await assertTerminalRestored(session, 0);

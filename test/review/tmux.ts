@@ -74,3 +74,24 @@ export function openTmux(
     close: () => void spawnSync('tmux', ['-L', socket, 'kill-server']),
   };
 }
+
+/** On the screen of a workload, stages the offer that matches, and waits until its effect has been simulated. */
+export async function pick(session: Session, offer: RegExp, reason?: string): Promise<void> {
+  const countStaged = (screen: string) => screen.split('[x]').length;
+  const before = countStaged(await session.wait(new RegExp(`\\[ \\] ${offer.source}`)));
+  await session.choose(offer);
+  session.keys('Space');
+  if (reason !== undefined) {
+    session.type(reason);
+    session.keys('Enter');
+  }
+  await session.wait((screen) => countStaged(screen) > before && !screen.includes('Simulating the remedies'));
+}
+
+/** Opens the workload from the table of all. */
+export async function openWorkload(session: Session, name: string): Promise<void> {
+  session.keys('7', '/', 'C-u');
+  session.type(name);
+  session.keys('Enter', 'Enter');
+  await session.wait(new RegExp(`─ ${name}[^]*\\[ \\]`));
+}

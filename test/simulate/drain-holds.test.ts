@@ -154,7 +154,9 @@ test('a terminating pod bypasses its budget, and does not count as a replica bes
 });
 
 test('an owner that is not the controller needs --force, and a mirror pod does not', () => {
-  const refusal = ['certain drain-failed: kubectl drain fails: no controller manages web-0, and --force is not set'];
+  const refusal = [
+    'certain drain-failed: kubectl drain fails: no controller manages web-0, and only kubectl drain --force deletes such a pod',
+  ];
   for (const kind of ['Workflow', 'Node', 'DaemonSet']) assert.equal(stopsOf([pod(owner(kind, { controller: undefined }))]), refusal);
   assert.equal(stopsOf([pod(owner('Workflow', { controller: false }))], { flags: { force: true } }), []);
   assert.equal(stopsOf([pod({ ownerReferences: [{ kind: 'ReplicaSet', name: 'web' }] })]), [], 'a trimmed reference');
@@ -162,7 +164,9 @@ test('an owner that is not the controller needs --force, and a mirror pod does n
 });
 
 test('the pod of a deleted DaemonSet needs --force, if the input shows that the DaemonSet is gone', () => {
-  const refusal = ['certain drain-failed: kubectl drain fails: DaemonSet shop/web no longer exists, and --force is not set'];
+  const refusal = [
+    'certain drain-failed: kubectl drain fails: DaemonSet shop/web no longer exists, and only kubectl drain --force deletes such a pod',
+  ];
   const [running, terminating] = [pod(owner('DaemonSet')), pod({ ...owner('DaemonSet'), deletionTimestamp: SOON })];
   assert.equal(stopsOf([running], { list: snapshot(NOW) }), refusal);
   assert.equal(stopsOf([terminating, AGENT]), refusal);

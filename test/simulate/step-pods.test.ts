@@ -64,7 +64,7 @@ test('a drain that kubectl refuses evicts nothing and blames no budget', () => {
     podRows(step!).map(({ text }) => text),
     ['not evicted', 'not evicted'],
   );
-  assert.match(step!.blockers.join(), '--force is not set');
+  assert.match(step!.blockers.join(), 'only kubectl drain --force');
 });
 
 test('each step has its own pods, including the replacements of earlier steps', () => {

@@ -9,9 +9,9 @@ import { list } from '../../model/list.js';
 import { cached } from '../../model/memoize.js';
 import type { DrainHarm, Patches, RemainingHarm } from '../../model/patches.js';
 import { qualifiedName } from '../../model/resource.js';
-import { idOf } from '../catalogue/patches/objects.js';
+import { idOf, type ObjectEdit } from '../catalogue/patches/objects.js';
 import { type Option, optionsFor } from '../catalogue/patches/options.js';
-import { roomIn } from './placement.js';
+import { place, roomIn } from './placement.js';
 import { isRefusal, type Refusal } from '../catalogue/patches/step.js';
 import { type Bench, type Drain, type HarmsAfter, tryOptions } from './trial.js';
 import { quotaObstacle } from '../catalogue/obstacles.js';
@@ -34,6 +34,11 @@ interface Attempts {
   readonly isExamined: boolean;
 }
 
+export interface FoundPatches extends Patches {
+  /** The changes as edits of the input, with new pods on one node wherever the scheduler may do that. */
+  readonly edits: () => readonly ObjectEdit[];
+}
+
 type Found = Verified<Option, HarmsAfter>;
 
 const podsOn = ({ pods = [] }: Workload, { nodes }: Drain): number => pods.filter(({ node = '' }) => nodes.includes(node)).length;
@@ -46,13 +51,17 @@ function whyUnpatchable({ result, kind, heldBy }: Harm): string | undefined {
   return kind === 'rule' || kind === 'drain-failed' || heldBy !== undefined ? 'replicas and budgets are not the cause' : undefined;
 }
 
-function problemsOf({ inventory, drains, harmsOf, isThorough }: Bench): Problem[] {
+function problemsOf({ inventory, drains, harmsOf, isThorough, mayPatch }: Bench): Problem[] {
   return drains.flatMap((drain) =>
     harmsOf(drain, isThorough)
       .filter(counts)
       .map((harm) => {
         const harmed = whyUnpatchable(harm) === undefined ? subjectOf(inventory, harm)?.workloads : undefined;
-        return { drain, harm, workloads: harmed?.filter((one) => one.kind !== 'DaemonSet' && podsOn(one, drain) > 0) ?? [] };
+        return {
+          drain,
+          harm,
+          workloads: harmed?.filter((one) => one.kind !== 'DaemonSet' && podsOn(one, drain) > 0 && mayPatch(one)) ?? [],
+        };
       }),
   );
 }
@@ -78,7 +87,7 @@ function describeFullQuota(inventory: Inventory, options: readonly Option[]): st
 }
 
 /** Yields after each drain that it decides. The workloads in `noted` get a probe and a preStop sleep even without a harm. */
-export function* searchPatches(bench: Bench, noted: readonly Workload[]): Generator<void, Patches> {
+export function* searchPatches(bench: Bench, noted: readonly Workload[]): Generator<void, FoundPatches> {
   const { inventory, objects } = bench;
   const surroundings = { inventory, objects, room: roomIn(inventory) };
   const problems = problemsOf(bench);
@@ -177,6 +186,7 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
   return {
     changes: verified.changes.map(({ workload, change }) => ({ ...change, removes: byTopic(problemsFor(workload)).map(drainHarmOf) })),
     remaining: byTopic(problems.filter((problem) => !isGone(problem, verified.result))).map(remainingOf),
+    edits: () => place(inventory, objects, verified.changes, 'together').edits,
     resolved: new Map(bench.drains.map((drain) => [drain.name, resolvedIn(drain)])),
   };
 }

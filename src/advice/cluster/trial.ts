@@ -1,7 +1,7 @@
 /** Applies changes to the objects of the input, reads those again, and compares the harms of each drain. */
 import { compareHarms } from '../compare.js';
 import { counts, type Harm } from '../../model/decision.js';
-import type { Inventory } from '../../model/inventory.js';
+import type { Inventory, Workload } from '../../model/inventory.js';
 import { isEqual } from '../../model/values.js';
 import type { ObjectEdit, Objects } from '../catalogue/patches/objects.js';
 import type { Option } from '../catalogue/patches/options.js';
@@ -27,7 +27,8 @@ export interface Bench {
   readonly bystanders: (nodes: ReadonlySet<string>) => readonly Drain[];
   /** On the input as it is. */
   readonly harmsOf: DrainJudge;
-  readonly withEdits: (edits: readonly ObjectEdit[]) => DrainJudge;
+  readonly withEdits: (edits: readonly ObjectEdit[], namespaces: ReadonlySet<string>) => DrainJudge;
+  readonly mayPatch: (workload: Workload) => boolean;
 }
 
 /** By the name of a drain that the changes touch: its harms and notes in all arrangements. */
@@ -50,7 +51,7 @@ export function* tryOptions(bench: Bench, options: readonly Option[], isScreenin
   const unplaced = arranged.flatMap((one) => one.unplaced);
   const distinct = isScreening || isEqual(arranged[0]!.edits, arranged[1]!.edits) ? arranged.slice(0, 1) : arranged;
   for (const { edits, nodes } of unplaced.length > 0 ? [] : distinct) {
-    const harmsOf = bench.withEdits(edits);
+    const harmsOf = bench.withEdits(edits, new Set(options.map(({ change }) => change.target.namespace)));
     const touched = new Set(bench.drains.filter((drain) => drain.nodes.some((node) => nodes.has(node))));
     for (const drain of uniqueBy([...(isScreening ? [] : bench.bystanders(nodes)), ...touched], ({ name }) => name)) {
       const isThorough = drain.nodes.length > 1 || (bench.isThorough && !isScreening && touched.has(drain));

@@ -64,7 +64,7 @@ export function describeEffect({ left, kept, before, after }: Effect): string {
   if (after !== null && before !== null && exceeds(before, after))
     return `shortens the worst case from ${approximateDuration(before)} to ${approximateDuration(after)}`;
   if (!exceeds(1, left)) return 'no effect';
-  const longest = after === null ? 'the rest does not end' : `the rest still lasts up to ${approximateDuration(after)}`;
+  const longest = after === null ? 'the rest does not end' : `the rest still lasts up to ${approximateDuration(after)} at worst`;
   return `removes about ${Math.min(90, Math.round((1 - left) * 10) * 10)}% of it; ${longest}`;
 }
 

@@ -91,4 +91,6 @@ function reproducesOutages({ impacts }: MitigationContext, reducedRuns: readonly
   return impacts.every((impact) => impact.covered || reduced.on(impact) > 0 || full.on(impact) === 0);
 }
 
-const countDisruptions = ({ steps }: Plan): number => actionsOf(steps).filter(disruptsNodesOrPods).length;
+/** A surge moves only the workloads that it names, and those take part in every run. */
+const countDisruptions = ({ steps }: Plan): number =>
+  actionsOf(steps).filter((step) => step.action !== 'surge' && disruptsNodesOrPods(step)).length;

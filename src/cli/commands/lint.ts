@@ -15,6 +15,7 @@ import { lintProject } from '../../project/lint.js';
 import { formatReport, type ReportFormat } from '../../project/reporting/format-report.js';
 import { isPublished } from '../flags/ci.js';
 import { optionsOf } from '../flags/options.js';
+import { tableText } from '../../report/text/table.js';
 
 /** Lints and prints the report. The exit status is 1 if a finding is at or above the threshold. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
@@ -59,14 +60,11 @@ export async function run(paths: readonly string[], values: Values): Promise<num
 
 /** A table of each rule's cost, slowest first. */
 function costTable(costs: readonly Cost[]): string {
-  const width = Math.max(4, ...costs.map(({ rule }) => rule.length));
-  const row = (name: string, steps: string, ms: string) => `${name.padEnd(width)}  ${steps.padStart(10)}  ${ms.padStart(9)}\n`;
-  const rows = costs.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0) || b.steps - a.steps);
-  return [
-    row('rule', 'steps', 'ms'),
-    ...rows.map(({ rule, steps, ms = 0 }) => row(rule, String(steps), ms.toFixed(2))),
-    row('all', String(sumOf(costs, ({ steps }) => steps)), sumOf(costs, ({ ms = 0 }) => ms).toFixed(2)),
-  ].join('');
+  const total = { rule: 'all', steps: sumOf(costs, ({ steps }) => steps), ms: sumOf(costs, ({ ms = 0 }) => ms) };
+  const sorted = costs.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0) || b.steps - a.steps);
+  const rows = [...sorted, total].map(({ rule, steps, ms = 0 }) => ({ cells: [rule, String(steps), ms.toFixed(2)] }));
+  const columns = [{ head: 'rule' }, { head: 'steps', least: 10, isRight: true }, { head: 'ms', least: 9, isRight: true }];
+  return `${tableText({ columns, rows }, { width: Number.POSITIVE_INFINITY }).join('\n')}\n`;
 }
 
 function fileList(files: readonly string[]): string {

@@ -2,7 +2,7 @@ import '../../registry/all.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import { CommandError, type Values } from '../command.js';
 import { loadConfiguration } from '../../project/config/settings.js';
-import { openReviewHost } from '../../project/review-host.js';
+import { openReviewHost } from '../../project/review/host.js';
 import { outputCapabilities, printRuleProblems, replaceFile } from '../output.js';
 import { loadRuleset } from '../../project/rules/ruleset.js';
 import { showStatus, waitOrQuit, withStatus } from '../terminal/loading.js';

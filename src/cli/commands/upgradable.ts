@@ -8,18 +8,23 @@ import { formatReport, type ReportFormat } from '../../project/reporting/format-
 import { upgradableLines } from '../../report/maintenance/upgradable.js';
 import { hasUnknown } from '../../report/sections/readiness.js';
 import { paint } from '../../report/text/paint.js';
+import { CommandError } from '../command.js';
 import { outputTargets } from '../flags/targets.js';
 import { type ClusterValues, openFromArguments } from '../open-cluster.js';
 import { outputCapabilities, writeOutput } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 
-export async function run(words: readonly string[], values: ClusterValues & { readonly from?: string }): Promise<number> {
+export async function run(
+  words: readonly string[],
+  values: ClusterValues & { readonly from?: string; readonly to?: string },
+): Promise<number> {
   const [first = ''] = words;
   const hasVersion = /^v?\d+\.\d+(?:\.\d+)?$/.test(first) || (/^v?\d[^/\\]*$/.test(first) && !existsSync(first));
+  if (hasVersion && values.to !== undefined) throw new CommandError('--to and the argument VERSION exclude each other');
   const targets = outputTargets(values);
   const progress = terminalProgress(values.quiet === true);
   const cluster = await openFromArguments(hasVersion ? words.slice(1) : words, values, progress, 'versions').finally(progress.end);
-  const { report, sources } = checkUpgrade(withCurrentVersion(cluster, values.from), hasVersion ? first : undefined);
+  const { report, sources } = checkUpgrade(withCurrentVersion(cluster, values.from), hasVersion ? first : values.to);
   const readiness = report.readiness!;
   const about = toolMetadata(cluster.context.ruleset.rules);
   for (const { format = 'pretty', output } of targets) {

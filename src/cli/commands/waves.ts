@@ -5,6 +5,7 @@ import { typedCommands, type Work } from '../../model/work.js';
 import { playbookWith, scriptWith } from '../../procedure/waves/emit.js';
 import { quoted } from '../../project/errors.js';
 import type { Language } from '../../project/fix/emit.js';
+import { refuseUnknownWorkloads } from '../../project/maintenance/cluster.js';
 import { withCurrentVersion } from '../../project/maintenance/current-version.js';
 import { versionOfWaves } from '../../project/maintenance/target-version.js';
 import { type PlannedWaves, planWaves } from '../../project/maintenance/waves.js';
@@ -31,6 +32,7 @@ interface WavesValues extends SelectionValues, NextValues {
   readonly part?: string;
   readonly 'in-place'?: boolean;
   readonly prepare?: boolean;
+  readonly 'prepare-only'?: readonly string[];
   readonly 'leave-balancer'?: string;
   readonly 'join-balancer'?: string;
   readonly 'control-plane'?: 'first' | 'only';
@@ -110,10 +112,13 @@ export async function run(words: readonly string[], values: WavesValues): Promis
     return 0;
   }
   const [maxWave, part, window, work] = [countOf(values, 'max-wave'), countOf(values, 'part'), windowOf(values), workOf(values)];
-  const manner = { maxWave, controlPlane, isInPlace: values['in-place'] === true, prepares: values.prepare === true };
+  const prepares = values.prepare === true || (values['prepare-only'] ?? false);
+  const manner = { maxWave, controlPlane, isInPlace: values['in-place'] === true, prepares };
   if (values.next) return (await import('../next-wave.js')).runNextWave(words, values, { ...manner, work });
   const progress = terminalProgress(values.quiet === true);
   const { cluster: opened, nodes, named } = await selectFromArguments(words, values, progress).finally(progress.end);
+  // The script passes --current, and a Job that it waits for may be gone by then.
+  if (values.current === undefined) refuseUnknownWorkloads(opened.inventory, '--prepare-only', values['prepare-only']);
   const versioned = values.to === undefined ? undefined : withCurrentVersion(opened, values.from);
   const cluster = versioned ?? opened;
   const upgradesTo = versioned && versionOfWaves(versioned, values.to!, nodes, controlPlane);

@@ -91,6 +91,7 @@ With --next: 0 a wave is printed, or nothing if all is done; 1 no remaining node
     { name: 'part', value: 'N', help: 'with --window and --emit: the window to print' },
     { name: 'print-script', help: 'print the script without settings, which the playbook loads' },
     { name: 'prepare', help: 'before a drain: surge, move primaries, wait for Jobs, leave balancers' },
+    { name: 'prepare-only', value: 'NS/NAME', repeatable: true, help: 'surge, switch over or wait for only this workload' },
     { name: 'leave-balancer', value: 'CMD', help: 'your command that takes $NODE out of its load balancers' },
     { name: 'join-balancer', value: 'CMD', help: 'your command that puts $NODE back once it serves' },
     { name: 'in-place', help: 'find an order for the nodes of managed pools too' },
@@ -122,6 +123,7 @@ ${PATH}
 Exit status: 0 no known blocker; 1 a blocker, or the input or the version data cannot tell;
 2 invalid input or usage.`,
   options: [
+    { name: 'to', value: 'VERSION', help: 'the target version, which may also be the first argument' },
     from,
     ...live,
     { name: 'helm-releases', help: 'with --live: also read the API versions in Helm releases, from their Secrets' },

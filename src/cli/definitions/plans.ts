@@ -153,7 +153,7 @@ export const REVIEW: Definition = {
   usage: 'review [PATH ...]',
   summary: 'review findings and try fixes interactively in the terminal',
   details:
-    'With a snapshot and no plan, review opens on the nodes and whether each can be drained.\nPress ? to list the keys, and q or Ctrl-C to quit. Input files are reloaded when they change.\nNo file is written until you confirm its diff. INK_SCREEN_READER=true implies --plain.\n\nExit status: 0 normal exit; 2 no terminal or invalid usage; 70 a bug in premortem.',
+    'With a snapshot and no plan, review opens on the nodes. Choose what to do about each harm,\nand save the settings, the patches and the script.\nPress ? to list the keys, and q or Ctrl-C to quit. Input files are reloaded when they change.\nNo file is written until you confirm its diff. INK_SCREEN_READER=true implies --plain.\n\nExit status: 0 normal exit; 2 no terminal or invalid usage; 70 a bug in premortem.',
   options: [
     { name: 'plain', help: 'use a line-based interface, for screen readers and slow connections' },
     run,

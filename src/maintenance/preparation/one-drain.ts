@@ -1,23 +1,30 @@
 /** Chooses the commands that `premortem drainable` suggests running before a drain, to avoid downtime or data loss. */
 import { servingOf } from '../../kubernetes/serving.js';
-import type { Inventory } from '../../model/inventory.js';
 import type { Preparation } from '../../model/maintenance.js';
-import type { Plan } from '../../model/plan.js';
 import { qualifiedName } from '../../model/resource.js';
 import { buildPlacementCommands, commandsBeforeDrain, workloadsWithRemedy } from '../../procedure/waves/preparation.js';
-import { harmsByWorkload, type JudgedPlan } from '../drains.js';
+import type { Timeline } from '../../model/timeline.js';
+import type { Prepared } from '../../model/work.js';
+import type { ClusterWithPolicy } from '../assessor.js';
+import { drainDepth } from '../drains.js';
+import { harmsByWorkload, type Outcome, outcomeOf } from '../what-if.js';
 import { DRAIN_STEP, drainsFile, loadPlan, planText } from '../plans.js';
-import { chooseRemedies } from '../../advice/before-drain.js';
+import { chooseRemedies, type RemedySimulator } from '../../advice/before-drain.js';
 import { buildPlacementSteps, surgeSteps } from './steps.js';
 
-/** Chooses the restarts, switchovers and waits that make a drain safer. `judge` must use the rules and scenarios that produced `drain`. */
+const reachesDrain = ({ steps, stuck }: Timeline): boolean =>
+  (stuck?.step ?? 'drain') === 'drain' && steps.some(({ action }) => action === 'drain');
+
+/** Chooses the restarts, switchovers and waits that make a drain safer. `isThorough` must be what produced `drain`. */
 export function prepareDrain(
-  inventory: Inventory,
+  cluster: ClusterWithPolicy,
   nodes: readonly string[],
-  drain: JudgedPlan,
-  judge: (plan: Plan) => JudgedPlan,
+  drain: Outcome,
+  isThorough: boolean,
+  prepares: Exclude<Prepared, false> = true,
 ): Preparation {
-  const { remedies, ...result } = chooseRemedies(inventory, harmsByWorkload(drain), (candidates) => {
+  const { inventory } = cluster;
+  const simulate: RemedySimulator = (candidates) => {
     const steps = [
       ...buildPlacementSteps(buildPlacementCommands(inventory, candidates, [nodes])[0]!, nodes, '1'),
       ...surgeSteps(workloadsWithRemedy(candidates, 'surge'), '1', nodes),
@@ -25,9 +32,10 @@ export function prepareDrain(
     ];
     // The plan keeps the name and file of the unprepared drain, so that the user's baselines and ignore entries still match.
     const { plan } = loadPlan(inventory, planText('drain', steps), drainsFile(inventory));
-    const prepared = judge({ ...plan, name: drain.timeline.plan });
-    return (prepared.timeline.stuck?.step ?? 'drain') === 'drain' ? harmsByWorkload(prepared) : undefined;
-  });
+    const prepared = outcomeOf(cluster, { ...plan, name: drain.timeline.plan }, drainDepth(isThorough));
+    return reachesDrain(prepared.timeline) ? harmsByWorkload(prepared) : undefined;
+  };
+  const { remedies, ...result } = chooseRemedies(inventory, harmsByWorkload(drain), simulate, prepares);
   return {
     ...result,
     kinds: [...new Set(remedies.map(({ kind }) => kind))],

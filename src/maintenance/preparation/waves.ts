@@ -5,9 +5,10 @@ import { groupBy } from '../../model/collections.js';
 import type { Harm } from '../../model/decision.js';
 import { findNode, isControlPlane, namesOfNode, workloadPath } from '../../model/inventory.js';
 import type { Waves } from '../../model/maintenance.js';
-import { type NodeMaintenance, stopsHost } from '../../model/work.js';
+import { type NodeMaintenance, type Prepared, stopsHost } from '../../model/work.js';
 import type { ClusterWithPolicy } from '../assessor.js';
-import { runSerialTrial, type PlanTrial } from '../trials.js';
+import { runSerialTrial } from '../trials.js';
+import { type QuickOutcome } from '../what-if.js';
 import { isControlPlaneNode } from '../wave-steps.js';
 import { chooseRemedies } from '../../advice/before-drain.js';
 
@@ -21,7 +22,7 @@ function findWorkloadsToAwait(assessor: ClusterWithPolicy, work: NodeMaintenance
   const stopsServer = work.reboots || work.upgradesTo !== undefined || work.commands.some(stopsHost);
   if (others.length > 0 || !nodes.some((name) => isControlPlaneNode(inventory, name)) || !stopsServer) return [];
   const acceptsPods = !findNode(inventory, server!)!.taints?.some(({ effect }) => effect !== 'PreferNoSchedule');
-  const stopped = runSerialTrial(assessor, work, acceptsPods ? nodes : [server!]).pods.flatMap(({ step, pods }) =>
+  const stopped = runSerialTrial(assessor, work, acceptsPods ? nodes : [server!]).timeline.pods!.flatMap(({ step, pods }) =>
     step.startsWith('drain') ? pods : [],
   );
   return [...groupBy(stopped, (pod) => workloadOfPod(inventory, pod))].flatMap(([workload, pods]) =>
@@ -36,16 +37,16 @@ function findWorkloadsToAwait(assessor: ClusterWithPolicy, work: NodeMaintenance
 /** Counts a period in which only a terminating pod serves as downtime, because a slower start of its replacement would cause an outage. */
 const countAsDowntime = (harm: Harm): Harm => (harm.cause === 'terminating-pod' ? { ...harm, result: 'downtime' } : harm);
 
-/** Adds waits for evicted pods to each node's maintenance and, with `usesRemedies`, rolling restarts, switchovers and waits for Jobs. */
+/** Adds waits for evicted pods to each node's maintenance and, for the prepared workloads, rolling restarts, switchovers and waits for Jobs. */
 export function addDrainPrecautions(
   assessor: ClusterWithPolicy,
   given: NodeMaintenance,
   nodes: readonly string[],
-  usesRemedies: boolean,
+  prepares: Prepared,
 ): { readonly work: NodeMaintenance; readonly preparation: Waves['preparation'] } {
   const work = { ...given, awaitedOnServer: findWorkloadsToAwait(assessor, given, nodes) };
-  if (!usesRemedies || nodes.length === 0) return { work, preparation: undefined };
-  const collectHarms = (trial: PlanTrial): Harm[] => withBlockedWorkloads(trial.decide().harms.map(countAsDowntime), trial);
+  if (!prepares || nodes.length === 0) return { work, preparation: undefined };
+  const collectHarms = (trial: QuickOutcome): Harm[] => withBlockedWorkloads(trial.decide().harms.map(countAsDowntime), trial.timeline);
   const { remedies, ...preparation } = chooseRemedies(
     assessor.inventory,
     collectHarms(runSerialTrial(assessor, work, nodes)),
@@ -53,6 +54,7 @@ export function addDrainPrecautions(
       const trial = runSerialTrial(assessor, { ...work, remedies: candidates }, nodes);
       return trial.run.stuck && trial.run.steps.at(-1)!.action === 'surge' ? undefined : collectHarms(trial);
     },
+    prepares,
   );
   return { work: { ...work, remedies }, preparation };
 }

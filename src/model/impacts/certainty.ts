@@ -22,3 +22,6 @@ export function mostCertain<T extends Impact>(
 /** Nodes times duration times failing fraction. Only meaningful in comparisons. */
 const weightOf = (impacts: readonly Impact[]): number =>
   impacts.reduce((sum, { from, to, nodes, fraction }) => sum + (to === null ? ENDLESS : to - from) * nodes * fraction, 0);
+
+/** Whether an outage of the likely scenario occurs only with an assumed fact, such as a setting of a load balancer that the input lacks. */
+export const restsOnAssumption = (impacts: readonly Impact[]): boolean => impacts.every(({ assumes }) => assumes?.length);

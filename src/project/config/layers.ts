@@ -22,11 +22,22 @@ export interface Layer {
   readonly builtOn: ReadonlySet<string>;
 }
 
+/** A configuration that is read from this text, whatever the disk has. */
+export interface UnsavedFile {
+  readonly file: string;
+  readonly text: string;
+}
+
 /** Reads configurations, each once. */
 export class Layers {
   readonly #known = new Map<string, readonly Layer[]>();
   readonly problems: Finding[] = [];
   readonly parsed: Parsed[] = [];
+  readonly #unsaved: UnsavedFile | undefined;
+
+  constructor(unsaved?: UnsavedFile) {
+    this.#unsaved = unsaved;
+  }
 
   /** Every configuration that was read. */
   all(): readonly Layer[] {
@@ -37,7 +48,7 @@ export class Layers {
   of(file: string): readonly Layer[] {
     const known = this.#known.get(file);
     if (known) return known;
-    const content = readTextFile(file);
+    const content = this.#unsaved && resolve(this.#unsaved.file) === resolve(file) ? this.#unsaved.text : readTextFile(file);
     if (typeof content !== 'string') throw new CommandError(`cannot read the configuration ${file}: ${content.why}`);
     return this.#read(file, content, []);
   }
@@ -92,11 +103,12 @@ export class Layers {
 export const resolveBeside = (file: string, named: string): string => (isAbsolute(named) ? named : join(dirname(file), named));
 
 /** The configurations in a folder and above it, up to `top` or the root, nearest first, relative to the working directory. */
-export function upward(folder: string, top?: string): string[] {
+export function upward(folder: string, top?: string, unsaved?: string): string[] {
   const found: string[] = [];
   for (let here = resolve(folder); ; here = dirname(here)) {
     const candidate = join(here, 'premortem.yaml');
-    if (existsSync(candidate)) found.push(normalizePath(relative('.', candidate)));
+    if (existsSync(candidate) || (unsaved !== undefined && resolve(unsaved) === candidate))
+      found.push(normalizePath(relative('.', candidate)));
     if (here === top || dirname(here) === here) return found;
   }
 }

@@ -10,7 +10,7 @@ import type { Parsed } from '../../read/fragment.js';
 import { tolerationsIn } from '../../read/tolerations.js';
 import { matchesPath } from '../../source/paths.js';
 import { STDIN, normalizePath } from '../discovery/files.js';
-import { nearestFolder, type Layer, Layers, upward } from './layers.js';
+import { nearestFolder, type Layer, Layers, type UnsavedFile, upward } from './layers.js';
 import { type ConfiguredPlan, plansIn } from './plans.js';
 import type { Declaration } from '../../model/declaration.js';
 
@@ -86,15 +86,15 @@ const STALE_FACTS_AFTER = 90;
  * Each document uses the named configuration, or else the nearest `premortem.yaml` above it, up to `top`. Rules that are `locked` further
  * up stay locked, even without `extends`. Throws a CommandError if a file cannot be read.
  */
-export function loadConfiguration(named: string | undefined, top?: string): Configuration {
-  const layers = new Layers();
+export function loadConfiguration(named: string | undefined, top?: string, unsaved?: UnsavedFile): Configuration {
+  const layers = new Layers(unsaved);
   const byFolder = new Map<string, { readonly layers: readonly Layer[]; readonly above: readonly Layer[] }>();
   const byFile = new Map<string, Settings>();
   const bySame = new Map<string, Settings>();
 
   const layersOf = (folder: string) =>
     cached(byFolder, folder, () => {
-      const [nearest, ...rest] = named === undefined ? upward(folder, top) : [named];
+      const [nearest, ...rest] = named === undefined ? upward(folder, top, unsaved?.file) : [named];
       return { layers: nearest === undefined ? [] : layers.of(nearest), above: rest.flatMap((file) => layers.of(file)) };
     });
   return {

@@ -1,5 +1,7 @@
 /** `fix` for a cluster without a plan: the patches that make its nodes drainable, and their edits of a repository. */
 import { roleOf } from '../../gitops/desired/classify.js';
+import { canAffordThorough, outcomeOfDrain } from '../../maintenance/drains.js';
+import { harmsByWorkload } from '../../maintenance/what-if.js';
 import { counts } from '../../model/decision.js';
 import type { ClusterFix } from '../../model/patches.js';
 import { qualifiedName } from '../../model/resource.js';
@@ -15,10 +17,11 @@ import { patchText } from '../../repair/diff.js';
 import type { DiscoveredInputs } from '../discovery/discover.js';
 import { withoutInput } from '../discovery/loader.js';
 import { aboutCluster, type Cluster } from '../maintenance/cluster.js';
-import { canAffordThorough, drainHarms } from '../maintenance/drain-results.js';
-import { type DecidedDrain, findPatches, objectsOfCluster } from '../maintenance/patches.js';
+import { assessorOf } from '../maintenance/assessor.js';
+import { type DecidedDrain, findPatches } from '../maintenance/patches.js';
 import { redactedLines } from '../reporting/redact.js';
 import { printable } from './summary.js';
+import { objectsOfCluster } from '../maintenance/edited-cluster.js';
 
 /** Also matches a plan with a syntax error, which must be reported as one. */
 const PLAN = /\bkind["']?\s*:\s*["']?(?:ChangePlan|Drill)\b/;
@@ -67,10 +70,10 @@ export function* fixCluster(
   { nodes, manifests, withNotes }: FixRequest,
 ): Generator<void, { fix: ClusterFix; files: readonly Change[] }> {
   const { inventory } = cluster;
-  const harmsOf = drainHarms(cluster);
   const isThorough = canAffordThorough(inventory, nodes.length);
   const results: DecidedDrain[] = [];
-  for (const name of nodes) yield void results.push({ name, nodes: [name], harms: harmsOf([name], isThorough) });
+  for (const name of nodes)
+    yield void results.push({ name, nodes: [name], harms: harmsByWorkload(outcomeOfDrain(assessorOf(cluster), [name], isThorough)) });
   const about = aboutCluster(cluster, nodes);
   const noted = new Set(withNotes ? about.notes.flatMap(({ workloads }) => workloads) : []);
   const workloads = inventory.workloads.filter((workload) => noted.has(qualifiedName(workload)));

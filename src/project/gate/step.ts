@@ -2,9 +2,17 @@
 import { dirname, join } from 'node:path';
 import { buildReport, readInputs } from '../../check.js';
 import { decide, harmsAfterPolicy, isAbout } from '../../decision/decide.js';
-import { earliestSafeTime, hasAftereffects, judgeNextStep, likelySafeTime, nextStepPlan, type PastRestart } from '../../gate/next-step.js';
+import {
+  earliestSafeTime,
+  hasAftereffects,
+  likelySafeTime,
+  nextStepPlan,
+  type PastRestart,
+  restartsAsSteps,
+} from '../../gate/next-step.js';
 import type { Question, StepResult } from '../../gate/verdict.js';
 import { isManifestRule } from '../../judge/manifests/judge.js';
+import { whatIf } from '../../maintenance/what-if.js';
 import { counts } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { COMMANDS_FILE } from '../../model/plan.js';
@@ -85,8 +93,9 @@ async function simulateStep(
     });
 
   async function outcomeAfter(past: readonly PastRestart[], time: number): Promise<Outcome> {
-    const settings = { changes: false, today: day, seed: options.seed };
-    const judged = pair ? [await runWork(judgeNextStep(pair, past, time, rules, settings), progress)] : [];
+    const cluster = pair && { inventory: pair.inventory, rules, today: day, seed: options.seed };
+    const depth = { scenarios: 'all', after: restartsAsSteps(past, time) } as const;
+    const judged = cluster ? [await runWork(whatIf(cluster, pair.plan, depth), progress)] : [];
     const checked = buildReport(read, judged, rules);
     const { report, sources, hasPolicyErrors } = finalReport(checked, {
       inputs,

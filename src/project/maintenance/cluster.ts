@@ -30,6 +30,7 @@ import { allWorkloads } from '../../simulate/scheduler/constrained-workloads.js'
 import { describeAssumedStarts } from '../../simulate/workload/start-time.js';
 import { declaredName } from '../../model/declaration.js';
 import { dataLossOf } from '../../kubernetes/software/data-loss.js';
+import { nodeLimitProblems, replicaLimitProblems } from '../../load/validate/size-limits.js';
 
 export interface Cluster {
   readonly context: FixContext;
@@ -66,12 +67,12 @@ export async function openCluster(
   return clusterIn({ paths, options: { ...options, today: options.today ?? today() }, config, ruleset, inputs }, undefined);
 }
 
-/** Throws a CommandError if an option declares something about a workload that the cluster lacks. */
-export function refuseUnknownWorkloads({ workloads }: Inventory, { scalable = [] }: RunOptions): void {
+/** Throws a CommandError if an option names a workload that the cluster lacks. */
+export function refuseUnknownWorkloads({ workloads }: Inventory, option: string, values: readonly string[] = []): void {
   const names = workloads.map(declaredName);
-  const unknown = scalable.map((text) => text.split('=')[0]!).find((name) => !names.includes(name));
+  const unknown = values.map((text) => text.split('=')[0]!).find((name) => !names.includes(name));
   if (unknown !== undefined)
-    throw new CommandError(`--scalable names ${quoted(unknown)}, which is no workload${didYouMean(unknown, names)}`);
+    throw new CommandError(`${option} names ${quoted(unknown)}, which is no workload${didYouMean(unknown, names)}`);
 }
 
 /** The files that add to the live cluster during a maintenance. `skipped` are the paths of its snapshots and its forecast. */
@@ -96,12 +97,15 @@ function noNodesError(parsed: readonly Parsed[]): CommandError {
   );
 }
 
-/** The cluster of this name in the inputs, or else their only one. Throws a CommandError if there is none, or if the input is invalid. */
-export function clusterIn(given: FixContext, name: string | undefined): Cluster {
+/**
+ * The cluster of this name in the inputs, or else their only one. `known` are the inputs, if they have been read. Throws a CommandError if
+ * there is no cluster, or if the input is invalid.
+ */
+export function clusterIn(given: FixContext, name: string | undefined, known?: Files): Cluster {
   // As for `--run`, no suppression is reported as unused.
   const context = { ...given, options: { ...given.options, run: ['drain'] }, isGenerated: true } as const;
   const { parsed, problems, notes = [] } = context.inputs;
-  const files = readFiles(context, parsed);
+  const files = known ?? readFiles(context, parsed);
   const { report, sources, hasPolicyErrors, policy } = reportOf(context, { files, pairs: [], judged: [] });
   const findings = sources.mask(report.findings);
   const errors = findings.filter(({ severity }) => severity === 'error');
@@ -115,6 +119,12 @@ export function clusterIn(given: FixContext, name: string | undefined): Cluster 
   const warnings = findings.filter(({ severity }) => severity === 'warning');
   const doubts = [...files.read.findings, ...problems, ...notes].filter(({ doubt }) => doubt);
   return { context, files, inventory, sources, warnings, doubts, policy };
+}
+
+/** Throws a CommandError if the cluster is too large to simulate each of its nodes and pods. */
+export function refuseOversized({ inventory, sources }: Cluster): void {
+  const problems = [...nodeLimitProblems(inventory), ...replicaLimitProblems({ steps: [] }, inventory)];
+  if (problems.length > 0) throw errorWith('the cluster is too large', problems, sources.locate);
 }
 
 export const hasPlacedPods = ({ workloads, dns }: Inventory): boolean =>

@@ -1,12 +1,14 @@
 /** Decides the drain of each node on its own, or of several nodes together. */
 import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
-import { planDrain, summarizeDrain, summarizeQuickDrain, worstNodeFirst } from '../../maintenance/drains.js';
+import { canAffordThorough, outcomeOfDrain, planDrain, summarizeDrain } from '../../maintenance/drains.js';
 import { prepareDrain } from '../../maintenance/preparation/one-drain.js';
 import type { Drainable, NodeDetail, NodeResult } from '../../model/maintenance.js';
 import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster } from './cluster.js';
-import { canAffordThorough, thoroughJudge } from './drain-results.js';
+import { outcomeOf } from '../../maintenance/what-if.js';
+import { needsMitigations } from '../../report/maintenance/drain-details.js';
 import { findPatches, forGoodOf } from './patches.js';
+import { worstNodeFirst } from '../../decision/node-order.js';
 
 export interface DrainRequest {
   /** The nodes of each drain. */
@@ -36,29 +38,35 @@ function* addPatches(cluster: Cluster, results: readonly NodeResult[], details: 
 export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }: DrainRequest): Generator<number, Drainable> {
   const { inventory } = cluster;
   const assessor = assessorOf(cluster);
-  const judge = thoroughJudge(cluster, assessor);
   const details = new Map<string, NodeDetail>();
   const isDetailed = (nodes: readonly string[]): boolean => nodes.some((name) => detailed.includes(name));
 
-  function assessThoroughly(nodes: readonly string[]): NodeResult {
-    const { timeline, findings } = judge(planDrain(inventory, nodes), isDetailed(nodes));
-    const result = summarizeDrain(inventory, nodes, timeline, findings);
+  function assess(nodes: readonly string[], isThorough: boolean): NodeResult {
+    const outcome = outcomeOfDrain(assessor, nodes, isThorough);
+    const result = summarizeDrain(inventory, nodes, outcome);
     if (!isDetailed(nodes)) return result;
-    const preparation = prepareDrain(inventory, nodes, { timeline, findings }, (plan) => judge(plan, false));
-    details.set(result.name, { findings: findings.findings, timeline, preparation });
+    const preparation = prepareDrain(assessor, nodes, outcome, true);
+    details.set(result.name, { findings: outcome.findings.findings, timeline: outcome.timeline, preparation });
     return result;
   }
 
   const isAffordable = canAffordThorough(inventory, drains.length);
   const isQuick = (nodes: readonly string[]): boolean => !isAffordable && nodes.length === 1 && !isDetailed(nodes);
   const results: NodeResult[] = [];
-  for (const nodes of drains) yield results.push(isQuick(nodes) ? summarizeQuickDrain(assessor, nodes[0]!) : assessThoroughly(nodes));
+  for (const nodes of drains) yield results.push(assess(nodes, !isQuick(nodes)));
   const quick = [...drains.keys()].filter((index) => isQuick(drains[index]!));
   while (isDecisive && quick.length > 0 && results.every(({ result }) => result === 'safe')) {
     const index = quick.shift()!;
-    results[index] = assessThoroughly(drains[index]!);
+    results[index] = assess(drains[index]!, true);
     yield index + 1;
   }
   yield* addPatches(cluster, results, details);
+  for (const { name, nodes } of results) {
+    const detail = details.get(name);
+    if (!detail || !needsMitigations(detail)) continue;
+    const { timeline, findings } = outcomeOf(assessor, planDrain(inventory, nodes), { scenarios: 'all', pods: true, withAdvice: true });
+    details.set(name, { ...detail, timeline, findings: findings.findings });
+    yield results.length;
+  }
   return { ...aboutCluster(cluster, drains.flat()), nodes: results.sort(worstNodeFirst), details, isThorough: quick.length === 0 };
 }

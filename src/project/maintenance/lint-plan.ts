@@ -3,6 +3,7 @@ import { decide, harmsAfterPolicy } from '../../decision/decide.js';
 import { plainHarm } from '../../decision/harms.js';
 import type { SimulatedPlan } from '../../maintenance/order.js';
 import { loadPlan, planText } from '../../maintenance/plans.js';
+import { whatIf } from '../../maintenance/what-if.js';
 import { uniqueBy } from '../../model/collections.js';
 import { counts, type Harm } from '../../model/decision.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
@@ -10,7 +11,7 @@ import type { Part } from '../../model/maintenance.js';
 import type { Impact } from '../../model/timeline.js';
 import { typedCommands, type Work } from '../../model/work.js';
 import { type SimulationTask, withLikelyRun } from '../../simulate/explore/work.js';
-import { lintPairs, reportOf } from '../fix/linter.js';
+import { reportOf } from '../fix/linter.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
 import { maskerFor } from '../reporting/secrets.js';
 import { type Cluster, withPlan } from './cluster.js';
@@ -23,11 +24,13 @@ export interface LintedPlan extends Pick<Part, 'findings' | 'passes' | 'failures
 /** The likely scenario of `simulated` is not run again if that is the same plan. */
 export function* lintPlan(cluster: Cluster, text: string, simulated: SimulatedPlan | undefined): SimulationTask<LintedPlan> {
   const { context, inventory } = cluster;
+  const { today, seed } = context.options;
   const known = simulated?.generated.parsed.source.text === text ? simulated : undefined;
   const generated = known?.generated ?? loadPlan(inventory, text);
   const pair = { plan: generated.plan, inventory };
-  const linting = lintPairs(context, withPlan(cluster, generated, generated.problems()), [pair], undefined, false);
-  const { report } = reportOf(context, yield* known ? withLikelyRun(linting, pair, known.run) : linting);
+  const linting = whatIf({ inventory, rules: context.ruleset.rules, today, seed }, pair.plan, { scenarios: 'all' });
+  const judged = yield* known ? withLikelyRun(linting, pair, known.run) : linting;
+  const { report } = reportOf(context, { files: withPlan(cluster, generated, generated.problems()), pairs: [pair], judged: [judged] });
   const timeline = report.timelines[0]!;
   const own = report.findings.filter(
     ({ plan, evidence, severity, rule }) =>

@@ -79,7 +79,7 @@ export function decideNextWave(cluster: Cluster, request: NextWaveRequest): Next
     for (const [node, harms] of own) {
       const isFleeting = harms.every((harm) => fleeting.has(harm));
       isWaiting ||= isFleeting;
-      refused.push(refusal(cluster, node, harms, request.prepares, isFleeting));
+      refused.push(refusal(cluster, node, harms, request.prepares === true, isFleeting));
     }
     if (nodes.length > 0) {
       const { plan, work: withPrecautions, harms, takes } = resultOf(nodes);

@@ -1,18 +1,17 @@
 /** Searches the permanent changes for a cluster. Each is verified by deciding the drains as `drainable` would on the changed input. */
 import type { Harm } from '../../model/decision.js';
 import { namesOfNode, type Workload } from '../../model/inventory.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { cached } from '../../model/memoize.js';
 import type { DrainHarm, ForGood, Patches } from '../../model/patches.js';
-import { indexObjects, type Objects, withObjectEdits } from '../../advice/catalogue/patches/objects.js';
-import { searchPatches } from '../../advice/cluster/search.js';
+import { type ObjectEdit } from '../../advice/catalogue/patches/objects.js';
+import { type FoundPatches, searchPatches } from '../../advice/cluster/search.js';
 import type { Bench, Drain, DrainJudge } from '../../advice/cluster/trial.js';
-import { type Cluster, clusterIn } from './cluster.js';
-import { canAffordThorough, drainHarms } from './drain-results.js';
-
-export const objectsOfCluster = memoize(({ context, inventory }: Cluster): Objects => {
-  const files = new Set(inventory.files);
-  return indexObjects(context.inputs.parsed.filter(({ file }) => files.has(file)));
-});
+import { type Cluster } from './cluster.js';
+import { canAffordThorough, outcomeOfDrain } from '../../maintenance/drains.js';
+import { harmsByWorkload } from '../../maintenance/what-if.js';
+import { isEqual } from '../../model/values.js';
+import { assessorOf } from './assessor.js';
+import { editedCluster, objectsOfCluster } from './edited-cluster.js';
 
 export type DecidedDrain = Drain & { readonly harms: readonly Harm[] };
 
@@ -25,19 +24,20 @@ export function findPatches(
   results: readonly DecidedDrain[],
   isThorough: boolean,
   noted: readonly Workload[],
-): Generator<void, Patches> {
-  const { context, inventory } = cluster;
-  const { parsed } = context.inputs;
+  mayPatch: Bench['mayPatch'] = () => true,
+): Generator<void, FoundPatches> {
+  const { inventory } = cluster;
   const known = new Map(results.map(({ name, harms }) => [`${isThorough} ${name}`, harms]));
   const all = inventory.nodes.flatMap(namesOfNode);
   const isSmall = canAffordThorough(inventory, all.length);
 
   function decideOn(version: Cluster): DrainJudge {
-    const harmsOf = drainHarms(version);
-    return ({ nodes }, thoroughly) => harmsOf(nodes, thoroughly);
+    return ({ nodes }, thoroughly) => harmsByWorkload(outcomeOfDrain(assessorOf(version), nodes, thoroughly));
   }
 
   const decideUnchanged = decideOn(cluster);
+  // A verification begins with the edits of the screening before it.
+  let last: { readonly edits: readonly ObjectEdit[]; readonly judge: DrainJudge } | undefined;
   const bench: Bench = {
     inventory,
     objects: objectsOfCluster(cluster),
@@ -45,8 +45,11 @@ export function findPatches(
     isThorough,
     bystanders: (nodes) => all.filter((name) => isSmall || nodes.has(name)).map((name) => ({ name, nodes: [name] })),
     harmsOf: (drain, thoroughly) => cached(known, `${thoroughly} ${drain.name}`, () => decideUnchanged(drain, thoroughly)),
-    withEdits: (edits) =>
-      decideOn(clusterIn({ ...context, inputs: { ...context.inputs, parsed: withObjectEdits(parsed, edits) } }, inventory.name)),
+    withEdits(edits, namespaces) {
+      if (!last || !isEqual(last.edits, edits)) last = { edits, judge: decideOn(editedCluster(cluster, edits, namespaces)) };
+      return last.judge;
+    },
+    mayPatch,
   };
   return searchPatches(bench, noted);
 }

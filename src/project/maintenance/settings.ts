@@ -67,7 +67,11 @@ export function settingsOf(
     commands,
     balancerCommands,
     workOptions: argumentsOf({ to, 'control-plane': controlPlane && (order.length > 0 ? 'first' : 'only'), reboot: reboots }),
-    options: argumentsOf({ prepare: request.prepares, 'in-place': request.isInPlace, ...policyOf(cluster) }),
+    options: argumentsOf({
+      [typeof request.prepares === 'boolean' ? 'prepare' : 'prepare-only']: request.prepares,
+      'in-place': request.isInPlace,
+      ...policyOf(cluster),
+    }),
     maxWave: request.maxWave,
     summary: [...commands, ...(to === undefined ? [] : [`upgrade to ${to}`]), ...(reboots ? ['reboot'] : [])].join(', then '),
     usesSsh: usesSsh(inventory, work) || samples.flat().some(({ host, declares }) => host !== undefined && !declares),

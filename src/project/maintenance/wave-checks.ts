@@ -1,15 +1,14 @@
 /** The simulations that decide whether some nodes may be maintained together now. */
 import { decide } from '../../decision/decide.js';
 import { compareHarms } from '../../advice/compare.js';
-import { hasAftereffects, judgeNextStep, type PastRestart } from '../../gate/next-step.js';
-import { isManifestRule } from '../../judge/manifests/judge.js';
+import { hasAftereffects, type PastRestart, restartsAsSteps } from '../../gate/next-step.js';
 import { entrancesOf } from '../../kubernetes/entrances.js';
 import type { WaveCheck } from '../../maintenance/next-wave.js';
 import { loadPlan, planText } from '../../maintenance/plans.js';
 import { isClusterDns } from '../../maintenance/precautions.js';
 import { surgeObstacle } from '../../advice/catalogue/obstacles.js';
 import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
-import { runTrial } from '../../maintenance/trials.js';
+import { outcomeOf } from '../../maintenance/what-if.js';
 import { buildWaveSteps, isControlPlaneNode } from '../../maintenance/wave-steps.js';
 import type { Harm } from '../../model/decision.js';
 import { findNode } from '../../model/inventory.js';
@@ -19,10 +18,9 @@ import type { Plan } from '../../model/plan.js';
 import type { NodeMaintenance, Precautions } from '../../model/work.js';
 import { precautionsNamed } from '../../procedure/waves/precautions.js';
 import type { WaveNodes } from '../../procedure/waves/steps.js';
-import { runToCompletion } from '../../simulate/explore/work.js';
 import { mapSteps } from '../../advice/catalogue/recovery.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
-import type { ClusterAssessor } from './assessor.js';
+import type { ClusterWithPolicy } from '../../maintenance/assessor.js';
 import type { Cluster } from './cluster.js';
 import { type Forecast, unforeseenInAny, unforeseenInLikely } from './forecast.js';
 import type { WavesRequest } from './waves.js';
@@ -56,7 +54,7 @@ export interface WaveChecks {
 
 /** Adds the precautions that the caller carries out: the script takes all, and another loop only the commands before its drain. */
 function withPrecautions(
-  assessor: ClusterAssessor,
+  assessor: ClusterWithPolicy,
   request: NextWaveRequest,
   agreed: Required<Precautions>,
   nodes: readonly string[],
@@ -82,10 +80,9 @@ const withGracefulReboots = (plan: Plan): Plan => ({
   steps: mapSteps(plan.steps, (step) => (step.kind === 'action' && step.id.startsWith('reboot-') ? { mode: 'graceful', ...step } : step)),
 });
 
-export function waveChecksOf({ inventory, context }: Cluster, assessor: ClusterAssessor, request: NextWaveRequest): WaveChecks {
+export function waveChecksOf({ inventory, context }: Cluster, assessor: ClusterWithPolicy, request: NextWaveRequest): WaveChecks {
   const { forecast, restarts, time, progress, stages } = request;
-  const { today, seed, failOn } = context.options;
-  const rules = context.ruleset.rules.filter((rule) => !isManifestRule(rule));
+  const { failOn } = context.options;
   const agreed = precautionsNamed(inventory, (progress && forecast?.precautions) ?? []);
   const past = restarts.flatMap((one) => {
     const node = findNode(inventory, one.node ?? '');
@@ -97,8 +94,7 @@ export function waveChecksOf({ inventory, context }: Cluster, assessor: ClusterA
 
   /** The harms of all scenarios that the forecast does not name, and those of them that fail `lint`. */
   function unforeseen(plan: Plan, after: readonly PastRestart[]): Record<'all' | 'failing', Harm[]> {
-    const { timeline, judged } = runToCompletion(judgeNextStep({ plan, inventory }, after, time, rules, { today, seed, changes: false }));
-    const report = assessor.applyPolicy(timeline, judged.findings);
+    const { timeline, findings: report } = outcomeOf(assessor, plan, { scenarios: 'all', after: restartsAsSteps(after, time) });
     const failing = report.findings.filter((finding) => isAtLeast(finding.severity, thresholdOf(context, finding)));
     // Without a list of pods every doubt would count, so the doubts come from the likely scenario.
     const harmsOf = (findings: typeof report.findings): Harm[] =>
@@ -115,7 +111,7 @@ export function waveChecksOf({ inventory, context }: Cluster, assessor: ClusterA
     const plan = progress
       ? written
       : withGracefulReboots(entrancesOf(inventory).length > 0 ? planOf({ ...work, leavesBalancers: true }) : written);
-    const trial = runTrial(assessor, plan);
+    const trial = outcomeOf(assessor, plan, { scenarios: 'likely' });
     return { work, plan, harms: trial.decide().harms, takes: trial.run.end, inAnyMode: lazy(() => unforeseen(written, [])) };
   }
   const [waves, fleeting] = [new Map<string, ReturnType<typeof simulate>>(), new Set<Harm>()];

@@ -2,6 +2,7 @@
 import { topicOf } from '../../decision/decide.js';
 import { compareHarms } from '../../advice/compare.js';
 import { excludeIfOutOfService, findOrder, type SimulatedOrder } from '../../maintenance/order.js';
+import { canAffordThorough } from '../../maintenance/drains.js';
 import { planText } from '../../maintenance/plans.js';
 import { findPools } from '../../maintenance/pool-rollouts.js';
 import { findPoolSettings } from '../../maintenance/pools.js';
@@ -10,11 +11,11 @@ import { hasRemedy } from '../../advice/before-drain.js';
 import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
 import { type UpgradeOrder, upgradeOrder, withControlPlaneAt } from '../../maintenance/upgrade-order.js';
 import { stoppedNodeNotes } from '../../maintenance/request-notes.js';
-import { buildWaveSteps } from '../../maintenance/wave-steps.js';
+import { buildWaveSteps, isControlPlaneNode } from '../../maintenance/wave-steps.js';
 import { groupBy, sumOf, uniqueBy } from '../../model/collections.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
 import type { Order, Part, Precaution, Wave, Waves } from '../../model/maintenance.js';
-import type { NodeMaintenance, Work } from '../../model/work.js';
+import type { NodeMaintenance, Prepared, Work } from '../../model/work.js';
 import type { Settings } from '../../procedure/waves/emit.js';
 import { precautionNames } from '../../procedure/waves/precautions.js';
 import { unexpandedNodes } from '../../runbooks/work.js';
@@ -25,6 +26,7 @@ import { aboutCluster, type Cluster } from './cluster.js';
 import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';
 import { settingsOf } from './settings.js';
 import { balancerPrecautions } from '../../procedure/waves/balancers.js';
+import { baseName } from '../../source/paths.js';
 
 export interface WavesRequest {
   readonly nodes: readonly string[];
@@ -38,7 +40,7 @@ export interface WavesRequest {
   /** The nodes of managed pools are maintained like any other. */
   readonly isInPlace: boolean;
   /** Deployments are surged, primaries moved and Jobs awaited before each drain, where that avoids a harm. */
-  readonly prepares: boolean;
+  readonly prepares: Prepared;
 }
 
 export interface PlannedWaves {
@@ -129,6 +131,22 @@ async function withPrecautions(
   return { ...best, precautions };
 }
 
+/** Trying a precaution lints the order again. In a large cluster, those that the control plane needs are found on its nodes alone. */
+async function precautionsOfControlPlane(
+  cluster: Cluster,
+  plain: NodeMaintenance,
+  selected: readonly string[],
+  progress: Progress,
+): Promise<{ readonly work: NodeMaintenance; readonly precautions: readonly Precaution[] }> {
+  const nodes = selected.filter((name) => isControlPlaneNode(cluster.inventory, name));
+  if (nodes.length === 0 || plain.upgradesTo !== undefined || canAffordThorough(cluster.inventory, selected.length - nodes.length))
+    return { work: plain, precautions: [] };
+  const orderWith = findOrder(assessorOf(cluster), { nodes, work: plain, maxWave: 1, onProgress: progress.stage });
+  return withPrecautions(cluster, plain, (work) =>
+    lintOrder(cluster, { work, order: orderWith(work), upgrade: undefined }, undefined, progress),
+  );
+}
+
 /** The decision about the whole maintenance, from the harms of the likely scenario and from the linted plans. */
 function conclude(likely: readonly Harm[], parts: readonly Part[]): Pick<Waves, 'result' | 'doubts' | 'possible'> {
   const topics = new Set(likely.filter(counts).map(topicOf));
@@ -149,10 +167,14 @@ function conclude(likely: readonly Harm[], parts: readonly Part[]): Pick<Waves, 
 /** A suggested entry of `ignores` lasts a week, so that it does not hide the harms of the next maintenance. The project's own choice. */
 const IGNORED_FOR = 7 * 86_400_000;
 
-const doubtfulFiles = ({ doubts }: Cluster): Waves['doubtfulFiles'] =>
-  Object.fromEntries(
-    [...groupBy(doubts, ({ rule }) => rule)].map(([rule, own]) => [rule, [...new Set(own.map(({ evidence }) => evidence[0].place.file))]]),
-  );
+/** A doubt about a dump is ignored only for its files. Their folders are left out, because paths are relative to the configuration. */
+export function ignoreScopeOf({ doubts, context }: Cluster): Pick<Waves, 'ignoredPaths' | 'ignoredUntil'> {
+  const globsOf = (own: Cluster['doubts']): string[] => [...new Set(own.map(({ evidence }) => `**/${baseName(evidence[0].place.file)}`))];
+  return {
+    ignoredPaths: Object.fromEntries([...groupBy(doubts, ({ rule }) => rule)].map(([rule, own]) => [rule, globsOf(own)])),
+    ignoredUntil: new Date(Date.parse(context.options.today) + IGNORED_FOR).toISOString().slice(0, 10),
+  };
+}
 
 export async function planWaves(cluster: Cluster, request: WavesRequest, progress: Progress): Promise<PlannedWaves> {
   const { context, inventory } = cluster;
@@ -167,10 +189,11 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   const pooled = new Set(pools.flatMap((pool) => pool.nodes));
   const nodes = selected.filter((name) => !pooled.has(name));
   const inService = nodes.filter((name) => excludeIfOutOfService(inventory, name).length === 0);
-  const requested = { ...request.work, ...(request.prepares && balancerPrecautions(inventory, request.work, inService)) };
+  const requested = { ...request.work, ...(request.prepares === true && balancerPrecautions(inventory, request.work, inService)) };
   const { work: prepared, preparation } = addDrainPrecautions(assessor, requested, inService, request.prepares);
-  const orderWith = findOrder(assessor, { ...request, work: prepared, nodes, onProgress: progress.stage });
-  const { work, order, upgrade, parts, precautions } = await withPrecautions(cluster, prepared, (tried) =>
+  const early = await precautionsOfControlPlane(cluster, prepared, inService, progress);
+  const orderWith = findOrder(assessor, { ...request, work: early.work, nodes, onProgress: progress.stage });
+  const { work, order, upgrade, parts, precautions } = await withPrecautions(cluster, early.work, (tried) =>
     lintOrder(cluster, { work: tried, order: orderWith(tried), upgrade: upgradeWith(tried) }, window, progress),
   );
   const settings = pools.map((pool) => {
@@ -188,15 +211,17 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
       notes: [...stoppedNodeNotes(inventory, work, inService), ...about.notes],
       ...order,
       ...conclude(likelyHarms, parts),
-      doubtfulFiles: doubtfulFiles(cluster),
-      ignoredUntil: new Date(Date.parse(context.options.today) + IGNORED_FOR).toISOString().slice(0, 10),
+      ...ignoreScopeOf(cluster),
       acceptsDoubts: context.options.failOn === 'never',
       controlPlane,
       preparation,
-      preventable: preparation ? [] : order.unavoidable.filter((harm) => hasRemedy(inventory, harm)),
+      preventable: request.prepares === true ? [] : order.unavoidable.filter((harm) => hasRemedy(inventory, harm)),
       work: ['drain', ...nouns.filter((noun) => typeof noun === 'string'), 'uncordon'],
       commands: work.commands.map((command) => ({ ...command, warnings: unexpandedNodes(command) })),
-      precautions: parts.length > 0 ? [...precautions, ...routinePrecautions(inventory, prepared, inService, Boolean(hasServers))] : [],
+      precautions:
+        parts.length > 0
+          ? [...early.precautions, ...precautions, ...routinePrecautions(inventory, prepared, inService, Boolean(hasServers))]
+          : [],
       precautionNames: precautionNames(work),
       window,
       parts: parts.map(({ text: _text, impacts: _impacts, ...part }) => part),

@@ -1,21 +1,24 @@
-/** The worker thread that decides the drains for the node table of `review`. */
+/** The worker thread that answers the questions of `review` about a cluster. */
 import { parentPort, workerData } from 'node:worker_threads';
 import '../../registry/all.js';
+import { lazy } from '../../model/memoize.js';
 import { loadConfiguration } from '../config/settings.js';
 import { discoverPlans } from '../discovery/plans.js';
-import { createStepper, type NodeTask, WORKER_SLICE } from '../maintenance/node-table.js';
 import { NO_PROGRESS } from '../progress.js';
+import { createStepper, type Stepper } from '../review/answers.js';
+import { inTurn, type NodeTask, SLICE } from '../review/cluster-thread.js';
 import { loadRuleset } from '../rules/ruleset.js';
 import type { WorkerData } from './start.js';
-import type { DrainQuestion } from '../../review/host.js';
 
 const { paths, options, folders } = (workerData as WorkerData<NodeTask>).task;
 
 // Messages stay queued until there is a listener.
 void loadRuleset(folders).then((ruleset) => {
-  const step = createStepper(() => {
+  const context = lazy(() => {
     const config = loadConfiguration(options.config);
     return { paths, options, config, ruleset, inputs: discoverPlans(paths, options, config, NO_PROGRESS) };
-  }, WORKER_SLICE);
-  return parentPort!.on('message', (question: DrainQuestion) => parentPort!.postMessage(step(question)));
+  });
+  const step = inTurn(createStepper(context, SLICE));
+  const reply = async (message: Parameters<Stepper>): Promise<void> => parentPort!.postMessage(await step(...message));
+  return parentPort!.on('message', (message: Parameters<Stepper>) => void reply(message));
 });

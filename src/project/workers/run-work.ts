@@ -1,3 +1,4 @@
+import { countPods } from '../../model/inventory.js';
 import { createRunCache } from '../../simulate/explore/run-cache.js';
 import type { Run } from '../../simulate/engine/run.js';
 import { type RunRequest, simulateRequest, type SimulationTask } from '../../simulate/explore/work.js';
@@ -15,8 +16,6 @@ const MAX_THREADS = 7;
 
 /** Larger inventories stay on one thread: copying and indexing one takes longer than a run, and multiplies the memory. */
 const MAX_COPIED_PODS = 10_000;
-export const countPods = ({ workloads }: RunRequest['inventory']): number =>
-  workloads.reduce((sum, { pods }) => sum + (pods?.length ?? 0), 0);
 
 /** The workers' chunk, their number, and the remaining milliseconds that justify them. */
 export interface WorkerSettings {

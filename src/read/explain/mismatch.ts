@@ -185,6 +185,10 @@ function sentence(
       return [{ pointer, message: `"${String(data)}" is longer than a year (${MAX_DURATION / 3_600_000}h), the maximum duration` }];
     case 'minimum':
       return [{ pointer, message: `this must be ${String(params['limit'])} or more` }];
+    case 'maximum':
+      return [
+        { pointer, message: `this must be ${String(params['limit'])} or less`, identity: 'this does not match the schema (maximum)' },
+      ];
     case 'minLength':
       return [{ pointer, message: 'this must not be empty' }];
     case 'limit':

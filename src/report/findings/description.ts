@@ -6,7 +6,7 @@ import { approximateDuration } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { mergeIntervals, worstAround } from '../../model/impacts/intervals.js';
-import { mostCertain } from '../../model/impacts/certainty.js';
+import { mostCertain, restsOnAssumption } from '../../model/impacts/certainty.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import { outcomesDiffer } from '../sections/unknowns.js';
 import type { OutageWithCauses } from './grouping.js';
@@ -111,7 +111,7 @@ export const withSimilarCount = ({ message, similar }: Finding): string =>
 
 /** How sure the headline is, with the condition on which it rests. */
 function certainty(impacts: readonly Impact[], timeline: Timeline | undefined, doubts: boolean): string | undefined {
-  const { certainty: sure } = mostCertain(impacts);
+  const { certainty: sure, told } = mostCertain(impacts);
   if (sure === undefined) return undefined;
   const pivots = (timeline?.pivots ?? []).filter(outcomesDiffer);
   const facts =
@@ -124,6 +124,7 @@ function certainty(impacts: readonly Impact[], timeline: Timeline | undefined, d
             MAX_NAMES,
           )} (not provided)`;
   if (sure === 'certain') return timeline?.scope.exhaustive === false ? 'certain: in all sampled scenarios' : 'certain: in every scenario';
+  if (restsOnAssumption(told)) return `possible: it rests on an assumed fact${facts}`;
   if (sure === 'likely') return `likely: with default values and typical durations${facts}`;
   const when = worstCaseImpact(impacts)?.worst.when;
   if (when === undefined) return `possible: the plan does not rule it out${facts}`;

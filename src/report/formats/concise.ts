@@ -5,7 +5,7 @@ import type { Reporter } from '../reporter.js';
 import { during, withCount } from '../findings/description.js';
 import { list } from '../../model/list.js';
 import { plural } from '../text/phrases.js';
-import { countSteps, type StepCounts } from '../../model/coverage.js';
+import { countAndNameSteps, type NamedStepCounts } from '../../model/coverage.js';
 import { groupsOf } from '../findings/grouping.js';
 import { sentence } from '../sections/verdict.js';
 import { coverageText } from '../sections/coverage.js';
@@ -25,11 +25,11 @@ export const concise: Reporter = (report, sources) => {
       const of = outages.length === 0 ? '' : ` (a cause of ${list(outages)})`;
       return `${file}:${line}:${column}: ${isCountedSeparately(finding, findings) ? severity : 'cause'} ${withCount(finding)}${of}${during(finding, timelines)} [${rule}]`;
     });
-  const last = readiness ? sentence(groupsOf(report)[0]!, report) : counts(summary, countSteps(timelines, suppressed));
+  const last = readiness ? sentence(groupsOf(report)[0]!, report) : counts(summary, countAndNameSteps(timelines, suppressed));
   return [...lines, last].map((text) => `${inert(escape(text))}\n`).join('');
 };
 
-function counts({ error, warning, info, causes, suppressed, rules }: Report['summary'], steps: StepCounts): string {
+function counts({ error, warning, info, causes, suppressed, rules }: Report['summary'], steps: NamedStepCounts): string {
   const found = [
     plural(error, 'error'),
     plural(warning, 'warning'),

@@ -16,24 +16,45 @@ import { forGoodMarkdown, forGoodSections, patchAdvice } from './for-good.js';
 import { describeHarm } from './harms.js';
 import { markdownParagraphs, markdownTable } from './layout.js';
 import { preparationLines, preparationMarkdown } from './preparation.js';
+import { DRAIN_FLAGS, missingFlags } from '../../model/drain-flags.js';
+import type { Finding } from '../../model/finding.js';
+import { impactsOf } from '../findings/description.js';
 
 export const podsOf = ({ timeline }: NodeDetail): StepPods | undefined => timeline.pods?.[0];
 
-/** Each finding that has a harm for this drain, and how to avoid it. */
-export function adviceOf(detail: NodeDetail): { readonly problem: string; readonly fixes: readonly string[] }[] {
-  const { findings, timeline, forGood, preparation } = detail;
+const harmfulFindings = ({ findings, timeline }: NodeDetail): Finding[] =>
+  findings.filter((finding) => finding.severity !== 'info' && isAbout(timeline, finding) && harmsAfterPolicy(finding, timeline).length > 0);
+
+/** The flags of the drain are not the user's to choose here, and the one that would help deletes pods for good. */
+const UNMANAGED_PODS = 'Fix: Ask the owner of each pod without a controller to delete it, or to put it under a controller.';
+
+/** The advice that takes the place of the mitigations of a plan. */
+function ownAdvice(finding: Finding, { timeline, forGood, preparation }: NodeDetail): string[] | undefined {
+  if (missingFlags(impactsOf(finding, timeline)).includes(DRAIN_FLAGS.unmanaged)) return [UNMANAGED_PODS];
   const avoided = new Set(preparation.avoided.map(topicOf));
-  return findings
-    .filter((finding) => finding.severity !== 'info' && isAbout(timeline, finding) && harmsAfterPolicy(finding, timeline).length > 0)
-    .map((finding) => {
-      const general = finding.remediation ? [`Fix: ${finding.remediation.replaceAll(/\s+/g, ' ').trim()}`] : [];
-      const simulated = fixesOf(finding, timeline).map(fixSentence);
-      const harms = withBlockedWorkloads(harmsAfterPolicy(finding, timeline), timeline);
-      const prepared = harms.every((harm) => avoided.has(topicOf(harm))) ? ['Fix: see "For this drain".'] : undefined;
-      const fixes = (forGood && patchAdvice(forGood, harms)) ?? prepared ?? (simulated.length > 0 ? simulated : general);
-      return { problem: `${finding.severity}[${finding.rule}]: ${finding.message}`, fixes };
-    });
+  const harms = withBlockedWorkloads(harmsAfterPolicy(finding, timeline), timeline);
+  const prepared = harms.every((harm) => avoided.has(topicOf(harm))) ? ['Fix: see "For this drain".'] : undefined;
+  return (forGood && patchAdvice(forGood, harms)) ?? prepared;
 }
+
+/** Whether `adviceOf` would print a mitigation of the timeline, so that they are worth simulating. */
+export const needsMitigations = (detail: NodeDetail): boolean =>
+  harmfulFindings(detail).some((finding) => finding.impacts && !ownAdvice(finding, detail));
+
+/** Each finding that has a harm for this drain, and how to avoid it. */
+export const adviceOf = (detail: NodeDetail): { readonly problem: string; readonly fixes: readonly string[] }[] =>
+  harmfulFindings(detail).map((finding) => {
+    const general = finding.remediation ? [`Fix: ${finding.remediation.replaceAll(/\s+/g, ' ').trim()}`] : [];
+    const simulated = fixesOf(finding, detail.timeline).map(fixSentence);
+    const fixes = ownAdvice(finding, detail) ?? (simulated.length > 0 ? simulated : general);
+    return { problem: `${finding.severity}[${finding.rule}]: ${finding.message}`, fixes };
+  });
+
+export const adviceSections = (detail: NodeDetail, columns: number): Line[][] =>
+  adviceOf(detail).map(({ problem, fixes }) => [
+    ...hanging('', problem, columns, 2),
+    ...fixes.flatMap((fix) => hanging('  ', fix, columns, 4)),
+  ]);
 
 function titleOf({ name, takes }: NodeResult, detail: NodeDetail): string {
   const pods = podsOf(detail);
@@ -67,10 +88,7 @@ export function detailSections(node: NodeResult, detail: NodeDetail, columns: nu
     [...hanging('', titleOf(node, detail), columns, 2, 'bold'), ...(pods ? podLines(pods, columns, Number.POSITIVE_INFINITY) : [])],
     notes.flatMap((note) => hanging('Note: ', note, columns, 2)),
     preparationLines(detail.preparation, columns),
-    ...adviceOf(detail).map(({ problem, fixes }) => [
-      ...hanging('', problem, columns, 2),
-      ...fixes.flatMap((fix) => hanging('  ', fix, columns, 4)),
-    ]),
+    ...adviceSections(detail, columns),
     ...(detail.forGood ? forGoodSections(detail.forGood, columns) : []),
     configuration.length > 0 ? [...hanging('', TOLERATE, columns, 2), ...configuration.map((text) => line(escape(text)))] : [],
   ];
@@ -82,7 +100,7 @@ export function detailMarkdown(node: NodeResult, detail: NodeDetail): string[] {
   const rows = pods && podRows(pods).map(({ pod, text }) => ({ cells: [pod, text] }));
   return [
     `### ${markdownParagraphs([titleOf(node, detail)])[0]}`,
-    ...(rows ? [markdownTable({ head: ['POD', 'OUTCOME'], rows, wraps: [] })] : []),
+    ...(rows ? [markdownTable({ columns: [{ head: 'POD' }, { head: 'OUTCOME' }], rows })] : []),
     ...markdownParagraphs(notesOf(node).map((note) => `Note: ${note}`)),
     ...preparationMarkdown(detail.preparation),
     ...markdownParagraphs(adviceOf(detail).flatMap(({ problem, fixes }) => [problem, ...fixes])),

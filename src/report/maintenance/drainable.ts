@@ -13,8 +13,9 @@ import { plural } from '../text/phrases.js';
 import { adviceOf, detailMarkdown, detailSections, podsOf } from './drain-details.js';
 import { forGoodJson } from './for-good.js';
 import { decisionJson, describeHarms, howToTolerate, howToTolerateBriefly, isOnlyPossible } from './harms.js';
-import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines, type Table, tableLines } from './layout.js';
+import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines } from './layout.js';
 import { preparationJson } from './preparation.js';
+import { styled, type Table, tableLines } from '../text/table.js';
 
 export const RESULT_STYLES: Readonly<Record<Result, Style | undefined>> = {
   'data loss': 'error',
@@ -30,6 +31,8 @@ const MAX_ROWS = 12;
 const FIRST_ROWS = 8;
 const MAX_MARKDOWN_ROWS = 100;
 const MAX_CLAUSES = 3;
+/** A longer name, as the nodes of a cloud have, gets a line of its own, so that the detail has room in 80 columns. */
+const MAX_NAME = 28;
 
 const describeJob = ({ name, startTime }: EndedJob): string =>
   startTime === undefined ? name : `${name} (started ${startTime.replace(/T(\d\d:\d\d):\d\dZ$/, ' $1 UTC')})`;
@@ -50,13 +53,23 @@ export const describeDrainTime = ({ takes }: NodeResult): string => (takes === n
 
 /** `tolerations` gives the lines below a row. */
 const tableOf = (nodes: readonly NodeResult[], clauses: number, tolerations: (node: NodeResult) => string[]): Table => ({
-  head: ['NODE', 'RESULT', 'PODS', 'TAKES', 'DETAIL'],
+  columns: [
+    { head: 'NODE', ...(nodes.some((node) => node.nodes.length > 1) ? { overflow: 'wrap' } : { most: MAX_NAME }) },
+    { head: 'RESULT' },
+    { head: 'PODS', isRight: true },
+    { head: 'TAKES' },
+    { head: 'DETAIL', overflow: 'wrap' },
+  ],
   rows: nodes.map((node) => ({
-    cells: [node.name, node.result, `${node.pods}`.padStart(4), describeDrainTime(node), describeDrain(node, clauses)],
+    cells: [
+      node.name,
+      styled(node.result, RESULT_STYLES[node.result]),
+      `${node.pods}`,
+      describeDrainTime(node),
+      describeDrain(node, clauses),
+    ],
     below: tolerations(node),
-    style: RESULT_STYLES[node.result],
   })),
-  wraps: nodes.some((node) => node.nodes.length > 1) ? [0, 4] : [4],
 });
 
 const countsOf = (nodes: readonly NodeResult[]): [Result, number][] =>
@@ -113,7 +126,7 @@ export function drainableLines(answer: Drainable, { columns, verbose }: Pick<Dis
   const table = isWhole
     ? tableOf(shown, Number.POSITIVE_INFINITY, ({ harms }) => howToTolerate(harms))
     : tableOf(shown, 1, ({ harms }) => howToTolerateBriefly(harms, columns - 2, 'name the node, or add --verbose'));
-  const rows = tableLines(table, columns, isWhole ? undefined : omitted.length > 0 ? 1 : 3);
+  const rows = tableLines(table, { width: columns, maxLines: isWhole ? undefined : omitted.length > 0 ? 1 : 3 });
   return joinSections([
     [...rows, ...omitted.map((text) => line(text, 'dim'))],
     ...detailed(answer).flatMap(({ node, detail }) => detailSections(node, detail, columns)),

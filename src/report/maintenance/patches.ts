@@ -3,7 +3,7 @@ import { groupBy } from '../../model/collections.js';
 import { firstOf, list } from '../../model/list.js';
 import type { ClusterFix, DrainHarm, PlacedChange, RemainingHarm, VerifiedChange } from '../../model/patches.js';
 import { qualifiedName } from '../../model/resource.js';
-import { kubectlIn } from '../../model/shell-words.js';
+import { kubectlIn, shellWord } from '../../model/shell-words.js';
 import { printJson } from '../formats/json.js';
 import { plural } from '../text/phrases.js';
 import { hang } from '../text/wrap.js';
@@ -13,6 +13,7 @@ import { topicOf } from '../../decision/decide.js';
 import { rankOf } from '../../model/decision.js';
 import { DECLARING_ANNOTATIONS } from '../../model/declaration.js';
 import { questionAbout, scalableOption } from '../../advice/catalogue/only-pod.js';
+import type { ClusterIdentity } from '../../model/site.js';
 
 const COLUMNS = 100;
 const MAX_NAMES = 3;
@@ -72,7 +73,10 @@ function changeLines(change: PlacedChange, isDiff: boolean, most: number): strin
 }
 
 /** Under `bash -e`, these lines end the script before it adds a second budget to a pod. */
-function budgetGuards({ listsBudgets, changes, diff }: ClusterFix, kubectl: (command: string) => string): string[] {
+function budgetGuards(
+  { listsBudgets, changes, diff }: Pick<ClusterFix, 'listsBudgets' | 'changes' | 'diff'>,
+  kubectl: (command: string) => string,
+): string[] {
   const namespaces = new Set(
     changes
       .filter(({ isReverted }) => !isReverted)
@@ -166,6 +170,26 @@ export function clusterFixText(fix: ClusterFix, verbose: boolean, kubectl: (comm
       ...(isThorough ? [] : ['Only likely durations were simulated. Select fewer nodes for all scenarios and rules.']),
     ].flatMap((text) => comment(text)),
     diff,
+  ];
+  return `${sections.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;
+}
+
+/** The chosen changes as a script that stops at the first error, and in another cluster if the input identifies this one. */
+export function patchScript(
+  chosen: readonly VerifiedChange[],
+  cluster: string,
+  identity: ClusterIdentity | undefined,
+  listsBudgets: boolean,
+): string {
+  const changes = chosen.map((change) => ({ ...change, files: [] }));
+  const guard = identity && [
+    `uid=$(kubectl get ${shellWord(identity.object)} --ignore-not-found -o 'jsonpath={.metadata.uid}')`,
+    `[ "$uid" = ${shellWord(identity.uid)} ] || { echo 'The current context is another cluster.' >&2; exit 1; }`,
+  ];
+  const sections = [
+    ['#!/usr/bin/env bash', ...comment(`Changes for ${cluster}. Read them, and check the context of kubectl.`), 'set -e', ...(guard ?? [])],
+    budgetGuards({ listsBudgets, changes, diff: [] }, (command) => command),
+    ...changes.map((change) => changeLines(change, false, MAX_NAMES)),
   ];
   return `${sections.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;
 }

@@ -33,7 +33,7 @@ export function obstacleRemarks({ obstacles }: Pick<Preparation, 'obstacles'>, m
   return clauses.length > 0 ? [`No surge is possible: ${firstClauses(clauses, most)}.`] : [];
 }
 
-const remarksOf = (preparation: Preparation): string[] => [
+export const preparationRemarks = (preparation: Preparation): string[] => [
   ...(preparation.unprobed.length > 0
     ? [`Caveat: without a readinessProbe, the old pod may stop before the new one listens: ${firstOf(preparation.unprobed, MAX_NAMED)}.`]
     : []),
@@ -47,14 +47,14 @@ const remarksOf = (preparation: Preparation): string[] => [
 export const preparationLines = (preparation: Preparation, columns: number): Line[] => [
   ...(preparation.commands.length > 0 ? hanging('', titleOf(preparation), columns, 0) : []),
   ...preparation.commands.map((command) => line(`  ${escape(command)}`)),
-  ...remarksOf(preparation).flatMap((text) => hanging('', text, columns, 2)),
+  ...preparationRemarks(preparation).flatMap((text) => hanging('', text, columns, 2)),
 ];
 
 export const preparationMarkdown = (preparation: Preparation): string[] => [
   ...(preparation.commands.length > 0
     ? [...markdownParagraphs([titleOf(preparation)]), preparation.commands.map((command) => `    ${escape(command)}`).join('\n')]
     : []),
-  ...markdownParagraphs(remarksOf(preparation)),
+  ...markdownParagraphs(preparationRemarks(preparation)),
 ];
 
 export const preparationJson = (

@@ -1,18 +1,16 @@
 /** The default output of `upgradable`: the path, one row for each finding, what was checked, and the verdict. */
 import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
-import { firstOf } from '../../model/list.js';
 import type { Readiness } from '../../model/readiness.js';
 import type { Report } from '../../model/report.js';
 import type { DisplayOptions, Sources } from '../reporter.js';
 import { collectAdvice } from '../sections/missing-facts.js';
 import { pathText, readinessVerdict, type Standing, standingOf, STANDINGS } from '../sections/readiness.js';
-import { pad } from '../text/escape.js';
-import { hanging } from '../text/frame.js';
 import { type Line, line, type Style } from '../text/paint.js';
 import { columnsOf, wrap } from '../text/wrap.js';
+import { styled, tableLines } from '../text/table.js';
 
-const WIDTH = 10;
+const STANDING_WIDTH = 8;
 /** Without `--verbose`, a rule has at most this many rows. */
 const MAX_OF_RULE = 3;
 /** Every add-on and webhook is named. */
@@ -40,14 +38,15 @@ function rowsOfRule(findings: readonly Finding[], sources: Sources, isVerbose: b
   return remediation ? rows.with(-1, { ...rows.at(-1)!, below: [...(rows.at(-1)!.below ?? []), `Fix: ${oneLine(remediation)}`] }) : rows;
 }
 
-/** All facts that the input lacks share a row. */
-function missingRows(findings: readonly Finding[]): Row[] {
-  const facts = findings.flatMap(({ missing }) => missing ?? []);
-  if (facts.length === 0) return [];
-  const advice = collectAdvice(facts) ?? 'Add these facts to a ClusterInventory: see --verbose.';
-  const names = facts.map(({ name }) => name!);
-  return [{ standing: 'unknown', text: `the input lacks ${firstOf(names, 4)}`, below: [`Fix: ${advice}`] }];
-}
+/** Each fact that the input lacks has a row, because the verdict counts each. */
+const missingRows = (findings: readonly Finding[]): Row[] =>
+  findings
+    .flatMap(({ missing }) => missing ?? [])
+    .map((fact) => ({
+      standing: 'unknown',
+      text: `the input lacks ${fact.name}`,
+      below: [`Fix: ${collectAdvice([fact]) ?? 'Add this fact to a ClusterInventory: see --verbose.'}`],
+    }));
 
 function rowsOf({ findings }: Report, { checked, unchecked, notes, remedies }: Readiness, sources: Sources, isVerbose: boolean): Row[] {
   const lacking = isVerbose ? [] : findings.filter(({ missing }) => missing?.name !== undefined);
@@ -68,16 +67,13 @@ function rowsOf({ findings }: Report, { checked, unchecked, notes, remedies }: R
 export function upgradableLines(report: Report, readiness: Readiness, sources: Sources, display: DisplayOptions): Line[] {
   const columns = columnsOf(display.columns);
   const { words, more, grade } = readinessVerdict(report, readiness);
-  const rowLines = ({ standing, text, below = [] }: Row): Line[] => [
-    ...wrap(text, columns - WIDTH).map((part, index) => [
-      ...line(pad(index === 0 ? standing : '', WIDTH), STYLES[standing]),
-      ...line(part),
-    ]),
-    ...below.flatMap((part) => hanging(pad('', WIDTH), part, columns, WIDTH, 'dim')),
-  ];
+  const rows = rowsOf(report, readiness, sources, display.verbose === true).flatMap(({ standing, text, below = [] }) => [
+    { cells: [styled(standing, STYLES[standing]), text] },
+    ...below.map((part) => ({ cells: ['', styled(part, 'dim')] })),
+  ]);
   return [
     ...wrap(pathText(readiness), columns).map((text) => line(text, 'bold')),
-    ...rowsOf(report, readiness, sources, display.verbose === true).flatMap(rowLines),
+    ...tableLines({ columns: [{ least: STANDING_WIDTH }, { overflow: 'wrap' }], rows }, { width: columns }),
     ...wrap(`${words}${more}`, columns).map((text) => line(text, grade)),
   ];
 }

@@ -5,7 +5,6 @@ import { counts, type Harm } from '../../model/decision.js';
 import { firstOf, list } from '../../model/list.js';
 import type { Waves } from '../../model/maintenance.js';
 import type { WorkCommand } from '../../model/work.js';
-import { baseName } from '../../source/paths.js';
 import { describeHarms } from './harms.js';
 
 const PLACES: Readonly<Record<WorkCommand['place'], string>> = {
@@ -44,10 +43,9 @@ function nodesCausing({ waves }: Waves, failures: readonly Harm[]): string[] {
   return causing.length < waves.length && [...topics].every((topic) => found.has(topic)) ? causing.flatMap(({ nodes }) => nodes) : [];
 }
 
-/** A doubt about a dump is ignored only for its files. Their folders are left out, because paths are relative to the configuration. */
-function ignoreEntry({ doubtfulFiles, ignoredUntil }: Waves, rule: string): string {
-  const globs = new Set(doubtfulFiles[rule]?.map((file) => JSON.stringify(`**/${baseName(file)}`)));
-  return `- { rule: ${rule}, ${globs.size > 0 ? `paths: [${[...globs].join(', ')}], ` : ''}until: ${ignoredUntil}, reason: REASON }`;
+function ignoreEntry({ ignoredPaths, ignoredUntil }: Waves, rule: string): string {
+  const globs = (ignoredPaths[rule] ?? []).map((glob) => JSON.stringify(glob));
+  return `- { rule: ${rule}, ${globs.length > 0 ? `paths: [${globs.join(', ')}], ` : ''}until: ${ignoredUntil}, reason: REASON }`;
 }
 
 /** How to get an order that was refused: first by avoiding the cause, and then by accepting that cause and nothing else. */

@@ -9,9 +9,10 @@ import { escape } from '../text/escape.js';
 import { joinSections, type Line, line } from '../text/paint.js';
 import { firstClauses, plural } from '../text/phrases.js';
 import { describeHarm, describeHarms, howToTolerateBriefly } from './harms.js';
-import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines, type Table, tableLines } from './layout.js';
+import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines } from './layout.js';
 import { avoidedRemarks, obstacleRemarks } from './preparation.js';
 import { precautionRemarks, waysOn, workRemarks } from './wave-remarks.js';
+import { type Table, tableLines } from '../text/table.js';
 
 /** How much of each list is printed. */
 interface Room {
@@ -64,13 +65,12 @@ function tableOf({ waves, parts, controlPlane }: Waves, room: Room): { table: Ta
   const starts = [...waves.keys()].filter((index) => index <= 1 || !continuesRow(index) || parts.some(({ from }) => from === index));
   const rows = starts.map((from, index) => rowOf(waves, from, starts[index + 1] ?? waves.length, room));
   const isCut = rows.length > room.rows;
-  const table = {
-    head: ['WAVE', 'NODES', 'TAKES', 'NOTE'],
+  const table: Table = {
+    columns: [{ head: 'WAVE' }, { head: 'NODES', overflow: 'wrap' }, { head: 'TAKES' }, { head: 'NOTE', overflow: 'wrap' }],
     rows: [
       ...(controlPlane ? [controlPlaneRow(controlPlane, room)] : []),
       ...(isCut ? [...rows.slice(0, room.rows - 2), rows.at(-1)!] : rows),
     ],
-    wraps: [1, 3],
   };
   return { table, omitted: isCut ? [`Waves ${numbers(starts[room.rows - 2]!, starts.at(-1)!)} are not shown. --verbose lists all.`] : [] };
 }
@@ -168,6 +168,8 @@ const poolRemarks = ({ name, provider, size, surge, unavailable, serial, warning
   ...harmRemarks(serial, [], room),
 ];
 
+export const describePool = (pool: PoolSettings): string => poolRemarks(pool, WHOLE).join(' ');
+
 /** Whether every selected node has a safe order or setting. */
 export const isComplete = (answer: Waves): boolean =>
   answer.leftOut.length === 0 &&
@@ -216,7 +218,7 @@ function sectionsOf(answer: Waves, room: Room): string[][] {
 export function wavesLines(answer: Waves, { columns, verbose }: Pick<DisplayOptions, 'columns' | 'verbose'>): Line[] {
   const room = verbose ? WHOLE : BRIEF;
   const { table, omitted } = tableOf(answer, room);
-  const rows = table.rows.length > 0 ? [...tableLines(table, columns), ...omitted.map((text) => line(text, 'dim'))] : [];
+  const rows = table.rows.length > 0 ? [...tableLines(table, { width: columns }), ...omitted.map((text) => line(text, 'dim'))] : [];
   return joinSections([
     rows,
     ...sectionsOf(answer, room).map((texts) => paragraphLines(texts, columns)),

@@ -1,13 +1,16 @@
-import type { StepCounts } from '../../model/coverage.js';
+import type { NamedStepCounts } from '../../model/coverage.js';
+import { firstOf } from '../../model/list.js';
 import { plural } from '../text/phrases.js';
+
+const MAX_NAMES = 3;
 
 export const unconfirmedGuesses = (count: number): string => `${count} unconfirmed ${count === 1 ? 'guess' : 'guesses'}`;
 
-/** `3 of 5 plan steps simulated, 2 unrecognized`. */
-export function stepCountText({ total, simulated, unrecognized, accepted, notReached, unconfirmed }: StepCounts): string {
+/** `3 of 5 plan steps simulated, 2 unrecognized (patch and run-qm)`. */
+export function stepCountText({ total, simulated, unrecognized, accepted, notReached, unconfirmed, names }: NamedStepCounts): string {
   return [
     `${simulated} of ${plural(total, 'plan step')} simulated`,
-    ...(unrecognized > 0 ? [`${unrecognized} unrecognized`] : []),
+    ...(unrecognized > 0 ? [`${unrecognized} unrecognized${names.length > 0 ? ` (${firstOf(names, MAX_NAMES)})` : ''}`] : []),
     ...(accepted > 0 ? [`${accepted} accepted without simulation`] : []),
     ...(notReached > 0 ? [`${notReached} not reached`] : []),
     ...(unconfirmed ? [unconfirmedGuesses(unconfirmed)] : []),
@@ -15,5 +18,5 @@ export function stepCountText({ total, simulated, unrecognized, accepted, notRea
 }
 
 /** The same for formats without a verdict, which need their own INCOMPLETE or UNCONFIRMED. */
-export const coverageText = (counts: StepCounts): string =>
+export const coverageText = (counts: NamedStepCounts): string =>
   `${counts.unrecognized > 0 ? 'INCOMPLETE: ' : counts.unconfirmed ? 'UNCONFIRMED: ' : ''}${stepCountText(counts)}`;

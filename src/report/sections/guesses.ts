@@ -3,10 +3,10 @@ import type { Finding } from '../../model/finding.js';
 import type { GuessSummary, LineStatus } from '../../model/reading.js';
 import { type Group, isUnreadText, type ReportEntry } from '../findings/grouping.js';
 import type { Sources } from '../reporter.js';
-import { cells, escape, pad, shorten } from '../text/escape.js';
 import { type Line, line } from '../text/paint.js';
 import { hang } from '../text/wrap.js';
 import { lineKey, unreadLines } from './unread.js';
+import { type Column, tableText } from '../text/table.js';
 
 export interface GuessRow {
   readonly file: string;
@@ -14,35 +14,26 @@ export interface GuessRow {
   readonly guess: GuessSummary;
 }
 
-const HEADS = ['line', 'action', 'nodes', 'pace'];
-const NARROWEST_COLUMN = 8;
+const COLUMNS = ['line', 'action', 'nodes', 'pace'].map((head): Column => ({ head, overflow: 'cut' }));
 
 /** False for unread text and for a guess, which have sections of their own. A guess whose severity is raised is a finding as well. */
 export const standsAlone = ({ finding }: ReportEntry): boolean => !isUnreadText(finding) && (!finding.guess || finding.severity !== 'info');
 
 const guessesOf = ({ others }: Group): Finding[] => others.filter(({ guess }) => guess !== undefined);
 
-const cellsOf = (position: string, { action, nodes, pace, reason, setAside }: GuessSummary): string[] =>
-  [position, setAside ? `not a step (${reason}): ${action}` : action, nodes ?? '-', pace ?? '-'].map(escape);
+const cellsOf = (position: string, { action, nodes, pace, reason, setAside }: GuessSummary): string[] => [
+  position,
+  setAside ? `not a step (${reason}): ${action}` : action,
+  nodes ?? '-',
+  pace ?? '-',
+];
 
 /** A heading row and one row per guess. The widest column is cut until the table fits. */
 export function guessTable(rows: readonly GuessRow[], columns: number): string[] {
   const hasOneFile = rows.every(({ file }) => file === rows[0]!.file);
   // The name of an included file, or of a workbook's sheet.
   const positionOf = ({ file, line: number }: GuessRow): string => (hasOneFile ? `${number}` : `${file.split(/[/#]/).at(-1)}:${number}`);
-  const table = [HEADS, ...rows.map((row) => cellsOf(positionOf(row), row.guess))];
-  const widths = HEADS.map((_, column) =>
-    Math.min(
-      columns,
-      table.reduce((most, row) => Math.max(most, cells(row[column]!)), 0),
-    ),
-  );
-  for (let excess = widths.reduce((sum, width) => sum + width + 2, -2) - columns; excess > 0; excess--) {
-    const widest = widths.indexOf(Math.max(...widths));
-    if (widths[widest]! > NARROWEST_COLUMN) widths[widest]!--;
-  }
-  const fitted = (text: string, column: number): string => pad(shorten(text, widths[column]!, '...'), widths[column]!);
-  return table.map((row) => row.map(fitted).join('  ').trimEnd());
+  return tableText({ columns: COLUMNS, rows: rows.map((row) => ({ cells: cellsOf(positionOf(row), row.guess) })) }, { width: columns });
 }
 
 /** The first `most` unconfirmed guesses of a plan, in the order of their lines, except on lines that are listed as unread. */

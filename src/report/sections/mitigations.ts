@@ -5,11 +5,11 @@ import { approximateDuration } from '../../model/duration.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { longestOutage } from '../../model/impacts/intervals.js';
 import type { Counterfactual, ImpactKind, Timeline } from '../../model/timeline.js';
-import { cells, escape, pad } from '../text/escape.js';
+import { cells, escape } from '../text/escape.js';
 import { hanging, titled } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { describeOutageLength, firstClauses } from '../text/phrases.js';
-import { wrap } from '../text/wrap.js';
+import { type Column, layOutTable } from '../text/table.js';
 
 const CHANGES = 8;
 const TEMPTING = 5;
@@ -85,31 +85,19 @@ function table(helping: readonly Counterfactual[], timeline: Timeline, columns: 
   const { heads, written, rows, widths, text } =
     layouts.find((one) => one.text >= CHANGE) ?? layouts.at(-1) ?? layout(shown, [], timeline, columns);
   const last = more > 0 ? [line(`  and ${more} more that help`)] : [];
-  const row = (mark: string, words: string, cellsOf: readonly string[]): Line[] => {
-    const wrapped = wrap(words, text, columns - 4);
-    const beside = cellsOf.map((cell, i) => wrap(cell, Math.max(8, widths[i]!)));
-    const rows: string[] = [];
-    let used = 0;
-    const deepest = Math.max(0, ...beside.map(({ length }) => length));
-    for (let i = 0; i < wrapped.length || used < deepest; i++) {
-      const own = wrapped[i] ?? '';
-      // A name that is longer than its column has the line to itself.
-      rows.push(cells(own) > text ? own : [pad(own, text), ...widths.map((width, c) => pad(beside[c]![used] ?? '', width))].join('  '));
-      if (cells(own) <= text) used++;
-    }
-    return rows.map((own, i) => line(`  ${i === 0 ? mark : ' '} ${own}`));
-  };
-  const body = shown.flatMap((change, n) => [
-    ...row(LETTERS[n]!, change.change, rows[n]!),
-    ...(change.cost === undefined ? [] : hanging('    caveat: ', change.cost, columns, 12)),
+  const exactly = (width: number, head = ''): Column => ({ head, overflow: 'wrap', least: width, most: width });
+  const { head, rows: lines } = layOutTable(
+    {
+      columns: [{ least: 1, gap: 1 }, exactly(text), ...widths.map((width, index) => exactly(width, heads[index]))],
+      rows: [{ cells: ['', AS_WRITTEN, ...written] }, ...shown.map(({ change }, n) => ({ cells: [LETTERS[n]!, change, ...rows[n]!] }))],
+    },
+    { width: columns, indent: 2, headStyle: 'dim' },
+  );
+  const body = shown.flatMap(({ cost: caveat }, n) => [
+    ...lines[n + 1]!,
+    ...(caveat === undefined ? [] : hanging('    caveat: ', caveat, columns, 12)),
   ]);
-  return [
-    ...titled(HELPS, how(timeline), columns),
-    line(`    ${pad('', text)}  ${heads.map((head, i) => pad(head, widths[i]!)).join('  ')}`, 'dim'),
-    ...row(' ', AS_WRITTEN, written),
-    ...body,
-    ...last,
-  ];
+  return [...titled(HELPS, how(timeline), columns), ...head, ...lines[0]!, ...body, ...last];
 }
 
 /** The impact kinds that get a column, the changes that get a row, and the number of other changes. */

@@ -4,11 +4,10 @@ import { firstOf, list } from '../../model/list.js';
 import { needsAttention, type PodOutcome, type StepPod, type StepPods } from '../../model/step-pods.js';
 import type { Timeline } from '../../model/timeline.js';
 import { stepName } from '../findings/readable-names.js';
-import { cells, escape, pad } from '../text/escape.js';
 import { hanging, paragraph } from '../text/frame.js';
-import { type Line, line } from '../text/paint.js';
+import { type Line } from '../text/paint.js';
 import { plural } from '../text/phrases.js';
-import { wrap } from '../text/wrap.js';
+import { tableLines } from '../text/table.js';
 
 const MAX_BLOCKERS = 3;
 const MAX_NAMED = 3;
@@ -70,7 +69,7 @@ function podText(pod: StepPod): string {
   const gap = readyAt === undefined ? '' : ` for ${approximateDuration(readyAt - stoppedAt)}`;
   return [
     `${outcomeText(pod)}${pod.hasUnseenVolume && outcome === 'moved' ? ', if its unseen volume can follow' : ''}`,
-    ...(isLastReady ? [`no Ready replica${gap}`] : []),
+    ...(isLastReady ? [`no Ready replica${outcome === 'moved' && pod.hasOutage ? ' meanwhile' : gap}`] : []),
     ...(servesFor === undefined ? [] : [`serves for ${approximateDuration(servesFor)} while it terminates`]),
     ...(unprobedFor ? ['no readinessProbe, so it gets requests before it may listen'] : []),
     ...new Set(localFor.map(({ policy }) => `${policy} is Local, so requests on its node fail`)),
@@ -108,17 +107,11 @@ export const blockerTexts = ({ blockers }: StepPods): string[] => [
 
 /** An indented table of at most `most` pods, after what blocks the step. */
 export function podLines(stepPods: StepPods, columns: number, most: number): Line[] {
-  const rows = podRows({ ...stepPods, pods: stepPods.pods.slice(0, most) });
-  const widths = rows.map(({ pod }) => cells(escape(pod)) + 4);
-  const indent = widths.reduce((widest, width) => (width <= columns * 0.6 ? Math.max(widest, width) : widest), 4);
+  const rows = podRows({ ...stepPods, pods: stepPods.pods.slice(0, most) }).map(({ pod, text }) => ({ cells: [pod, text] }));
   const omitted = omittedPods(stepPods, most);
   return [
     ...blockerTexts(stepPods).flatMap((text, i) => hanging(i === 0 ? '  Blocked: ' : ' '.repeat(11), text, columns, 13)),
-    ...rows.flatMap(({ pod, text }, i) => {
-      const parts = wrap(text, columns - indent);
-      const first = widths[i]! <= indent ? [line(pad(`  ${escape(pod)}`, indent) + parts.shift()!)] : paragraph(pod, 2, columns);
-      return [...first, ...parts.map((part) => line(' '.repeat(indent) + part))];
-    }),
+    ...tableLines({ columns: [{ most: columns * 0.6 - 4 }, { overflow: 'wrap' }], rows }, { width: columns, indent: 2 }),
     ...(omitted === undefined ? [] : paragraph(omitted, 2, columns)),
   ];
 }
@@ -142,7 +135,7 @@ export function drainSection(timeline: Timeline | undefined, columns: number, mo
 export const stepPodsJson = ({ step, pods, blockers }: StepPods): Record<string, unknown> => ({
   step,
   blockers,
-  pods: pods.map(({ stoppedAt, readyAt, blockedFor, servesFor, ...rest }) => ({
+  pods: pods.map(({ stoppedAt, readyAt, blockedFor, servesFor, hasOutage: _, ...rest }) => ({
     ...rest,
     ...(servesFor !== undefined && { servesFor: servesFor / 1000 }),
     ...(stoppedAt !== undefined && { stoppedAt: stoppedAt / 1000 }),

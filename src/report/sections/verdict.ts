@@ -7,7 +7,7 @@ import { type Line, line } from '../text/paint.js';
 import { list } from '../../model/list.js';
 import { plural } from '../text/phrases.js';
 import { wrap } from '../text/wrap.js';
-import { countSteps, type StepCounts } from '../../model/coverage.js';
+import { countAndNameSteps, type NamedStepCounts } from '../../model/coverage.js';
 import { categoryOf, entriesOf } from '../findings/category.js';
 import { headlineImpacts } from '../findings/description.js';
 import { pathText, readinessVerdict } from './readiness.js';
@@ -45,7 +45,7 @@ export function verdictOf(group: Group, report: Report, grouped: readonly Findin
     const { more, ...rest } = readinessVerdict(report, report.readiness);
     return { ...rest, more: `: ${pathText(report.readiness)}${more.replace(/^:/, ';')}` };
   }
-  const steps = countSteps(timeline ? [timeline] : [], report.suppressed);
+  const steps = countAndNameSteps(timeline ? [timeline] : [], report.suppressed);
   const { words, grade } = markVersionData(markIncomplete(judge(group, report), steps), findingsOf(group));
   // What was looked at: without it the sentence would be no evidence.
   if (timeline && grade === 'bold')
@@ -77,7 +77,7 @@ export function overallOf(groups: readonly Group[], report: Report, grouped: rea
             : `NOTHING FOUND IN ${plural(grades.length, 'PLAN').toUpperCase()}`;
   const counts = [...tally(groups.flatMap(findingsOf), grouped), ...rules(report)];
   const grade = bad > 0 || summary.error > 0 || report.invalid ? 'error' : summary.warning > 0 ? 'warning' : 'bold';
-  const steps = countSteps(report.timelines, report.suppressed);
+  const steps = countAndNameSteps(report.timelines, report.suppressed);
   return {
     ...markVersionData(markIncomplete({ words, grade }, steps), groups.flatMap(findingsOf)),
     more: `: ${counts.join(', ')}; ${stepCountText(steps)}.`,
@@ -88,7 +88,7 @@ const errorVerdict = (groups: readonly Group[]): string =>
   groups.flatMap(findingsOf).every((finding) => finding.severity !== 'error' || isUnreadText(finding)) ? UNREAD : 'FIX THE ERRORS FIRST';
 
 /** A plan with unrecognized steps or unconfirmed guesses is never reported as clean. */
-function markIncomplete({ words, grade }: Omit<Verdict, 'more'>, { unrecognized, unconfirmed }: StepCounts): Omit<Verdict, 'more'> {
+function markIncomplete({ words, grade }: Omit<Verdict, 'more'>, { unrecognized, unconfirmed }: NamedStepCounts): Omit<Verdict, 'more'> {
   if (words === UNREAD || (unrecognized === 0 && !unconfirmed)) return { words, grade };
   const mark = unrecognized > 0 ? 'INCOMPLETE' : 'UNCONFIRMED';
   if (grade === 'error') return { words: `${words} (${mark})`, grade };

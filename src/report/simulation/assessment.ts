@@ -1,5 +1,5 @@
 import type { Findings } from '../../decision/decide.js';
-import { countSteps, type StepCounts } from '../../model/coverage.js';
+import { countAndNameSteps, type NamedStepCounts } from '../../model/coverage.js';
 import { type Finding, isMoreSevere } from '../../model/finding.js';
 import { harmRank } from '../../model/impacts/audience.js';
 import { KINDS } from '../../model/impacts/kinds.js';
@@ -19,7 +19,7 @@ const STANDINGS: readonly Standing[] = ['outage', 'accepted', 'risk', 'minor'];
 export interface Assessment {
   readonly timeline: Timeline;
   readonly hazards: readonly Hazard[];
-  readonly coverage: StepCounts;
+  readonly coverage: NamedStepCounts;
   readonly standingOf: (impact: Impact) => Standing;
   /** The finding that `lint` reports an impact under: its own, or that of the outage which it leads to. */
   readonly findingOf: (impact: Impact) => Finding | undefined;
@@ -54,7 +54,7 @@ const assessments = memoize(({ findings, suppressed }: Findings) =>
     return {
       timeline,
       hazards: hazardsOf(findings, timeline),
-      coverage: countSteps([timeline], suppressed),
+      coverage: countAndNameSteps([timeline], suppressed),
       standingOf,
       findingOf: (impact) => reported.get(impact),
       compare: (a, b) =>

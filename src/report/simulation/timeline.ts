@@ -7,7 +7,6 @@ import { worstAround } from '../../model/impacts/intervals.js';
 import type { Cause, Impact, Timeline } from '../../model/timeline.js';
 import { chart } from '../chart/chart.js';
 import { unknownsSection } from '../sections/unknowns.js';
-import { cells, pad } from '../text/escape.js';
 import { hanging, paragraph } from '../text/frame.js';
 import { type Hazard, hazardsOf, describeHazard, withoutBatch } from './hazards.js';
 import { header } from '../sections/header.js';
@@ -34,9 +33,11 @@ import {
   describeBlockedPlan,
 } from '../text/phrases.js';
 import { columnsOf, wrap } from '../text/wrap.js';
-import { countSteps } from '../../model/coverage.js';
+import { countAndNameSteps } from '../../model/coverage.js';
 import type { Suppressed } from '../../model/suppression.js';
 import { coverageText } from '../sections/coverage.js';
+import { tableLines } from '../text/table.js';
+import { restsOnAssumption } from '../../model/impacts/certainty.js';
 
 /** The output of `simulate`: steps, impacts with their causes, the chart, mitigations, unknown facts and scope. */
 export const timelineText: Reporter = ({ timelines, believed, findings, suppressed }, sources, look) => {
@@ -56,7 +57,7 @@ export const timelineText: Reporter = ({ timelines, believed, findings, suppress
     ),
     chart(timeline, columns, look.unicode),
     [...mitigationsSection(timeline, columns), ...answers(timeline.answers, columns), ...unknownsSection(timeline, [], sources, columns)],
-    wrap(`${coverageText(countSteps([timeline], suppressed))}.`, columns).map((text) => line(text)),
+    wrap(`${coverageText(countAndNameSteps([timeline], suppressed))}.`, columns).map((text) => line(text)),
     wrap(`Explored: ${describeScope(timeline.scope)}.`, columns).map((text) => line(text)),
   ]);
   return paint(joinSections(sections), look.colour);
@@ -77,16 +78,14 @@ export function timelinesJson(
 }
 
 function steps(timeline: Timeline, columns: number): Line[] {
-  const times = timeline.steps.map(({ from, to }) => `${formatOffset(from)} to ${formatOffset(to)}`);
-  const width = Math.max(0, ...times.map(cells));
+  const rows = timeline.steps.map((step, i) => {
+    const { id, action, nodes, nodeCount, from, to } = step;
+    const who = nodeCount === 0 ? '' : nodeCount <= 4 && nodes.length === nodeCount ? ` ${list(nodes)}` : ` ${plural(nodeCount, 'node')}`;
+    return { cells: [`${i + 1}`, `${formatOffset(from)} to ${formatOffset(to)}`, `${id}: ${action}${who}: ${describeStepEffect(step)}`] };
+  });
   return [
     line('STEPS', 'bold'),
-    ...timeline.steps.flatMap((step, i) => {
-      const { id, action, nodes, nodeCount } = step;
-      const who = nodeCount === 0 ? '' : nodeCount <= 4 && nodes.length === nodeCount ? ` ${list(nodes)}` : ` ${plural(nodeCount, 'node')}`;
-      const lead = `  ${String(i + 1).padStart(String(timeline.steps.length).length)}  ${pad(times[i]!, width)}  `;
-      return hanging(lead, `${id}: ${action}${who}: ${describeStepEffect(step)}`, columns, cells(lead));
-    }),
+    ...tableLines({ columns: [{ isRight: true }, {}, { overflow: 'wrap' }], rows }, { width: columns, indent: 2 }),
     ...held(timeline, columns),
   ];
 }
@@ -146,7 +145,9 @@ function factsOf(impact: Impact): string[] {
     ...(mild ? ['likely so brief that retries cover it'] : []),
     certainty === 'possible' && worst.when !== undefined
       ? `${mild ? 'worse is possible' : 'possible'}: when ${conditions(worst)}`
-      : certainty,
+      : restsOnAssumption([impact])
+        ? 'rests on an assumed fact'
+        : certainty,
     ...(covered ? [impact.audience ? `serves only ${backgroundUses([impact])}` : 'brief, or caught by retries'] : []),
   ];
 }

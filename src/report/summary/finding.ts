@@ -1,7 +1,7 @@
 import { memoize } from '../../model/memoize.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { Evidence, Finding } from '../../model/finding.js';
-import { mostCertain } from '../../model/impacts/certainty.js';
+import { mostCertain, restsOnAssumption } from '../../model/impacts/certainty.js';
 import { firstOf } from '../../model/list.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import { causeChain, type ChainLink, firstImpact, leadingEvents, mainImpact } from '../findings/cause-chain.js';
@@ -16,6 +16,8 @@ import { commandLines, frame, headline, paragraph } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { clock, conditions, plural } from '../text/phrases.js';
 import { hang } from '../text/wrap.js';
+import { exceeds } from '../../advice/compare.js';
+import { headlineLength, worstLength } from '../../model/impacts/intervals.js';
 
 const MAX_CAUSES = 6;
 const MAX_EXCERPTS = 3;
@@ -90,7 +92,8 @@ function timingOf(impacts: readonly Impact[], timeline: Timeline, { place }: Evi
   const again = [...new Set(later)].filter((other) => other !== step);
   const start = clock(window, first.from);
   const sentences = [
-    certaintyOf(first, scope.exhaustive),
+    restsOnAssumption(mostCertain(impacts).told) ? 'Possible: it rests on an assumed fact' : certaintyOf(first, scope.exhaustive),
+    rangeOf(impacts),
     step && `Triggered by ${firstOf([step, ...again].map(stepReference), MAX_TRIGGERS)}`,
     start && `Starts at ${start} clock time`,
     overrun(lastEnd(mostCertain(impacts).told), window?.duration),
@@ -119,6 +122,14 @@ function certaintyOf({ certainty, worst }: Impact, exhaustive: boolean): string 
   if (certainty === 'certain') return exhaustive ? 'Certain' : 'Certain in all sampled scenarios';
   if (certainty === 'likely') return 'Likely';
   return worst.when === undefined ? 'Possible' : `Possible if ${conditions(worst)}`;
+}
+
+/** The headline has the likely length, and a fix is measured against the worst case. */
+function rangeOf(impacts: readonly Impact[]): string | undefined {
+  const [stated, worst] = [headlineLength(impacts), worstLength(impacts)];
+  if (stated === null || !exceeds(worst ?? Number.POSITIVE_INFINITY, stated)) return undefined;
+  const [from, to] = [approximateDuration(stated), worst === null ? undefined : approximateDuration(worst)];
+  return to === undefined ? 'At worst it does not end' : from === to ? undefined : `Lasts ${from}, at worst ${to}`;
 }
 
 function overrun(end: number | null, windowEnd: number | undefined): string | undefined {

@@ -3,7 +3,7 @@ import { escape, present } from '../../report/text/escape.js';
 import { type Line, line } from '../../report/text/paint.js';
 import { shownDiff } from '../shown-diff.js';
 import { bodyRows, type DiffScreen, type State } from '../state.js';
-import { exactly, filled } from './row.js';
+import { brokenLines, exactly, filled } from './row.js';
 
 export function diffLines({ changes, summary }: DiffScreen, { subject, size, look }: State): readonly Line[] {
   const mark = look.unicode ? '…' : '...';
@@ -11,10 +11,10 @@ export function diffLines({ changes, summary }: DiffScreen, { subject, size, loo
     text.length > size.columns ? wrap(escape(text), size.columns) : text,
   );
   const diff = changes.flatMap((change) =>
-    shownDiff(change, subject.sources).map(({ kind, text }): Line => {
+    shownDiff(change, subject.sources).flatMap(({ kind, text }) => {
       const words = kind === 'file' || kind === '@' ? text : `${kind}${present(text.replace(/\r$/, ''), 1)}`;
       const style = kind === '+' ? 'info' : kind === '-' ? 'error' : kind === ' ' ? undefined : 'bold';
-      return exactly(line(words, style), size.columns, mark);
+      return brokenLines(escape(words), size.columns, style);
     }),
   );
   return [...header.map((text) => exactly(line(text), size.columns, mark)), ...diff];

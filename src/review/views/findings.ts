@@ -11,7 +11,7 @@ import type { Subject } from '../subject.js';
 import { noTimelineReason } from '../no-timeline.js';
 import { detail } from './detail.js';
 import { chosen, ends, exactly, filled, rule } from './row.js';
-import { countSteps } from '../../model/coverage.js';
+import { countAndNameSteps } from '../../model/coverage.js';
 import { coverageText } from '../../report/sections/coverage.js';
 
 const RULE = 36;
@@ -41,7 +41,7 @@ export function view(state: State, screen: FindingsScreen): Line[] {
     ...(screen.least === 'info' ? [] : [screen.least === 'error' ? 'errors only' : 'errors and warnings']),
     ...(screen.query === '' ? [] : [`with "${screen.query}"`]),
   ];
-  const coverage = coverageText(countSteps(subject.report.timelines, subject.report.suppressed));
+  const coverage = coverageText(countAndNameSteps(subject.report.timelines, subject.report.suppressed));
   const title = `${items.length === 0 ? '' : `${row + 1}/`}${count}, ${filters.join(', ')}; ${coverage}`;
   return [
     ...filled(

@@ -1,8 +1,9 @@
 import { type Line, line } from '../../report/text/paint.js';
 import { hang } from '../../report/text/wrap.js';
-import { EVERYWHERE, KEYS, type KeyHelp, keyWords } from '../keys.js';
+import { EVERYWHERE, IN_TABLES, KEYS, type KeyHelp, keyWords } from '../keys.js';
 import { bodyRows, type HelpScreen, type Screen, type State } from '../state.js';
 import { filled } from './row.js';
+import { isClusterScreen } from '../cluster/state.js';
 
 const TITLES: Readonly<Record<Screen['name'], string>> = {
   findings: 'FINDINGS',
@@ -13,6 +14,10 @@ const TITLES: Readonly<Record<Screen['name'], string>> = {
   tries: 'WHAT IF',
   guesses: 'GUESSES',
   nodes: 'NODES',
+  workloads: 'WORKLOADS',
+  waves: 'WAVES',
+  staged: 'STAGED CHOICES',
+  workload: 'THE HARMS OF ONE WORKLOAD',
   drain: 'ONE DRAIN',
   accept: 'ACCEPT A FINDING',
   accepted: 'ACCEPTED FINDINGS',
@@ -42,8 +47,9 @@ export function helpLines({ size, look, stack }: State): readonly Line[] {
     line(''),
   ];
   const screens = Object.keys(KEYS) as Screen['name'][];
-  const first: Screen['name'][] = stack.some(({ name }) => name === 'nodes') ? ['nodes', 'drain'] : [];
-  const parts = (names: readonly Screen['name'][]): Line[] => names.flatMap((name) => part(TITLES[name], KEYS[name]));
+  const first: Screen['name'][] = stack.some(isClusterScreen) ? screens.filter((name) => isClusterScreen({ name })) : [];
+  const parts = (names: readonly Screen['name'][]): Line[] =>
+    names.flatMap((name) => [...part(TITLES[name], KEYS[name]), ...(name === 'nodes' ? part('EVERY TABLE', IN_TABLES) : [])]);
   return [
     ...parts(first),
     ...part('EVERYWHERE', EVERYWHERE),

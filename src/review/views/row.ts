@@ -1,5 +1,5 @@
 import { cells, escape, fit, pad } from '../../report/text/escape.js';
-import { type Line, type Piece, type Style } from '../../report/text/paint.js';
+import { type Line, line, type Piece, type Style } from '../../report/text/paint.js';
 import { plural } from '../../report/text/phrases.js';
 import { bodyRows, type State } from '../state.js';
 
@@ -58,3 +58,15 @@ export const chosen = (pieces: Line, is: boolean): Line =>
         style: style === 'error' || style === 'warning' || style === 'info' ? style : ('chosen' as Style),
       }))
     : pieces;
+
+/** Escaped text, broken at the width of the screen. */
+export function brokenLines(text: string, columns: number, style?: Style): Line[] {
+  const lines: Line[] = [];
+  let rest = text;
+  do {
+    const head = fit(rest, columns) || rest.slice(0, 1);
+    lines.push(line(rest === '' ? '' : head, style));
+    rest = rest.slice(head.length);
+  } while (rest !== '');
+  return lines;
+}

@@ -1,8 +1,8 @@
-import { fit, present } from '../../report/text/escape.js';
-import { type Line, line } from '../../report/text/paint.js';
+import { present } from '../../report/text/escape.js';
+import { type Line } from '../../report/text/paint.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import { bodyRows, type State, type TextScreen } from '../state.js';
-import { filled } from './row.js';
+import { brokenLines, filled } from './row.js';
 
 /** The lines of a text, broken at the width of the screen. */
 export function textLines({ text }: TextScreen, { size, subject }: State): readonly Line[] {
@@ -10,18 +10,7 @@ export function textLines({ text }: TextScreen, { size, subject }: State): reado
   return withoutSecrets(subject.sources.mask?.(text) ?? text)
     .replace(/\n$/, '')
     .split('\n')
-    .flatMap((row) => rows(present(row, 0), size.columns));
-}
-
-function rows(text: string, columns: number): Line[] {
-  const lines: Line[] = [];
-  let rest = text;
-  do {
-    const head = fit(rest, columns) || rest.slice(0, 1);
-    lines.push(line(rest === '' ? '' : head));
-    rest = rest.slice(head.length);
-  } while (rest !== '');
-  return lines;
+    .flatMap((row) => brokenLines(present(row, 0), size.columns));
 }
 
 export function view(state: State, screen: TextScreen): Line[] {

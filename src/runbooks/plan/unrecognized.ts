@@ -78,5 +78,15 @@ export function coverageOf(plan: Plan, started: readonly TimelineStep[]): Covera
     if (written.has(keyOf(step)) && !unrecognized.has(keyOf(step))) unrecognized.set(keyOf(step), placeOf(step, 'command'));
   const simulated = new Set(started.map(({ step }) => keyOf(step)).filter((key) => written.has(key) && !unrecognized.has(key)));
   const counts = { total: written.size, simulated: simulated.size };
-  return { ...counts, unrecognized: [...unrecognized.values()], ...(plan.isProse && { isProse: true }) };
+  const ids = new Map(
+    everyStep(unrecognized.size > 0 ? plan.steps : [])
+      .toReversed()
+      .map((step) => [keyOf(step), step.id]),
+  );
+  return {
+    ...counts,
+    unrecognized: [...unrecognized.values()],
+    ...(ids.size > 0 && { unrecognizedIds: [...unrecognized.keys()].map((key) => ids.get(key)!) }),
+    ...(plan.isProse && { isProse: true }),
+  };
 }

@@ -67,7 +67,7 @@ export function daemonSetRefusals(drain: Drain): DrainRefusal[] {
   const refusals = irregular.flatMap((daemon) => {
     const clause = whyNotFound(drain, daemon);
     if (clause === undefined) return [];
-    const why = `DaemonSet ${qualifiedName(daemon)} ${clause}, and --force is not set`;
+    const why = `DaemonSet ${qualifiedName(daemon)} ${clause}, and only kubectl drain --force deletes such a pod`;
     return refusal(daemon, 'unmanaged', why, 'kubectl does not find this DaemonSet: drain fails without --force');
   });
   if (!regular) return refusals;

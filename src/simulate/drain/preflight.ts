@@ -38,7 +38,7 @@ export function drainRefusals(drain: Drain, pods: readonly SelectedPod[]): Drain
       found.push({
         target: facts.label,
         flag: 'unmanaged',
-        event: `kubectl drain fails: no controller manages ${pod.name}, and --force is not set`,
+        event: `kubectl drain fails: no controller manages ${pod.name}, and only kubectl drain --force deletes such a pod`,
         subject: pod.name,
         label: 'a pod without a controller: drain fails without --force',
         place: facts.place,

@@ -1,7 +1,4 @@
-import { withDependencies } from '../../kubernetes/scheduler/constraints.js';
-import { append } from '../../model/collections.js';
-import { allWorkloads, schedulingProfile } from '../scheduler/constrained-workloads.js';
-import { conflictingHostPort } from '../../kubernetes/host-ports.js';
+import { schedulingProfile } from '../scheduler/constrained-workloads.js';
 import { isEtcdCluster } from '../../kubernetes/pod-data.js';
 import { missingGatesOf } from '../../kubernetes/readiness-gates.js';
 import { POD_START_TIME } from '../engine/timing.js';
@@ -10,11 +7,7 @@ import type { Plan } from '../../model/plan.js';
 import type { Population } from '../nodes/population.js';
 import type { ServiceFacts } from '../service/services.js';
 import type { WorkloadFacts } from '../workload/facts.js';
-import { affectedWorkloads } from '../workload/affected-workloads.js';
-import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
-import { entranceWorkloads } from '../../kubernetes/entrances.js';
-import { workloadPath } from '../../model/inventory.js';
-import { dependencyWorkloads } from '../../kubernetes/dependencies/detect.js';
+import { coreWorkloads, restrictToWorkloads, servicesByWorkload } from '../nodes/slice.js';
 
 /**
  * The workloads of a reduced run; all nodes take part. `core`: cluster DNS, webhook backends, add-ons, and workloads that the plan names or
@@ -46,18 +39,6 @@ function selectExtraWorkloads(population: Population, subset: WorkloadSubset): r
   if (subset === 'timing') return [...selectRepresentatives(population), ...slowestOnEachNode(population)];
   const keys = new Set(subset);
   return population.workloads.filter(({ key }) => keys.has(key));
-}
-
-function coreWorkloads({ inventory, workloads, services }: Population, plan: Plan): readonly WorkloadFacts[] {
-  const webhookServices = new Set(inventory.webhooks?.map(({ service }) => service));
-  const keys = new Set([
-    ...installationsByWorkload(inventory).keys(),
-    ...dependencyWorkloads(inventory),
-    ...entranceWorkloads(inventory).map(workloadPath),
-    ...affectedWorkloads(inventory, plan, new Map()).map(({ key }) => key),
-    ...services.filter(({ key }) => webhookServices.has(key)).flatMap(({ behind }) => behind),
-  ]);
-  return workloads.filter(({ key, label }) => keys.has(key) || webhookServices.has(label));
 }
 
 /** The workloads that decide each node's maintenance time: the longest preStop hook, the longest grace period, and a DaemonSet. */
@@ -123,25 +104,4 @@ function anonymizeSetting(value: unknown, ownNames: readonly unknown[]): string 
   if ('pointer' in value) return '';
   const entries = Object.entries(value instanceof Set || value instanceof Map ? [...value] : value);
   return `{${entries.map(([key, inner]) => `${key}:${anonymizeSetting(inner, ownNames)}`).join()}}`;
-}
-
-const servicesByWorkload = memoize((services: readonly ServiceFacts[]): ReadonlyMap<string, readonly ServiceFacts[]> => {
-  const found = new Map<string, ServiceFacts[]>();
-  for (const service of services) for (const key of service.behind) append(found, key, service);
-  return found;
-});
-
-/** Keeps the wanted workloads, those their scheduling depends on, and those that share a Service, budget or host port with them. */
-function restrictToWorkloads(population: Population, wanted: readonly WorkloadFacts[]): Population {
-  const chosen = withDependencies(allWorkloads(population.inventory), wanted);
-  const services = new Set(chosen.flatMap(({ key }) => servicesByWorkload(population.services).get(key) ?? []));
-  const keys = new Set([...chosen.map(({ key }) => key), ...[...services].flatMap(({ behind }) => behind)]);
-  const budgets = new Set(population.workloads.filter(({ key }) => keys.has(key)).flatMap(({ budget }) => budget ?? []));
-  const workloads = population.workloads.filter(
-    ({ key, budget, hostPorts }) =>
-      keys.has(key) ||
-      (budget && budgets.has(budget)) ||
-      (hostPorts && chosen.some((other) => conflictingHostPort(hostPorts, other.hostPorts))),
-  );
-  return { ...population, workloads, services: population.services.filter((service) => services.has(service)) };
 }

@@ -1,4 +1,3 @@
-import { installationsByWorkload } from '../../kubernetes/addons/installations.js';
 import { endpointNode } from '../../kubernetes/api-endpoint.js';
 import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import {
@@ -26,6 +25,7 @@ import { affectedWorkloads } from '../workload/affected-workloads.js';
 import { dnsFacts, type WorkloadFacts } from '../workload/facts.js';
 import { equivalenceClassesOf, equivalenceKey, withoutNamedNodes } from './equivalence-classes.js';
 import { type Census, type Host, type NodeClass, type Population, ONE_SERVER, ONLY_SERVER, UNKNOWN_BALANCER } from './population.js';
+import { sliceOf } from './slice.js';
 
 /** Splits the inventory into hosts and classes. The cost is linear in the inventory's entries and independent of their `count`. */
 const census = memoize((inventory: Inventory) => countNodes(inventory, false));
@@ -141,21 +141,10 @@ function watchersOf(inventory: Inventory, hosts: ReadonlyMap<string, Host>): (id
 /** The classes and hosts for a plan. Affected nodes with pods become hosts, but stay in their class, so only their pods add work. */
 export const buildPopulation = (inventory: Inventory, plan: Plan): Population => populations(inventory)(plan);
 
-const populations = memoize((inventory: Inventory) => memoize((plan: Plan) => populationOf(inventory, plan)));
+const populations = memoize((inventory: Inventory) => memoize((plan: Plan) => sliceOf(wholePopulation(inventory, plan), plan)));
 
-/**
- * A smaller population for a plan that only drains `node` and ignores DaemonSets. No host stops, so the workloads of the other hosts stay
- * as they are, and so do DaemonSets.
- */
-export const buildDrainPopulation = (inventory: Inventory, plan: Plan, node: string): Population =>
-  populationOf(inventory, plan, () =>
-    affectedWorkloads(inventory, plan, new Map([[node, node]])).filter(
-      ({ ignoredByDrain, key, dns, hostPorts }) =>
-        !ignoredByDrain || dns || hostPorts !== undefined || installationsByWorkload(inventory).has(key),
-    ),
-  );
-
-function populationOf(inventory: Inventory, plan: Plan, select = affectedWorkloads): Population {
+/** The population with the workloads of every host, whether or not the plan reaches them. */
+export function wholePopulation(inventory: Inventory, plan: Plan): Population {
   const joining = actionsOf(plan.steps).flatMap((step) =>
     (step.servers ?? []).map((name): Node => ({ name, roles: ['control-plane'], at: placeOf(step, 'nodes') })),
   );
@@ -183,7 +172,7 @@ function populationOf(inventory: Inventory, plan: Plan, select = affectedWorkloa
     for (const node of inventory.nodes.filter(isCordoned))
       for (const name of node.count === undefined ? [node.name] : namesOfPart(partNamed(inventory, node.name)))
         if ((hostsOf.get(node)?.length ?? 0) >= MOST_CORDONED_MEMBERS || !addHost(name, node)) break;
-  const workloads = sharedList(inventory)(select(inventory, plan, hosts));
+  const workloads = sharedList(inventory)(affectedWorkloads(inventory, plan, hosts));
   if (base.total <= MOST_POD_HOSTS && workloads.some((facts) => constrainedWorkloads(inventory).has(facts)))
     for (const { name, node } of individualNodes(inventory.nodes)) addHost(name, node);
   if (workloads.length > 0) for (const node of emptyDrainedNodes(inventory, plan, hosts)) addHost(node.name, node);

@@ -28,6 +28,7 @@ import { hasStableIdentity } from '../workload/pods.js';
 import { fallbackTimeOf, isReadyBeforeServing, servingOfFacts, workloadOfFacts } from '../workload/serving.js';
 import { type PodRecord, type PodWatch, watchPods } from './watch-pods.js';
 import { missingGatesOf } from '../../kubernetes/readiness-gates.js';
+import { isMaskedByRetries } from '../results/aggregate.js';
 
 /** Beyond this many nodes, a list of pods is of no use to a reader. The project's own limit. */
 const MAX_DRAINED_NODES = 10;
@@ -62,7 +63,11 @@ function describeSteps({ steps, intervals }: Run, world: World, watch: PodWatch,
   const recordsByStep = groupBy(watch.records, ({ step }) => step.id);
   const failures = groupBy(intervals.filter(stopsDrain), ({ key }) => drainOfKey(key));
   const failedJobs = new Set(intervals.flatMap(({ class: { loss }, target }) => (loss === 'job' ? target : [])));
-  const ending: Ending = { world, failedJobs, pending: groupBy(world.pods.pending(), (set) => set) };
+  const isOutage = (one: ImpactInterval): boolean =>
+    one.kind === 'service-unreachable' && one.to !== null && !isMaskedByRetries(one, one.to - one.from);
+  const targets = new Set(intervals.filter(isOutage).map(({ target }) => target));
+  const unreachable = new Set(world.services.flatMap(({ facts, sets }) => (targets.has(facts.key) ? sets : [])));
+  const ending: Ending = { world, failedJobs, unreachable, pending: groupBy(world.pods.pending(), (set) => set) };
   const feltRankOf = feltRanks(world);
   return steps.flatMap(({ id, from }) => {
     const [records, own] = [recordsByStep.get(id) ?? [], failures.get(id) ?? []];
@@ -99,6 +104,7 @@ interface Ending {
   readonly world: World;
   /** One entry for each pod that is wanted and not Ready. */
   readonly pending: ReadonlyMap<PodSet, readonly PodSet[]>;
+  readonly unreachable: ReadonlySet<PodSet>;
   readonly failedJobs: ReadonlySet<string | undefined>;
 }
 
@@ -133,7 +139,9 @@ function describePod(record: PodRecord, isRefused: boolean, ending: Ending): Ste
     ...(isHeld && !isRefused && { blockedBy: blockerOf(record, ending.world) }),
     ...(isHeld && stop && { blockedFor: stop.at - step.from }),
     ...(waitsFor !== undefined && { waitsFor }),
-    ...(stop?.isLastReady && kind !== 'Job' && outcome !== 'gone' && { isLastReady: true }),
+    ...(stop?.isLastReady &&
+      kind !== 'Job' &&
+      outcome !== 'gone' && { isLastReady: true, ...(ending.unreachable.has(set) && { hasOutage: true }) }),
     ...(stop?.isDeleted && requestsOf(record, ending.world.before)),
     ...(stop && lossesOf(record, stop.isDeleted || outcome === 'moved', ending)),
   };

@@ -1,9 +1,8 @@
 /** Asks `drainable` about each node of generated clusters, and then drains it on a real control plane. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { summarizeQuickDrain } from '../../../src/maintenance/drains.js';
-import type { Harm } from '../../../src/model/decision.js';
-import type { NodeResult } from '../../../src/model/maintenance.js';
+import { outcomeOfDrain } from '../../../src/maintenance/drains.js';
+import type { Decision, Harm } from '../../../src/model/decision.js';
 import { inventoryOf, withoutPolicy } from '../../maintenance/clusters.js';
 import type { ControlPlane } from '../controllers/control-plane.js';
 import { type ApiObject, create, isRunning, listAll, patch, podsOf, settle } from '../differential/cluster.js';
@@ -18,7 +17,7 @@ interface Seen {
   readonly pending: readonly string[];
 }
 
-function verdictOf({ result, harms }: NodeResult, { isBlocked, down, pending }: Seen) {
+function verdictOf({ result, harms }: Decision, { isBlocked, down, pending }: Seen) {
   const names = (workload: string) => harms.some(({ target }: Harm) => target === workload);
   if (result === 'safe')
     return isBlocked || down.length > 0 ? 'FALSELY SAFE' : pending.every(names) ? 'right' : 'safe, Pending pods not named';
@@ -27,7 +26,8 @@ function verdictOf({ result, harms }: NodeResult, { isBlocked, down, pending }: 
 }
 
 /** What the table of a large cluster would say. */
-const quickResult = (file: string, node: string) => summarizeQuickDrain(withoutPolicy(inventoryOf(readFileSync(file, 'utf8'))), node);
+const quickResult = (file: string, node: string) =>
+  outcomeOfDrain(withoutPolicy(inventoryOf(readFileSync(file, 'utf8'))), [node], false).decide();
 
 async function drainOnce(plane: ControlPlane, cases: readonly GeneratedCase[], ids: readonly string[]): Promise<Seen[]> {
   const workloads = (await listAll(plane, ids, 'Deployment', 'StatefulSet')).filter(({ spec }) => spec.replicas! > 0);

@@ -72,6 +72,8 @@ export interface ObjectEdit {
   readonly place: Place;
   readonly content: Json;
   readonly isNew?: boolean | undefined;
+  /** The item of a list is left out. The others keep their positions. */
+  readonly isOmitted?: true;
 }
 
 /** The path of a new object leads to its list. */
@@ -85,6 +87,7 @@ function nested(edit: ObjectEdit): NestedEdit {
 
 /** Copies only the containers on the way to an edit, and each of them once. */
 function edited(value: unknown, edits: readonly NestedEdit[], depth: number): unknown {
+  if (edits[0]!.isOmitted && edits[0]!.path.length === depth) return null;
   const byKey = groupBy(edits, ({ path }) => path[depth]);
   const own = byKey.get(undefined)?.map(({ content }) => content) ?? [];
   const copy = (Array.isArray(value) ? [...value, ...own] : own.reduce(patched, { ...recordOf(value) })) as Record<string, unknown>;

@@ -1,51 +1,51 @@
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { type Checked, buildReport, type JudgedPair, judgePair, readInputs } from '../check.js';
-import { lazy, memoize } from '../model/memoize.js';
-import type { Inventory } from '../model/inventory.js';
-import type { Pair, Plan } from '../model/plan.js';
-import type { Timeline } from '../model/timeline.js';
-import { unlessThrows } from '../model/values.js';
-import type { Parsed } from '../read/fragment.js';
-import { DRILLS } from '../read/native/drills.js';
-import type { Read } from '../load/read.js';
-import { parseInput } from '../read/parse.js';
-import { explain } from '../report/rules/explain.js';
-import { fingerprintsOf } from '../report/fingerprint.js';
-import { pretty } from '../report/formats/pretty.js';
-import { PLAIN_DISPLAY, type ToolInfo } from '../report/reporter.js';
-import { isFormat, reporters } from '../report/reporters.js';
-import type { ReviewHost, Files, FixOffer, ProgressListener } from '../review/host.js';
-import type { Document, Subject } from '../review/subject.js';
-import { proposedMitigations } from '../advice/catalogue/registry.js';
-import { withFault } from '../simulate/plan/fault.js';
-import { isSingleDrain, podsOfSteps } from '../simulate/pods/step-pods.js';
-import { simulationWork } from '../advice/mitigations/simulate.js';
-import { createReplay } from '../simulate/engine/state.js';
-import { runToCompletion } from '../simulate/explore/work.js';
-import { withHtmlAssets } from './reporting/about.js';
-import { type Background, openBackground } from './workers/background.js';
-import { CommandError } from './errors.js';
-import { nearestFolder } from './config/layers.js';
-import { type Configuration, loadConfiguration, relativeToCwd } from './config/settings.js';
-import { describesCluster, isUserFile } from './discovery/drills.js';
-import { type FleetTask, judgePairs } from './workers/fleet.js';
-import { STDIN, readTextFile as textOf, normalizePath } from './discovery/files.js';
-import type { DiscoveredInputs } from './discovery/discover.js';
-import { hasPlacedPods, selectNodes } from './maintenance/cluster.js';
-import { type NodeTable, openNodeTable } from './maintenance/node-table.js';
-import { maskerFor } from './reporting/secrets.js';
-import { countPods, runWork } from './workers/run-work.js';
-import { type ReplaceFile, writeChanges } from './system/write-changes.js';
-import { planRules, type Ruleset, selectRules } from './rules/ruleset.js';
-import { today } from './system/today.js';
-import { discoverPlans } from './discovery/plans.js';
-import { finalReport } from './policy/final-report.js';
-import type { LintOptions } from './options.js';
-import { NO_PROGRESS } from './progress.js';
-import { runbookText, withIncludes } from '../runbooks/open.js';
-import { declarationsUnder } from './config/declarations.js';
+import { type Checked, buildReport, type JudgedPair, judgePair, readInputs } from '../../check.js';
+import { lazy, memoize } from '../../model/memoize.js';
+import { countPods, type Inventory, nodesIn } from '../../model/inventory.js';
+import type { Pair, Plan } from '../../model/plan.js';
+import type { Timeline } from '../../model/timeline.js';
+import { unlessThrows } from '../../model/values.js';
+import type { Parsed } from '../../read/fragment.js';
+import { DRILLS } from '../../read/native/drills.js';
+import type { Read } from '../../load/read.js';
+import { parseInput } from '../../read/parse.js';
+import { explain } from '../../report/rules/explain.js';
+import { fingerprintsOf } from '../../report/fingerprint.js';
+import { pretty } from '../../report/formats/pretty.js';
+import { PLAIN_DISPLAY, type ToolInfo } from '../../report/reporter.js';
+import { isFormat, reporters } from '../../report/reporters.js';
+import type { ReviewHost, Files, FixOffer, ProgressListener } from '../../review/host.js';
+import type { Document, Subject } from '../../review/subject.js';
+import { proposedMitigations } from '../../advice/catalogue/registry.js';
+import { withFault } from '../../simulate/plan/fault.js';
+import { isSingleDrain, podsOfSteps } from '../../simulate/pods/step-pods.js';
+import { simulationWork } from '../../advice/mitigations/simulate.js';
+import { createReplay } from '../../simulate/engine/state.js';
+import { runToCompletion } from '../../simulate/explore/work.js';
+import { withHtmlAssets } from '../reporting/about.js';
+import { type Background, openBackground } from '../workers/background.js';
+import { CommandError } from '../errors.js';
+import { nearestFolder } from '../config/layers.js';
+import { type Configuration, loadConfiguration, relativeToCwd } from '../config/settings.js';
+import { describesCluster, isUserFile } from '../discovery/drills.js';
+import { type FleetTask, judgePairs } from '../workers/fleet.js';
+import { STDIN, readTextFile as textOf, normalizePath } from '../discovery/files.js';
+import type { DiscoveredInputs } from '../discovery/discover.js';
+import { hasPlacedPods, selectNodes } from '../maintenance/cluster.js';
+import { type ClusterThread, openClusterThread } from './cluster-thread.js';
+import { maskerFor } from '../reporting/secrets.js';
+import { runWork } from '../workers/run-work.js';
+import { type ReplaceFile, writeChanges } from '../system/write-changes.js';
+import { planRules, type Ruleset, selectRules } from '../rules/ruleset.js';
+import { today } from '../system/today.js';
+import { discoverPlans } from '../discovery/plans.js';
+import { finalReport } from '../policy/final-report.js';
+import type { LintOptions } from '../options.js';
+import { NO_PROGRESS } from '../progress.js';
+import { runbookText, withIncludes } from '../../runbooks/open.js';
+import { declarationsUnder } from '../config/declarations.js';
 
 /** From this many pairs of plan and cluster, they are judged on all cores. */
 const FLEET = 4;
@@ -78,8 +78,9 @@ export function openReviewHost(
   const day = options.today ?? today();
   const task: FleetTask = { folders: selection.folders, only: options.only, options: { seed, today: day } };
   const fixOffers = new WeakMap<DiscoveredInputs, FixOffer>();
+  const reads = new WeakMap<DiscoveredInputs, Read>();
   let background: Background | undefined;
-  let nodeTable: NodeTable | undefined;
+  let clusterThread: ClusterThread | undefined;
   const beside = (): Background => (background ??= openBackground(applied, task));
 
   /** `search` adds the fixes later. */
@@ -121,6 +122,7 @@ export function openReviewHost(
     const { parsed, inventory } = documents;
     const checkOptions = { seed, today: day, ...(inventory !== undefined && { inventory }) };
     const all = readInputs(parsed, { ...checkOptions, declarations: declarationsUnder(config, options) }, ruleset.rules);
+    reads.set(documents, all);
     const adapt = (plan: Plan, own: Inventory): Plan => lost.reduce((changed, fault) => withFault(own, changed, fault) ?? changed, plan);
     const read =
       lost.length === 0
@@ -152,7 +154,12 @@ export function openReviewHost(
         const judged: JudgedPair[] = [];
         const onThisThread = first && !pairs.some(isLarge);
         if (onThisThread) for (const pair of pairs) judged.push(await runWork(judgePair(pair, applied, quick), progress));
-        return subjectOf(documents, read, onThisThread ? judged : await beside().judge(pairs, quick, waiting), search);
+        return subjectOf(
+          documents,
+          read,
+          onThisThread ? judged : await beside().judge(pairs, quick, waiting),
+          pairs.length > 0 ? search : undefined,
+        );
       },
     };
   }
@@ -171,8 +178,8 @@ export function openReviewHost(
         const next = loadConfiguration(options.config);
         inputs = discoverPlans(paths, options, next, NO_PROGRESS);
         config = next;
-        nodeTable?.close();
-        nodeTable = undefined;
+        clusterThread?.close();
+        clusterThread = undefined;
       } catch (error) {
         if (error instanceof CommandError) return { why: error.message };
         throw error;
@@ -196,17 +203,23 @@ export function openReviewHost(
     },
     async fix(waiting) {
       const context = { paths, options: { ...options, today: day }, config, ruleset, inputs };
-      const offer = fixOffers.get(context.inputs) ?? (await (await import('./fix/offer.js')).fixOffer(context, waiting));
+      const offer = fixOffers.get(context.inputs) ?? (await (await import('../fix/offer.js')).fixOffer(context, waiting));
       fixOffers.set(context.inputs, offer);
       return offer;
     },
-    drains(question, waiting) {
-      nodeTable ??= openNodeTable({ paths, options: { ...options, today: day }, config, ruleset, inputs }, selection.folders);
-      return nodeTable.drains(question, waiting);
+    ask(...question) {
+      const read = reads.get(inputs);
+      const files = read?.plans.length === 0 && read.readings.length === 0 ? { parsed: inputs.parsed, read } : undefined;
+      clusterThread ??= openClusterThread(
+        { paths, options: { ...options, today: day }, config, ruleset, inputs },
+        selection.folders,
+        files,
+      );
+      return clusterThread.ask(...question);
     },
     close() {
       background?.close();
-      nodeTable?.close();
+      clusterThread?.close();
     },
     write: (changes) => writeChanges(changes, output.replaceFile),
     text: (file) => {
@@ -226,6 +239,8 @@ function clustersOf({ inventories }: Read, { parsed }: DiscoveredInputs): Subjec
   const described = inventories.filter((inventory) => inventory.nodes.length > 0 && describesCluster(inventory, parsed));
   return described.map((inventory) => ({
     name: inventory.name,
+    file: inventory.at.file,
+    nodes: nodesIn(inventory),
     hasPods: hasPlacedPods(inventory),
     select(selector) {
       return unlessThrows(() => selectNodes(inventory, [], selector), CommandError) ?? [];

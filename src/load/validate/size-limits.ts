@@ -1,9 +1,10 @@
 import type { Finding } from '../../model/finding.js';
-import type { Inventory } from '../../model/inventory.js';
+import { countOf, type Inventory, nodesIn } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
+import { MOST_POD_HOSTS } from '../../simulate/nodes/build-population.js';
 
 /** The most pods that a cluster supports (https://kubernetes.io/docs/setup/best-practices/cluster-large/). */
 export const MAX_REPLICAS = 150_000;
@@ -16,10 +17,19 @@ function checkReplicas(owner: string, replicas: number | undefined, place: () =>
 }
 
 /** Reports replica counts that are too large to simulate pod by pod. DaemonSets are exempt, since their count is that of the nodes. */
-export const replicaLimitProblems = (plan: Plan, { dns, workloads }: Inventory): Finding[] => [
+export const replicaLimitProblems = (plan: Pick<Plan, 'steps'>, { dns, workloads }: Inventory): Finding[] => [
   ...workloads.flatMap((one) => (one.kind === 'DaemonSet' ? [] : checkReplicas(one.name, one.replicas, () => placeOf(one, 'replicas')))),
   ...(dns?.workload === undefined || !workloads.some(({ replicas }) => replicas === dns.replicas)
     ? checkReplicas('cluster DNS', dns?.replicas, () => placeOf(dns!, 'replicas'))
     : []),
   ...actionsOf(plan.steps).flatMap((step) => checkReplicas(step.workload ?? step.id, step.replicas, () => placeOf(step, 'replicas'))),
 ];
+
+/** Reports a cluster with more nodes than can be simulated individually, at its largest group. */
+export function nodeLimitProblems(inventory: Inventory): Finding[] {
+  if (nodesIn(inventory) <= MOST_POD_HOSTS) return [];
+  const largest = inventory.nodes.reduce((most, node) => (countOf(node) > countOf(most) ? node : most));
+  const [count, limit] = [nodesIn(inventory), MOST_POD_HOSTS].map((number) => number.toLocaleString('en-US'));
+  const message = `${count} nodes cannot be decided one by one: the limit is ${limit}`;
+  return [problem('input/schema', placeOf(largest, 'count'), identified(message, 'size/too-many-nodes'), 'too many nodes')];
+}

@@ -1,0 +1,114 @@
+/** A cluster as it would be with the staged settings and patches. Nothing is written, and the input is not read again. */
+import type { FoundPatches } from '../../advice/cluster/search.js';
+import { withDeclarations } from '../../load/read.js';
+import { canAffordThorough, outcomeOfDrain } from '../../maintenance/drains.js';
+import { harmsByWorkload } from '../../maintenance/what-if.js';
+import { groupBy } from '../../model/collections.js';
+import { declaredName } from '../../model/declaration.js';
+import { findNode, type Workload } from '../../model/inventory.js';
+import { memoize, memoizePerKey } from '../../model/memoize.js';
+import type { VerifiedChange } from '../../model/patches.js';
+import { type Choice, isSetting, type Setting, workloadsWith } from '../../model/staging.js';
+import { formatDowntime } from '../../model/toleration.js';
+import type { Prepared } from '../../model/work.js';
+import { parseInput } from '../../read/parse.js';
+import type { Change } from '../../repair/change.js';
+import { appendToConfig } from '../../repair/suppress.js';
+import type { Staging } from '../../review/cluster/questions.js';
+import { loadConfiguration, relativeToCwd } from '../config/settings.js';
+import { CommandError } from '../errors.js';
+import { assessorOf } from '../maintenance/assessor.js';
+import { type Cluster, clusterIn } from '../maintenance/cluster.js';
+import { editedCluster } from '../maintenance/edited-cluster.js';
+import { type DecidedDrain, findPatches } from '../maintenance/patches.js';
+
+const LISTS = { tolerate: 'tolerate', ignore: 'ignores', declare: 'workloads' } as const;
+
+function entryOf(setting: Setting): Record<string, unknown> {
+  if (setting.kind === 'declare') {
+    const [namespace, name] = setting.workload.split('/');
+    return { namespace, name, [setting.fact]: setting.answer };
+  }
+  if (setting.kind === 'ignore') {
+    const { rule, paths, until, reason } = setting;
+    return { rule, ...(paths.length > 0 && { paths }), until, reason };
+  }
+  const { downtime, dataLoss } = setting.allowance;
+  const allowance = { ...(downtime !== undefined && { downtime: formatDowntime(downtime) }), ...(dataLoss && { dataLoss }) };
+  return { workloads: [setting.name], ...allowance, reason: setting.reason };
+}
+
+/** Throws a CommandError if the file cannot be edited. */
+function settingsChange({ context }: Cluster, file: string, settings: readonly Setting[]): Change {
+  const before = context.config.parsed().find((one) => one.file === file)?.source;
+  let source = before;
+  for (const [kind, own] of groupBy(settings, (setting) => setting.kind)) {
+    const text = appendToConfig(source, LISTS[kind], own.map(entryOf));
+    if (typeof text !== 'string') throw new CommandError(text.trouble);
+    source = parseInput({ file, text }).source;
+  }
+  return { file, before: before?.text, after: source!.text };
+}
+
+/** The policy comes from the very text that would be saved. */
+const withSettings = memoizePerKey(
+  (cluster: Cluster, file: string, settings: readonly Setting[]): { readonly configured: Cluster; readonly change?: Change } => {
+    if (settings.length === 0) return { configured: cluster };
+    const { context, files, inventory } = cluster;
+    const change = settingsChange(cluster, file, settings);
+    const config = loadConfiguration(context.options.config, undefined, { file, text: change.after });
+    for (const one of files.parsed) config.of(relativeToCwd(one.file));
+    const declarations = settings.flatMap((one) =>
+      one.kind === 'declare' ? { workload: one.workload, [one.fact]: one.answer, source: file } : [],
+    );
+    const read = { ...files.read, inventories: [withDeclarations(inventory, declarations)] };
+    return { configured: clusterIn({ ...context, config }, inventory.name, { ...files, read }), change };
+  },
+  (...key) => JSON.stringify(key),
+);
+
+const searches = memoize((_: Cluster) => new Map<string, FoundPatches>());
+
+/** The patches of these workloads and of no others, verified together. Yields after each drain. */
+export function* patchesFor(cluster: Cluster, names: readonly string[]): Generator<void, FoundPatches> {
+  const key = names.toSorted().join();
+  const known = searches(cluster).get(key);
+  if (known) return known;
+  const { inventory } = cluster;
+  const isNamed = (workload: Workload): boolean => names.includes(declaredName(workload));
+  const pods = inventory.workloads.filter(isNamed).flatMap((workload) => workload.pods ?? []);
+  const nodes = [...new Set(pods.map(({ node = '' }) => node))].filter((node) => findNode(inventory, node));
+  const isThorough = nodes.length === 1 || canAffordThorough(inventory, nodes.length);
+  const results: DecidedDrain[] = [];
+  for (const name of nodes)
+    yield void results.push({ name, nodes: [name], harms: harmsByWorkload(outcomeOfDrain(assessorOf(cluster), [name], isThorough)) });
+  const found = yield* findPatches(cluster, results, isThorough, [], isNamed);
+  searches(cluster).set(key, found);
+  return found;
+}
+
+/** Those of the workloads that have no verified patch. */
+export const lackingPatches = ({ changes }: Pick<FoundPatches, 'changes'>, names: readonly string[]): string[] =>
+  names.filter((name) => !changes.some(({ target }) => declaredName(target) === name));
+
+export interface StagedCluster {
+  /** With the settings. */
+  readonly configured: Cluster;
+  /** With the settings and the patches. */
+  readonly cluster: Cluster;
+  readonly choices: readonly Choice[];
+  readonly settings: Change | undefined;
+  readonly changes: readonly VerifiedChange[];
+  readonly prepares: Prepared;
+}
+
+export function* stageChoices(base: Cluster, { configFile, choices }: Staging): Generator<void, StagedCluster> {
+  const { configured, change: settings } = withSettings(base, configFile, choices.filter(isSetting));
+  const [patched, prepared] = [workloadsWith(choices, 'patch'), workloadsWith(choices, 'prepare')];
+  const found = patched.length > 0 ? yield* patchesFor(configured, patched) : undefined;
+  const changes = found?.changes ?? [];
+  const namespaces = new Set(changes.map(({ target }) => target.namespace));
+  const cluster = changes.length > 0 ? editedCluster(configured, found!.edits(), namespaces) : configured;
+  const prepares = choices.some(({ kind }) => kind === 'prepare-all') || (prepared.length > 0 && prepared);
+  return { configured, cluster, choices, settings, changes, prepares };
+}

@@ -1,0 +1,104 @@
+/** Stages and unstages choices, and takes over the answers about them. */
+import { isSetting, type Offer, type WorkChoice } from '../../model/staging.js';
+import { isEditing, opened, type State, withNotice } from '../state.js';
+import { keyOfTopic, selectedCluster, withMaintenance, withoutAnswers, withRows } from './answers.js';
+import type { Answer, Topic } from './questions.js';
+import { isClusterScreen, isTable, type Maintenance, newMaintenance, tableScreen } from './state.js';
+
+const noted = (state: State, text: string, isBad = false): State => withNotice(state, text, isBad).state;
+
+export const describeChoice = ({ choice, label }: Offer): string =>
+  'reason' in choice && choice.reason !== '' ? `${label} (${choice.reason})` : label;
+
+function withStaged(state: State, staged: readonly Offer[], notice: string): State {
+  const { history, staged: before } = state.maintenance;
+  return noted(withMaintenance(withoutAnswers(state), { staged, history: [...history, before] }), notice);
+}
+
+export function stage(state: State, offer: Offer, reason = ''): State {
+  const chosen = 'reason' in offer.choice ? { ...offer, choice: { ...offer.choice, reason } } : offer;
+  return withStaged(state, [...state.maintenance.staged, chosen], `staged: ${offer.label}`);
+}
+
+export const unstage = (state: State, offer: Offer): State =>
+  withStaged(
+    state,
+    state.maintenance.staged.filter((one) => one !== offer),
+    `unstaged: ${offer.label}`,
+  );
+
+export function undo(state: State): State {
+  const { history, staged } = state.maintenance;
+  const before = history.at(-1);
+  if (!before) return noted(state, 'there is nothing to undo');
+  const removed = staged.find((one) => !before.includes(one));
+  const text = removed ? `unstaged: ${removed.label}` : `staged again: ${before.find((one) => !staged.includes(one))?.label ?? 'nothing'}`;
+  return noted(withMaintenance(withoutAnswers(state), { staged: before, history: history.slice(0, -1) }), text);
+}
+
+const SWITCHES = {
+  'no-reboot': 'do not reboot after the commands',
+  'prepare-all': 'take nodes out of their load balancers, and prepare every workload',
+  'in-place': 'maintain the nodes of managed pools in place',
+};
+
+/** Adds a command, sets the size of the waves, or turns a switch of the script on or off. `text` is the command or the size. */
+export function stageWork(state: State, kind: WorkChoice['kind'], text = ''): State {
+  const { staged } = state.maintenance;
+  const same = staged.find(({ choice }) => choice.kind === kind);
+  const offerOf = (choice: WorkChoice, label: string): Offer => ({ choice, label, remarks: [], commands: [] });
+  if (kind === 'run')
+    return text.trim() === '' ? noted(state, 'a command is needed', true) : stage(state, offerOf({ kind, command: text }, `run ${text}`));
+  if (kind === 'max-wave') {
+    if (!/^[1-9]\d{0,5}$/.test(text.trim())) return noted(state, 'the size of a wave is a number from 1', true);
+    const offer = offerOf({ kind, size: Number(text) }, `limit the size of a wave to ${Number(text)}`);
+    return withStaged(state, [...staged.filter((one) => one !== same), offer], `staged: ${offer.label}`);
+  }
+  if (same) return unstage(state, same);
+  if (kind === 'no-reboot' && !staged.some(({ choice }) => choice.kind === 'run'))
+    return noted(state, 'the reboot is the only work: add a command first', true);
+  return stage(state, offerOf({ kind }, SWITCHES[kind]));
+}
+
+export const countUnsaved = ({ staged, saved }: Maintenance): number => staged.filter((one) => !saved.includes(one)).length;
+
+/** Saved settings are part of the input from now on. The patches stay staged, because the snapshot does not have them. */
+export function afterSaving(state: State, what: NonNullable<Maintenance['saving']>): State {
+  const staged = state.maintenance.staged.filter(({ choice }) => !isSetting(choice));
+  return withMaintenance(state, { staged, history: [], ...(what === 'all' && { saved: staged }) });
+}
+
+/** If another cluster has been selected, its tables start afresh, and the details of the former one are closed. */
+export function followCluster(state: State): State {
+  const cluster = selectedCluster(state)?.name;
+  if (cluster === undefined || cluster === state.maintenance.cluster) return state;
+  const [first = tableScreen('nodes'), ...rest] = state.stack.flatMap(
+    (one) => (isTable(one) ? [tableScreen(one.name)] : isClusterScreen(one) ? [] : [one]) as State['stack'][0][],
+  );
+  return { ...state, maintenance: newMaintenance(cluster), stack: [first, ...rest] };
+}
+
+function withDiff(given: State, answer: Answer): State {
+  const state = withMaintenance(given, { saving: undefined });
+  if (!('changes' in answer)) return noted(state, 'why' in answer ? answer.why : 'there is nothing to save', true);
+  // A y that was meant for a form or another diff must not confirm this one.
+  if (isEditing(state)) return noted(state, 'the diff is ready: finish here, then press W');
+  if (answer.changes.length === 0) return noted(state, `nothing new to write. ${answer.summary.join(' ')}`, true);
+  return opened(state, { name: 'diff', title: 'Save the maintenance', ...answer, top: 0, back: 1, saves: given.maintenance.saving }).state;
+}
+
+export function withAnswer(state: State, topic: Topic, answer: Answer): State {
+  const { staged, answers } = state.maintenance;
+  if ('why' in answer && answer.unverified) {
+    const kept = staged.filter(
+      ({ choice }) => choice.kind !== 'patch' || !choice.workloads.some((name) => answer.unverified!.includes(name)),
+    );
+    return noted(withMaintenance(withoutAnswers(state), { staged: kept }), answer.why, true);
+  }
+  if (topic.asks === 'files') return withDiff(state, answer);
+  // The waves may add harms to those for which offers were made.
+  const kept = [...answers].filter(([, known]) => topic.asks !== 'waves' || !('harms' in known));
+  const next = withMaintenance(state, { answers: new Map([...kept, [keyOfTopic(topic), answer]]) });
+  if ('obstacles' in answer) return withMaintenance(next, { lastWaves: { obstacles: answer.obstacles, staged } });
+  return topic.asks === 'nodes' ? withMaintenance(withRows(next, 'rows' in answer ? answer.rows : []), { outdated: [] }) : next;
+}

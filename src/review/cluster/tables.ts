@@ -1,0 +1,254 @@
+/** The rows of the tables of nodes, workloads, waves and staged choices. */
+import { groupBy } from '../../model/collections.js';
+import { compareNames } from '../../model/compare-text.js';
+import { counts, isTolerated, rankOf, RESULTS, type Result, worstResult } from '../../model/decision.js';
+import { approximateDuration } from '../../model/duration.js';
+import { firstOf } from '../../model/list.js';
+import { memoize } from '../../model/memoize.js';
+import { mergeObstacles, type NodeRow } from '../../model/staging.js';
+import { describeDrain, describeDrainTime, drainableVerdict, RESULT_STYLES } from '../../report/maintenance/drainable.js';
+import { describeHarms } from '../../report/maintenance/harms.js';
+import { clusterRemarks } from '../../report/maintenance/layout.js';
+import { avoidedRemarks } from '../../report/maintenance/preparation.js';
+import { precautionRemarks, workRemarks } from '../../report/maintenance/wave-remarks.js';
+import { describePool } from '../../report/maintenance/waves.js';
+import type { Piece } from '../../report/text/paint.js';
+import { firstClauses, plural } from '../../report/text/phrases.js';
+import { styled } from '../../report/text/table.js';
+import type { State } from '../state.js';
+import { answerTo, harmsOfWaves, nodeRows, unlessFailed } from './answers.js';
+import type { ListedRow, Listing } from './listing.js';
+import type { Answers, Failure } from './questions.js';
+import { createShortener } from './short-names.js';
+import { describeChoice } from './staging.js';
+import type { Maintenance, TableName, TableScreen } from './state.js';
+
+const ALL = Number.POSITIVE_INFINITY;
+const NEVER = Number.MAX_SAFE_INTEGER;
+const MAX_NAMED = 5;
+
+const RESULT = { head: 'RESULT', least: Math.max(...RESULTS.map(({ length }) => length)) };
+const DETAIL = { head: 'DETAIL', overflow: 'cut' } as const;
+
+const resultCell = (result: Result): Piece => styled(result, RESULT_STYLES[result]);
+
+/** A column of names that keeps its width while the table scrolls. */
+function nameColumn(head: string, names: readonly string[], room: number): Listing['columns'][number] {
+  const width = Math.min(
+    room,
+    names.reduce((most, { length }) => Math.max(most, length), head.length + 1),
+  );
+  return { head, overflow: 'middle', least: width, most: width };
+}
+
+const roomForNodes = ({ size }: State): number => Math.floor(size.columns * 0.3);
+
+const shortenerOf = (state: State, names: readonly string[]): ((name: string) => string) =>
+  createShortener(names, roomForNodes(state), state.look.unicode ? '…' : '...');
+
+const whyEmpty = (answer: object | Failure | undefined, pending: string, decided: string): string =>
+  !answer ? pending : 'why' in answer ? answer.why : decided;
+
+function nodeRemarks(answer: Answers['nodes'] | undefined): string[] {
+  const quick = answer?.isThorough === false ? ['Only likely durations were simulated. Open a node for all scenarios and rules.'] : [];
+  return answer ? [...quick, ...clusterRemarks(answer, MAX_NAMED)] : [];
+}
+
+const listedNode = memoize((row: NodeRow): ListedRow => {
+  const { name, result, pods, takes, harms, nodes, podNames } = row;
+  const facts = `${name}: ${result}, ${plural(pods, 'pod')}, ${takes === null ? 'never ends' : `takes ${describeDrainTime(row)}`}`;
+  // A row is cut off before the reason of a toleration, so its detail begins with the word.
+  const detail = `${result === 'safe' && harms[0] && isTolerated(harms[0]) ? 'tolerated: ' : ''}${describeDrain(row, 1)}`;
+  return {
+    key: name,
+    cells: [name, resultCell(result), `${pods}`, describeDrainTime(row), detail],
+    numbers: { 1: rankOf(row), 2: pods, 3: takes ?? NEVER },
+    text: [facts, describeDrain(row, ALL)].filter(Boolean).join('; '),
+    nodes,
+    pods: podNames,
+  };
+});
+
+function nodesTable(state: State): Listing {
+  const [answer, all] = [answerTo(state, 'nodes'), nodeRows(state.maintenance)];
+  const shorten = shortenerOf(
+    state,
+    all.map(({ name }) => name),
+  );
+  const names = all.map(({ name }) => shorten(name));
+  const staged = `${all.filter(({ result }) => result === 'safe').length} of ${plural(all.length, 'node')} would be safe to drain with the staged choices.`;
+  return {
+    noun: 'node',
+    columns: [
+      nameColumn('NODE', names, roomForNodes(state)),
+      RESULT,
+      { head: 'PODS', isRight: true, isOptional: true },
+      { head: 'TAKES', isOptional: true },
+      DETAIL,
+    ],
+    rows: all.map(listedNode).map((row, index) => (names[index] === row.key ? row : { ...row, cells: row.cells.with(0, names[index]!) })),
+    empty: whyEmpty(answer, 'Simulating the drain of each node ...', ''),
+    verdict: unlessFailed(answer) && (state.maintenance.staged.length > 0 ? staged : drainableVerdict(all)),
+    remarks: nodeRemarks(unlessFailed(answer)),
+  };
+}
+
+/** The workloads that hold up the most nodes come first. A settled one keeps its place, so that the list does not move under the cursor. */
+const workloadRows = memoize((maintenance: Maintenance): readonly (ListedRow & { readonly isOpen: boolean })[] => {
+  const open = [...nodeRows(maintenance).flatMap(({ obstacles }) => obstacles), ...harmsOfWaves(maintenance)];
+  const openByWorkload = groupBy(open, ({ workload }) => workload);
+  const settled = maintenance.staged.flatMap(({ obstacle }) => obstacle ?? []);
+  const rows = [...groupBy([...open, ...settled], ({ workload }) => workload)].map(([workload, own]) => {
+    const harms = mergeObstacles(openByWorkload.get(workload) ?? []).map(({ harm }) => harm);
+    const choices = maintenance.staged
+      .filter(({ obstacle }) => obstacle?.workload === workload)
+      .map((offer) => `staged: ${describeChoice(offer)}`);
+    const [nodes, result] = [[...new Set(own.flatMap((one) => one.nodes))].sort(compareNames), worstResult(harms)];
+    const clauses = [...harms.map(({ message }) => message), ...choices];
+    const word = harms.length > 0 ? result : 'settled';
+    return {
+      key: workload,
+      cells: [
+        workload,
+        styled(word, RESULT_STYLES[result]),
+        `${nodes.length}`,
+        firstClauses(clauses, 1).replace(`${workload} `, (name, at) => (at === 0 ? '' : name.replace(workload, 'it'))),
+      ],
+      numbers: { 1: rankOf({ result }), 2: nodes.length },
+      text: [`${workload}: ${word}, ${nodes.length > 0 ? `on ${firstOf(nodes, MAX_NAMED)}` : 'in the waves'}`, ...clauses].join('; '),
+      nodes,
+      isOpen: harms.length > 0,
+      rank: rankOf({ result: worstResult(own.map(({ harm }) => harm)) }),
+    };
+  });
+  return rows.sort((a, b) => b.nodes.length - a.nodes.length || a.rank - b.rank || compareNames(a.key, b.key));
+});
+
+export const hasWorkloadRows = ({ maintenance }: State): boolean =>
+  harmsOfWaves(maintenance).length > 0 ||
+  maintenance.staged.some(({ obstacle }) => obstacle) ||
+  nodeRows(maintenance).some(({ obstacles }) => obstacles.length > 0);
+
+function workloadsTable(state: State, { marked }: TableScreen): Listing {
+  const answer = answerTo(state, 'nodes');
+  const rows = workloadRows(state.maintenance).filter(({ nodes }) => marked.length === 0 || nodes.some((node) => marked.includes(node)));
+  const open = rows.filter(({ isOpen }) => isOpen).length;
+  const unseen = answerTo(state, 'waves') ? '' : ' The waves may add the harms of the work.';
+  return {
+    noun: 'workload',
+    columns: [
+      nameColumn(
+        'WORKLOAD',
+        rows.map(({ key }) => key),
+        Math.floor(state.size.columns * 0.35),
+      ),
+      RESULT,
+      { head: 'NODES', isRight: true, isOptional: true },
+      DETAIL,
+    ],
+    rows,
+    empty: whyEmpty(answer, 'Simulating the drain of each node ...', 'No workload stands in the way of a drain.'),
+    verdict: unlessFailed(answer) && `${open} of ${rows.length} still in the way.${unseen}`,
+    remarks: nodeRemarks(unlessFailed(answer)),
+  };
+}
+
+function waveRows(state: State, { waves, leftOut, pools }: Answers['waves']): ListedRow[] {
+  const shorten = shortenerOf(state, [...waves.flatMap(({ nodes }) => nodes), ...leftOut.map(({ node }) => node)]);
+  const apart = { 0: NEVER, 1: 0, 2: -1, 3: 0 };
+  return [
+    ...waves.map(({ nodes, result, takes, harms }, index) => {
+      const [time, shown] = [approximateDuration(takes), harms.filter((harm) => counts(harm) || harm.accepted)];
+      return {
+        key: `${index + 1}`,
+        cells: [
+          `${index + 1}`,
+          `${nodes.length > 2 ? `${nodes.length}: ` : ''}${nodes.map(shorten).join(', ')}`,
+          resultCell(result),
+          time,
+          `${result === 'safe' && shown.length > 0 ? 'accepted: ' : ''}${describeHarms(shown, 1)}`,
+        ],
+        numbers: { 0: index, 1: nodes.length, 2: rankOf({ result }), 3: takes },
+        text: [`wave ${index + 1}: ${result}, takes ${time}`, describeHarms(shown, MAX_NAMED), nodes.join(', ')].filter(Boolean).join('; '),
+        nodes,
+      };
+    }),
+    ...leftOut.map(({ node, reason }) => ({
+      key: `node ${node}`,
+      cells: ['-', shorten(node), styled('left out', 'error'), '', reason],
+      numbers: apart,
+      text: `${node} is left out, because ${reason}`,
+      nodes: [node],
+    })),
+    ...pools.map((pool) => ({
+      key: `pool ${pool.name}`,
+      cells: ['-', `pool ${pool.name}`, resultCell(worstResult(pool.harms)), '', `${pool.provider} replaces its nodes`],
+      numbers: apart,
+      text: describePool(pool),
+      nodes: [],
+    })),
+  ];
+}
+
+function wavesVerdict({ refusal, takes, work, obstacles, leftOut }: Answers['waves']): string {
+  if (refusal !== undefined) return `NO SCRIPT, because ${refusal}.`;
+  const left = leftOut.length > 0 ? `, ${plural(leftOut.length, 'node')} left out` : '';
+  return `About ${approximateDuration(takes)} (${work.join(', ')}): ${plural(obstacles.length, 'open harm')}${left}.`;
+}
+
+const waveRemarks = (waves: Answers['waves']): string[] => [
+  ...(waves.parts.some(({ isIncomplete }) => isIncomplete) ? ['Your work was not simulated, and its duration is a guess.'] : []),
+  ...workRemarks(waves),
+  ...(waves.preparation ? avoidedRemarks(waves.preparation, MAX_NAMED) : []),
+  ...precautionRemarks(waves, MAX_NAMED),
+  ...(waves.limitedBy.length > 0 ? [`Larger waves are prevented by ${firstOf(waves.limitedBy, MAX_NAMED)}.`] : []),
+  ...clusterRemarks(waves, MAX_NAMED),
+];
+
+function wavesTable(state: State): Listing {
+  const answer = answerTo(state, 'waves');
+  const waves = unlessFailed(answer);
+  return {
+    noun: 'row',
+    columns: [
+      { head: 'WAVE' },
+      { head: 'NODES', overflow: 'cut', most: roomForNodes(state) },
+      RESULT,
+      { head: 'TAKES', isOptional: true },
+      DETAIL,
+    ],
+    rows: waves ? waveRows(state, waves) : [],
+    empty: whyEmpty(answer, 'Simulating the waves ...', 'No node can be maintained now.'),
+    verdict: waves && wavesVerdict(waves),
+    remarks: waves ? waveRemarks(waves) : [],
+  };
+}
+
+const stagedTable = ({ maintenance: { staged }, size }: State): Listing => ({
+  noun: 'choice',
+  columns: [
+    { head: 'N', isRight: true },
+    { head: 'FOR', overflow: 'middle', most: Math.floor(size.columns * 0.35) },
+    { head: 'CHOICE', overflow: 'cut' },
+  ],
+  rows: staged.map((offer, index) => {
+    const { workload = 'the script', nodes = [] } = offer.obstacle ?? {};
+    return {
+      key: `${index}`,
+      cells: [`${index + 1}`, workload, describeChoice(offer)],
+      text: `${index + 1}. ${workload}: ${describeChoice(offer)}`,
+      nodes,
+    };
+  }),
+  empty: 'Nothing is staged.',
+  remarks: [],
+});
+
+const TABLES: Readonly<Record<TableName, (state: State, screen: TableScreen) => Listing>> = {
+  nodes: nodesTable,
+  workloads: workloadsTable,
+  waves: wavesTable,
+  staged: stagedTable,
+};
+
+export const listingOf = (state: State, screen: TableScreen): Listing => TABLES[screen.name](state, screen);

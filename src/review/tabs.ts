@@ -1,0 +1,41 @@
+/** The tabs, and which of them have something to show. */
+import { selectedCluster } from './cluster/answers.js';
+import { hasWorkloadRows } from './cluster/tables.js';
+import { noTimelineReason } from './no-timeline.js';
+import { hasGuesses, isSnapshotOnly, shown, type State } from './state.js';
+
+export const TABS = [
+  { key: '1', title: 'Findings', name: 'findings' },
+  { key: '2', title: 'Timeline', name: 'timeline' },
+  { key: '3', title: 'Plan', name: 'plan' },
+  { key: '4', title: 'What if', name: 'tries' },
+  { key: '5', title: 'Guesses', name: 'guesses' },
+  { key: '6', title: 'Nodes', name: 'nodes' },
+  { key: '7', title: 'Workloads', name: 'workloads' },
+  { key: '8', title: 'Waves', name: 'waves' },
+  { key: '9', title: 'Staged', name: 'staged' },
+] as const;
+
+export type TabName = (typeof TABS)[number]['name'];
+
+/** Why a tab is not shown. Undefined if it has content. */
+export function whyHidden(state: State, name: TabName): string | undefined {
+  const subject = shown(state);
+  switch (name) {
+    case 'findings':
+      return isSnapshotOnly(subject) && subject.report.findings.length === 0 ? 'there are no findings about the input' : undefined;
+    case 'timeline':
+    case 'plan':
+    case 'tries':
+      return subject.report.timelines.length === 0 ? noTimelineReason(subject) : undefined;
+    case 'guesses':
+      return hasGuesses(subject) ? undefined : 'nothing was guessed';
+    case 'nodes':
+    case 'waves':
+      return selectedCluster(state)?.hasPods ? undefined : 'the input has no pods with their nodes: run premortem collect first';
+    case 'workloads':
+      return hasWorkloadRows(state) ? undefined : 'no workload stands in the way';
+    case 'staged':
+      return state.maintenance.staged.length > 0 ? undefined : 'nothing is staged';
+  }
+}
