@@ -28,21 +28,18 @@ async function record(session: Session): Promise<Frame[]> {
   await show(/nodes can be drained now/, 'premortem review: which nodes can be drained now');
   session.keys('7');
   await show(/still in the way/, '7: the workloads that stand in the way');
-  await openWorkload(session, 'shop/search');
-  await show(/answer: it may run/, 'Enter: each harm, with its remedies and its questions');
-  await pick(session, /answer: it may run/);
-  await pick(session, /patch it/);
+  await openWorkload(session, 'shop/redis-cart');
+  await show(/answer: it keeps no data/, 'Enter: each harm, with what can be done about it');
+  await pick(session, /answer: it keeps no data/);
   await show(/settled: /, 'Space stages a choice, and u undoes it');
+  await pick(session, /tolerate \w+ of downtime/, 'agreed for the night');
   await openWorkload(session, 'shop/orders-db');
   await pick(session, /tolerate/, 'agreed for the night');
-  await openWorkload(session, 'shop/redis-cart');
-  await pick(session, /tolerate the loss/, 'carts may be lost');
-  await pick(session, /tolerate \w+ of downtime/, 'agreed for the night');
   await show(/settled: /, 'What has no remedy is tolerated harm by harm, with a reason');
   session.keys('8');
   await show(/open harms/, '8: the waves, with your choices');
   session.keys('W');
-  await show(/y write it/, 'W: one diff saves the settings, the patches and the script');
+  await show(/y write it/, 'W: one diff saves the settings and the script');
   session.keys('C-c');
   return frames;
 }
