@@ -95,6 +95,7 @@ const OUTCOMES = [
   ['impact', 0, 'shop/frontend'],
   ['gate', 0, /^PASSED/m],
   ['diff', 0, 'No finding has changed'],
+  ['review', 0, '8 of 11 nodes'],
 ] as const;
 
 readme('every command of the README runs on the example that it names', () =>
