@@ -24,17 +24,17 @@ const PREDICATE =
   /^\s*(?:(?:only|also|now|just|never|always|\w+ly) )?(?!(?:as|plus|this|its|afterwards|towards|always|nodes|hosts|workers)\b)[a-z]*[a-rt-z]s /;
 
 /** Whether the command is the subject of a remark, as in "We use an agent now: `qm shutdown` talks to it". */
-function isTalkedAbout({ inventory }: Session, { words, commands }: Sentence, clauses: readonly Clause[]): boolean {
+export function isTalkedAbout({ inventory }: Session, { words, commands }: Sentence, clauses: readonly Clause[]): boolean {
   const [before = '', after = ''] = words.split(COMMAND);
   const hasPredicate = PREDICATE.test(after) || says(after.trim().split(' ', 1)[0]!, 'finite');
   const isOrdered = isImperative(before) || clauses.some(changesCluster) || /^\W*(?:on|for)\b/i.test(before);
-  return commands.length === 1 && hasPredicate && !isOrdered && !namedTarget(`${before} ${commands[0]!.text}`, inventory);
+  return (
+    commands.length === 1 && hasPredicate && !isFiller(before) && !isOrdered && !namedTarget(`${before} ${commands[0]!.text}`, inventory)
+  );
 }
 
 /** Whether a sentence tells the reader to run its inline commands. */
-export function isTyped(session: Session, sentence: Sentence, clauses: readonly Clause[], { kind }: Surroundings): boolean {
-  if (isTalkedAbout(session, sentence, clauses)) return false;
-  const { words } = sentence;
+export function isTyped({ words }: Sentence, clauses: readonly Clause[], { kind }: Surroundings): boolean {
   const [before = '', after = ''] = words.split(COMMAND);
   if (/[:：]\s*$/.test(before)) return !/\([^)]*$|^\W*(?:note|warning|caution|tip|example|e\.g\.)/i.test(before);
   if (isFiller(before) && (isFiller(after) || /^\s*(?:[:：#—–]|- |\p{sc=Han})/u.test(after))) return true;

@@ -38,15 +38,19 @@ for (const text of [
   });
 
 test('a command with a remark stays a step if the sentence asks for it, or names its node', () => {
-  for (const text of ['- Reboot cp-2: `sudo reboot` takes five minutes.', '- Last: `ssh cp-2 reboot` takes five minutes.'])
+  for (const text of [
+    '## On cp-2\n- The last one: `sudo reboot` takes five minutes.',
+    '- Reboot cp-2: `sudo reboot` takes five minutes.',
+    '- Last: `ssh cp-2 reboot` takes five minutes.',
+  ])
     assert.is(summary('a.md', STEPS + text), `${DONE}; reboot cp-2`);
 });
 
 for (const comment of ['# 所有节点执行', '# all nodes'])
   test(`a comment selects all nodes after the drain of a named one too: ${comment}`, () => {
     const stop = `${comment}\nsystemctl stop kubelet`;
-    assert.match(summary('a.md', fence(stop)), /cp-1.*worker-2/);
-    assert.is(summary('a.md', fence(`${DRAIN}\n${stop}`)), `drain worker-1; ${summary('a.md', fence(stop))}`);
+    assert.is(summary('a.md', fence(stop)), 'cp-1,cp-2,cp-3,w1,w2,w3,w4 by 7 (restart kubelet)');
+    assert.is(summary('a.md', fence(`${DRAIN}\n${stop}`)), `drain w1; ${summary('a.md', fence(stop))}`);
   });
 
 test('a dry run does not stand for the drain that the text mentions', () =>
