@@ -4,7 +4,7 @@ import { actionsOf, nodesOfSteps } from './accounting/guesses.js';
 import { runCommands } from './commands.js';
 import { readUpgradeInWords } from './declared/requests.js';
 import { kindsNamed } from './disruptions.js';
-import { isAnnouncement, isTalkedAbout, isTyped, permittedPart } from './intent.js';
+import { isAnnouncement, isTyped, permittedPart } from './intent.js';
 import { translateAction } from './languages.js';
 import { addInstruction, applyLeadIn, applyPace, frameOf, isSameNodes, type Outline } from './outline.js';
 import { changesCluster, type Clause, clausesOf } from './prose/clauses.js';
@@ -162,12 +162,7 @@ function addSteps(outline: Outline, sentence: Sentence, clauses: readonly Clause
     (around.delegates || isAnnouncement(session, clause, around.code));
   const own = clauses.filter((clause) => !isPreview(clause) && !isAnnouncement(session, clause, details));
   if (around.kind !== 'title' && !around.isSummary) readUpgradeInWords(outline, sentence, hasDisruptiveLine(details) ? own : clauses);
-  const { scope, host } = frameOf(outline);
-  // A word such as "machines" in the remark itself selects no nodes.
-  const hasNodes = host !== undefined || (scope !== undefined && !(scope.isUnknown && scope.at.start === sentence.at.start));
-  const isRemark = !hasNodes && isTalkedAbout(session, sentence, clauses);
-  if (isRemark) setAside(session, sentence.at, 'background', { isSentence: true });
-  const typed = !isRemark && isTyped(sentence, clauses, around);
+  const typed = isTyped(sentence, clauses, around);
   const remaining = [...commands];
   const pending: Clause[] = [];
   let followsDetails = false;

@@ -1,7 +1,7 @@
 /** Tells instructions from announcements, descriptions and prohibitions. */
-import { changesCluster, type Clause } from './prose/clauses.js';
+import type { Clause } from './prose/clauses.js';
 import { namedTarget } from './prose/targets.js';
-import { isFiller, isImperative, isStatement, namesSoftware, PROHIBITION } from './prose/vocabulary.js';
+import { isFiller, isStatement, namesSoftware, PROHIBITION } from './prose/vocabulary.js';
 import { COMMAND, type Sentence } from './sentences.js';
 import type { Session } from './session.js';
 import type { Surroundings } from './surroundings.js';
@@ -17,20 +17,6 @@ export function isAnnouncement({ inventory }: Session, { text, verb, target, doc
   if (documents?.[0]?.['action'] === 'reboot' && !rebootsMachine && (target || !/restart(?: it| them)?\W*$/i.test(text))) return false;
   const named = target?.kind === 'named' && namedTarget(details, inventory);
   return !named || target.nodes.some((node) => named.nodes.includes(node));
-}
-
-/** The start of what follows a subject: a verb in the third person, which no preposition or adverb that ends in s is. */
-const PREDICATE =
-  /^\s*(?:(?:only|also|now|just|never|always|\w+ly) )?(?!(?:as|plus|this|its|afterwards|towards|always|nodes|hosts|workers)\b)[a-z]*[a-rt-z]s /;
-
-/** Whether the command is the subject of a remark, as in "We use an agent now: `qm shutdown` talks to it". */
-export function isTalkedAbout({ inventory }: Session, { words, commands }: Sentence, clauses: readonly Clause[]): boolean {
-  const [before = '', after = ''] = words.split(COMMAND);
-  const hasPredicate = PREDICATE.test(after) || says(after.trim().split(' ', 1)[0]!, 'finite');
-  const isOrdered = isImperative(before) || clauses.some(changesCluster) || /^\W*(?:on|for)\b/i.test(before);
-  return (
-    commands.length === 1 && hasPredicate && !isFiller(before) && !isOrdered && !namedTarget(`${before} ${commands[0]!.text}`, inventory)
-  );
 }
 
 /** Whether a sentence tells the reader to run its inline commands. */

@@ -17,8 +17,6 @@ for (const text of [
   'Otherwise the next `ssh cp-2 reboot` loses it.',
   'The operator ran `ssh cp-2 reboot` too early.',
   '- The upgrade is a swap and `systemctl restart k3s`.',
-  '- Our machines run an agent now: `qm shutdown` talks to it.',
-  '- One lesson: `systemctl restart kubelet` only restarts the agent.',
   '- Restart counts',
   '- Restart count per node',
   '- Node reboot',
@@ -45,6 +43,17 @@ test('a command with a remark stays a step if the sentence asks for it, or names
   ])
     assert.is(summary('a.md', STEPS + text), `${DONE}; reboot cp-2`);
 });
+
+test('a command that is the subject of a list item is simulated', () => {
+  for (const text of [
+    '- Each node in turn: `sudo reboot` takes five minutes.',
+    '- Final cleanup: `kubectl delete namespace shop` removes the rest.',
+  ])
+    assert.match(summary('a.md', STEPS + text), /uncordon cp-1; .*(?:reboot|delete)/);
+});
+
+test('known false alarm: a remark about a command has the same grammar, and becomes a step too', () =>
+  assert.is(summary('a.md', `${STEPS}- Our machines run an agent now: \`qm shutdown\` talks to it.`), `${DONE}; qm shutdown`));
 
 for (const comment of ['# 所有节点执行', '# all nodes'])
   test(`a comment selects all nodes after the drain of a named one too: ${comment}`, () => {
