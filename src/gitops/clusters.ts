@@ -27,7 +27,7 @@ export interface ClusterChange {
   readonly removals: ReadonlyMap<string, Removal>;
   /** The objects that change their deployer, and that the former one would prune. */
   readonly moves: ReadonlyMap<string, Move>;
-  /** The added keys that the base may have too, in a part that was not rendered. */
+  /** The added objects and deployers that the base may have too, in a part that was not rendered. */
   readonly maybeOld: ReadonlySet<string>;
   /** What was not rendered for the cluster. */
   readonly gaps: Readonly<Record<'base' | 'head', readonly OwnedGap[]>>;
@@ -85,7 +85,11 @@ export function clusterChanges(
       new Map([...side.deployers].flatMap(([name, own]) => (name === SHARED || targets.includes(rename(name)) ? [...own] : [])));
     const deployers = { base: deployersOf(base, headName), head: deployersOf(head, (name) => name) };
     const [old, now] = [declared(before), declared(head.targets)];
-    const maybeOld = new Set([...now].flatMap(([key, objects]) => (!old.has(key) && objects.some(isHidden) ? [key] : [])));
+    const maybeOld = new Set([
+      ...[...now].flatMap(([key, objects]) => (!old.has(key) && objects.some(isHidden) ? [key] : [])),
+      // A deployer may live in another cluster than its objects.
+      ...[...deployers.head].flatMap(([id, { object }]) => (object && !deployers.base.has(id) && isHidden(object) ? [id] : [])),
+    ]);
     const isOwn = (target: string): boolean => target === SHARED || targets.includes(target);
     const gaps = { base: base.gaps.filter(({ target }) => isOwn(headName(target))), head: head.gaps.filter(({ target }) => isOwn(target)) };
     const conflicts = { base: sharedObjectFindings(old.values(), base), head: sharedObjectFindings(now.values(), head) };

@@ -13,8 +13,8 @@ import { differingGaps } from './unjudged.js';
 import { undeployedFindings } from './undeployed.js';
 
 /**
- * What rendering the head shows: errors for deployments that the change breaks, warnings for those that it touches and that cannot be
- * rendered for other reasons, and the faults in their values and overrides. It runs kustomize and helm again.
+ * What rendering the head shows: errors for deployments that the change breaks or that time out on either side, warnings for those that
+ * it touches and that cannot be rendered for other reasons, and the faults in their values and overrides. It runs kustomize and helm again.
  */
 export function renderFindings(change: RepositoryChange): Finding[] {
   const { base, head } = change;
@@ -22,8 +22,10 @@ export function renderFindings(change: RepositoryChange): Finding[] {
   if (base === head)
     return unique([...all.map((gap) => notRendered(gap, gap.kind === 'skipped' ? 'info' : 'warning')), ...refusedValues(renderings, [])]);
   const gaps = differingGaps(all, base.deployments.gaps).filter(({ kind }) => kind !== 'skipped');
-  const failures = gaps.flatMap((gap) =>
-    isBrokenByChange(change, gap) ? errorsOf(change, gap) : [notRendered(gap, gap.lacksProgram ? 'error' : 'warning')],
+  const broken = gaps.filter((gap) => isBrokenByChange(change, gap));
+  const timedOut = [...all, ...base.deployments.gaps].filter(({ hasTimedOut }) => hasTimedOut);
+  const failures = [...new Set([...gaps, ...timedOut])].flatMap((gap) =>
+    broken.includes(gap) ? errorsOf(change, gap) : [notRendered(gap, gap.lacksProgram || gap.hasTimedOut ? 'error' : 'warning')],
   );
   const errors = [...failures, ...undeployedFindings(change), ...refusedValues(renderings, base.deployments.renderings)];
   const places = new Set(errors.map(({ evidence }) => JSON.stringify(evidence[0].place)));

@@ -48,6 +48,13 @@ const linkGaps = ({ outsideLinks }: Tree, snapshots: readonly Snapshot[], { excl
       return { owner: link, target: SHARED, place: startOf(link), files: [link], kind: 'incomplete', reason, content };
     });
 
+/** Rendered as a root of its own, the unit would seem to be created or deleted when the build of its ApplicationSet breaks or recovers. */
+function undecidedGap(tree: Tree, { kind, path, file }: Unit, target: string): OwnedGap {
+  const files = kind === 'manifest' ? [file] : tree.list(path);
+  const reason = 'an ApplicationSet that was not rendered may deploy it';
+  return { owner: path, target, place: startOf(file), files, kind: 'incomplete', reason, content: files.map((own) => tree.text(own)) };
+}
+
 /** The snapshot or environment in the name of a values file, such as `values-prod.yaml`. */
 function targetByValues(unit: Unit, snapshots: ReadonlySet<string>): string | undefined {
   const name = valuesName(unit);
@@ -106,18 +113,19 @@ export function renderRepository(
   ]);
   const wasDeployedByOther = ({ file, path }: Unit): boolean =>
     base?.used.has(file) === true && !base.renderings.some(({ owner }) => owner === path);
-  const doubtful = entries.length > 1 ? doubtfulEntries(tree, entries) : [];
+  const doubtful = doubtfulEntries(tree, entries.length > 1 ? entries : []);
   const entrySet = new Set(entries);
   const entryFolders = new Set(entries.map(({ path }) => posix.dirname(path)));
   const isBeside = (unit: Unit): boolean => entryFolders.has(posix.dirname(unit.path)) && isApplied(unit);
   deployments.deploy(
-    units.filter((unit) => (entrySet.has(unit) || isBeside(unit)) && !doubtful.includes(unit) && !needsEnvironment(tree, unit, files)),
+    units.filter((unit) => (entrySet.has(unit) || isBeside(unit)) && !doubtful.has(unit) && !needsEnvironment(tree, unit, files)),
     entryTarget,
   );
-  deployments.deploy(
-    doubtful.filter((unit) => isUnused(unit) && !wasDeployedByOther(unit)),
-    entryTarget,
-  );
+  const leftOver = [...doubtful].filter(([unit]) => isUnused(unit) && !wasDeployedByOther(unit));
+  const unread = new Set(deployments.gaps.flatMap(({ error, files: read }) => (error === undefined ? [] : read)));
+  for (const [unit, sets] of leftOver)
+    if (sets.some((file) => unread.has(file))) deployments.gaps.push(undecidedGap(tree, unit, entryTarget(unit)));
+    else deployments.deploy([unit], entryTarget);
   // A chart of Applications is installed once for each of its values files.
   const appsOfApps = entries.filter(({ kind }) => kind === 'chart');
   const installations = variantsOf(appsOfApps, files).filter((unit) => !deployments.used.has(unit.values));

@@ -9,7 +9,7 @@ import type { Gap, RenderContext } from './render/context.js';
 import { renderFluxKustomization } from './render/flux.js';
 import { isHelmChart, renderHelmChart } from './render/helm-controller.js';
 import { isHelmRelease, renderHelmRelease } from './render/helm-release.js';
-import { LocalFailure, NoTimeLeft, RenderError, type Tools } from './render/tools.js';
+import { LocalFailure, NoTimeLeft, RenderError, TimedOut, type Tools } from './render/tools.js';
 
 export interface Location {
   /** The target that gets the objects. */
@@ -53,6 +53,7 @@ export function renderOrRecord(context: RenderContext, task: Task): DesiredObjec
       place: task.place,
       content: contentOf(context, task),
       error: error.message,
+      ...(error instanceof TimedOut && { hasTimedOut: true }),
       kind: omitted || error instanceof NoTimeLeft ? 'incomplete' : 'failed',
       reason: omitted ? `${omitted.reason}, and the rest does not render: ${error.message}` : error.message,
     });

@@ -5,7 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { requires } from '../requires.js';
-import { prepared } from './prepared.js';
+import { application, prepared } from './prepared.js';
 import { deployment, diffOf, hasRenderers, object, texts } from './pull-request.js';
 
 const test = suite('gitops: checks that cannot run');
@@ -14,13 +14,13 @@ const rendering = requires(test, 'kustomize and helm', hasRenderers);
 const KUSTOMIZE = '#!/usr/bin/env sh\ncat repository/web.yaml\n';
 
 /** Scales a Deployment, with these scripts in the folder `bin`. */
-function diffWith(scripts, files = {}) {
+function diffWith(scripts, files = {}, args = []) {
   const side = (replicas, prefix) => texts({ 'web.yaml': deployment(replicas), 'kustomization.yaml': { resources: ['web.yaml'] } }, prefix);
   const { folder, remove } = folderWith({ ...side(2, 'base/'), ...side(3, 'head/'), ...texts(scripts, 'bin/'), ...files });
   for (const name of Object.keys(scripts)) chmodSync(join(folder, 'bin', name), 0o755);
   if (scripts.mise) symlinkSync('mise', join(folder, 'bin/kustomize'));
   const env = { PATH: `${folder}/bin:${process.env.PATH}`, INSTALLS: `${folder}/bin` };
-  const result = premortem(['diff', 'base', 'head'], { cwd: folder, env, alone: true });
+  const result = premortem(['diff', 'base', 'head', ...args], { cwd: folder, env, alone: true });
   remove();
   return result;
 }
@@ -33,6 +33,43 @@ test('a program that cannot start fails the check', () => {
     const { status, stderr } = diffWith({ kustomize });
     assert.is(status, 2);
     assert.match(stderr, 'kustomize cannot be started');
+  }
+});
+
+test('a build that times out on both sides fails the check', () => {
+  const { status, stdout } = diffWith({ kustomize: '#!/bin/sh\nexec sleep 20\n' }, {}, ['--render-timeout', '1']);
+  assert.is(status, 1);
+  assert.match(stdout, /error cannot render .*time limit of 1s/);
+});
+
+rendering('a root that fails on one side creates and deletes nothing that its ApplicationSet deploys', () => {
+  const repoURL = 'https://example.com/fleet.git';
+  const set = (name, path) => ({
+    ...object('argoproj.io/v1alpha1', 'ApplicationSet', name, undefined, 'argocd'),
+    spec: {
+      generators: [{ list: { elements: [{ site: 'east' }] } }],
+      template: {
+        metadata: { name: `${name}-{{site}}` },
+        spec: application({ repoURL, path }, { destination: { name: '{{site}}' } }).spec,
+      },
+    },
+  });
+  const chart = application({ repoURL: 'https://charts.example.com', chart: 'cache', targetRevision: '1.0.0' }, {}, { name: 'cache' });
+  const root = (resources) => ({ 'root/kustomization.yaml': { resources, commonAnnotations: { team: 'platform' } } });
+  const files = {
+    'root/set.yaml': set('tools', 'components/tools/{{site}}'),
+    'components/tools/east/kustomization.yaml': { resources: ['web.yaml', 'cache.yaml'] },
+    'components/tools/east/web.yaml': deployment(2),
+    'components/tools/east/cache.yaml': chart,
+  };
+  const [working, broken] = [root(['set.yaml']), root(['set.yaml', 'set.yaml'])];
+  for (const [before, after] of [
+    [working, broken],
+    [broken, working],
+  ]) {
+    const { actions, unknown } = prepared({ ...files, ...before }, after);
+    assert.equal(actions, []);
+    assert.match(unknown.join(), /root: not rendered/);
   }
 });
 

@@ -61,7 +61,9 @@ test('nothing is created or deleted because one side timed out', () => {
     [quick, slow],
   ])
     withChange({ ...fleet(1, 1), ...before }, after, program, (comment) => {
-      assert.match(comment('--render-timeout', '2'), /Effect of the merge on site0: unknown\*\*.*time limit/s);
+      const text = comment('--render-timeout', '2');
+      assert.match(text, /Effect of the merge on site0: unknown\*\*.*time limit/s);
+      assert.match(text, /error cannot render .*time limit/);
     });
 });
 

@@ -10,7 +10,7 @@ import { fieldsOf } from '../fields.js';
 import { renderRelease } from './helm.js';
 import { readValues } from './helm-values.js';
 import { componentsAt, renderResources } from './kustomize.js';
-import { RenderError, unlessFailing } from './tools.js';
+import { RenderError, unlessRefused } from './tools.js';
 import { joinPath } from '../tree.js';
 
 export const isApplication = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'Application');
@@ -111,7 +111,7 @@ function renderWithoutPlugin(context: RenderContext, application: DesiredObject,
   const isKustomization = tree.kustomizationIn(path) !== undefined;
   // A plugin may add what an override or a schema needs.
   const plain = { ...context, overrides: [], refusals: [] };
-  const objects = isKustomization ? unlessFailing(() => renderPath(plain, application, omit(source, ['plugin', 'helm']), path)) : undefined;
+  const objects = isKustomization ? unlessRefused(() => renderPath(plain, application, omit(source, ['plugin', 'helm']), path)) : undefined;
   for (const file of tree.list(path)) used.add(file);
   const inputs = [...used];
   const content = [source, inputs, inputs.map((file) => tree.text(file))];

@@ -26,6 +26,8 @@ export interface Gap {
   readonly hasAllObjects?: true;
   /** The program that would render it is not installed, so a change of it fails the check. */
   readonly lacksProgram?: true;
+  /** The build was stopped at a time limit. That says nothing about the repository, so the check fails. */
+  readonly hasTimedOut?: true;
 }
 
 /** A value that the schema of a chart refuses. */

@@ -86,14 +86,18 @@ export function entryPoints(tree: Tree, units: readonly Unit[], tools: Tools): U
   return outermost(tree, patched).map(({ unit }) => unit);
 }
 
-/** The entry points below a folder that another one's ApplicationSet builds its paths from. Only rendering tells whether it deploys them. */
-export function doubtfulEntries(tree: Tree, entries: readonly Unit[]): Unit[] {
+/**
+ * The entry points below a folder that another one's ApplicationSet builds its paths from, each with the files of those sets.
+ * Only rendering tells whether a set deploys them.
+ */
+export function doubtfulEntries(tree: Tree, entries: readonly Unit[]): Map<Unit, string[]> {
   const sets = tree.files.flatMap((file) => deployersIn(tree, file)).filter(isApplicationSet);
-  const folders = sets.flatMap(({ value, place }) =>
+  const folders = sets.flatMap(({ value, place: { file } }) =>
     [...textsIn(value.spec)].flatMap((text) => {
       const folder = text.includes('/') ? joinPath('.', text.replace(/[^/]*[{*].*/s, '')) : '.';
-      return folder === '.' || isBelow(place.file, folder) ? [] : folder;
+      return folder === '.' || isBelow(file, folder) ? [] : { folder, file };
     }),
   );
-  return entries.filter(({ path }) => folders.some((folder) => isBelow(path, folder)));
+  const setsAbove = ({ path }: Unit): string[] => folders.filter(({ folder }) => isBelow(path, folder)).map(({ file }) => file);
+  return new Map(entries.map((entry) => [entry, setsAbove(entry)] as const).filter(([, files]) => files.length > 0));
 }
