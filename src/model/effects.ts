@@ -196,6 +196,8 @@ export interface Call extends CallContent {
   readonly unknownVersion?: string;
   /** The program refuses its arguments, and exits with an error. */
   readonly fails?: true;
+  /** The call is only the name of a subcommand that does nothing without a target, such as `qm shutdown`. */
+  readonly isOnlyName?: true;
   /** What to report about this call. */
   readonly caveat?: Caveat;
   /** Flags that were neither read nor declared as irrelevant. */

@@ -52,6 +52,8 @@ export interface DeclaredFlags {
 
 export interface Subcommand extends DeclaredFlags {
   readonly ignoresFlags?: true;
+  /** The program refuses the subcommand unless an argument names its target. */
+  readonly needsTarget?: true;
   /** Receives the operands after the subcommand. */
   readonly read: (args: Arguments) => Reading;
 }
@@ -113,7 +115,12 @@ export function defineProgram(definition: ProgramDefinition): Program {
       if (!startsWith(args.operands, path)) continue;
       if (args.has('help') || (args.has('dry-run') && args.value('dry-run') !== 'none')) return READ_ONLY;
       const reading = withUnreadFlags(subcommand.read({ ...args, operands: args.operands.slice(path.length) }), args.unread());
-      return withUnknownFlags({ ...reading, subcommand: name }, subcommand.ignoresFlags ? [] : args.unknown, definition);
+      const isOnlyName = subcommand.needsTarget && words.length === path.length;
+      return withUnknownFlags(
+        { ...reading, subcommand: name, ...(isOnlyName && { isOnlyName }) },
+        subcommand.ignoresFlags ? [] : args.unknown,
+        definition,
+      );
     }
     const { operands, has } = parseArguments(words, declaredFlags(definition));
     const isAmong = (names: string | undefined): boolean => names?.split(',').some((name) => startsWith(operands, pathOf(name))) ?? false;

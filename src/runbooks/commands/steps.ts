@@ -27,6 +27,12 @@ export const endangersNode = (text: string): boolean => parseCommand(text).calls
 /** Whether a program refuses the arguments of a command. */
 export const isRefused = (text: string): boolean => parseCommand(text).calls.some((call) => call.fails);
 
+/** Whether a command is only a name, and would do nothing as it is written. */
+export function isOnlyName(text: string): boolean {
+  const { calls } = parseCommand(text);
+  return calls.length === 1 && calls[0]!.isOnlyName === true;
+}
+
 /** Whether a command downloads the binary of a component, which a later one may install. */
 export const downloadsBinary = (text: string): boolean => parseCommand(text).calls.some((call) => call.downloads);
 

@@ -1,7 +1,8 @@
 /** Tells instructions from announcements, descriptions and prohibitions. */
-import type { Clause } from './prose/clauses.js';
+import { isOnlyName } from '../commands/steps.js';
+import { changesCluster, type Clause } from './prose/clauses.js';
 import { namedTarget } from './prose/targets.js';
-import { isFiller, isStatement, namesSoftware, PROHIBITION } from './prose/vocabulary.js';
+import { isFiller, isImperative, isStatement, namesSoftware, PROHIBITION } from './prose/vocabulary.js';
 import { COMMAND, type Sentence } from './sentences.js';
 import type { Session } from './session.js';
 import type { Surroundings } from './surroundings.js';
@@ -17,6 +18,13 @@ export function isAnnouncement({ inventory }: Session, { text, verb, target, doc
   if (documents?.[0]?.['action'] === 'reboot' && !rebootsMachine && (target || !/restart(?: it| them)?\W*$/i.test(text))) return false;
   const named = target?.kind === 'named' && namedTarget(details, inventory);
   return !named || target.nodes.some((node) => named.nodes.includes(node));
+}
+
+/** Whether a remark talks about a command that cannot run as it is written, as in "We have an agent now: `qm shutdown` talks to it". */
+export function mentionsCommandName({ words, commands }: Sentence, clauses: readonly Clause[]): boolean {
+  const [before = '', after = ''] = words.split(COMMAND);
+  const isOrdered = clauses.some(changesCluster) || says(before, 'each') || isImperative(before);
+  return commands.length === 1 && !isOrdered && /^ \p{L}/u.test(after) && !isFiller(after) && isOnlyName(commands[0]!.text);
 }
 
 /** Whether a sentence tells the reader to run its inline commands. */

@@ -17,6 +17,9 @@ for (const text of [
   'Otherwise the next `ssh cp-2 reboot` loses it.',
   'The operator ran `ssh cp-2 reboot` too early.',
   '- The upgrade is a swap and `systemctl restart k3s`.',
+  '- Our machines run an agent now: `qm shutdown` talks to it.',
+  '- One lesson: `systemctl restart` returns before the kubelet is Ready.',
+  '- A trap: `virsh destroy` does not delete the disk.',
   '- Restart counts',
   '- Restart count per node',
   '- Node reboot',
@@ -52,8 +55,15 @@ test('a command that is the subject of a list item is simulated', () => {
     assert.match(summary('a.md', STEPS + text), /uncordon cp-1; .*(?:reboot|delete)/);
 });
 
-test('known false alarm: a remark about a command has the same grammar, and becomes a step too', () =>
-  assert.is(summary('a.md', `${STEPS}- Our machines run an agent now: \`qm shutdown\` talks to it.`), `${DONE}; qm shutdown`));
+test('the name of a command stays a step if the sentence asks for it, or if the command runs without a target', () => {
+  for (const text of [
+    '- Last: `qm shutdown`.',
+    '- Each machine in turn: `qm shutdown` takes a minute.',
+    '- Shut down the machines: `qm shutdown` takes a minute.',
+    '- Last: `vagrant halt` takes a minute.',
+  ])
+    assert.match(summary('a.md', STEPS + text), /uncordon cp-1; .*(?:shutdown|halt)/, text);
+});
 
 for (const comment of ['# 所有节点执行', '# all nodes'])
   test(`a comment selects all nodes after the drain of a named one too: ${comment}`, () => {

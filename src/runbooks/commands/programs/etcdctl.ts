@@ -46,7 +46,7 @@ const read = defineProgram({
       'auth enable, auth disable, user delete, role delete, role revoke-permission, user revoke-role, member update, downgrade enable',
       always(described('changes the configuration of etcd', true)),
     ),
-    'member remove': { read: () => tagged(UNKNOWN, { 'may-remove-etcd-member': true }) },
+    'member remove': { needsTarget: true, read: () => tagged(UNKNOWN, { 'may-remove-etcd-member': true }) },
   },
 });
 

@@ -22,4 +22,4 @@ export const powerCommand = (
   document: StepDocument,
   flags: DeclaredFlags = {},
   machinesOf = ({ operands }: Arguments): readonly string[] => operands,
-): Subcommand => ({ ...flags, read: (args) => onMachines(machinesOf(args), document) });
+): Subcommand => ({ ...flags, needsTarget: true, read: (args) => onMachines(machinesOf(args), document) });

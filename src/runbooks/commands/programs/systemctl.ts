@@ -47,7 +47,11 @@ export function onUnits(operation: Operation, operands: readonly string[]): Read
   );
 }
 
-const unitCommand = (operation: Operation): Subcommand => ({ irrelevant: 'f|force', read: ({ operands }) => onUnits(operation, operands) });
+const unitCommand = (operation: Operation): Subcommand => ({
+  needsTarget: true,
+  irrelevant: 'f|force',
+  read: ({ operands }) => onUnits(operation, operands),
+});
 
 const disabled = (operands: readonly string[]): Reading =>
   onUnits('stop', operands).effect.kind === 'inert'
