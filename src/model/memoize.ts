@@ -17,7 +17,10 @@ export function memoizePerKey<K extends object, Args extends unknown[], V>(
   keyOf?: (...args: NoInfer<Args>) => unknown,
 ): (owner: K, ...args: Args) => V {
   const resultsOf = memoize((_owner: K) => new Map<unknown, V>());
-  return (owner, ...args) => cached(resultsOf(owner), keyOf ? keyOf(...args) : args[0], () => compute(owner, ...args));
+  return (owner, ...args) => {
+    const [results, key] = [resultsOf(owner), keyOf ? keyOf(...args) : args[0]];
+    return results.get(key) ?? cached(results, key, () => compute(owner, ...args));
+  };
 }
 
 /** Computes a value on first use and caches it. */

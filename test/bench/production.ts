@@ -1,6 +1,6 @@
 /** `lint` on production-shaped clusters, against a process that only parses the same dump. Medians of three runs. */
 import { spawnSync } from 'node:child_process';
-import { statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { planOf, rollingPatch, sampleNodes, writeDump } from './production-cluster.js';
 
@@ -66,16 +66,19 @@ Object.assign(process.stdout, { isTTY: true, columns: 80, rows: 24, write: (text
 /** The answers about a cluster against the parse, in turns. With autoscalers, the advice for a node includes verified patches. */
 export function answers(cli: string, folder: string, workers: number, rounds = ROUNDS): void {
   console.log(generate(folder, workers, Math.ceil(workers / 20), false));
-  writeDump(join(folder, 'autoscaled.json'), { workers, autoscaled: true });
-  writeFileSync(join(folder, 'version.json'), JSON.stringify({ serverVersion: { gitVersion: 'v1.33.4' } }));
+  // `lint` also reads the dumps beside a plan.
+  const apart = mkdtempSync(`${folder}-`);
+  process.on('exit', () => rmSync(apart, { recursive: true }));
+  writeDump(join(apart, 'autoscaled.json'), { workers, autoscaled: true });
+  writeFileSync(join(apart, 'version.json'), JSON.stringify({ serverVersion: { gitVersion: 'v1.33.4' } }));
   writeFileSync(join(folder, 'terminal.cjs'), TERMINAL);
   const { safe, unsafe } = sampleNodes({ workers });
   const commands = [
     [`drainable ${safe} cluster.json`, 5],
     [`drainable ${unsafe} cluster.json`, 8],
-    [`drainable ${unsafe} autoscaled.json`, 8],
+    [`drainable ${unsafe} ${apart}/autoscaled.json`, 8],
     ['drainable cluster.json', 15],
-    ['upgradable version.json cluster.json', 6],
+    [`upgradable ${apart}/version.json cluster.json`, 6],
     ['waves cluster.json', 20],
     ['lint plan.json cluster.json', 15],
     ['review cluster.json', 6],
@@ -84,7 +87,9 @@ export function answers(cli: string, folder: string, workers: number, rounds = R
     const args = [...(command.startsWith('review') ? ['-r', './terminal.cjs'] : []), cli, ...command.split(' ')];
     const pairs = Array.from({ length: rounds }, () => [measure(folder, args), measure(folder, ['-e', PARSE, args.at(-1)!])]);
     const [cost, parse] = [0, 1].map((index) => typical(pairs.map((pair) => pair[index])));
-    console.log(`${command}: ${describe(cost)}; against JSON.parse (${parse.wall.toFixed(2)} s) ${ratio(cost, parse, most)}`);
+    console.log(
+      `${command.replace(`${apart}/`, '')}: ${describe(cost)}; against JSON.parse (${parse.wall.toFixed(2)} s) ${ratio(cost, parse, most)}`,
+    );
   }
 }
 

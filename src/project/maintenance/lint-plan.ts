@@ -10,7 +10,8 @@ import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import type { Part } from '../../model/maintenance.js';
 import type { Impact } from '../../model/timeline.js';
 import { typedCommands, type Work } from '../../model/work.js';
-import { type SimulationTask, withLikelyRun } from '../../simulate/explore/work.js';
+import { type SimulationTask, withLikelyRun, withSubset } from '../../simulate/explore/work.js';
+import type { WorkloadSubset } from '../../simulate/explore/workload-sample.js';
 import { reportOf } from '../fix/linter.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
 import { maskerFor } from '../reporting/secrets.js';
@@ -21,15 +22,20 @@ export interface LintedPlan extends Pick<Part, 'findings' | 'passes' | 'failures
   readonly impacts: readonly Impact[];
 }
 
-/** The likely scenario of `simulated` is not run again if that is the same plan. */
-export function* lintPlan(cluster: Cluster, text: string, simulated: SimulatedPlan | undefined): SimulationTask<LintedPlan> {
+/** The likely scenario of `simulated` is not run again if that is the same plan. With a `subset`, the result is no verdict on the plan. */
+export function* lintPlan(
+  cluster: Cluster,
+  text: string,
+  simulated: SimulatedPlan | undefined,
+  subset: WorkloadSubset | undefined,
+): SimulationTask<LintedPlan> {
   const { context, inventory } = cluster;
   const { today, seed } = context.options;
   const known = simulated?.generated.parsed.source.text === text ? simulated : undefined;
   const generated = known?.generated ?? loadPlan(inventory, text);
   const pair = { plan: generated.plan, inventory };
   const linting = whatIf({ inventory, rules: context.ruleset.rules, today, seed }, pair.plan, { scenarios: 'all' });
-  const judged = yield* known ? withLikelyRun(linting, pair, known.run) : linting;
+  const judged = yield* subset ? withSubset(linting, subset) : known ? withLikelyRun(linting, pair, known.run) : linting;
   const { report } = reportOf(context, { files: withPlan(cluster, generated, generated.problems()), pairs: [pair], judged: [judged] });
   const timeline = report.timelines[0]!;
   const own = report.findings.filter(

@@ -14,6 +14,8 @@ import { stoppedNodeNotes } from '../../maintenance/request-notes.js';
 import { buildWaveSteps, isControlPlaneNode } from '../../maintenance/wave-steps.js';
 import { groupBy, sumOf, uniqueBy } from '../../model/collections.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
+import { workloadPath } from '../../model/inventory.js';
+import type { WorkloadSubset } from '../../simulate/explore/workload-sample.js';
 import type { Order, Part, Precaution, Wave, Waves } from '../../model/maintenance.js';
 import type { NodeMaintenance, Prepared, Work } from '../../model/work.js';
 import type { Settings } from '../../procedure/waves/emit.js';
@@ -83,6 +85,7 @@ async function lintOrder(
   { work, upgrade, order: { simulated, ...order } }: Omit<LintedOrder, 'parts'> & { readonly order: SimulatedOrder },
   window: number | undefined,
   progress: Progress,
+  subset?: WorkloadSubset,
 ): Promise<LintedOrder> {
   const layout = order.waves.map((wave) => wave.nodes);
   const controlPlane = upgrade?.controlPlane;
@@ -95,7 +98,7 @@ async function lintOrder(
     const text = planText(ranges.length > 1 ? `waves-${index + 1}` : 'waves', steps, window);
     const inventory = index > 0 && controlPlane ? withControlPlaneAt(cluster.inventory, controlPlane.to) : cluster.inventory;
     const takes = (index === 0 ? (before ?? 0) : 0) + sumOf(order.waves.slice(from, to), (wave) => wave.takes);
-    parts.push({ ...(await runWork(lintPlan({ ...cluster, inventory }, text, simulated), progress)), from, to, takes });
+    parts.push({ ...(await runWork(lintPlan({ ...cluster, inventory }, text, simulated, subset), progress)), from, to, takes });
   }
   const times = { takes: sumOf(parts, ({ takes }) => takes), takesOneAtATime: order.takesOneAtATime + (before ?? 0) };
   return { work, upgrade, parts, order: { ...order, ...times } };
@@ -131,7 +134,7 @@ async function withPrecautions(
   return { ...best, precautions };
 }
 
-/** Trying a precaution lints the order again. In a large cluster, those that the control plane needs are found on its nodes alone. */
+/** Trying a precaution lints the order again. In a large cluster, those of the control plane are found with its nodes and their pods alone. */
 async function precautionsOfControlPlane(
   cluster: Cluster,
   plain: NodeMaintenance,
@@ -142,8 +145,11 @@ async function precautionsOfControlPlane(
   if (nodes.length === 0 || plain.upgradesTo !== undefined || canAffordThorough(cluster.inventory, selected.length - nodes.length))
     return { work: plain, precautions: [] };
   const orderWith = findOrder(assessorOf(cluster), { nodes, work: plain, maxWave: 1, onProgress: progress.stage });
+  const subset = cluster.inventory.workloads
+    .filter(({ kind, pods = [] }) => kind !== 'DaemonSet' && pods.some(({ node = '' }) => nodes.includes(node)))
+    .map(workloadPath);
   return withPrecautions(cluster, plain, (work) =>
-    lintOrder(cluster, { work, order: orderWith(work), upgrade: undefined }, undefined, progress),
+    lintOrder(cluster, { work, order: orderWith(work), upgrade: undefined }, undefined, progress, subset),
   );
 }
 

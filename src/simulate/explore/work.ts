@@ -33,6 +33,13 @@ export function runToCompletion<T>(work: SimulationTask<T>): T {
   return step.value;
 }
 
+/** Wraps a generator of simulation requests so that each run has only some of the workloads. */
+export function* withSubset<T>(work: SimulationTask<T>, subset: WorkloadSubset): SimulationTask<T> {
+  let step = work.next();
+  while (!step.done) step = work.next(yield step.value.map((job) => ({ ...job, subset })));
+  return step.value;
+}
+
 /** Wraps a generator of simulation requests so that an existing `run` is reused for the plan's most likely scenario. */
 export function* withLikelyRun<T>(
   work: SimulationTask<T>,

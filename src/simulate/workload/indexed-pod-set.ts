@@ -99,15 +99,13 @@ export class IndexedPodSet implements PodSet {
 
   /** A new array after each change, so that callers may change the set while they iterate. */
   get pods(): readonly RunningPod[] {
-    return (this.#all ??= [...this.#byName.keys()].map((name) => this.named(name)!));
+    return (this.#all ??= [...this.#byName.values()].map((pod) => this.#running(pod)));
   }
 
   podsOn(host: string): readonly RunningPod[] {
     let found: RunningPod[] | undefined;
-    for (const name of this.#namesByHost ? (this.#namesByHost.get(host) ?? NONE) : this.#byName.keys()) {
-      const pod = this.named(name);
-      if (pod?.host === host) (found ??= []).push(pod);
-    }
+    const candidates = this.#namesByHost ? (this.#namesByHost.get(host) ?? NONE).map((name) => this.named(name)) : this.pods;
+    for (const pod of candidates) if (pod?.host === host) (found ??= []).push(pod);
     return found ?? NONE;
   }
 
@@ -118,9 +116,13 @@ export class IndexedPodSet implements PodSet {
 
   named(name: string): Mutable<RunningPod> | undefined {
     const known = this.#byName.get(name);
-    if (!known || 'alive' in known) return known;
+    return known && this.#running(known);
+  }
+
+  #running(known: RunningPod | Pod): Mutable<RunningPod> {
+    if ('alive' in known) return known;
     const pod = initialPod(known, this.#hooks.hostOf(known));
-    this.#byName.set(name, pod);
+    this.#byName.set(pod.name, pod);
     return pod;
   }
 

@@ -110,19 +110,19 @@ export class PodAddresses {
   }
 
   responds(address: string): boolean {
-    return this.#entry(address).responding > 0;
+    return (this.#entries.get(address)?.responding ?? 0) > 0;
   }
 
   isHealthy(address: string): boolean {
-    return this.#entry(address).healthy > 0;
+    return (this.#entries.get(address)?.healthy ?? 0) > 0;
   }
 
   isDropped(address: string): boolean {
-    return this.#entry(address).droppedOrder > 0;
+    return (this.#entries.get(address)?.droppedOrder ?? 0) > 0;
   }
 
   causesOf(address: string): readonly Cause[] {
-    return this.#entry(address).causes;
+    return this.#entries.get(address)?.causes ?? NO_CAUSES;
   }
 
   /** Why former endpoints were removed. */

@@ -2,7 +2,7 @@
 import { workloadId } from '../../kubernetes/dependencies/entity.js';
 import { isOnlyProxied, type Serving, servingOf } from '../../kubernetes/serving.js';
 import { type Inventory, type Workload, workloadPath } from '../../model/inventory.js';
-import { memoize } from '../../model/memoize.js';
+import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { usesTerminatingEndpoints } from '../service/terminating.js';
 import type { WorkloadFacts } from './facts.js';
 
@@ -29,8 +29,8 @@ export function isReadyBeforeServing(inventory: Inventory, facts: WorkloadFacts)
  * For how long a terminating pod gets and answers the requests of a Service that has no Ready pod, in milliseconds. Only the preStop sleep
  * counts, because no input shows what a program does after SIGTERM. A replacement without a probe takes the requests over too early.
  */
-export function fallbackTimeOf(inventory: Inventory, facts: WorkloadFacts): number {
+export const fallbackTimeOf = memoizePerKey((inventory: Inventory, facts: WorkloadFacts): number => {
   const serving = facts.preStopSeconds && usesTerminatingEndpoints(inventory) ? servingOfFacts(inventory, facts) : undefined;
   if (!serving || serving.lacksProbe || !serving.services.every((service) => isOnlyProxied(inventory, service))) return 0;
   return serving.sleepSeconds * 1000;
-}
+});
