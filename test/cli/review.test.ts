@@ -15,6 +15,15 @@ review('without a terminal, review exits with 2 and suggests lint', () => {
   assert.is(premortem(['review', '-', '--plain']).status, 2);
 });
 
+review('a dump with pods and without nodes is refused, and not shown as free of errors', () => {
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: { nodeName: 'worker-1', containers: [] } };
+  const { folder, remove } = folderWith({ 'pods.json': JSON.stringify(pod) });
+  const { status, stderr } = premortem(['review', '--plain', 'pods.json'], { cwd: folder, input: 'quit\n' });
+  remove();
+  assert.is(status, 2);
+  assert.match(stderr, 'the input has pods on worker-1, but no Node objects');
+});
+
 review('--plain reads commands line by line and works without a terminal', () => {
   const { folder, remove } = folderWith({ 'inventory.yaml': INVENTORY, 'plan.yaml': PLAN });
   try {

@@ -87,7 +87,7 @@ export function factsOfMaintenance(
 }
 
 /** The error for an input without nodes. A dump of `kubectl get all` has pods that name their nodes, and lacks only the Node objects. */
-function noNodesError(parsed: readonly Parsed[]): CommandError {
+export function noNodesError(parsed: readonly Parsed[]): CommandError {
   const pods = parsed.flatMap((file) => readFile(file).fragments).flatMap((fragment) => fragment.pods ?? []);
   const names = [...new Set(pods.flatMap(({ node }) => node ?? []))].sort();
   if (names.length === 0) return new CommandError('the input has no nodes', 'run premortem collect first, or add --live');

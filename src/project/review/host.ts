@@ -33,7 +33,7 @@ import { describesCluster, isUserFile } from '../discovery/drills.js';
 import { type FleetTask, judgePairs } from '../workers/fleet.js';
 import { STDIN, readTextFile as textOf, normalizePath } from '../discovery/files.js';
 import type { DiscoveredInputs } from '../discovery/discover.js';
-import { hasPlacedPods, selectNodes } from '../maintenance/cluster.js';
+import { hasPlacedPods, noNodesError, selectNodes } from '../maintenance/cluster.js';
 import { type ClusterThread, openClusterThread } from './cluster-thread.js';
 import { maskerFor } from '../reporting/secrets.js';
 import { runWork } from '../workers/run-work.js';
@@ -128,7 +128,9 @@ export function openReviewHost(
       lost.length === 0
         ? all
         : { ...all, pairs: all.pairs.map(({ plan, inventory: own }) => ({ plan: adapt(plan, own), inventory: own })) };
-    const { pairs } = read;
+    const { pairs, inventories } = read;
+    const lacksOnlyNodes = inventories.some(hasPlacedPods) && inventories.every(({ nodes }) => nodes.length === 0);
+    if (first && !read.invalid && pairs.length === 0 && lacksOnlyNodes) throw noNodesError(parsed);
     const wrong = read.findings.find(({ rule, severity }) => rule.startsWith('input/') && severity === 'error');
     const likely = new Map<string, Timeline | undefined>();
     // The pods of a small cluster are listed when they are first shown.

@@ -112,7 +112,9 @@ const workloadRows = memoize((maintenance: Maintenance): readonly (ListedRow & {
         workload,
         styled(word, RESULT_STYLES[result]),
         `${nodes.length}`,
-        firstClauses(clauses, 1).replace(`${workload} `, (name, at) => (at === 0 ? '' : name.replace(workload, 'it'))),
+        firstClauses(clauses, 1)
+          .replace(`all pods of ${workload} `, 'all its pods ')
+          .replace(`${workload} `, (name, at) => (at === 0 ? '' : name.replace(workload, 'it'))),
       ],
       numbers: { 1: rankOf({ result }), 2: nodes.length },
       text: [`${workload}: ${word}, ${nodes.length > 0 ? `on ${firstOf(nodes, MAX_NAMED)}` : 'in the waves'}`, ...clauses].join('; '),
