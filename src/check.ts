@@ -7,7 +7,6 @@ import { summarize, orderFindings } from './judge/findings/order.js';
 import type { Finding } from './model/finding.js';
 import type { Inventory } from './model/inventory.js';
 import type { Pair, Plan } from './model/plan.js';
-import type { Report } from './model/report.js';
 import type { Timeline } from './model/timeline.js';
 import type { Parsed } from './read/fragment.js';
 import { consistencyProblems } from './load/validate/consistency.js';
@@ -21,6 +20,7 @@ import { runToCompletion, type SimulationTask } from './simulate/explore/work.js
 import type { Source } from './source/source.js';
 import { coverageOf } from './runbooks/plan/unrecognized.js';
 import { resourceRequestsOf } from './judge/rule/requests.js';
+import type { Checked } from './judge/checked.js';
 
 export interface Options extends ReadOptions, SimulationOptions {
   /** Lists the pods of every step, which takes one more run. By default only a plan with a single drain has them. */
@@ -31,16 +31,6 @@ export interface Options extends ReadOptions, SimulationOptions {
   readonly clock?: (() => number) | undefined;
   /** Changes a plan before it is simulated, to add its progress so far or a fault. */
   readonly adapt?: (plan: Plan, inventory: Inventory) => Plan;
-}
-
-/** A report, and the sources its places point into. */
-export interface Checked {
-  readonly report: Report;
-  readonly sources: ReadonlyMap<string, Source>;
-  /** The cost of each rule, over all plans and clusters. */
-  readonly costs: readonly Cost[];
-  /** The plan and inventory of each timeline. `written` is the plan before `adapt`. */
-  readonly simulated: readonly { readonly plan: Plan; readonly inventory: Inventory; readonly written: Plan }[];
 }
 
 /**

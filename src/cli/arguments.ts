@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { didYouMean, nearest } from '../source/nearest.js';
 import { type Command, CommandError, type Option, type Values } from './command.js';
 import { COMMANDS } from './commands.js';
-import { quoted } from '../project/errors.js';
+import { quoted } from '../model/command-error.js';
 import { isDate } from '../model/time-zone.js';
 
 /** The parsed command line. `command` is undefined if only `--help`, `help` or `--version` was given. */

@@ -83,4 +83,4 @@ export interface Command {
   readonly load: () => Promise<{ readonly run: (paths: readonly string[], values: Values) => Promise<number> }>;
 }
 
-export { CommandError } from '../project/errors.js';
+export { CommandError } from '../model/command-error.js';

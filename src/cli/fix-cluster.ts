@@ -1,9 +1,9 @@
 /** `fix` for a cluster without a plan. */
 import { shellWord } from '../model/shell-words.js';
-import type { DiscoveredInputs } from '../project/discovery/discover.js';
+import type { DiscoveredInputs } from '../load/discovered-inputs.js';
 import { STDIN } from '../project/discovery/files.js';
 import { fixCluster, manifestsAmong, withoutRepository } from '../project/fix/cluster.js';
-import type { Progress } from '../project/progress.js';
+import type { Progress } from '../model/progress.js';
 import { writeChanges } from '../project/system/write-changes.js';
 import { clusterFixJson, clusterFixText } from '../report/maintenance/patches.js';
 import { CommandError } from './command.js';

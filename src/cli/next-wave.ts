@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type NextWaveAnswer, nextWaveJson, nextWaveLines, nextWaveText } from '../gate/output/next-wave.js';
 import type { NextWave } from '../model/maintenance.js';
-import { type OpenedGate, openGate } from '../project/gate/gate.js';
-import { openRollout, type Rollout, type RolloutRequest } from '../project/maintenance/rollout.js';
-import type { Progress } from '../project/progress.js';
+import { type OpenedGate, openGate } from '../project/gate/open-gate.js';
+import type { Rollout, RolloutRequest } from '../project/maintenance/rollout.js';
+import type { Progress } from '../model/progress.js';
 import { CommandError } from './command.js';
 import { optionsOf } from './flags/options.js';
 import { liveCluster } from './gate/live-cluster.js';
@@ -18,6 +18,7 @@ import { note, outputCapabilities, printRuleProblems, refuseOverwriting, writeOu
 import { isPath } from './selected-nodes.js';
 import { terminalProgress } from './terminal/progress.js';
 import { printToStderr } from './terminal/streams.js';
+import { openRollout } from '../project/maintenance/open-rollout.js';
 
 export interface NextValues extends GateValues {
   readonly live?: boolean;

@@ -1,5 +1,5 @@
 import { isSelectorString } from '../kubernetes/selector.js';
-import { CommandError, quoted } from '../project/errors.js';
+import { CommandError, quoted } from '../model/command-error.js';
 
 /** The resource type as `kubectl get nodes -o name` prints it, with its plural and its short name. */
 const TYPE_PREFIX = /^(?:nodes?|no)\//i;

@@ -4,23 +4,18 @@ import { collectedResources } from '../collect/resources.js';
 import { snapshotParts } from '../collect/snapshot.js';
 import { resourceRequestsOf } from '../judge/rule/requests.js';
 import { settings } from '../project/config/settings.js';
-import { type DiscoveredInputs, inputPaths } from '../project/discovery/discover.js';
+import type { DiscoveredInputs } from '../load/discovered-inputs.js';
+import { inputPaths } from '../project/discovery/discover.js';
 import { normalizePath, readTextFile } from '../project/discovery/files.js';
-import { observationOf } from '../project/gate/inputs.js';
-import {
-  type Cluster,
-  factsOfMaintenance,
-  hasPlacedPods,
-  openCluster,
-  refuseOversized,
-  refuseUnknownWorkloads,
-} from '../project/maintenance/cluster.js';
-import type { Progress } from '../project/progress.js';
+import { observationOf } from '../project/gate/observation.js';
+import { type Cluster, hasPlacedPods, refuseOversized, refuseUnknownWorkloads } from '../project/maintenance/cluster.js';
+import { factsOfMaintenance, openCluster } from '../project/maintenance/open-cluster.js';
+import type { Progress } from '../model/progress.js';
 import { loadRuleset } from '../project/rules/ruleset.js';
 import type { Parsed } from '../read/fragment.js';
 import { isSnapshot } from '../read/kubectl/snapshot.js';
 import { parseInput } from '../read/parse.js';
-import { escape } from '../report/text/escape.js';
+import { escape } from '../model/escape.js';
 import { collectSnapshot } from './collect/cluster.js';
 import { kubectlFor, type KubectlTarget } from './collect/kubectl.js';
 import { CommandError, type Values } from './command.js';

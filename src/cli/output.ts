@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { RuleProblem } from '../judge/rule/rule.js';
-import { escape } from '../report/text/escape.js';
+import { escape } from '../model/escape.js';
 import type { Report } from '../model/report.js';
 import type { DisplayOptions } from '../report/reporter.js';
 import { FORMATS } from '../report/reporters.js';

@@ -1,12 +1,12 @@
 import { existsSync, writeSync } from 'node:fs';
-import '../registry/traits.js';
 import { parse, type Request } from './arguments.js';
-import { escape, inert } from '../report/text/escape.js';
+import { escape, inert } from '../model/escape.js';
 import type { CommandError } from './command.js';
 import { helpOf, overview } from './help.js';
 import { print, printToStderr } from './terminal/streams.js';
 import { VERSION } from '../project/version.js';
 import { withoutSecrets } from '../source/secrets/find.js';
+import '../registry/traits.js';
 
 /** The exit status after an internal error: `EX_SOFTWARE` of sysexits.h, which differs from the documented 0, 1 and 2. */
 export const BUG = 70;

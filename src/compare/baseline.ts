@@ -1,13 +1,12 @@
-import type { AcceptedDocument, BaselineDocument } from '../generated/documents.js';
+import type { AcceptedDocument } from '../generated/documents.js';
 import { type Finding, SEVERITY_RANK } from '../model/finding.js';
 import type { Place } from '../model/place.js';
 import type { Suppressed } from '../model/suppression.js';
 import type { Timeline } from '../model/timeline.js';
 import { fnv1a } from '../model/fnv1a.js';
 import { definedFields } from '../model/values.js';
-import { printJson } from '../report/formats/json.js';
 import { similarityKey } from '../report/findings/similarity.js';
-import { plural } from '../report/text/phrases.js';
+import { plural } from '../model/list.js';
 import { growth, impactsOf, lesser, shrinking, sizeOf } from './size.js';
 
 /** The accepted findings of a baseline file. */
@@ -166,11 +165,4 @@ export function pruned(
       },
     ];
   });
-}
-
-/** Serializes a baseline in a stable order, to keep diffs small. */
-export function baselineText(findings: readonly AcceptedDocument[]): string {
-  const key = ({ rule, plan = '', cluster = '', fingerprint }: AcceptedDocument) => [rule, plan, cluster, fingerprint].join('\0');
-  const document: BaselineDocument = { version: 1, findings: findings.toSorted((a, b) => (key(a) < key(b) ? -1 : 1)) };
-  return printJson(document);
 }

@@ -3,7 +3,7 @@ import type { Inventory } from '../model/inventory.js';
 import type { Plan } from '../model/plan.js';
 import type { Report } from '../model/report.js';
 import type { Suppression } from '../model/suppression.js';
-import { plural } from '../report/text/phrases.js';
+import { plural } from '../model/list.js';
 import { type InventoryChange, inventoryChanges, planChanges } from './input-changes.js';
 import { type Found, pair } from './pairs.js';
 import { isDisambiguatedName, renamedClusters, renamedPlans, renamedWithin, withRenames } from './renames.js';

@@ -1,8 +1,7 @@
 /** The first screen of a long comment: what restarts or is deleted, and where. */
 import { groupBy } from '../model/collections.js';
-import { firstOf } from '../model/list.js';
+import { firstOf, plural } from '../model/list.js';
 import { MERGE_ACTIONS, type MergeAction, type MergeEffect } from '../model/merge.js';
-import { plural } from '../report/text/phrases.js';
 import { describeClusters, type MergeSection } from './merge-summary.js';
 
 const DISRUPTIVE: readonly MergeAction[] = MERGE_ACTIONS.slice(0, MERGE_ACTIONS.indexOf('update'));

@@ -1,8 +1,7 @@
 /** The effect of a merge for the reader: a line of counts for each cluster, and a row for each object. */
 import { groupBy } from '../model/collections.js';
-import { firstOf } from '../model/list.js';
+import { firstOf, plural } from '../model/list.js';
 import { MERGE_ACTIONS, type MergeAction, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../model/merge.js';
-import { plural } from '../report/text/phrases.js';
 
 export interface MergeSection {
   readonly heading: string;

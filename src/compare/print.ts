@@ -1,12 +1,11 @@
 import { type Finding, SEVERITY_RANK } from '../model/finding.js';
-import { firstOf } from '../model/list.js';
+import { firstOf, plural } from '../model/list.js';
 import type { MergeEffect } from '../model/merge.js';
 import type { Report } from '../model/report.js';
 import { fitToLimit, type Piece } from '../report/text/size-limit.js';
-import { escape, inert } from '../report/text/escape.js';
+import { escape, inert } from '../model/escape.js';
 import { inline } from '../report/text/markdown.js';
 import type { Sources } from '../report/reporter.js';
-import { plural } from '../report/text/phrases.js';
 import type { Acceptance, Difference } from './difference.js';
 import { MAX_DETAILED_CLUSTERS, mergeLines, type MergeSection, mergeSections } from './merge-summary.js';
 import { hasRenderedDiff, isUnjudgedRemark, renderedDiffMarkdown, renderedDiffSummary, renderedDiffText } from './rendered-diff.js';

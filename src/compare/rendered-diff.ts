@@ -1,10 +1,10 @@
 /** The rendered diff of all clusters, and beside it what was not judged. */
 import { groupBy } from '../model/collections.js';
 import type { MergeEffect, ObjectDiff } from '../model/merge.js';
-import { escape } from '../report/text/escape.js';
+import { escape } from '../model/escape.js';
 import { fenced, inline } from '../report/text/markdown.js';
 import { objectDiffLines } from '../report/text/object-diff.js';
-import { plural } from '../report/text/phrases.js';
+import { plural } from '../model/list.js';
 import { fitToLimit, type Piece } from '../report/text/size-limit.js';
 import { describeClusters } from './merge-summary.js';
 import type { Shown } from './print.js';

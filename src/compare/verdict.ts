@@ -1,7 +1,6 @@
-import { plural } from '../report/text/phrases.js';
+import { plural, list } from '../model/list.js';
 import { type Acceptance, type Difference, originalSeverity } from './difference.js';
 import type { Finding } from '../model/finding.js';
-import { list } from '../model/list.js';
 import type { Shown } from './print.js';
 import { isRegression } from './sentence.js';
 import { countAndNameSteps } from '../model/coverage.js';

@@ -1,4 +1,5 @@
-import { type GitOpsSettings, type Repository, SHARED } from './repository.js';
+import type { GitOpsSettings } from '../model/options.js';
+import { type Repository, SHARED } from './repository.js';
 import { isDocument } from '../source/file-names.js';
 import { type ClusterChange, clusterChanges } from './clusters.js';
 import type { Deployments } from './deploy.js';

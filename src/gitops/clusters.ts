@@ -3,7 +3,8 @@ import { type DesiredObject, isWorkload, keyOf, kindOf, nameOf, namespaceOf, wit
 import { groupBy } from '../model/collections.js';
 import { numberAt, textAt } from '../model/values.js';
 import { workloadKey } from './desired/workloads.js';
-import { type GitOpsSettings, SHARED, type Snapshot, UNNAMED } from './repository.js';
+import type { GitOpsSettings } from '../model/options.js';
+import { SHARED, type Snapshot, UNNAMED } from './repository.js';
 import { hiddenLookup } from './blind-spots.js';
 import { compareObjects } from './compare-objects.js';
 import type { DeployedObject, Deployer, Move, Removal } from './delivery.js';

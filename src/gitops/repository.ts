@@ -5,12 +5,6 @@ import type { Fragment } from '../read/fragment.js';
 import { destinationOf } from './render/argo.js';
 import type { Tree } from './tree.js';
 
-/** Which manifests belong to which cluster. Paths are relative to the working directory. */
-export interface GitOpsSettings {
-  readonly clusters: readonly { readonly name: string; readonly paths: readonly string[]; readonly inventory: readonly string[] }[];
-  readonly exclude: readonly string[];
-}
-
 /** The observed state of one cluster: dumps, an inventory, or both. */
 export interface Snapshot {
   readonly inventory: Inventory;

@@ -1,7 +1,8 @@
 /** Decides which paths belong to which cluster. */
 import { posix } from 'node:path';
 import { matchesPath } from '../source/paths.js';
-import { clusterOfTarget, type GitOpsSettings, type Repository, SHARED, type Snapshot, UNNAMED } from './repository.js';
+import { clusterOfTarget, type Repository, SHARED, type Snapshot, UNNAMED } from './repository.js';
+import type { GitOpsSettings } from '../model/options.js';
 import { startOf } from './render/context.js';
 import { Deployments, type OwnedGap } from './deploy.js';
 import type { Tools } from './render/tools.js';

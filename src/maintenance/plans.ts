@@ -11,6 +11,7 @@ import { expandPlan } from '../load/read.js';
 import { consistencyProblems } from '../load/validate/consistency.js';
 import { listItem, yamlFlow, yamlLines, yamlString } from '../repair/write.js';
 import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
+import { besideFile } from '../source/paths.js';
 
 /** A step as it is written in a ChangePlan. */
 export type StepDocument = Readonly<Record<string, unknown>> & { readonly steps?: readonly StepDocument[] };
@@ -43,8 +44,8 @@ export interface GeneratedPlan {
 }
 
 /** The path of a generated plan. It is in the folder of the cluster's file, so that the same configuration applies. */
-export const wavesFile = ({ at }: Inventory): string => at.file.replace(/[^/]*$/, '<waves>');
-export const drainsFile = ({ at }: Inventory): string => at.file.replace(/[^/]*$/, COMMANDS_FILE);
+export const wavesFile = ({ at }: Inventory): string => besideFile(at.file, '<waves>');
+export const drainsFile = ({ at }: Inventory): string => besideFile(at.file, COMMANDS_FILE);
 
 /** Parses and expands the YAML text of a generated plan against an inventory that is already loaded. */
 export function loadPlan(inventory: Inventory, text: string, file = wavesFile(inventory)): GeneratedPlan {

@@ -3,12 +3,13 @@ import { sumOf } from './collections.js';
 import { podReferences, workloadReferences } from './workload-ref.js';
 import type { ClusterObject } from './cluster-object.js';
 import { memoize } from './memoize.js';
-import type * as documents from '../generated/documents.js';
 import type { Located, Place } from './place.js';
 import type { Resource } from './resource.js';
 import type { DescribedPool } from './rollout.js';
 import type { VirtualIp } from './virtual-ip.js';
 import type { Declaration } from './declaration.js';
+
+import type * as documents from '../generated/documents.js';
 
 export type Node = documents.NodeDocument & Located;
 export type Etcd = Omit<documents.EtcdDocument, 'members'> & {
@@ -258,3 +259,6 @@ export interface NamedNode {
 export const individualNodes = memoize((nodes: Inventory['nodes']): readonly NamedNode[] =>
   nodes.flatMap((node) => namesOfNode(node).map((name) => ({ name, node }))),
 );
+
+/** The most nodes that are simulated individually for their pods. The timeline reports any excess. */
+export const MOST_POD_HOSTS = 10_000;

@@ -7,3 +7,8 @@ export function list(parts: readonly string[], word = 'and'): string {
 export function firstOf(parts: readonly string[], most: number, word = 'and'): string {
   return list(parts.length > most ? [...parts.slice(0, most), `${parts.length - most} more`] : parts, word);
 }
+
+/** `1 error`, `2 errors`. */
+export function plural(n: number, noun: string): string {
+  return `${n} ${noun}${n === 1 ? '' : 's'}`;
+}

@@ -1,4 +1,5 @@
-import { type Checked, buildReport, readInputs } from '../check.js';
+import type { Checked } from '../judge/checked.js';
+import { buildReport, readInputs } from '../check.js';
 import type { Rule, RuleProblem } from '../judge/rule/rule.js';
 import type { Pair } from '../model/plan.js';
 import type { Report } from '../model/report.js';
@@ -11,19 +12,22 @@ import type { Touched } from './policy/fail-on.js';
 import type { Baseline } from '../compare/baseline.js';
 import type { Parsed } from '../read/fragment.js';
 import type { Sources } from '../report/reporter.js';
-import { CommandError } from './errors.js';
-import { type Configuration, loadConfiguration, relativeToCwd, type Settings } from './config/settings.js';
+import { CommandError } from '../model/command-error.js';
+import type { Configuration, Settings } from './policy/settings.js';
+import { loadConfiguration } from './config/settings.js';
 import { type RunSignature, runSignature } from './workers/run-signature.js';
 import { elapsed } from './system/elapsed.js';
-import type { Progress } from './progress.js';
-import { loadRuleset, planRules } from './rules/ruleset.js';
-import { today } from './system/today.js';
-import { hasAdHocPlans } from './discovery/ad-hoc-plans.js';
-import type { RunOptions } from './options.js';
+import type { Progress } from '../model/progress.js';
+import { loadRuleset } from './rules/ruleset.js';
+import { planRules } from '../judge/rule/ruleset.js';
+import { hasAdHocPlans, type RunOptions } from '../model/options.js';
 import { discoverPlans } from './discovery/plans.js';
 import type { DesiredState } from './gitops/desired-state.js';
-import { finalReport, type Project } from './policy/final-report.js';
+import { finalReport } from './reporting/final-report.js';
+import type { Project } from './policy/final-report.js';
 import { declarationsUnder } from './config/declarations.js';
+import { policyGrowthSince } from './config/tolerations.js';
+import { withToday } from './system/today.js';
 
 /** The result of reading, simulating, applying rules and applying policy. */
 export interface Analysis extends Pick<Checked, 'costs'> {
@@ -91,7 +95,7 @@ export async function analyzeProject(
   const checkOptions = {
     changes: hooks.mitigations ?? true,
     seed: options.seed,
-    today: options.today ?? today(),
+    today: project.options.today,
     inventory: inputs.inventory,
     clock: options.stats ? elapsed : undefined,
   };
@@ -106,7 +110,9 @@ export async function analyzeProject(
 
   const judgeAgain = (pairs: readonly Pair[]) => judgePairs(pairs, selection, { ...checkOptions, changes: false }, progress);
   const change =
-    options.changedSince === undefined ? undefined : await attributeToChange(project, report, sources, shardInputs.pairs, judgeAgain);
+    options.changedSince === undefined
+      ? undefined
+      : await attributeToChange(project, since!, report, sources, shardInputs.pairs, judgeAgain);
   const signed = [...texts, ...ruleset.rules.flatMap(({ source }) => source ?? [])];
   return {
     report,
@@ -130,14 +136,26 @@ export async function analyzeProject(
   };
 }
 
+/** A project, with the change under check and the manifests that take part. */
+export interface OpenedProject extends Project, Pick<AnalysisHooks, 'since'> {
+  readonly desired: DesiredState | undefined;
+}
+
 /** Loads the configuration, discovers the input files, and loads the rules that their configurations name. */
-async function openProject(paths: readonly string[], options: RunOptions, progress: Progress, hooks: AnalysisHooks): Promise<Project> {
+async function openProject(
+  paths: readonly string[],
+  options: RunOptions,
+  progress: Progress,
+  hooks: AnalysisHooks,
+): Promise<OpenedProject> {
   if (hasAdHocPlans(options) && options.changedSince !== undefined)
     throw new CommandError('--changed-since cannot be combined with --run or --drill', 'give the paths of the clusters instead');
   const loaded = loadConfiguration(options.config, hooks.root);
   const config = hooks.overrideConfiguration?.(loaded) ?? loaded;
   const since = options.changedSince === undefined ? hooks.since : changedSince(options.changedSince);
   const inputs = discoverPlans(paths, options, config, progress, { ...hooks, since });
-  const ruleset = await loadRuleset(inputs.parsed.flatMap(({ file }) => config.of(relativeToCwd(file)).rules));
-  return { paths, options, config, inputs, ruleset, since, desired: hooks.desired, appliesBaselines: hooks.appliesBaselines };
+  const ruleset = await loadRuleset(inputs.parsed.flatMap(({ file }) => config.of(file).rules));
+  const { desired, appliesBaselines } = hooks;
+  const policyGrowth = since && policyGrowthSince(since, config);
+  return { paths, options: withToday(options), config, inputs, ruleset, since, policyGrowth, desired, appliesBaselines };
 }

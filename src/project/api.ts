@@ -2,10 +2,11 @@
 import { toolMetadata } from './reporting/about.js';
 import { withRepairs } from './reporting/repairs.js';
 import { diffProject } from './diff.js';
-import { CommandError } from './errors.js';
+import { CommandError } from '../model/command-error.js';
 import { lintProject } from './lint.js';
-import { LINT_OPTIONS, type LintOptions, PROJECT_OPTIONS, type ProjectOptions, validateOptions } from './options.js';
-import { NO_PROGRESS } from './progress.js';
+import { LINT_OPTIONS, PROJECT_OPTIONS, validateOptions } from './options.js';
+import type { LintOptions, ProjectOptions } from '../model/options.js';
+import { NO_PROGRESS } from '../model/progress.js';
 import type { DiffResult, LintResult } from './results.js';
 
 /** Does what `premortem lint` does for these files and folders; without any, for the working directory. */

@@ -10,7 +10,7 @@ import { summaryOf } from '../runbooks/readings/guesses.js';
 import type { FileSpan, RunbookStep } from '../runbooks/runbook.js';
 import { yamlLines, yamlString } from '../repair/write.js';
 import { guessTable, lineStatusText } from '../report/sections/guesses.js';
-import { escape } from '../report/text/escape.js';
+import { escape } from '../model/escape.js';
 import { locationOf } from '../source/location.js';
 import { showUnknown } from '../source/shell.js';
 import { redactedLines } from './reporting/redact.js';

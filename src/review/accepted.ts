@@ -4,7 +4,7 @@ import type { Suppressed } from '../model/suppression.js';
 import { applyEdits, type EditFailure, editFailure } from '../repair/edit.js';
 import type { Change } from '../repair/change.js';
 import { withoutComment, withoutEntry } from '../repair/remove-suppression.js';
-import { plural } from '../report/text/phrases.js';
+import { plural } from '../model/list.js';
 import type { Subject } from './subject.js';
 
 /** A suppressed finding. `left` is the number of days until the suppression expires, if it does. */

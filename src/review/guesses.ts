@@ -4,7 +4,8 @@ import { uniqueBy } from '../model/collections.js';
 import { findNode } from '../model/inventory.js';
 import type { Answer, Guess, RunbookReading } from '../model/reading.js';
 import { type AnswerEntry, answersChange } from '../repair/answers.js';
-import { escape, shorten } from '../report/text/escape.js';
+import { escape } from '../model/escape.js';
+import { shorten } from '../report/text/escape.js';
 import { type Next, opened, type State, withNotice } from './state.js';
 import type { Subject } from './subject.js';
 

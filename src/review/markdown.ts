@@ -1,4 +1,4 @@
-import { escape } from '../report/text/escape.js';
+import { escape } from '../model/escape.js';
 import { formatOffset } from '../report/text/phrases.js';
 import { indexOf, type Subject } from './subject.js';
 import { chainOf, describeMitigations, describeCertainty, timelineOf } from './views/finding.js';

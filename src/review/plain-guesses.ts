@@ -1,6 +1,6 @@
 /** The commands of the line-based review that list and answer guesses. */
 import { describeGuess } from '../model/reading.js';
-import { escape } from '../report/text/escape.js';
+import { escape } from '../model/escape.js';
 import { answerOf, describeAnswer, guessItems, parseCorrection, withAnswers } from './guesses.js';
 import type { State } from './state.js';
 

@@ -2,7 +2,8 @@ import type { Finding } from '../model/finding.js';
 import type { Report } from '../model/report.js';
 import { withSimilarCount } from '../report/findings/description.js';
 import { readableText } from '../report/findings/readable-names.js';
-import { escape, shorten } from '../report/text/escape.js';
+import { escape } from '../model/escape.js';
+import { shorten } from '../report/text/escape.js';
 import { wrap } from '../report/text/wrap.js';
 
 /** The message of a finding, with steps in words. */

@@ -1,4 +1,5 @@
-import { cells, escape } from '../report/text/escape.js';
+import { cells } from '../report/text/escape.js';
+import { escape } from '../model/escape.js';
 import { type Line, line } from '../report/text/paint.js';
 import { wrap } from '../report/text/wrap.js';
 import { selectedCluster } from './cluster/answers.js';

@@ -50,3 +50,6 @@ export const folderOf = (file: string): string => file.slice(0, Math.max(0, file
 
 /** The same as a path, like `dirname`: `.` for the working directory, and `/` for the root. */
 export const dirName = (path: string): string => folderOf(path) || (path.startsWith('/') ? '/' : '.');
+
+/** The path of another file in the same folder. */
+export const besideFile = (file: string, name: string): string => file.slice(0, file.lastIndexOf('/') + 1) + name;

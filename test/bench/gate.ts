@@ -1,7 +1,6 @@
 /** What a poll of the gate costs beside a parse of the dump, and whether memory grows from poll to poll. kubectl's own time is left out. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import '../../src/registry/all.js';
 import type { Kubectl } from '../../src/cli/collect/kubectl.js';
 import { liveCluster } from '../../src/cli/gate/live-cluster.js';
 import { ownChecksOf } from '../../src/cli/gate/own-checks.js';
@@ -10,10 +9,12 @@ import { clusterStateOf } from '../../src/gate/state.js';
 import { eventsBetween } from '../../src/gate/watch/view.js';
 import { loadConfiguration } from '../../src/project/config/settings.js';
 import { createGate } from '../../src/project/gate/gate.js';
-import { NO_PROGRESS } from '../../src/project/progress.js';
+import { NO_PROGRESS } from '../../src/model/progress.js';
 import type { Item } from '../gate/cluster.js';
 import { resourceOf } from '../gate/compare.js';
 import { clusterObjects } from './production-cluster.js';
+import { today } from '../../src/project/system/today.js';
+import '../../src/registry/all.js';
 
 /** A pipe delivers so many characters at a time. */
 const CHUNK = 65_536;
@@ -67,7 +68,13 @@ export function fakeCluster(workers: number, verbose: boolean) {
 async function gateOver(kubectl: Kubectl, node: string | undefined, now: () => number) {
   const gateSince = (since: Item) =>
     createGate(
-      { question: { node, commands: [], since }, options: {}, config: loadConfiguration(undefined, '.'), ruleset: { rules: [] } } as Item,
+      {
+        question: { node, commands: [], since },
+        options: {},
+        config: loadConfiguration(undefined, '.'),
+        ruleset: { rules: [] },
+        today,
+      } as Item,
       since,
     );
   const first = await liveCluster(kubectl, { ...gateSince(undefined), isBaseline: true }, now, NO_PROGRESS).observe();

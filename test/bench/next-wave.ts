@@ -1,16 +1,16 @@
 /** What a decision of `waves --next` costs beside a poll of the gate, in CPU time on the same cluster. kubectl's own time is left out. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import '../../src/registry/all.js';
 import { collectSnapshot } from '../../src/cli/collect/cluster.js';
 import type { Kubectl } from '../../src/cli/collect/kubectl.js';
 import { liveCluster } from '../../src/cli/gate/live-cluster.js';
 import { snapshotParts } from '../../src/collect/snapshot.js';
-import { openGate } from '../../src/project/gate/gate.js';
-import { openRollout } from '../../src/project/maintenance/rollout.js';
-import { NO_PROGRESS } from '../../src/project/progress.js';
+import { openGate } from '../../src/project/gate/open-gate.js';
+import { NO_PROGRESS } from '../../src/model/progress.js';
 import type { Item } from '../gate/cluster.js';
 import { cpuTime, fakeCluster, median } from './gate.js';
+import { openRollout } from '../../src/project/maintenance/open-rollout.js';
+import '../../src/registry/all.js';
 
 const [LIMIT, ROUNDS] = [2, 3];
 const SINCE = 'before.json';

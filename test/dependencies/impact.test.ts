@@ -6,7 +6,7 @@ import { check } from '../../src/check.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import { streamDump } from '../../src/project/discovery/large-dump/read.js';
-import { NO_PROGRESS } from '../../src/project/progress.js';
+import { NO_PROGRESS } from '../../src/model/progress.js';
 import type { Parsed } from '../../src/read/fragment.js';
 import { read } from '../../src/load/read.js';
 import { parseInput } from '../../src/read/parse.js';

@@ -1,7 +1,6 @@
 /** Polling, with a simulated clock and a function in place of kubectl. */
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
-import * as assert from 'uvu/assert';
 import type { Kubectl } from '../../src/cli/collect/kubectl.js';
 import { liveCluster } from '../../src/cli/gate/live-cluster.js';
 import { ownChecksOf } from '../../src/cli/gate/own-checks.js';
@@ -14,9 +13,12 @@ import { clusterStateOf } from '../../src/gate/state.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import { loadConfiguration } from '../../src/project/config/settings.js';
 import { createGate } from '../../src/project/gate/gate.js';
-import { NO_PROGRESS } from '../../src/project/progress.js';
+import { NO_PROGRESS } from '../../src/model/progress.js';
 import { at, budget, find, type Item, reboot, snapshot, unready, workersOnly } from './cluster.js';
 import { RESOURCES_OF_GATE } from './compare.js';
+import { threadedRunner } from '../../src/project/workers/run-work.js';
+import { today } from '../../src/project/system/today.js';
+import * as assert from 'uvu/assert';
 
 const test = suite('gate: polling');
 
@@ -34,7 +36,8 @@ function gateFor(node: string | undefined) {
     config: loadConfiguration(undefined, '.'),
     facts: { parsed: [], problems: [], passedOver: [], inventory: undefined, asked: new Set<string>() },
     ruleset: { ...loaded, homes: new Map() },
-    progress: NO_PROGRESS,
+    runner: threadedRunner(NO_PROGRESS),
+    today,
   };
   return createGate(context, state);
 }

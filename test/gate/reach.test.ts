@@ -1,7 +1,6 @@
 /** Which new faults block. worker-1 is the node that is maintained, and the tenants run on worker-3 and worker-4. */
 import { execFileSync } from 'node:child_process';
 import { suite } from 'uvu';
-import * as assert from 'uvu/assert';
 import { verdictFields } from '../../src/gate/output/json.js';
 import { gateText } from '../../src/gate/output/text.js';
 import { blocks, isSetAside } from '../../src/gate/recovery/difference.js';
@@ -11,6 +10,8 @@ import { createGate } from '../../src/project/gate/gate.js';
 import { at, cluster, find, type Item, pod, reboot, unready, workload } from './cluster.js';
 import { type Change, named, remove, snapshotOf } from './compare.js';
 import { created, item, set } from './states.js';
+import { today } from '../../src/project/system/today.js';
+import * as assert from 'uvu/assert';
 
 const test = suite('gate: the reach of the maintenance');
 
@@ -41,7 +42,7 @@ interface Settings {
 function gateOver(before: Item, { question: more, tolerate }: Settings = {}) {
   const since = clusterStateOf('before.json', before);
   const question = { node: undefined, commands: [], since, ...more };
-  const context = { question, options: { tolerate }, config: loadConfiguration(undefined, '.'), ruleset: { rules: [] } };
+  const context = { question, options: { tolerate }, config: loadConfiguration(undefined, '.'), ruleset: { rules: [] }, today };
   const gate = createGate(context as Item, since);
   return (now: Item) => {
     const { verdict } = gate.compare(clusterStateOf('now.json', now));

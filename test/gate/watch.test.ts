@@ -1,6 +1,5 @@
 /** `gate --watch`, with a simulated clock and cluster. */
 import { suite } from 'uvu';
-import * as assert from 'uvu/assert';
 import { CollectionError } from '../../src/cli/collect/objects.js';
 import { ownChecksOf } from '../../src/cli/gate/own-checks.js';
 import { watchRollout } from '../../src/cli/gate/watch.js';
@@ -12,6 +11,8 @@ import { createGate } from '../../src/project/gate/gate.js';
 import { paint } from '../../src/report/text/paint.js';
 import { at, budget, find, type Item, node, reboot, unready, workersOnly } from './cluster.js';
 import { named, remove, snapshotOf, webPod } from './compare.js';
+import { today } from '../../src/project/system/today.js';
+import * as assert from 'uvu/assert';
 
 const test = suite('gate: watching a rollout');
 
@@ -22,7 +23,10 @@ type Script = (items: Item[], minute: number) => unknown;
 async function watch(script: Script, selector?: string, initial = workersOnly()) {
   const before = clusterStateOf('before.json', snapshotOf(initial, 0));
   const question = { node: undefined, commands: [], since: before };
-  const gate = createGate({ question, options: {}, config: loadConfiguration(undefined, '.'), ruleset: { rules: [] } } as Item, before);
+  const gate = createGate(
+    { question, options: {}, config: loadConfiguration(undefined, '.'), ruleset: { rules: [] }, today } as Item,
+    before,
+  );
   let minute = 1;
   function observe() {
     const items = structuredClone(initial);

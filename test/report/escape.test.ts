@@ -1,7 +1,8 @@
 import { suite } from 'uvu';
-import * as assert from 'uvu/assert';
-import { cells, escape, escapeJson, fit, pad, present, shorten } from '../../src/report/text/escape.js';
+import { cells, fit, pad, present, shorten } from '../../src/report/text/escape.js';
+import { escape, escapeJson } from '../../src/model/escape.js';
 import { hang } from '../../src/report/text/wrap.js';
+import * as assert from 'uvu/assert';
 
 const test = suite('escaping and measuring terminal text');
 

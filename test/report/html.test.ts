@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import { suite } from 'uvu';
-import * as assert from 'uvu/assert';
 import type { Report } from '../../src/model/report.js';
-import { escape } from '../../src/report/text/escape.js';
+import { escape } from '../../src/model/escape.js';
 import { html } from '../../src/report/formats/html.js';
 import { finding, at, plain, report, timeline } from './build.js';
 import { about, reporters } from './formats.js';
@@ -10,6 +9,7 @@ import { golden } from './golden.js';
 import { attribute, document, type Element, type Page, textOf } from './html.js';
 import { clocked, incident, sources } from './incident.js';
 import { CONTROL_CHARACTERS, NASTY, nastySources, poison } from './nasty.js';
+import * as assert from 'uvu/assert';
 
 const test = suite('html');
 const print = (one: Report, from = sources) => reporters.html(one, from, plain(100));

@@ -1,12 +1,12 @@
 import { SaxesParser } from 'saxes';
 import { suite } from 'uvu';
-import * as assert from 'uvu/assert';
 import type { Report } from '../../src/model/report.js';
-import { escape } from '../../src/report/text/escape.js';
+import { escape } from '../../src/model/escape.js';
 import { at, finding, impact, plain, report, timeline } from './build.js';
 import { reporters } from './formats.js';
 import { incident, sources } from './incident.js';
 import { CONTROL_CHARACTERS, NASTY, nastySources, poison, CI_COMMANDS } from './nasty.js';
+import * as assert from 'uvu/assert';
 
 const test = suite('junit');
 

@@ -1,8 +1,7 @@
 import { suite } from 'uvu';
-import * as assert from 'uvu/assert';
 import type { Report } from '../../src/model/report.js';
 import { fitToLimit } from '../../src/report/text/size-limit.js';
-import { escape } from '../../src/report/text/escape.js';
+import { escape } from '../../src/model/escape.js';
 import { fenced, inline, inlineHtml } from '../../src/report/text/markdown.js';
 import { at, finding, plain, report, timeline } from './build.js';
 import { markdown } from '../../src/report/formats/markdown.js';
@@ -11,6 +10,7 @@ import { harmless, render } from './gfm.js';
 import { type Page, textOf } from './html.js';
 import { incident, sources } from './incident.js';
 import { CONTROL_CHARACTERS, NASTY, nastySources, poison, CI_COMMANDS } from './nasty.js';
+import * as assert from 'uvu/assert';
 
 const test = suite('markdown');
 const print = (one: Report, from = sources) => reporters.markdown(one, from, plain(100));

@@ -1,20 +1,19 @@
 import { describeDurationRange, describeDuration, approximateDuration, formatDuration, milliseconds } from '../../src/model/duration.js';
 import { suite } from 'uvu';
-import * as assert from 'uvu/assert';
-import { list } from '../../src/model/list.js';
+import { list, plural } from '../../src/model/list.js';
 import {
   amount,
   clock,
   fractionOf,
   interval,
   lookupsThatFail,
-  plural,
   formatOffset,
   portion,
   formatSpanRange,
   zoneOf,
 } from '../../src/report/text/phrases.js';
 import { columnsOf, hang, wrap, wrapCommand } from '../../src/report/text/wrap.js';
+import * as assert from 'uvu/assert';
 
 const test = suite('formatting of times, numbers and lines');
 

@@ -1,6 +1,6 @@
 /** A review of a cluster in a folder of its own, which is the working directory meanwhile. */
 import { join } from 'node:path';
-import type { LintOptions } from '../../src/project/options.js';
+import type { LintOptions } from '../../src/model/options.js';
 import type { ReviewHost } from '../../src/review/host.js';
 import { finishPendingWork } from '../../src/review/pending-work.js';
 import { answer, greeting, openPlain } from '../../src/review/plain.js';

@@ -1,8 +1,7 @@
 /** The node table of the review: its rows, filters, details and tolerations. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { suite } from 'uvu';
-import * as assert from 'uvu/assert';
-import type { LintOptions } from '../../src/project/options.js';
+import type { LintOptions } from '../../src/model/options.js';
 import { press } from '../../src/review/press.js';
 import { begin } from '../../src/review/state.js';
 import { shop, workload } from '../maintenance/shop.js';
@@ -10,6 +9,7 @@ import { pressed, screen } from './open.js';
 import { type Review, reviewOf, talkTo } from './cluster.js';
 import { withRows } from '../../src/review/cluster/answers.js';
 import { createShortener } from '../../src/review/cluster/short-names.js';
+import * as assert from 'uvu/assert';
 
 const test = suite('review: nodes');
 

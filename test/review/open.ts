@@ -1,10 +1,9 @@
 /** A review of real files, as the command line opens it, but without a terminal. */
-import type { Line } from '../../src/report/text/paint.js';
-import { paint } from '../../src/report/text/paint.js';
+import { type Line, paint } from '../../src/report/text/paint.js';
 import type { DisplayOptions } from '../../src/report/reporter.js';
 import { replaceFile } from '../../src/cli/output.js';
 import { copyToClipboard } from '../../src/cli/terminal/terminal.js';
-import type { LintOptions } from '../../src/project/options.js';
+import type { LintOptions } from '../../src/model/options.js';
 import { openReviewHost } from '../../src/project/review/host.js';
 import { finishPendingWork } from '../../src/review/pending-work.js';
 import type { ReviewHost, Files, ProgressListener } from '../../src/review/host.js';

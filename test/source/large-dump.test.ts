@@ -7,7 +7,7 @@ import { check } from '../../src/check.js';
 import { token } from '../../src/model/place.js';
 import { readLargeDump, streamDump } from '../../src/project/discovery/large-dump/read.js';
 import { piecesOf } from '../../src/project/discovery/large-dump/scanner.js';
-import { NO_PROGRESS } from '../../src/project/progress.js';
+import { NO_PROGRESS } from '../../src/model/progress.js';
 import { redactedLines } from '../../src/project/reporting/redact.js';
 import type { Parsed } from '../../src/read/fragment.js';
 import { kubectl } from '../../src/read/kubectl/kubectl.js';

@@ -6,7 +6,7 @@ import { type Json, recordOf, textAt } from '../../model/values.js';
 import { withReferences } from '../../collect/references.js';
 import type { Resource } from '../../collect/resources.js';
 import type { Snapshot, Source } from '../../collect/snapshot.js';
-import type { Progress } from '../../project/progress.js';
+import type { Progress } from '../../model/progress.js';
 import { CommandError } from '../command.js';
 import { getKubelets, getPathPrefix, getRequestedApis } from './endpoints.js';
 import { type Kubectl, mapConcurrently } from './kubectl.js';

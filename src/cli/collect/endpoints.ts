@@ -6,7 +6,7 @@ import type { KubeletGroup } from '../../collect/snapshot.js';
 import type { SourceStatus } from '../../read/kubectl/snapshot.js';
 import { requestedApiOf } from '../../read/metrics.js';
 import { openText } from '../../source/open.js';
-import type { Progress } from '../../project/progress.js';
+import type { Progress } from '../../model/progress.js';
 import { type Kubectl, mapConcurrently, outputOf } from './kubectl.js';
 
 const KUBELET_TIMEOUT = 15_000;

@@ -1,14 +1,13 @@
 import { existsSync } from 'node:fs';
-import '../../registry/all.js';
-import { type Named, baselineText, entryOf, pruned } from '../../compare/baseline.js';
+import { type Named, entryOf, pruned } from '../../compare/baseline.js';
+import { baselineText } from '../../compare/baseline-text.js';
 import { isNeverHidden } from '../../project/policy/suppress.js';
 import { fingerprintsOf } from '../../report/fingerprint.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import { didYouMean } from '../../source/nearest.js';
 import { quoted } from '../arguments.js';
 import { CommandError, type Values } from '../command.js';
 import { baselinePath, loadBaselines } from '../../project/config/baselines.js';
-import { relativeToCwd } from '../../project/config/settings.js';
 import { isAtLeast } from '../../project/policy/fail-on.js';
 import { type Analysis, type AnalysisHooks, analyzeProject } from '../../project/analyze.js';
 import { prepareLint } from '../../project/gitops/gitops.js';
@@ -18,6 +17,7 @@ import { terminalProgress } from '../terminal/progress.js';
 import { baselineScope } from '../../project/policy/baseline-scope.js';
 import { isLocked } from '../../project/policy/apply-policy.js';
 import { optionsOf } from '../flags/options.js';
+import '../../registry/all.js';
 
 const ACTIONS = ['write', 'prune'];
 
@@ -52,7 +52,7 @@ function write(result: Analysis, all: readonly Named[], values: Values): number 
   const left = [];
   for (const one of all) {
     const { rule, severity, evidence } = one.finding;
-    const settings = result.configuration.of(relativeToCwd(evidence[0].place.file));
+    const settings = result.configuration.of(evidence[0].place.file);
     if (isNeverHidden(rule) || isLocked(settings, rule)) {
       left.push(one);
       continue;
@@ -84,9 +84,7 @@ function prune(result: Analysis, paths: readonly string[], values: Values): numb
   if (by.size === 0) throw new CommandError('there is no baseline', 'create one with premortem baseline write');
   const all = named(result);
   for (const [file, baseline] of by) {
-    const own = all.filter(
-      ({ finding: { evidence } }) => baselinePath(result.configuration.of(relativeToCwd(evidence[0].place.file))) === file,
-    );
+    const own = all.filter(({ finding: { evidence } }) => baselinePath(result.configuration.of(evidence[0].place.file)) === file);
     const isInScope = baselineScope(file, result, paths, optionsOf(values));
     const isChecked: typeof isInScope = (entry) => isInScope(entry) && (values.gitops === true || !isManifestRule(entry.rule));
     const kept = pruned(baseline, own, result.report.timelines, isChecked);

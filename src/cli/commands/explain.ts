@@ -5,7 +5,7 @@ import { explain } from '../../report/rules/explain.js';
 import { CommandError, type Values } from '../command.js';
 import { settings } from '../../project/config/settings.js';
 import { listRules } from '../list-rules.js';
-import { unknownRuleMessage } from '../../project/rules/unknown-rule.js';
+import { unknownRuleMessage } from '../../judge/rule/ruleset.js';
 import { writeOutput, outputCapabilities, printRuleProblems } from '../output.js';
 import { ruleExample, loadRuleset } from '../../project/rules/ruleset.js';
 

@@ -1,6 +1,7 @@
 import '../../registry/all.js';
-import { loadConfiguration, relativeToCwd } from '../../project/config/settings.js';
-import { configuredInventories, hasAdHocPlans } from '../../project/discovery/ad-hoc-plans.js';
+import { loadConfiguration } from '../../project/config/settings.js';
+import { configuredInventories } from '../../project/discovery/ad-hoc-plans.js';
+import { hasAdHocPlans } from '../../model/options.js';
 import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
 import { STDIN } from '../../project/discovery/files.js';
 import { discoverPlans } from '../../project/discovery/plans.js';
@@ -45,7 +46,7 @@ export async function run(paths: readonly string[], values: FixValues): Promise<
   const inputs = discoverPlans(paths, options, config, progress);
   if (!isForPlan && isClusterWithoutPlan(inputs)) return onCluster(paths.every(isPath) ? inputs : undefined);
   refuseOverwriting(values.output, inputPaths(inputs.parsed, config));
-  const ruleset = await loadRuleset(inputs.parsed.flatMap(({ file }) => config.of(relativeToCwd(file)).rules));
+  const ruleset = await loadRuleset(inputs.parsed.flatMap(({ file }) => config.of(file).rules));
   const result = await runWork(fixProject({ paths, options, config, ruleset, inputs }, values.emit), progress);
   progress.end();
   if (printRuleProblems(ruleset.problems) !== 0) return 2;

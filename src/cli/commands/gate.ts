@@ -1,12 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import '../../registry/all.js';
 import { gateJson, verdictFields } from '../../gate/output/json.js';
 import { timestamp } from '../../gate/output/phrases.js';
 import { type Conclusion, gateText } from '../../gate/output/text.js';
 import { hasNextStep, passes, type Question, type Verdict } from '../../gate/verdict.js';
 import { conclusionOf } from '../../gate/watch/view.js';
-import { type OpenedGate, openGate } from '../../project/gate/gate.js';
-import { NO_PROGRESS, type Progress } from '../../project/progress.js';
+import { type OpenedGate, openGate } from '../../project/gate/open-gate.js';
+import { NO_PROGRESS, type Progress } from '../../model/progress.js';
 import { pretty } from '../../report/formats/pretty.js';
 import type { Kubectl } from '../collect/kubectl.js';
 import { CollectionError } from '../collect/objects.js';
@@ -24,6 +23,7 @@ import { nodeNameOf } from '../node-name.js';
 import { note, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { terminal } from '../terminal/streams.js';
+import '../../registry/all.js';
 
 /** The exit status is 0 only if the cluster has recovered and the next step is safe. */
 export async function run([word, ...paths]: readonly string[], values: GateValues): Promise<number> {

@@ -8,12 +8,10 @@ import type { Inventory } from '../../model/inventory.js';
 import { loadConfiguration } from '../../project/config/settings.js';
 import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
 import { glob, isGlob } from '../../project/discovery/glob.js';
-import { quoted } from '../../project/errors.js';
-import { maskerFor } from '../../project/reporting/secrets.js';
-import { reportSources } from '../../project/reporting/sources.js';
+import { quoted } from '../../model/command-error.js';
+import { reportSources, problemLines } from '../../project/reporting/sources.js';
 import { type ClusterImpact, impactJson } from '../../report/impact/json.js';
 import { gapLines, impactLines } from '../../report/impact/tree.js';
-import { escape } from '../../report/text/escape.js';
 import { joinSections, line, paint } from '../../report/text/paint.js';
 import { didYouMean } from '../../source/nearest.js';
 import { CommandError, type Values } from '../command.js';
@@ -31,13 +29,13 @@ export async function run([object = '', ...paths]: readonly string[], values: Va
   const facts = parsed.filter(({ runbook }) => !runbook).map((file) => ({ ...file, factsOnly: true as const }));
   const read = readInputs(facts, {});
   progress.end();
-  const { locate, mask } = reportSources(parsed, read.sources, config.parsed(), maskerFor(parsed, []));
+  const sources = reportSources(parsed, read.sources, config.parsed(), []);
+  const { locate } = sources;
   const unreadable = [...problems, ...config.problems()];
-  for (const { severity, message, evidence } of [...unreadable, ...read.findings]) {
-    if (severity === 'info' || (severity === 'warning' && values.quiet)) continue;
-    const at = locate(evidence[0].place);
-    printToStderr(`${escape(`${at.file}:${at.line}:${at.column}: ${severity}: ${mask(message)}`)}\n`);
-  }
+  const shown = [...unreadable, ...read.findings].filter(
+    ({ severity }) => severity === 'error' || (severity === 'warning' && !values.quiet),
+  );
+  for (const text of problemLines(shown, sources)) printToStderr(`${text}\n`);
   if (read.invalid || unreadable.length > 0) return 2;
 
   const impacts = impactsOf(read.inventories, object);

@@ -4,11 +4,9 @@ import { loadConfiguration } from '../../project/config/settings.js';
 import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
 import { withRunbookOptions } from '../../project/discovery/runbooks.js';
 import { importedPlan } from '../../project/import.js';
-import { NO_PROGRESS } from '../../project/progress.js';
-import { maskerFor } from '../../project/reporting/secrets.js';
-import { reportSources } from '../../project/reporting/sources.js';
+import { NO_PROGRESS } from '../../model/progress.js';
+import { reportSources, problemLines } from '../../project/reporting/sources.js';
 import { withIncludes } from '../../runbooks/open.js';
-import { escape } from '../../report/text/escape.js';
 import { CommandError, type Values } from '../command.js';
 import { runbookOptions } from '../flags/runbook-options.js';
 import { refuseOverwriting, writeOutput } from '../output.js';
@@ -22,13 +20,10 @@ export async function run(paths: readonly string[], values: Values): Promise<num
     runbookOptions(values),
   );
   const read = readInputs(parsed, inventory ? { inventory } : {});
-  const { locate, mask } = reportSources(parsed, read.sources, config.parsed(), maskerFor(parsed, read.pairs));
+  const sources = reportSources(parsed, read.sources, config.parsed(), read.pairs);
   const unreadable = [...problems, ...config.problems()];
   const findings = [...unreadable, ...read.findings].filter(({ severity }) => severity !== 'info');
-  for (const { severity, message, evidence } of findings) {
-    const { file, line, column } = locate(evidence[0].place);
-    printToStderr(`${escape(`${file}:${line}:${column}: ${severity}: ${mask(message)}`)}\n`);
-  }
+  for (const text of problemLines(findings, sources)) printToStderr(`${text}\n`);
   if (read.invalid || unreadable.length > 0) return 2;
 
   const [file, ...others] = parsed.filter(({ runbook }) => runbook);

@@ -1,9 +1,9 @@
 import '../../registry/all.js';
 import { SCRIPT } from '../../generated/maintain.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
-import { typedCommands, type Work } from '../../model/work.js';
+import type { Work } from '../../model/work.js';
 import { playbookWith, scriptWith } from '../../procedure/waves/emit.js';
-import { quoted } from '../../project/errors.js';
+import { quoted } from '../../model/command-error.js';
 import type { Language } from '../../project/fix/emit.js';
 import { refuseUnknownWorkloads } from '../../project/maintenance/cluster.js';
 import { withCurrentVersion } from '../../project/maintenance/current-version.js';
@@ -21,6 +21,7 @@ import { note, outputCapabilities, writeOutput } from '../output.js';
 import { selectFromArguments, type SelectionValues } from '../selected-nodes.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
+import { threadedRunner } from '../../project/workers/run-work.js';
 
 interface WavesValues extends SelectionValues, NextValues {
   readonly next?: boolean;
@@ -124,10 +125,10 @@ export async function run(words: readonly string[], values: WavesValues): Promis
   const upgradesTo = versioned && versionOfWaves(versioned, values.to!, nodes, controlPlane);
   const selection = values.selector === undefined ? named : named.length === 0 ? ['-l', values.selector] : undefined;
   const request = { ...manner, nodes: controlPlane === 'only' ? [] : nodes, selection, window, work: { ...work, upgradesTo } };
-  const planned = await planWaves(cluster, request, progress).finally(progress.end);
+  const planned = await planWaves(cluster, request, threadedRunner(progress)).finally(progress.end);
   const assumed = (versioned && versionSourceText(versioned.current.version.text, versioned.current.source)) ?? [];
   const upgrade = versioned && { from: versioned.current.version.text.replace(/^v/, ''), fromSource: versioned.current.source };
-  const result = planned.mask({ ...planned.result, upgrade, notChecked: [assumed, planned.result.notChecked].flat() });
+  const result = { ...planned.result, upgrade, notChecked: [assumed, planned.result.notChecked].flat() };
   if (emit) {
     if (result.pools.length > 0)
       throw new CommandError(
@@ -138,8 +139,7 @@ export async function run(words: readonly string[], values: WavesValues): Promis
     if (!values.quiet || !isComplete(result) || hasWarnings) printToStderr(paint(wavesLines(result, outputCapabilities(values)), false));
     if (result.parts.length === 0 || !isUsable(result)) return 1;
     writeOutput(emittedText(planned, emit, part), values.output);
-    if (typedCommands(work).some((text) => text !== planned.mask(text)))
-      note('a credential in it is masked: put it back before you run it');
+    if (planned.isMasked) note('a credential in it is masked: put it back before you run it');
   } else
     for (const { format, output } of outputTargets(values)) {
       const display = outputCapabilities({ ...values, ...(output !== undefined && { output }) });
@@ -150,9 +150,9 @@ export async function run(words: readonly string[], values: WavesValues): Promis
 }
 
 /** A plan holds all windows, and a script only one. */
-function emittedText({ plans, settings, mask }: PlannedWaves, what: Language | 'plan', part: number | undefined): string {
+function emittedText({ plans, settings }: PlannedWaves, what: Language | 'plan', part: number | undefined): string {
   if ((part ?? 1) > plans.length) throw new CommandError(`--part ${part} does not exist: the last window is ${plans.length}`);
-  if (what === 'plan') return mask(part === undefined ? plans.join('---\n') : plans[part - 1]!);
+  if (what === 'plan') return part === undefined ? plans.join('---\n') : plans[part - 1]!;
   if (part === undefined && plans.length > 1) note(`this is window 1 of ${plans.length}: print the others with --part`);
   return (what === 'shell' ? scriptWith : playbookWith)(settings((part ?? 1) - 1));
 }

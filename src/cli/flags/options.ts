@@ -1,6 +1,7 @@
 import { parseTolerateOption } from '../../model/toleration.js';
-import { CommandError, quoted } from '../../project/errors.js';
-import { type RunOptions, TOLERATE_FORMS } from '../../project/options.js';
+import { CommandError, quoted } from '../../model/command-error.js';
+import type { RunOptions } from '../../model/options.js';
+import { TOLERATE_FORMS } from '../../project/options.js';
 import type { Values } from '../command.js';
 import { parseSeed } from './seed.js';
 import { runbookOptions } from './runbook-options.js';

@@ -1,5 +1,5 @@
-import { CommandError, quoted } from '../../project/errors.js';
-import type { ProjectOptions } from '../../project/options.js';
+import { CommandError, quoted } from '../../model/command-error.js';
+import type { ProjectOptions } from '../../model/options.js';
 import type { Values } from '../command.js';
 
 function parseVariable(text: string): [string, string] {

@@ -1,6 +1,6 @@
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
 import { SETTLE_TIME } from '../../model/gate-command.js';
-import { quoted } from '../../project/errors.js';
+import { quoted } from '../../model/command-error.js';
 import type { KubectlTarget } from '../collect/kubectl.js';
 import { CommandError, type Values } from '../command.js';
 import { checkSelector } from '../node-name.js';

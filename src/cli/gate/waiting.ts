@@ -1,7 +1,7 @@
 /** What `gate` and `waves --next` share when they poll the live cluster. */
 import { describeSafeTime, obstaclesOf } from '../../gate/output/phrases.js';
 import type { Verdict } from '../../gate/verdict.js';
-import type { Progress } from '../../project/progress.js';
+import type { Progress } from '../../model/progress.js';
 import { type Kubectl, kubectlFor } from '../collect/kubectl.js';
 import { note } from '../output.js';
 import type { GateValues } from './options.js';

@@ -3,7 +3,7 @@ import type { Comparison } from '../../gate/recovery/difference.js';
 import type { Verdict } from '../../gate/verdict.js';
 import { nodeProgressOf } from '../../gate/watch/node-progress.js';
 import { type Rollout, rolloutAfter } from '../../gate/watch/rollout.js';
-import { quoted } from '../../project/errors.js';
+import { quoted } from '../../model/command-error.js';
 import { CommandError } from '../command.js';
 import { failedPoll, type Polling } from './poll.js';
 

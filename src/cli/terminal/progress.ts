@@ -1,7 +1,7 @@
-import { escape } from '../../report/text/escape.js';
+import { escape } from '../../model/escape.js';
 import { elapsed } from '../../project/system/elapsed.js';
 import { terminal } from './streams.js';
-import { NO_PROGRESS, type Progress } from '../../project/progress.js';
+import { NO_PROGRESS, type Progress } from '../../model/progress.js';
 
 const DELAY_MS = 500;
 const ERASE = '\r\u001b[2K';

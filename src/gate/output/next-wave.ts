@@ -1,7 +1,7 @@
 /** The answer of `waves --next`: for a script, for a person, and as JSON. */
 import { counts } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import type { NextWave, NodeStage } from '../../model/maintenance.js';
 import { stepLine } from '../../procedure/waves/steps.js';
 import { printJson } from '../../report/formats/json.js';
@@ -9,7 +9,6 @@ import { describeHarm, harmJson } from '../../report/maintenance/harms.js';
 import type { DisplayOptions } from '../../report/reporter.js';
 import { hanging } from '../../report/text/frame.js';
 import { paint } from '../../report/text/paint.js';
-import { plural } from '../../report/text/phrases.js';
 import { isSetAside } from '../recovery/difference.js';
 import { passes, type Question, type Verdict } from '../verdict.js';
 import { verdictFields } from './json.js';

@@ -1,7 +1,7 @@
 /** What the text, the JSON and the watch say in the same words. */
 import { approximateDuration, describeDuration } from '../../model/duration.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import type { Proof } from '../proof.js';
 import { blocks, type Difference, isSetAside } from '../recovery/difference.js';
 import type { StepResult, Verdict } from '../verdict.js';

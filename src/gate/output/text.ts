@@ -2,13 +2,12 @@
 import { isTolerated } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { countBy } from '../../model/collections.js';
-import { firstOf, list } from '../../model/list.js';
+import { firstOf, list, plural } from '../../model/list.js';
 import { samePlace } from '../../model/place.js';
 import { describeHarm, howToTolerate } from '../../report/maintenance/harms.js';
 import type { DisplayOptions } from '../../report/reporter.js';
-import { escape } from '../../report/text/escape.js';
+import { escape } from '../../model/escape.js';
 import { joinSections, type Line, line, paint, type Style } from '../../report/text/paint.js';
-import { plural } from '../../report/text/phrases.js';
 import { columnsOf, hang } from '../../report/text/wrap.js';
 import type { PastRestart } from '../next-step.js';
 import { blocks, type Difference, EXCUSES, type Excuse, isSetAside } from '../recovery/difference.js';

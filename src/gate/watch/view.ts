@@ -1,9 +1,8 @@
 /** A rollout as lines: a whole screen, or what has changed since the last poll. */
 import { approximateDuration } from '../../model/duration.js';
 import { groupBy } from '../../model/collections.js';
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import { type Line, line } from '../../report/text/paint.js';
-import { plural } from '../../report/text/phrases.js';
 import { hang } from '../../report/text/wrap.js';
 import type { Size } from '../../review/state.js';
 import { inSeconds, timestamp } from '../output/phrases.js';

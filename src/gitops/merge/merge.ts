@@ -2,11 +2,10 @@
 import { provisioners } from '../../kubernetes/addons/installations.js';
 import type { Finding } from '../../model/finding.js';
 import { uniqueBy } from '../../model/collections.js';
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import { memoize } from '../../model/memoize.js';
 import { MERGE_ACTIONS, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../../model/merge.js';
 import type { Json } from '../../model/values.js';
-import { plural } from '../../report/text/phrases.js';
 import { fieldNames } from '../desired/changed-fields.js';
 import { isJudgedAsWhole, unjudgedFields } from '../desired/judged-fields.js';
 import { type DesiredObject, isWorkload, kindOf, nameOf } from '../../read/desired-object.js';

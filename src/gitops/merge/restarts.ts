@@ -13,7 +13,7 @@ import { type DesiredObject, isWorkload, kindOf } from '../../read/desired-objec
 import { isEqual, numberAt, valueAt } from '../../model/values.js';
 import { problem } from '../../read/explain/problem.js';
 import { isDns as isDnsByName } from '../../read/join/dns.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import type { ClusterChange } from '../clusters.js';
 import { comparedTemplate, storedForm } from '../stored/stored-form.js';
 import type { Outcome } from './outcome.js';

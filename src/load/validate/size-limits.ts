@@ -1,10 +1,9 @@
 import type { Finding } from '../../model/finding.js';
-import { countOf, type Inventory, nodesIn } from '../../model/inventory.js';
+import { countOf, type Inventory, nodesIn, MOST_POD_HOSTS } from '../../model/inventory.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../read/explain/problem.js';
-import { MOST_POD_HOSTS } from '../../simulate/nodes/build-population.js';
 
 /** The most pods that a cluster supports (https://kubernetes.io/docs/setup/best-practices/cluster-large/). */
 export const MAX_REPLICAS = 150_000;

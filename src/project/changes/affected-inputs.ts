@@ -5,10 +5,10 @@ import { mayUseAsInventory } from '../../load/inventory-files.js';
 import { isRecognized } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
 import { holdsVersionTables } from '../../read/version-tables.js';
-import { type Configuration, relativeToCwd } from '../config/settings.js';
+import type { Configuration } from '../policy/settings.js';
+import { relativeToCwd, canonicalPath, isInputName } from '../discovery/files.js';
 import { drillFiles, inventoriesByFolder } from '../discovery/drills.js';
-import { canonicalPath, isInputName } from '../discovery/files.js';
-import type { DiscoveredInputs } from '../discovery/discover.js';
+import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
 import { type ChangeSet, readFilesBefore } from './git.js';
 
 /**
@@ -69,9 +69,7 @@ export function affectedInputs(gathered: DiscoveredInputs, configuration: Config
   );
   const names = new Set(kept.map(({ file }) => file));
   const configured = new Set(
-    kept.flatMap((one) =>
-      (one.inventory ? (configuration.of(relativeToCwd(one.file)).inventory ?? []) : []).map(({ place }) => keyOf(place)),
-    ),
+    kept.flatMap((one) => (one.inventory ? (configuration.of(one.file).inventory ?? []) : []).map(({ place }) => keyOf(place))),
   );
   return {
     ...gathered,

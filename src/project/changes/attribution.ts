@@ -8,8 +8,8 @@ import type { Pair } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Sources } from '../../report/reporter.js';
-import { relativeToCwd } from '../config/settings.js';
-import { isUserFile } from '../discovery/drills.js';
+import { relativeToCwd } from '../discovery/files.js';
+import { isUserFile } from '../../load/discovered-inputs.js';
 import { isAtLeast, thresholdOf, type Touched } from '../policy/fail-on.js';
 import type { Project } from '../policy/final-report.js';
 import { type ChangeSet, readFileAtCommit } from './git.js';
@@ -17,13 +17,13 @@ import { lostFacts } from './lost-facts.js';
 
 export async function attributeToChange(
   project: Project,
+  since: ChangeSet,
   report: Report,
   sources: Sources,
   pairs: readonly Pair[],
   judge: (pairs: readonly Pair[]) => Promise<JudgedPair[]>,
 ): Promise<{ readonly touched: Touched; readonly sources: Sources }> {
   const { options, config, inputs, desired } = project;
-  const since = project.since!;
   const linesOf = changedLines(since, [...inputs.parsed, ...(desired?.sources ?? []), ...config.parsed()]);
   const isChanged = (place: Place): boolean => linesOf(place.file)?.has(sources.locate(place).line) ?? true;
   const canFail = (finding: Finding): boolean =>

@@ -5,18 +5,20 @@ import type { Finding } from '../../model/finding.js';
 import { cached } from '../../model/memoize.js';
 import { known } from '../../read/draft.js';
 import { problem } from '../../read/explain/problem.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import { withBaseConfiguration, type BaseConfiguration } from '../config/base-config.js';
 import { baselinePath } from '../config/baselines.js';
-import { loadConfiguration, relativeToCwd, type Settings } from '../config/settings.js';
+import { loadConfiguration } from '../config/settings.js';
+import type { Settings } from '../policy/settings.js';
+import { relativeToCwd } from '../discovery/files.js';
 import { drillFiles } from '../discovery/drills.js';
 import { isAtLeast, LOWERED_RULE, thresholdOf } from '../policy/fail-on.js';
 import { type Analysis, type AnalysisHooks, analyzeProject } from '../analyze.js';
-import type { Progress } from '../progress.js';
+import type { Progress } from '../../model/progress.js';
 import { inFolder } from './load-side.js';
 import { checkOutRevision } from './checkout.js';
 import { changedFileMatcher } from './affected-inputs.js';
-import type { RunOptions } from '../options.js';
+import type { RunOptions } from '../../model/options.js';
 import { uniqueProblems } from '../results.js';
 
 /**
@@ -103,7 +105,7 @@ function loadBaseConfiguration(folder: string, root: string, named: string | und
   const baselineFiles = new Map<string, Settings>();
   return {
     folder,
-    settingsOf: (file) => cached(baselineFiles, file, () => inFolder(folder, () => config.of(relativeToCwd(file)))),
+    settingsOf: (file) => cached(baselineFiles, file, () => inFolder(folder, () => config.of(file))),
   };
 }
 

@@ -1,8 +1,8 @@
 import { existsSync, type Dirent, mkdirSync, readdirSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, parse, relative, resolve, sep } from 'node:path';
 import { unlessThrows } from '../../model/values.js';
-import { plural } from '../../report/text/phrases.js';
-import { CommandError } from '../errors.js';
+import { plural } from '../../model/list.js';
+import { CommandError } from '../../model/command-error.js';
 import { isInputOrConfigName } from '../discovery/files.js';
 import { git, gitText, namesIn, readGitObjects, resolveCommit } from './git.js';
 import { CHECKOUT_PREFIX } from './checkout-root.js';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { unlessThrows } from '../../model/values.js';
-import { CommandError, quoted } from '../errors.js';
+import { CommandError, quoted } from '../../model/command-error.js';
 import { normalizePath } from '../discovery/files.js';
 
 const MAX_OUTPUT = 1 << 30;

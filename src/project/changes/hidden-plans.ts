@@ -6,9 +6,8 @@ import type { Parsed } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
 import { parseInput } from '../../read/parse.js';
 import { matchesPath } from '../../source/paths.js';
-import { relativeToCwd } from '../config/settings.js';
-import { canonicalPath, isInputName } from '../discovery/files.js';
-import type { DiscoveredInputs } from '../discovery/discover.js';
+import { relativeToCwd, canonicalPath, isInputName } from '../discovery/files.js';
+import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
 import { type ChangeSet, readFilesBefore } from './git.js';
 import { fileProblem } from '../discovery/file-problem.js';
 

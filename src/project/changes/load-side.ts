@@ -2,15 +2,15 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { firstOf } from '../../model/list.js';
 import { cached } from '../../model/memoize.js';
-import { relativeToCwd, type Settings } from '../config/settings.js';
-import { isUserFile } from '../discovery/drills.js';
+import type { Settings } from '../policy/settings.js';
+import { isUserFile } from '../../load/discovered-inputs.js';
 import { canonicalPath, normalizePath } from '../discovery/files.js';
 import { type Analysis, analyzeProject, type AnalysisHooks } from '../analyze.js';
 import { type Checkout, checkOutRevision } from './checkout.js';
 import { type AnalyzedSide, missingInputLookup, unreadableFiles } from './sides.js';
 import type { LoadedSide } from './unchanged-pairs.js';
-import type { Progress } from '../progress.js';
-import type { ProjectOptions } from '../options.js';
+import type { Progress } from '../../model/progress.js';
+import type { ProjectOptions } from '../../model/options.js';
 
 /** Where one side of a comparison is read. */
 export type SideLocation = Pick<Checkout, 'folder' | 'remarks' | 'remove'> & Partial<Checkout> & { readonly paths: readonly string[] };
@@ -55,7 +55,7 @@ export async function analyzeSide(
     );
     const settings = new Map<string, Settings>();
     const settingsOf = (file: string): Settings =>
-      cached(settings, file, () => inFolder(where.folder, () => result.configuration.of(relativeToCwd(file))));
+      cached(settings, file, () => inFolder(where.folder, () => result.configuration.of(file)));
     return { ...result, unread: unreadableFiles(result), lacks: missingInputLookup(result), settingsOf };
   } finally {
     process.chdir(here);

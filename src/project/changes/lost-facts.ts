@@ -5,8 +5,8 @@ import type { Parsed } from '../../read/fragment.js';
 import { read } from '../../load/read.js';
 import { hasClusterData, isRecognized } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
-import { relativeToCwd } from '../config/settings.js';
-import type { DiscoveredInputs } from '../discovery/discover.js';
+import { relativeToCwd } from '../discovery/files.js';
+import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
 import { type ChangeSet, readFileAtCommit } from './git.js';
 import { changedFileMatcher, removedInputs } from './affected-inputs.js';
 

@@ -3,7 +3,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import type { Pair } from '../../model/plan.js';
 import { isNative } from '../../read/native/kind.js';
-import { isUserFile } from '../discovery/drills.js';
+import { isUserFile } from '../../load/discovered-inputs.js';
 import type { Analysis } from '../analyze.js';
 
 const MAX_NAMED = 5;

@@ -4,7 +4,7 @@
  */
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { CommandError } from '../errors.js';
+import { CommandError } from '../../model/command-error.js';
 import { git, namesIn, readGitObjects, repositoryOf } from './git.js';
 
 /** By the absolute path of each file: the id of its blob, and a folder of the repository that has the blob. */

@@ -5,7 +5,8 @@ import { setValue } from '../../repair/mapping.js';
 import type { Source } from '../../source/source.js';
 import { isSymlink } from '../discovery/unrecognized.js';
 import { rulesConfigEntry } from '../discovery/unconfigured-rules.js';
-import { type Configuration, loadConfiguration } from './settings.js';
+import type { Configuration } from '../policy/settings.js';
+import { loadConfiguration } from './settings.js';
 
 /** The configuration of the working directory. */
 const OWN = 'premortem.yaml';

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Configuration, Settings } from './settings.js';
+import type { Configuration, Settings } from '../policy/settings.js';
 
 export interface BaseConfiguration {
   /** The settings for a file, whether or not it exists. */
@@ -13,7 +13,8 @@ export interface BaseConfiguration {
  */
 export function withBaseConfiguration(now: Configuration, { settingsOf, folder }: BaseConfiguration): Configuration {
   const known = new Map<Settings, Map<Settings, Settings>>();
-  const of = (file: string): Settings => {
+  const of = (path: string): Settings => {
+    const file = now.pathOf(path);
     const [was, is] = [settingsOf(file), now.of(file)];
     const same = known.get(was) ?? new Map<Settings, Settings>();
     known.set(was, same);

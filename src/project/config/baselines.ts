@@ -7,18 +7,11 @@ import { identified } from '../../model/wording.js';
 import { mismatches } from '../../read/explain/mismatch.js';
 import type { Parsed } from '../../read/fragment.js';
 import { parseInput } from '../../read/parse.js';
-import { readTextFile, normalizePath } from '../discovery/files.js';
+import { readTextFile, normalizePath, relativeToCwd } from '../discovery/files.js';
 import { type ChangeSet, readFileAtCommit } from '../changes/git.js';
 import { isSymlink, firstProblemPosition } from '../discovery/unrecognized.js';
 import { fileProblem } from '../discovery/file-problem.js';
-import { relativeToCwd, type Settings } from './settings.js';
-
-/** The baselines of a run by file, with their errors. */
-export interface Baselines {
-  readonly by: ReadonlyMap<string, Baseline>;
-  readonly parsed: readonly Parsed[];
-  readonly problems: readonly Finding[];
-}
+import type { Settings, Baselines } from '../policy/settings.js';
 
 const NAME = 'premortem-baseline.json';
 
@@ -59,7 +52,7 @@ export function loadBaselines(all: readonly Settings[]): Baselines {
     problems.push(...read.problems);
     by.set(file, { file, findings: read.findings });
   }
-  return { by, parsed, problems };
+  return { by, pathOf: baselinePath, parsed, problems };
 }
 
 /** The baselines before a change, including deleted ones. An invalid one accepts nothing. */

@@ -8,7 +8,7 @@ import { identified } from '../../model/wording.js';
 import { readConfig } from '../../read/config.js';
 import type { Parsed } from '../../read/fragment.js';
 import { parseInput } from '../../read/parse.js';
-import { CommandError } from '../errors.js';
+import { CommandError } from '../../model/command-error.js';
 import { canonicalPath, readTextFile, normalizePath } from '../discovery/files.js';
 import { isSymlink, firstProblemPosition } from '../discovery/unrecognized.js';
 import { fileProblem } from '../discovery/file-problem.js';

@@ -1,16 +1,7 @@
 import { isAbsolute, join } from 'node:path';
-import type { Place } from '../../model/place.js';
 import { normalizePath } from '../discovery/files.js';
 import type { Layer } from './layers.js';
-
-/** An entry of `plans:`. */
-export interface ConfiguredPlan {
-  /** A file or a glob, relative to the working directory. */
-  readonly path: string;
-  readonly vars: Readonly<Record<string, string>>;
-  readonly args: readonly string[];
-  readonly place: Place;
-}
+import type { ConfiguredPlan } from '../policy/settings.js';
 
 export const plansIn = ({ config, file, folder }: Layer): ConfiguredPlan[] =>
   (config.plans ?? []).map((entry, index) => {

@@ -1,80 +1,16 @@
-import { isAbsolute, join, relative, resolve } from 'node:path';
-import type { GitOpsSettings } from '../../gitops/repository.js';
+import { isAbsolute, join, relative } from 'node:path';
+import type { GitOpsSettings } from '../../model/options.js';
+import type { Entry, Settings, Configuration } from '../policy/settings.js';
 import type { ConfigDocument, IgnoreDocument } from '../../generated/documents.js';
-import type { Finding, Severity } from '../../model/finding.js';
 import { cached } from '../../model/memoize.js';
-import { type Place, token } from '../../model/place.js';
+import { token } from '../../model/place.js';
 import type { Suppression } from '../../model/suppression.js';
-import type { Toleration } from '../../model/toleration.js';
-import type { Parsed } from '../../read/fragment.js';
 import { tolerationsIn } from '../../read/tolerations.js';
 import { matchesPath } from '../../source/paths.js';
-import { STDIN, normalizePath } from '../discovery/files.js';
+import { STDIN, normalizePath, relativeToCwd } from '../discovery/files.js';
 import { nearestFolder, type Layer, Layers, type UnsavedFile, upward } from './layers.js';
-import { type ConfiguredPlan, plansIn } from './plans.js';
-import type { Declaration } from '../../model/declaration.js';
-
-export type FailOn = NonNullable<ConfigDocument['failOn']>;
-
-/** A value of a configuration with its location. */
-export interface Entry<T = string> {
-  readonly value: T;
-  readonly place: Place;
-}
-
-/** A severity that a configuration gives to a rule. */
-export interface Graded {
-  readonly rule: string;
-  readonly severity: Severity;
-}
-
-/** A rule that cannot be suppressed. Only the files in `builtOn` can set its severity, and `failOn` is their threshold. */
-export interface Lock {
-  readonly rule: string;
-  readonly builtOn: ReadonlySet<string>;
-  readonly failOn: FailOn;
-}
-
-/** The settings for one document, with paths relative to the working directory. Later entries are nearer to the document and win. */
-export interface Settings {
-  readonly rules: readonly string[];
-  /** Folders with test cases of custom rules, which are not linted as input. */
-  readonly cases: readonly string[];
-  readonly disable: readonly Entry[];
-  readonly severity: readonly Entry<Graded>[];
-  readonly ignores: readonly Suppression[];
-  readonly tolerations: readonly Toleration[];
-  readonly declarations?: readonly Declaration[];
-  readonly locked: readonly Entry<Lock>[];
-  /** Built-in drills, or files relative to `folder`. `home` is the checkout to read them from, if not the working tree. */
-  readonly drills: readonly (Entry & { readonly folder: string; readonly home?: string })[];
-  readonly failOn: FailOn;
-  /** Runbooks to read as plans. */
-  readonly plans?: readonly ConfiguredPlan[];
-  /** Inventories for plans that name none. Defaults to the files next to the plan. */
-  readonly inventory?: readonly Entry[];
-  /** The user's version tables. */
-  readonly versions?: readonly Entry[];
-  /** The configured baseline file. `baselinePath` applies the default. */
-  readonly baseline: Entry | undefined;
-  readonly staleFactsAfter: number;
-  readonly gitops?: GitOpsSettings;
-  readonly file?: string;
-}
-
-/** The settings of every document of a run. */
-export interface Configuration {
-  /** The settings of a document, by its path. */
-  readonly of: (file: string) => Settings;
-  /** The distinct settings returned so far. */
-  readonly all: () => readonly Settings[];
-  /** The `overrides` patterns that match none of these documents. */
-  readonly idle: (files: readonly string[]) => readonly Entry[];
-  /** Errors in the configurations read so far. */
-  readonly problems: () => readonly Finding[];
-  /** The parsed configurations, for showing source lines. */
-  readonly parsed: () => readonly Parsed[];
-}
+import { plansIn } from './plans.js';
+import { loadBaselines } from './baselines.js';
 
 /**
  * The default age in days after which an observed fact is stale. A quarter is our estimate of how often clusters are upgraded (Kubernetes
@@ -98,7 +34,10 @@ export function loadConfiguration(named: string | undefined, top?: string, unsav
       return { layers: nearest === undefined ? [] : layers.of(nearest), above: rest.flatMap((file) => layers.of(file)) };
     });
   return {
-    of(file) {
+    pathOf: relativeToCwd,
+    loadBaselines,
+    of(path) {
+      const file = relativeToCwd(path);
       const known = byFile.get(file);
       if (known) return known;
       const { layers: own, above } = layersOf(file === STDIN ? '.' : nearestFolder(file));
@@ -245,10 +184,3 @@ function suppression(ignore: IgnoreDocument, { file, folder }: Layer, pointer: s
 }
 
 const within = (folder: string, path: string): string => normalizePath(isAbsolute(path) ? path : join(folder, path));
-
-/** Normalizes a path to the form used in settings: relative to the working directory. */
-export const relativeToCwd = (file: string): string =>
-  file === STDIN || NORMALIZED.test(file) ? file : normalizePath(relative('.', resolve(file)));
-
-/** Paths that are already normalized. Most are, and this is called often. */
-const NORMALIZED = /^[\w-][\w.-]*(\/[\w-][\w.-]*)*$/;

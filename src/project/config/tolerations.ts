@@ -1,24 +1,16 @@
-/** The tolerations of configuration files: those that have expired, and those from before a change. */
-import type { Finding } from '../../model/finding.js';
-import { uniqueBy } from '../../model/collections.js';
-import { formatAllowance, type Toleration } from '../../model/toleration.js';
-import { identified } from '../../model/wording.js';
+/** What a change adds to the tolerations and baselines of the configuration. */
+import type { Toleration } from '../../model/toleration.js';
 import { readConfig } from '../../read/config.js';
-import { problem } from '../../read/explain/problem.js';
 import type { Parsed } from '../../read/fragment.js';
 import { parseInput } from '../../read/parse.js';
 import { allTolerationsIn } from '../../read/tolerations.js';
 import { type ChangeSet, readFileAtCommit } from '../changes/git.js';
-import { type Configuration, relativeToCwd, type Settings } from './settings.js';
-
-export function expiredTolerations(all: readonly Settings[], today: string): Finding[] {
-  const expired = all.flatMap(({ tolerations }) => tolerations.filter(({ until = today }) => until < today));
-  return uniqueBy(expired, ({ place }) => JSON.stringify(place)).map((one) => {
-    const { until, reason, place } = one;
-    const message = identified(`${formatAllowance(one)} was tolerated until ${until}: ${reason}`, 'toleration/expired', reason);
-    return problem('suppression/expired', place!, message, 'expired', 'warning');
-  });
-}
+import type { Configuration } from '../policy/settings.js';
+import { relativeToCwd } from '../discovery/files.js';
+import type { Project } from '../policy/final-report.js';
+import { grownBaselines } from '../../compare/baseline-growth.js';
+import { grownTolerations } from '../../compare/toleration-growth.js';
+import { loadBaseBaselines } from './baselines.js';
 
 /** An invalid configuration tolerates nothing. */
 export const tolerationsOfFiles = (files: readonly Parsed[]): Toleration[] =>
@@ -34,3 +26,11 @@ export function tolerationsBefore({ base, files, was }: ChangeSet, config: Confi
   });
   return tolerationsOfFiles(earlier);
 }
+
+/** The findings about the baselines and tolerations that accept more than they did before a change. */
+export const policyGrowthSince =
+  (since: ChangeSet, config: Configuration): NonNullable<Project['policyGrowth']> =>
+  (baselines) => [
+    ...(baselines ? grownBaselines(loadBaseBaselines(since, baselines), [...baselines.by.values()]) : []),
+    ...grownTolerations(tolerationsBefore(since, config), tolerationsOfFiles(config.parsed())),
+  ];

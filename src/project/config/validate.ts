@@ -3,9 +3,11 @@ import { uniqueBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';
 import { matches, type Suppression } from '../../model/suppression.js';
 import { problem } from '../../read/explain/problem.js';
-import { quoted } from '../errors.js';
-import { unknownRuleMessage } from '../rules/unknown-rule.js';
-import type { Entry, Lock, Settings } from './settings.js';
+import { quoted } from '../../model/command-error.js';
+import { unknownRuleMessage } from '../../judge/rule/ruleset.js';
+import type { Entry, Lock, Settings } from '../policy/settings.js';
+import { formatAllowance } from '../../model/toleration.js';
+import { identified } from '../../model/wording.js';
 
 /** Reports each unknown rule in a configuration once, because a typo would otherwise have no visible effect. */
 export function unknownRulesInConfig(all: readonly Settings[], rules: readonly string[]): Finding[] {
@@ -59,3 +61,12 @@ const exists = (pattern: string, rules: readonly string[]): boolean => rules.som
 
 const unique = (findings: readonly Finding[]): Finding[] =>
   uniqueBy(findings, (one) => JSON.stringify([one.rule, one.message, one.evidence[0].place]));
+
+export function expiredTolerations(all: readonly Settings[], today: string): Finding[] {
+  const expired = all.flatMap(({ tolerations }) => tolerations.filter(({ until = today }) => until < today));
+  return uniqueBy(expired, ({ place }) => JSON.stringify(place)).map((one) => {
+    const { until, reason, place } = one;
+    const message = identified(`${formatAllowance(one)} was tolerated until ${until}: ${reason}`, 'toleration/expired', reason);
+    return problem('suppression/expired', place!, message, 'expired', 'warning');
+  });
+}

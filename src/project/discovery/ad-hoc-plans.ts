@@ -1,12 +1,13 @@
 /** Plans that need no file: the commands of `--run` and the drills of `--drill`. */
 import { dirname, join } from 'node:path';
-import type { Configuration } from '../config/settings.js';
-import { CommandError, quoted } from '../errors.js';
+import type { Configuration } from '../policy/settings.js';
+import { CommandError, quoted } from '../../model/command-error.js';
 import type { DesiredState } from '../gitops/desired-state.js';
-import type { Progress } from '../progress.js';
-import { describesCluster, inventoriesByFolder, isDrillFile, loadDrill, uniquePlans } from './drills.js';
+import type { Progress } from '../../model/progress.js';
+import { describesCluster, type DiscoveredInputs } from '../../load/discovered-inputs.js';
+import { inventoriesByFolder, isDrillFile, loadDrill, uniquePlans } from './drills.js';
 import { canonicalPath, normalizePath } from './files.js';
-import { type DiscoveredInputs, discoverInputs } from './discover.js';
+import { discoverInputs } from './discover.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { COMMANDS_FILE, COMMANDS_PLAN } from '../../model/plan.js';
@@ -16,14 +17,7 @@ import { read } from '../../load/read.js';
 import { hasClusterData } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
 import { glob, isGlob } from './glob.js';
-
-/** What to simulate instead of the project's plans and configured drills. */
-export interface AdHocPlans {
-  readonly run?: readonly string[] | undefined;
-  readonly drill?: readonly string[] | undefined;
-}
-
-export const hasAdHocPlans = ({ run = [], drill = [] }: AdHocPlans): boolean => run.length + drill.length > 0;
+import type { AdHocPlans } from '../../model/options.js';
 
 /** Replaces the discovered plans by the requested ones, for every cluster. Throws if one of them would be simulated on no cluster. */
 export function withAdHocPlans(discovered: DiscoveredInputs, { run = [], drill = [] }: AdHocPlans): DiscoveredInputs {

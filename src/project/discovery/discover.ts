@@ -5,37 +5,22 @@ import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { usesSiblingFiles, inventoryReferences } from '../../load/inventory-files.js';
 import { hasClusterData } from '../../load/documents.js';
-import { canonicalPath, refuseTwoStdins, STDIN } from './files.js';
+import { canonicalPath, refuseTwoStdins, STDIN, relativeToCwd } from './files.js';
 import { isDocument } from '../../source/file-names.js';
 import { bundleGaps, isRedactedResource } from './bundle-gaps.js';
 import { bundleOf } from './bundles.js';
 import { glob, isGlob } from './glob.js';
 import { isSymlink, isUnrelated, firstProblemPosition, unreadFileFinding } from './unrecognized.js';
 import { fileProblem } from './file-problem.js';
-import { type Configuration, relativeToCwd, type Settings } from '../config/settings.js';
+import type { Configuration, Settings } from '../policy/settings.js';
 import { removedInventories, namedFacts } from './inventories.js';
-import type { Progress } from '../progress.js';
+import type { Progress } from '../../model/progress.js';
 import { isLfsPointer, isTable, TABLE, UNFETCHED } from '../../source/open.js';
 import { createLoader, type Loader, type InputFilter } from './loader.js';
 import { withVersionFiles } from './version-files.js';
+import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
 
 export type { InputFilter };
-
-/** The parsed inputs of a run, and the problems with their files. */
-export interface DiscoveredInputs {
-  readonly parsed: readonly Parsed[];
-  readonly problems: readonly Finding[];
-  /** Files in scanned folders that have no supported content. */
-  readonly unrecognizedFiles: readonly string[];
-  /** Documents, and folders with documents, that were not read because git ignores them. */
-  readonly ignored?: readonly string[];
-  /** The files that `--inventory` selects, if it was given. */
-  readonly inventory: readonly string[] | undefined;
-  /** The files that the arguments select directly, without those that they refer to. */
-  readonly asked: ReadonlySet<string>;
-  /** Findings that do not make the input invalid. */
-  readonly notes?: readonly Finding[];
-}
 
 /**
  * Reads the files that the arguments select, and the inventories that their plans refer to. An unreadable file is a finding and does not
@@ -53,7 +38,7 @@ export function discoverInputs(
   const loader = createLoader(configuration, progress, before, filter);
   const { take, parsed, problems } = loader;
 
-  for (const path of paths.length > 0 ? paths : ['.']) configuration.of(relativeToCwd(path === '-' ? STDIN : path));
+  for (const path of paths.length > 0 ? paths : ['.']) configuration.of(path === '-' ? STDIN : path);
   const byArgument = (paths.length > 0 ? paths : ['.']).map((path) => take(path));
   const asked = new Set(byArgument.flat());
   const named = namedFacts(byArgument, parsed);
@@ -62,7 +47,7 @@ export function discoverInputs(
     // `parsed` grows during the loop, because a referenced file may contain plans with further references.
     for (const [i, document] of parsed.entries()) {
       for (const { value, place } of inventoryReferences(document)) follow(value, place);
-      const settings = configuration.of(relativeToCwd(document.file));
+      const settings = configuration.of(document.file);
       // The folder of a runbook is often full of unrelated YAML, so a cluster that is named takes its place.
       if (document.runbook && named.length > 0) parsed[i] = { ...document, inventory: named };
       else if (document.inventory) for (const { value, place } of settings.inventory ?? []) reach(value, value, place);

@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import { groupBy, uniqueBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import type { Place } from '../../model/place.js';
-import { fieldOf } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { DRILLS, drillText } from '../../read/native/drills.js';
@@ -15,19 +14,12 @@ import { hasClusterData } from '../../load/documents.js';
 import { parseInput } from '../../read/parse.js';
 import { didYouMean } from '../../source/nearest.js';
 import { clusterFolderOf } from './bundles.js';
-import { quoted } from '../errors.js';
-import { type Configuration, relativeToCwd, type Settings } from '../config/settings.js';
+import { quoted } from '../../model/command-error.js';
+import type { Configuration, Settings } from '../policy/settings.js';
 import { canonicalPath, readTextFile, normalizePath } from './files.js';
 import { isUnrecognized, firstProblemPosition } from './unrecognized.js';
-import type { DiscoveredInputs } from './discover.js';
-import { COMMANDS_FILE } from '../../model/plan.js';
+import { type DiscoveredInputs, BUILT_IN_DRILL, describesCluster } from '../../load/discovered-inputs.js';
 import { fileProblem } from './file-problem.js';
-
-/** The file name of a built-in drill. It cannot collide with a real file. */
-const BUILT_IN = 'drill:';
-
-/** Whether a document is a file of the user's, unlike built-in drills and the plan of `--run`. */
-export const isUserFile = (file: string): boolean => !file.startsWith(BUILT_IN) && basename(file) !== COMMANDS_FILE;
 
 type Drills = Settings['drills'];
 
@@ -52,7 +44,7 @@ export function withDrills(
   const strange: Inventory[] = [];
   let first: Place | undefined;
   const drillsFor = (file: string): Drills => {
-    const named = configuration.of(relativeToCwd(file)).drills;
+    const named = configuration.of(file).drills;
     return before ? [...named, ...removedDrills(before(file).drills, named)] : named;
   };
   // Most configurations have no drills, and then the clusters need not be determined.
@@ -104,20 +96,6 @@ function withoutOthers(gathered: DiscoveredInputs, configuration: Configuration,
   });
   return { ...gathered, parsed, notes: [...(gathered.notes ?? []), ...notes] };
 }
-
-const isInventory = ({ documents }: Parsed): boolean => documents.some((document) => fieldOf(document, 'kind') === 'ClusterInventory');
-
-/** Whether the facts describe a running cluster. Manifests have no nodes and no scheduled pods. */
-const runs = ({ nodes, loadBalancers, dns, workloads, services }: Inventory): boolean =>
-  nodes.length > 0 ||
-  loadBalancers.length > 0 ||
-  dns?.pods !== undefined ||
-  workloads.some(({ pods }) => pods !== undefined && pods.length > 0) ||
-  services.some(({ endpoints }) => endpoints !== undefined && endpoints.length > 0);
-
-/** Whether an inventory is a cluster that a plan can be simulated on, rather than a set of manifests. */
-export const describesCluster = (inventory: Inventory, files: readonly Parsed[]): boolean =>
-  runs(inventory) || files.some((one) => inventory.files.includes(one.file) && isInventory(one));
 
 /** A built-in drill or a drill file for one cluster, or why it cannot run there. Files that were read are added to `loadedFiles`. */
 export const loadDrill = (entry: Drills[number], inventory: Inventory, loadedFiles = new Set<string>()): Parsed | Finding =>
@@ -185,7 +163,7 @@ function builtIn({ value, place }: Settings['drills'][number], inventory: Invent
       rule: 'input/drill',
       severity: 'info',
     };
-  return { ...parseInput({ file: `${BUILT_IN}${value}@${inventory.name}`, text: content }), inventory: [...inventory.files] };
+  return { ...parseInput({ file: `${BUILT_IN_DRILL}${value}@${inventory.name}`, text: content }), inventory: [...inventory.files] };
 }
 
 export const drillFiles = ({ drills }: Settings): string[] => drills.filter(({ value }) => isDrillFile(value)).map(fileOf);
@@ -216,18 +194,4 @@ function ownDrill(entry: Settings['drills'][number], inventory: Inventory, own: 
       place,
     );
   return { ...parsed, inventory: [...inventory.files] };
-}
-
-/** Moves a finding of a built-in drill into the user's files: to its first evidence there, or else to the entry that names the drill. */
-export function relocateDrillFinding(finding: Finding, configuration: Configuration): Finding {
-  const [primary] = finding.evidence;
-  if (!primary.place.file.startsWith(BUILT_IN)) return finding;
-  const real = finding.evidence.find(({ place }) => !place.file.startsWith(BUILT_IN));
-  const name = primary.place.file.slice(BUILT_IN.length).split('@')[0]!;
-  const named = configuration
-    .all()
-    .flatMap(({ drills }) => drills)
-    .find(({ value }) => value === name)?.place;
-  const first = real ?? (named && { place: named satisfies Place, label: 'this drill' });
-  return first ? { ...finding, evidence: [first, ...finding.evidence.filter((one) => one !== real)] } : finding;
 }

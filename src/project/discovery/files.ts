@@ -1,11 +1,11 @@
 import { closeSync, type Dirent, fstatSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import { isUtf8 } from 'node:buffer';
-import { isAbsolute, join, normalize, resolve, sep } from 'node:path';
+import { isAbsolute, join, normalize, resolve, sep, relative } from 'node:path';
 import { unlessThrows } from '../../model/values.js';
 import { isDocument } from '../../source/file-names.js';
 import { bundleOf } from './bundles.js';
 import { isOnlyInLogs } from '../../source/dump-logs.js';
-import { CommandError } from '../errors.js';
+import { CommandError } from '../../model/command-error.js';
 import { type Ignores, ignoresOf, inFolder, isIgnored } from './git-ignore.js';
 import { describeSystemError } from '../system/error-message.js';
 
@@ -244,3 +244,10 @@ export function canonicalPath(file: string): string {
 export function refuseTwoStdins(paths: readonly string[]): void {
   if (paths.filter((path) => path === '-').length > 1) throw new CommandError('standard input (-) can be read only once');
 }
+
+/** Normalizes a path to the form used in settings: relative to the working directory. */
+export const relativeToCwd = (file: string): string =>
+  file === STDIN || NORMALIZED.test(file) ? file : normalizePath(relative('.', resolve(file)));
+
+/** Paths that are already normalized. Most are, and this is called often. */
+const NORMALIZED = /^[\w-][\w.-]*(\/[\w-][\w.-]*)*$/;

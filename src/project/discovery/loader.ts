@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
-import { identified, type Worded } from '../../model/wording.js';
+import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../read/fragment.js';
 import { isObservation } from '../../read/native/kind.js';
 import { usesSiblingFiles } from '../../load/inventory-files.js';
@@ -14,15 +14,16 @@ import { trackedIgnoredFiles } from '../changes/git.js';
 import { isUnrecognized, firstProblemPosition } from './unrecognized.js';
 import { readLargeDump } from './large-dump/read.js';
 import { fileProblem } from './file-problem.js';
-import { type Configuration, relativeToCwd, type Settings } from '../config/settings.js';
+import type { Configuration, Settings } from '../policy/settings.js';
 import { removedInventories } from './inventories.js';
-import type { Progress } from '../progress.js';
+import type { Progress } from '../../model/progress.js';
 import { isLfsPointer, UNFETCHED } from '../../source/open.js';
 import { folderOfRules, isBesideRule, isRuleFile, unconfiguredRulesFinding } from './unconfigured-rules.js';
 import { configuredPlans, loadRunbook } from './runbooks.js';
 import { isZip, unsupportedFormat, withSupportedFormats } from './unsupported.js';
 import { readWorkbook, withSheets } from './workbooks.js';
 import { isWorkbookName } from '../../source/sheets.js';
+import { withoutInput } from '../../load/discovered-inputs.js';
 
 /** Keeps the manifests of a GitOps repository apart from observed facts. */
 export interface InputFilter {
@@ -81,7 +82,7 @@ export function createLoader(configuration: Configuration, progress: Progress, b
     // A file that was skipped in its folder is still read if an argument names it.
     if (known.has(id) && (known.get(id) || !asked || place)) return known.get(id);
     if (!asked && isBesideRule(file)) {
-      const settings = configuration.of(relativeToCwd(file));
+      const settings = configuration.of(file);
       const applied = settings.cases.some((folder) => id.startsWith(`${canonicalFolder(folder)}/`));
       if (!applied && isRuleFile(file) && basename(file) === 'rule.yaml')
         unconfigured.set(folderOfRules(file), unconfiguredRulesFinding(file, settings.file));
@@ -110,7 +111,7 @@ export function createLoader(configuration: Configuration, progress: Progress, b
     } else if (typeof content !== 'string') problems.push(fileProblem(file, cannotRead(file, content.why), place));
     else {
       result = streamed ?? (filter?.parse ?? parseInput)({ file, text: content });
-      const settings = configuration.of(relativeToCwd(file));
+      const settings = configuration.of(file);
       if (factsOnly) result = { ...result, factsOnly: true };
       const configured = factsOnly || !usesSiblingFiles(result) ? undefined : settings.inventory;
       if (configured)
@@ -133,10 +134,6 @@ export function createLoader(configuration: Configuration, progress: Progress, b
 
   return { take, known, parsed, problems, unrecognized, gitIgnored, unconfigured };
 }
-
-/** The message about a folder that has nothing to read. */
-export const withoutInput = (folder: string): Required<Worded> =>
-  identified(`the directory "${folder}" contains no supported plan, inventory or dump`, 'directory-without-input', folder);
 
 function cannotRead(file: string, why: string): string {
   return `cannot read ${file}: ${why}`;

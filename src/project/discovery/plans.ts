@@ -1,11 +1,12 @@
 import { withDrills } from './drills.js';
 import { withHiddenPlanFindings } from '../changes/hidden-plans.js';
 import { affectedInputs } from '../changes/affected-inputs.js';
-import type { Configuration } from '../config/settings.js';
-import { discoverInputs, type DiscoveredInputs } from './discover.js';
-import type { Progress } from '../progress.js';
-import { discoverAdHocInputs, hasAdHocPlans } from './ad-hoc-plans.js';
-import type { RunOptions } from '../options.js';
+import type { Configuration } from '../policy/settings.js';
+import { discoverInputs } from './discover.js';
+import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
+import type { Progress } from '../../model/progress.js';
+import { discoverAdHocInputs } from './ad-hoc-plans.js';
+import { hasAdHocPlans, type RunOptions } from '../../model/options.js';
 import type { AnalysisHooks } from '../analyze.js';
 import { withRunbookHint, withRunbookOptions } from './runbooks.js';
 

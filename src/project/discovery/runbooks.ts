@@ -20,13 +20,12 @@ import { workbookReader } from '../../runbooks/tables/workbook/reader.js';
 import { terraformReader } from '../../runbooks/terraform/reader.js';
 import { matchesPath } from '../../source/paths.js';
 import { isTerraformJson } from '../../source/terraform.js';
-import type { ConfiguredPlan } from '../config/plans.js';
-import { type Configuration, relativeToCwd } from '../config/settings.js';
-import { CommandError } from '../errors.js';
-import type { ProjectOptions } from '../options.js';
-import type { DiscoveredInputs } from './discover.js';
+import type { ConfiguredPlan, Configuration } from '../policy/settings.js';
+import { relativeToCwd, isSkippedName, normalizePath, readTextFile, STDIN, type Unreadable } from './files.js';
+import { CommandError } from '../../model/command-error.js';
+import type { ProjectOptions } from '../../model/options.js';
+import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
 import { fileProblem } from './file-problem.js';
-import { isSkippedName, normalizePath, readTextFile, STDIN, type Unreadable } from './files.js';
 import { glob, isGlob } from './glob.js';
 import { isWithin, repositoryFiles } from './repository-files.js';
 import { chartRenderer } from './local-charts.js';
@@ -45,7 +44,7 @@ export function configuredPlans(folder: string, configs: readonly string[], conf
   // In a folder with nothing but runbooks, no other input loads the configuration.
   for (const file of configs) {
     const text = readTextFile(file);
-    if (typeof text === 'string' && /\bplans["']?:/.test(text)) configuration.of(relativeToCwd(file));
+    if (typeof text === 'string' && /\bplans["']?:/.test(text)) configuration.of(file);
   }
   const files = plansOf(configuration).flatMap((entry) => {
     const matches = isGlob(entry.path) ? glob(entry.path) : [];
@@ -80,7 +79,7 @@ export function loadRunbook(
   if (text === undefined || !reader) return undefined;
   const files = repositoryFiles(file);
   if (!isArgument && files.read(file) === undefined) return undefined;
-  const inventory = configuration.of(relativeToCwd(file)).inventory?.map(({ value }) => value);
+  const inventory = configuration.of(file).inventory?.map(({ value }) => value);
   const given = { files, variables: new Map(Object.entries(entry?.vars ?? {})), args: entry?.args ?? [] };
   return { ...openRunbook({ file, text }, reader, given), ...(inventory && { inventory }) };
 }

@@ -5,7 +5,7 @@ import type { Parsed } from '../../read/fragment.js';
 import { inventoryReferences } from '../../load/inventory-files.js';
 import { holdsVersionTables, isVersionTable } from '../../read/version-tables.js';
 import { folderOf, matchesPath, resolve } from '../../source/paths.js';
-import { type Configuration, type Entry, relativeToCwd } from '../config/settings.js';
+import type { Configuration, Entry } from '../policy/settings.js';
 import { fileProblem } from './file-problem.js';
 import { canonicalPath, STDIN } from './files.js';
 import { glob, isGlob } from './glob.js';
@@ -40,7 +40,7 @@ function scopeOf(table: Parsed, inputFolders: readonly string[]): string {
 export function withVersionFiles(loader: Loader, configuration: Configuration, paths: readonly string[]): readonly Parsed[] {
   const byEntry = new Map<string, Parsed[]>();
   const listedFor = ({ file }: Pick<Parsed, 'file'>): Parsed[] =>
-    (configuration.of(relativeToCwd(file)).versions ?? []).flatMap((entry) =>
+    (configuration.of(file).versions ?? []).flatMap((entry) =>
       cached(byEntry, JSON.stringify(entry.place), () => loadEntry(entry, loader)),
     );
   const inputs = loader.parsed.filter((one) => one.runbook !== undefined || !one.documents.every(isVersionTable));

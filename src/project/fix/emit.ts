@@ -1,5 +1,4 @@
 /** Writes a plan as a new script or playbook, and lints that text as `lint` would. */
-import { basename, dirname, join } from 'node:path';
 import { hasTrait } from '../../model/actions.js';
 import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
@@ -19,10 +18,10 @@ import { shellReader } from '../../runbooks/shell/reader.js';
 import type { SimulationTask } from '../../simulate/explore/work.js';
 import { executionsOf, leafExecutions } from '../../simulate/plan/executions.js';
 import { locationOf } from '../../source/location.js';
-import { normalizePath } from '../discovery/files.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
 import { type Files, type FixContext, lintPairs, readFiles, reportOf } from './linter.js';
 import { type Obstacle, obstaclesOf, withTypedCommands } from './translation.js';
+import { besideFile, baseName } from '../../source/paths.js';
 
 const RESTORES = 'it restores what it has stopped, moved or disabled, and uncordons the nodes that are Ready.';
 const SCRIPT_ABORT = [`If it fails or is interrupted, ${RESTORES}`];
@@ -102,7 +101,7 @@ export function* emitPlan(context: FixContext, fixed: Files, pair: Pair, fix: Ed
   if (text === undefined) return { noun, text: '', failures: [], counts: { error: 0, warning: 0 }, manual: 0, source, obstacles };
 
   // Beside the plan, the same configuration applies to it.
-  const file = normalizePath(join(dirname(plan.at.file), `new-${basename(plan.name)}.${extension}`));
+  const file = besideFile(plan.at.file, `new-${baseName(plan.name)}.${extension}`);
   const facts = parsed.filter(({ runbook }) => !runbook).map((one): Parsed => ({ ...one, factsOnly: true }));
   const files = readFiles(context, [
     ...facts,

@@ -11,15 +11,13 @@ import { type EditFailure, editFailure } from '../../repair/edit.js';
 import { assess } from '../../advice/plan/assessment.js';
 import type { Version } from '../../advice/plan/search.js';
 import type { SimulationTask } from '../../simulate/explore/work.js';
-import type { RunOptions } from '../options.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
-import { type Project, unmaskedReport } from '../policy/final-report.js';
-import { selectRules } from '../rules/ruleset.js';
+import type { Project } from '../policy/final-report.js';
+import { selectRules } from '../../judge/rule/ruleset.js';
 import { declarationsUnder } from '../config/declarations.js';
+import { unmaskedReport } from '../reporting/final-report.js';
 
-export interface FixContext extends Pick<Project, 'paths' | 'config' | 'ruleset' | 'inputs' | 'isGenerated'> {
-  readonly options: RunOptions & { readonly today: string };
-}
+export type FixContext = Pick<Project, 'paths' | 'options' | 'config' | 'ruleset' | 'inputs' | 'isGenerated'>;
 
 export interface Files {
   readonly parsed: readonly Parsed[];

@@ -1,5 +1,5 @@
 import type { FixOffer, ProgressListener } from '../../review/host.js';
-import { NO_PROGRESS } from '../progress.js';
+import { NO_PROGRESS } from '../../model/progress.js';
 import { runWork } from '../workers/run-work.js';
 import { fixProject } from './fix.js';
 import type { FixContext } from './linter.js';

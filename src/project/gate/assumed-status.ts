@@ -2,7 +2,7 @@
 import type { ClusterState } from '../../gate/state.js';
 import { isMaintenanceJob } from '../../kubernetes/platforms/node-controllers.js';
 import { type Json, recordOf, recordsOf } from '../../model/values.js';
-import type { Observation } from './inputs.js';
+import type { Observation } from './observation.js';
 
 /** An object, and the fields of its status to replace. */
 type Assumption = readonly [Json | undefined, Json];

@@ -1,4 +1,4 @@
-/** The application behind `premortem gate`. It judges observations; the caller decides where they come from and how often. */
+/** The two tests of `premortem gate`. They judge observations; the caller decides where they come from and how often. */
 import { withHealthFields } from '../../collect/health.js';
 import { withRequests } from '../../collect/requests.js';
 import { type Resource, collectedResources } from '../../collect/resources.js';
@@ -18,31 +18,15 @@ import { countBy } from '../../model/collections.js';
 import { restartsBetween } from '../../gate/restarts.js';
 import { healthSources, stepSources, unreadSources, unseenIn } from '../../gate/sources.js';
 import { type ClusterState, differenceOfClusters } from '../../gate/state.js';
-import { hasNextStep, type Question, unreadableAt, type Verdict } from '../../gate/verdict.js';
+import { type Question, unreadableAt, type Verdict } from '../../gate/verdict.js';
 import { resourceRequestsOf } from '../../judge/rule/requests.js';
-import type { RuleProblem } from '../../judge/rule/rule.js';
 import { firstOf } from '../../model/list.js';
 import { parseTolerateOption, type Toleration } from '../../model/toleration.js';
 import { didYouMean } from '../../source/nearest.js';
-import { loadConfiguration, relativeToCwd } from '../config/settings.js';
-import { inputPaths } from '../discovery/discover.js';
-import { CommandError, quoted } from '../errors.js';
-import type { RunOptions } from '../options.js';
+import { CommandError, quoted } from '../../model/command-error.js';
 import { tolerationsFor } from '../policy/apply-policy.js';
-import type { Progress } from '../progress.js';
-import { loadRuleset } from '../rules/ruleset.js';
-import { today } from '../system/today.js';
-import { discoverFacts, loadSnapshot, NO_FACTS, type Observation } from './inputs.js';
-import { checkCommands, checkNextStep, type StepContext } from './step.js';
-
-interface GateOptions extends RunOptions, Pick<Question, 'expectsReboots'> {
-  readonly node: string | undefined;
-  /** The paths of snapshots. */
-  readonly since: string | undefined;
-  readonly current: string | undefined;
-  readonly accept?: readonly string[] | undefined;
-  readonly strict?: boolean | undefined;
-}
+import type { Observation } from './observation.js';
+import { checkNextStep, type StepContext } from './step.js';
 
 export interface Gate {
   readonly question: Question;
@@ -55,42 +39,6 @@ export interface Gate {
   readonly checkStep: (observation: Observation, comparison: Comparison, verdict: Verdict) => Promise<Verdict>;
 }
 
-export interface OpenedGate extends Gate {
-  /** The same gate with another earlier state. */
-  readonly since: (before: ClusterState) => Gate;
-  readonly current: Observation | undefined;
-  readonly ruleProblems: readonly RuleProblem[];
-  /** Every file that was read. */
-  readonly files: readonly string[];
-}
-
-/** Reads everything but the cluster. Throws a CommandError for invalid options and snapshots. */
-export async function openGate(paths: readonly string[], options: GateOptions, progress: Progress): Promise<OpenedGate> {
-  const { node, run: commands = [], accept = [], strict = false, expectsReboots } = options;
-  checkCommands(commands);
-  const before = options.since === undefined ? undefined : checkedBaseline(loadSnapshot(options.since, progress).state);
-  const current = options.current === undefined ? undefined : loadSnapshot(options.current, progress);
-  if (before && current && before.time > current.state.time)
-    throw new CommandError(`${before.file} was collected after ${current.state.file}`, '--since names the earlier snapshot');
-  const snapshots = [before, current?.state].flatMap((state) => state?.file ?? []);
-  const config = loadConfiguration(options.config);
-  const facts = hasNextStep({ node, commands }) ? discoverFacts(options.inventory ?? paths, snapshots, config, progress) : NO_FACTS;
-  const ruleset = await loadRuleset(
-    [current?.state.file ?? '.', ...facts.parsed.map(({ file }) => file)].flatMap((file) => config.of(relativeToCwd(file)).rules),
-  );
-  function gateSince(state: ClusterState | undefined): Gate {
-    const question = { node, commands, accept, strict, expectsReboots, since: state && { file: state.file, time: state.time } };
-    return createGate({ question, options, config, facts, ruleset, progress }, state);
-  }
-  return {
-    ...gateSince(before),
-    since: (state) => gateSince(checkedBaseline(state)),
-    current,
-    ruleProblems: ruleset.problems,
-    files: [...snapshots, ...inputPaths(facts.parsed, config)],
-  };
-}
-
 /** A toleration for the whole cluster would leave the comparison nothing to find, so it applies only to the next step. */
 const isScoped = ({ namespaces, selector, workloads }: Toleration): boolean => (namespaces ?? selector ?? workloads) !== undefined;
 
@@ -99,11 +47,11 @@ const isScoped = ({ namespaces, selector, workloads }: Toleration): boolean => (
  * Applies the configuration of the snapshot `file`, `--tolerate` and the annotations of owners.
  */
 const toleratesIn =
-  ({ options, config }: StepContext, file: string): Tolerates =>
+  ({ options, config, today }: StepContext, file: string): Tolerates =>
   (workload, inventory) => {
     const tolerations = options.tolerate?.flatMap((text) => parseTolerateOption(text) ?? []) ?? [];
     const policy = { tolerations, ignores: !options.noIgnores, today: options.today ?? today() };
-    const all = tolerationsFor(inventory, config.of(relativeToCwd(file)), policy);
+    const all = tolerationsFor(inventory, config.of(file), policy);
     return toleratesAnyDowntime(workload, { ...all, listed: all.listed.filter(isScoped) });
   };
 
@@ -165,7 +113,7 @@ const cannotList = (time: number, names: readonly string[]): Verdict => unreadab
 
 const timesOf = ({ restarts }: Verdict): string => restarts.map(({ key, time }) => `${key} ${time}`).join();
 
-function checkedBaseline(state: ClusterState): ClusterState {
+export function checkedBaseline(state: ClusterState): ClusterState {
   const unread = unreadSources(state, healthSources(), undefined);
   if (unread.length === 0) return state;
   throw new CommandError(

@@ -1,5 +1,4 @@
 /** The gate's second test: `lint` of the next step on the observed state. */
-import { dirname, join } from 'node:path';
 import { buildReport, readInputs } from '../../check.js';
 import { decide, harmsAfterPolicy, isAbout } from '../../decision/decide.js';
 import {
@@ -19,20 +18,18 @@ import { COMMANDS_FILE } from '../../model/plan.js';
 import type { Timeline } from '../../model/timeline.js';
 import { parseInput } from '../../read/parse.js';
 import { simpleCommands, unknownNames } from '../../source/shell.js';
-import { type Configuration, relativeToCwd } from '../config/settings.js';
-import type { DiscoveredInputs } from '../discovery/discover.js';
-import { normalizePath } from '../discovery/files.js';
-import { CommandError } from '../errors.js';
-import type { RunOptions } from '../options.js';
+import type { Configuration } from '../policy/settings.js';
+import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
+import { CommandError, errorWith, severalClusters } from '../../model/command-error.js';
+import type { RunOptions } from '../../model/options.js';
 import { failOnThreshold, isAtLeast, stricter } from '../policy/fail-on.js';
-import { finalReport } from '../policy/final-report.js';
-import type { Progress } from '../progress.js';
-import { type Ruleset, selectRules } from '../rules/ruleset.js';
-import { today } from '../system/today.js';
-import { runWork } from '../workers/run-work.js';
+import { finalReport } from '../reporting/final-report.js';
+import { type Ruleset, selectRules } from '../../judge/rule/ruleset.js';
 import { endedMaintenanceJobs, readyPods, withStatuses } from './assumed-status.js';
-import { errorWith, type Observation, severalClusters } from './inputs.js';
+import type { Observation } from './observation.js';
 import { declarationsUnder } from '../config/declarations.js';
+import { besideFile } from '../../source/paths.js';
+import type { Runner } from '../../simulate/explore/work.js';
 
 /** What stays the same from one poll to the next. */
 export interface StepContext {
@@ -41,7 +38,9 @@ export interface StepContext {
   readonly config: Configuration;
   readonly facts: DiscoveredInputs;
   readonly ruleset: Ruleset;
-  readonly progress: Progress;
+  readonly runner: Runner;
+  /** Asked at each poll, because a gate may wait past midnight. */
+  readonly today: () => string;
 }
 
 type Outcome = Omit<StepResult, 'safeFrom'>;
@@ -75,12 +74,12 @@ async function simulateStep(
   restarts: readonly PastRestart[],
   previous: StepResult | undefined,
 ): Promise<StepResult> {
-  const { question, options, config, facts, ruleset, progress } = context;
+  const { question, options, config, facts, ruleset, runner } = context;
   const inventory = [snapshot, ...facts.parsed].map(({ file }) => file);
-  const file = normalizePath(join(dirname(snapshot.file), COMMANDS_FILE));
+  const file = besideFile(snapshot.file, COMMANDS_FILE);
   const plan = { ...parseInput({ file, text: nextStepPlan(question.node, question.commands) }), inventory };
   const inputs = { ...facts, parsed: [snapshot, ...facts.parsed, plan] };
-  const day = options.today ?? today();
+  const day = options.today ?? context.today();
   const read = readInputs(inputs.parsed, { today: day, declarations: declarationsUnder(config, options) }, ruleset.rules);
   if (read.pairs.length > 1) throw severalClusters(read.pairs.map((pair) => pair.inventory.name));
   const rules = selectRules(ruleset, options.only).filter((rule) => !isManifestRule(rule));
@@ -95,14 +94,14 @@ async function simulateStep(
   async function outcomeAfter(past: readonly PastRestart[], time: number): Promise<Outcome> {
     const cluster = pair && { inventory: pair.inventory, rules, today: day, seed: options.seed };
     const depth = { scenarios: 'all', after: restartsAsSteps(past, time) } as const;
-    const judged = cluster ? [await runWork(whatIf(cluster, pair.plan, depth), progress)] : [];
+    const judged = cluster ? [await runner.run(whatIf(cluster, pair.plan, depth))] : [];
     const checked = buildReport(read, judged, rules);
     const { report, sources, hasPolicyErrors } = finalReport(checked, {
       inputs,
       config,
       ruleset,
       paths: [],
-      options: { ...options, inventory },
+      options: { ...options, inventory, today: day },
       isGenerated: true,
     });
     const errors = report.findings.filter(({ rule, severity }) => rule.startsWith('input/') && severity === 'error');
@@ -116,7 +115,7 @@ async function simulateStep(
     return { report, sources, decision: decide(report, timeline), blocking };
   }
 
-  progress.stage('simulating');
+  runner.stage('simulating');
   // Simulating a restart can move pods from where they really are, so it may add harms, but must not remove all.
   const direct = await outcomeAfter([], state.time);
   const past = pastAt(state.time);
@@ -155,7 +154,7 @@ const rulesOf = ({ blocking }: Outcome): string => blocking.map(({ rule }) => ru
 function blocksStep(finding: Finding, timeline: Timeline, { options, config }: StepContext): boolean {
   const { rule, severity, evidence } = finding;
   if (options.failOn) return isAtLeast(severity, options.failOn);
-  const threshold = stricter('error', failOnThreshold(config.of(relativeToCwd(evidence[0].place.file)), rule));
+  const threshold = stricter('error', failOnThreshold(config.of(evidence[0].place.file), rule));
   if (threshold !== 'error' && isAtLeast(severity, threshold)) return true;
   return isAbout(timeline, finding) ? harmsAfterPolicy(finding, timeline).some(counts) : severity === 'error';
 }

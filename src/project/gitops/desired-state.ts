@@ -1,11 +1,11 @@
-import type { Rule } from '../../judge/rule/rule.js';
-import type { Finding } from '../../model/finding.js';
 import { isDocument } from '../../source/file-names.js';
 import { mayAffectCluster } from '../../gitops/infrastructure-files.js';
 import { groupBy } from '../../model/collections.js';
 import type { Parsed } from '../../read/fragment.js';
-import { type Configuration, relativeToCwd } from '../config/settings.js';
-import type { DiscoveredInputs, InputFilter } from '../discovery/discover.js';
+import type { Configuration } from '../policy/settings.js';
+import { relativeToCwd } from '../discovery/files.js';
+import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
+import type { InputFilter } from '../discovery/discover.js';
 import { loadDrill } from '../discovery/drills.js';
 import { commentedPlaces, changedSubject, isWithin } from '../../gitops/blame.js';
 import type { RepositoryChange } from '../../gitops/change.js';
@@ -18,24 +18,15 @@ import { renderFindings } from '../../gitops/render-findings.js';
 import { projectDenials } from '../../gitops/validation/rollout/projects.js';
 import { unidentifiedDocuments } from '../../gitops/validation/unidentified.js';
 import { cachingWalk, holdsPlan } from './repository.js';
+import type { DesiredManifests } from '../policy/final-report.js';
 
 /** How the manifests of one side take part in the analysis of that side. */
-export interface DesiredState extends InputFilter {
+export interface DesiredState extends InputFilter, DesiredManifests {
   /** Lays the manifests over the snapshots among the inputs. */
   readonly overlay: (inputs: DiscoveredInputs) => DiscoveredInputs;
   /** Drills for changed clusters that have no plan or drill of their own, and derived plans. */
   readonly extraPlans: (inputs: DiscoveredInputs, config: Configuration) => Parsed[];
-  readonly findings: (rules: readonly Rule[]) => Finding[];
   readonly hasObjects: boolean;
-  /** False if builds were left out, whose findings are then missing. */
-  readonly isComplete: boolean;
-  /** The files that are deployed, whether or not they were rendered. */
-  readonly files: readonly string[];
-  /** The files that findings can point into. */
-  readonly sources: readonly Parsed[];
-  readonly relocate: DerivedPlans['relocate'];
-  /** Lets the ignore comments in the sources of an object accept the findings about it. */
-  readonly withCommentPlaces: (finding: Finding) => Finding;
 }
 
 const DEFAULT_DRILLS = ['control-plane-reboots', 'patch-in-batches'];

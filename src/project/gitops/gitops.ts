@@ -12,11 +12,12 @@ import { isAtBump } from '../../gitops/bumps/plan.js';
 import { changedSince } from '../changes/git.js';
 import { findJobEdits, repeatInBase } from '../changes/job-edits.js';
 import { configFrom, inFolder, locateSide, type SideLocation } from '../changes/load-side.js';
-import { loadConfiguration, relativeToCwd } from '../config/settings.js';
-import type { GitOpsSettings, Repository } from '../../gitops/repository.js';
-import { CommandError } from '../errors.js';
+import { loadConfiguration } from '../config/settings.js';
+import { relativeToCwd } from '../discovery/files.js';
+import type { GitOpsSettings, LintOptions, ProjectOptions } from '../../model/options.js';
+import type { Repository } from '../../gitops/repository.js';
+import { CommandError } from '../../model/command-error.js';
 import { shortName } from '../../gitops/merge/sides.js';
-import type { LintOptions, ProjectOptions } from '../options.js';
 import { changedPlace, changedSubject } from '../../gitops/blame.js';
 import { compareRepositories, type RepositoryChange } from '../../gitops/change.js';
 import { type DesiredState, desiredState } from './desired-state.js';
@@ -28,7 +29,7 @@ import { FolderTree } from './tree.js';
 import { type Unjudged, unjudgedFiles, unjudgedRemarks } from '../../gitops/unjudged.js';
 import { indexedFiles } from '../changes/stored-files.js';
 import { createViews, type Views } from './publication.js';
-import type { Progress } from '../progress.js';
+import type { Progress } from '../../model/progress.js';
 
 export interface GitOpsDiff {
   readonly change: RepositoryChange;

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { link } from '../changes/checkout.js';
 import type { SideLocation } from '../changes/load-side.js';
-import type { ProjectOptions } from '../options.js';
+import type { ProjectOptions } from '../../model/options.js';
 import { holdsPlan } from './repository.js';
 import type { Repository } from '../../gitops/repository.js';
 

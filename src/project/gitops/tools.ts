@@ -21,19 +21,13 @@ import { cached, lazy, memoize } from '../../model/memoize.js';
 import { unpackChart } from './chart-archive.js';
 import { ChartCache, type HelmSession } from './chart-cache.js';
 import { HelmCredentials } from './helm-credentials.js';
-import { CommandError } from '../errors.js';
-import { NO_PROGRESS, type Progress } from '../progress.js';
+import { CommandError } from '../../model/command-error.js';
+import { NO_PROGRESS, type Progress } from '../../model/progress.js';
 import { VERSION } from '../version.js';
 import { type Ended, openProcessRunner, type ProcessRunner } from './process-runner.js';
 import { findProgram, isScript, searchPath } from './programs.js';
 import { openRenderCache } from './render-cache.js';
-
-export interface RenderOptions {
-  /** Let kustomize and helm download remote bases and charts. */
-  readonly allowRemote?: boolean | undefined;
-  /** The time limit for each run of kustomize or helm, in seconds. Default: 60. */
-  readonly renderTimeout?: number | undefined;
-}
+import type { RenderOptions } from '../../model/options.js';
 
 const DEFAULT_TIMEOUT = 60;
 /** All runs together may take this many time limits. */

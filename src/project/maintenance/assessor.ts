@@ -6,7 +6,6 @@ import { planDrain } from '../../maintenance/drains.js';
 import { namesOfNode } from '../../model/inventory.js';
 import { addonFieldProblems } from '../../load/validate/addon-fields.js';
 import { unsimulatedConstraints } from '../../load/validate/scheduling.js';
-import { relativeToCwd } from '../config/settings.js';
 import { applyPolicy, tolerationsFor } from '../policy/apply-policy.js';
 import type { Cluster } from './cluster.js';
 
@@ -16,7 +15,7 @@ export const assessorOf = memoize(({ context, inventory, doubts: ofInput, policy
   const { ruleset, options, config } = context;
   const everyDrain = planDrain(inventory, inventory.nodes.flatMap(namesOfNode));
   const doubts = [...ofInput, ...unsimulatedConstraints(everyDrain, inventory), ...addonFieldProblems(everyDrain, inventory)];
-  const tolerations = tolerationsFor(inventory, config.of(relativeToCwd(everyDrain.at.file)), policy);
+  const tolerations = tolerationsFor(inventory, config.of(everyDrain.at.file), policy);
   const apply: ClusterWithPolicy['applyPolicy'] = (timeline, findings) => {
     // As in `lint`, the warnings about a plan's constraints have its name in their fingerprints.
     const about = { plan: timeline.plan, cluster: timeline.cluster };

@@ -10,22 +10,12 @@ import type { ClusterAnswer } from '../../model/maintenance.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { GeneratedPlan } from '../../maintenance/plans.js';
 import type { Parsed } from '../../read/fragment.js';
-import { withLastingFacts } from '../../read/native/lasting-facts.js';
-import { holdsVersionTables } from '../../read/version-tables.js';
 import { didYouMean } from '../../source/nearest.js';
-import { loadConfiguration, relativeToCwd } from '../config/settings.js';
-import { configuredInventories } from '../discovery/ad-hoc-plans.js';
-import { type DiscoveredInputs, discoverInputs } from '../discovery/discover.js';
-import { describesCluster } from '../discovery/drills.js';
-import { CommandError, quoted } from '../errors.js';
+import { describesCluster } from '../../load/discovered-inputs.js';
+import { CommandError, quoted, errorWith, severalClusters } from '../../model/command-error.js';
 import { type Files, type FixContext, readFiles, reportOf } from '../fix/linter.js';
-import { discoverFacts, errorWith, severalClusters } from '../gate/inputs.js';
-import type { RunOptions } from '../options.js';
 import type { Policy } from '../policy/apply-policy.js';
-import type { FinalReport } from '../policy/final-report.js';
-import type { Progress } from '../progress.js';
-import { loadRuleset } from '../rules/ruleset.js';
-import { today } from '../system/today.js';
+import type { FinalReport } from '../reporting/final-report.js';
 import { allWorkloads } from '../../simulate/scheduler/constrained-workloads.js';
 import { describeAssumedStarts } from '../../simulate/workload/start-time.js';
 import { declaredName } from '../../model/declaration.js';
@@ -44,46 +34,12 @@ export interface Cluster {
   readonly policy: Policy;
 }
 
-/**
- * With a live `snapshot`, the paths only add what the API does not have. `discovered` are the files of the paths, if they have been read.
- * Throws a CommandError unless there is one valid cluster.
- */
-export async function openCluster(
-  paths: readonly string[],
-  options: RunOptions,
-  progress: Progress,
-  snapshot?: Parsed,
-  discovered?: DiscoveredInputs,
-): Promise<Cluster> {
-  const config = loadConfiguration(options.config);
-  const named = options.inventory ?? (paths.length > 0 ? paths : configuredInventories(config));
-  const found = discovered ?? (snapshot ? discoverFacts(named, [], config, progress) : discoverInputs(named, undefined, config, progress));
-  const parsed = [
-    ...(snapshot ? [{ ...snapshot, versionFiles: found.parsed.filter(holdsVersionTables) }] : []),
-    ...found.parsed.filter(({ runbook }) => !runbook),
-  ].map((one): Parsed => ({ ...one, factsOnly: true }));
-  const ruleset = await loadRuleset(parsed.flatMap(({ file }) => config.of(relativeToCwd(file)).rules));
-  const inputs = { ...found, parsed, inventory: undefined };
-  return clusterIn({ paths, options: { ...options, today: options.today ?? today() }, config, ruleset, inputs }, undefined);
-}
-
 /** Throws a CommandError if an option names a workload that the cluster lacks. */
 export function refuseUnknownWorkloads({ workloads }: Inventory, option: string, values: readonly string[] = []): void {
   const names = workloads.map(declaredName);
   const unknown = values.map((text) => text.split('=')[0]!).find((name) => !names.includes(name));
   if (unknown !== undefined)
     throw new CommandError(`${option} names ${quoted(unknown)}, which is no workload${didYouMean(unknown, names)}`);
-}
-
-/** The files that add to the live cluster during a maintenance. `skipped` are the paths of its snapshots and its forecast. */
-export function factsOfMaintenance(
-  paths: readonly string[],
-  options: RunOptions,
-  skipped: readonly string[],
-  progress: Progress,
-): DiscoveredInputs {
-  const facts = discoverFacts(options.inventory ?? paths, skipped, loadConfiguration(options.config), progress);
-  return { ...facts, parsed: facts.parsed.map(withLastingFacts) };
 }
 
 /** The error for an input without nodes. A dump of `kubectl get all` has pods that name their nodes, and lacks only the Node objects. */

@@ -7,9 +7,7 @@ import type { ControlPlaneUpgrade } from '../../model/maintenance.js';
 import { isRecord, type Json, listAt, numberAt, recordOf, recordsOf, stringOf } from '../../model/values.js';
 import { parseInput } from '../../read/parse.js';
 import { locator } from '../../source/location.js';
-import { normalizePath, readTextFile } from '../discovery/files.js';
-import { CommandError } from '../errors.js';
-import { errorWith } from '../gate/inputs.js';
+import { CommandError, errorWith } from '../../model/command-error.js';
 
 export interface Forecast {
   readonly file: string;
@@ -24,10 +22,7 @@ export interface Forecast {
 }
 
 /** Throws a CommandError unless the file is what `waves -f json` prints. */
-export function loadForecast(path: string): Forecast {
-  const file = normalizePath(path);
-  const text = readTextFile(file);
-  if (typeof text !== 'string') throw new CommandError(`cannot read ${file}: ${text.why}`);
+export function readForecast(file: string, text: string): Forecast {
   const { documents, problems, source } = parseInput({ file, text });
   if (problems.length > 0) throw errorWith(`cannot read the forecast ${file}`, problems, locator(new Map([[file, source]])));
   const json = recordOf(documents[0]);

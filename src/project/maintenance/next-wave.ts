@@ -17,7 +17,7 @@ import { backupSteps, framed, waveSteps } from '../../procedure/waves/steps.js';
 import { describeHarm } from '../../report/maintenance/harms.js';
 import { coverageOf } from '../../runbooks/plan/unrecognized.js';
 import { membersByNode } from '../../simulate/plan/disruption-limits.js';
-import { CommandError } from '../errors.js';
+import { CommandError } from '../../model/command-error.js';
 import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster } from './cluster.js';
 import { type NextWaveRequest, waveChecksOf } from './wave-checks.js';

@@ -1,4 +1,4 @@
-/** The application behind `waves --next`. It judges observations; the caller decides where they come from and how often. */
+/** The logic of `waves --next`. It judges observations; the caller decides where they come from and how often. */
 import {
   begunBefore,
   completedParts,
@@ -26,16 +26,13 @@ import { shellWord } from '../../model/shell-words.js';
 import { precautionsNamed } from '../../procedure/waves/precautions.js';
 import { controlPlaneSteps, framed, returnSteps, type WaveNodes } from '../../procedure/waves/steps.js';
 import { didYouMean } from '../../source/nearest.js';
-import { loadConfiguration } from '../config/settings.js';
-import { inputPaths } from '../discovery/discover.js';
-import { CommandError, quoted } from '../errors.js';
-import type { Gate, OpenedGate } from '../gate/gate.js';
-import type { Observation } from '../gate/inputs.js';
-import type { RunOptions } from '../options.js';
-import type { Progress } from '../progress.js';
-import { type Cluster, factsOfMaintenance, openCluster } from './cluster.js';
+import { CommandError, quoted } from '../../model/command-error.js';
+import type { Gate } from '../gate/gate.js';
+import type { Observation } from '../gate/observation.js';
+import type { Progress } from '../../model/progress.js';
+import type { Cluster } from './cluster.js';
 import { withCurrentVersion } from './current-version.js';
-import { type Forecast, loadForecast, timeLeft } from './forecast.js';
+import { type Forecast, timeLeft } from './forecast.js';
 import { decideNextWave, NO_WAVE, nodesAt } from './next-wave.js';
 import { versionOfWaves } from './target-version.js';
 import type { WavesRequest } from './waves.js';
@@ -45,10 +42,7 @@ export interface RolloutRequest extends Omit<WavesRequest, 'nodes' | 'window'>, 
   readonly continues: boolean;
   readonly names: readonly string[];
   readonly selector: string | undefined;
-  readonly paths: readonly string[];
-  /** The path of the forecast. */
-  readonly forecast: string | undefined;
-  readonly options: RunOptions;
+  readonly forecast: Forecast | undefined;
 }
 
 export interface Rollout {
@@ -58,8 +52,6 @@ export interface Rollout {
   readonly resumesAtOnce: (verdict: Verdict) => boolean;
   /** The answer for the last observation of `gate`. */
   readonly decide: (verdict: Verdict, observation: () => Observation) => Promise<NextWaveAnswer>;
-  /** Every file that was read. */
-  readonly files: readonly string[];
 }
 
 /** The selection applies to the earlier snapshot, so that it stays the same whatever the work does to labels. */
@@ -96,8 +88,13 @@ to maintain all nodes again, ${maintenance === undefined ? 'use a new snapshot o
 }
 
 /** Throws a CommandError for invalid input, and if the cluster cannot show what is done. */
-export function openRollout(opened: OpenedGate, request: RolloutRequest, progress: Progress): Rollout {
-  const { work, isMarked, maintenance, options, paths } = request;
+export function createRollout(
+  opened: Gate,
+  request: RolloutRequest,
+  clusterOf: (observation: Observation) => Promise<Cluster>,
+  progress: Progress,
+): Rollout {
+  const { work, isMarked, maintenance, forecast } = request;
   const { question } = opened;
   const before = opened.before!;
   const selected = request.controlPlane === 'only' ? [] : selectedNodes(before, request);
@@ -106,10 +103,6 @@ export function openRollout(opened: OpenedGate, request: RolloutRequest, progres
       work.reboots ? `${before.file} lacks the boot IDs that show what is done` : 'no node shows that this work is done',
       'mark each node, and add --marked',
     );
-  const forecast = request.forecast === undefined ? undefined : loadForecast(request.forecast);
-  const config = loadConfiguration(options.config);
-  const own = [before.file, opened.current?.state.file, forecast?.file].flatMap((file) => file ?? []);
-  const facts = factsOfMaintenance(paths, options, own, progress);
   let now: ClusterState | undefined;
   let stages = new Map<string, NodeStage>();
   const returnedNodes = (): string[] => nodesAt(stages, 'returned').filter((name) => now!.nodes.get(name)!.isReady);
@@ -151,7 +144,7 @@ export function openRollout(opened: OpenedGate, request: RolloutRequest, progres
 
   async function nextWave(verdict: Verdict, observation: () => Observation): Promise<NextWave> {
     if (verdict.unreadable !== undefined) return { ...NO_WAVE, status: 'not yet' };
-    const open = lazy(() => openCluster(paths, options, progress, observation().parsed, facts));
+    const open = lazy(() => clusterOf(observation()));
     if (returnedNodes().length > 0) return resume(returnedNodes(), open);
     // The script asks the host whether its reboot is under way, so once the wait is over, it may resume a node before its reboot too.
     const drained = drainedNodes(verdict, maintenance === undefined ? ['started'] : ['started', 'rebooting']);
@@ -181,6 +174,5 @@ export function openRollout(opened: OpenedGate, request: RolloutRequest, progres
       joined: [...(now?.nodes.keys() ?? [])].filter((name) => !before.nodes.has(name)),
       timeLeft: forecast && timeLeft(forecast, nodesAt(stages, 'pending', 'interrupted')),
     }),
-    files: [...own, ...inputPaths(facts.parsed, config)],
   };
 }

@@ -4,16 +4,17 @@ import { readFile } from '../../load/documents.js';
 import { compareNames } from '../../model/compare-text.js';
 import type { ControlPlaneUpgrade } from '../../model/maintenance.js';
 import { uniqueBy } from '../../model/collections.js';
-import { type NodeMaintenance, typedCommands } from '../../model/work.js';
+import type { NodeMaintenance } from '../../model/work.js';
 import type { Settings } from '../../procedure/waves/emit.js';
 import { precautionNames } from '../../procedure/waves/precautions.js';
 import { usesSsh, waveSteps } from '../../procedure/waves/steps.js';
 import { clusterIdentityOf } from '../../read/cluster-identity.js';
 import { holdsVersionTables } from '../../read/version-tables.js';
-import { isLiveDump } from '../gate/inputs.js';
+import { isLiveDump } from '../../load/discovered-inputs.js';
 import type { Cluster } from './cluster.js';
-import type { PlannedWaves, WavesRequest } from './waves.js';
+import type { WavesRequest } from './waves.js';
 import { namesOfLeftBalancers } from '../../procedure/waves/balancers.js';
+import type { Masker } from '../../source/secrets/masker.js';
 
 type Options = Readonly<Record<string, boolean | number | string | readonly string[] | undefined>>;
 
@@ -43,8 +44,8 @@ export function settingsOf(
   cluster: Cluster,
   request: WavesRequest,
   { nodes: inWaves, controlPlane, work }: WindowOrder,
-  mask: PlannedWaves['mask'],
-): Settings {
+  mask: Masker,
+): Omit<Settings, 'isMasked'> {
   const { inventory } = cluster;
   const { upgradesTo: to, reboots } = work;
   const identity = clusterIdentityOf(cluster.files.parsed, inventory);
@@ -79,6 +80,5 @@ export function settingsOf(
     precautions: precautionNames(work),
     order,
     manualSteps: Math.max(0, ...samples.map((steps) => steps.filter(({ verb }) => verb === 'ask').length)),
-    isMasked: typedCommands(work).some((text) => text !== mask(text)),
   };
 }

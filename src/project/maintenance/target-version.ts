@@ -3,7 +3,7 @@ import { compareMinors, compareVersions, parseVersion } from '../../kubernetes/v
 import { hasPatchVersion, isManaged, upgradePath } from '../../maintenance/upgrade-path.js';
 import { isControlPlaneNode } from '../../maintenance/wave-steps.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
-import { CommandError, quoted } from '../errors.js';
+import { CommandError, quoted } from '../../model/command-error.js';
 import type { VersionedCluster } from './current-version.js';
 
 /** More than Kubernetes releases in a decade. */

@@ -1,5 +1,4 @@
 /** Applies the rules about versions to the shortest plan that reaches a target. */
-import { dirname, join } from 'node:path';
 import { buildReport } from '../../check.js';
 import { decide } from '../../decision/decide.js';
 import { judge, type Judgement } from '../../judge/judge.js';
@@ -21,17 +20,17 @@ import { identified } from '../../model/wording.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { problem } from '../../read/explain/problem.js';
 import { VERSION_SOURCE, versionSourceText } from '../../report/sections/readiness.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
 import { simulationWork } from '../../advice/mitigations/simulate.js';
-import { normalizePath } from '../discovery/files.js';
 import { applyPolicy, withFindings } from '../policy/apply-policy.js';
-import { type FinalReport, finalReport } from '../policy/final-report.js';
+import { type FinalReport, finalReport } from '../reporting/final-report.js';
 import { withPlan } from './cluster.js';
 import type { CurrentVersion, VersionedCluster } from './current-version.js';
 import { pathTo } from './target-version.js';
 import { asBlocker, isVersionRule, onceEach, withoutPlan } from './version-findings.js';
 import { deriveCheckedTopics, findGaps } from './version-topics.js';
+import { besideFile } from '../../source/paths.js';
 
 /** The date of the oldest table that the rules read for this cluster. The path upgrades neither etcd itself nor an operator. */
 function oldestTableDate(inventory: Inventory, addons: readonly InstalledAddon[]): string {
@@ -104,7 +103,7 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
   const { today } = context.options;
   const path = pathTo(cluster, wanted);
   const steps = upgradePathSteps(path, autoUpgradesKubeProxy(inventory, current.version));
-  const generated = loadPlan(inventory, planText('upgrade', steps), normalizePath(join(dirname(inventory.at.file), '<upgrade>')));
+  const generated = loadPlan(inventory, planText('upgrade', steps), besideFile(inventory.at.file, '<upgrade>'));
   const { plan } = generated;
   const rules = context.ruleset.rules.filter(isVersionRule);
   // The rules need the order of the steps, but not what these do to pods.

@@ -17,18 +17,17 @@ import { counts, type Harm, worstResult } from '../../model/decision.js';
 import { workloadPath } from '../../model/inventory.js';
 import type { WorkloadSubset } from '../../simulate/explore/workload-sample.js';
 import type { Order, Part, Precaution, Wave, Waves } from '../../model/maintenance.js';
-import type { NodeMaintenance, Prepared, Work } from '../../model/work.js';
+import { type NodeMaintenance, type Prepared, type Work, typedCommands } from '../../model/work.js';
 import type { Settings } from '../../procedure/waves/emit.js';
 import { precautionNames } from '../../procedure/waves/precautions.js';
 import { unexpandedNodes } from '../../runbooks/work.js';
-import type { Progress } from '../progress.js';
-import { runWork } from '../workers/run-work.js';
 import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster } from './cluster.js';
 import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';
 import { settingsOf } from './settings.js';
 import { balancerPrecautions } from '../../procedure/waves/balancers.js';
 import { baseName } from '../../source/paths.js';
+import type { Runner } from '../../simulate/explore/work.js';
 
 export interface WavesRequest {
   readonly nodes: readonly string[];
@@ -45,14 +44,15 @@ export interface WavesRequest {
   readonly prepares: Prepared;
 }
 
+/** Nothing in it has a credential. */
 export interface PlannedWaves {
   readonly result: Waves;
   /** The ChangePlan of each part. */
   readonly plans: readonly string[];
   /** The settings of the script for a part. */
   readonly settings: (part: number) => Settings;
-  /** Masks the credentials in the user's commands. */
-  readonly mask: <T>(value: T) => T;
+  /** A command of the work has a credential, which the user must put back. */
+  readonly isMasked: boolean;
 }
 
 /** As many waves as fit into each window, and at least one. `before` is the duration of what opens the first window. */
@@ -84,7 +84,7 @@ async function lintOrder(
   cluster: Cluster,
   { work, upgrade, order: { simulated, ...order } }: Omit<LintedOrder, 'parts'> & { readonly order: SimulatedOrder },
   window: number | undefined,
-  progress: Progress,
+  runner: Runner,
   subset?: WorkloadSubset,
 ): Promise<LintedOrder> {
   const layout = order.waves.map((wave) => wave.nodes);
@@ -98,7 +98,7 @@ async function lintOrder(
     const text = planText(ranges.length > 1 ? `waves-${index + 1}` : 'waves', steps, window);
     const inventory = index > 0 && controlPlane ? withControlPlaneAt(cluster.inventory, controlPlane.to) : cluster.inventory;
     const takes = (index === 0 ? (before ?? 0) : 0) + sumOf(order.waves.slice(from, to), (wave) => wave.takes);
-    parts.push({ ...(await runWork(lintPlan({ ...cluster, inventory }, text, simulated, subset), progress)), from, to, takes });
+    parts.push({ ...(await runner.run(lintPlan({ ...cluster, inventory }, text, simulated, subset))), from, to, takes });
   }
   const times = { takes: sumOf(parts, ({ takes }) => takes), takesOneAtATime: order.takesOneAtATime + (before ?? 0) };
   return { work, upgrade, parts, order: { ...order, ...times } };
@@ -139,17 +139,17 @@ async function precautionsOfControlPlane(
   cluster: Cluster,
   plain: NodeMaintenance,
   selected: readonly string[],
-  progress: Progress,
+  runner: Runner,
 ): Promise<{ readonly work: NodeMaintenance; readonly precautions: readonly Precaution[] }> {
   const nodes = selected.filter((name) => isControlPlaneNode(cluster.inventory, name));
   if (nodes.length === 0 || plain.upgradesTo !== undefined || canAffordThorough(cluster.inventory, selected.length - nodes.length))
     return { work: plain, precautions: [] };
-  const orderWith = findOrder(assessorOf(cluster), { nodes, work: plain, maxWave: 1, onProgress: progress.stage });
+  const orderWith = findOrder(assessorOf(cluster), { nodes, work: plain, maxWave: 1, onProgress: runner.stage });
   const subset = cluster.inventory.workloads
     .filter(({ kind, pods = [] }) => kind !== 'DaemonSet' && pods.some(({ node = '' }) => nodes.includes(node)))
     .map(workloadPath);
   return withPrecautions(cluster, plain, (work) =>
-    lintOrder(cluster, { work, order: orderWith(work), upgrade: undefined }, undefined, progress, subset),
+    lintOrder(cluster, { work, order: orderWith(work), upgrade: undefined }, undefined, runner, subset),
   );
 }
 
@@ -182,7 +182,7 @@ export function ignoreScopeOf({ doubts, context }: Cluster): Pick<Waves, 'ignore
   };
 }
 
-export async function planWaves(cluster: Cluster, request: WavesRequest, progress: Progress): Promise<PlannedWaves> {
+export async function planWaves(cluster: Cluster, request: WavesRequest, runner: Runner): Promise<PlannedWaves> {
   const { context, inventory } = cluster;
   const { window } = request;
   const assessor = assessorOf(cluster);
@@ -197,13 +197,13 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   const inService = nodes.filter((name) => excludeIfOutOfService(inventory, name).length === 0);
   const requested = { ...request.work, ...(request.prepares === true && balancerPrecautions(inventory, request.work, inService)) };
   const { work: prepared, preparation } = addDrainPrecautions(assessor, requested, inService, request.prepares);
-  const early = await precautionsOfControlPlane(cluster, prepared, inService, progress);
-  const orderWith = findOrder(assessor, { ...request, work: early.work, nodes, onProgress: progress.stage });
+  const early = await precautionsOfControlPlane(cluster, prepared, inService, runner);
+  const orderWith = findOrder(assessor, { ...request, work: early.work, nodes, onProgress: runner.stage });
   const { work, order, upgrade, parts, precautions } = await withPrecautions(cluster, early.work, (tried) =>
-    lintOrder(cluster, { work: tried, order: orderWith(tried), upgrade: upgradeWith(tried) }, window, progress),
+    lintOrder(cluster, { work: tried, order: orderWith(tried), upgrade: upgradeWith(tried) }, window, runner),
   );
   const settings = pools.map((pool) => {
-    progress.stage(`simulating the pool ${pool.name}`);
+    runner.stage(`simulating the pool ${pool.name}`);
     return findPoolSettings(assessor, pool);
   });
   const controlPlane = upgrade?.controlPlane;
@@ -211,7 +211,7 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
   const nouns = [work.commands.length > 0 && 'your work', work.upgradesTo && `upgrade to ${work.upgradesTo}`, work.reboots && 'reboot'];
   const hasServers = controlPlane?.nodes.length || order.waves.some((wave) => wave.isControlPlane);
   const [mask, about] = [maskerOfWork(cluster, work), aboutCluster(cluster, selected)];
-  return {
+  const planned: Pick<PlannedWaves, 'result' | 'plans'> = {
     result: {
       ...about,
       notes: [...stoppedNodeNotes(inventory, work, inService), ...about.notes],
@@ -234,10 +234,14 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, progres
       pools: settings,
     },
     plans: parts.map(({ text }) => text),
+  };
+  const isMasked = typedCommands(work).some((text) => text !== mask(text));
+  return {
+    ...mask(planned),
+    isMasked,
     settings(part) {
       const own = order.waves.slice(parts[part]!.from, parts[part]!.to).flatMap((wave) => wave.nodes);
-      return settingsOf(cluster, request, { nodes: own, controlPlane: part === 0 ? controlPlane : undefined, work }, mask);
+      return { ...settingsOf(cluster, request, { nodes: own, controlPlane: part === 0 ? controlPlane : undefined, work }, mask), isMasked };
     },
-    mask,
   };
 }

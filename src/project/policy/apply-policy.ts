@@ -16,8 +16,7 @@ import { matches, type Suppressed, type Suppression } from '../../model/suppress
 import { fingerprints, fingerprintsOf } from '../../report/fingerprint.js';
 import { matchesPath } from '../../source/paths.js';
 import type { Locate } from '../../source/source.js';
-import { type Baselines, baselinePath } from '../config/baselines.js';
-import { type Configuration, relativeToCwd, type Settings } from '../config/settings.js';
+import type { Baselines, Configuration, Settings } from './settings.js';
 
 /** Everything that decides which findings are reported, and with which severity. */
 export interface Policy {
@@ -62,7 +61,7 @@ export function applyPolicy(
   simulated: Simulated,
 ): Findings {
   const { configuration, locate, today, folderOfRule, isFullyChecked } = policy;
-  const settingsOf = (file: string) => configuration.of(relativeToCwd(file));
+  const settingsOf = (file: string) => configuration.of(file);
   const enabled: Finding[] = [];
   const disabledFindings: Suppressed[] = [];
   // An unreadable file is reported once with its reason, and not again as a missing inventory.
@@ -94,7 +93,7 @@ export function applyPolicy(
     lockOf: (rule, file) => lockOf(settingsOf(file), rule),
     holdsFor: (one, file) =>
       settingsOf(file).ignores.includes(one) &&
-      (one.paths === undefined || one.paths.some((path) => matchesPath(relativeToCwd(file), path))),
+      (one.paths === undefined || one.paths.some((path) => matchesPath(configuration.pathOf(file), path))),
     isFullyChecked,
   });
   const baselined = applyBaselines(kept, [...disabledFindings, ...suppressed], report, policy, simulated.isGenerated);
@@ -136,8 +135,8 @@ function applyBaselines(
   const accepted: Suppressed[] = [];
   const about: Finding[] = [];
   const baselineOf = (finding: Finding) => {
-    const settings = configuration.of(relativeToCwd(finding.evidence[0].place.file));
-    return isNeverHidden(finding.rule) || isLocked(settings, finding.rule) ? undefined : baselines.by.get(baselinePath(settings));
+    const settings = configuration.of(finding.evidence[0].place.file);
+    return isNeverHidden(finding.rule) || isLocked(settings, finding.rule) ? undefined : baselines.by.get(baselines.pathOf(settings));
   };
   kept.push(...named.filter(({ finding }) => baselineOf(finding) === undefined).map(({ finding }) => finding));
   for (const baseline of baselines.by.values()) {

@@ -6,9 +6,9 @@ import { loadConfiguration } from '../config/settings.js';
 import { canonicalPath } from '../discovery/files.js';
 import { discoverInputs } from '../discovery/discover.js';
 import type { Analysis } from '../analyze.js';
-import type { RunOptions } from '../options.js';
+import type { RunOptions } from '../../model/options.js';
 import { coversSuppression } from './final-report.js';
-import { NO_PROGRESS } from '../progress.js';
+import { NO_PROGRESS } from '../../model/progress.js';
 
 /**
  * Whether a run covered everything that a baseline entry can refer to: the baseline's whole folder, or every document of the entry's plan
@@ -21,7 +21,7 @@ export function baselineScope(
   options: RunOptions,
 ): (entry: AcceptedDocument) => boolean {
   const place = { file, pointer: '' };
-  if (coversSuppression({ by: 'baseline', rules: [], place }, paths, new Set(), options)) return () => true;
+  if (coversSuppression({ by: 'baseline', rules: [], place }, paths.map(config.pathOf), new Set(), options)) return () => true;
   const configured = config.all().filter((settings) => baselinePath(settings) === file);
   const folders = new Set([dirname(file), ...configured.map((settings) => (settings.file === undefined ? '.' : dirname(settings.file)))]);
   const all = discoverInputs([...folders], undefined, loadConfiguration(options.config), NO_PROGRESS);

@@ -1,11 +1,12 @@
 import { type Finding, type Severity, SEVERITY_RANK } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
-import { opaquePlaces, opaqueSteps } from '../../report/sections/unknowns.js';
 import { matches } from '../../model/suppression.js';
-import { type Configuration, type FailOn, relativeToCwd, type Settings } from '../config/settings.js';
-import { plural } from '../../report/text/phrases.js';
-import type { RunOptions } from '../options.js';
+import type { Configuration, FailOn, Settings } from './settings.js';
+import { plural } from '../../model/list.js';
+import type { RunOptions } from '../../model/options.js';
+import { isOpaque } from '../../model/effects.js';
+import type { Timeline } from '../../model/timeline.js';
 
 /** The thresholds that decide the exit status. */
 export interface Thresholds {
@@ -43,7 +44,7 @@ export const failOnThreshold = ({ failOn, locked }: Settings, rule: string): Fai
 export const thresholdOf = (
   { options, config }: { readonly options: Pick<RunOptions, 'failOn'>; readonly config: Pick<Configuration, 'of'> },
   { rule, evidence }: Finding,
-): FailOn => options.failOn ?? failOnThreshold(config.of(relativeToCwd(evidence[0].place.file)), rule);
+): FailOn => options.failOn ?? failOnThreshold(config.of(evidence[0].place.file), rule);
 
 /** Why a run fails, or undefined if it passes. Causes count as findings. Unknown facts that a change did not introduce do not count. */
 export function failureReason(
@@ -71,3 +72,11 @@ export function failureReason(
   const commands = touched ? opaquePlaces(timelines).filter(touched.place).length : opaqueSteps(timelines);
   return commands > 0 ? `it is unknown what ${plural(commands, 'command')} ${commands === 1 ? 'does' : 'do'}, ${given}` : undefined;
 }
+
+/** The number of steps with a command or manifest whose effect is known only from the plan. */
+export const opaqueSteps = (timelines: readonly Timeline[]): number =>
+  timelines.reduce((sum, { steps }) => sum + new Set(steps.flatMap(({ step }) => (isOpaque(step) ? [step.at.pointer] : []))).size, 0);
+
+/** The locations of those steps. */
+export const opaquePlaces = (timelines: readonly Timeline[]): Place[] =>
+  timelines.flatMap(({ steps }) => steps.flatMap(({ step }) => (isOpaque(step) ? [step.at] : [])));

@@ -1,37 +1,49 @@
-import { isAbsolute } from 'node:path';
-import type { Checked } from '../../check.js';
-import { grownTolerations } from '../../compare/toleration-growth.js';
+import type { Checked } from '../../judge/checked.js';
 import { parseTolerateOption } from '../../model/toleration.js';
-import { expiredTolerations, tolerationsBefore, tolerationsOfFiles } from '../config/tolerations.js';
+import { expiredTolerations, lockViolations, unusedOverrides, unknownRulesInConfig, unknownRulesInComments } from '../config/validate.js';
 import { isNeverHidden } from './suppress.js';
 import { type Finding, NODE_IMAGE } from '../../model/finding.js';
-import type { Report } from '../../model/report.js';
 import { staleFacts } from '../../load/validate/stale.js';
-import { relocateDrillFinding } from '../discovery/drills.js';
-import type { Baseline } from '../../compare/baseline.js';
-import { grownBaselines } from '../../compare/baseline-growth.js';
 import { matches, type Suppression } from '../../model/suppression.js';
 import { suppressionsOf } from '../../read/suppressions.js';
-import type { Source } from '../../source/source.js';
-import { loadBaselines, loadBaseBaselines } from '../config/baselines.js';
-import { type Configuration, relativeToCwd } from '../config/settings.js';
-import { lockViolations, unusedOverrides, unknownRulesInConfig, unknownRulesInComments } from '../config/validate.js';
-import type { DiscoveredInputs } from '../discovery/discover.js';
-import { knownRuleIds, type Ruleset } from '../rules/ruleset.js';
+import type { Configuration, Baselines } from './settings.js';
+import { type DiscoveredInputs, BUILT_IN_DRILL } from '../../load/discovered-inputs.js';
+import { knownRuleIds, type Ruleset } from '../../judge/rule/ruleset.js';
 import { applyPolicy, type Policy, withFindings } from './apply-policy.js';
-import { maskerFor, maskReport } from '../reporting/secrets.js';
-import { reportSources } from '../reporting/sources.js';
-import { today } from '../system/today.js';
-import { hasAdHocPlans } from '../discovery/ad-hoc-plans.js';
-import type { RunOptions } from '../options.js';
-import type { AnalysisHooks } from '../analyze.js';
+import { hasAdHocPlans, type RunOptions } from '../../model/options.js';
 import { withIncludes } from '../../runbooks/open.js';
 import { folderOf } from '../../source/paths.js';
+import type { Place } from '../../model/place.js';
+import type { Rule } from '../../judge/rule/rule.js';
+import type { Parsed } from '../../read/fragment.js';
+import type { Locate, Source } from '../../source/source.js';
+import type { Report } from '../../model/report.js';
+import type { Baseline } from '../../compare/baseline.js';
+
+/** What the manifests of a repository add to a report. */
+export interface DesiredManifests {
+  readonly findings: (rules: readonly Rule[]) => Finding[];
+  /** False if builds were left out, whose findings are then missing. */
+  readonly isComplete: boolean;
+  /** The files that are deployed, whether or not they were rendered. */
+  readonly files: readonly string[];
+  /** The files that findings can point into. */
+  readonly sources: readonly Parsed[];
+  /** Moves a finding of a derived plan to the lines from which the plan was derived. */
+  readonly relocate: (finding: Finding) => Finding;
+  /** Lets the ignore comments in the sources of an object accept the findings about it. */
+  readonly withCommentPlaces: (finding: Finding) => Finding;
+}
 
 /** The inputs, configuration and rules of a run. */
-export interface Project extends Pick<AnalysisHooks, 'appliesBaselines' | 'since' | 'desired'> {
+export interface Project {
   readonly paths: readonly string[];
-  readonly options: RunOptions;
+  readonly options: RunOptions & { readonly today: string };
+  /** False also reports the findings that baselines accept. */
+  readonly appliesBaselines?: boolean | undefined;
+  /** With a change under check: the findings about the baselines and tolerations that the change makes accept more. */
+  readonly policyGrowth?: ((baselines: Baselines | undefined) => Finding[]) | undefined;
+  readonly desired?: DesiredManifests | undefined;
   readonly config: Configuration;
   readonly inputs: DiscoveredInputs;
   readonly ruleset: Ruleset;
@@ -41,9 +53,9 @@ export interface Project extends Pick<AnalysisHooks, 'appliesBaselines' | 'since
   readonly isGenerated?: true;
 }
 
-export interface FinalReport {
+export interface ReportUnderPolicy<Sources> {
   readonly report: Report;
-  readonly sources: ReturnType<typeof reportSources>;
+  readonly sources: Sources;
   /** A configuration or a baseline is invalid. */
   readonly hasPolicyErrors: boolean;
   readonly baselines: readonly Baseline[];
@@ -53,30 +65,28 @@ export interface FinalReport {
   readonly policy: Policy;
 }
 
-/** The report that may be shown: with the policy applied, and without credentials. */
-export function finalReport(checked: Checked, project: Project): FinalReport {
-  const result = unmaskedReport(checked, project);
-  return { ...result, report: maskReport(result.report, result.sources.mask) };
-}
-
-/** Applies the configuration, ignore comments and baselines. Never print this report. */
-export function unmaskedReport(checked: Checked, project: Project): FinalReport {
-  const { paths, options, config, inputs, ruleset, since, desired, appliesBaselines = true, reportsCluster } = project;
+/** Applies the configuration, ignore comments and baselines. `sourcesWith` gets the files that findings point into beside the inputs. */
+export function applyProjectPolicy<Sources extends { readonly locate: Locate }>(
+  checked: Checked,
+  project: Project,
+  sourcesWith: (others: readonly Parsed[]) => Sources,
+): ReportUnderPolicy<Sources> {
+  const { paths, options, config, inputs, ruleset, policyGrowth, desired, appliesBaselines = true, reportsCluster } = project;
   const { parsed } = inputs;
-  const day = options.today ?? today();
+  const day = options.today;
   const inputFiles = new Set(parsed.map(({ file }) => file));
   const manifests = desired?.sources.filter(({ file }) => !inputFiles.has(file)) ?? [];
   const ignoreComments = [...withIncludes(parsed), ...manifests].map(suppressionsOf);
   const comments = ignoreComments.flatMap(({ suppressions }) => suppressions);
   const ruleIds = knownRuleIds(ruleset);
   const namesKnownRule = ({ rules }: Suppression): boolean => rules.some((pattern) => ruleIds.some((id) => matches(pattern, id)));
-  const isCovered = (suppression: Suppression): boolean => coversSuppression(suppression, paths, inputs.asked, options);
-  const baselines = appliesBaselines && !options.noIgnores ? loadBaselines(config.all()) : undefined;
+  const isCovered = (suppression: Suppression): boolean => coversSuppression(suppression, paths.map(config.pathOf), inputs.asked, options);
+  const baselines = appliesBaselines && !options.noIgnores ? config.loadBaselines(config.all()) : undefined;
   const loadedBaselines = [...(baselines?.by.values() ?? [])];
 
   const policyErrors = [...config.problems(), ...unknownRulesInConfig(config.all(), ruleIds), ...(baselines?.problems ?? [])];
-  const staleInputs = parsed.flatMap((input) => staleFacts(input, day, config.of(relativeToCwd(input.file)).staleFactsAfter));
-  const checkedFiles = [...[...parsed, ...manifests].map(({ file }) => relativeToCwd(file)), ...(desired?.files ?? [])];
+  const staleInputs = parsed.flatMap((input) => staleFacts(input, day, config.of(input.file).staleFactsAfter));
+  const checkedFiles = [...[...parsed, ...manifests].map(({ file }) => config.pathOf(file)), ...(desired?.files ?? [])];
   const projectFindings = [
     ...inputs.problems,
     ...policyErrors,
@@ -87,12 +97,11 @@ export function unmaskedReport(checked: Checked, project: Project): FinalReport 
     ...unknownRulesInComments(comments, ruleIds),
     ...lockViolations(config.all()),
     ...(options.noIgnores ? [] : expiredTolerations(config.all(), day)),
-    ...(baselines && since ? grownBaselines(loadBaseBaselines(since, baselines), loadedBaselines) : []),
-    ...(since ? grownTolerations(tolerationsBefore(since, config), tolerationsOfFiles(config.parsed())) : []),
+    ...(policyGrowth?.(baselines) ?? []),
   ];
 
   const policyFiles = [...config.parsed(), ...(baselines?.parsed ?? [])];
-  const sources = reportSources(parsed, checked.sources, [...policyFiles, ...manifests], maskerFor(parsed, checked.simulated));
+  const sources = sourcesWith([...policyFiles, ...manifests]);
   const isReported = ({ cluster }: Finding): boolean => reportsCluster?.(cluster) ?? true;
   const isSelected = ({ rule }: Finding): boolean => options.only?.some((pattern) => matches(pattern, rule)) ?? true;
   const findings = [
@@ -123,7 +132,7 @@ export function unmaskedReport(checked: Checked, project: Project): FinalReport 
 /** The findings of these rules are known only if the manifests were rendered. */
 export const isManifestRule = (rule: string): boolean => rule.startsWith('manifest/');
 
-/** Whether the run covered everything that a suppression could match, so that it can be reported as unused. */
+/** Whether the run covered everything that a suppression could match, so that it can be reported as unused. `paths` are normalized. */
 export function coversSuppression(
   suppression: Suppression,
   paths: readonly string[],
@@ -138,7 +147,21 @@ export function coversSuppression(
   const given = paths.length === 0 ? ['.'] : paths;
   const isBelow = (path: string) =>
     path === '.'
-      ? config !== undefined || (folder !== '..' && !folder.startsWith('../') && !isAbsolute(folder))
+      ? config !== undefined || (folder !== '..' && !folder.startsWith('../') && !/^(?:[A-Za-z]:)?\//.test(folder))
       : folder === path || folder.startsWith(`${path}/`);
-  return given.some((path) => isBelow(relativeToCwd(path)));
+  return given.some(isBelow);
+}
+
+/** Moves a finding of a built-in drill into the user's files: to its first evidence there, or else to the entry that names the drill. */
+export function relocateDrillFinding(finding: Finding, configuration: Configuration): Finding {
+  const [primary] = finding.evidence;
+  if (!primary.place.file.startsWith(BUILT_IN_DRILL)) return finding;
+  const real = finding.evidence.find(({ place }) => !place.file.startsWith(BUILT_IN_DRILL));
+  const name = primary.place.file.slice(BUILT_IN_DRILL.length).split('@')[0]!;
+  const named = configuration
+    .all()
+    .flatMap(({ drills }) => drills)
+    .find(({ value }) => value === name)?.place;
+  const first = real ?? (named && { place: named satisfies Place, label: 'this drill' });
+  return first ? { ...finding, evidence: [first, ...finding.evidence.filter((one) => one !== real)] } : finding;
 }

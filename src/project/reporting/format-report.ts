@@ -6,7 +6,7 @@ import { withRepositoryPaths } from './repository-paths.js';
 import { pretty } from '../../report/formats/pretty.js';
 import { type DisplayOptions, PLAIN_DISPLAY } from '../../report/reporter.js';
 import { type Format, FORMATS, isFormat, reporters } from '../../report/reporters.js';
-import { CommandError, quoted } from '../errors.js';
+import { CommandError, quoted } from '../../model/command-error.js';
 import type { DiffResult, LintResult } from '../results.js';
 
 export type ReportFormat = 'pretty' | Format;

@@ -1,4 +1,5 @@
-import { check, type Checked as CoreChecked, type Options } from '../../check.js';
+import { check, type Options } from '../../check.js';
+import type { Checked as CoreChecked } from '../../judge/checked.js';
 import type { Rule } from '../../judge/rule/rule.js';
 import type { Parsed } from '../../read/fragment.js';
 import { maskerFor, maskReport } from './secrets.js';

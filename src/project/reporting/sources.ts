@@ -1,6 +1,5 @@
-import { basename } from 'node:path';
 import { cached } from '../../model/memoize.js';
-import { COMMANDS_FILE } from '../../model/plan.js';
+import { COMMANDS_FILE, type Pair } from '../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
 import type { Sources } from '../../report/reporter.js';
 import { lineOf, locator } from '../../source/location.js';
@@ -9,20 +8,29 @@ import type { Masker } from '../../source/secrets/masker.js';
 import { redactedLines } from './redact.js';
 import { maskerFor } from './secrets.js';
 import { withIncludes } from '../../runbooks/open.js';
+import { baseName } from '../../source/paths.js';
+import type { Finding } from '../../model/finding.js';
+import { escape } from '../../model/escape.js';
 
-/** The sources as reporters see them: places become lines and columns, and lines have no credentials. */
+export interface MaskedSources extends Sources {
+  /** Masks the credentials of the run in any result. */
+  readonly mask: Masker;
+}
+
+/** The sources as reporters see them: places become lines and columns, and lines have no credentials. `pairs` are the plans that were read. */
 export function reportSources(
   parsed: readonly Parsed[],
   sources: ReadonlyMap<string, Source>,
   configs: readonly Parsed[],
-  mask: Masker = maskerFor(parsed, []),
-): Sources & { readonly mask: Masker } {
+  pairs: readonly Pair[],
+): MaskedSources {
+  const mask = maskerFor(parsed, pairs);
   const all = [...withIncludes(parsed), ...configs];
   const files = new Map(all.map((one) => [one.file, one]));
   const lines = new Map<string, (n: number) => string | undefined>();
   const locate = locator(new Map([...sources, ...configs.map(({ file, source }) => [file, source] as const)]));
   // The plan of `--run` has a folder only to get its cluster's configuration. Its text is the same for every cluster.
-  const isCommands = (file: string): boolean => basename(file) === COMMANDS_FILE;
+  const isCommands = (file: string): boolean => baseName(file) === COMMANDS_FILE;
   const commands = [...files.keys()].find(isCommands);
   return {
     mask,
@@ -37,3 +45,10 @@ export function reportSources(
     },
   };
 }
+
+/** One line for each finding about the input, as compilers print them. */
+export const problemLines = (findings: readonly Finding[], { locate, mask }: MaskedSources): string[] =>
+  findings.map(({ severity, message, evidence }) => {
+    const { file, line, column } = locate(evidence[0].place);
+    return escape(`${file}:${line}:${column}: ${severity}: ${mask(message)}`);
+  });

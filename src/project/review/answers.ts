@@ -5,7 +5,7 @@ import { list } from '../../model/list.js';
 import { cached, memoizeRecent } from '../../model/memoize.js';
 import { type NodeRow, workloadsWith } from '../../model/staging.js';
 import type { Answer, Question } from '../../review/cluster/questions.js';
-import { CommandError } from '../errors.js';
+import { CommandError } from '../../model/command-error.js';
 import type { Files, FixContext } from '../fix/linter.js';
 import { assessorOf } from '../maintenance/assessor.js';
 import { aboutCluster, type Cluster, clusterIn, refuseOversized, selectNodes } from '../maintenance/cluster.js';

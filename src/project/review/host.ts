@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { type Checked, buildReport, type JudgedPair, judgePair, readInputs } from '../../check.js';
+import type { Checked } from '../../judge/checked.js';
+import { buildReport, type JudgedPair, judgePair, readInputs } from '../../check.js';
 import { lazy, memoize } from '../../model/memoize.js';
 import { countPods, type Inventory, nodesIn } from '../../model/inventory.js';
 import type { Pair, Plan } from '../../model/plan.js';
@@ -26,24 +27,24 @@ import { createReplay } from '../../simulate/engine/state.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
 import { withHtmlAssets } from '../reporting/about.js';
 import { type Background, openBackground } from '../workers/background.js';
-import { CommandError } from '../errors.js';
+import { CommandError } from '../../model/command-error.js';
 import { nearestFolder } from '../config/layers.js';
-import { type Configuration, loadConfiguration, relativeToCwd } from '../config/settings.js';
-import { describesCluster, isUserFile } from '../discovery/drills.js';
+import type { Configuration } from '../policy/settings.js';
+import { loadConfiguration } from '../config/settings.js';
+import { describesCluster, isUserFile, type DiscoveredInputs } from '../../load/discovered-inputs.js';
 import { type FleetTask, judgePairs } from '../workers/fleet.js';
 import { STDIN, readTextFile as textOf, normalizePath } from '../discovery/files.js';
-import type { DiscoveredInputs } from '../discovery/discover.js';
 import { hasPlacedPods, noNodesError, selectNodes } from '../maintenance/cluster.js';
 import { type ClusterThread, openClusterThread } from './cluster-thread.js';
 import { maskerFor } from '../reporting/secrets.js';
 import { runWork } from '../workers/run-work.js';
 import { type ReplaceFile, writeChanges } from '../system/write-changes.js';
-import { planRules, type Ruleset, selectRules } from '../rules/ruleset.js';
+import { planRules, type Ruleset, selectRules } from '../../judge/rule/ruleset.js';
 import { today } from '../system/today.js';
 import { discoverPlans } from '../discovery/plans.js';
-import { finalReport } from '../policy/final-report.js';
-import type { LintOptions } from '../options.js';
-import { NO_PROGRESS } from '../progress.js';
+import { finalReport } from '../reporting/final-report.js';
+import type { LintOptions } from '../../model/options.js';
+import { NO_PROGRESS } from '../../model/progress.js';
 import { runbookText, withIncludes } from '../../runbooks/open.js';
 import { declarationsUnder } from '../config/declarations.js';
 
@@ -86,7 +87,7 @@ export function openReviewHost(
   /** `search` adds the fixes later. */
   function subjectOf(documents: DiscoveredInputs, read: Read, judged: readonly JudgedPair[], search?: Subject['search']): Subject {
     const checked = buildReport(read, judged.map(asLinted), applied);
-    const { report, sources } = finalReport(checked, { inputs: documents, config, ruleset, paths, options });
+    const { report, sources } = finalReport(checked, { inputs: documents, config, ruleset, paths, options: { ...options, today: day } });
     const { simulated } = checked;
     const pods = simulated.map(({ plan, inventory }, i) =>
       lazy(() => sources.mask(judged[i]!.timeline.pods ?? podsOfSteps(inventory, plan))),
@@ -283,7 +284,7 @@ function configsOf(config: Configuration, { simulated }: Checked, paths: readonl
     simulated.find(({ plan: { at } }) => isUserFile(at.file))?.plan.at.file ?? simulated[0]?.inventory.at.file ?? paths[0] ?? '.';
   return (input) => {
     const own = input !== '' && input !== STDIN && isUserFile(input) ? input : plan;
-    const { file, locked } = config.of(relativeToCwd(own));
+    const { file, locked } = config.of(own);
     const parsed = config.parsed().find((one) => one.file === file);
     const beside = relative(nearestFolder(plan), own).split(sep)[0] === '..' ? own : plan;
     return {

@@ -15,8 +15,8 @@ import { parseInput } from '../../read/parse.js';
 import type { Change } from '../../repair/change.js';
 import { appendToConfig } from '../../repair/suppress.js';
 import type { Staging } from '../../review/cluster/questions.js';
-import { loadConfiguration, relativeToCwd } from '../config/settings.js';
-import { CommandError } from '../errors.js';
+import { loadConfiguration } from '../config/settings.js';
+import { CommandError } from '../../model/command-error.js';
 import { assessorOf } from '../maintenance/assessor.js';
 import { type Cluster, clusterIn } from '../maintenance/cluster.js';
 import { editedCluster } from '../maintenance/edited-cluster.js';
@@ -57,7 +57,7 @@ const withSettings = memoizePerKey(
     const { context, files, inventory } = cluster;
     const change = settingsChange(cluster, file, settings);
     const config = loadConfiguration(context.options.config, undefined, { file, text: change.after });
-    for (const one of files.parsed) config.of(relativeToCwd(one.file));
+    for (const one of files.parsed) config.of(one.file);
     const declarations = settings.flatMap((one) =>
       one.kind === 'declare' ? { workload: one.workload, [one.fact]: one.answer, source: file } : [],
     );

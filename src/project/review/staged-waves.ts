@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { listsBudgets } from '../../advice/catalogue/patches/budgets.js';
 import { obstaclesOf } from '../../maintenance/node-rows.js';
 import { findResult } from '../../model/collections.js';
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import type { Waves } from '../../model/maintenance.js';
 import { memoize } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
@@ -14,15 +14,14 @@ import type { Change } from '../../repair/change.js';
 import { describeHarms } from '../../report/maintenance/harms.js';
 import { patchScript } from '../../report/maintenance/patches.js';
 import { isUsable } from '../../report/maintenance/waves.js';
-import { plural } from '../../report/text/phrases.js';
 import type { Answers } from '../../review/cluster/questions.js';
 import { readWork, refusalOf } from '../../runbooks/work.js';
-import { relativeToCwd } from '../config/settings.js';
 import { readTextFile } from '../discovery/files.js';
 import { type Cluster, selectNodes } from '../maintenance/cluster.js';
 import { planWaves, type WavesRequest } from '../maintenance/waves.js';
-import { NO_PROGRESS } from '../progress.js';
+import { NO_PROGRESS } from '../../model/progress.js';
 import type { StagedCluster } from './staged-cluster.js';
+import { threadedRunner } from '../workers/run-work.js';
 
 function requestOf({ cluster, choices, prepares }: StagedCluster): WavesRequest {
   const has = (kind: Choice['kind']): boolean => choices.some((choice) => choice.kind === kind);
@@ -42,7 +41,7 @@ function requestOf({ cluster, choices, prepares }: StagedCluster): WavesRequest 
 /** The script judges the live cluster under the configuration of its working directory, so any other must be named. */
 function withNamedConfiguration(cluster: Cluster): Cluster {
   const { context, inventory } = cluster;
-  const { file } = context.config.of(relativeToCwd(inventory.at.file));
+  const { file } = context.config.of(inventory.at.file);
   if (file === undefined || file === context.config.of('.').file) return cluster;
   return { ...cluster, context: { ...context, options: { ...context.options, config: file } } };
 }
@@ -60,14 +59,14 @@ function whyNoScript(waves: Waves): string | undefined {
 
 export const stagedWaves = memoize(async (staged: StagedCluster) => {
   const { inventory } = staged.cluster;
-  const { result, mask, settings } = await planWaves(withNamedConfiguration(staged.cluster), requestOf(staged), NO_PROGRESS);
+  const { result, settings } = await planWaves(withNamedConfiguration(staged.cluster), requestOf(staged), threadedRunner(NO_PROGRESS));
   const { waves, possible, parts, doubts, pools } = result;
   const others = [...possible, ...parts.flatMap(({ failures }) => failures), ...doubts, ...pools.flatMap(({ harms }) => harms)];
   const obstacles = mergeObstacles([
     ...waves.flatMap(({ harms, nodes }) => obstaclesOf(inventory, harms, nodes)),
     ...obstaclesOf(inventory, others, []),
   ]);
-  const answer: Answers['waves'] = mask({ ...result, obstacles, refusal: whyNoScript(result) });
+  const answer: Answers['waves'] = { ...result, obstacles, refusal: whyNoScript(result) };
   return { answer, script: answer.refusal === undefined ? settings(0) : undefined };
 });
 

@@ -1,4 +1,5 @@
-import { type Checked, check } from '../../check.js';
+import type { Checked } from '../../judge/checked.js';
+import { check } from '../../check.js';
 import { isManifestRule } from '../../judge/manifests/judge.js';
 import type { Rule } from '../../judge/rule/rule.js';
 import { describeDuration, milliseconds } from '../../model/duration.js';

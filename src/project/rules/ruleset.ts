@@ -1,25 +1,13 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
-import { isManifestRule } from '../../judge/manifests/judge.js';
-import { INPUT_RULES } from '../../judge/rule/input-rules.js';
 import type { RuleText } from '../../judge/rule/load.js';
 import { loadPrepared } from '../../judge/rule/prepared.js';
-import type { Rule, RuleProblem } from '../../judge/rule/rule.js';
 import type { Example } from '../../report/rules/explain.js';
 import type { RuleCase } from './cases.js';
-import { CommandError } from '../errors.js';
+import { CommandError } from '../../model/command-error.js';
 import { readTextFile, normalizePath } from '../discovery/files.js';
-import { unknownRuleMessage } from './unknown-rule.js';
 import { describeSystemError } from '../system/error-message.js';
-import { matches } from '../../model/suppression.js';
-
-/** The loaded rules, and the problems of those that failed to load. */
-export interface Ruleset {
-  readonly rules: readonly Rule[];
-  readonly problems: readonly RuleProblem[];
-  /** The folder of each custom rule, by id. */
-  readonly homes: ReadonlyMap<string, string>;
-}
+import type { Ruleset } from '../../judge/rule/ruleset.js';
 
 /**
  * Loads the built-in and custom rules, sorted by id. An invalid rule becomes a problem and does not affect the others. The rule parser is
@@ -52,12 +40,6 @@ export async function ruleExample(id: string, name: string, homes: Ruleset['home
   return text === undefined ? undefined : { name, text };
 }
 
-/** Every valid rule id, including input rules and rules that do not load. */
-export const knownRuleIds = ({ rules, problems }: Pick<Ruleset, 'rules' | 'problems'>): string[] => [
-  ...[...rules, ...INPUT_RULES].map(({ id }) => id),
-  ...problems.map(({ rule }) => rule),
-];
-
 export async function bundledCases(): Promise<readonly RuleCase[]> {
   const files = (await import('premortem:examples')).default;
   return Object.entries(files).map(([name, content]) => ({ rule: dirname(name), file: `rules/${name}`, text: content }));
@@ -85,21 +67,6 @@ function readWithin(folder: string, file: string, what: string): string {
   return content;
 }
 
-/** The rules that `only` selects. Throws a CommandError with a suggestion for an unknown id. A rule that failed to load is not unknown. */
-export function selectRules(
-  { rules, problems }: Pick<Ruleset, 'rules' | 'problems'>,
-  only: readonly string[] | undefined,
-): readonly Rule[] {
-  if (only === undefined) return rules;
-  const names = knownRuleIds({ rules, problems });
-  for (const wanted of only) {
-    if (!names.some((name) => matches(wanted, name))) {
-      throw new CommandError(unknownRuleMessage(wanted, names), 'premortem rules lists them');
-    }
-  }
-  return rules.filter(({ id }) => only.some((wanted) => matches(wanted, id)));
-}
-
 /** A rule's id is its folder below the rules. */
 function idOf(file: string): string {
   return normalizePath(file).replace(/\/?rule\.yaml$/, '');
@@ -125,17 +92,3 @@ function readRuleTexts(folder: string): RuleText[] {
     return { id: idOf(join(above, name)), file, text: readWithin(folder, file, 'rule') };
   });
 }
-
-/** The rules to apply, and what a worker thread needs to load the same. */
-export interface RuleSelection {
-  readonly rules: readonly Rule[];
-  readonly folders: readonly string[];
-  readonly only: readonly string[] | undefined;
-}
-
-/** The selected rules that judge plans. Manifest rules are applied to a repository instead. */
-export const planRules = (ruleset: Ruleset, only: readonly string[] | undefined): RuleSelection => ({
-  rules: selectRules(ruleset, only).filter((rule) => !isManifestRule(rule)),
-  folders: [...new Set(ruleset.homes.values())],
-  only,
-});

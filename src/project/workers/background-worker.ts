@@ -1,10 +1,11 @@
 /** The worker thread of `background.ts`. It analyzes pairs one at a time and abandons cancelled ones. */
 import { parentPort, workerData } from 'node:worker_threads';
-import '../../registry/all.js';
 import { judgeInSlices, type BackgroundRequest, type BackgroundResponse } from './background.js';
 import type { FleetTask } from './fleet.js';
-import { selectRules, loadRuleset } from '../rules/ruleset.js';
+import { selectRules } from '../../judge/rule/ruleset.js';
+import { loadRuleset } from '../rules/ruleset.js';
 import type { WorkerData } from './start.js';
+import '../../registry/all.js';
 
 const { folders, only } = (workerData as WorkerData<FleetTask>).task;
 const rules = loadRuleset(folders).then((known) => selectRules(known, only));

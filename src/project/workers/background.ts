@@ -9,7 +9,7 @@ import type { Pair } from '../../model/plan.js';
 import type { ProgressListener } from '../../review/host.js';
 import type { FleetTask } from './fleet.js';
 import { runWork } from './run-work.js';
-import type { Progress } from '../progress.js';
+import type { Progress } from '../../model/progress.js';
 import { startThread, workerChunk } from './start.js';
 
 /** The length of a time slice and the interval between progress reports, in milliseconds. */

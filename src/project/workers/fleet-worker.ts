@@ -1,11 +1,12 @@
 /** The worker thread of `fleet.ts`. It analyzes whole pairs of a plan and a cluster. */
 import { parentPort, workerData } from 'node:worker_threads';
-import '../../registry/all.js';
 import { judgePair } from '../../check.js';
 import { runToCompletion } from '../../simulate/explore/work.js';
 import type { FleetResponse, FleetPair, FleetTask } from './fleet.js';
-import { selectRules, loadRuleset } from '../rules/ruleset.js';
+import { selectRules } from '../../judge/rule/ruleset.js';
+import { loadRuleset } from '../rules/ruleset.js';
 import type { WorkerData } from './start.js';
+import '../../registry/all.js';
 
 const { folders, only, options } = (workerData as WorkerData<FleetTask>).task;
 const rules = loadRuleset(folders).then((known) => selectRules(known, only));

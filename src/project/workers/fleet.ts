@@ -5,9 +5,9 @@
 import { existsSync } from 'node:fs';
 import { type JudgedPair, judgePair, type Options } from '../../check.js';
 import type { Pair } from '../../model/plan.js';
-import type { RuleSelection } from '../rules/ruleset.js';
+import type { RuleSelection } from '../../judge/rule/ruleset.js';
 import { runWork } from './run-work.js';
-import type { Progress } from '../progress.js';
+import type { Progress } from '../../model/progress.js';
 import { startThread, workerChunk } from './start.js';
 
 /** Fewer pairs do not pay for threads, which take about 100 ms to start. */

@@ -4,7 +4,7 @@ import '../../registry/all.js';
 import { lazy } from '../../model/memoize.js';
 import { loadConfiguration } from '../config/settings.js';
 import { discoverPlans } from '../discovery/plans.js';
-import { NO_PROGRESS } from '../progress.js';
+import { NO_PROGRESS } from '../../model/progress.js';
 import { createStepper, type Stepper } from '../review/answers.js';
 import { inTurn, type NodeTask, SLICE } from '../review/cluster-thread.js';
 import { loadRuleset } from '../rules/ruleset.js';

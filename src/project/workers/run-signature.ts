@@ -1,7 +1,7 @@
 import { firstOf } from '../../model/list.js';
-import { quoted } from '../errors.js';
-import { relativeToCwd } from '../config/settings.js';
-import type { RunOptions } from '../options.js';
+import { quoted } from '../../model/command-error.js';
+import { relativeToCwd } from '../discovery/files.js';
+import type { RunOptions } from '../../model/options.js';
 
 /** The options and inputs of a run. Shards can be merged only if they have the same signature. */
 export interface RunSignature {

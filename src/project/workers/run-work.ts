@@ -1,9 +1,9 @@
 import { countPods } from '../../model/inventory.js';
 import { createRunCache } from '../../simulate/explore/run-cache.js';
 import type { Run } from '../../simulate/engine/run.js';
-import { type RunRequest, simulateRequest, type SimulationTask } from '../../simulate/explore/work.js';
+import { type RunRequest, simulateRequest, type SimulationTask, type Runner } from '../../simulate/explore/work.js';
 import { elapsed } from '../system/elapsed.js';
-import type { Progress } from '../progress.js';
+import type { Progress } from '../../model/progress.js';
 import type { Pool } from './pool.js';
 import { workerChunk } from './start.js';
 
@@ -91,3 +91,5 @@ export async function runWork<T>(
     await pool?.close();
   }
 }
+
+export const threadedRunner = (progress: Progress): Runner => ({ run: (work) => runWork(work, progress), stage: progress.stage });

@@ -4,17 +4,16 @@ import type { Place } from '../../model/place.js';
 import { mismatches } from '../../read/explain/mismatch.js';
 import type { Read } from '../../load/read.js';
 import { parseInput } from '../../read/parse.js';
-import { opaquePlaces } from '../../report/sections/unknowns.js';
+import { opaquePlaces, failOnThreshold, type Touched } from '../policy/fail-on.js';
 import { fnv1a } from '../../model/fnv1a.js';
 import { printJson } from '../../report/formats/json.js';
 import { pretty } from '../../report/formats/pretty.js';
 import type { ToolInfo, Replacement, Sources } from '../../report/reporter.js';
 import { reporters } from '../../report/reporters.js';
 import type { Location } from '../../source/source.js';
-import { CommandError, quoted } from '../errors.js';
+import { CommandError, quoted } from '../../model/command-error.js';
 import type { RunSignature } from './run-signature.js';
-import { type FailOn, relativeToCwd } from '../config/settings.js';
-import { failOnThreshold, type Touched } from '../policy/fail-on.js';
+import type { FailOn } from '../policy/settings.js';
 import type { Analysis } from '../analyze.js';
 import { VERSION } from '../version.js';
 
@@ -147,9 +146,9 @@ export async function serializePartial(result: Analysis, about: ToolInfo): Promi
     repairs: Object.fromEntries([...repairs].filter(([, edits]) => edits.length > 0).sort(([a], [b]) => (a < b ? -1 : 1))),
     ...(sources.spot && { spots: Object.fromEntries([...spots].sort(([a], [b]) => (a < b ? -1 : 1))) }),
     limits: Object.fromEntries([
-      ...[...files].sort().map((file) => [file, result.configuration.of(relativeToCwd(file)).failOn] as const),
+      ...[...files].sort().map((file) => [file, result.configuration.of(file).failOn] as const),
       ...report.findings.flatMap(({ rule, evidence: [{ place }] }) => {
-        const settings = result.configuration.of(relativeToCwd(place.file));
+        const settings = result.configuration.of(place.file);
         const limit = failOnThreshold(settings, rule);
         return limit === settings.failOn ? [] : [[lockedKey(place.file, rule), limit] as const];
       }),

@@ -1,10 +1,12 @@
 import type { Timeline } from '../../model/timeline.js';
-import { cells, escape, pad, shorten } from '../text/escape.js';
+import { cells, pad, shorten } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { labelIn, legendOrder, type Row, rowsOf } from './lanes.js';
 import { type Line, line } from '../text/paint.js';
 import { type Scale, scaleOf } from './scale.js';
 import { stepLabel } from './step-label.js';
-import { clock, formatOffset, lastingEnd, plural, zoneOf } from '../text/phrases.js';
+import { clock, formatOffset, lastingEnd, zoneOf } from '../text/phrases.js';
+import { plural } from '../../model/list.js';
 import { wrap } from '../text/wrap.js';
 
 const ENDLESS_SUFFIX = ' until restarted';

@@ -2,7 +2,8 @@ import { groupBy } from '../../model/collections.js';
 import { kindHas, KINDS } from '../../model/impacts/kinds.js';
 import { victimsOf } from '../../model/impacts/victims.js';
 import { IMPACT_KINDS, type ClassKey, type Impact, type ImpactKind, type Lane, type Timeline } from '../../model/timeline.js';
-import { cells, escape, shorten } from '../text/escape.js';
+import { cells, shorten } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { amount, endOf, IN_PART, isPart, type OpenEnd } from '../text/phrases.js';
 
 /** An interval of a row in milliseconds (`to: null` never ends), with its mark. Where two overlap, the lower `rank` is drawn. */

@@ -1,7 +1,6 @@
 import { sumOf } from '../../model/collections.js';
-import { list } from '../../model/list.js';
+import { list, plural } from '../../model/list.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { plural } from '../text/phrases.js';
 
 const MAX_NAMED = 2;
 

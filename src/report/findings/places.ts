@@ -4,8 +4,8 @@ import type { OutageWithCauses } from './grouping.js';
 import { type Mark, type Spot, spotsOf } from '../text/mark.js';
 import type { Sources } from '../reporter.js';
 import { impactsOf } from './description.js';
-import { list } from '../../model/list.js';
-import { plural, formatOffset } from '../text/phrases.js';
+import { list, plural } from '../../model/list.js';
+import { formatOffset } from '../text/phrases.js';
 import { groupBy } from '../../model/collections.js';
 
 const MAX_LOCATIONS = 16;

@@ -1,10 +1,9 @@
 import { isCountedSeparately } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
-import { escape, inert } from '../text/escape.js';
+import { escape, inert } from '../../model/escape.js';
 import type { Reporter } from '../reporter.js';
 import { during, withCount } from '../findings/description.js';
-import { list } from '../../model/list.js';
-import { plural } from '../text/phrases.js';
+import { list, plural } from '../../model/list.js';
 import { countAndNameSteps, type NamedStepCounts } from '../../model/coverage.js';
 import { groupsOf } from '../findings/grouping.js';
 import { sentence } from '../sections/verdict.js';

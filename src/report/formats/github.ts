@@ -1,14 +1,13 @@
 import { splitSheet } from '../../source/sheets.js';
 import type { Finding } from '../../model/finding.js';
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
 import type { Location } from '../../source/source.js';
-import { escape, inert } from '../text/escape.js';
+import { escape, inert } from '../../model/escape.js';
 import { groupsOf, isInputError } from '../findings/grouping.js';
 import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
 import { during, describeOutage, describeFinding } from '../findings/description.js';
 import { sentence } from '../sections/verdict.js';
-import { plural } from '../text/phrases.js';
 import { worstFirst } from '../findings/by-severity.js';
 
 /** GitHub shows ten errors and ten warnings of a step at the most (docs.github.com, "Workflow commands"): ten in all are read. */

@@ -1,5 +1,5 @@
 import { splitSheet } from '../../source/sheets.js';
-import { escape } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { fingerprintsOf } from '../fingerprint.js';
 import { printJson } from './json.js';
 import type { Reporter } from '../reporter.js';

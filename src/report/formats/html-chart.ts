@@ -1,11 +1,13 @@
 import type { Impact, Timeline } from '../../model/timeline.js';
 import { horizon } from '../chart/chart.js';
-import { escape, markup } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
+import { markup } from '../text/escape.js';
 import { labelIn, legendOrder, MINOR, type Row, rowsOf, type Segment } from '../chart/lanes.js';
 import { stepLabel } from '../chart/step-label.js';
 import { ticks } from '../chart/ticks.js';
 import { stepName } from '../findings/readable-names.js';
-import { clock, IN_PART, interval, plural, formatOffset, zoneOf } from '../text/phrases.js';
+import { clock, IN_PART, interval, formatOffset, zoneOf } from '../text/phrases.js';
+import { plural } from '../../model/list.js';
 
 const LEFT = 220;
 const RIGHT = 850;

@@ -3,7 +3,7 @@ import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import type { Suppression } from '../../model/suppression.js';
 import { decisionJson } from '../maintenance/harms.js';
-import { escapeJson } from '../text/escape.js';
+import { escapeJson } from '../../model/escape.js';
 import { fingerprintsOf } from '../fingerprint.js';
 import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
 import { readinessVerdict } from '../sections/readiness.js';

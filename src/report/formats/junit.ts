@@ -1,7 +1,8 @@
 import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
-import { attribute, escape, markup } from '../text/escape.js';
+import { attribute, markup } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { type Group, groupsOf, type OutageWithCauses, type ReportEntry } from '../findings/grouping.js';
 import { groupSimilar } from '../findings/places.js';
 import { cacheLocations, type Reporter, type Sources } from '../reporter.js';

@@ -30,7 +30,7 @@ import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { blockerTexts, omittedPods, podRows, singleDrain } from '../sections/step-pods.js';
 import { unreadSection } from '../sections/unread.js';
 import { overallOf, type Verdict, verdictOf } from '../sections/verdict.js';
-import { plural } from '../text/phrases.js';
+import { plural } from '../../model/list.js';
 
 /** GitHub accepts 65,536 characters in a comment. This leaves room for additions by the job that posts it. */
 const LIMIT = 60_000;

@@ -8,7 +8,7 @@ import type { Place } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
 import type { Suppression } from '../../model/suppression.js';
 import type { Cause, Impact, Timeline } from '../../model/timeline.js';
-import { escape } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { editOf } from '../findings/text-fix.js';
 import type { Replacement, Sources } from '../reporter.js';
 import { during, describeOutage, describeFinding, headlineImpacts, withCount } from '../findings/description.js';

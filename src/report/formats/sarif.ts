@@ -1,5 +1,5 @@
 import type { ReportingDescriptor } from 'sarif';
-import { escape } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { fingerprintsOf } from '../fingerprint.js';
 import { groupsOf } from '../findings/grouping.js';
 import { printJson } from './json.js';

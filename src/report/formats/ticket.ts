@@ -16,8 +16,8 @@ import { joinSections, type Line, line, paint } from '../text/paint.js';
 import type { Sources } from '../reporter.js';
 import { verdict } from '../sections/verdict.js';
 import { BEFORE_THE_CHANGE, stepCards } from '../simulation/step-cards.js';
-import { list } from '../../model/list.js';
-import { clock, endOf, interval, nounOf, plural, formatOffset } from '../text/phrases.js';
+import { list, plural } from '../../model/list.js';
+import { clock, endOf, interval, nounOf, formatOffset } from '../text/phrases.js';
 
 /** What ticket systems keep as it is. */
 const COLUMNS = 72;

@@ -2,7 +2,7 @@ import { nameOfEntity } from '../../kubernetes/dependencies/entity.js';
 import type { Gap } from '../../kubernetes/dependencies/gaps.js';
 import type { ImpactTree } from '../../kubernetes/dependencies/impact.js';
 import type { Locate } from '../../source/source.js';
-import { escapeJson } from '../text/escape.js';
+import { escapeJson } from '../../model/escape.js';
 
 /** What relies on the named object in one cluster. */
 export interface ClusterImpact {

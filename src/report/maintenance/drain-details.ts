@@ -9,7 +9,7 @@ import type { StepPods } from '../../model/step-pods.js';
 import { formatDowntime } from '../../model/toleration.js';
 import { fixesOf, fixSentence } from '../findings/verified-fixes.js';
 import { podLines, podRows, podSummary } from '../sections/step-pods.js';
-import { escape } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { forGoodMarkdown, forGoodSections, patchAdvice } from './for-good.js';

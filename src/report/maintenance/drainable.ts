@@ -2,14 +2,13 @@
 import { optionValueOf, suggestTolerations } from '../../advice/tolerations.js';
 import { counts, RESULTS, type Result } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import type { Drainable, EndedJob, NodeResult } from '../../model/maintenance.js';
 import { shellWord } from '../../model/shell-words.js';
 import { printJson } from '../formats/json.js';
 import type { DisplayOptions } from '../reporter.js';
 import { stepPodsJson } from '../sections/step-pods.js';
 import { joinSections, type Line, line, type Style } from '../text/paint.js';
-import { plural } from '../text/phrases.js';
 import { adviceOf, detailMarkdown, detailSections, podsOf } from './drain-details.js';
 import { forGoodJson } from './for-good.js';
 import { decisionJson, describeHarms, howToTolerate, howToTolerateBriefly, isOnlyPossible } from './harms.js';

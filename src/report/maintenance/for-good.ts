@@ -2,7 +2,7 @@
 import { topicOf } from '../../decision/decide.js';
 import { counts, type Harm } from '../../model/decision.js';
 import type { ForGood } from '../../model/patches.js';
-import { escape } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { markdownParagraphs } from './layout.js';

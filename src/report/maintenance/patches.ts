@@ -1,11 +1,10 @@
 /** The output of `fix` for a cluster: a script, or a diff if a repository has the objects. All prose is in comments. */
 import { groupBy } from '../../model/collections.js';
-import { firstOf, list } from '../../model/list.js';
+import { firstOf, list, plural } from '../../model/list.js';
 import type { ClusterFix, DrainHarm, PlacedChange, RemainingHarm, VerifiedChange } from '../../model/patches.js';
 import { qualifiedName } from '../../model/resource.js';
 import { kubectlIn, shellWord } from '../../model/shell-words.js';
 import { printJson } from '../formats/json.js';
-import { plural } from '../text/phrases.js';
 import { hang } from '../text/wrap.js';
 import { harmJson } from './harms.js';
 import { clusterRemarks } from './layout.js';

@@ -2,7 +2,7 @@
 import { firstOf, list } from '../../model/list.js';
 import type { Preparation } from '../../model/maintenance.js';
 import type { RemedyKind } from '../../model/work.js';
-import { escape } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { firstClauses } from '../text/phrases.js';

@@ -1,6 +1,6 @@
 /** The JSON of `waves`, which `waves --next` reads back as a forecast. */
 import type { PoolBatch, Waves } from '../../model/maintenance.js';
-import { escapeJson } from '../text/escape.js';
+import { escapeJson } from '../../model/escape.js';
 import { harmJson } from './harms.js';
 import { preparationJson } from './preparation.js';
 import { isComplete, isUsable, workloadName } from './waves.js';

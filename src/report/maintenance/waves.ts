@@ -2,12 +2,12 @@
 import { sumOf } from '../../model/collections.js';
 import { counts, type Harm } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import type { ControlPlaneUpgrade, Part, PoolBatch, PoolSettings, SerialHarms, Wave, Waves } from '../../model/maintenance.js';
 import type { DisplayOptions } from '../reporter.js';
-import { escape } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { joinSections, type Line, line } from '../text/paint.js';
-import { firstClauses, plural } from '../text/phrases.js';
+import { firstClauses } from '../text/phrases.js';
 import { describeHarm, describeHarms, howToTolerateBriefly } from './harms.js';
 import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines } from './layout.js';
 import { avoidedRemarks, obstacleRemarks } from './preparation.js';

@@ -1,5 +1,5 @@
 import type { RelationEntry, RuleDescription } from '../../model/rule-description.js';
-import { escape } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { line, paint, type Style } from '../text/paint.js';
 import { hanging, paragraph } from '../text/frame.js';
 import type { DisplayOptions } from '../reporter.js';

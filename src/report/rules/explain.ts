@@ -1,6 +1,7 @@
 import type { RuleDescription } from '../../model/rule-description.js';
 import { changes, type Change } from '../text/line-diff.js';
-import { escape, shorten } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
+import { shorten } from '../text/escape.js';
 import { excerpt } from '../text/excerpt.js';
 import { joinSections, type Line, line, paint, type Style } from '../text/paint.js';
 import type { DisplayOptions } from '../reporter.js';

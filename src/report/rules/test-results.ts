@@ -1,9 +1,9 @@
 import { changes } from '../text/line-diff.js';
-import { escape } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { excerpt } from '../text/excerpt.js';
 import { type Line, line, paint } from '../text/paint.js';
 import type { DisplayOptions } from '../reporter.js';
-import { plural } from '../text/phrases.js';
+import { plural } from '../../model/list.js';
 import { columnsOf, wrap } from '../text/wrap.js';
 
 /** A missing or unexpected result of a case. `line` is 1-based. */

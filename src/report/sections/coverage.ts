@@ -1,6 +1,5 @@
 import type { NamedStepCounts } from '../../model/coverage.js';
-import { firstOf } from '../../model/list.js';
-import { plural } from '../text/phrases.js';
+import { firstOf, plural } from '../../model/list.js';
 
 const MAX_NAMES = 3;
 

@@ -4,7 +4,8 @@ import type { Timeline } from '../../model/timeline.js';
 import { hanging } from '../text/frame.js';
 import { factsOf } from './facts.js';
 import { type Line, line } from '../text/paint.js';
-import { clock, firstClauses, formatOffset, formatSpanRange, onTheClock, plural, zoneOf } from '../text/phrases.js';
+import { clock, firstClauses, formatOffset, formatSpanRange, onTheClock, zoneOf } from '../text/phrases.js';
+import { plural } from '../../model/list.js';
 import { planSummary } from './plan-summary.js';
 import { wrap } from '../text/wrap.js';
 

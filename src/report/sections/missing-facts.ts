@@ -7,7 +7,7 @@ import { nodePrograms } from '../../kubernetes/platforms/names.js';
 import { commandLines, hanging } from '../text/frame.js';
 import { mergeCommands } from './merge-commands.js';
 import { type Line, line } from '../text/paint.js';
-import { plural } from '../text/phrases.js';
+import { plural } from '../../model/list.js';
 import { wrap } from '../text/wrap.js';
 
 /** A command that collects missing facts, with the number of rules that it and the commands before it decide. */

@@ -3,8 +3,7 @@ import { describeDurationRange, describeDuration, type Range } from '../../model
 import { groupBy } from '../../model/collections.js';
 import type { ActionStep, Gate } from '../../model/plan.js';
 import type { Timeline, TimelineStep } from '../../model/timeline.js';
-import { firstOf, list } from '../../model/list.js';
-import { plural } from '../text/phrases.js';
+import { firstOf, list, plural } from '../../model/list.js';
 
 /** How many ids of equivalent steps are listed. The rest are counted. */
 const NAMED = 4;

@@ -1,9 +1,8 @@
 /** The verdict of `upgradable`, and the kind of row that each finding gets. */
 import type { Finding } from '../../model/finding.js';
-import { list } from '../../model/list.js';
+import { list, plural } from '../../model/list.js';
 import type { Readiness, VersionSource } from '../../model/readiness.js';
 import type { Report } from '../../model/report.js';
-import { plural } from '../text/phrases.js';
 import type { Verdict } from './verdict.js';
 
 export const STANDINGS = ['blocks', 'warning', 'unknown', 'note'] as const;

@@ -1,5 +1,5 @@
 import type { Scope, Timeline } from '../../model/timeline.js';
-import { plural } from '../text/phrases.js';
+import { plural } from '../../model/list.js';
 
 /** Whether all scenarios were simulated, short enough for a verdict. */
 export function scenarioCount({ steps, scope }: Timeline): string {

@@ -1,12 +1,11 @@
 /** The pods of a step in words, for every format. */
 import { approximateDuration } from '../../model/duration.js';
-import { firstOf, list } from '../../model/list.js';
+import { firstOf, list, plural } from '../../model/list.js';
 import { needsAttention, type PodOutcome, type StepPod, type StepPods } from '../../model/step-pods.js';
 import type { Timeline } from '../../model/timeline.js';
 import { stepName } from '../findings/readable-names.js';
 import { hanging, paragraph } from '../text/frame.js';
-import { type Line } from '../text/paint.js';
-import { plural } from '../text/phrases.js';
+import type { Line } from '../text/paint.js';
 import { tableLines } from '../text/table.js';
 
 const MAX_BLOCKERS = 3;

@@ -1,14 +1,12 @@
 import type { Finding } from '../../model/finding.js';
-import { isOpaque } from '../../model/effects.js';
 import { groupBy } from '../../model/collections.js';
-import { list } from '../../model/list.js';
-import type { Place } from '../../model/place.js';
+import { list, plural } from '../../model/list.js';
 import type { Assumption, Pivot, Timeline } from '../../model/timeline.js';
 import { commandLines, hanging, paragraph } from '../text/frame.js';
 import { factsOf } from './facts.js';
 import { type Line, line } from '../text/paint.js';
 import type { Sources } from '../reporter.js';
-import { firstClauses, outcome, plural } from '../text/phrases.js';
+import { firstClauses, outcome } from '../text/phrases.js';
 
 /** The most facts that are described in full. */
 const FULL = 3;
@@ -33,14 +31,6 @@ export function unknownsSection(timeline: Timeline, unknown: readonly Finding[],
     ...assumptionLines(assumed, columns),
   ];
 }
-
-/** The number of steps with a command or manifest whose effect is known only from the plan. */
-export const opaqueSteps = (timelines: readonly Timeline[]): number =>
-  timelines.reduce((sum, { steps }) => sum + new Set(steps.flatMap(({ step }) => (isOpaque(step) ? [step.at.pointer] : []))).size, 0);
-
-/** The locations of those steps. */
-export const opaquePlaces = (timelines: readonly Timeline[]): Place[] =>
-  timelines.flatMap(({ steps }) => steps.flatMap(({ step }) => (isOpaque(step) ? [step.at] : [])));
 
 /** How many facts are missing: those on which the outcome depends and those that rules needed, each once. */
 export function factsMissing(timeline: Timeline | undefined, unknown: readonly Finding[]): number {

@@ -4,10 +4,11 @@ import { groupBy } from '../../model/collections.js';
 import type { Location } from '../../source/source.js';
 import { type Group, isUnreadText } from '../findings/grouping.js';
 import type { Sources } from '../reporter.js';
-import { escape, shorten } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
+import { shorten } from '../text/escape.js';
 import { headline, paragraph } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
-import { plural } from '../text/phrases.js';
+import { plural } from '../../model/list.js';
 
 const WAYS_OUT = 'Answer in `premortem review`, or run `premortem import` and edit the plan that it prints.';
 

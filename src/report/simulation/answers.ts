@@ -4,8 +4,8 @@ import { approximateDuration } from '../../model/duration.js';
 import type { Answers, Break, Faults, Spare, StopAfter, Waits } from '../../model/answers.js';
 import { hanging, titled } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
-import { firstOf, list } from '../../model/list.js';
-import { amount, endOf, interval, describeOutageLength, plural, formatOffset } from '../text/phrases.js';
+import { firstOf, list, plural } from '../../model/list.js';
+import { amount, endOf, interval, describeOutageLength, formatOffset } from '../text/phrases.js';
 
 const FAULTS = 5;
 

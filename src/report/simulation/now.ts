@@ -1,12 +1,12 @@
 import { describeDuration } from '../../model/duration.js';
 import { groupBy } from '../../model/collections.js';
-import { firstOf, list } from '../../model/list.js';
+import { firstOf, list, plural } from '../../model/list.js';
 import type { Hold } from '../../model/plan.js';
 import type { Impact, Timeline, TimelineStep } from '../../model/timeline.js';
 import { describeGate } from '../sections/plan-summary.js';
 import { titled } from '../text/frame.js';
 import type { Line } from '../text/paint.js';
-import { describeBlockedPlan, formatOffset, plural } from '../text/phrases.js';
+import { describeBlockedPlan, formatOffset } from '../text/phrases.js';
 import { type ActiveImpact, activeImpacts, impactRows } from './active-impacts.js';
 import type { Assessment } from './assessment.js';
 import { hazardsBy } from './hazards.js';

@@ -18,7 +18,7 @@ import { timelineJson } from './timeline-json.js';
 import { describeStepEffect } from '../sections/plan-summary.js';
 import { affectedNodeNames, lastEnd, owners } from '../findings/description.js';
 import { describeScope } from '../sections/scope.js';
-import { list } from '../../model/list.js';
+import { list, plural } from '../../model/list.js';
 import {
   amount,
   describeNodeClass,
@@ -27,7 +27,6 @@ import {
   interval,
   lookupsThatFail,
   nounOf,
-  plural,
   formatOffset,
   portion,
   describeBlockedPlan,

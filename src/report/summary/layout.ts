@@ -1,11 +1,10 @@
 import type { Finding } from '../../model/finding.js';
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import { type Category, CATEGORY_TITLES, categoryOf } from '../findings/category.js';
 import { isInputError, type ReportEntry } from '../findings/grouping.js';
 import { headlineImpacts } from '../findings/description.js';
 import { paragraph } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
-import { plural } from '../text/phrases.js';
 import { type Context, renderFinding, type Renderings } from './finding.js';
 import { groupByRule, isSameOutage } from './similar.js';
 

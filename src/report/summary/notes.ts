@@ -2,14 +2,14 @@ import { approximateDuration } from '../../model/duration.js';
 import { backgroundUses, isBackground } from '../../model/impacts/audience.js';
 import { longestOutage } from '../../model/impacts/intervals.js';
 import { type Finding, VERSION_DATA } from '../../model/finding.js';
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
 import { impactsOf, withCount } from '../findings/description.js';
 import { collectAdvice } from '../sections/missing-facts.js';
 import { changesVerdict } from '../sections/unknowns.js';
-import { cells, escape, fit } from '../text/escape.js';
+import { cells, fit } from '../text/escape.js';
+import { escape } from '../../model/escape.js';
 import { type Line, line } from '../text/paint.js';
-import { plural } from '../text/phrases.js';
 import { type Context, labelled } from './finding.js';
 
 const MAX_LISTED = 3;

@@ -1,5 +1,6 @@
 import type { Severity } from '../../model/finding.js';
-import { cells, escape } from './escape.js';
+import { cells } from './escape.js';
+import { escape } from '../../model/escape.js';
 import { excerpt, fits } from './excerpt.js';
 import type { Label, Spot } from './mark.js';
 import { type Line, line, type Style } from './paint.js';

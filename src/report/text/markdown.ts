@@ -1,4 +1,5 @@
-import { escape, markup, shorten } from './escape.js';
+import { escape } from '../../model/escape.js';
+import { markup, shorten } from './escape.js';
 
 /** A placeholder for a break. Escaped text has no control characters, so it cannot collide. */
 const HERE = '\0';

@@ -2,7 +2,8 @@
 import type { FieldDiff, ObjectDiff } from '../../model/merge.js';
 import { isEqual } from '../../model/values.js';
 import { yamlLines } from '../../source/yaml/write.js';
-import { inert, present } from './escape.js';
+import { inert } from '../../model/escape.js';
+import { present } from './escape.js';
 import { type Change, changes } from './line-diff.js';
 
 /** Pairing lines takes quadratic time, so a longer stretch of changed lines is shown as removed and added. */

@@ -1,4 +1,4 @@
-import { escape, inert } from './escape.js';
+import { escape, inert } from '../../model/escape.js';
 
 /** The role of a piece of text. Colour only repeats what the words convey. */
 export type Style = 'error' | 'warning' | 'info' | 'dim' | 'bold' | 'chosen';

@@ -1,7 +1,7 @@
 import { kindHas, KINDS } from '../../model/impacts/kinds.js';
 import { actionsWith } from '../../model/actions.js';
 import { formatOffset } from '../../model/offset.js';
-import { list } from '../../model/list.js';
+import { list, plural } from '../../model/list.js';
 import { describeDurationRange, approximateDuration } from '../../model/duration.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import type { ClassKey, Impact, ImpactKind, Stuck, Timeline } from '../../model/timeline.js';
@@ -118,11 +118,6 @@ export function lookupsThatFail(fraction: number, afterRetries: Impact['afterRet
 /** The first clauses, separated by semicolons, and the number of the others. */
 export const firstClauses = (clauses: readonly string[], most: number): string =>
   [...clauses.slice(0, most), ...(clauses.length > most ? [`and ${clauses.length - most} more`] : [])].join('; ');
-
-/** `1 error`, `2 errors`. */
-export function plural(n: number, noun: string): string {
-  return `${n} ${noun}${n === 1 ? '' : 's'}`;
-}
 
 const CLASS_WORDS: Readonly<Record<string, string>> = {
   kubeProxyBackend: 'kube-proxy via',

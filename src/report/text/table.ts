@@ -1,6 +1,7 @@
 /** The one printer of tables for a terminal. Cells may hold untrusted text. */
 import { sumOf } from '../../model/collections.js';
-import { cells, escape, fit, pad, shorten } from './escape.js';
+import { cells, fit, pad, shorten } from './escape.js';
+import { escape } from '../../model/escape.js';
 import { type Line, line, type Piece, type Style } from './paint.js';
 import { wrap } from './wrap.js';
 

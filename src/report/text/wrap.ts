@@ -1,4 +1,5 @@
-import { cells, escape, fit } from './escape.js';
+import { cells, fit } from './escape.js';
+import { escape } from '../../model/escape.js';
 
 const MIN_COLUMNS = 72;
 const MAX_COLUMNS = 100;

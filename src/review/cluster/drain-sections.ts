@@ -10,10 +10,10 @@ import { clusterRemarks, paragraphLines } from '../../report/maintenance/layout.
 import { commandLines } from '../../report/maintenance/patches.js';
 import { preparationLines } from '../../report/maintenance/preparation.js';
 import { podLines, podSummary } from '../../report/sections/step-pods.js';
-import { escape } from '../../report/text/escape.js';
+import { escape } from '../../model/escape.js';
 import { hanging } from '../../report/text/frame.js';
 import { type Line, line } from '../../report/text/paint.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import { searchWords } from '../list.js';
 import type { State } from '../state.js';
 import { answerTo } from './answers.js';

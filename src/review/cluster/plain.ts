@@ -1,9 +1,9 @@
 /** The commands of the line-based review for the nodes, workloads and waves of a cluster. They use the state of the screens. */
 import type { WorkChoice } from '../../model/staging.js';
 import { paragraphLines } from '../../report/maintenance/layout.js';
-import { escape } from '../../report/text/escape.js';
+import { escape } from '../../model/escape.js';
 import { paint } from '../../report/text/paint.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import type { ReviewHost } from '../host.js';
 import { finishPendingWork } from '../pending-work.js';
 import { screenOf, type State, withNotice } from '../state.js';

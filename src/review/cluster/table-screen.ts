@@ -1,9 +1,8 @@
 /** The keys and the lines of a table about a cluster. */
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import { paragraphLines } from '../../report/maintenance/layout.js';
 import { hanging } from '../../report/text/frame.js';
 import { type Line, line, paint } from '../../report/text/paint.js';
-import { plural } from '../../report/text/phrases.js';
 import { layOutTable } from '../../report/text/table.js';
 import { listedNodes, nodePaneRows } from '../layout.js';
 import { keepIn, moved } from '../scroll.js';

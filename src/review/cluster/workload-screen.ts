@@ -6,7 +6,7 @@ import { firstOf } from '../../model/list.js';
 import type { ObstacleOffers, Offer } from '../../model/staging.js';
 import { RESULT_STYLES } from '../../report/maintenance/drainable.js';
 import { paragraphLines } from '../../report/maintenance/layout.js';
-import { escape } from '../../report/text/escape.js';
+import { escape } from '../../model/escape.js';
 import { hanging } from '../../report/text/frame.js';
 import { type Line, line, paint } from '../../report/text/paint.js';
 import { moved } from '../scroll.js';

@@ -1,6 +1,5 @@
-import { list } from '../../model/list.js';
+import { list, plural } from '../../model/list.js';
 import { isDate } from '../../model/time-zone.js';
-import { plural } from '../../report/text/phrases.js';
 import { acceptanceChanges, acceptanceOf, describeAlong, lockOf, type Terms } from '../acceptance.js';
 import { isText, shortened } from '../key.js';
 import { type AcceptScreen, FIELDS, type Next, opened, withNotice, shown, type State, stay, withScreen } from '../state.js';

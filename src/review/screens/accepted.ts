@@ -1,4 +1,4 @@
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import { acceptedOf, withdrawal } from '../accepted.js';
 import { listRows } from '../layout.js';
 import { keepIn, moved } from '../scroll.js';

@@ -1,5 +1,5 @@
 import { type Line, line } from '../../report/text/paint.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import { hang, wrap } from '../../report/text/wrap.js';
 import { type Accepted, acceptedOf, describeExpiry, expiresSoon, describeOrigin } from '../accepted.js';
 import { detailRows, listRows } from '../layout.js';

@@ -1,5 +1,5 @@
 import { type Line, line } from '../../report/text/paint.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import { hang } from '../../report/text/wrap.js';
 import { messageOf, titleRows } from '../title.js';
 import { isCountedSeparately } from '../../model/finding.js';

@@ -1,11 +1,11 @@
 import { memoize } from '../../model/memoize.js';
 import type { StepPods } from '../../model/step-pods.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { firstOf } from '../../model/list.js';
+import { firstOf, plural } from '../../model/list.js';
 import { podLines, podSummary } from '../../report/sections/step-pods.js';
 import { hanging } from '../../report/text/frame.js';
 import { type Line, line } from '../../report/text/paint.js';
-import { formatOffset, plural } from '../../report/text/phrases.js';
+import { formatOffset } from '../../report/text/phrases.js';
 import { type PodsScreen, shown, type State } from '../state.js';
 import { scrollingPane } from './row.js';
 

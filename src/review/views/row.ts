@@ -1,6 +1,7 @@
-import { cells, escape, fit, pad } from '../../report/text/escape.js';
+import { cells, fit, pad } from '../../report/text/escape.js';
+import { escape } from '../../model/escape.js';
 import { type Line, line, type Piece, type Style } from '../../report/text/paint.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import { bodyRows, type State } from '../state.js';
 
 /** Cuts or pads a line to `room` cells. `mark` shows a cut. */

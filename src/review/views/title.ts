@@ -2,9 +2,9 @@
 import { sumOf } from '../../model/collections.js';
 import { RESULTS } from '../../model/decision.js';
 import { RESULT_STYLES } from '../../report/maintenance/drainable.js';
-import { escape } from '../../report/text/escape.js';
+import { escape } from '../../model/escape.js';
 import { type Line, line } from '../../report/text/paint.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import { nodeRows, selectedCluster } from '../cluster/answers.js';
 import { isClusterScreen, isTable } from '../cluster/state.js';
 import { isSnapshotOnly, type Screen, screenOf, shown, type State } from '../state.js';

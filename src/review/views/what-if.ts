@@ -7,7 +7,7 @@ import { pad } from '../../report/text/escape.js';
 import { groupsOf } from '../../report/findings/grouping.js';
 import { type Line, line } from '../../report/text/paint.js';
 import { verdict } from '../../report/sections/verdict.js';
-import { plural } from '../../report/text/phrases.js';
+import { plural } from '../../model/list.js';
 import { hang, wrap } from '../../report/text/wrap.js';
 import { type Bar, type Bars, barsOf } from '../bars.js';
 import { type Comparison, compared } from '../compare.js';

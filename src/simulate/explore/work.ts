@@ -19,6 +19,13 @@ export interface RunRequest {
 /** A generator that yields batches of simulation requests and receives their results in order, so the caller chooses the threads. */
 export type SimulationTask<T> = Generator<readonly RunRequest[], T, readonly Run[]>;
 
+/** Carries out simulation tasks for the core, which starts no threads itself. */
+export interface Runner {
+  readonly run: <T>(work: SimulationTask<T>) => Promise<T>;
+  /** Shows what is being simulated. */
+  readonly stage: (text: string) => void;
+}
+
 /** Simulates one requested scenario. Requests with the same inventory and plan share one model of the nodes and workloads. */
 export function simulateRequest({ inventory, plan, scenario, watch, subset }: RunRequest): Run {
   const population = buildPopulation(inventory, plan);

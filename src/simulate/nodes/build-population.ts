@@ -9,6 +9,7 @@ import {
   type Inventory,
   isControlPlane,
   type Node,
+  MOST_POD_HOSTS,
 } from '../../model/inventory.js';
 import { cached, memoize } from '../../model/memoize.js';
 import { namesOfPart, partNamed } from '../../model/node-set.js';
@@ -210,9 +211,6 @@ const sharedList = memoize((_inventory: Inventory) => {
   return (workloads: readonly WorkloadFacts[]): readonly WorkloadFacts[] =>
     workloads.length === last.length && workloads.every((facts, index) => facts === last[index]) ? last : (last = workloads);
 });
-
-/** The most nodes that are simulated individually for their pods. The timeline reports any excess. */
-export const MOST_POD_HOSTS = 10_000;
 /** Beyond this many, nodes without pods stay in their classes. */
 const MOST_EMPTY_HOSTS = 300;
 /** Members of one cordoned group that are simulated individually. */

@@ -1,8 +1,7 @@
-import type { Inventory } from '../../model/inventory.js';
+import { type Inventory, MOST_POD_HOSTS } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import type { Cause } from '../../model/timeline.js';
 import type { ScenarioChoices } from '../engine/choices.js';
-import { MOST_POD_HOSTS } from './build-population.js';
 import type { Population } from './population.js';
 import { etcdMembers } from '../control-plane/etcd-members.js';
 import type { RunAssumptions } from '../engine/run-assumptions.js';

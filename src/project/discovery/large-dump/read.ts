@@ -10,7 +10,7 @@ import { LOG_START } from '../../../source/dump-logs.js';
 import { parseJson } from '../../../source/json/parse.js';
 import { textStart } from '../../../source/lines.js';
 import type { SyntaxProblem } from '../../../source/source.js';
-import type { Progress } from '../../progress.js';
+import type { Progress } from '../../../model/progress.js';
 import { describeSystemError } from '../../system/error-message.js';
 import { MAX_DUMP_BYTES, MAX_TEXT_BYTES, tooLarge, type Unreadable } from '../files.js';
 import { MAX_PIECE, type Piece, piecesOf } from './scanner.js';

@@ -1,0 +1,17 @@
+/** A report under the policy of its project, with the sources that its reporters need. */
+import { type Project, type ReportUnderPolicy, applyProjectPolicy } from '../policy/final-report.js';
+import type { Checked } from '../../judge/checked.js';
+import { maskReport } from './secrets.js';
+import { reportSources, type MaskedSources } from './sources.js';
+
+export type FinalReport = ReportUnderPolicy<MaskedSources>;
+
+/** Never print this report. Edits of the user's files are computed from it. */
+export const unmaskedReport = (checked: Checked, project: Project): FinalReport =>
+  applyProjectPolicy(checked, project, (others) => reportSources(project.inputs.parsed, checked.sources, others, checked.simulated));
+
+/** The report that may be shown: with the policy applied, and without credentials. */
+export function finalReport(checked: Checked, project: Project): FinalReport {
+  const result = unmaskedReport(checked, project);
+  return { ...result, report: maskReport(result.report, result.sources.mask) };
+}

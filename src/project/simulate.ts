@@ -1,0 +1,76 @@
+/** The application behind `premortem simulate`. */
+import { checkIncrementally, type Options } from '../check.js';
+import { selectRules } from '../judge/rule/ruleset.js';
+import type { Finding } from '../model/finding.js';
+import type { Inventory } from '../model/inventory.js';
+import type { ProjectOptions } from '../model/options.js';
+import type { Plan } from '../model/plan.js';
+import type { Report } from '../model/report.js';
+import { suppressionsOf } from '../read/suppressions.js';
+import type { Sources } from '../report/reporter.js';
+import { withIncludes } from '../runbooks/open.js';
+import { loadConfiguration } from './config/settings.js';
+import { discoverInputs, inputPaths } from './discovery/discover.js';
+import { withRunbookOptions } from './discovery/runbooks.js';
+import { applyPolicy, type Policy, withFindings } from './policy/apply-policy.js';
+import type { Progress } from '../model/progress.js';
+import { maskReport } from './reporting/secrets.js';
+import { reportSources } from './reporting/sources.js';
+import { loadRuleset } from './rules/ruleset.js';
+import { today } from './system/today.js';
+import { runWork } from './workers/run-work.js';
+
+interface SimulateRequest<Description> {
+  readonly options: ProjectOptions;
+  readonly simulation: Options;
+  /** Computes what the command prints beside the timeline of a plan. */
+  readonly describe: (plan: Plan, inventory: Inventory) => Description;
+  /** Called before anything is simulated. */
+  readonly onFilesRead: (files: readonly string[]) => void;
+}
+
+/** Nothing in it has a credential. */
+interface Simulations<Description> {
+  readonly report: Report;
+  readonly sources: Sources;
+  /** One for each timeline. */
+  readonly descriptions: readonly Description[];
+  /** What is wrong with the files and the configuration. */
+  readonly problems: readonly Finding[];
+}
+
+export async function simulateProject<Description>(
+  paths: readonly string[],
+  { options, simulation, describe, onFilesRead }: SimulateRequest<Description>,
+  progress: Progress,
+): Promise<Simulations<Description>> {
+  const config = loadConfiguration(options.config);
+  const { parsed, problems, inventory } = withRunbookOptions(discoverInputs(paths, options.inventory, config, progress), options);
+  // Findings of rules are not printed, but a step with an error must not look safe.
+  const ruleset = await loadRuleset(parsed.flatMap(({ file }) => config.of(file).rules));
+  const rules = selectRules(ruleset, options.only);
+  onFilesRead(inputPaths(parsed, config));
+  progress.stage('simulating');
+  const checked = await runWork(checkIncrementally(parsed, rules, { ...simulation, inventory }), progress);
+  const { simulated } = checked;
+  const sources = reportSources(parsed, checked.sources, config.parsed(), simulated);
+  const policy: Policy = {
+    configuration: config,
+    comments: withIncludes(parsed).flatMap((one) => suppressionsOf(one).suppressions),
+    ignores: true,
+    today: options.today ?? today(),
+    baselines: config.loadBaselines(config.all()),
+    locate: sources.locate,
+    folderOfRule: (rule) => ruleset.homes.get(rule),
+    // Only lint reports unused suppressions.
+    isFullyChecked: () => false,
+    tolerations: [],
+  };
+  const kept = applyPolicy(checked.report, [], policy, { inventories: simulated.map((one) => one.inventory), isGenerated: false });
+  return {
+    report: maskReport(withFindings(checked.report, kept), sources.mask),
+    sources,
+    descriptions: sources.mask(simulated.map((one) => describe(one.plan, one.inventory))),
+    problems: [...problems, ...config.problems()],
+  };
+}
